@@ -1,6 +1,6 @@
 // Decides where a cluster's nodes run. While the visitor watches, each has its own worker, as each TiKV server has its
-// own machine. At high speed, messages between threads would be most of the work, so the nodes and their disks move
-// into this thread. The switch happens between two windows and leaves no trace in the journal.
+// own machine. At high speed or under a heavy load, messages between threads would be most of the work, so the nodes and
+// their disks move into this thread. The switch happens between two windows and leaves no trace in the journal.
 
 import { breath } from '../protocol/breath.ts';
 import type { Conductor } from '../../sim/conductor.ts';
@@ -24,6 +24,7 @@ export interface HostPlacementOptions {
   readonly mayGather: boolean;
   /** False: there can be no workers. */
   readonly mayPart: boolean;
+  readonly isHeavy: () => boolean;
   readonly wallMs: () => number;
 }
 
@@ -34,6 +35,8 @@ export class HostPlacement {
   #movedMs = 0;
   #sinceMs = 0;
   #movers = 0;
+  /** When the call or frame that moves time began. */
+  #begunMs = 0;
   #calm = 0;
   /** Workers are being brought up, or are. */
   #workers: 'none' | 'starting' | 'up' = 'none';
@@ -51,6 +54,7 @@ export class HostPlacement {
   /** Time is moved from now on, or no more. */
   moves(does: boolean): void {
     this.#count();
+    if (this.#movers === 0) this.#begunMs = this.#sinceMs;
     this.#movers += does ? 1 : -1;
   }
 
@@ -68,13 +72,13 @@ export class HostPlacement {
       const moving = this.#look(conductor, now);
       if (moving !== null) return moving;
     }
-    return hosts.log !== null && now - this.#turnMs >= TURN_MS ? this.#giveWay() : null;
+    return hosts.log !== null && now - this.#turnMs >= TURN_MS ? this.#giveWay(now) : null;
   }
 
   #look(conductor: Conductor, now: number): Promise<void> | null {
-    const { hosts, log, mayGather, mayPart } = this.#options;
+    const { hosts, log, mayGather, mayPart, isHeavy } = this.#options;
     this.#count();
-    const share = this.#movedMs / (now - this.#lookedMs);
+    const share = isHeavy() ? 1 : this.#movedMs / (now - this.#lookedMs);
     this.#movedMs = 0;
     this.#lookedMs = now;
     if (hosts.log === null) {
@@ -105,10 +109,12 @@ export class HostPlacement {
   }
 
   /** Others have their turn, and what was due at the last turn is in the log. */
-  async #giveWay(): Promise<void> {
+  async #giveWay(now: number): Promise<void> {
+    const { log, wallMs } = this.#options;
     await this.#behind;
     await breath();
-    this.#behind = this.#options.log.settle();
-    this.#turnMs = this.#options.wallMs();
+    // A frame stores its writes when it ends, so a short one needs no group in its middle.
+    this.#behind = now - this.#begunMs < TURN_MS ? log.writing : log.settle();
+    this.#turnMs = wallMs();
   }
 }

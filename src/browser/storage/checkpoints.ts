@@ -8,14 +8,14 @@ import type { Conductor } from '../../sim/conductor.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { DiskImage } from '../../tikv/node/node.ts';
 import type { Home } from './cluster-list.ts';
-import { diskName, IdbDisk } from './idb-disk.ts';
+import { diskName } from './idb-disk.ts';
 import { openStored } from '../protocol/stored.ts';
 
 /** Follows the journal, and knows more than its newest records say. */
 export interface JournalReaders<Saved = unknown> {
-  /** What they know now, for a structured clone. */
+  /** What they know now. It never changes, and survives a structured clone. */
   save(): Saved;
-  /** They go on from a clone of that; the next record is the one that came after it. */
+  /** They go on from that, and leave it as it is. The next record is the one that came after it. */
   load(saved: Saved): void;
 }
 
@@ -96,8 +96,8 @@ export class CheckpointSchedule {
 
 export interface CheckpointOptions extends Timing {
   readonly engine: string;
-  /** Resolves once the disks hold everything that is due. */
-  readonly fillDisks: () => Promise<void>;
+  /** What a disk holds, once everything that is due is stored. Null if there is no such disk. */
+  readonly imageOf: (disk: string) => Promise<DiskImage | null>;
   readonly onTaken: (at: Micros, checkpoint: Checkpoint) => void;
 }
 
@@ -133,10 +133,9 @@ export class Checkpoints {
 
   async #images(conductor: Conductor): Promise<Checkpoint['disks']> {
     const { id, generation } = this.#home.entry;
-    await this.#options.fillDisks();
     const images = conductor.generations().map(async ([node, life]) => {
-      const disk = await IdbDisk.openExisting(diskName(id, generation, node, life));
-      return disk === null ? [] : [[node, await disk.load().finally(() => disk.close())] as const];
+      const image = await this.#options.imageOf(diskName(id, generation, node, life));
+      return image === null ? [] : [[node, image] as const];
     });
     return (await Promise.all(images)).flat();
   }

@@ -7,7 +7,8 @@ import { unwrap, type IDBPDatabase } from 'idb';
 import { must } from '../../base/assert.ts';
 import { compareKeys } from '../../sim/key.ts';
 import type { DiskBackend } from '../../sim/host.ts';
-import type { DiskOp } from '../../tikv/node/node.ts';
+import { MemoryDisk } from '../../sim/memory-disk.ts';
+import type { DiskImage, DiskOp } from '../../tikv/node/node.ts';
 import type { Home } from './cluster-list.ts';
 import type { DatabaseWatch } from './database-watch.ts';
 import { FinalWrites } from './final-writes.ts';
@@ -26,9 +27,11 @@ interface Group {
 
 const GROUPS = 'groups';
 const relaxed = { durability: 'relaxed' } as const;
-/** Writes go to the disks when there are so many, or after so long. */
+/** Writes go to the disks when there are so many, or after a period without new ones. */
 const MANY = 20_000;
-const LATE_MS = 1000;
+const PERIOD_MS = 500;
+/** Under a steady load they wait for this many periods. By then, most have been overwritten or compacted away. */
+const PERIODS_MAX = 10;
 
 const open = ({ id, generation }: Home['entry'], create: boolean): Promise<IDBPDatabase | null> =>
   openStored(`loom/${id}/${generation}/log`, create, (fresh) => {
@@ -58,6 +61,8 @@ export class DiskLog {
   #database: Promise<IDBPDatabase> | null = null;
   /** The disks of nodes that run. */
   readonly #disks = new Map<string, IdbDisk>();
+  /** What those disks hold, with every write that is due. A disk gets its copy when a checkpoint first reads it. */
+  readonly #copies = new Map<string, MemoryDisk>();
   /** The next group. */
   #filling: Writes = new Map();
   /** In the log, but not on the disks yet; and the last group of these. */
@@ -80,8 +85,24 @@ export class DiskLog {
     this.#disks.set(disk.name, disk);
     return {
       load: () => disk.load(),
-      commit: (ops) => addTo(this.#filling, disk.name, ops),
+      commit: (ops) => {
+        addTo(this.#filling, disk.name, ops);
+        this.#copies.get(disk.name)?.commit(ops);
+      },
     };
+  }
+
+  /** What a disk holds, once everything that is due is stored. Null if there is no such disk. No node may run meanwhile. */
+  async imageOf(name: string): Promise<DiskImage | null> {
+    await this.settle();
+    const copy = this.#copies.get(name);
+    if (copy !== undefined) return copy.load();
+    if (this.#disks.has(name)) await this.drain();
+    const disk = await IdbDisk.openExisting(name);
+    if (disk === null) return null;
+    const image = await disk.load().finally(() => disk.close());
+    if (this.#disks.has(name)) this.#copies.set(name, new MemoryDisk(image));
+    return image;
   }
 
   /** The node's life is over, and the disk holds everything that was due. */
@@ -90,6 +111,7 @@ export class DiskLog {
       await this.fillDisks();
     } finally {
       this.#disks.delete(disk.name);
+      this.#copies.delete(disk.name);
       disk.close();
     }
   }
@@ -131,6 +153,11 @@ export class DiskLog {
     if (this.#filling.size === 0) return this.#writing;
     this.#next ??= this.#writeNext();
     return this.#next;
+  }
+
+  /** Resolves once the group that is being written is in the log. Null if there is none. */
+  get writing(): Promise<void> | null {
+    return this.#writing;
   }
 
   #writeNext(): Promise<void> {
@@ -193,14 +220,19 @@ export class DiskLog {
   }
 
   #drainInTime(): void {
-    const drain = (): void => {
-      this.#timer = null;
-      // The error surfaces when the cluster is closed.
-      this.drain().catch(() => undefined);
+    // An error surfaces when the cluster is closed.
+    const drain = (): void => void this.drain().catch(() => undefined);
+    const wait = (periods: number): void => {
+      const last = this.#last;
+      this.#timer ??= setTimeout(() => {
+        this.#timer = null;
+        if (this.#last === last || periods === 1) drain();
+        else wait(periods - 1);
+      }, PERIOD_MS);
     };
     const size = [...this.#logged.values()].reduce((sum, each) => sum + each.size, 0);
     if (size >= MANY) drain();
-    else this.#timer ??= setTimeout(drain, LATE_MS);
+    else wait(PERIODS_MAX);
   }
 
   /** Resolves once the disks hold everything that is in the log. */

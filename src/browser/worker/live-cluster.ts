@@ -33,8 +33,10 @@ export interface Surroundings {
   readonly locks: Locks;
   /** Makes a worker for a node; null: nodes run in this thread. */
   readonly spawn: (() => NodeThread) | null;
-  /** Nodes may run together in this thread (whereabouts.ts). */
+  /** Nodes may run together in this thread (host-placement.ts). */
   readonly mayGather: boolean;
+  /** A heavy load is running. */
+  readonly isHeavy?: () => boolean;
   /** Fingerprints of all sources, and of those whose state a checkpoint holds. */
   readonly build: string;
   readonly engine: string;
@@ -101,7 +103,7 @@ function checkpointsOf(
     every,
     wallMs,
     engine,
-    fillDisks: () => log.fillDisks(),
+    imageOf: (disk) => log.imageOf(disk),
     onTaken: (at, checkpoint) => savepoints.add(at, checkpoint),
   });
 }
@@ -149,9 +151,9 @@ export function live(
     isLost,
   });
   const settle = () => log.settle();
-  const { mayGather } = surroundings;
+  const { mayGather, isHeavy = () => false } = surroundings;
   const mayPart = surroundings.spawn !== null;
-  const placement = new HostPlacement({ hosts, log, mayGather, mayPart, wallMs });
+  const placement = new HostPlacement({ hosts, log, mayGather, mayPart, isHeavy, wallMs });
   const checkpoints = checkpointsOf(home, surroundings, { log, last: records });
   const ahead = new WriteAhead({
     session,

@@ -1,6 +1,7 @@
 // Everything that reads the journal in the conductor's thread. Each history that runs has its own.
 
 import type { LabCore } from '../../lab/lab-core.ts';
+import { keepWorld } from '../../projections/state/copy-on-write.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { JournalReaders } from '../storage/checkpoints.ts';
@@ -35,13 +36,20 @@ export class Readers implements JournalReaders<Known> {
     return judging.take(records, () => lab.journal.since(0));
   }
 
+  /** The world is most of it, and shares with other savepoints whatever has not changed between them. */
   save(): Known {
-    return { lab: this.lab.save(), underWay: this.underWay.save(), judging: this.judging.save() };
+    return {
+      lab: { ...this.lab.save(), world: keepWorld(this.lab.world) },
+      underWay: this.underWay.save(),
+      judging: structuredClone(this.judging.save()),
+    };
   }
 
   load(known: Known): void {
     this.lab.load(known.lab);
+    // From here on, the lab copies each part before it changes it.
+    keepWorld(this.lab.world);
     this.underWay.load(known.underWay);
-    this.judging.load(known.judging);
+    this.judging.load(structuredClone(known.judging));
   }
 }

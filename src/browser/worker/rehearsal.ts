@@ -51,7 +51,7 @@ function restore(cluster: Rehearser, live: Live, recording: Recording, instant: 
   const point = readers.savepoints.newest;
   const hosts = memoryHosts({ images: point?.disks ?? recording.base ?? [] });
   if (point !== null) {
-    readers.load(structuredClone(point.followers) as Known);
+    readers.load(point.followers as Known);
     readers.lab.journal.recall(live.lab.journal);
   } else if (recording.base !== undefined) readers.lab.begin(recording.base);
   const start = (hooks: Pick<ConductorOptions, 'onRecords' | 'betweenWindows'>) => {

@@ -3,6 +3,7 @@
 
 import { LabCore, type Linking } from '../../lab/lab-core.ts';
 import { misfitWords } from '../../projections/topics/commands/refusal-words.ts';
+import { isHeavy } from '../../projections/topics/traffic/loads.ts';
 import type { Rebased } from '../../sim/rebase.ts';
 import { ReplayRefused } from '../../sim/replay.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
@@ -247,6 +248,7 @@ export class RunningCluster {
       wallMs,
       spawn: this.spawn,
       mayGather: this.mayGather,
+      isHeavy: () => isHeavy(lab.world),
       savepoints,
       onRecords: (records) => {
         const violates = readers.take(records);

@@ -45,12 +45,11 @@ export class Savepoints {
     this.#near = rehearsed.#points.slice(-NEAR);
   }
 
-  /** Keeps a checkpoint. Its conductor and followers may still belong to the running cluster. */
+  /** Keeps a checkpoint. Its conductor may still belong to the running cluster. */
   add(at: Micros, { records, commands, disks, conductor, followers }: Omit<Savepoint, 'at'>): void {
     const points = this.#points;
     if (records <= (this.newest?.records ?? -1)) return;
-    const copies = { conductor: clonePlain(conductor), followers: structuredClone(followers) };
-    points.push({ at, records, commands, disks, ...copies });
+    points.push({ at, records, commands, disks, conductor: clonePlain(conductor), followers });
     const isFull = (): boolean =>
       points.length > MOST || points.reduce((sum, point) => sum + rowsOf(point), 0) > ROWS_MAX;
     while (points.length > 2 && isFull()) points.splice(this.#leastNeeded(), 1);
