@@ -248,6 +248,21 @@ test('many lost answers of one kind are one case', () => {
   expect(checkLinearizable(operationHistory(lines.join('\n'))).verdict).toBe('violated');
 });
 
+test('a full queue on one key is decided, and its one stale read is found', () => {
+  // Write i takes effect at 10 i + 320. Its reader waits in the same queue, or asks an idle follower.
+  const lines = Array.from({ length: 100 }, (_, i) => [
+    `c1 put ${i} ${10 * i} ${10 * i + 321}`,
+    `c2 get ${i} ${10 * i + (i % 2 === 0 ? 1 : 322)} ${10 * i + 323}`,
+  ]).flat();
+  expect(checkLinearizable(operationHistory(lines.join('\n'))).verdict).toBe('linearizable');
+  lines.push('c3 get 3 1004 1005');
+  expect(checkLinearizable(operationHistory(lines.join('\n')))).toMatchObject({
+    verdict: 'violated',
+    entry: { client: 'c3' },
+    possible: expect.not.arrayContaining(['3']) as string[],
+  });
+});
+
 describe('against trying all orders', () => {
   const value = fc.constantFrom('1', '2');
   const entry = (...statuses: OperationEntry['status'][]) =>

@@ -13,6 +13,7 @@ import { englishOf, phrase, type Phrase } from '../../base/phrase.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { finishSteps, type Steps } from '../../base/steps.ts';
 import { printable } from '../../base/printable.ts';
+import { Foresight } from './foresight.ts';
 import type { OperationEntry } from './operation-history.ts';
 import { RangeOperations } from './range-operations.ts';
 import {
@@ -100,10 +101,37 @@ interface Moment {
   readonly ends: boolean;
 }
 
-function* checkRegister(
+type Found = null | 'too-many' | { readonly op: RegisterOp; readonly possible: Value[] };
+
+/** A search with foresight decides quickly, but may give up before it reaches the answer that is to blame. */
+function* checkRegister(ops: readonly RegisterOp[], initial: readonly Value[]): Steps<Found> {
+  const decided = yield* searchOrders(ops, initial, Infinity);
+  if (decided === null || decided === 'too-many') return decided;
+  const blamed = yield* searchOrders(ops, initial, null);
+  return blamed === 'too-many' ? yield* bisect(ops, initial) : blamed;
+}
+
+/** Finds the first end that no order explains, as the nearest horizon at which the search fails. */
+function* bisect(ops: readonly RegisterOp[], initial: readonly Value[]): Steps<Found> {
+  let ends = ascending(ops.flatMap(({ end }) => end ?? []));
+  let first: Found = 'too-many';
+  while (ends.length > 0) {
+    const middle = ends.length >> 1;
+    const horizon = ends[middle]!;
+    const known = ops.filter(({ step, end }) => step.sets !== undefined || end! <= horizon);
+    const found = yield* searchOrders(known, initial, horizon);
+    first = found ?? first;
+    ends = found === null ? ends.slice(middle + 1) : ends.slice(0, middle);
+  }
+  return first;
+}
+
+/** With a horizon, the search looks ahead as far as that moment, and stops there. */
+function* searchOrders(
   ops: readonly RegisterOp[],
   initial: readonly Value[],
-): Steps<null | 'too-many' | { readonly op: RegisterOp; readonly possible: Value[] }> {
+  horizon: number | null,
+): Steps<Found> {
   const moments: Moment[] = [];
   for (const [op, { call, end }] of ops.entries()) {
     moments.push({ at: call, op, ends: false });
@@ -111,8 +139,9 @@ function* checkRegister(
   }
   // A call and an end at one moment overlap.
   moments.sort((a, b) => a.at - b.at || Number(a.ends) - Number(b.ends) || a.op - b.op);
-  const search = new Search(ops, initial);
-  for (const { op, ends } of moments) {
+  const search = new Search(ops, initial, horizon === null ? null : new Foresight(ops, horizon));
+  for (const { at, op, ends } of moments) {
+    if (horizon !== null && at > horizon) break;
     if (!ends) {
       search.begin(op);
       continue;
@@ -127,13 +156,15 @@ function* checkRegister(
 class Search {
   readonly #ops: readonly RegisterOp[];
   readonly #uses: ReadonlyMap<Value, number>;
+  readonly #foresight: Foresight | null;
   readonly #running = new Set<number>();
   #states = new Map<string, State>();
   /** The end that is looked at. */
   #now = 0;
 
-  constructor(ops: readonly RegisterOp[], initial: readonly Value[]) {
+  constructor(ops: readonly RegisterOp[], initial: readonly Value[], foresight: Foresight | null) {
     this.#ops = ops;
+    this.#foresight = foresight;
     this.#uses = lastUses(ops);
     for (const [i, value] of initial.entries()) this.#states.set(`${i}`, { value, done: [] });
   }
@@ -166,6 +197,7 @@ class Search {
         next.set(this.#keyOf(after), after);
         continue;
       }
+      if (this.#mustStay(state)) continue;
       for (const other of this.#running)
         if (this.#fits(state, other)) see(this.#place(state, other));
     }
@@ -215,6 +247,12 @@ class Search {
     return { value, done: reads.length === 0 ? done : ascending([...done, ...reads]) };
   }
 
+  /** A later operation needs the value, and nothing could bring it back. */
+  #mustStay({ value, done }: State): boolean {
+    if (this.#foresight?.isAwaited(value, this.#now) !== true) return false;
+    return [...this.#running].every((op) => this.#op(op).step.sets !== value || done.includes(op));
+  }
+
   /** May it take effect next, and is there any use in that? */
   #fits({ value, done }: State, op: number): boolean {
     const { step, end } = this.#op(op);
@@ -242,15 +280,18 @@ class Search {
     return false;
   }
 
-  /** Writes whose values nobody needs take effect just before another write hides them. */
+  /** Writes whose values nobody needs later take effect, with their readers, just before another write hides them. */
   #place({ value, done }: State, op: number): State {
     const { step } = this.#op(op);
-    const placed = [...done, op];
+    let placed = [...done, op];
     if (step.needs === undefined) {
       for (const other of this.#running) {
         const hidden = this.#op(other).step;
         if (hidden.needs !== undefined || hidden.sets === undefined || other === op) continue;
-        if (!done.includes(other) && !this.#isUsed(hidden.sets)) placed.push(other);
+        if (done.includes(other)) continue;
+        if (!this.#isUsed(hidden.sets)) placed.push(other);
+        else if (this.#foresight?.hasAllReaders(hidden.sets, this.#now) === true)
+          placed = [...this.#read({ value: hidden.sets, done: placed }).done, other];
       }
     }
     return { value: step.sets === undefined ? value : step.sets, done: ascending(placed) };

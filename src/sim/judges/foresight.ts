@@ -1,0 +1,35 @@
+// What the rest of an operation history says about a value. With that, the search for an order skips the orders that must
+// fail later, and those that differ only in writes whose readers are all under way.
+
+import type { RegisterOp, Value } from './register.ts';
+
+export class Foresight {
+  /** For each value, the last call that writes it, that may need it, and that certainly needs it before the horizon. */
+  readonly #lastWrite = new Map<Value, number>();
+  readonly #lastNeed = new Map<Value, number>();
+  readonly #lastCertainNeed = new Map<Value, number>();
+  readonly #swapped = new Set<Value>();
+
+  /** The operations are in the order of their calls. */
+  constructor(ops: readonly RegisterOp[], horizon: number) {
+    for (const { call, end, step } of ops) {
+      if (step.sets !== undefined) this.#lastWrite.set(step.sets, call);
+      if (step.needs === undefined) continue;
+      this.#lastNeed.set(step.needs, call);
+      if (step.sets !== undefined) this.#swapped.add(step.needs);
+      if (end !== null && end < horizon) this.#lastCertainNeed.set(step.needs, call);
+    }
+  }
+
+  /** Whether a later call finds this value, although no later call writes it. */
+  isAwaited(value: Value, now: number): boolean {
+    return (
+      (this.#lastCertainNeed.get(value) ?? now) > now && (this.#lastWrite.get(value) ?? now) <= now
+    );
+  }
+
+  /** Whether only reads need this value, and all of them have been called. */
+  hasAllReaders(value: Value, now: number): boolean {
+    return !this.#swapped.has(value) && (this.#lastNeed.get(value) ?? now) <= now;
+  }
+}
