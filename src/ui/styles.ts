@@ -55,7 +55,7 @@ import './panels/timeline/timeline.css';
 import './panels/timeline/writes.css';
 import './panels/timeline/timeline-phone.css';
 import './panels/timeline/timeline-txns.css';
-import './panels/timeline/curves/curves.css';
+import './panels/timeline/curves.css';
 import './screens/challenge/challenge.css';
 import './views/cluster/region-head.css';
 import './views/figures/kit/figure.css';

@@ -6,7 +6,7 @@ import { Loading } from '../../components/loading.tsx';
 import { typeScale, useSize } from '../../components/use-size.ts';
 
 // Untranslated: This is the name of an export.
-export const Curves = later(() => import('./curves/curves.tsx'), 'Curves');
+export const Curves = later(() => import('./curves.tsx'), 'Curves');
 
 interface Props {
   readonly phone: boolean;

@@ -1,18 +1,18 @@
 // Chooses one second of the curves, by pointer or by key. It shows that second's figures, and opens its slowest request.
 
 import { useRef, useState, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
-import { paragraph, t } from '../../../../language/translate.ts';
-import { traced } from '../../../../projections/explanations/why/traced.ts';
-import { duration } from '../../../../projections/state/format.ts';
-import type { TrafficSecond } from '../../../../projections/state/traffic.ts';
-import { openTrace } from '../../../actions/open-trace.ts';
-import { askedAt } from '../../../actions/why-answer.ts';
-import { useLive, type Live } from '../../../state/cluster/live.ts';
-import { showAnswer } from '../../../state/selection/viewer-store.ts';
-import { stepInRow } from '../step-in-row.ts';
-import { px } from '../timeline-layout.ts';
-import type { Place } from '../timeline-model.ts';
-import { SECOND } from '../../../../tikv/ids.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import { traced } from '../../../projections/explanations/why/traced.ts';
+import { duration } from '../../../projections/state/format.ts';
+import type { TrafficSecond } from '../../../projections/state/traffic.ts';
+import { openTrace } from '../../actions/open-trace.ts';
+import { askedAt } from '../../actions/why-answer.ts';
+import { useLive, type Live } from '../../state/cluster/live.ts';
+import { showAnswer } from '../../state/selection/viewer-store.ts';
+import { stepInRow } from './step-in-row.ts';
+import { px } from './timeline-layout.ts';
+import type { Place } from './timeline-model.ts';
+import { SECOND } from '../../../tikv/ids.ts';
 
 interface Props extends Place {
   readonly seconds: readonly TrafficSecond[];
@@ -45,7 +45,8 @@ export function SecondPicker({ seconds, layout, rows, onDrag }: Props): ReactNod
   const live = useLive();
   const [chosen, choose] = useState<number | null>(null);
   const pressedAt = useRef<number | null>(null);
-  const [first, last] = [seconds[0], seconds.at(-1)];
+  const [first] = seconds;
+  const last = seconds.at(-1);
   if (first === undefined || last === undefined) return null;
   const shown = seconds.find(({ second }) => second === chosen);
   const current = shown ?? last;
@@ -117,7 +118,8 @@ export function SecondPicker({ seconds, layout, rows, onDrag }: Props): ReactNod
 
 function Readout({ of, layout, rows }: Place & { readonly of: TrafficSecond }): ReactNode {
   const { lookBack } = useLive().source;
-  const [from, to] = [layout.x(of.second * SECOND), layout.x((of.second + 1) * SECOND)];
+  const from = layout.x(of.second * SECOND);
+  const to = layout.x((of.second + 1) * SECOND);
   const whole = layout.right + layout.rightMargin;
   const isLeft = from > whole / 2;
   const isKept = of.slowest !== null && of.second * SECOND >= lookBack.begins();

@@ -1,30 +1,30 @@
 // The timeline under a heavy load: requests done against those wanted, and their median time, second by second.
 
 import { memo, useMemo, type ReactNode } from 'react';
-import { textWidth } from '../../../../language/text-width.ts';
-import { t } from '../../../../language/translate.ts';
-import { duration } from '../../../../projections/state/format.ts';
-import type { TrafficSecond } from '../../../../projections/state/traffic.ts';
-import { SECOND } from '../../../../tikv/ids.ts';
-import { Patterns } from '../../../drawing/patterns.tsx';
-import { useIsPast, useLive, useLiveModel, useModel } from '../../../state/cluster/live.ts';
-import { useScene } from '../../../state/lesson/scene-store.ts';
-import { voiceAt } from '../../../state/lesson/scene-voice.ts';
-import { useWhyMarks } from '../../../state/selection/why-marks.ts';
-import { Gone, Now, Playhead, useNowMark } from '../playhead.tsx';
-import { AxisTicks, GrowingBand } from '../time-band.tsx';
-import { Labels } from '../timeline-commands.tsx';
-import { around, layoutTimeline, px, type TimelineLayout } from '../timeline-layout.ts';
+import { textWidth } from '../../../language/text-width.ts';
+import { t } from '../../../language/translate.ts';
+import { duration } from '../../../projections/state/format.ts';
+import type { TrafficSecond } from '../../../projections/state/traffic.ts';
+import { SECOND } from '../../../tikv/ids.ts';
+import { Patterns } from '../../drawing/patterns.tsx';
+import { useIsPast, useLive, useLiveModel, useModel } from '../../state/cluster/live.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { voiceAt } from '../../state/lesson/scene-voice.ts';
+import { useWhyMarks } from '../../state/selection/why-marks.ts';
+import { Gone, Now, Playhead, useNowMark } from './playhead.tsx';
+import { AxisTicks, GrowingBand } from './time-band.tsx';
+import { Labels } from './timeline-commands.tsx';
+import { around, layoutTimeline, px, type TimelineLayout } from './timeline-layout.ts';
 import {
   timelineModel,
   timelineSays,
   type PartProps,
   type TimelineModel,
-} from '../timeline-model.ts';
-import { TimelineScrub } from '../timeline-scrub.tsx';
-import type { TimelineViewProps } from '../timeline-view.tsx';
-import { useTimelineWindow } from '../use-window.ts';
-import { placeSteps, StepLeads, WhySteps } from '../why-steps.tsx';
+} from './timeline-model.ts';
+import { TimelineScrub } from './timeline-scrub.tsx';
+import type { TimelineViewProps } from './timeline-view.tsx';
+import { useTimelineWindow } from './use-window.ts';
+import { placeSteps, StepLeads, WhySteps } from './why-steps.tsx';
 import { curveLabels } from './curve-labels.ts';
 import {
   curvePaths,

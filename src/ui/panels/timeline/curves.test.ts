@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import type { TrafficSecond } from '../../../../projections/state/traffic.ts';
-import { newWorld, type World } from '../../../../projections/state/world.ts';
-import { labOf, runAll } from '../../../../testing/harness/drivers/lab-of.ts';
-import { timelineWindow } from '../../../state/selection/timeline-window.ts';
-import { layoutTimeline } from '../timeline-layout.ts';
-import { timelineModel } from '../timeline-model.ts';
-import { hasCurves } from '../use-curves.ts';
+import type { TrafficSecond } from '../../../projections/state/traffic.ts';
+import { newWorld, type World } from '../../../projections/state/world.ts';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { timelineWindow } from '../../state/selection/timeline-window.ts';
+import { layoutTimeline } from './timeline-layout.ts';
+import { timelineModel } from './timeline-model.ts';
+import { hasCurves } from './use-curves.ts';
 import { curveLabels } from './curve-labels.ts';
 import { curvePaths, curveRows, curvesSpan, secondBefore } from './curves-model.ts';
 

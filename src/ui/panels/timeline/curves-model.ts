@@ -1,10 +1,10 @@
 // What a load's curves show: their stretch of time, their paths, and the figures of one second. Pure.
 
-import type { TrafficSecond } from '../../../../projections/state/traffic.ts';
-import type { World } from '../../../../projections/state/world.ts';
-import { SECOND, type Micros } from '../../../../tikv/ids.ts';
-import { timelineWindow, type TimelineWindow } from '../../../state/selection/timeline-window.ts';
-import type { Rows, TimelineLayout } from '../timeline-layout.ts';
+import type { TrafficSecond } from '../../../projections/state/traffic.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { SECOND, type Micros } from '../../../tikv/ids.ts';
+import { timelineWindow, type TimelineWindow } from '../../state/selection/timeline-window.ts';
+import type { Rows, TimelineLayout } from './timeline-layout.ts';
 
 const MINUTE: Micros = 60 * SECOND;
 
@@ -38,7 +38,8 @@ export interface CurveRows extends Rows {
 
 export function curveRows(height: number): CurveRows {
   const hasAxis = height >= 150;
-  const [top, foot] = [25, height - (hasAxis ? 22 : 6)];
+  const top = 25;
+  const foot = height - (hasAxis ? 22 : 6);
   const middle = Math.round(top + (foot - top) * 0.52);
   return {
     marks: 12,

@@ -1,13 +1,13 @@
 // The labels above the curves. A change of traffic says only what changed, and stores that join together share a label. Pure.
 
-import { t } from '../../../../language/translate.ts';
-import { series } from '../../../../projections/state/format.ts';
-import type { World } from '../../../../projections/state/world.ts';
-import type { Command } from '../../../../sim/command.ts';
-import type { Load } from '../../../../tikv/client/load.ts';
-import { trafficOptions } from '../../../../tikv/client/traffic.ts';
-import type { CommandModel } from '../timeline-model.ts';
-import { SECOND } from '../../../../tikv/ids.ts';
+import { t } from '../../../language/translate.ts';
+import { series } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { Command } from '../../../sim/command.ts';
+import type { Load } from '../../../tikv/client/load.ts';
+import { trafficOptions } from '../../../tikv/client/traffic.ts';
+import type { CommandModel } from './timeline-model.ts';
+import { SECOND } from '../../../tikv/ids.ts';
 
 export function curveLabels(
   { timeline }: World,
@@ -38,8 +38,8 @@ const trafficIn = (command?: Command): Load | null =>
   command?.type === 'load' && command.load.kind === 'traffic' ? command.load : null;
 
 function changeWords(load: Load, before: Load): string {
-  const [old, now] = [trafficOptions(before), trafficOptions(load)];
-  const { reads, keys, path } = now;
+  const old = trafficOptions(before);
+  const { reads, keys, path } = trafficOptions(load);
   const changes = [
     reads !== old.reads &&
       t('{reads, plural, =0 {writes} =100 {reads} other {#% reads}}', { reads }),
