@@ -79,3 +79,10 @@ test('naps of any length keep the speed, and do not count as falling behind', as
   }
   expect([reached, clock.behind]).toEqual([36_000, 1]);
 });
+
+test('an engine that makes up for its late answers is not behind', () => {
+  const { clock } = setUp();
+  for (let frame = 0; frame <= 40; frame++)
+    clock.frame(frame * 160, (frame - (frame % 2)) * 40_000, settings, 320);
+  expect(clock.behind).toBe(1);
+});

@@ -77,14 +77,13 @@ export interface Lag {
 }
 
 export const NO_LAG: Lag = { asked: 0, reached: 0 };
-/** Older frames count less, so the average covers about the last second. */
+/** Older frames count less, so the average covers about the last 60 of them. */
 const FADING = 59 / 60;
 
 export function noteLag(lag: Lag, asked: Micros, reached: Micros): Lag {
-  return {
-    asked: lag.asked * FADING + asked,
-    reached: lag.reached * FADING + Math.min(reached, asked),
-  };
+  const total = lag.asked * FADING + asked;
+  // An engine can make up for a late answer, but it gets no credit in advance.
+  return { asked: total, reached: Math.min(lag.reached * FADING + reached, total) };
 }
 
 /** How many times slower than asked time passes: 1 where the engine keeps up, else in steps of a half. */

@@ -129,7 +129,8 @@ export function startFrames(session: Session, world: WorldSource): () => void {
   const stride = (): void => {
     if (!mayStride()) return wake();
     cancelStride = wallClock.after(STRIDE_MS, stride);
-    ask(wallClock.now(), STRIDE_MS);
+    // An engine that was busy for one stride makes up for it in the next.
+    ask(wallClock.now(), 2 * STRIDE_MS);
   };
   const ask = (wallMs: number, nap: number): void => {
     askedAt = wallMs;
