@@ -80,7 +80,7 @@ test('40 Regions fit every size with every panel and in every view', async ({ pa
   ).toEqual([]);
 });
 
-test('the calm workbench has its six actions and at most 36 other controls, and the picture has half of the screen', async ({
+test('the calm workbench has its seven actions and at most 36 other controls, and the picture has half of the screen', async ({
   page,
 }) => {
   await openBench(page, 3, SLOW_WRITE);
@@ -102,4 +102,12 @@ test('the calm workbench has its six actions and at most 36 other controls, and 
   expect((width * height) / (1440 * 900)).toBeGreaterThanOrEqual(0.5);
   await nodeOf(page, 's3').click();
   await expect(thingBar(page).getByRole('button')).toHaveCount(6);
+  await page.keyboard.press('Escape');
+  await page.setViewportSize(SIZES[5]);
+  await settled(page);
+  await expect(sidePanel(page).getByRole('button', { name: /^Bring S/ })).toBeInViewport();
+  await page.setViewportSize(SIZES[1]);
+  await page.getByRole('button', { name: 'Why so slow?' }).click();
+  await page.locator('.why-step').last().dispatchEvent('click');
+  await expect(page.locator('.why-step').last()).toBeInViewport({ ratio: 1 });
 });

@@ -1,4 +1,4 @@
-// The first screen's four acts with real workers and disks, and the workbench's six actions.
+// The first screen's four acts with real workers and disks, and the workbench's one-click actions.
 
 import { noticeBar, story } from './support/bench.ts';
 import { axeFindings } from './support/screen-page.ts';

@@ -1,4 +1,4 @@
-// The console line for the page's six actions. The recording gets the ordinary commands that it chooses.
+// The console line for the page's one-click actions. The recording gets the ordinary commands that it chooses.
 
 import { t } from '../../language/translate.ts';
 import { STAGED, type Wish } from '../../projections/explanations/actions/offer.ts';
@@ -58,7 +58,7 @@ export const TRY: Verb = {
     'try write [--restart] | try split [KEY] | try split REGION | try move [AMOUNT FROM TO] | try conflict | try kill | try store | try prepare | try load | try zone NODE ZONE | try tie|cut|abandon|reader|snapshot|divide|grow | try put|get|read|delete|scan|cas|begin|lock …',
   what: () =>
     t(
-      'Does what one of the workbench’s six buttons does: it chooses the arguments, and first sets up the keys and clients that it needs. With --restart, stores that are down come back first. prepare only makes the page’s sample keys transactional, and load is Write many keys. tie, cut, abandon, reader and snapshot are the steps that the headline offers. Under traffic it also offers divide, which splits the raw keys into six Regions, and grow, which adds three stores. Before put, get or another request, try does what a client’s form does: it treats each key as the kind that it is. A stale read first switches resolved-ts on. zone puts a node in a zone, and gives a new zone its latencies.',
+      'Does what one of the workbench’s first six buttons does: it chooses the arguments, and first sets up the keys and clients that it needs. With --restart, stores that are down come back first. prepare only makes the page’s sample keys transactional, and load is Write many keys. tie, cut, abandon, reader and snapshot are the steps that the headline offers. Under traffic it also offers divide, which splits the raw keys into six Regions, and grow, which adds three stores. Before put, get or another request, try does what a client’s form does: it treats each key as the kind that it is. A stale read first switches resolved-ts on. zone puts a node in a zone, and gives a new zone its latencies.',
     ),
   example: 'try write',
   read: (args, client) => ({ type: 'try', wish: readWish(args, client) }),

@@ -206,7 +206,12 @@ function questionOf({ ending }: WriteBar): string {
 const labelOf = (bar: WriteBar, phone: boolean): string => (phone ? t('Why?') : questionOf(bar));
 
 /** The question stands in the gap that is nearest to its bar. In a row without any gap, it covers other bars before its own. */
-function placeQuestion(bar: WriteBar, placer: Placer, row: Box, { layout, phone }: RowProps): Box {
+export function placeQuestion(
+  bar: WriteBar,
+  placer: Placer,
+  row: Box,
+  { layout, phone }: Pick<RowProps, 'layout' | 'phone'>,
+): Box {
   const size = { width: textWidth(labelOf(bar, phone), 13, true) + 26, height: 1 };
   const own = boxOf(bar, layout);
   const { x, y } = centreOf(own);
