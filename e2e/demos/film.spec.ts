@@ -55,7 +55,7 @@ const DRAWN: Partial<Record<Picture, string>> = {
   freshness: '[data-figure=freshness] [data-lane]',
   zones: '.cluster-picture',
   stores: '.cluster-picture [data-amount]',
-  load: '.cluster-picture [data-amount=load]',
+  load: '.cluster-picture [data-rate]',
   reads: '[data-figure=logs] [data-ref="mark:data"]',
   cluster: '.cluster-picture',
   regions: '.cluster-picture',

@@ -13,6 +13,7 @@ const EMBED_NEEDS = {
   figures: /\/ui\/views\/figures\/.*\.tsx$/,
   keys: /\/ui\/views\/keys\/.*\.tsx$/,
   inside: /\/inside-view\.tsx$/,
+  traffic: /\/traffic-parts\.ts$/,
   recovery: /\/recovery-(?:words|forecast)\.ts$/,
   link: /\/scene-link\.ts$/,
 };

@@ -44,6 +44,7 @@ import './views/cluster/cluster.css';
 import './views/cluster/detached.css';
 import './views/cluster/replica.css';
 import './views/cluster/topics.css';
+import './views/cluster/traffic/traffic.css';
 import './screens/workbench/bench.css';
 import './app/palette/palette.css';
 import './panels/job-frame/job.css';

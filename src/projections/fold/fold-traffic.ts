@@ -19,6 +19,7 @@ import {
   type TrafficSecond,
 } from '../state/traffic.ts';
 import type { World } from '../state/world.ts';
+import { trafficLoad } from '../topics/traffic/loads.ts';
 import { foldVerdict } from './fold-verdict.ts';
 
 type EventOf<Type> = Extract<LoomEvent, { readonly type: Type }>;
@@ -85,7 +86,9 @@ export function foldDemand(world: World, at: Micros): void {
   let rate = 0;
   for (const { load } of Object.values(world.clients))
     if (load !== null && load.load.space !== 'txn') rate += load.load.rate;
-  own(world, world, 'traffic').demand = { rate, countedTo: at };
+  const traffic = own(world, world, 'traffic');
+  traffic.demand = { rate, countedTo: at };
+  traffic.lastLoad = trafficLoad(world) ?? traffic.lastLoad;
 }
 
 export function foldQueue(world: World, at: Micros, store: NodeId, length: number): void {

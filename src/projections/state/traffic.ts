@@ -1,5 +1,6 @@
 // Each second's requests, times, queues and processor use. The counts outlast the records that they come from.
 
+import type { Load } from '../../tikv/client/load.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 
 export interface Traffic {
@@ -13,6 +14,8 @@ export interface Traffic {
   readonly queues: Readonly<Record<NodeId, Queue>>;
   /** How many operations a second the loads want now, and up to when `current` has counted them. */
   readonly demand: { readonly rate: number; readonly countedTo: Micros };
+  /** The `load traffic` that runs, or else the one that ran last. */
+  readonly lastLoad: { readonly client: NodeId; readonly load: Load } | null;
 }
 
 export const SECONDS_KEPT = 3600;
@@ -83,4 +86,5 @@ export const newTraffic = (second = 0): Traffic => ({
   current: newCounts(second),
   queues: {},
   demand: { rate: 0, countedTo: 0 },
+  lastLoad: null,
 });

@@ -75,6 +75,8 @@ export interface Card extends Bounds {
   readonly instead: string;
   /** A topic without tiles shows this instead. */
   readonly amount?: Remark;
+  /** Under traffic, it shows the first of these wordings that fits. */
+  readonly rates?: readonly string[];
   /** How much of a snapshot has arrived, from 0 to 1. */
   readonly received: number | null;
   /** This leader's snapshot has arrived, and is being installed. */

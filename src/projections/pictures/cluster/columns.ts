@@ -8,7 +8,7 @@ import { mishapWords } from '../../topics/network/link-words.ts';
 import type { LinkState, NodeStatus } from '../../state/cluster.ts';
 import { duration, nameIn, namesIn, series } from '../../state/format.ts';
 import { linkKey, newLink, type World } from '../../state/world.ts';
-import type { StoreRemark, Tone } from './parts.ts';
+import type { Remark, StoreRemark, Tone } from './parts.ts';
 import { storeRemark } from './remarks.ts';
 import { replicasOn } from './rows.ts';
 
@@ -17,6 +17,8 @@ export interface StoreHead {
   readonly status: NodeStatus;
   readonly remark: StoreRemark | null;
   readonly replicas: number;
+  /** Under traffic, a store without a remark has the first of these that fits. */
+  readonly work?: readonly Remark[];
 }
 
 export interface StoreGroup {

@@ -81,16 +81,7 @@ export type RegionRemark = Remark<
 >;
 
 export type StoreRemark = Remark<
-  | 'down'
-  | 'destroyed'
-  | 'paused'
-  | 'disk'
-  | 'lying'
-  | 'clock'
-  | 'cut-off'
-  | 'retiring'
-  | 'evicted'
-  | 'load'
+  'down' | 'destroyed' | 'paused' | 'disk' | 'lying' | 'clock' | 'cut-off' | 'retiring' | 'evicted'
 >;
 
 /** PD moves a Region's replica from one store to another. */

@@ -11,12 +11,14 @@ import type { ClientCard, Move, PdCard, RegionRemark, Remark } from './parts.ts'
 import { regionRemarks } from './remarks.ts';
 import { lockedRegions } from './replica-keys.ts';
 import { tableOf, type Row } from './rows.ts';
+import type { TrafficPicture } from './traffic-picture.ts';
 import type { TopicName } from '../views/view-row.ts';
 
 export interface Overview extends Columns {
   /** It is about the whole cluster, about one Region of several, or about the only Region. */
   readonly scope: 'cluster' | 'one-region' | 'only-region';
   readonly topic?: TopicName;
+  readonly traffic?: TrafficPicture;
   /** These stores get narrower columns than the rest. */
   readonly minor?: readonly NodeId[];
   readonly clients: readonly ClientCard[];

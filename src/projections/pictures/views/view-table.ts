@@ -136,7 +136,16 @@ export const VIEWS = {
         topic: 'stores',
         about: () => t('replicas without their keys'),
       },
-      load: { ...WITH_TOPIC, topic: 'load', about: () => t('the load on each store') },
+      load: {
+        ...WITH_TOPIC,
+        topic: 'load',
+        about: () => t('the load on each store'),
+        marks: {
+          queue: () => t('the longest queues'),
+          busy: () => t('how busy each store is'),
+          rate: () => t('the replicas that serve requests'),
+        },
+      },
       transactions: {
         namedIn: 'demos',
         about: () => t('the same as `cluster`'),

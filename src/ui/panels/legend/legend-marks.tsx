@@ -142,6 +142,21 @@ const regions = (): Mark[] => [
     t('Regions that are not open: bold where a store leads'),
     both(line('M1 5H31M1 17H31', 'var(--line2)', 4), line('M1 11H31', 'var(--inv)', 4)),
   ),
+  mark(
+    'rate-stripe',
+    t('A replica in a closed row, with the requests that it serves in green'),
+    both(line(LINK, 'var(--inv)', 6), line('M1 11H15', 'var(--commit)', 6)),
+  ),
+  mark(
+    'queue',
+    t('A request in a store’s queue'),
+    <circle cx="16" cy="11" r="5" fill="var(--replication)" />,
+  ),
+  mark(
+    'busy',
+    t('A store’s processor in the last second: serving, then copying'),
+    both(line('M1 11H27', 'var(--line2)', 10), line('M1 11H15', 'var(--inv)', 10)),
+  ),
   mark('heat', t('A hot Region'), box('var(--fault-soft)')),
   mark(
     'lock',

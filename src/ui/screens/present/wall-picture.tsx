@@ -19,6 +19,7 @@ import { useLessonOptions } from '../../views/cluster/use-lesson-options.ts';
 import { useTopicOptions } from '../../views/cluster/use-topic-options.ts';
 import { placeOnWall } from './wall-scale.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
+import { useTraffic } from '../../views/cluster/use-traffic.ts';
 import { castOf } from '../../../projections/pictures/cluster/cast.ts';
 
 interface Props {
@@ -45,23 +46,27 @@ export function WallPicture({ wall, accounts, isBrief, children }: Props): React
     cast: useModel(castOf),
     detail: hasMany ? 'usual' : 'plain',
     keys,
+    canSteer: true,
     favorsLeaders: keys.length > 0,
     ...useLessonOptions(),
     ...useTopicOptions(),
   };
   const options = withPointed(own, pointed);
-  const { region, cast, topic } = options;
+  const { region, cast } = options;
+  const traffic = useTraffic(options);
+  const { topic } = traffic ?? options;
   // The rows of the first split need their smaller scale at once, or a key would lose its tile.
   const { box, scale, isAcross } = usePacedModel(
-    hasMany,
+    hasMany || traffic !== null,
     (world, now) =>
       placeOnWall(
         overviewOn(topic, world, overviewOf(world, now, region, cast)),
         options,
         { ...wall, foot },
         isBrief,
+        traffic,
       ),
-    [region, cast, topic, options.detail, options.keys, wall, foot, isBrief],
+    [region, cast, topic, options.detail, options.keys, options.canSteer, wall, foot, isBrief],
   );
   const { x, y, width, height } = box;
   const style = {

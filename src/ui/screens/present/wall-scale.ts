@@ -9,6 +9,7 @@ import type { Box } from '../../drawing/geometry.ts';
 import { planColumns, rowsThatFit } from '../../views/cluster/layout/columns-layout.ts';
 import { planRing } from '../../views/cluster/layout/ring-layout.ts';
 import type { PictureOptions } from '../../views/cluster/picture-options.ts';
+import type { TrafficParts } from '../../views/cluster/use-traffic.ts';
 
 const PICTURE_TYPE = 14;
 /** There are few sizes, so that the picture seldom changes its own. The large ones need cards of some width. */
@@ -34,6 +35,7 @@ export function placeOnWall(
   options: PictureOptions,
   wall: Size & { readonly foot?: number },
   isBrief: boolean,
+  traffic: TrafficParts | null = null,
 ): WallPlace {
   const overview = options.favorsLeaders ? favoringLeaders(usual) : usual;
   const unit = unitOf(wall);
@@ -42,7 +44,28 @@ export function placeOnWall(
   const isAcross = isBrief && options.detail === 'plain' && ring?.stores.length === 3 && !ring.tear;
   const { x, width } = isAcross ? ACROSS : BESIDE_WORDS;
   const box = { x: x + (wall.width / unit - 1280) / 2, y: 12, width, height };
-  return { box, scale: scaleOf(overview, options, box), isAcross };
+  return {
+    box,
+    scale: traffic
+      ? trafficScale(traffic, overview, options, box)
+      : scaleOf(overview, options, box),
+    isAcross,
+  };
+}
+
+/** Every row needs its rates, and every card its role beside them. */
+function trafficScale(
+  traffic: TrafficParts,
+  overview: Overview,
+  { canSteer }: PictureOptions,
+  wall: Size,
+): number {
+  const fits = (scale: number): boolean => {
+    const room = { width: wall.width / scale, height: wall.height / scale, canSteer };
+    const { gutter, card } = traffic.planTraffic(overview, room, [], []);
+    return gutter > 0 && card.width >= 100 && traffic.rowsThatFit(overview, room, 0) > 0;
+  };
+  return SIZES.map(({ type }) => type / PICTURE_TYPE).find(fits) ?? 1;
 }
 
 /** Nobody scrolls a wall, so a crowded picture gets smaller type instead. */

@@ -9,6 +9,7 @@ import { capital } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { regionShown } from '../../state/cluster/readings.ts';
+import { needsColumns } from '../../state/view/use-view.ts';
 import { DetachedPicture } from '../../views/cluster/detached-picture.tsx';
 import { tileIds } from '../../views/cluster/layout/glide.ts';
 import { idOf } from '../../views/cluster/layout/layout.ts';
@@ -58,7 +59,7 @@ export function HistoryPicture(props: Props): ReactNode {
       <DetachedPicture
         world={world}
         at={props.at}
-        region={hasManyRegions(world) ? null : regionShown(world, null)}
+        region={needsColumns(world) ? null : regionShown(world, null)}
         cast={props.cast}
         detail="plain"
         keys={keys}

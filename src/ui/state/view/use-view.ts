@@ -4,6 +4,7 @@ import { useMemo } from 'react';
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { hasManyRegions } from '../../../projections/topics/cluster/questions.ts';
+import { showsTraffic } from '../../../projections/pictures/cluster/traffic/shown.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import {
@@ -34,6 +35,11 @@ export function useManyRegions(): boolean {
   const isCalm = hasManyRegions(useShown().world);
   return usePacedModel(isCalm, hasManyRegions, []);
 }
+
+export const needsColumns = (world: World): boolean => hasManyRegions(world) || showsTraffic(world);
+
+export const useNeedsColumns = (): boolean =>
+  usePacedModel(needsColumns(useShown().world), needsColumns, []);
 
 const NONE: readonly Bytes[] = [];
 
@@ -66,6 +72,7 @@ interface ViewFacts {
   readonly picture: Picture | null;
   /** The workbench is open beside a lesson. */
   readonly tools: boolean;
+  /** Several Regions or traffic need the whole cluster. */
   readonly many: boolean;
   readonly calls: boolean;
   readonly isBank: boolean;
@@ -96,7 +103,7 @@ export function useView(): ViewName {
     scene: useScene((state) => state.scene),
     picture: useScene(pictureShown),
     tools: useRoute((route) => route.tools === true),
-    many: useManyRegions(),
+    many: useNeedsColumns(),
     calls: useHasCalls(),
     isBank: pinned.length > 0,
   });
@@ -108,7 +115,7 @@ const factsNow = (live: Live): ViewFacts => ({
   scene: useScene.getState().scene,
   picture: pictureShown(useScene.getState()),
   tools: routeNow().tools === true,
-  many: hasManyRegions(live.source.world),
+  many: needsColumns(live.source.world),
   calls: hasCalls(live),
   isBank: pinsNow().length > 0,
 });

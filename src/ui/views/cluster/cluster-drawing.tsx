@@ -26,28 +26,31 @@ import { useCosts } from './use-costs.ts';
 import { pointIn, useDrag } from './use-drag.ts';
 import { extrasNow, useExtras } from './use-extras.ts';
 import { toolsNow, useTools, withTools } from './use-tools.ts';
+import type { TrafficParts } from './use-traffic.ts';
 import { useGlide, type Frame } from './use-glide.ts';
 
 interface Props extends Omit<Drawn, 'routes'> {
   readonly setting: string;
   readonly pointedAt: readonly RegionId[];
   readonly options: PictureOptions;
+  readonly traffic: TrafficParts | null;
+  readonly isBusy: boolean;
 }
 
 export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactNode {
-  const { overview, rows, options } = props;
+  const { overview, rows, options, traffic, isBusy } = props;
   const hasNumbers = options.detail === 'numbers';
   const live = useLive();
   const detached = useDetached();
   const extras = useExtras();
   const tools = useTools();
-  const frame = useGlide(props.layout, props.setting, options.placing);
+  const frame = useGlide(props.layout, props.setting, isBusy, options.placing);
   const { layout } = frame;
   const { plan, cards } = layout;
   const routes = useMemo(() => routesOf(layout, rows), [layout, rows]);
   const drawn = { overview, rows, layout, routes };
   const step = useShownStep((shown) => shown.step);
-  const lines = linesOf(drawn, step, options.arrows, extras).filter(
+  const lines = (traffic?.trafficLines ?? linesOf)(drawn, step, options.arrows, extras).filter(
     ({ mark }) => mark !== 'thread' || options.hasMessages !== false,
   );
   const tags = options.tagsOf?.(cards) ?? options.tags;
@@ -61,6 +64,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
   const transactions = [...tiles.map(({ lock }) => lock), ...overview.clients];
   const look = {
     hasNumbers,
+    hasTimer: !isBusy,
     hasLogMarks: options.hasLogMarks !== false,
     namesOwners: new Set(transactions.flatMap((it) => it?.startTs ?? [])).size > 1,
     selectedKey: selection?.type === 'key' ? boundOfKey(selection) : null,
@@ -89,19 +93,25 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
         <extras.Stripes {...drawn} remarks={remarks} />
       )}
       {extras && <extras.MoveEnds {...drawn} />}
-      {extras && <extras.Actors {...drawn} />}
+      {traffic ? (
+        <traffic.TrafficActors {...drawn} canSteer={options.canSteer === true} />
+      ) : (
+        extras && <extras.Actors {...drawn} />
+      )}
+      {traffic && <traffic.StoreLoads {...drawn} />}
       <Passing {...frame} />
       <TopicFaces value={extras}>
         <ReplicaTable
           {...drawn}
           look={look}
+          traffic={traffic}
           remarks={remarks}
           costs={costs.stores}
           outlined={frame.outlined}
         />
       </TopicFaces>
       <LineLayer lines={lines}>
-        {options.hasMessages !== false && (
+        {options.hasMessages !== false && !isBusy && (
           <MessageLayer
             {...drawn}
             lines={lines}

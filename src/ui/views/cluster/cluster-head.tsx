@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
+import { showsTraffic } from '../../../projections/pictures/cluster/traffic/shown.ts';
 import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { unfocusAction } from '../../actions/table/picture-actions.ts';
@@ -22,8 +23,9 @@ export function ClusterHead({ phone, isInCorner }: Props): ReactNode {
   const count = useModel(countRegions);
   const focus = useViewer((viewer) => viewer.region);
   const unfocus = focus === null ? null : unfocusAction(focus);
-  // Beside a lesson's words, a phone needs the title's height for the picture.
-  if (useInScene() && phone && unfocus === null) return null;
+  const hasTraffic = useModel(showsTraffic);
+  // Beside a lesson's words and under traffic, a phone needs the title's height for the picture.
+  if ((useInScene() || hasTraffic) && phone && unfocus === null) return null;
   return (
     <PictureHead
       isInCorner={isInCorner}

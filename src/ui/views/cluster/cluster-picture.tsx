@@ -21,6 +21,7 @@ import type { PictureOptions } from './picture-options.ts';
 import { useAttention, useOpenRows } from './use-attention.ts';
 import { useExtras } from './use-extras.ts';
 import { useTools } from './use-tools.ts';
+import { useIsBusy, useTraffic } from './use-traffic.ts';
 import { useTableKeys } from './use-table-keys.ts';
 
 /** Beyond this many Regions, the cards follow at the panels' pace instead of in every frame. */
@@ -35,10 +36,14 @@ const IN_ROWS = '.replica-card, .row-name';
 export const ClusterPicture = memo(function ClusterPicture(
   props: PictureOptions & Size,
 ): ReactNode {
-  const { width, height, region, cast, topic, favorsLeaders, hasCorner, detail = 'usual' } = props;
+  const { width, height, region, cast, favorsLeaders, hasCorner, canSteer } = props;
+  const traffic = useTraffic(props);
+  const { topic } = traffic ?? props;
+  const detail = (traffic ? undefined : props.detail) ?? 'usual';
+  const isBusy = useIsBusy();
   const element = useRef<HTMLDivElement>(null);
   const { source } = useLive();
-  const isCalm = useModel(isLarge);
+  const isCalm = useModel(isLarge) || isBusy;
   const extras = useExtras();
   const tools = useTools();
   const whole = usePacedModel(
@@ -79,10 +84,16 @@ export const ClusterPicture = memo(function ClusterPicture(
   const hasWords = topic?.name === 'stores' && !isNarrow(width) && height >= 180 + 20 * rows.length;
   const prefersStripes = hasWords && rows.length > 2 * MOST_BESIDE_TAUGHT;
   const spreadZones = extras?.spreadZones;
-  const room = Math.min(
-    rowsThatFit(overview, { width, height, spreadZones, hasCorner }),
-    isFocused || prefersStripes ? new Set(chosen).size : Infinity,
+  const size = useMemo(
+    () => ({ width, height, detail, spreadZones, hasCorner, canSteer }),
+    [width, height, detail, spreadZones, hasCorner, canSteer],
   );
+  const room =
+    traffic?.rowsThatFit(overview, size, new Set(chosen).size) ??
+    Math.min(
+      rowsThatFit(overview, size),
+      isFocused || prefersStripes ? new Set(chosen).size : Infinity,
+    );
   const open = useOpenRows({
     rows: inSight.map(({ startKey }) => startKey),
     room,
@@ -91,13 +102,13 @@ export const ClusterPicture = memo(function ClusterPicture(
     isHeld: isPointedAt || keys.row !== null,
   });
   const plan = useMemo(() => {
-    const size = { width, height, detail, spreadZones, hasCorner };
     const shown = overview.rows.filter(
       (row, i) => (i >= from && i < to) || open.includes(row.startKey),
     );
+    if (traffic) return traffic.planTraffic(overview, size, shown, open);
     const ring = isAboutRequests(overview) ? null : planRing(overview, size);
     return ring ?? planColumns(overview, size, shown, open);
-  }, [overview, width, height, detail, spreadZones, hasCorner, open, from, to]);
+  }, [overview, size, traffic, open, from, to]);
   const shared = sharedRoom(plan);
   const fitting = Math.max(shared.tiles, props.leastTiles ?? 0);
   const tiles = Math.min(fitting, (props.isExcerpt && props.keys?.length) || Infinity);
@@ -106,6 +117,7 @@ export const ClusterPicture = memo(function ClusterPicture(
   const options = {
     ...shared,
     tiles,
+    ...(traffic && { tiles: 0, cells: 0 }),
     marksNews,
     hidesDoom,
     isBare,
@@ -151,6 +163,8 @@ export const ClusterPicture = memo(function ClusterPicture(
           setting={`${width} ${height} ${source.history} ${to - from < rows.length && from}`}
           pointedAt={attention.regions}
           options={props}
+          traffic={traffic}
+          isBusy={isBusy}
         />
       </div>
     </>

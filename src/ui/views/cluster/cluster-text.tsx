@@ -20,6 +20,9 @@ import {
 import { tileLine } from '../../../projections/pictures/cluster/tile-words.ts';
 import { topicOf } from '../../../projections/pictures/cluster/topics/all.ts';
 import { overviewOn, rowsOn } from '../../../projections/pictures/cluster/topics/topic.ts';
+import { showsTraffic } from '../../../projections/pictures/cluster/traffic/shown.ts';
+import { TRAFFIC } from '../../../projections/pictures/cluster/traffic/traffic-topic.ts';
+import { trafficText } from '../../../projections/pictures/cluster/traffic/traffic-words.ts';
 import { nodeName, series } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { named } from '../../../projections/pictures/views/names.ts';
@@ -32,13 +35,16 @@ const KEYS = 4;
 const ENTRIES = 3;
 
 export function ClusterText({ question: { world, picture }, scene }: TextProps): ReactNode {
-  const topic = topicOf(picture);
+  const asked = topicOf(picture);
+  const isWhole = named(picture).view === 'weave' && !named(picture).pins;
+  const hasRates = asked ? asked.name === 'load' : isWhole && showsTraffic(world);
+  const topic = hasRates ? TRAFFIC : asked;
   const chosen =
     topic?.keys?.(world) ?? scene.cluster.accounts.map((key) => boundOf('txn', bytesOf(key)));
   const isAboutRaft =
     !topic && !named(picture).isPlain && chosen.length === 0 && !hasManyRegions(world);
   const overview = overviewOn(topic, world, overviewOf(world, world.at, null, 'clients'));
-  const tiles = overview.rows.length > MOST_WITH_KEYS ? chosen.length : KEYS;
+  const tiles = hasRates ? 0 : overview.rows.length > MOST_WITH_KEYS ? chosen.length : KEYS;
   const usual = openRowsOf(world, world.at, {
     open: overview.rows.map(({ startKey }) => startKey),
     tiles,
@@ -79,6 +85,7 @@ export function ClusterText({ question: { world, picture }, scene }: TextProps):
         </tbody>
       </table>
       {hasDashes && <p>{t('A store does not know yet whether a dashed entry is committed.')}</p>}
+      {overview.traffic && paragraphs(trafficText(overview.traffic))}
       {paragraphs([...actorLines(overview), ...linkLines(world, overview)])}
     </div>
   );
@@ -107,6 +114,7 @@ function Replica({ world, card, row, hasTerm }: ReplicaProps): ReactNode {
       <strong>
         {series([card.role, ...(hasTerm ? [t('term {term}', { term })] : []), ...card.notes])}
       </strong>
+      {card.rates?.[0] && <p>{card.rates[0]}</p>}
       {paragraphs(timerLine(world, card))}
       {boxes.map(({ words, isOpen }) => (
         <p key={words} className="paper-box" data-open={isOpen || undefined}>

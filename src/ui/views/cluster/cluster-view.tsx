@@ -50,6 +50,7 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
         detail={hasNumbers ? 'numbers' : 'usual'}
         keys={keys}
         hasCorner={hasCorner}
+        canSteer
         favorsLeaders={isBank}
         {...lesson}
         {...about}

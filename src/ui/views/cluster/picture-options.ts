@@ -33,6 +33,8 @@ export interface PictureOptions {
   readonly placing?: Placing;
   /** The clients leave the corner above the rows' names to the picture's title. */
   readonly hasCorner?: boolean;
+  /** Under traffic, the clients' card has its controls. Without this, it only names the load. */
+  readonly canSteer?: boolean;
   readonly hasMessages?: boolean;
   /** While time is stopped, only these messages are drawn. */
   readonly isMeant?: (flight: Flight) => boolean;

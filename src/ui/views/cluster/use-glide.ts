@@ -43,7 +43,12 @@ const FIXED: Placing = { left: 0, scale: 1 };
 const AT_REST = { glide: null, startedAt: null, part: 1, arrived: NONE } as const;
 
 /** Nothing glides when `setting` changes, as it does with the window's size, because nothing has happened in the cluster. */
-export function useGlide(to: Layout, setting: string, placing: Placing = FIXED): Frame {
+export function useGlide(
+  to: Layout,
+  setting: string,
+  isBusy: boolean,
+  placing: Placing = FIXED,
+): Frame {
   const isCalm = useReducedMotion();
   const isTooFast = !useTempo().messages;
   const session = useSession();
@@ -51,7 +56,9 @@ export function useGlide(to: Layout, setting: string, placing: Placing = FIXED):
   let motion = kept;
   if (to !== kept.to) {
     const isResized = setting !== kept.setting && equalPlain(placing, kept.placing);
-    const jumps = isResized || isTooFast || session.rushes();
+    // Under a heavy load, tiles and leaders would glide without a pause, so only new rows and columns do.
+    const isRoutine = isBusy && !kept.glide && haveSameBoxes(kept.to.plan.boxes, to.plan.boxes);
+    const jumps = isResized || isRoutine || isTooFast || session.rushes();
     motion = { ...(jumps ? AT_REST : toward(kept, to, placing)), to, setting, placing };
     setMotion(motion);
   }

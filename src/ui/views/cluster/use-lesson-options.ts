@@ -18,6 +18,7 @@ import { useRoute } from '../../navigation/navigate.ts';
 import { useLive, type Live } from '../../state/cluster/live.ts';
 import {
   highlightShown,
+  isChallengeOpen,
   isPremisePlaying,
   isQuestionOpen,
   isSwitched,
@@ -57,6 +58,7 @@ export function useLessonOptions(): Partial<PictureOptions> {
     const isBare = isSwitched(state) && (isQuestionOpen(state) || isPremisePlaying(state));
     return {
       isBare,
+      canSteer: isChallengeOpen(state) && state.scene.challenge?.allow.includes('load') === true,
       detail: isPlain ? 'plain' : hasSides ? 'logs' : isAboutRaft ? 'numbers' : 'usual',
       cast: hidesPd ? 'clients' : 'all',
       hasLogMarks: isAboutRaft || hasSides === true || state.scene.script.some(pointsAtLog),

@@ -37,7 +37,8 @@ export function useTopicOptions(): Partial<PictureOptions> {
   const hasMany = useManyRegions();
   const isOpened = useViewer(({ view }) => view === 'ring');
   // Somebody who opens a Region wants to see its keys.
-  const topic = isOpened && hasMany && asked?.hasNoTiles ? undefined : asked;
+  const topic =
+    isOpened && (hasMany || asked?.name === 'load') && asked?.hasNoTiles ? undefined : asked;
   const marksMajority = !useIsSecret() && topic?.name === 'zones';
   const majority = useModel(
     (world) => (marksMajority ? nearestMajority(world) : []),

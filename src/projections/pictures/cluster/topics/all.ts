@@ -3,9 +3,12 @@
 import { named, type DemoView } from '../../views/names.ts';
 import { LOCKS } from './locks.ts';
 import { SIZES } from './sizes.ts';
-import { LOAD, STORES } from './stores.ts';
+import { STORES } from './stores.ts';
 import type { Topic } from './topic.ts';
 import { ZONES } from './zones.ts';
+
+/** This only asks for `traffic/traffic-topic.ts`, which the picture loads when it needs it. */
+const LOAD: Topic = { name: 'load', hasNoTiles: true };
 
 export const topicOf = (picture: DemoView | null): Topic | undefined =>
   [LOCKS, SIZES, ZONES, STORES, LOAD].find(({ name }) => name === named(picture).topic);

@@ -1,9 +1,9 @@
-// Where the subject is stores and Regions, a replica shows one amount in place of its keys: their count, or its load.
+// Where the subject is stores and Regions, a replica shows the count of its keys in place of their tiles.
 
 import { t } from '../../../../language/translate.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import type { Bounds } from '../../../../tikv/raftstore/region.ts';
-import { hasManyRegions, isAlive } from '../../../topics/cluster/questions.ts';
+import { hasManyRegions } from '../../../topics/cluster/questions.ts';
 import { nodeName, series } from '../../../state/format.ts';
 import { newestValue } from '../../../state/mvcc.ts';
 import type { Replica } from '../../../state/raft.ts';
@@ -12,7 +12,6 @@ import type { World } from '../../../state/world.ts';
 import type { Card, OpenRows } from '../cards.ts';
 import type { Remark } from '../parts.ts';
 import { isListComplete } from '../replica-keys.ts';
-import { replicasOn } from '../rows.ts';
 import { versionsOf } from '../store-keys.ts';
 import type { Topic } from './topic.ts';
 
@@ -63,43 +62,4 @@ export const STORES: Topic = {
         ? keysOn(world, card.store, card)
         : voteOf(replica),
     ),
-};
-
-/** As in PD, a write weighs on every replica, and a read only on the leader. */
-function rateOf(world: World, { store, region, role, initialized }: Replica): number {
-  const flow = initialized && isAlive(world, store) && world.pd.flow[region];
-  return flow ? flow.writtenBytesRate + (role === 'leader' ? flow.readBytesRate : 0) : 0;
-}
-
-const totalOn = (world: World, store: NodeId): number =>
-  replicasOn(world, store).reduce((sum, replica) => sum + rateOf(world, replica), 0);
-
-/** All meters have one scale, which the busiest store fills. */
-function meterOf(world: World): (rate: number, isHot?: boolean) => Remark<'load'> {
-  const most = Math.max(1, ...Object.keys(world.replicas).map((store) => totalOn(world, store)));
-  return (rate, isHot) => ({
-    kind: 'load',
-    words: t('{rate, number} B/s', { rate }),
-    tone: isHot ? 'fault' : 'replication',
-    share: rate / most,
-  });
-}
-
-export const LOAD: Topic = {
-  name: 'load',
-  hasNoTiles: true,
-  overview(world, usual) {
-    const meter = meterOf(world);
-    const heads = usual.heads.map((it) => ({
-      ...it,
-      remark: it.remark ?? meter(totalOn(world, it.node)),
-    }));
-    return { ...usual, heads };
-  },
-  rows(world, _now, usual) {
-    const meter = meterOf(world);
-    return withAmounts(world, usual, (replica) =>
-      meter(rateOf(world, replica), world.pd.flow[replica.region]?.hot),
-    );
-  },
 };

@@ -1,11 +1,10 @@
-// The pictures `splits`, `locks`, `zones`, `stores`, `load` and `reads`, at the steps of their lessons.
+// The pictures `splits`, `locks`, `zones`, `stores` and `reads`, at the steps of their lessons.
 
 import { expect, test } from 'vitest';
 import { must } from '../../../../base/assert.ts';
 import type { Lab } from '../../../../lab/lab.ts';
 import { firstSplit } from '../../../../lessons/scenes/first-split.ts';
 import { followerRead } from '../../../../lessons/scenes/follower-read.ts';
-import { hotRegion } from '../../../../lessons/scenes/hot-region.ts';
 import { newLeaderRead } from '../../../../lessons/scenes/new-leader-read.ts';
 import { threeZones } from '../../../../lessons/scenes/three-zones.ts';
 import { txnAsyncRecovery } from '../../../../lessons/scenes/txn-async-recovery.ts';
@@ -23,6 +22,7 @@ import { topicOf } from './all.ts';
 import { overviewOn, rowsOn } from './topic.ts';
 import type { Scene } from '../../../../scenes/scene-format.ts';
 import { askOf, partsOf } from '../../../../scenes/scene-picture.ts';
+import { labOf, runAll } from '../../../../testing/harness/drivers/lab-of.ts';
 import { pictures } from '../../../../testing/harness/drivers/figure-runs.ts';
 
 const textOf = ({ parts }: Verdict): string => parts.map(({ text }) => text).join('');
@@ -142,17 +142,19 @@ test('a reader’s own total is drawn only when it is wrong', async () => {
   expect((await pictures(txnTwoKeys, total))('total')).toBeNull();
 });
 
-test('the load is what PD has compared, and it follows a move', async () => {
-  const at = await pictures(hotRegion, ({ world }) => {
-    const usual = overviewOf(world, world.at, null);
-    const loads = overviewOn(topicOf('load'), world, usual).heads.map((it) => it.remark?.words);
-    const { amounts, remarks } = overviewOn(topicOf('stores'), world, usual);
-    return { loads, moves: usual.moves, remarks, keys: amounts?.['s1']?.map((it) => it.words) };
+test('stores count their keys, and a finished move stays for a moment', async () => {
+  const lab = await labOf(7, {
+    stores: 4,
+    settings: { 'replication.max-replicas': 3, 'schedule.region-schedule-limit': 0 },
   });
-  expect(at('three').keys).toEqual(['1 key', 'no keys', 'no keys']);
-  expect(at('ordered').loads).toEqual(['770 B/s', '770 B/s', '770 B/s', '0 B/s']);
-  expect(at('moved').moves).toEqual([{ region: 1005, from: 's1', to: 's4' }]);
-  // The next question asks whether the Region is still hot.
-  expect(at('moved').remarks).toEqual({});
-  expect(at('cooler')).toMatchObject({ loads: { 0: '78 B/s', 3: '939 B/s' }, moves: [] });
+  const shown = () =>
+    overviewOn(topicOf('stores'), lab.world, overviewOf(lab.world, lab.world.at, null));
+  await runAll(lab, ['wait 4s', 'put ann 1', 'split joe', 'wait 2s']);
+  expect(shown().amounts?.['s1']?.map((it) => it.words)).toEqual(['1 key', 'no keys']);
+  expect(shown().remarks).toEqual({});
+  await runAll(lab, [
+    'operator add transfer-peer r1 s1 s4',
+    "wait until {store('s1').regions.length == 1}",
+  ]);
+  expect(shown().moves).toEqual([{ region: 1, from: 's1', to: 's4' }]);
 });

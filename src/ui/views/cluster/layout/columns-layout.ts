@@ -4,6 +4,7 @@ import { sum } from 'd3';
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
 import { borderText, type Row } from '../../../../projections/pictures/cluster/rows.ts';
+import type { NodeId } from '../../../../tikv/ids.ts';
 import type { Size } from '../../../components/use-size.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { planActors } from './actors-layout.ts';
@@ -61,7 +62,7 @@ export function actorsAbove(overview: Overview, size: Room, left: number): Actor
   return planActors(overview, { ...size, x, y, width: size.width - x - margin });
 }
 
-function spreadStores(overview: Overview, size: Size): Spread {
+export function spreadStores(overview: Overview, size: Size, narrowest = NARROWEST_COLUMN): Spread {
   const { groups, groupedBy, heads } = overview;
   const narrow = isNarrow(size.width);
   const margin = marginOf(size.width);
@@ -79,11 +80,7 @@ function spreadStores(overview: Overview, size: Size): Spread {
   );
   const left = margin + gutter;
   const taken = left + margin + sum(gaps);
-  const column = clamp(
-    NARROWEST_COLUMN,
-    (size.width - taken) / Math.max(1, heads.length),
-    WIDEST_COLUMN,
-  );
+  const column = clamp(narrowest, (size.width - taken) / Math.max(1, heads.length), WIDEST_COLUMN);
   const widths = widthsOf(overview, column);
   return {
     gutter,
@@ -150,6 +147,31 @@ export function rowsThatFit(overview: Overview, size: Room): number {
   return open;
 }
 
+/** The boxes of the actors, of the rows, and of the stores around them. */
+export function placeRows(
+  { groups }: Overview,
+  size: Size,
+  frame: Spread & { readonly top: number; readonly storeHead: number },
+  rows: readonly Row[],
+  heightOf: (row: Bytes) => number,
+): { boxes: Map<string, Box>; stores: NodeId[]; bottom: number } {
+  const { columns, top, width } = frame;
+  const margin = marginOf(size.width);
+  const boxes = new Map<string, Box>([...frame.actors.boxes, ...(frame.captions?.(top) ?? [])]);
+  let y = top + frame.storeHead;
+  rows.forEach(({ startKey, space }, i) => {
+    if (space !== null && space !== rows[i - 1]?.space) y += CAPTION;
+    const height = heightOf(startKey);
+    boxes.set(idOf.row(startKey), { x: margin, y, width: width - 2 * margin, height });
+    y += height;
+  });
+  const stores = groups.flatMap((group) => group.stores);
+  stores.forEach((store, i) =>
+    boxes.set(store, { ...NOWHERE, ...columns[i], y: top, height: y + 4 - top }),
+  );
+  return { boxes, stores, bottom: y };
+}
+
 /** `rows` are those in sight, which are fewer than all while the key axis is zoomed. */
 export function planColumns(
   overview: Overview,
@@ -158,8 +180,7 @@ export function planColumns(
   open: readonly Bytes[],
 ): Plan {
   const frame = frameOf(overview, size);
-  const { column, columns, top, storeHead, room, name, width } = frame;
-  const margin = marginOf(size.width);
+  const { column, columns, storeHead, room, name, width } = frame;
   const widths = overview.minor ? columns.map((it) => it.width) : [];
   const closed = rows.length - open.length;
   const share = (room - stripesHeight(closed, room)) / Math.max(1, open.length) - name;
@@ -170,17 +191,8 @@ export function planColumns(
   const pitch = name + card + (closed > MANY ? THREAD : clamp(frame.thread, share - card, 56));
   const spare = Math.max(stripesHeight(closed, room), room - open.length * pitch);
   const stripe = Math.min(STRIPE.thickest, spare / Math.max(1, closed));
-  const boxes = new Map<string, Box>([...frame.actors.boxes, ...(frame.captions?.(top) ?? [])]);
-  let y = top + storeHead;
-  rows.forEach(({ startKey, space }, i) => {
-    if (space !== null && space !== rows[i - 1]?.space) y += CAPTION;
-    const height = open.includes(startKey) ? pitch : stripe;
-    boxes.set(idOf.row(startKey), { x: margin, y, width: width - 2 * margin, height });
-    y += height;
-  });
-  const stores = overview.groups.flatMap((group) => group.stores);
-  stores.forEach((store, i) =>
-    boxes.set(store, { ...NOWHERE, ...columns[i], y: top, height: y + 4 - top }),
+  const { boxes, stores, bottom } = placeRows(overview, size, frame, rows, (row) =>
+    open.includes(row) ? pitch : stripe,
   );
   const inset = column < 150 ? 3 : 8;
   return {
@@ -190,7 +202,7 @@ export function planColumns(
     hasLargeTiles: overview.minor !== undefined,
     hasLongKeys: rows.some(({ startKey }) => (borderText(startKey, 9)?.length ?? 0) > 6),
     width,
-    height: Math.max(size.height, Math.floor(y + FOOT)),
+    height: Math.max(size.height, Math.floor(bottom + FOOT)),
     boxes,
     stores,
     laneY: frame.laneY,

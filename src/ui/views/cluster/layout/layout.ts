@@ -25,6 +25,7 @@ export const idOf = {
 export interface Room extends Size {
   readonly detail?: Detail;
   readonly hasCorner?: boolean | undefined;
+  readonly canSteer?: boolean | undefined;
   /** The layout of zones loads after the first screen, as their model does. */
   readonly spreadZones?: ((overview: Overview, size: Size) => Spread) | undefined;
 }

@@ -1,6 +1,6 @@
 // A replica as a card: its role, its log, its keys, and its election timer along its edge.
 
-import { memo, type ReactNode } from 'react';
+import { memo, type ComponentProps, type ReactNode } from 'react';
 import type { Bytes } from '../../../../base/bytes.ts';
 import { equalPlain } from '../../../../base/plain.ts';
 import { fitting, textWidth } from '../../../../language/text-width.ts';
@@ -14,7 +14,6 @@ import { NUMBERED_LOG, type CardRoom } from '../layout/cards-layout.ts';
 import { NOWHERE } from '../layout/layout.ts';
 import { ReplicaLog } from './replica-log.tsx';
 import { styleOf } from './place.ts';
-import { Meter } from './remark.tsx';
 import { ReplicaKey } from './replica-key.tsx';
 import { Timer } from './timer.tsx';
 
@@ -22,13 +21,14 @@ import { Timer } from './timer.tsx';
 export interface CardStyle {
   readonly namesOwners: boolean;
   readonly hasNumbers: boolean;
+  readonly hasTimer: boolean;
   readonly hasLogMarks: boolean;
   /** The encoded keys that are selected, and that Split here is aimed at. */
   readonly selectedKey: Bytes | null;
   readonly aimedKey: Bytes | null;
 }
 
-interface Props extends CardStyle {
+export interface CardProps extends CardStyle {
   readonly card: Card;
   readonly box: Box;
   readonly room: CardRoom;
@@ -42,9 +42,31 @@ interface Props extends CardStyle {
   readonly isOutlined: boolean;
 }
 
-export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
+/** What makes a card a cell of the table, whatever it shows. */
+export function cellOf(
+  props: CardProps,
+  amount?: string,
+): ComponentProps<typeof StoreCard> & Record<`data-${string}`, unknown> {
+  const { store, region, status, role, notes, parts, isFrozen } = props.card;
+  const name = t('{store}, Region {region}', { store: longName(store), region });
+  return {
+    look: status,
+    className: 'replica-card',
+    role: 'gridcell',
+    tabIndex: -1,
+    'aria-label': series([name, role, ...notes].concat(amount || [])),
+    'aria-colindex': props.column,
+    'aria-rowspan': parts.length,
+    'aria-selected': props.isSelected,
+    'data-cell': `${store} ${region}`,
+    'data-frozen': isFrozen || undefined,
+    'data-outlined': props.isOutlined || undefined,
+  };
+}
+
+export const ReplicaCard = memo(function ReplicaCard(props: CardProps): ReactNode {
   const { card, box, places, room, indent } = props;
-  const { store, region, status, role, notes, log, parts, received, amount } = card;
+  const { store, status, role, notes, log, parts, received, amount } = card;
   const tiles = parts.flatMap((part) => part.tiles);
   const size = box.width < 120 ? 13 : room.head >= 40 && !props.hasNumbers ? 16 : 14;
   const inner = box.width - 2 * room.padding - 4 - indent;
@@ -57,27 +79,16 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
   const free = inner - textWidth(head, size, true);
   const hasMarks = props.hasLogMarks && 44 + 11 * log.length <= free;
   const hasGap = card.gap !== null && room.log >= NUMBERED_LOG && box.width >= 220;
-  const name = t('{store}, Region {region}', { store: longName(store), region });
   return (
     <StoreCard
-      look={status}
-      className="replica-card"
-      role="gridcell"
-      tabIndex={-1}
+      {...cellOf(props, amount?.words)}
       style={{ ...styleOf(box), padding: `0 ${room.padding}px`, fontSize }}
-      aria-label={series([name, role, ...notes].concat(amount?.words ?? []))}
-      aria-colindex={props.column}
-      aria-rowspan={parts.length}
-      aria-selected={props.isSelected}
-      data-cell={`${store} ${region}`}
-      data-frozen={card.isFrozen || undefined}
-      data-outlined={props.isOutlined || undefined}
       data-narrow={box.width < 220 || undefined}
       data-thin={box.height < 40 || box.width < 40 || undefined}
     >
       <div className="replica-head" style={{ height: room.head, marginInlineStart: indent }}>
         <span className="ellipsis">{head}</span>
-        <Timer card={card} isAlways={props.hasNumbers} room={free - 8} />
+        {props.hasTimer && <Timer card={card} isAlways={props.hasNumbers} room={free - 8} />}
         {room.log === 0 && hasMarks && log.length > 0 && (
           <ReplicaLog store={store} cells={log} height={0} />
         )}
@@ -106,7 +117,6 @@ export const ReplicaCard = memo(function ReplicaCard(props: Props): ReactNode {
           {amount?.words ?? card.instead}
         </p>
       )}
-      {amount?.share !== undefined && <Meter share={amount.share} tone={amount.tone} />}
       {hasGap ? (
         <p className="log-gap" data-names={`log:${store}`}>
           {card.gap}

@@ -1,6 +1,6 @@
 // The stores' heads and the open rows. A screen reader walks them as a table, in either layout.
 
-import type { ReactNode } from 'react';
+import type { ComponentType, ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
 import type { Card, OpenRow } from '../../../../projections/pictures/cluster/cards.ts';
 import type { Remark } from '../../../../projections/pictures/cluster/parts.ts';
@@ -13,12 +13,17 @@ import { tileIds } from '../layout/glide.ts';
 import { boxIn, idOf } from '../layout/layout.ts';
 import type { Drawn } from '../layout/lines.ts';
 import { nameBox } from '../layout/routes.ts';
-import { ReplicaCard, type CardStyle } from './replica-card.tsx';
-import { RowName } from './row-name.tsx';
+import { ReplicaCard, type CardProps, type CardStyle } from './replica-card.tsx';
+import { RowName, type RowNameProps } from './row-name.tsx';
 import { StoreHeads, useHeads, useSelectedNode } from './stores.tsx';
 
 interface Props extends Drawn {
   readonly look: CardStyle;
+  /** Under traffic, these take the place of the usual cards and names. */
+  readonly traffic: {
+    RateCard: ComponentType<CardProps>;
+    RateRowName: ComponentType<RowNameProps>;
+  } | null;
   readonly remarks: Readonly<Record<RegionId, Remark>>;
   readonly costs: Readonly<Record<NodeId, Remark>>;
   readonly outlined: readonly string[];
@@ -26,6 +31,7 @@ interface Props extends Drawn {
 
 export function ReplicaTable(props: Props): ReactNode {
   const { overview, rows, layout, look, remarks, outlined } = props;
+  const { RateCard: Cell = ReplicaCard, RateRowName: Name = RowName } = props.traffic ?? {};
   const isWhole = overview.scope === 'cluster';
   const { plan, boxes, cards } = layout;
   const heads = useHeads(props, props.costs);
@@ -41,7 +47,7 @@ export function ReplicaTable(props: Props): ReactNode {
     const room = cardRoom(plan, card.store);
     const name = plan.shape === 'ring' && heads.find(({ node }) => node === card.store);
     return (
-      <ReplicaCard
+      <Cell
         key={card.store}
         {...look}
         card={card}
@@ -71,7 +77,7 @@ export function ReplicaTable(props: Props): ReactNode {
       </div>
       {rows.map((row) => (
         <div key={row.startKey} role="row" aria-rowindex={rowAt(overview.rows, row.startKey) + 2}>
-          <RowName
+          <Name
             row={row}
             remark={
               (plan.detail === 'plain' || plan.tear) && !isWhole ? undefined : remarks[row.region]

@@ -20,7 +20,7 @@ import { isEmbedScreen } from '../../../navigation/opening-query.ts';
 import { isOnBench } from '../../../navigation/route.ts';
 import { useScreenKind } from '../../../components/use-size.ts';
 
-interface Props {
+export interface RowNameProps {
   readonly row: OpenRow;
   readonly remark: Remark | undefined;
   readonly box: Box;
@@ -51,7 +51,10 @@ function Size({
 }
 
 /** A detached picture and an embed open no Region, because they have no way back from it. */
-const useIsFixed = (): boolean => useDetached() !== null || isEmbedScreen();
+export const useIsFixed = (): boolean => useDetached() !== null || isEmbedScreen();
+
+export const useIsRegionSelected = (region: RegionId): boolean =>
+  useViewer(({ selection }) => selection?.type === 'region' && selection.region === region);
 
 /** It opens the Region, whose cards have more room. Inside a Region it opens Keys, if there are tabs to come back by. */
 function MoreKeys({ words, region }: { words: string; region: RegionId | null }): ReactNode {
@@ -67,12 +70,10 @@ function MoreKeys({ words, region }: { words: string; region: RegionId | null })
   );
 }
 
-export function RowName({ row, remark: given, box, isNamed }: Props): ReactNode {
+export function RowName({ row, remark: given, box, isNamed }: RowNameProps): ReactNode {
   const { region, size } = row;
   const remark = size && given?.kind === 'filling' ? undefined : given;
-  const isSelected = useViewer(
-    ({ selection }) => selection?.type === 'region' && selection.region === region,
-  );
+  const isSelected = useIsRegionSelected(region);
   const isFixed = useIsFixed();
   const isInline = box.width > 200;
   const names = rowNames(row);

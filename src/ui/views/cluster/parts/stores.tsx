@@ -73,8 +73,11 @@ export function useHeads(
     overview.rows.length > 1 && overview.scope === 'cluster' && plan.stores.length > 3;
   const isCounted = overview.rows.length > FEW_ROWS || isUneven;
   return plan.stores.map((node) => {
-    const { remark: own = null, replicas = 0 } =
-      overview.heads.find((it) => it.node === node) ?? {};
+    const {
+      remark: own = null,
+      replicas = 0,
+      work,
+    } = overview.heads.find((it) => it.node === node) ?? {};
     const store = boxIn(boxes, node);
     const has = t('{count, plural, one {# replica} other {# replicas}}', { count: replicas });
     const led = overview.rows.filter((_, i) => overview.stripes[node]?.[i] === 'leader');
@@ -95,7 +98,12 @@ export function useHeads(
     const isSecret = isChallenge && own?.kind === 'lying';
     // A store's own fault says more than the news that losing it would cost nothing.
     const cost = own !== null && !isSecret && costs[node]?.tone === 'plain' ? null : costs[node];
-    const remark = cost ?? (isSecret ? null : own) ?? (isCounted ? count : null);
+    const usual = work
+      ? (work.find(({ words }) => textWidth(words, 13) <= store.width - 12) ?? null)
+      : isCounted
+        ? count
+        : null;
+    const remark = cost ?? (isSecret ? null : own) ?? usual;
     const step = shown?.node === node && !shown.exchange ? shown.number : null;
     if (plan.shape === 'columns')
       return { node, remark, step, box: { ...store, height: plan.storeHead } };
@@ -131,7 +139,10 @@ export function StoreHeads(props: Drawn & { readonly heads: readonly Head[] }): 
         <button
           type="button"
           className="store-head"
-          style={{ ...styleOf(box), paddingTop: isOnCard ? box.height - cardRoom(plan).head : 0 }}
+          style={{
+            ...styleOf(box),
+            paddingTop: isOnCard ? box.height - cardRoom(plan).head : undefined,
+          }}
           aria-label={series([nodeName(node), ...role, ...(remark ? [remark.words] : [])])}
           aria-pressed={node === selected}
           data-node={node}
@@ -141,7 +152,7 @@ export function StoreHeads(props: Drawn & { readonly heads: readonly Head[] }): 
           <strong>{nodeName(node)}</strong>
           {step !== null && <span className="why-number">{step}</span>}
           {remark && <RemarkWords remark={remark} />}
-          {own?.share === undefined ? (
+          {overview.traffic ? null : own?.share === undefined ? (
             isCounted && <Meter share={replicas / most} usual={usual / most} tone="replication" />
           ) : (
             <Meter share={own.share} tone={own.tone} />

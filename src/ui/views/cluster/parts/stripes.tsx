@@ -93,7 +93,7 @@ export function Stripes(props: Props): ReactNode {
         height={Math.round(height * density)}
         aria-hidden="true"
         data-theme={theme}
-        data-mark="stripe"
+        data-mark={overview.traffic ? 'rate-stripe' : 'stripe'}
       />
       {axisOf(closed, gutter).map(({ row, box, words }) => (
         <span
@@ -142,7 +142,16 @@ function paint(
   const { overview, layout, remarks } = props;
   const { stores, card, gutter } = layout.plan;
   // What is rare is painted last, so that it shows even where many rows share a pixel.
-  const order = ['--line', '--line2', '--inv', '--replication', '--lock', '--election', '--fault'];
+  const order = [
+    '--line',
+    '--line2',
+    '--inv',
+    '--commit',
+    '--replication',
+    '--lock',
+    '--election',
+    '--fault',
+  ];
   const paths = new Map(order.map((color) => [color, new Path2D()]));
   const add = (color: string, x: number, width: number, row: Box): void => {
     const name = gutter === 0 && row.height >= NAMED ? AXIS_LINE : 0;
@@ -169,8 +178,10 @@ function paint(
       const ink = fill.startsWith('--line') ? '--ink' : '--inv-text';
       if (amount && gutter > 0 && box.height >= 20)
         texts.push([ink, amount.words, x + width / 2, box.y + box.height / 2]);
+      else if (amount?.share) add('--commit', x, 0.8 * width * amount.share, box);
       if (locked.has(row.region)) add('--lock', x + width - 16, 16, box);
-      if (remark?.kind === 'hot' && status === 'leader') add('--fault', x, width / 3, box);
+      if (remark?.kind === 'hot' && status === 'leader' && !amount)
+        add('--fault', x, width / 3, box);
     }
   }
   const style = getComputedStyle(context.canvas);

@@ -1,0 +1,14 @@
+// When the cluster's picture shows rates. The first screen loads this file, and none of the others in its folder.
+
+import type { World } from '../../../state/world.ts';
+import { isHeavy } from '../../../topics/traffic/loads.ts';
+
+/** Stopped traffic keeps the picture, so that it can start again. Where work costs nothing, the next request brings the tiles back. */
+export function showsTraffic(world: World): boolean {
+  if (isHeavy(world)) return true;
+  if (!world.traffic.lastLoad) return false;
+  const last = world.deeds.list.findLast(({ command }) => 'client' in command)?.command;
+  const hasMovedOn =
+    last?.type === 'load' ? last.load.kind !== 'traffic' : last?.type !== 'load-stop';
+  return world.settings['cpu.request-time'] > 0 || !hasMovedOn;
+}

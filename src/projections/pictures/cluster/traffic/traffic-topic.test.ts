@@ -1,0 +1,58 @@
+import { expect, test } from 'vitest';
+import { labOf, runAll } from '../../../../testing/harness/drivers/lab-of.ts';
+import type { World } from '../../../state/world.ts';
+import { TRAFFIC_CLUSTER } from '../../../topics/traffic/traffic-cluster.ts';
+import { openRowsOf } from '../cards.ts';
+import { rowsOn } from '../topics/topic.ts';
+import { showsTraffic } from './shown.ts';
+import { trafficPicture } from '../traffic-picture.ts';
+import { TRAFFIC } from './traffic-topic.ts';
+import { trafficText } from './traffic-words.ts';
+
+function cardsOf(world: World): string[] {
+  const options = {
+    open: [''],
+    tiles: 0,
+    cells: 0,
+    chosen: [],
+    inUse: [],
+    detail: 'usual',
+  } as const;
+  const { cards } = rowsOn(TRAFFIC, world, world.at, openRowsOf(world, world.at, options));
+  return cards.map(({ role, rates }) => `${role} ${rates?.[0]?.split(' ')[0] ?? ''}`.trim());
+}
+
+test('a full leader has the queue, and no card claims the work of another role', async () => {
+  const lab = await labOf(7, TRAFFIC_CLUSTER);
+  await runAll(lab, ['wait 4s', 'load traffic 100/s', 'wait 2s']);
+  const { s1, s3 } = trafficPicture(lab.world).stores;
+  expect(s3).toMatchObject({ served: 50, serving: 100, copying: 0, busy: 100 });
+  expect(s3?.waiting).toBeGreaterThan(20);
+  expect(s1).toMatchObject({ served: 0, waiting: 0, busy: s1?.copied });
+  expect(cardsOf(lab.world)).toEqual(['follower copies', 'follower copies', 'leader serves']);
+  await runAll(lab, ['transfer-leader r1 s1', "wait until {leader() == 's1'}"]);
+  expect(cardsOf(lab.world)).toEqual(['leader', 'follower copies', 'follower']);
+  await runAll(lab, ['load traffic 30/s --reads 100 --path any', 'wait 2s', 'kill s2']);
+  expect(cardsOf(lab.world)).toEqual(['leader serves', 'on disk', 'follower serves']);
+  expect(Object.keys(trafficPicture(lab.world).stores)).toEqual(['s1', 's3']);
+  await runAll(lab, ['load stop', 'put ann 1']);
+  expect(showsTraffic(lab.world)).toBe(true);
+  expect(trafficPicture(lab.world).sender).toMatchObject({ isRunning: false, load: { rate: 30 } });
+});
+
+test('where work costs nothing, there are no bars, and the tiles come back', async () => {
+  const lab = await labOf();
+  const shownAfter = async (line: string): Promise<boolean> => {
+    await runAll(lab, [line]);
+    return showsTraffic(lab.world);
+  };
+  expect(await shownAfter('load uniform 29/s')).toBe(false);
+  expect(await shownAfter('load uniform 30/s')).toBe(true);
+  expect(trafficText(trafficPicture(lab.world))).toEqual([
+    'Clients send reads and writes of random keys, 30 a second',
+  ]);
+  expect(await shownAfter('load stop')).toBe(false);
+  expect(await shownAfter('load traffic 1/s')).toBe(true);
+  expect(await shownAfter('load stop')).toBe(true);
+  expect(await shownAfter('put ann 1')).toBe(false);
+});

@@ -1,0 +1,74 @@
+// The numbers of traffic in words, for the picture, for paper and for screen readers.
+
+import { t } from '../../../../language/translate.ts';
+import { nodeName, series } from '../../../state/format.ts';
+import { loadWords } from '../../../topics/clients/request-words.ts';
+import type { Remark } from '../parts.ts';
+import type { Sender, StoreTraffic, TrafficPicture } from '../traffic-picture.ts';
+
+export const perSecond = (rate: number): string => t('{rate}/s', { rate });
+
+export const percentWords = (percent: number): string => t('{percent}%', { percent });
+
+export const waitingWords = (count: number): string =>
+  t('{count, plural, one {# waits} other {# wait}}', { count });
+
+/** In these lists, the longest wording comes first. */
+export const servesWordings = (rate: number): string[] => [
+  t('serves {rate} a second', { rate }),
+  t('serves {rate}/s', { rate }),
+  perSecond(rate),
+];
+
+/** A bare rate always counts requests, so copying has none. */
+export const copiesWordings = (rate: number): string[] => [
+  t('copies {rate} a second', { rate }),
+  t('copies {rate}/s', { rate }),
+  '',
+];
+
+/** They name the two parts of a store's bar. Without a bar, they have the store's rate. */
+export function workRemarks({ served, copied, refused }: StoreTraffic, hasBar: boolean): Remark[] {
+  if (refused > 0)
+    return ['ServerIsBusy', t('full')].map((words) => ({ kind: 'refused', words, tone: 'fault' }));
+  const parts = [...(served > 0 ? [t('serving')] : []), ...(copied > 0 ? [t('copying')] : [])];
+  const wordings = hasBar ? [series(parts) || t('idle')] : servesWordings(served).slice(1);
+  return wordings.map((words) => ({ kind: 'work', words, tone: 'plain' }));
+}
+
+export function senderWords({ client, status, load, isRunning }: Sender): string {
+  if (status === 'paused') return t('{client} is paused, and sends nothing', { client });
+  if (status !== 'up') return t('{client} is down, and sends nothing', { client });
+  return load !== null && isRunning
+    ? t('Clients send {load}', { load: loadWords(load) })
+    : t('Clients send no traffic');
+}
+
+export const costWordings = (cost: number): string[] => [
+  t(
+    'Loom assumes that a request costs {cost} ms, and a copy half of that. The shapes carry over to TiKV, but the numbers do not.',
+    { cost },
+  ),
+  t('The costs are Loom’s assumption: the shapes carry over to TiKV, but the numbers do not.'),
+  t('Costs are assumed. Only shapes carry over to TiKV.'),
+];
+
+export const storeWords = (store: string, traffic: StoreTraffic): string =>
+  series([
+    t('{store}: {busy}% busy ({serving}% serving, {copying}% copying)', {
+      store: nodeName(store),
+      busy: traffic.busy,
+      serving: traffic.serving,
+      copying: traffic.copying,
+    }),
+    t('{count, plural, one {# request waits} other {# requests wait}}', { count: traffic.waiting }),
+    ...(traffic.refused > 0
+      ? [t('{rate} a second get ServerIsBusy', { rate: traffic.refused })]
+      : []),
+  ]);
+
+export const trafficText = ({ sender, cost, stores }: TrafficPicture): string[] => [
+  ...(sender ? [senderWords(sender)] : []),
+  ...(cost > 0 ? Object.entries(stores).map(([store, it]) => storeWords(store, it)) : []),
+  ...(cost > 0 ? costWordings(cost).slice(0, 1) : []),
+];

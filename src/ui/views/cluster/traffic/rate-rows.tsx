@@ -1,0 +1,101 @@
+// A row under traffic: its name, and cards that have a role and a rate. Both can be as low as one line.
+
+import { memo, type ReactNode } from 'react';
+import { equalPlain } from '../../../../base/plain.ts';
+import { fitting, textWidth } from '../../../../language/text-width.ts';
+import { t } from '../../../../language/translate.ts';
+import { rowNames } from '../../../../projections/pictures/cluster/rows.ts';
+import { series } from '../../../../projections/state/format.ts';
+import { showRegion } from '../../../actions/table/one-region-actions.ts';
+import { Icon } from '../../../components/icon.tsx';
+import { StoreCard } from '../../../drawing/store-card.tsx';
+import { namesOf, styleOf } from '../parts/place.ts';
+import { RemarkWords } from '../parts/remark.tsx';
+import { cellOf, type CardProps } from '../parts/replica-card.tsx';
+import { Timer } from '../parts/timer.tsx';
+import { RowName, useIsFixed, useIsRegionSelected, type RowNameProps } from '../parts/row-name.tsx';
+
+/** On a card of this height, the rate has a line of its own. */
+const TWO_LINES = 52;
+
+export const RateCard = memo(function RateCard(props: CardProps): ReactNode {
+  const { card, box } = props;
+  const { role, notes, rates = [], received } = card;
+  const isHigh = box.height >= TWO_LINES;
+  const padding = box.width < 100 ? 3 : box.width < 112 ? 5 : 8;
+  const inner = box.width - 2 * padding - 2;
+  const size = isHigh && inner > 220 ? 20 : 14;
+  const shortest = rates.at(-1) ?? '';
+  const beside = (words: string): number =>
+    inner - (isHigh || words === '' ? 0 : textWidth(words, 14, true) + 4);
+  // The color tells the role, so the rate keeps its room where only one of them fits.
+  const head = fitting([[role, ...notes.slice(0, 1)].join(' · '), role, ''], 14, beside(shortest));
+  const rate = fitting(isHigh ? rates : rates.slice(-2), size, beside(head));
+  return (
+    <StoreCard
+      {...cellOf(props, rates[0])}
+      style={{ ...styleOf(box), padding: `0 ${padding}px` }}
+      data-rate={isHigh ? 'below' : 'beside'}
+      data-thin={box.height < 16 || undefined}
+      data-names={namesOf((shortest !== '' || card.status === 'leader') && 'mark:rate')}
+    >
+      <span className="replica-head">{head}</span>
+      <span className="replica-rate" style={{ fontSize: size }}>
+        {rate}
+      </span>
+      {props.hasTimer && <Timer card={card} isAlways={false} room={0} />}
+      {received !== null && <i className="replica-received" style={{ scale: `${received} 1` }} />}
+    </StoreCard>
+  );
+}, equalPlain);
+
+export const RateRowName = memo(function RateRowName(props: RowNameProps): ReactNode {
+  const { row, remark, box } = props;
+  const { region } = row;
+  const isSelected = useIsRegionSelected(region);
+  const isFixed = useIsFixed();
+  if (box.width > 200 || box.height >= 72)
+    return <RowName {...props} row={{ ...row, isComplete: true }} />;
+  const names = rowNames(row);
+  const keys = names[0] ?? '';
+  const id = t('Region {region}', { region });
+  const label = series([keys, id, ...(remark ? [remark.words] : [])]);
+  const hint = t('{keys}: open this Region', { keys });
+  const words = (
+    <>
+      <strong className="ellipsis" data-tone={box.height < 30 ? remark?.tone : undefined}>
+        {fitting(names, 14, box.width - (isFixed ? 0 : 24))}
+      </strong>
+      {box.height >= 30 && (remark ? <RemarkWords remark={remark} /> : id)}
+    </>
+  );
+  return (
+    <div className="row-name" role="rowheader" style={styleOf(box)} aria-colindex={1} data-low>
+      {isFixed ? (
+        <p>{words}</p>
+      ) : (
+        <>
+          <button
+            type="button"
+            tabIndex={-1}
+            title={label}
+            aria-label={label}
+            aria-pressed={isSelected}
+            data-region={region}
+          >
+            {words}
+          </button>
+          <button
+            type="button"
+            tabIndex={-1}
+            title={hint}
+            aria-label={hint}
+            onClick={() => showRegion(region)}
+          >
+            <Icon name="right" />
+          </button>
+        </>
+      )}
+    </div>
+  );
+}, equalPlain);

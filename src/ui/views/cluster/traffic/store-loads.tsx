@@ -1,0 +1,128 @@
+// Each store's queue and the bar of its processor, with their names in the gutter and the note on Loom's costs.
+
+import { Fragment, type ReactNode } from 'react';
+import { fitting } from '../../../../language/text-width.ts';
+import { t } from '../../../../language/translate.ts';
+import type { StoreTraffic } from '../../../../projections/pictures/cluster/traffic-picture.ts';
+import {
+  costWordings,
+  percentWords,
+  storeWords,
+  waitingWords,
+} from '../../../../projections/pictures/cluster/traffic/traffic-words.ts';
+import type { NodeId } from '../../../../tikv/ids.ts';
+import type { Box } from '../../../drawing/geometry.ts';
+import { around } from '../layout/glide.ts';
+import { boxIn, marginOf } from '../layout/layout.ts';
+import type { Drawn } from '../layout/lines.ts';
+import { namesOf, styleOf } from '../parts/place.ts';
+import { NOTE, PILE, pileOf, queueId } from './traffic-layout.ts';
+
+/** A store that is this many percent busy is at its limit. */
+const FULL = 95;
+/** Shorter queues come and go by chance. */
+const LONG = 10;
+/** A reader counts fewer dots than this at a glance. */
+const COUNTED = 3;
+const COUNT_WIDTH = 60;
+
+export function StoreLoads({ overview: { traffic }, layout: { plan, boxes } }: Drawn): ReactNode {
+  if (!traffic?.cost) return null;
+  const x = marginOf(plan.width);
+  const queues = around(plan.stores.map((store) => boxIn(boxes, queueId(store))));
+  const stores = around(plan.stores.map((store) => boxIn(boxes, store)));
+  const width = plan.width - 2 * x - plan.gutter;
+  const note = { x: x + plan.gutter, y: stores.y + stores.height, width, height: NOTE };
+  const longest = Math.max(...Object.values(traffic.stores).map(({ waiting }) => waiting));
+  return (
+    <div className="store-loads">
+      {plan.gutter > 0 && (
+        <div aria-hidden="true">
+          <p style={{ left: x, top: queues.y + queues.height - 24 }}>{t('Waiting')}</p>
+          <p style={{ left: x, top: stores.y + 25 }}>{t('Busy')}</p>
+        </div>
+      )}
+      {Object.entries(traffic.stores).map(([store, own]) => (
+        <Fragment key={store}>
+          <Queue
+            store={store}
+            hasMargin={plan.gutter > 0}
+            count={own.waiting}
+            isMarked={own.waiting >= Math.min(LONG, longest)}
+            box={boxIn(boxes, queueId(store))}
+          />
+          <Bar store={store} traffic={own} box={boxIn(boxes, store)} />
+        </Fragment>
+      ))}
+      <p className="traffic-costs" style={styleOf(note)}>
+        {fitting(costWordings(traffic.cost), 12, width)}
+      </p>
+    </div>
+  );
+}
+
+interface Props {
+  readonly store: NodeId;
+  readonly box: Box;
+}
+
+interface QueueProps extends Props {
+  readonly count: number;
+  readonly isMarked: boolean;
+  /** The last store's count can reach into the picture's margin. */
+  readonly hasMargin: boolean;
+}
+
+function Queue(props: QueueProps): ReactNode {
+  const { store, count, box } = props;
+  const isBeside = props.hasMargin && box.width >= 2 * COUNT_WIDTH;
+  const { dots, pitch, width, height } = isBeside
+    ? pileOf(count, box.width - COUNT_WIDTH - 8, PILE)
+    : pileOf(count, box.width - 4, box.height + 4);
+  const middle = box.width / 2;
+  const place = isBeside
+    ? { left: middle + width / 2 + 4, bottom: 4 }
+    : { left: middle, bottom: height + 2, translate: '-50%' };
+  return (
+    <div
+      className="store-queue"
+      style={styleOf(box)}
+      aria-hidden="true"
+      data-mark="queue"
+      data-of={store}
+      data-waiting={count}
+      data-names={namesOf(props.isMarked && 'mark:queue')}
+    >
+      <svg>
+        <path
+          d={dots.map(({ x, y }) => `M${middle + x} ${box.height + y}h0`).join('')}
+          strokeWidth={pitch * 0.8}
+        />
+      </svg>
+      {count >= COUNTED && (
+        <span style={place} data-full={count >= LONG || undefined}>
+          {box.width < COUNT_WIDTH + 6 ? count : waitingWords(count)}
+        </span>
+      )}
+    </div>
+  );
+}
+
+function Bar({ store, traffic, box }: Props & { readonly traffic: StoreTraffic }): ReactNode {
+  const { busy, serving, copying } = traffic;
+  return (
+    <div
+      className="store-bar"
+      style={styleOf({ x: box.x + 7, y: box.y + 28, width: box.width - 14, height: 12 })}
+      role="img"
+      aria-label={storeWords(store, traffic)}
+      data-mark="busy"
+      data-of={store}
+      data-names="mark:busy"
+    >
+      <i style={{ width: `${serving}%` }} />
+      <i style={{ width: `${copying}%` }} />
+      {box.width >= 76 && <span data-full={busy >= FULL || undefined}>{percentWords(busy)}</span>}
+    </div>
+  );
+}

@@ -1,0 +1,182 @@
+// The controls of `load traffic`, on the clients' card or in a sheet. Each change is one recorded command.
+
+import { memo, useEffect, useRef, useState, type ReactNode } from 'react';
+import { equalPlain } from '../../../../base/plain.ts';
+import { t } from '../../../../language/translate.ts';
+import type { Sender } from '../../../../projections/pictures/cluster/traffic-picture.ts';
+import { senderWords } from '../../../../projections/pictures/cluster/traffic/traffic-words.ts';
+import { RATE_MAX, type Load } from '../../../../tikv/client/load.ts';
+import { trafficOptions } from '../../../../tikv/client/traffic.ts';
+import { act } from '../../../actions/tools.ts';
+import { postpone } from '../../../clock/timers.ts';
+import type { Cancel } from '../../../clock/wall-clock.ts';
+import { Button } from '../../../components/button.tsx';
+import { Slider } from '../../../components/slider.tsx';
+import { Window } from '../../../components/window.tsx';
+import { useLive } from '../../../state/cluster/live.ts';
+import { changedLoad } from './changed-load.ts';
+import { SenderName } from './sender-name.tsx';
+
+const RATE_STEP = 10;
+/** Arrow keys give their rate once they have rested this long. */
+const KEYS_REST_MS = 600;
+/** The picture shows a command's effect within this time. */
+const SHOWN_MS = 1000;
+
+interface Props extends Sender {
+  readonly load: Load;
+  /** With no lines, the controls open as a sheet. */
+  readonly lines: number;
+}
+
+type Change = (change: Partial<Load>) => void;
+
+/** The controls show a change at once, and the next one builds on it even if the cluster has not answered yet. */
+function useAsked({ client, load, isRunning }: Props): [Load, Change] {
+  const { session } = useLive();
+  const [asked, setAsked] = useState<Load | null>(null);
+  if (asked !== null && isRunning && equalPlain(asked, load)) setAsked(null);
+  const give = async (next: Load): Promise<void> => {
+    setAsked(next);
+    await act(session, { type: 'load', client, load: next });
+    // A refused load never arrives.
+    postpone(SHOWN_MS, () => setAsked((newest) => (newest === next ? null : newest)));
+  };
+  return [asked ?? load, (change) => void give(changedLoad(asked ?? load, change))];
+}
+
+export const TrafficControls = memo(function TrafficControls(props: Props): ReactNode {
+  const { client, isRunning, lines } = props;
+  const { session } = useLive();
+  const [load, change] = useAsked(props);
+  const [isOpen, setOpen] = useState(false);
+  const power = (
+    <Button
+      look={isRunning ? 'small' : 'primary small'}
+      className="traffic-power"
+      aria-label={isRunning ? t('Stop the traffic') : t('Start the traffic')}
+      onClick={() => (isRunning ? void act(session, { type: 'load-stop', client }) : change({}))}
+    >
+      {isRunning ? t('Stop') : t('Start')}
+    </Button>
+  );
+  const fields = (
+    <>
+      <Rate rate={load.rate} change={change} />
+      <Choices load={load} change={change} />
+    </>
+  );
+  if (lines > 0)
+    return (
+      <div className="traffic-controls" data-lines={lines} data-stopped={!isRunning || undefined}>
+        <SenderName client={client}>{isRunning ? t('Clients send') : t('Clients sent')}</SenderName>
+        {fields}
+        {power}
+      </div>
+    );
+  return (
+    <>
+      <SenderName client={client}>{senderWords(props)}</SenderName>
+      {load.kind === 'traffic' && isRunning ? (
+        <Button look="small" aria-label={t('Change the traffic')} onClick={() => setOpen(true)}>
+          {t('Change')}
+        </Button>
+      ) : (
+        power
+      )}
+      <Window
+        open={isOpen}
+        onClose={() => setOpen(false)}
+        title={isRunning ? t('Clients send') : t('Clients sent')}
+        className="traffic-sheet"
+        closes={t('Close')}
+      >
+        <div className="traffic-controls" data-stopped={!isRunning || undefined}>
+          {fields}
+          {power}
+        </div>
+      </Window>
+    </>
+  );
+}, equalPlain);
+
+function Rate({ rate, change }: { readonly rate: number; readonly change: Change }): ReactNode {
+  const [held, setHeld] = useState<number | null>(null);
+  // A release can come before the last move has been rendered.
+  const newest = useRef<number | null>(null);
+  const cancelRest = useRef<Cancel>(undefined);
+  useEffect(() => () => cancelRest.current?.(), []);
+  const hold = (value: number | null): void => {
+    cancelRest.current?.();
+    newest.current = value;
+    setHeld(value);
+  };
+  const release = (): void => {
+    if (newest.current !== null && newest.current !== rate) change({ rate: newest.current });
+    hold(null);
+  };
+  const rest = (): void => {
+    cancelRest.current?.();
+    cancelRest.current = postpone(KEYS_REST_MS, release);
+  };
+  const says = t('{rate} a second', { rate: held ?? rate });
+  return (
+    <div className="traffic-rate">
+      <Slider
+        className="slider"
+        name={t('Requests a second')}
+        says={says}
+        value={Math.max(RATE_STEP, held ?? rate)}
+        min={RATE_STEP}
+        max={RATE_MAX}
+        step={RATE_STEP}
+        onChoose={hold}
+        onPointerUp={release}
+        onPointerCancel={() => hold(null)}
+        onKeyUp={rest}
+        onBlur={release}
+      />
+      <span aria-hidden="true">{says}</span>
+    </div>
+  );
+}
+
+function Choices({ load, change }: { readonly load: Load; readonly change: Change }): ReactNode {
+  const options = trafficOptions(load);
+  const { reads } = options;
+  const isMixed = reads > 0 && reads < 100;
+  const choice = <Name extends 'reads' | 'keys' | 'path'>(
+    name: Name,
+    value: Load[Name],
+    words: string,
+  ): ReactNode => {
+    const isOn = equalPlain(options[name], value);
+    return (
+      <button
+        type="button"
+        aria-pressed={name === 'reads' && isMixed ? 'mixed' : isOn}
+        onClick={() => isOn || change({ [name]: value })}
+      >
+        {words}
+      </button>
+    );
+  };
+  return (
+    <div className="traffic-choices">
+      <div role="group" aria-label={t('Kind of requests')}>
+        {choice('reads', 0, isMixed ? t('{share}% writes', { share: 100 - reads }) : t('writes'))}
+        {choice('reads', 100, isMixed ? t('{share}% reads', { share: reads }) : t('reads'))}
+      </div>
+      <div role="group" aria-label={t('Keys')}>
+        {choice('keys', 'all', t('all keys'))}
+        {choice('keys', 'growing', t('growing keys'))}
+        {choice('keys', 'one', t('one key'))}
+      </div>
+      {/* This keeps its room for writes, so that no button moves under the pointer. */}
+      <div role="group" aria-label={t('Who serves reads')} data-unused={reads === 0 || undefined}>
+        {choice('path', 'leader', t('leader'))}
+        {choice('path', 'any', t('all replicas'))}
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,184 @@
+// The columns under traffic. From the top: PD and the other clients, the clients' card, the queues, and stores with low rows.
+// No size depends on a rate or a queue, so nothing moves while the numbers change.
+
+import type { Bytes } from '../../../../base/bytes.ts';
+import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
+import type { Row } from '../../../../projections/pictures/cluster/rows.ts';
+import type { Load } from '../../../../tikv/client/load.ts';
+import type { NodeId } from '../../../../tikv/ids.ts';
+import type { Box, Point } from '../../../drawing/geometry.ts';
+import { placeRows, spreadStores } from '../layout/columns-layout.ts';
+import {
+  boxIn,
+  CAPTION,
+  clamp,
+  idOf,
+  isNarrow,
+  LABEL_HEIGHT,
+  marginOf,
+  type ActorsPlan,
+  type Plan,
+  type Room,
+} from '../layout/layout.ts';
+
+/** A pill fits in a lane or under a row of this height. */
+export const PILL_LANE = LABEL_HEIGHT + 4;
+const ROW = { lowest: 26, usual: 35, withLane: 60 + PILL_LANE, highest: 120 + PILL_LANE };
+const FINGER = 44;
+/** The picture's title and its links take this much of the first line. */
+const CORNER = 330;
+export const NOTE = 22;
+/** A queue's dots pile up to this height, even if they then reach into the lane. */
+export const PILE = 52;
+
+/** The lines that the controls need. With 0, they open as a sheet. */
+export function controlLines(width: number, load: Load | null): number {
+  // A mixed share puts two numbers on its buttons.
+  const room = width - ((load?.reads ?? 0) % 100 > 0 ? 70 : 0);
+  return load?.kind !== 'traffic' || room < 590 ? 0 : room < 960 ? 2 : 1;
+}
+
+export const queueId = (store: NodeId): string => `queue/${store}`;
+
+/** PD and the clients other than the sender. A phone has room for them only once they have something to tell. */
+function othersOf({ clients, pd, faults }: Overview, { width }: Room): NodeId[] {
+  const members = pd === null ? [] : pd.members.length > 0 ? pd.members : [pd];
+  const all = [...clients, ...members];
+  const isNews =
+    clients.some(({ steps }) => steps.length > 0) ||
+    all.some(
+      ({ node, status }) => status !== 'up' || faults.some((it) => [it.from, it.to].includes(node)),
+    );
+  return isNews || !isNarrow(width) ? all.map(({ node }) => node) : [];
+}
+
+function planActors(overview: Overview, size: Room): ActorsPlan {
+  const narrow = isNarrow(size.width);
+  const x = marginOf(size.width);
+  const width = size.width - 2 * x;
+  const others = othersOf(overview, size);
+  const pitch = Math.min(380, (width + 4 - (size.hasCorner ? CORNER : 0)) / others.length);
+  const chip = { y: 6, width: pitch - 4, height: narrow ? FINGER : 26 };
+  const boxes = others.map((node, i): [string, Box] => [
+    node,
+    { ...chip, x: x + width + 4 - (others.length - i) * pitch },
+  ]);
+  const y = others.length > 0 || size.hasCorner ? chip.height + 11 : 4;
+  const sender = overview.traffic?.sender;
+  if (!sender) return { boxes, bottom: y };
+  const height = size.canSteer && controlLines(width, sender.load) === 2 ? 80 : narrow ? 56 : 46;
+  return { boxes: [...boxes, [sender.client, { x, y, width, height }]], bottom: y + height };
+}
+
+function frameOf(overview: Overview, size: Room) {
+  const { groupedBy, faults, rows, traffic } = overview;
+  const narrow = isNarrow(size.width);
+  // The clients' card spans all zones, so their frames hold only stores.
+  const groups = overview.groups.map((group) => ({ ...group, actors: [] }));
+  const spread =
+    groupedBy === 'zone' && size.spreadZones
+      ? size.spreadZones({ ...overview, groups }, size)
+      : spreadStores(overview, size, narrow ? FINGER : undefined);
+  const actors = planActors(overview, size);
+  const hasCosts = Boolean(traffic?.cost);
+  const lane = PILL_LANE + (faults.length > 0 ? 10 : 0);
+  const storeHead = hasCosts ? 62 : 48;
+  const foot = 6 + (hasCosts ? NOTE : 4);
+  const spaces = new Set(rows.flatMap(({ space }) => space ?? [])).size;
+  const above = actors.bottom + lane + spread.caption;
+  const free = size.height - above - storeHead - foot - spaces * CAPTION;
+  const name = spread.gutter === 0 ? LABEL_HEIGHT + 2 : 0;
+  const queue = hasCosts
+    ? clamp(narrow ? 32 : 24, free - rows.length * (ROW.usual + name), PILE)
+    : 0;
+  return {
+    ...spread,
+    actors,
+    top: above + queue,
+    queue,
+    storeHead,
+    foot,
+    laneY: actors.bottom + lane / 2,
+    name,
+    room: free - queue,
+  };
+}
+
+/** All rows are open if they fit. Otherwise only the `chosen` ones open, because no row may move by itself. */
+export function rowsThatFit(overview: Overview, size: Room, chosen: number): number {
+  const { room, name } = frameOf(overview, size);
+  const count = overview.rows.length;
+  if (count === 1 || count * (ROW.lowest + name) <= room) return count;
+  return Math.min(chosen, Math.max(1, Math.floor(room / 2 / (ROW.usual + name))));
+}
+
+export function planTraffic(
+  overview: Overview,
+  size: Room,
+  rows: readonly Row[],
+  open: readonly Bytes[],
+): Plan {
+  const frame = frameOf(overview, size);
+  const { column, room, name, queue, caption } = frame;
+  const closed = rows.length - open.length;
+  const share = closed > 0 ? ROW.usual : Math.floor(room / Math.max(1, open.length)) - name;
+  const row = clamp(ROW.lowest, share, ROW.highest);
+  const gap = row >= ROW.withLane ? PILL_LANE : clamp(2, row - 28, 6);
+  const spare = Math.max(Math.min(40, 8 * closed), room - open.length * (row + name));
+  const stripe = Math.min(FINGER, spare / Math.max(1, closed));
+  const { boxes, stores, bottom } = placeRows(overview, size, frame, rows, (startKey) =>
+    open.includes(startKey) ? row + name : stripe,
+  );
+  const height = Math.max(size.height, Math.floor(bottom + frame.foot));
+  for (const store of stores)
+    boxes.set(store, { ...boxIn(boxes, store), height: height - frame.foot + 4 - frame.top });
+  for (const store of queue > 0 ? stores : [])
+    boxes.set(queueId(store), {
+      ...boxIn(boxes, store),
+      y: frame.top - caption - queue,
+      height: queue,
+    });
+  const inset = column < 120 ? 3 : 7;
+  return {
+    shape: 'columns',
+    detail: 'usual',
+    topic: overview.topic,
+    width: frame.width,
+    height,
+    boxes,
+    stores,
+    laneY: frame.laneY,
+    storeHead: frame.storeHead,
+    // The arcs between stores pass above the queues.
+    caption: caption + queue,
+    gutter: frame.gutter,
+    card: { width: column - 2 * inset, height: row - gap, inset },
+    cardTop: (_store, startKey) => boxIn(boxes, idOf.row(startKey)).y + name,
+  };
+}
+
+export interface Pile {
+  readonly pitch: number;
+  /** They count from the middle of the pile's foot. */
+  readonly dots: readonly Point[];
+  readonly width: number;
+  readonly height: number;
+}
+
+/** The dots shrink as a queue grows. Only when the smallest fill the room does the count alone tell the rest. */
+export function pileOf(count: number, width: number, height: number): Pile {
+  const holds = (pitch: number): number => Math.floor(width / pitch) * Math.floor(height / pitch);
+  const pitch = [13, 10, 8, 6, 5, 4].find((each) => holds(each) >= count) ?? 3;
+  const drawn = Math.min(count, holds(pitch));
+  const perLine = clamp(
+    Math.max(1, Math.ceil(drawn / Math.floor(height / pitch))),
+    Math.min(7, drawn),
+    Math.floor(width / pitch),
+  );
+  const dots = Array.from({ length: drawn }, (_, i) => {
+    const line = Math.floor(i / perLine);
+    const inLine = Math.min(perLine, drawn - line * perLine);
+    return { x: ((i % perLine) - (inLine - 1) / 2) * pitch, y: -(line + 0.5) * pitch };
+  });
+  return { pitch, dots, width: perLine * pitch, height: Math.ceil(drawn / perLine) * pitch };
+}

@@ -1,0 +1,38 @@
+// Decides whether a picture shows traffic, and loads the parts that it then needs.
+
+import { useLayoutEffect } from 'react';
+import { create } from 'zustand';
+import { showsTraffic } from '../../../projections/pictures/cluster/traffic/shown.ts';
+import { isHeavy } from '../../../projections/topics/traffic/loads.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { fetchLater } from '../../components/later.ts';
+import { useModel } from '../../state/cluster/live.ts';
+import { useTempo } from '../../state/cluster/tempo.ts';
+import type { PictureOptions } from './picture-options.ts';
+import type * as Parts from './traffic/traffic-parts.ts';
+
+export type TrafficParts = typeof Parts;
+
+const useParts = create<{ readonly code: TrafficParts | null }>(() => ({ code: null }));
+
+const loadParts = fetchLater(async () =>
+  useParts.setState({ code: await import('./traffic/traffic-parts.ts') }),
+);
+
+/** An opened Region, the bank, a program and a lesson's other topics keep their tiles under any load. */
+export function useTraffic(options: PictureOptions): TrafficParts | null {
+  const { region, topic, clients, favorsLeaders } = options;
+  const isFree = useModel(showsTraffic) && !clients && !favorsLeaders;
+  const isWanted = region === null && (topic ? topic.name === 'load' : isFree);
+  useLayoutEffect(() => void (isWanted && loadParts()), [isWanted]);
+  return useParts(({ code }) => (isWanted ? code : null));
+}
+
+/** Up to this much virtual time in a second, the eye can follow single messages of a heavy load. */
+const SLOW: Micros = 100_000;
+
+/** Whether too much happens for messages and timers to be drawn. */
+export function useIsBusy(): boolean {
+  const { playing, rate } = useTempo();
+  return useModel(isHeavy) && playing && rate > SLOW;
+}
