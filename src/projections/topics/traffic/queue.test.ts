@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { leaderOf } from '../../projections/topics/cluster/questions.ts';
-import { measureTraffic } from '../../projections/topics/traffic/measure.ts';
-import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
-import { busyCluster } from '../../testing/harness/drivers/busy-cluster.ts';
-import { runAll } from '../../testing/harness/drivers/lab-of.ts';
+import { leaderOf } from '../cluster/questions.ts';
+import { measureTraffic } from './measure.ts';
+import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
+import { busyCluster } from '../../../testing/harness/drivers/busy-cluster.ts';
+import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
 
 /** Five writes wait at the leader, which takes half a second for each. */
 async function withQueue() {

@@ -2,16 +2,16 @@
 // and half of one at each follower.
 
 import { describe, expect, test } from 'vitest';
-import { leaderOf } from '../../projections/topics/cluster/questions.ts';
-import { measureTraffic } from '../../projections/topics/traffic/measure.ts';
-import { withSaves } from '../../storm/run/replays.ts';
+import { leaderOf } from '../cluster/questions.ts';
+import { measureTraffic } from './measure.ts';
+import { withSaves } from '../../../storm/run/replays.ts';
 import {
   busyCluster,
   underTraffic,
   type BusyShape,
-} from '../../testing/harness/drivers/busy-cluster.ts';
-import { runAll } from '../../testing/harness/drivers/lab-of.ts';
-import { everyNth } from '../../testing/harness/whole-matrix.ts';
+} from '../../../testing/harness/drivers/busy-cluster.ts';
+import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { everyNth } from '../../../testing/harness/whole-matrix.ts';
 
 /** Checks the bound and Little's law. */
 async function atBound(seed: number, shape: BusyShape, options: string, bound: number) {
