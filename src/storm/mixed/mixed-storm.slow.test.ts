@@ -84,8 +84,11 @@ test.each<[rule: string, judge: string, seed: number]>([
   120_000,
 );
 
-test.each([201, 206])('storm %i keeps every promise on busy stores, and recovers', async (seed) => {
-  const { breaches, counts } = await runSwarm(seed, trafficMix(seed));
-  expect(breaches).toEqual([]);
-  expect(counts.ok).toBeGreaterThan(50);
-});
+test.each([206, 315, 345])(
+  'storm %i keeps every promise on busy stores, and recovers',
+  async (seed) => {
+    const { breaches, counts } = await runSwarm(seed, trafficMix(seed));
+    expect(breaches).toEqual([]);
+    expect(counts.ok).toBeGreaterThan(50);
+  },
+);

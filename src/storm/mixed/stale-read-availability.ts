@@ -10,7 +10,7 @@ import { isStaleRead } from '../../projections/topics/transactions/staleness.ts'
 import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
 import type { ClientOutcome } from '../../tikv/client/request.ts';
 import { microsOf } from '../../tikv/config.ts';
-import { storeNode, type NodeId } from '../../tikv/ids.ts';
+import { storeNode, type Micros, type NodeId } from '../../tikv/ids.ts';
 import { encodeKey } from '../../tikv/mvcc/key.ts';
 import type { Ts } from '../../tikv/mvcc/timestamp.ts';
 import { isRoutineCall } from '../../tikv/pd/message.ts';
@@ -43,11 +43,18 @@ export class StaleReadAvailability {
   /** The storm's own world moves a whole batch at a time, and so skips moments. */
   readonly #world = newWorld();
   readonly #open = new Map<number, OpenRead>();
+  /** When the requests arrived that were in each store's queue after its last arrival. */
+  readonly #arrivals = new Map<NodeId, Micros[]>();
 
   note(record: JournalRecord): void {
     const { event, id, n } = record;
     const world = this.#world;
     foldRecord(world, record);
+    if (event.type === 'cpu/queued')
+      this.#arrivals.set(
+        id.node,
+        [...(this.#arrivals.get(id.node) ?? []), record.at].slice(-event.length),
+      );
     if (event.type === 'client/op-started' && isStaleRead(event.request))
       this.#open.set(event.op, { client: id.node, keys: event.request.keys, ts: 0, servers: [] });
     const read = 'op' in event && event.op !== null ? this.#open.get(event.op) : undefined;
@@ -67,9 +74,25 @@ export class StaleReadAvailability {
     }
     for (const each of this.#open.values()) {
       if (id.node === each.client && asksForSafePoint(event)) each.needsPd = true;
-      each.servers = each.servers.filter((server) => canServe(world, each, server));
+      each.servers = each.servers.filter(
+        (server) => canServe(world, each, server) && !this.#isTooBusy(each, server),
+      );
       for (const server of each.servers) server.isListed &&= isListed(world, each, server);
     }
+  }
+
+  /** The store's queue is full, or its oldest request can no longer be sure of an answer in time. */
+  #isTooBusy({ client }: OpenRead, { peer }: Server): boolean {
+    const { traffic, settings, links, at } = this.#world;
+    const store = storeNode(peer.storeId);
+    const length = traffic.queues[store]?.length ?? 0;
+    if (length === 0) return false;
+    const waited = at - (this.#arrivals.get(store)?.at(-length) ?? at);
+    const { latency = 0, jitter = 0 } = links[linkKey(client, store)] ?? {};
+    return (
+      length >= settings['cpu.queue-limit'] ||
+      waited + 2 * (latency + jitter) >= microsOf(settings['client.rpc-timeout'])
+    );
   }
 
   #judge({ keys, servers, needsPd }: OpenRead, outcome: ClientOutcome, place: string): void {

@@ -58,6 +58,8 @@ export class RecoveryLedger {
   /** The writes of each raw key, in the order in which they took effect. */
   readonly applied = new Map<Bytes, AppliedWrite[]>();
   readonly confirmed: ConfirmedWrite[] = [];
+  /** The numbers of the records that end operations. */
+  readonly endings: number[] = [];
   readonly txns = new Map<number, LedgerTxn>();
   readonly restarts: Restart[] = [];
   /** The records that garbage collection has removed from some store, as `key commitTs`. */
@@ -89,6 +91,7 @@ export class RecoveryLedger {
         return void this.#started.set(event.op, n);
       case 'client/op-ended': {
         const { op, request, outcome } = event;
+        this.endings.push(n);
         const started = this.#started.get(op) ?? 0;
         for (const [key, value] of writesConfirmed(request, outcome))
           this.confirmed.push({ op, key, value, started, ended: n });

@@ -4,6 +4,7 @@
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import type { Bytes } from '../../base/bytes.ts';
+import { ENDED_KEPT } from '../../projections/state/clients.ts';
 import type { RecoveryForecast } from '../../projections/topics/recovery/recovery-forecast.ts';
 import type { TxnForecast } from '../../projections/topics/recovery/recovery-transactions.ts';
 import type { DiskImage } from '../../tikv/disk.ts';
@@ -130,21 +131,31 @@ function rawProblem({ ledger, promised, remains }: Trial, key: Bytes): string | 
         applied < write.ended &&
         write.ended < place,
     );
-  const costOf = (gone: readonly AppliedWrite[]) => ({
-    lost: gone.filter(isConfirmed).map(({ value }) => value),
-    unconfirmed: gone.filter((write) => !isConfirmed(write)).map(({ value }) => value),
-    reverts: gone.length === 0 ? [] : [now],
-  });
-  const wordsOf = ({ lost, unconfirmed, reverts }: ReturnType<typeof costOf>): string =>
-    `lost ${text(lost.map(String).toSorted())}, unconfirmed ${text(unconfirmed)}, back to ${text(reverts)}`;
-  const named = wordsOf({
+  const foretold = {
     lost: forecast.regions
       .flatMap(({ lost }) => lost)
       .filter((write) => write.space === 'raw' && write.key === key)
       .map(({ value }) => value),
     unconfirmed: valuesIn(forecast.regions.flatMap((region) => region.unconfirmed)),
     reverts: valuesIn(forecast.regions.flatMap((region) => region.reverts)),
+  };
+  // A forecast remembers only the last operations. It may leave out an older write if it says that there are more.
+  const isOwed = ({ value, logged }: AppliedWrite): boolean =>
+    [...foretold.lost, ...foretold.unconfirmed].includes(value) ||
+    !forecast.regions.some(
+      ({ region, hasMore }) => hasMore && regionHolds(region, boundOf('raw', key)),
+    ) ||
+    ledger.endings.filter((n) => logged < n && n < place).length < ENDED_KEPT;
+  const costOf = (gone: readonly AppliedWrite[]) => ({
+    lost: gone.filter((write) => isOwed(write) && isConfirmed(write)).map(({ value }) => value),
+    unconfirmed: gone
+      .filter((write) => isOwed(write) && !isConfirmed(write))
+      .map(({ value }) => value),
+    reverts: gone.length === 0 ? [] : [now],
   });
+  const wordsOf = ({ lost, unconfirmed, reverts }: ReturnType<typeof costOf>): string =>
+    `lost ${text(lost.map(String).toSorted())}, unconfirmed ${text(unconfirmed)}, back to ${text(reverts)}`;
+  const named = wordsOf(foretold);
   // Values are unique, but a key without one may have gone back to any of its deletes, or to before its first write.
   const found = [null, ...before.map(({ value }) => value)].flatMap((value, kept) =>
     value === now ? [wordsOf(costOf(before.slice(kept)))] : [],
