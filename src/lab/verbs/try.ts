@@ -37,6 +37,7 @@ function readWish(args: Args, client: NodeId): Wish {
       'load',
       'zone',
       'divide',
+      'scatter',
       'grow',
       ...STAGED,
       ...FITTED,
@@ -55,10 +56,10 @@ function readWish(args: Args, client: NodeId): Wish {
 
 export const TRY: Verb = {
   usage:
-    'try write [--restart] | try split [KEY] | try split REGION | try move [AMOUNT FROM TO] | try conflict | try kill | try store | try prepare | try load | try zone NODE ZONE | try tie|cut|abandon|reader|snapshot|divide|grow | try put|get|read|delete|scan|cas|begin|lock …',
+    'try write [--restart] | try split [KEY] | try split REGION | try move [AMOUNT FROM TO] | try conflict | try kill | try store | try prepare | try load | try zone NODE ZONE | try tie|cut|abandon|reader|snapshot|divide|scatter|grow | try put|get|read|delete|scan|cas|begin|lock …',
   what: () =>
     t(
-      'Does what one of the workbench’s first six buttons does: it chooses the arguments, and first sets up the keys and clients that it needs. With --restart, stores that are down come back first. prepare only makes the page’s sample keys transactional, and load is Write many keys. tie, cut, abandon, reader and snapshot are the steps that the headline offers. Under traffic it also offers divide, which splits the raw keys into six Regions, and grow, which adds three stores. Before put, get or another request, try does what a client’s form does: it treats each key as the kind that it is. A stale read first switches resolved-ts on. zone puts a node in a zone, and gives a new zone its latencies.',
+      'Does what one of the workbench’s first six buttons does: it chooses the arguments, and first sets up the keys and clients that it needs. With --restart, stores that are down come back first. prepare only makes the page’s sample keys transactional, and load is Write many keys. tie, cut, abandon, reader and snapshot are the steps that the headline offers. Under traffic it also offers divide, which splits the raw keys into six Regions, scatter, which also sends the traffic to all keys, and grow, which adds three stores. Before put, get or another request, try does what a client’s form does: it treats each key as the kind that it is. A stale read first switches resolved-ts on. zone puts a node in a zone, and gives a new zone its latencies.',
     ),
   example: 'try write',
   read: (args, client) => ({ type: 'try', wish: readWish(args, client) }),

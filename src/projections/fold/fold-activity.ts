@@ -239,7 +239,7 @@ export function noteClient(world: World, at: Micros, client: NodeId, event: Clie
     const running = world.clients[client]?.load;
     if (running?.load.kind === 'traffic') return;
     const earlier = openItem(world, 'load', (item) => item.client === client);
-    if (!running && !earlier && world.verdict?.client === client) return;
+    if (!running && !earlier && world.traffic.lastLoad?.client === client) return;
     const failed = (earlier?.failed ?? 0) + (outcome.status === 'ok' ? 0 : 1);
     return put(world, at, { type: 'load', client, failed }, earlier);
   }

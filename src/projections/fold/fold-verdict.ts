@@ -5,7 +5,7 @@ import { newestItem } from '../state/activity.ts';
 import type { Bottleneck } from '../state/bottleneck.ts';
 import type { Own } from '../state/copy-on-write.ts';
 import type { World } from '../state/world.ts';
-import { bottleneckOf, lastChange } from '../topics/traffic/bottleneck.ts';
+import { bottleneckOf, lastChange, shareOf } from '../topics/traffic/bottleneck.ts';
 import { trafficLoad } from '../topics/traffic/loads.ts';
 import { put } from './fold-activity.ts';
 
@@ -24,28 +24,38 @@ const gist = ({ limit, idle, refused, failed }: Bottleneck): unknown[] => [
   failed > 0,
 ];
 
+/** Equally busy stores take turns at being the busiest, so the ones on the screen stay while what it says of them is true. */
+function asHeld(world: World, { limit }: Bottleneck, fresh: Bottleneck): Bottleneck {
+  if (limit.type !== 'uneven' || fresh.limit.type !== 'uneven') return fresh;
+  const { most, least } = limit;
+  const isStill =
+    fresh.full.includes(most.store) &&
+    !fresh.full.includes(least.store) &&
+    [most, least].every((share) => equalPlain(share, shareOf(world, fresh, share.store)));
+  return isStill ? { ...fresh, limit } : fresh;
+}
+
 /** Call when a second has ended. */
 export function foldVerdict(world: Own<World>): void {
-  const traffic = trafficLoad(world);
-  if (traffic === null) return;
-  const { client, load, since } = traffic;
+  if (trafficLoad(world) === null) return;
   const fresh = bottleneckOf(world);
   const old = world.verdict;
+  const outageAt = fresh.limit.type === 'outage' ? fresh.at : (old?.outageAt ?? 0);
   const isCurrent = old !== undefined && old.held.at > lastChange(world);
   if (isCurrent && isConclusive(old.held)) {
     const { held } = old;
     const agrees =
-      equalPlain(gist(held), gist(fresh)) && Math.abs(fresh.done - held.done) <= DRIFT * held.done;
+      equalPlain(gist(held), gist(asHeld(world, held, fresh))) &&
+      Math.abs(fresh.done - held.done) <= DRIFT * held.done;
     const doubts = agrees ? 0 : old.doubts + 1;
-    if (doubts < DOUBTS_MAX) return void (world.verdict = { ...old, doubts });
+    if (doubts < DOUBTS_MAX) return void (world.verdict = { ...old, doubts, outageAt });
   }
   const last = old?.last ?? null;
-  const before = isCurrent ? old.before : last !== null && last.at > since ? last : null;
+  const before = isCurrent ? old.before : last?.wanted === world.traffic.demand.rate ? last : null;
   world.verdict = {
-    client,
-    load,
     held: fresh,
     doubts: 0,
+    outageAt,
     before,
     last: isConclusive(fresh) ? fresh : last,
   };

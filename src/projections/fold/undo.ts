@@ -16,7 +16,16 @@ const STEPS_KEPT = 50;
 /** The command is given: `world` is as it was before. */
 export function foldUndo(world: World, command: Command): void {
   const n = world.records - 1;
-  const answered = world.undo.findIndex(({ back, done }) => equalPlain(back[done], command));
+  // Each change of a load replaces the one before, so only the newest can be undone.
+  const first =
+    'client' in command
+      ? world.undo.findLastIndex(
+          (each) => 'client' in each.command && each.command.client === command.client,
+        )
+      : 0;
+  const answered = world.undo.findIndex(
+    ({ back, done }, place) => place >= first && equalPlain(back[done], command),
+  );
   const step = world.undo[answered];
   if (step !== undefined) {
     const done = step.done + 1;

@@ -1,13 +1,12 @@
 // What limits the loads, as data, and what the narrator keeps of it from one second to the next.
 
-import type { Load } from '../../tikv/client/load.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 
 export type Limit = Readonly<
   /** No load runs, too little time has passed since the last change, or nothing limits the loads. */
   | { type: 'stopped' | 'measuring' | 'keeps-up' }
-  /** Requests wait for these Regions, which have no working leader that the client reaches. */
-  | { type: 'outage'; regions: readonly RegionId[] }
+  /** Requests wait for these Regions, which have no working leader that the client reaches, or at these silent stores. */
+  | { type: 'outage'; regions: readonly RegionId[]; silent: readonly NodeId[] }
   /** PD is moving replicas or leaders of busy Regions, or has only just finished. */
   | { type: 'moving' }
   /** Nearly all requests go to one Region. Its leader is full, or with `latch` takes the writes to one key in turn. */
@@ -53,14 +52,13 @@ export interface Bottleneck extends Reading {
 
 /** It is replaced, never changed in place. */
 export interface Verdict {
-  /** The traffic that ran last. */
-  readonly client: NodeId;
-  readonly load: Load;
   /** The diagnosis on the screen. It stays while newer ones say much the same. */
   readonly held: Bottleneck;
   /** For this many seconds in a row, they have said something else. */
   readonly doubts: number;
-  /** The last conclusive diagnosis, and the last one of the same load before the visitor's last change. */
+  /** When the diagnosis was last an outage. */
+  readonly outageAt: Micros;
+  /** The last conclusive diagnosis, and the last one at the same rate before the visitor's last change. */
   readonly last: Bottleneck | null;
   readonly before: Bottleneck | null;
 }

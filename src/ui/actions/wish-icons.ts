@@ -12,6 +12,7 @@ export const WISH_ICONS: Readonly<Record<Wish['type'], IconName>> = {
   store: 'add',
   grow: 'add',
   divide: 'cut',
+  scatter: 'send',
   request: 'send',
   zone: 'flag',
   load: 'send',

@@ -112,6 +112,14 @@ function subjectOf(
   claims: readonly Claim[],
   region: RegionId | null,
 ): HeadlineLinks['why'] {
+  const diagnosis = claims.find((claim) => 'limit' in claim);
+  if (diagnosis !== undefined) {
+    // The slowest request of the last second shows where the time goes.
+    const op = world.traffic.seconds.at(-1)?.slowest ?? null;
+    return op === null || ['keeps-up', 'stopped'].includes(diagnosis.limit.type)
+      ? null
+      : { type: 'operation', op };
+  }
   const event = claims.find((claim) => claim.type === 'event');
   const item = event && world.history.findLast(({ at }) => at === event.at);
   if (item) return { type: 'event', key: `${item.record}` };

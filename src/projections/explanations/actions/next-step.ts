@@ -8,16 +8,15 @@ import type { World } from '../../state/world.ts';
 import { leaderOf, operation } from '../../topics/cluster/questions.ts';
 import { mapRegions } from '../../topics/cluster/region-map.ts';
 import type { Told } from '../narrator/told.ts';
-import type { STAGED, Wish } from './offer.ts';
+import type { STAGED, Step } from './offer.ts';
 import { offerOf } from './offers.ts';
 import { firstRepair } from './repair.ts';
+import { trafficStep } from './traffic-step.ts';
 
-export type Step = { readonly label: string } & (
-  | { readonly wish: Wish }
-  | { readonly command: Command }
-);
-
-export function nextStep(world: World, { kind, pace }: Told): Step | null {
+export function nextStep(world: World, { kind, pace, claims }: Told): Step | null {
+  const diagnosis = claims.find((claim) => 'limit' in claim);
+  if (diagnosis && world.traffic.lastLoad)
+    return trafficStep(world, world.traffic.lastLoad, diagnosis);
   const { list } = world.deeds;
   const last = list.at(-1);
   const gave = (type: Command['type']): boolean =>

@@ -26,6 +26,7 @@ export type Wish =
         | 'prepare'
         | 'load'
         | 'divide'
+        | 'scatter'
         | 'grow'
         | (typeof STAGED)[number];
     }
@@ -34,6 +35,11 @@ export type Wish =
   | { readonly type: 'write'; readonly restartsStores?: boolean }
   | { readonly type: 'split'; readonly key?: Bytes; readonly region?: RegionId }
   | { readonly type: 'move'; readonly payment?: Payment; readonly client?: NodeId };
+
+export type Step = { readonly label: string } & (
+  | { readonly wish: Wish }
+  | { readonly command: Command }
+);
 
 /** A client does this unseen, before the action's own commands. */
 export interface Setup {

@@ -24,7 +24,7 @@ import { conflictOffer, moveOffer, paymentOffer } from './money-offers.ts';
 import { freeClients, knowsLeader, noFreeClient, withSetup, writeObstacle } from './obstacles.ts';
 import { BALANCE, cannot, type Offer, type Wish } from './offer.ts';
 import { requestOffer } from './request-offer.ts';
-import { divideOffer, splitOffer } from './split-offer.ts';
+import { divideOffer, scatterOffer, splitOffer } from './split-offer.ts';
 import { zoneNames, zoneOf } from '../../topics/cluster/zone.ts';
 import { abandonOffer, cutOffer, readerOffer, snapshotOffer, tieOffer } from './staged-offers.ts';
 import { zoneOffer } from './zone-offer.ts';
@@ -45,6 +45,8 @@ export function offerOf(world: World, wish: Wish): Offer {
       return storeOffer(world, 1);
     case 'grow':
       return storeOffer(world, GROWTH);
+    case 'scatter':
+      return scatterOffer(world);
     case 'divide':
       return divideOffer(world);
     case 'zone':

@@ -1,4 +1,4 @@
-// Split a Region: at a named key, or in the middle of a named Region or of the fullest one.
+// Split a Region: at a named key, or in the middle of a named Region or of the fullest one. Traffic splits into six at once.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
@@ -15,6 +15,8 @@ import { cannot, type Offer, type Setup, type Wish } from './offer.ts';
 import { PEOPLE } from '../../../base/people.ts';
 import { leaderOf } from '../../topics/cluster/questions.ts';
 import { canServe } from '../../topics/cluster/store-status.ts';
+import { changedLoad } from '../../topics/traffic/changed-load.ts';
+import { trafficLoad } from '../../topics/traffic/loads.ts';
 
 type Named = Pick<KnownKey, 'space' | 'key'>;
 
@@ -104,4 +106,16 @@ export function divideOffer(world: World): Offer {
   }
   if (commands.length === 0) return cannot(t('The data is already split.'));
   return { ok: true, hint: t('Split the data'), clients: [], setup: null, commands };
+}
+
+/** Scattered keys help only if they are in several Regions, so this splits the data too if it can. */
+export function scatterOffer(world: World): Offer {
+  const traffic = trafficLoad(world);
+  if (traffic === null) return cannot(t('No traffic is running. Start it with: load traffic'));
+  const divided = divideOffer(world);
+  const commands: Command[] = [
+    ...(divided.ok ? divided.commands : []),
+    { type: 'load', client: traffic.client, load: changedLoad(traffic.load, { keys: 'all' }) },
+  ];
+  return { ok: true, hint: t('Scatter the keys'), clients: [], setup: null, commands };
 }

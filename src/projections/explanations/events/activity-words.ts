@@ -6,7 +6,7 @@ import { storeNode, type Micros } from '../../../tikv/ids.ts';
 import type { OperatorPlan } from '../../../tikv/pd/operator-types.ts';
 import { commandText } from '../../topics/commands/all.ts';
 import { journalWords } from '../../topics/journal/journal-sentences.ts';
-import { duration, listed, nameIn, nodeName, nodeNames } from '../../state/format.ts';
+import { duration, listed, nameIn, nodeName, nodeNames, shown } from '../../state/format.ts';
 import type { ActivityItem, Single, Topic } from '../../state/activity.ts';
 import type { World } from '../../state/world.ts';
 import { keysWord } from '../../topics/transactions/txn-words.ts';
@@ -14,6 +14,7 @@ import { asSentence, withoutStop } from '../../topics/wording/line.ts';
 import { endedHeadline } from '../../topics/clients/outcome-words.ts';
 import { actorSubject, OWN_VOICE, type Voice } from '../../topics/wording/voice.ts';
 import { changeText, turnText } from './traffic-rows.ts';
+import { firstFew } from '../../topics/clients/request-words.ts';
 
 /** An invariant that was found broken. The checks run beside the journal, so the world does not hold these. */
 export interface BrokenInvariant {
@@ -36,7 +37,7 @@ export function itemText(item: ActivityItem, voice: Voice = OWN_VOICE): string {
     case 'discarded':
       return t('{store} discarded its write of {keys}.', {
         store: nodeName(item.store),
-        keys: keysWord(item.keys),
+        keys: item.keys.length > 3 ? firstFew(item.keys, 2, shown) : keysWord(item.keys),
       });
     case 'caught-up':
       return t(

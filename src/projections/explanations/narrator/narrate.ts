@@ -50,7 +50,7 @@ function withAnswer(world: World, alarm: Told, last: Deed | undefined): Told {
 }
 
 /** The last request or split, if the visitor has since done nothing but break and mend things while it was under way. */
-function workStory(world: World, at: Micros): Story | null {
+export function workStory(world: World, at: Micros): Story | null {
   const { list } = world.deeds;
   const last = list.at(-1);
   const action = list.findLast((deed) => !isFault(deed))?.action;

@@ -6,6 +6,7 @@ import type { ClientOutcome } from '../../../tikv/client/request.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { ActivityItem, CatchUp, LeaderGap, Single } from '../../state/activity.ts';
 import type { LockMeeting } from '../../state/mvcc.ts';
+import type { Bottleneck } from '../../state/bottleneck.ts';
 
 type ClusterKind = 'starting' | 'calm' | 'broken' | 'data-lost' | 'stopped' | 'forced' | 'pd-out';
 type FaultKind = 'leader-out' | 'electing' | 'taken-over' | 'store-out' | 'returning' | 'back';
@@ -32,7 +33,8 @@ export type Kind =
   | RegionKind
   | TxnKind
   | TxnFaultKind
-  | ConflictKind;
+  | ConflictKind
+  | 'traffic';
 
 /** The action makes progress (`watch`), waits for a timer (`wait`), or is over or needs the visitor (`rest`). */
 export type Pace = 'watch' | 'wait' | 'rest';
@@ -76,6 +78,10 @@ export type Claim = Readonly<
   /** So many of its steps are finished. */
   | { type: 'operator'; id: number; step: number }
   | { type: 'load'; client: NodeId }
+  /** The words compare the traffic with an `earlier` diagnosis. */
+  | ({ type: 'traffic' | 'earlier' } & Bottleneck)
+  /** No second between these two instants had fewer requests done. */
+  | { type: 'dip'; from: Micros; to: Micros; done: number }
   | { type: 'given'; command: Command['type']; at: Micros }
   | { type: 'event'; event: Exclude<ActivityItem['type'], 'single'> | Single['type']; at: Micros }
   /** The checks run beside the journal, which therefore has no record of this. */

@@ -6,7 +6,7 @@ import { trafficOptions } from '../../../tikv/client/traffic.ts';
 import { SECOND, type Micros, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import type { Bottleneck, Limit, Reading, StoreShare } from '../../state/bottleneck.ts';
 import { linkKey, type StableWorld } from '../../state/world.ts';
-import { leaderOf, storesOf, termSpans } from '../cluster/questions.ts';
+import { isAlive, leaderOf, storesOf, termSpans } from '../cluster/questions.ts';
 import { canTalk } from '../cluster/reach.ts';
 import { mapRegions, reachesMajority } from '../cluster/region-map.ts';
 import { canServe, storeStatus } from '../cluster/store-status.ts';
@@ -16,6 +16,7 @@ import { measureTraffic } from './measure.ts';
 const JUDGED = { least: 2, most: 5 };
 /** The first answers after a change are still to requests from before it. */
 const SETTLING: Micros = SECOND / 2;
+const DRAINS_WITHIN: Micros = 3 * SECOND;
 /** These are shares: of the wanted requests, of a processor, and of all answers. */
 const ENOUGH = 0.95;
 const FULL = 0.9;
@@ -30,12 +31,13 @@ export const lastChange = ({ deeds, clients }: StableWorld): Micros =>
   );
 
 export function bottleneckOf(world: StableWorld): Bottleneck {
-  const since = lastChange(world);
+  const since = Math.max(drainedAt(world), world.verdict?.outageAt ?? 0);
   const whole = readingSince(world, since);
   const is = (limit: Limit, reading = whole): Bottleneck => ({ ...reading, limit });
   if (world.traffic.demand.rate === 0) return is({ type: 'stopped' });
   const regions = stalledRegions(world);
-  if (regions.length > 0) return is({ type: 'outage', regions });
+  const silent = silentStores(world);
+  if (regions.length + silent.length > 0) return is({ type: 'outage', regions, silent });
   if (whole.seconds < JUDGED.least) return is({ type: 'measuring' });
   const moved = Math.max(
     0,
@@ -56,6 +58,15 @@ export function bottleneckOf(world: StableWorld): Bottleneck {
   );
 }
 
+/** Long queues take longer than `SETTLING` to answer what was asked before the change. */
+function drainedAt(world: StableWorld): Micros {
+  const change = lastChange(world);
+  const median = world.traffic.seconds.findLast(
+    ({ second }) => (second + 1) * SECOND <= change,
+  )?.median;
+  return change + Math.max(0, Math.min(median ?? 0, DRAINS_WITHIN) - SETTLING);
+}
+
 /** At a low rate, one request that is still under way is more than the margin. */
 const keepsUp = ({ wanted, done, seconds }: Reading): boolean =>
   done > 0 && (done >= wanted * ENOUGH || Math.round((wanted - done) * seconds) <= 1);
@@ -69,9 +80,7 @@ function readingSince(world: StableWorld, since: Micros): Reading {
   const busy = mapRegions(world).filter(({ id }) =>
     measured.some(({ replicas }) => replicas[id]?.served),
   );
-  const stores = storesOf(world).filter((store) =>
-    ['running', 'retiring'].includes(storeStatus(world, store).kind),
-  );
+  const stores = storesOf(world).filter((store) => isWorking(world, store));
   return {
     at,
     seconds,
@@ -88,7 +97,7 @@ function readingSince(world: StableWorld, since: Micros): Reading {
 }
 
 /** A handover leaves a healthy Region without a leader for a moment, which is no outage. */
-function stalledRegions(world: StableWorld): RegionId[] {
+export function stalledRegions(world: StableWorld): RegionId[] {
   return mapRegions(world).flatMap(({ id, voters }) => {
     const leader =
       leaderOf(world, id)?.store ??
@@ -106,6 +115,21 @@ function stalledRegions(world: StableWorld): RegionId[] {
     return isStalled ? id : [];
   });
 }
+
+/** A dead store refuses a request at once, but one that is paused or cut off leaves its client waiting. */
+const silentStores = (world: StableWorld): NodeId[] =>
+  storesOf(world).filter(
+    (store) =>
+      isAlive(world, store) &&
+      Object.values(world.clients).some(
+        ({ node, open }) =>
+          (!isWorking(world, store) || !canTalk(world, node, store)) &&
+          open.some(({ op, to, waiting }) => isLoadOp(op) && to === store && waiting === null),
+      ),
+  );
+
+const isWorking = (world: StableWorld, store: NodeId): boolean =>
+  ['running', 'retiring'].includes(storeStatus(world, store).kind);
 
 export function shareOf(world: StableWorld, { regions }: Reading, store: NodeId): StoreShare {
   const held = mapRegions(world).filter(
@@ -146,7 +170,8 @@ function limitOf(world: StableWorld, reading: Reading): Limit | null {
   const shares = stores
     .map((each) => shareOf(world, reading, each))
     .toSorted((a, b) => busy(b) - busy(a));
-  const [most, least] = [shares[0], shares.at(-1)];
+  const [most] = shares;
+  const least = shares.at(-1);
   if (most && least && busy(least) < NEARLY_FULL) return { type: 'uneven', most, least };
   const isCopied =
     shares.every(({ holds }) => holds === regions.length) &&

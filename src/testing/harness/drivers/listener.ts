@@ -12,6 +12,7 @@ import type { Micros } from '../../../tikv/ids.ts';
 import { runAll } from './lab-of.ts';
 import { NarrationOracle } from '../oracles/narration-oracle.ts';
 import type { Told } from '../../../projections/explanations/narrator/told.ts';
+import type { Recording } from '../../../sim/recording.ts';
 
 export interface Heard extends Told {
   readonly at: Micros;
@@ -27,6 +28,17 @@ export interface Listener {
 
 export const textOf = (heard: Heard | undefined): string => `${heard?.what} / ${heard?.then}`;
 
+/** Replays the opening in a lab whose records the oracle gets too. */
+export async function watchedLab(opening: Recording, oracle: NarrationOracle): Promise<Lab> {
+  const lab = new Lab({ loom: 'test', build: 'test', paced: true });
+  const onRecords = (records: readonly JournalRecord[]): void => {
+    lab.take(records);
+    oracle.take(records);
+  };
+  lab.attach(await replay(opening, { hosts: memoryHosts(), onRecords }));
+  return lab;
+}
+
 export async function listener(seed: number): Promise<Listener> {
   const oracle = new NarrationOracle();
   const opening = await firstWrites({
@@ -34,12 +46,7 @@ export async function listener(seed: number): Promise<Listener> {
     seed,
     cluster: { stores: 3, clients: 1, settings: {} },
   });
-  const lab = new Lab({ loom: 'test', build: 'test', paced: true });
-  const onRecords = (records: readonly JournalRecord[]): void => {
-    lab.take(records);
-    oracle.take(records);
-  };
-  lab.attach(await replay(opening, { hosts: memoryHosts(), onRecords }));
+  const lab = await watchedLab(opening, oracle);
   const problems: string[] = [];
   const hear: Listener['hear'] = async (lines, isDone = ({ pace }) => pace === 'rest') => {
     await runAll(lab, lines);

@@ -179,6 +179,15 @@ export class JournalFacts {
     !this.#cut.has(`${a} ${b}`) &&
     !this.#cut.has(`${b} ${a}`);
 
+  /** Every link between this store and another is cut. */
+  isAlone(store: string): boolean {
+    const others = [...this.status.keys()].filter((node) => node.startsWith('s') && node !== store);
+    return (
+      others.length > 0 &&
+      others.every((node) => this.#cut.has(`${store} ${node}`) || this.#cut.has(`${node} ${store}`))
+    );
+  }
+
   /** The voters that this store reaches. */
   reached = (region: number, store: string, lost = ''): string[] =>
     this.holders(region, 'Learner').filter(

@@ -6,6 +6,7 @@ import { encodeKey } from '../../../tikv/mvcc/key.ts';
 import { regionHolds } from '../../../tikv/raftstore/region.ts';
 import { JournalFacts } from './journal-facts.ts';
 import { isTurningPoint } from './turning-point-oracle.ts';
+import { TrafficOracle } from './traffic-oracle.ts';
 
 type ClaimOf<Type> = Extract<Claim, { readonly type: Type }>;
 
@@ -40,6 +41,7 @@ class Evidence extends JournalFacts {
   readonly #highest = new Map<string, number>();
   /** The transaction that has the lock, by store and key. */
   readonly #locks = new Map<string, unknown>();
+  readonly traffic: TrafficOracle = new TrafficOracle(this);
   #previous: LoomEvent['type'] | null = null;
   /** By transaction and key. */
   readonly stages = new Map<string, KeyStage>();
@@ -53,6 +55,7 @@ class Evidence extends JournalFacts {
   }
 
   override take(record: JournalRecord): void {
+    this.traffic.take(record);
     super.take(record);
     const { event, id } = record;
     this.#takeLogs(id.node, event);
@@ -256,6 +259,10 @@ function holds(facts: Evidence, claim: Claim, now: number): boolean {
     case 'caught-up':
     case 'asked':
       return isTurningPoint(facts, claim);
+    case 'traffic':
+    case 'earlier':
+    case 'dip':
+      return facts.traffic.holds(claim, now);
     case 'violation':
       return claim.at <= now;
   }
@@ -275,6 +282,10 @@ function fitsKind(facts: Evidence, { kind, claims }: Told): boolean {
 
 export class NarrationOracle {
   #facts = new Evidence();
+
+  get traffic(): TrafficOracle {
+    return this.#facts.traffic;
+  }
 
   /** Record 0 begins a new journal, as it does after an Undo that replays. */
   take(records: readonly JournalRecord[]): void {

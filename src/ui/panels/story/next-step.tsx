@@ -13,7 +13,7 @@ import { type Live, useLive, useModel } from '../../state/cluster/live.ts';
 import { openedByClusterTab, regionNow } from '../../state/view/use-view.ts';
 import { useBankStep } from './bank-step.ts';
 import { tryNext } from './try-next.ts';
-import { narration } from '../../state/view/narration.ts';
+import { narration, useSpeaker } from '../../state/view/narration.ts';
 import { headlineLinks } from '../../../projections/explanations/actions/headline-links.ts';
 import { askWhy } from '../../actions/open-why.ts';
 import { setViewer } from '../../state/selection/viewer-store.ts';
@@ -56,9 +56,10 @@ export const NextStep = (props: Props): ReactNode => (
 function Links({ isFigure }: Props): ReactNode {
   const live = useLive();
   const broken = useBrokenInvariants();
+  const speaker = useSpeaker();
   const { why, figure, region } = useModel(
     (world, now) => headlineLinks(world, narration(world, now, broken)),
-    [broken],
+    [broken, speaker],
   );
   const hasLedBack = useRef(false);
   // One button leads there and back, so that it keeps the focus.
@@ -87,6 +88,7 @@ function Links({ isFigure }: Props): ReactNode {
 
 export function StepButton({ isFigure }: Props): ReactNode {
   const live = useLive();
+  useSpeaker();
   const [action] = useActions(listSuggestion);
   const why = useModel(whyNothing);
   const usual = action && { label: action.title ?? action.label, run: () => perform(live, action) };

@@ -13,6 +13,7 @@ import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
 import type { Told } from '../../../projections/explanations/narrator/told.ts';
 import { printWish } from '../../../lab/commands/print-wish.ts';
 import { runLine } from '../../actions/tools.ts';
+import { trafficLoad } from '../../../projections/topics/traffic/loads.ts';
 
 export function tryNext(
   world: World,
@@ -37,6 +38,11 @@ export function tryNext(
   }
   if (recoveryWithout(world, ['destroyed']) !== null)
     return offered(recoveryEntries(world)['recover'] ?? null);
-  if (Object.values(world.clients).every(({ load }) => load === null)) return undefined;
+  // Between two steps of the traffic, a button that stops it would catch the next click.
+  if (
+    trafficLoad(world) !== null ||
+    Object.values(world.clients).every(({ load }) => load === null)
+  )
+    return undefined;
   return clusterChanges(world, false).find(({ id }) => id === 'load');
 }

@@ -1,7 +1,7 @@
 // The headline at the moment on the screen. A view that has a headline of its own goes before the news of the cluster.
 
 import { invitation } from '../../../projections/explanations/narrator/accounts.ts';
-import { narration } from './narration.ts';
+import { narration, useSpeaker } from './narration.ts';
 import { useModel } from '../cluster/live.ts';
 import { usePinned } from './pins.ts';
 import { useBrokenInvariants } from './use-violations.ts';
@@ -13,13 +13,14 @@ type Said = Pick<Told, 'what' | 'then' | 'claims'>;
 export function useNarrator(): Said {
   const broken = useBrokenInvariants();
   const pinned = usePinned();
+  const speaker = useSpeaker();
   return useModel(
     (world, now) => {
       const { what, then, kind, claims } = narration(world, now, broken);
       const invited = invitation(world, now, pinned, kind);
       return invited === null ? { what, then, claims } : { what: invited, then: null, claims: [] };
     },
-    [broken, pinned],
+    [broken, pinned, speaker],
   );
 }
 

@@ -14,7 +14,7 @@ import { Button } from '../../../components/button.tsx';
 import { Slider } from '../../../components/slider.tsx';
 import { Window } from '../../../components/window.tsx';
 import { useLive } from '../../../state/cluster/live.ts';
-import { changedLoad } from './changed-load.ts';
+import { changedLoad } from '../../../../projections/topics/traffic/changed-load.ts';
 import { SenderName } from './sender-name.tsx';
 
 const RATE_STEP = 10;

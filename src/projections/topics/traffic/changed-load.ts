@@ -1,7 +1,7 @@
-// The load that a control asks for.
+// The load that a control or the headline's step asks for.
 
-import type { Load } from '../../../../tikv/client/load.ts';
-import { trafficOptions } from '../../../../tikv/client/traffic.ts';
+import type { Load } from '../../../tikv/client/load.ts';
+import { trafficOptions } from '../../../tikv/client/traffic.ts';
 
 /** It runs until it is stopped, and has no default among its options, so that its console line is short. */
 export function changedLoad(load: Load, change: Partial<Load>): Load {

@@ -1,0 +1,142 @@
+// The one step for each diagnosis of the traffic: a remedy that can work in this cluster, or the next limit to find.
+
+import { t } from '../../../language/translate.ts';
+import { RATE_MAX, type Load } from '../../../tikv/client/load.ts';
+import { trafficOptions } from '../../../tikv/client/traffic.ts';
+import type { Bottleneck, StoreShare } from '../../state/bottleneck.ts';
+import { nodeName } from '../../state/format.ts';
+import { isPaused } from '../../state/pd.ts';
+import type { World } from '../../state/world.ts';
+import { leaderOf } from '../../topics/cluster/questions.ts';
+import { mapRegions } from '../../topics/cluster/region-map.ts';
+import { shareOf } from '../../topics/traffic/bottleneck.ts';
+import { changedLoad } from '../../topics/traffic/changed-load.ts';
+import type { Step } from './offer.ts';
+import { offerOf } from './offers.ts';
+import { firstRepair } from './repair.ts';
+
+/** This is too much for three stores, and not for six. */
+const MORE = 100;
+/** Less traffic is this share of what the cluster manages, because uneven stores fill up sooner. */
+const LESS = 0.7;
+
+/** From this many busy Regions on, a store is sure to lose some to new stores. */
+const CROWDED = 5;
+
+type Sender = NonNullable<World['traffic']['lastLoad']>;
+
+const changing = ({ client, load }: Sender, label: string, change: Partial<Load>): Step => ({
+  label,
+  command: { type: 'load', client, load: changedLoad(load, change) },
+});
+
+const wishing = (
+  world: World,
+  label: string,
+  type: 'divide' | 'grow' | 'scatter' | 'kill',
+): Step | null => (offerOf(world, { type }).ok ? { label, wish: { type } } : null);
+
+export function trafficStep(world: World, sender: Sender, held: Bottleneck): Step | null {
+  const { client, load } = sender;
+  const { limit, done } = held;
+  if (world.nodes[client]?.status === 'down')
+    return {
+      label: t('Bring {store} back', { store: client }),
+      command: { type: 'restart', node: client },
+    };
+  if (limit.type === 'stopped' && world.nodes[client]?.status === 'up')
+    return changing(sender, t('Start the traffic'), {});
+  const repair = firstRepair(world);
+  // A change to this load may do nothing about another one.
+  if (repair !== null || world.traffic.demand.rate !== load.rate) return repair;
+  if (limit.type === 'keeps-up') return nextLimit(world, sender, held);
+  if (limit.type === 'moving' || limit.type === 'outage') return null;
+  const rate = Math.floor((done * LESS) / 10) * 10;
+  return (
+    remedy(world, sender, held) ??
+    (rate > 0 && limit.type !== 'unexplained'
+      ? changing(sender, t('Less traffic'), { rate })
+      : null)
+  );
+}
+
+function nextLimit(world: World, sender: Sender, held: Bottleneck): Step | null {
+  const { load } = sender;
+  if (world.settings['cpu.request-time'] === 0) return null;
+  if (load.rate < MORE) return changing(sender, t('More traffic'), { rate: MORE });
+  const isNew = (keys: Load['keys']): boolean =>
+    held.regions.length > 1 &&
+    trafficOptions(load).path === 'leader' &&
+    !world.deeds.list.some(({ command }) => command.type === 'load' && command.load.keys === keys);
+  if (isNew('growing')) return changing(sender, t('Try growing keys'), { keys: 'growing' });
+  if (isNew('one')) return changing(sender, t('Try one key'), { keys: 'one' });
+  return load.rate < RATE_MAX
+    ? changing(sender, t('More traffic'), { rate: RATE_MAX })
+    : wishing(world, t('Kill a leader'), 'kill');
+}
+
+const balances = ({ pd, settings, at }: World, what: 'leader' | 'region'): boolean =>
+  settings[`schedule.${what}-schedule-limit`] > 0 &&
+  pd.schedulers.some((each) => each.name === `balance-${what}-scheduler` && !isPaused(each, at));
+
+function remedy(world: World, sender: Sender, held: Bottleneck): Step | null {
+  const { load } = sender;
+  const { limit, stores, idle, regions } = held;
+  const { reads, keys } = trafficOptions(load);
+  const canSpread = stores.length > 1 && balances(world, 'leader');
+  const divide = canSpread ? wishing(world, t('Split the data'), 'divide') : null;
+  const scatter = canSpread
+    ? wishing(world, divide ? t('Split and scatter the keys') : t('Scatter the keys'), 'scatter')
+    : null;
+  // New stores must take Regions over, and not just get another copy of each.
+  const canGrow = balances(world, 'region') && (world.pd.maxReplicas ?? Infinity) <= stores.length;
+  const grow = canGrow ? wishing(world, t('Add three stores'), 'grow') : null;
+  switch (limit.type) {
+    case 'one-leader':
+      return divide;
+    case 'last-region':
+      return scatter;
+    case 'latch':
+      return changing(sender, t('Scatter the keys'), { keys: 'all' });
+    case 'one-key':
+      return reads === 100 && stores.length - idle.length > 1
+        ? changing(sender, t('Read from followers'), { path: 'any' })
+        : scatter;
+    case 'replicas-full':
+      return idle.length === 0 || !balances(world, 'region')
+        ? null
+        : keys === 'all'
+          ? divide
+          : scatter;
+    case 'copying':
+    case 'all-full':
+      return regions.length >= stores.length + Number(reads > 0) ? grow : null;
+    case 'uneven':
+      return (
+        (regions.length < stores.length ? divide : null) ??
+        (balances(world, 'leader') ? null : leaderMove(world, held, limit.most)) ??
+        (limit.most.holds >= CROWDED && reads === 0 && idle.length === 0 ? grow : null)
+      );
+    default:
+      return null;
+  }
+}
+
+/** This lasts only while PD does not balance the leaders itself. */
+function leaderMove(world: World, held: Bottleneck, most: StoreShare): Step | null {
+  for (const { id: region, voters } of mapRegions(world)) {
+    if (!held.regions.includes(region) || leaderOf(world, region)?.store !== most.store) continue;
+    const to = Object.values(world.pd.stores).find(
+      ({ node }) =>
+        voters.includes(node) &&
+        !held.full.includes(node) &&
+        shareOf(world, held, node).leads + 1 < most.leads,
+    );
+    if (to !== undefined)
+      return {
+        label: t('Move a leader to {store}', { store: nodeName(to.node) }),
+        command: { type: 'pd', request: { type: 'transfer-leader', region, store: to.id } },
+      };
+  }
+  return null;
+}

@@ -1,0 +1,92 @@
+// Visitors use Traffic's controls, the offered steps and faults in any order, while the oracle checks the screen.
+// `LOOM_VISITORS=200 LOOM_VISITOR_SEED=1000 npm run unit -- traffic-visitors` runs more of them.
+
+import { expect, test } from 'vitest';
+import { below, pick, newRng, type Rng } from '../../../base/rng.ts';
+import { printCommand } from '../../../lab/commands/print-command.ts';
+import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { trafficVisit, type TrafficVisit } from '../../../testing/harness/drivers/traffic-visit.ts';
+import { sampled } from '../../../testing/harness/whole-matrix.ts';
+import type { Load } from '../../../tikv/client/load.ts';
+import type { World } from '../../state/world.ts';
+import { storesOf } from '../../topics/cluster/questions.ts';
+import { changedLoad } from '../../topics/traffic/changed-load.ts';
+import { trafficLoad } from '../../topics/traffic/loads.ts';
+import { FIRST_TRAFFIC } from '../../topics/traffic/traffic-cluster.ts';
+
+const VISITORS = Number(process.env['LOOM_VISITORS'] ?? sampled(3, 12));
+const FIRST_SEED = Number(process.env['LOOM_VISITOR_SEED'] ?? 1);
+const CLICKS = 10;
+
+function anyLine(world: World, rng: Rng): string {
+  const store = pick(rng, storesOf(world));
+  const change = pick<Partial<Load>>(rng, [
+    { rate: 10 * (1 + below(rng, 20)) },
+    { rate: pick(rng, [100, 200]) },
+    { reads: pick(rng, [0, 100, 100, 50]), path: pick(rng, ['leader', 'any'] as const) },
+    { keys: pick(rng, ['all', 'growing', 'one'] as const) },
+  ]);
+  const load = changedLoad(trafficLoad(world)?.load ?? FIRST_TRAFFIC, change);
+  const control = printCommand({ type: 'load', client: 'c1', load });
+  const action = `try ${pick(rng, ['divide', 'grow', 'store', 'split', 'write', 'move'])}`;
+  const fault = pick(rng, [
+    'try kill',
+    `kill ${store}`,
+    `restart ${store}`,
+    `pause ${store}`,
+    `isolate ${store}`,
+    'load stop',
+    'kill c1',
+  ]);
+  return pick(rng, [control, control, control, action, action, fault]);
+}
+
+/** A remedy must let the cluster keep up, or do a tenth more, within this many seconds. */
+const HELPS_WITHIN = 25;
+
+async function takeStep(
+  { lab, told, watch }: TrafficVisit,
+  line: string,
+  story: string,
+): Promise<void> {
+  const diagnosis = () => told().claims.find((claim) => 'limit' in claim);
+  const before = diagnosis();
+  await runAll(lab, [line]);
+  if (
+    !before ||
+    ['keeps-up', 'stopped'].includes(before.limit.type) ||
+    /^(restart|resume|heal)/.test(line)
+  )
+    return;
+  const hasHelped = (): boolean => {
+    const after = diagnosis();
+    return (
+      after !== undefined &&
+      after.limit.type !== 'moving' &&
+      (after.limit.type === 'keeps-up' || after.done >= 1.1 * before.done)
+    );
+  };
+  await watch(HELPS_WITHIN, hasHelped);
+  expect
+    .soft(hasHelped(), `${story}, from ${before.limit.type} at ${before.done} to “${told().then}”`)
+    .toBe(true);
+}
+
+test.each(Array.from({ length: VISITORS }, (_, place) => FIRST_SEED + place))(
+  'visitor %i sees only what the journal confirms, and each remedy helps',
+  async (seed) => {
+    const visit = await trafficVisit(seed);
+    const { lab, step, watch, problems } = visit;
+    const rng = newRng(seed, 'traffic visitor');
+    const lines: string[] = [];
+    for (let click = 0; click < CLICKS; click++) {
+      await watch(pick(rng, [0.5, 2, 4, 5, 7, 10]));
+      const offered = below(rng, 2) === 0 ? step() : null;
+      const line = offered?.line ?? anyLine(lab.world, rng);
+      lines.push(`${line} (${(lab.conductor.now / 1e6).toFixed(1)})`);
+      await (offered ? takeStep(visit, line, lines.join('; ')) : lab.run(line));
+    }
+    await watch(5);
+    expect(problems.slice(0, 3), lines.join('; ')).toEqual([]);
+  },
+);

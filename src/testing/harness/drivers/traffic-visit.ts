@@ -1,0 +1,167 @@
+// A visit to Traffic's cluster, during which the oracle checks every number and headline that the screen would show.
+
+import { printCommand } from '../../../lab/commands/print-command.ts';
+import { printWish } from '../../../lab/commands/print-wish.ts';
+import type { Lab } from '../../../lab/lab.ts';
+import { nextStep } from '../../../projections/explanations/actions/next-step.ts';
+import { LONGEST_HEADLINE } from '../../../projections/explanations/narrator/news.ts';
+import type { Told } from '../../../projections/explanations/narrator/told.ts';
+import { narrateTraffic } from '../../../projections/explanations/narrator/traffic.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { measureTraffic } from '../../../projections/topics/traffic/measure.ts';
+import { TRAFFIC_CLUSTER } from '../../../projections/topics/traffic/traffic-cluster.ts';
+import { SECOND } from '../../../tikv/ids.ts';
+import { NarrationOracle } from '../oracles/narration-oracle.ts';
+import { differences, type TrafficCounts } from '../oracles/traffic-counts.ts';
+import { firstTraffic } from '../../../lab/first-traffic.ts';
+import { NEWEST_EDITION } from '../../../tikv/editions.ts';
+import { textOf, watchedLab, type Heard } from './listener.ts';
+import { must } from '../../../base/assert.ts';
+import { trafficPicture } from '../../../projections/pictures/cluster/traffic-picture.ts';
+
+const LOOKS_PER_SECOND = 4;
+
+export interface TrafficVisit {
+  readonly lab: Lab;
+  readonly oracle: NarrationOracle;
+  readonly problems: readonly string[];
+  readonly told: () => Told;
+  /** The offered step, with its console line. */
+  readonly step: () => { readonly label: string; readonly line: string } | null;
+  /** Lets time pass, and returns each different thing that the narrator said. */
+  readonly watch: (seconds: number, isDone?: () => boolean) => Promise<Heard[]>;
+}
+
+export async function trafficVisit(seed: number): Promise<TrafficVisit> {
+  const oracle = new NarrationOracle();
+  const opening = await firstTraffic({ edition: NEWEST_EDITION, seed, cluster: TRAFFIC_CLUSTER });
+  const lab = await watchedLab(opening, oracle);
+  const problems: string[] = [];
+  const told = (): Told => narrateTraffic(lab.world, lab.conductor.now);
+  const step: TrafficVisit['step'] = () => {
+    const next = nextStep(lab.world, told());
+    return (
+      next && {
+        label: next.label,
+        line: 'wish' in next ? printWish(next.wish) : printCommand(next.command),
+      }
+    );
+  };
+  let checked = 0;
+  const watch: TrafficVisit['watch'] = async (seconds, isDone) => {
+    const heard: Heard[] = [];
+    for (let look = 0; look < seconds * LOOKS_PER_SECOND; look++) {
+      await lab.pass(SECOND / LOOKS_PER_SECOND);
+      const { world } = lab;
+      const now = { ...told(), at: lab.conductor.now };
+      if (world.traffic.current.second !== checked) {
+        checked = world.traffic.current.second;
+        const wrong = [
+          ...wrongPicture(world, oracle.traffic.counts),
+          ...wrongCounts(world, oracle.traffic.counts),
+          ...(world.verdict ? oracle.traffic.check(world.verdict.held) : []),
+        ];
+        problems.push(...wrong.map((problem) => `At ${checked} s, ${problem}`));
+      }
+      problems.push(...oracle.check(now, now.at), ...wrongWords(world, now));
+      if (textOf(now) !== textOf(heard.at(-1))) heard.push(now);
+      if (isDone?.()) break;
+    }
+    return heard;
+  };
+  return { lab, oracle, problems, told, step, watch };
+}
+
+function wrongCounts(world: World, counts: TrafficCounts): string[] {
+  const { current, seconds } = world.traffic;
+  const last = counts.second(current.second - 1);
+  return [
+    ...[1, Math.min(5, current.second)].flatMap((length) =>
+      differences(
+        measureTraffic(world, length),
+        counts.measure(current.second, length),
+        `the measure of ${length} s`,
+      ),
+    ),
+    ...differences(
+      seconds.find(({ second }) => second === last.second),
+      last.wanted + last.done + last.failed > 0 ? last : undefined,
+      'the curve',
+    ),
+  ];
+}
+
+function wrongPicture(world: World, counts: TrafficCounts): string[] {
+  const { sender, stores } = trafficPicture(world);
+  const measured = counts.measure(world.traffic.current.second, 1).stores;
+  const { node, load, to } = must(counts.loads.at(-1), 'a load');
+  return [
+    ...differences(
+      sender,
+      { ...sender, client: node, load, isRunning: to === Infinity },
+      'the clients’ card',
+    ),
+    ...Object.entries(stores).flatMap(([store, shown]) => {
+      const {
+        served = 0,
+        copied = 0,
+        refused = 0,
+        replicas = {},
+        busy = 0,
+        serving = 0,
+      } = measured[store] ?? {};
+      // Exactly half a percent may be rounded either way.
+      const percent = (drawn: number, share: number): number =>
+        Math.abs(drawn - 100 * share) < 0.501 ? drawn : 100 * share;
+      return differences(
+        shown,
+        {
+          served,
+          copied,
+          refused,
+          replicas,
+          waiting: counts.waiting(store),
+          busy: percent(shown.busy, busy),
+          serving: percent(shown.serving, serving),
+          copying: shown.busy - shown.serving,
+        },
+        `the card of ${store}`,
+      );
+    }),
+  ];
+}
+
+/** Each number in a diagnosis must be one of its claims, rounded to one or five, or follow from the cost of a request. */
+function wrongWords({ settings }: World, now: Heard): string[] {
+  const text = textOf(now);
+  if (now.what.length > LONGEST_HEADLINE) return [`“${now.what}” is too long`];
+  if (now.claims.every(({ type }) => type !== 'traffic')) return [];
+  const cost = settings['cpu.request-time'];
+  const claimed = now.claims.flatMap((claim) => {
+    if (claim.type !== 'traffic') return 'done' in claim ? claim.done : [];
+    const { done, wanted, limit } = claim;
+    const shares = limit.type === 'uneven' ? [limit.most, limit.least] : [];
+    return [
+      done,
+      wanted,
+      cost,
+      1000 / cost,
+      claim.stores.length,
+      claim.stores.length - claim.idle.length,
+      ...shares.flatMap(({ leads, holds }) => [leads, holds]),
+    ];
+  });
+  const median = now.claims.find((claim) => 'limit' in claim)?.median ?? 0;
+  return [...text.matchAll(/\b(\d+(?:\.\d+)?)(?:\s(m?s)\b)?/g)]
+    .filter(
+      ([, number]) =>
+        !claimed.some((each) =>
+          [Math.round(each), 5 * Math.round(each / 5)].includes(Number(number)),
+        ),
+    )
+    .filter(
+      ([, number, unit]) =>
+        !unit || Math.abs(Number(number) * (unit === 's' ? SECOND : 1000) - median) > median / 20,
+    )
+    .map(([number]) => `“${text}” has no claim for ${number}`);
+}
