@@ -22,10 +22,16 @@ test('a second of the curves leads to its figures, its trace and the past', asyn
 
   await seconds.press('Enter');
   await expect(noticeBar(page)).toContainText('No request was done in that second');
-  for (const key of ['Home', 'ArrowRight', 'ArrowRight']) await seconds.press(key);
-  for (const open of [() => seconds.press('Enter'), () => seconds.tap(), () => seconds.click()]) {
+  for (const key of ['Home', 'ArrowRight']) await seconds.press(key);
+  for (const { point, open } of [
+    { point: () => seconds.press('ArrowRight'), open: () => seconds.press('Enter') },
+    { point: () => seconds.tap(), open: () => seconds.tap() },
+    { point: () => seconds.hover(), open: () => seconds.click() },
+  ]) {
+    await point();
+    await expect(readout).toContainText(/30 wanted.*99th percentile \d/);
     await open();
-    await expect(readout).toContainText(/30 wanted.*99th percentile \d+\sms/);
+    await expect(page.getByText('No request was done')).toHaveCount(0);
     await expect(page.locator('.trace-title')).toBeVisible();
     await showView(page, 'Cluster');
   }

@@ -202,7 +202,9 @@ function Figures({
     <dl className="curve-figures" data-large={rows.axis !== null || undefined}>
       <div style={{ top: px(Math.min(rows.done.foot, rows.time.foot - 39)) }}>
         <dt>{t('Done (context: requests that were completed)')}</dt>
-        <dd>{phone ? t('{rate}/s', { rate }) : t('{rate} a second', { rate })}</dd>
+        <dd data-done={rate > 0 || undefined}>
+          {phone ? t('{rate}/s', { rate }) : t('{rate} a second', { rate })}
+        </dd>
       </div>
       <div style={{ top: px(rows.time.foot) }}>
         <dt>{t('Typical time')}</dt>

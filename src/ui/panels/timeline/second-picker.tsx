@@ -1,12 +1,20 @@
 // Chooses one second of the curves, by pointer or by key. It shows that second's figures, and opens its slowest request.
 
-import { useRef, useState, type KeyboardEvent, type PointerEvent, type ReactNode } from 'react';
+import {
+  useRef,
+  useState,
+  type KeyboardEvent,
+  type MouseEvent,
+  type PointerEvent,
+  type ReactNode,
+} from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
 import { traced } from '../../../projections/explanations/why/traced.ts';
 import { duration } from '../../../projections/state/format.ts';
 import type { TrafficSecond } from '../../../projections/state/traffic.ts';
 import { openTrace } from '../../actions/open-trace.ts';
 import { askedAt } from '../../actions/why-answer.ts';
+import { closeNotice } from '../../platform/notices.ts';
 import { useLive, type Live } from '../../state/cluster/live.ts';
 import { showAnswer } from '../../state/selection/viewer-store.ts';
 import { stepInRow } from './step-in-row.ts';
@@ -21,8 +29,12 @@ interface Props extends Place {
 
 /** A press that moves this many pixels is a drag. */
 const DRAG_FROM = 6;
+/** A second tap within this many pixels means the same second. */
+const FINGER = 16;
 
 function openSlowest(live: Live, { slowest }: TrafficSecond): void {
+  // The refusal of another second would seem to be about this one.
+  closeNotice();
   if (slowest === null)
     return showAnswer(t('No request was done in that second, so it has no trace.'), true);
   const subject = { type: 'operation', op: slowest } as const;
@@ -44,6 +56,7 @@ function linesOf({ second, done, wanted, failed, median, p99 }: TrafficSecond): 
 export function SecondPicker({ seconds, layout, rows, onDrag }: Props): ReactNode {
   const live = useLive();
   const [chosen, choose] = useState<number | null>(null);
+  const [isTouch, setTouch] = useState(false);
   const pressedAt = useRef<number | null>(null);
   const [first] = seconds;
   const last = seconds.at(-1);
@@ -52,10 +65,25 @@ export function SecondPicker({ seconds, layout, rows, onDrag }: Props): ReactNod
   const current = shown ?? last;
   const left = layout.x(first.second * SECOND);
   const width = layout.x((last.second + 1) * SECOND) - left;
+  const placeOf = ({ clientX, currentTarget }: MouseEvent): number => {
+    const box = currentTarget.getBoundingClientRect();
+    return left + (width * (clientX - box.left)) / box.width;
+  };
+  const chooseAt = (x: number): void => choose(Math.floor(layout.at(x) / SECOND));
   const point = (event: PointerEvent): void => {
     event.stopPropagation();
-    const box = event.currentTarget.getBoundingClientRect();
-    choose(Math.floor(layout.at(left + (width * (event.clientX - box.left)) / box.width) / SECOND));
+    setTouch(event.pointerType === 'touch');
+    if (event.pointerType !== 'touch') chooseAt(placeOf(event));
+  };
+  const click = (event: MouseEvent<HTMLElement>): void => {
+    if (pressedAt.current === null) return;
+    pressedAt.current = null;
+    const x = placeOf(event);
+    if (shown && (!isTouch || Math.abs(layout.x((shown.second + 0.5) * SECOND) - x) < FINGER))
+      return openSlowest(live, shown);
+    // A finger cannot hover, so its first tap shows the figures until the focus moves on.
+    event.currentTarget.focus();
+    chooseAt(x);
   };
   const move = (event: PointerEvent): void => {
     point(event);
@@ -96,14 +124,7 @@ export function SecondPicker({ seconds, layout, rows, onDrag }: Props): ReactNod
           event.currentTarget.setPointerCapture(event.pointerId);
         }}
         onPointerMove={move}
-        onPointerUp={({ pointerType, currentTarget }) => {
-          // A finger cannot hover, so the figures stay until the focus moves on.
-          if (pointerType === 'touch') currentTarget.focus();
-        }}
-        onClick={() => {
-          if (pressedAt.current !== null && shown !== undefined) openSlowest(live, shown);
-          pressedAt.current = null;
-        }}
+        onClick={click}
         onPointerLeave={({ pointerType }) => pointerType !== 'touch' && choose(null)}
         // The focus stays where it was, so that the page's shortcuts keep working after a click.
         onMouseDown={(event) => event.preventDefault()}
@@ -111,12 +132,17 @@ export function SecondPicker({ seconds, layout, rows, onDrag }: Props): ReactNod
         onBlur={() => choose(null)}
         onKeyDown={keyed}
       />
-      {shown !== undefined && <Readout of={shown} layout={layout} rows={rows} />}
+      {shown !== undefined && <Readout of={shown} isTouch={isTouch} layout={layout} rows={rows} />}
     </>
   );
 }
 
-function Readout({ of, layout, rows }: Place & { readonly of: TrafficSecond }): ReactNode {
+interface ReadoutProps extends Place {
+  readonly of: TrafficSecond;
+  readonly isTouch: boolean;
+}
+
+function Readout({ of, isTouch, layout, rows }: ReadoutProps): ReactNode {
   const { lookBack } = useLive().source;
   const from = layout.x(of.second * SECOND);
   const to = layout.x((of.second + 1) * SECOND);
@@ -142,7 +168,11 @@ function Readout({ of, layout, rows }: Place & { readonly of: TrafficSecond }): 
         {linesOf(of).map((line) => (
           <span key={line}>{line}</span>
         ))}
-        {isKept && <small>{t('Click to trace the slowest request.')}</small>}
+        {isKept && (
+          <small>
+            {isTouch ? t('Tap again for the slowest.') : t('Click to trace the slowest request.')}
+          </small>
+        )}
       </p>
     </>
   );
