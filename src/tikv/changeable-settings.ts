@@ -29,6 +29,7 @@ export const changeableSettings: readonly SettingName[] = [
   'coprocessor.region-split-keys',
   'coprocessor.region-max-keys',
   'coprocessor.batch-split-limit',
+  'split.qps-threshold',
   'raftstore.pd-heartbeat-tick-interval',
   'raftstore.pd-store-heartbeat-tick-interval',
   'raftstore.raft-read-index-retry-interval-ticks',

@@ -79,6 +79,7 @@ export const SETTINGS = {
   'coprocessor.region-split-keys': count([16, 2_560_000], [1, 100_000_000]),
   'coprocessor.region-max-keys': count([24, 3_840_000], [1, 100_000_000]),
   'coprocessor.batch-split-limit': count([3, 10]),
+  'split.qps-threshold': count([0, 3000], [0, 1_000_000]),
   'server.snap-io-max-bytes-per-sec': bytes([16384, 104857600]),
   'server.snap-chunk-len': bytes([128, 1048576]),
   'server.concurrent-send-snap-limit': count([4, 32], [1, 1000]),

@@ -28,6 +28,7 @@ function configJson(call: Call): string {
     storage: { 'api-version': 1, 'enable-ttl': false, ...section(call, 'storage.') },
     raftstore: section(call, 'raftstore.'),
     coprocessor: section(call, 'coprocessor.'),
+    split: section(call, 'split.'),
     'resolved-ts': section(call, 'resolved-ts.'),
   });
 }

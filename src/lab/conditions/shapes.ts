@@ -92,7 +92,7 @@ export const EVENT_SHAPES: Readonly<Record<string, Shape>> = {
   'raftstore/region-changed': {type:0,region:0,index:0,to:{id:0,startKey:0,endKey:0,epoch:{confVer:0,version:0},peers:[{id:0,storeId:0,role:0}]}},
   'raftstore/hibernated': {type:0,region:0},
   'raftstore/woken': {type:0,region:0,why:0},
-  'raftstore/split-asked': {type:0,region:0,keys:[0],why:0,size:0,count:0},
+  'raftstore/split-asked': {type:0,region:0,keys:[0],why:0,qps:0,size:0,count:0},
   'raftstore/region-split': {type:0,region:0,index:0,from:{id:0,startKey:0,endKey:0,epoch:{confVer:0,version:0},peers:[{id:0,storeId:0,role:0}]},regions:[{id:0,startKey:0,endKey:0,epoch:{confVer:0,version:0},peers:[{id:0,storeId:0,role:0}]}],skipped:[0]},
   'raftstore/merge-prepared': {type:0,region:0,index:0,to:{id:0,startKey:0,endKey:0,epoch:{confVer:0,version:0},peers:[{id:0,storeId:0,role:0}]},target:{id:0,startKey:0,endKey:0,epoch:{confVer:0,version:0},peers:[{id:0,storeId:0,role:0}]}},
   'raftstore/merge-catching-up': {type:0,region:0,target:0,commit:0,missing:0},

@@ -1,6 +1,7 @@
 // The guide's activity. What the cluster does by itself is merged by kind, but never across something that the user did, so
 // that causes stay before their effects.
 
+import { isSplitByLoad } from '../state/cluster.ts';
 import type { Mark } from '../../sim/mark.ts';
 import { equalPlain, withFields } from '../../base/plain.ts';
 import type { Command } from '../../sim/command.ts';
@@ -161,10 +162,17 @@ export function noteSplit(
     .filter(({ startKey }) => startKey !== known.startKey)
     .flatMap((each) => mapped(each).from ?? []);
   const isOrdered = operatorOn(world.pd, region)?.plan.kinds.includes('split') === true;
-  const bySize = !isOrdered && earlier?.bySize !== false;
+  const isHot = isSplitByLoad(world.regions[region]!, regions);
+  const byLoad = isHot && (!earlier || earlier.byLoad);
+  const bySize = !isOrdered && !isHot && earlier?.bySize !== false;
   const before = earlier?.before ?? count;
   const after = count + regions.length - 1;
-  put(world, at, { type: 'splits', before, after, region, keys, bySize }, earlier);
+  put(
+    world,
+    at,
+    { type: 'splits', before, after, region, keys, bySize, ...(byLoad && { byLoad }) },
+    earlier,
+  );
 }
 
 /** Call before the step is folded. Only the first store that applies it counts. */

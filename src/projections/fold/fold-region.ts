@@ -1,6 +1,7 @@
 // What happens to a replica as a whole: it is made, gives up the beginning of its log, takes a snapshot in, changes its
 // members, holds a lease, and goes.
 
+import { isSplitByLoad } from '../state/cluster.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
@@ -110,6 +111,7 @@ export function foldReplica(
         keys: event.keys,
         version: known.region.epoch.version,
         term: newestTerm(world, event.region),
+        ...(event.why === 'load' && { byLoad: true as const }),
       };
       own(world, world, 'regions')[event.region] = { ...known, splitAsked };
       return;
@@ -121,7 +123,7 @@ export function foldReplica(
       replica.described = part;
       if (known === undefined || !isNewer(part, known.region)) return;
       splitData(world, known, event.regions);
-      markSplit(world, at, event);
+      markSplit(world, at, event, isSplitByLoad(known, event.regions));
       return;
     }
     case 'raftstore/lease-changed':

@@ -96,7 +96,7 @@ export function markFault(world: World, at: Micros, command: Command, mark?: Mar
 }
 
 /** A border for each two neighbours of the parts; the last part keeps the number. */
-export function markSplit(world: World, at: Micros, event: SplitEvent): void {
+export function markSplit(world: World, at: Micros, event: SplitEvent, byLoad: boolean): void {
   const { region, index, from: before } = event;
   const inOrder = event.regions.toSorted((a, b) => (a.startKey < b.startKey ? -1 : 1));
   for (const [i, part] of inOrder.entries()) {
@@ -104,6 +104,15 @@ export function markSplit(world: World, at: Micros, event: SplitEvent): void {
     const key = mapped(part).from;
     if (left === undefined || key === null) continue;
     const parts = [left, part] as const;
-    addMark(marksOf(world, 'splits'), { at, region, made: left.id, key, index, before, parts });
+    addMark(marksOf(world, 'splits'), {
+      at,
+      region,
+      made: left.id,
+      key,
+      index,
+      before,
+      parts,
+      ...(byLoad && { byLoad }),
+    });
   }
 }

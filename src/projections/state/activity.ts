@@ -137,8 +137,10 @@ export type ActivityFacts =
       /** The newest Region that split, and its new borders. */
       readonly region: RegionId;
       readonly keys: readonly string[];
-      /** PD ordered none of them. */
+      /** PD ordered none of them, and reads caused none. */
       readonly bySize: boolean;
+      /** Reads caused all of them. */
+      readonly byLoad?: true;
     }
   | {
       readonly type: 'merges';

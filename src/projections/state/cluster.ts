@@ -82,5 +82,14 @@ export interface RegionState {
     readonly keys: readonly Bytes[];
     readonly version: number;
     readonly term: number;
+    readonly byLoad?: true;
   };
 }
+
+/** Whether these parts are those that the Region's leader asked for because of its reads. */
+export const isSplitByLoad = ({ splitAsked }: RegionState, parts: readonly Region[]): boolean =>
+  splitAsked?.byLoad === true &&
+  parts.some(
+    ({ endKey, epoch }) =>
+      endKey === splitAsked.keys[0] && epoch.version === splitAsked.version + 1,
+  );

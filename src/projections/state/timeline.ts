@@ -62,6 +62,7 @@ export interface SplitMark {
   /** The Region before, and its left and right parts. */
   readonly before: Region;
   readonly parts: readonly [left: Region, right: Region];
+  readonly byLoad?: true;
 }
 
 /** One attempt to merge, from PD's order on. Each time is that of the first store, and null until then. */

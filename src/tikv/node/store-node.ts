@@ -47,6 +47,7 @@ import type { Message } from './message.ts';
 import type { Node, NodeInput, NodeOutput } from './node.ts';
 import { RegionWatch, type SavedWatch } from './region-watch.ts';
 import { SlowScore, type SavedSlowScore } from './slow-score.ts';
+import { recordRead, type Recorders } from './split-controller.ts';
 import { StorePd, type SavedStorePd } from './store-pd.ts';
 
 const RETRY_TIMER = 'pd-retry';
@@ -76,6 +77,7 @@ interface Saved {
   readonly pd: SavedStorePd;
   readonly pdClient: SavedPdClient;
   readonly watch: SavedWatch;
+  readonly recorders: Recorders;
   readonly slowness?: SavedSlowScore;
   readonly disk: DiskImage;
   readonly usage: ReturnType<DiskUsage['save']>;
@@ -129,6 +131,7 @@ export class StoreNode implements Node {
   #processor!: Processor;
   #advance!: AdvanceTsWorker;
   #watch!: RegionWatch;
+  #recorders!: Recorders;
   #pd!: StorePd;
 
   constructor(options: StoreNodeOptions, saved?: Plain) {
@@ -161,6 +164,7 @@ export class StoreNode implements Node {
     this.#processor = this.#newProcessor(state?.processor);
     this.#advance = this.#newAdvanceWorker(state?.round);
     this.#watch = new RegionWatch(state?.watch);
+    this.#recorders = clonePlain(state?.recorders ?? {});
     this.#pd = this.#newStorePd(state?.pd);
   }
 
@@ -192,9 +196,7 @@ export class StoreNode implements Node {
   #newProcessor(saved?: SavedProcessor): Processor {
     const { settings } = this.#options;
     const handle = (client: NodeId, call: StoreCall): void =>
-      call.type === 'kv-request'
-        ? this.#raw.onRequest(client, call)
-        : this.#txn.onRequest(client, call);
+      this.#serve(client, call);
     return new Processor({ sink: this.#out, store: this.#store, settings, handle }, saved);
   }
 
@@ -345,6 +347,14 @@ export class StoreNode implements Node {
     else if (message.type === 'deadlock-response') this.#txn.deadlocks.onResponse(message);
     else if (message.type === 'check-leader' || message.type === 'check-leader-response')
       this.#onCheckLeader(from, message);
+  }
+
+  #serve(client: NodeId, call: StoreCall): void {
+    const { settings, rng } = this.#options;
+    if (settings['split.qps-threshold'] > 0)
+      recordRead(this.#recorders, call, { store: this.#store, settings, rng, now: this.#out.now });
+    if (call.type === 'kv-request') this.#raw.onRequest(client, call);
+    else this.#txn.onRequest(client, call);
   }
 
   /** A store that an unsafe recovery has given up speaks of a log that was discarded. */
@@ -515,6 +525,7 @@ export class StoreNode implements Node {
       pd: this.#pd.save(),
       pdClient: this.#pdClient.save(),
       watch: this.#watch.save(),
+      recorders: this.#recorders,
       slowness: this.#slowness.save(),
       disk: this.#engines.image(),
       usage: this.#usage.save(),

@@ -199,7 +199,9 @@ export type RaftstoreEvent =
       readonly type: 'raftstore/split-asked';
       readonly region: RegionId;
       readonly keys: readonly Bytes[];
-      readonly why: 'size' | 'keys' | 'half' | 'command';
+      readonly why: 'size' | 'keys' | 'half' | 'command' | 'load';
+      /** For `load`, the fewest reads in any of the last ten seconds. */
+      readonly qps?: number;
       /** The Region’s size in bytes. `count` is its number of keys. */
       readonly size: number;
       readonly count: number;

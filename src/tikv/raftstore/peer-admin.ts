@@ -256,6 +256,11 @@ export class PeerAdmin {
     if (found !== null) this.#askSplit(found.keys, found.why);
   }
 
+  /** (worker/pd.rs Task::AutoSplit) */
+  splitByLoad(key: Bytes, qps: number): void {
+    if (!this.#peer.isSplitting && !this.#peer.merge.isFrozen) this.#askSplit([key], 'load', qps);
+  }
+
   /** At the requested keys, or in the middle. Null, or why not. */
   wantSplit({ policy, keys }: WantedSplit): string | null {
     if (policy === 'usekey') return this.#askSplit(keys, 'command');
@@ -265,7 +270,11 @@ export class PeerAdmin {
   }
 
   /** New Regions need ids that nobody ever had: PD gives them. (fsm/peer.rs on_prepare_split_region) */
-  #askSplit(wanted: readonly Bytes[], why: 'size' | 'keys' | 'half' | 'command'): string | null {
+  #askSplit(
+    wanted: readonly Bytes[],
+    why: 'size' | 'keys' | 'half' | 'command' | 'load',
+    qps?: number,
+  ): string | null {
     const { region, regionId, stats, isLeader } = this.#peer;
     if (!isLeader) return 'it is not the leader of the Region';
     const keys = validSplitKeys(region, wanted);
@@ -280,6 +289,7 @@ export class PeerAdmin {
       why,
       size,
       count,
+      ...(qps !== undefined && { qps }),
     });
     return null;
   }

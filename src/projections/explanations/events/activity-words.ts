@@ -55,6 +55,13 @@ export function itemText(item: ActivityItem, voice: Voice = OWN_VOICE): string {
       );
     case 'splits': {
       const { region, before, after } = item;
+      if (item.byLoad)
+        return count === 1
+          ? t('Heavy reads split Region {region} at {keys}.', { region, keys: listed(item.keys) })
+          : t(
+              'Heavy reads split {before, plural, one {# Region} other {# Regions}} into {after, number}.',
+              { before, after },
+            );
       return count === 1
         ? t('Region {region} split at {keys}.', { region, keys: listed(item.keys) })
         : t('{before, plural, one {# Region} other {# Regions}} split into {after, number}.', {

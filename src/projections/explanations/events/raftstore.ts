@@ -236,6 +236,11 @@ const SPLITS = {
       store,
       region,
     }),
+  load: (store, region) =>
+    rich('{store} asked PD for ids to split Region {region}: it gets too many reads', {
+      store,
+      region,
+    }),
   half: (store, region) =>
     rich('{store} asked PD for ids to split Region {region} in the middle', { store, region }),
   command: (store, region) =>

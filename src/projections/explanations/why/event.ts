@@ -69,6 +69,7 @@ import {
   whyOrdered,
   whyRolledBack,
   whySlow,
+  whySplitWanted,
 } from './causes/scheduling.ts';
 import { commandOf, isWork } from './blame/suspects.ts';
 import { treeOf } from './answer/chain.ts';
@@ -274,6 +275,7 @@ const CAUSES: { readonly [Type in LoomEvent['type']]?: Find<Type> } = {
 
   'raftstore/order-received': ordered,
   'raftstore/region-changed': ordered,
+  'raftstore/split-asked': whySplitWanted,
   'raftstore/region-split': ordered,
   'raftstore/peer-created': membership,
   'raftstore/peer-destroyed': (asked, record) => {

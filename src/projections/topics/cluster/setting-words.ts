@@ -81,6 +81,10 @@ const DESCRIPTIONS: Readonly<Record<SettingName, () => string>> = {
     t('The number of keys in each part when a Region is split by keys.'),
   'coprocessor.region-max-keys': () => t('A Region with more keys than this is split.'),
   'coprocessor.batch-split-limit': () => t('The most new Regions that one split check creates.'),
+  'split.qps-threshold': () =>
+    t(
+      'A Region is split when its leader serves this many reads per second for ten seconds. 0 turns this off.',
+    ),
   'server.snap-io-max-bytes-per-sec': () =>
     t('The most bytes of snapshots that a store generates, and that a link carries, per second.'),
   'server.snap-chunk-len': () =>

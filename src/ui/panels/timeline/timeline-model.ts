@@ -78,19 +78,26 @@ function bordersOf({ timeline }: World, named: RegionId | null) {
   const splits = timeline.splits
     .filter(({ region, made }) => named === null || region === named || made === named)
     .slice(-MOST_MARKS)
-    .map(({ at, region, made, key }) => ({ at, region, other: made, border: key }));
+    .map(({ at, region, made, key, byLoad }) => ({ at, region, other: made, border: key, byLoad }));
   const merges = timeline.merges.flatMap(({ mergedAt: at, source, target }) =>
     at === null || (named !== null && named !== target.id)
       ? []
-      : [{ at, region: source.id, other: target.id, border: null }],
+      : [{ at, region: source.id, other: target.id, border: null, byLoad: undefined }],
   );
   return [...splits, ...merges].toSorted((a, b) => a.at - b.at);
 }
 
-export function borderWords({ region, other, border }: TimelineModel['splits'][number]): string {
+export function borderWords({
+  region,
+  other,
+  border,
+  byLoad,
+}: TimelineModel['splits'][number]): string {
   return border === null
     ? t('R{region} merged into R{other}', { region, other })
-    : t('R{region} split at {border}', { region, border });
+    : byLoad
+      ? t('Heavy reads split R{region} at {border}', { region, border })
+      : t('R{region} split at {border}', { region, border });
 }
 
 export function timelineSays({ bands, splits, commands }: TimelineModel): string {

@@ -105,10 +105,16 @@ function chanceWords({ world }: Asked, { kind, record, sentence }: Cause): strin
   return kind === 'split-vote' ? t('By chance, the vote was split') : withoutStop(sentence);
 }
 
-/** A split by size, PD's own plan and a crash each explain themselves. */
+/** A split by size or load, PD's own plan and a crash each explain themselves. */
 function wholeReason(asked: Asked, cause: Cause): Reason | null {
   const { act, record } = cause;
   const { event, at } = record;
+  if (event.type === 'raftstore/split-asked' && event.why === 'load') {
+    const effect = t('Region {region} split after ten seconds with that many reads or more', {
+      region: event.region,
+    });
+    return reasonOf(settingRoot(asked, 'split.qps-threshold', at), effect);
+  }
   if (event.type === 'raftstore/split-asked') {
     const name =
       event.why === 'size' ? 'coprocessor.region-max-size' : 'coprocessor.region-max-keys';

@@ -228,13 +228,23 @@ function whyAskedToSplit(asked: Asked, region: RegionId, proposed: JournalRecord
   const call = answer && withId(asked, 'network/sent', answer, answer.cause);
   const limit = call?.id.node === node ? call : proposed;
   const wanted = last(asked, 'raftstore/split-asked', limit, isOf({ store: node, region }));
-  if (wanted === null) return [];
-  const { why, size, count } = wanted.event;
+  return wanted === null ? [] : whySplitWanted(asked, wanted);
+}
+
+export function whySplitWanted(asked: Asked, wanted: RecordOf<'raftstore/split-asked'>): Cause[] {
+  const { node } = wanted.id;
+  const { region, why, size, count, qps = 0 } = wanted.event;
   if (why === 'command' || why === 'half') return whyOrdered(asked, region, wanted);
-  const sentence = t(
-    'Region {region} had grown to {why, select, size {{size, plural, one {# byte} other {# bytes}}} other {{count, plural, one {# key} other {# keys}}}}, so {store} asked to split it.',
-    { region, why, size, count, store: nodeName(node) },
-  );
+  const sentence =
+    why === 'load'
+      ? t(
+          '{store} had served at least {qps, plural, one {# read} other {# reads}} a second in Region {region} for ten seconds, so it asked to split the Region where the reads divide evenly.',
+          { store: nodeName(node), qps, region },
+        )
+      : t(
+          'Region {region} had grown to {why, select, size {{size, plural, one {# byte} other {# bytes}}} other {{count, plural, one {# key} other {# keys}}}}, so {store} asked to split it.',
+          { region, why, size, count, store: nodeName(node) },
+        );
   return [cause('grown', wanted, sentence)];
 }
 
