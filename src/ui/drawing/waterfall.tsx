@@ -49,7 +49,7 @@ const COLORS: Partial<Record<SpanKind | Cost, string>> = {
 interface AnySpan extends DrawnSpan<AnySpan> {}
 
 const isWait = (cost: Cost | null | undefined): cost is Cost =>
-  cost !== undefined && cost !== null && cost !== 'network' && cost !== 'disk';
+  cost !== undefined && cost !== null && cost !== 'network' && cost !== 'disk' && cost !== 'cpu';
 
 const waitsIn = ({ cost, children }: AnySpan): Cost[] =>
   isWait(cost) ? [cost] : children.flatMap(waitsIn);

@@ -2,7 +2,7 @@
 // journal is looked at once, as it comes; after a few lines, or a while, nobody looks any more.
 
 import type { Micros } from '../../../tikv/ids.ts';
-import { lineOfRecord, type EventIndex } from './triggers.ts';
+import { causeNumber, lineOfRecord, type EventIndex } from './triggers.ts';
 import type { Line } from '../../topics/wording/line.ts';
 
 /** Lines that are told, beside the command's own. */
@@ -31,7 +31,7 @@ export class Consequences {
 
   /** Looks at what has come since the last time; true where a line was found. */
   look(told: EventIndex): boolean {
-    const { kept, numbers } = told;
+    const { kept } = told;
     const before = this.lines.length + (this.own === null ? 0 : 1);
     const first = kept[0]?.n ?? 0;
     if (this.#next < first) this.done = true;
@@ -40,7 +40,7 @@ export class Consequences {
       if (record === undefined) break;
       this.#next += 1;
       this.#began ??= record.at;
-      const cause = record.cause === null ? null : numbers.of(record.cause);
+      const cause = causeNumber(told, record);
       const follows = cause !== null && this.#reached.has(cause);
       if (follows || record.n === this.#first) this.#take(told, record.n);
       const late = record.at - this.#began > WITHIN || this.#next - this.#first > AHEAD;

@@ -2,7 +2,9 @@
 // names its trigger in `cause`. A record without a line, such as a message that arrives, is a step on the way.
 
 import { countWhile } from '../../../base/sorted.ts';
-import type { JournalRecord, RecordId } from '../../../sim/record.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+import { sameId } from '../../../sim/record-id.ts';
+import { ownCause } from '../../topics/journal/turns.ts';
 import type { Line } from '../../topics/wording/line.ts';
 import type { RecordNumbers } from './record-numbers.ts';
 
@@ -24,6 +26,12 @@ const SIBLINGS = 40;
 const recordOf = (kept: EventIndex['kept'], n: number): JournalRecord | undefined =>
   kept[n - (kept[0]?.n ?? 0)];
 
+/** The number of the record that triggered this one. Null if there is none, or it is no longer kept. */
+export function causeNumber({ kept, numbers }: EventIndex, record: JournalRecord): number | null {
+  const cause = ownCause(record, (n) => recordOf(kept, n));
+  return cause && numbers.of(cause);
+}
+
 /** The line that tells of a record; null where none does. */
 export function lineOfRecord(lines: readonly Line[], n: number): Line | null {
   const line = lines[countWhile(lines, (each) => each.n <= n) - 1];
@@ -32,8 +40,11 @@ export function lineOfRecord(lines: readonly Line[], n: number): Line | null {
   return line.n === n || (line.glyph !== 'heartbeats' && line.lastN >= n) ? line : null;
 }
 
-const isSame = (a: RecordId | null, b: RecordId | null): boolean =>
-  a !== null && b !== null && a.node === b.node && a.n === b.n;
+function areSiblings(kept: EventIndex['kept'], a: JournalRecord, b: JournalRecord): boolean {
+  if (a.id.node !== b.id.node) return false;
+  const [one, other] = [a, b].map((record) => ownCause(record, (n) => recordOf(kept, n)));
+  return !!one && !!other && sameId(one, other);
+}
 
 /**
  * The line that a record belongs to: its own, or that of what its node told at the same input, such as the vote that an
@@ -47,8 +58,7 @@ function ownerOf({ lines, kept }: EventIndex, record: JournalRecord): Line | nul
     for (let away = 1; away <= SIBLINGS; away++) {
       const other = recordOf(kept, record.n + step * away);
       if (other?.at !== record.at) break;
-      const isSibling = other.id.node === record.id.node && isSame(other.cause, record.cause);
-      const line = isSibling ? lineOfRecord(lines, other.n) : null;
+      const line = areSiblings(kept, other, record) ? lineOfRecord(lines, other.n) : null;
       if (line !== null) told.push(line);
     }
   const last = told.toSorted((a, b) => a.n - b.n);
@@ -61,7 +71,7 @@ function previousOf({ lines, kept }: EventIndex, line: Line, record: JournalReco
   for (let n = line.n - 1; n >= line.n - SIBLINGS; n--) {
     const previous = recordOf(kept, n);
     if (previous?.at !== record.at) return null;
-    if (previous.id.node !== record.id.node || !isSame(previous.cause, record.cause)) continue;
+    if (!areSiblings(kept, previous, record)) continue;
     const before = lineOfRecord(lines, n);
     if (before !== null && before !== line) return before;
   }
@@ -70,12 +80,12 @@ function previousOf({ lines, kept }: EventIndex, line: Line, record: JournalReco
 
 /** The line that triggered this one, or null if the trigger has no line or is no longer kept. */
 export function triggerOf(told: EventIndex, line: Line): Line | null {
-  const { kept, numbers } = told;
+  const { kept } = told;
   let record = recordOf(kept, line.n);
   const previous = record === undefined ? null : previousOf(told, line, record);
   if (previous !== null) return previous;
   for (let step = 0; step < STEPS && record?.cause; step++) {
-    const n = numbers.of(record.cause);
+    const n = causeNumber(told, record);
     record = n === null ? undefined : recordOf(kept, n);
     const owner = record === undefined ? null : ownerOf(told, record);
     if (owner !== null && owner !== line) return owner;
@@ -85,17 +95,16 @@ export function triggerOf(told: EventIndex, line: Line): Line | null {
 
 /** The lines that this one triggered directly, in order. */
 export function triggeredBy(told: EventIndex, line: Line): Line[] {
-  const { kept, numbers } = told;
+  const { kept } = told;
   const own = recordOf(kept, line.n);
   if (own === undefined) return [];
   const reached = new Set([line.n]);
   const found = new Map<string, Line>();
   const from = Math.max(0, line.n - SIBLINGS - (kept[0]?.n ?? 0));
   for (const record of kept.slice(from, from + AHEAD)) {
-    const cause = record.cause === null ? null : numbers.of(record.cause);
+    const cause = causeNumber(told, record);
     const follows = cause !== null && reached.has(cause);
-    const isSibling = record.id.node === own.id.node && isSame(record.cause, own.cause);
-    if (!follows && !isSibling) continue;
+    if (!follows && !areSiblings(kept, record, own)) continue;
     const owner = ownerOf(told, record);
     if (owner === line || (follows && owner === null)) reached.add(record.n);
     // Of one input, the first line follows; the others follow from that.

@@ -15,6 +15,7 @@ import {
   type Asked,
   type RecordOf,
 } from '../../topics/journal/search.ts';
+import { ownCause } from '../../topics/journal/turns.ts';
 import { rpcName } from '../../topics/network/rpc-name.ts';
 import { duration, nameIn, nodeName } from '../../state/format.ts';
 import type { Sent } from '../../topics/trace/calls.ts';
@@ -321,12 +322,14 @@ function triggered(asked: Asked, record: JournalRecord): Cause[] {
   const { id, at } = record;
   const [first] = inputOf(asked, record);
   if (first.event.type === 'disk/durable') return synced(asked, { ...first, event: first.event });
-  const sent = withId(asked, 'network/sent', record, record.cause);
+  const trigger = ownCause(record, (n) => asked.records.numbered(n));
+  const sent = withId(asked, 'network/sent', record, trigger);
   if (sent === null) return commandBehind(asked, record).filter((each) => each.record.at === at);
   const arrivals = during(asked, 'network/delivered', instantAt(at));
   const resumptions = during(asked, 'node/resumed', instantAt(at), having({ node: id.node }));
   // A timer inherits the cause of the step that set it, which says nothing about why it fires.
   const isInput =
+    trigger !== record.cause ||
     arrivals.some(({ event }) => sameId(event.sent, sent.id)) ||
     (resumptions.length > 0 && sent.event.to === id.node);
   return isInput ? [sending(asked, sent)] : [];

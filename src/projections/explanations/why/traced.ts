@@ -51,7 +51,8 @@ export function bystanderWords(trace: Trace, voiceAt: VoiceAt = () => OWN_VOICE)
     const later = leaves.filter(({ to }) => to > at);
     const isUntouched = later.every(
       ({ cost, nodes }) =>
-        ['network', 'disk', 'idle'].includes(cost) && !nodes.some((node) => hit.includes(node)),
+        ['network', 'disk', 'cpu', 'idle'].includes(cost) &&
+        !nodes.some((node) => hit.includes(node)),
     );
     if (hit.length === 0 || later.length === 0 || !isUntouched) return [];
     return t('{deed} meanwhile, but the answer was no longer waiting for {nodes}.', {

@@ -4,6 +4,7 @@ import type { JournalRecord } from '../../../sim/record.ts';
 import { isRaw, type ClientRequest } from '../../../tikv/client/request.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { Message } from '../../../tikv/node/message.ts';
+import { isSameInput } from '../../topics/journal/turns.ts';
 import { isBackground, traitsOf } from '../../topics/network/message-kind.ts';
 import { idText } from './happens-before.ts';
 
@@ -59,6 +60,8 @@ class Trail {
   /** A client runs its transactional operations one after the other. */
   readonly #queues = new Map<NodeId, Set<number>>();
   readonly #newest = new Map<NodeId, { op: number; at: number }>();
+  /** The newest record with which a store's processor served one of our calls. The rest of that input is ours too. */
+  #turn: JournalRecord | null = null;
 
   constructor(ops: readonly number[], startTs: number | null) {
     this.#ops = new Set(ops);
@@ -84,6 +87,8 @@ class Trail {
     }
     if (event.type === 'raftstore/persisted' || event.type === 'raft/committed')
       return this.#passes(`${event.type} ${id.node}`, event.region, event.index);
+    if (event.type === 'cpu/served' && this.#calls.has(`${event.client} ${event.request}`))
+      this.#turn = record;
     if (ELECTION.test(event.type)) return this.#waitsFor(regionOf(record));
     if (event.type === 'raftstore/read-served')
       return this.#calls.has(`${event.client} ${event.request}`);
@@ -147,7 +152,9 @@ class Trail {
     return isOurs;
   }
 
-  #follows({ cause }: JournalRecord): boolean {
+  #follows(record: JournalRecord): boolean {
+    if (this.#turn !== null && isSameInput(this.#turn, record)) return true;
+    const { cause } = record;
     return cause !== null && this.#records.has(idText(cause));
   }
 

@@ -86,6 +86,20 @@ export function last<T extends Type>(
   return null;
 }
 
+/** The first such record after this one, up to the moment of the question. */
+export function next<T extends Type>(
+  asked: Asked,
+  type: T,
+  after: JournalRecord,
+  test: Test<T>,
+): RecordOf<T> | null {
+  const list = listOf(asked, type);
+  const end = countTo(list, asked.world.at);
+  for (let i = countWhile(list, ({ n }) => n <= after.n); i < end; i++)
+    if (test(list[i]!)) return list[i]!;
+  return null;
+}
+
 export const newest = <T extends Type>(asked: Asked, type: T, test: Test<T>): RecordOf<T> | null =>
   last(asked, type, asked.world.at, test);
 

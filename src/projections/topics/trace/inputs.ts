@@ -3,13 +3,10 @@
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import { sameId, WORLD } from '../../../sim/record-id.ts';
 import type { Asked, RecordOf } from '../journal/search.ts';
+import { isSameInput } from '../journal/turns.ts';
 
 /** The records share their node, instant and cause. Timers and disk writes name the first as their cause. */
 export type Input = readonly [JournalRecord, ...JournalRecord[]];
-
-const isSibling = (a: JournalRecord, b: JournalRecord): boolean =>
-  a.id.node === b.id.node &&
-  (a.cause === null || b.cause === null ? a.cause === b.cause : sameId(a.cause, b.cause));
 
 export function inputOf({ records }: Asked, record: JournalRecord): Input {
   const siblings = (direction: 1 | -1): JournalRecord[] => {
@@ -17,7 +14,7 @@ export function inputOf({ records }: Asked, record: JournalRecord): Input {
     for (let n = record.n + direction; ; n += direction) {
       const other = records.numbered(n);
       if (other?.at !== record.at) return found;
-      if (isSibling(record, other)) found.push(other);
+      if (isSameInput(record, other)) found.push(other);
       // The network's note that it holds or copies a message stands between the messages of one input.
       else if (other.id.node !== WORLD) return found;
     }

@@ -3,6 +3,7 @@
 import { storeNode } from '../../../tikv/ids.ts';
 import { hiddenReason, type HiddenReason } from '../clients/region-error-words.ts';
 import { having, last, type Asked, type RecordOf } from '../journal/search.ts';
+import { STORE_REASONS } from '../journal/store-reasons.ts';
 import { regionAt, stateAt, stateBehind, type PastState } from '../raft/past-state.ts';
 import { isLeading, hasOlderEpoch } from '../cluster/replica-state.ts';
 import type { Sent } from './calls.ts';
@@ -11,13 +12,15 @@ type Refused = RecordOf<'raftstore/request-refused'>;
 
 export interface RefusalFacts {
   readonly was: PastState;
-  /** With `lagging`, the client knew the Region better than the store did. */
-  readonly hidden: HiddenReason | 'lagging' | null;
+  /** With `lagging`, the client knew the Region better than the store did. With `crowded`, the store's queue was full. */
+  readonly hidden: HiddenReason | 'lagging' | 'crowded' | null;
 }
 
 export function refusalFacts(asked: Asked, refused: Refused, request: Sent | null): RefusalFacts {
   const { error } = refused.event;
   const was = stateBehind(asked, refused);
+  if (error.type === 'ServerIsBusy' && error.reason === STORE_REASONS['queue-full'][0])
+    return { was, hidden: 'crowded' };
   const message = request?.event.message;
   const isLagging =
     was.state === 'absent'

@@ -89,6 +89,7 @@ const FAILURES: Readonly<Partial<Record<string, () => string>>> = {
   NotLeader: () => t('refused, not the leader'),
   transferring: () => t('refused during a leader transfer'),
   unready: () => t('refused, the leader takes no entry'),
+  crowded: () => t('refused, the queue is full'),
   lagging: () => t('refused, the store is behind'),
   starting: () => t('refused, still starting'),
   RegionNotInitialized: () => t('refused, no data yet'),
@@ -136,6 +137,8 @@ export function waitLabel(wait: Wait, node: string): string {
       return t('{node} has no request', { node });
     case 'store':
       return t('{node} holds the request', { node });
+    case 'busy':
+      return t('Wait in {node}’s queue', { node });
     case 'deposed':
       return t('{node} no longer leads, but still holds the request', { node });
     case 'backoff':
@@ -158,6 +161,8 @@ const AWAITED: Readonly<Record<Wait, () => string>> = {
   deposed: () => t('a former leader'),
   answer: () => t('an answer'),
   store: () => t('the store'),
+  busy: () => t('a busy store'),
+  room: () => t('room in a queue'),
   pd: () => t('PD'),
   majority: () => t('a majority'),
   snapshot: () => t('a snapshot'),
@@ -178,6 +183,8 @@ export const awaitedWords = (wait: Wait): string => AWAITED[wait]();
 const COSTS: Readonly<Partial<Record<Cost, () => string>>> = {
   network: () => t('network'),
   disk: () => t('disks'),
+  cpu: () => t('processors'),
+  busy: () => t('waiting in a queue'),
   paused: () => t('paused'),
   idle: () => t('idle'),
   route: () => t('finding the right store'),

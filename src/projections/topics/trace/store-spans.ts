@@ -13,6 +13,9 @@ import { txnName } from '../transactions/txn-words.ts';
 import { callId, type Sent } from './calls.ts';
 import { hopsTo, type Work } from './hops.ts';
 import { inputOf, recordsIn, type Input } from './inputs.ts';
+import { ownCause } from '../journal/turns.ts';
+import { writesAhead } from './latch-line.ts';
+import { queueSpans, turnAfter } from './queue-spans.ts';
 import { groupOf, waitSpan, type Moment } from './spans.ts';
 import type { TraceSpan, Wait } from './trace.ts';
 import { stateAt } from '../raft/past-state.ts';
@@ -36,6 +39,16 @@ interface Stage extends Span {
 }
 
 export function storeSpans(asked: Asked, visit: Visit): TraceSpan[] {
+  const { sent, store, begun, to } = visit;
+  const isOurs = having({ client: sent.event.from, request: callId(sent) }, store);
+  const [queued] = during(asked, 'cpu/queued', { from: begun.at, to: begun.at }, isOurs);
+  if (queued === undefined) return workSpans(asked, visit);
+  const turn = turnAfter(asked, queued);
+  if (turn === null || turn.at > to) return queueSpans(asked, queued, to);
+  return [...queueSpans(asked, queued, turn.at), ...workSpans(asked, { ...visit, begun: turn })];
+}
+
+function workSpans(asked: Asked, visit: Visit): TraceSpan[] {
   const { sent, store, begun, reply, to } = visit;
   const isOurs = ({ id, event }: RecordOf<'raftstore/proposed' | 'raftstore/read-served'>) =>
     id.node === store && event.client === sent.event.from && event.request === callId(sent);
@@ -202,8 +215,13 @@ function reading(asked: Asked, visit: Visit, whole: Stage): TraceSpan[] {
 function heldBy(asked: Asked, visit: Visit, stage: Stage): Wait {
   const { sent, store, begun } = visit;
   const instant = { from: stage.from, to: stage.from };
-  const isForCall = ({ id, cause }: JournalRecord): boolean =>
-    id.node === store && (stage.begun !== begun || (cause !== null && sameId(cause, sent.id)));
+  const isForCall = (record: JournalRecord): boolean => {
+    const cause = ownCause(record, (n) => asked.records.numbered(n));
+    return (
+      record.id.node === store &&
+      (stage.begun !== begun || (cause !== null && sameId(cause, sent.id)))
+    );
+  };
   const has = (type: 'txn/latch-awaited' | 'raft/read-index-requested'): boolean =>
     during(asked, type, instant, isForCall).length > 0;
   if (has('txn/latch-awaited')) return 'latch';
@@ -217,7 +235,9 @@ function heldBy(asked: Asked, visit: Visit, stage: Stage): Wait {
     ...recordsIn(stage.end, 'raftstore/proposed'),
     ...recordsIn(stage.end, 'raftstore/read-served'),
   ].some(({ event }) => event.request === callId(sent));
-  return isWrite && isCarriedOut ? 'latch' : 'store';
+  return isWrite && (isCarriedOut || writesAhead(asked, sent, stage.from).length > 0)
+    ? 'latch'
+    : 'store';
 }
 
 function lockWaitIn(input: Input, { event: { message } }: Sent) {

@@ -28,6 +28,10 @@ export type Wait =
   | 'answer'
   /** A store held the request or turned it away for now, and its records do not say what it was doing. */
   | 'store'
+  /** The request was in the queue of a store's processor. */
+  | 'busy'
+  /** That queue was full, so the store turned the request away. */
+  | 'room'
   | 'pd'
   | 'majority'
   /** The majority included a replica that first needed a snapshot. */
@@ -48,7 +52,7 @@ export type Wait =
   | 'unknown';
 
 /** What a stretch of time counts as. */
-export type Cost = 'network' | 'disk' | Wait;
+export type Cost = 'network' | 'disk' | 'cpu' | Wait;
 
 /** What a span is. Its color follows from this. */
 export type SpanKind =
@@ -71,6 +75,7 @@ export type SpanKind =
   | 'confirm'
   | 'replicate'
   | 'disk'
+  | 'cpu'
   | 'wait';
 
 export interface TraceSpan {
@@ -109,6 +114,8 @@ export interface SpanFacts {
   readonly error?: string;
   /** The place in the journal of the message that travels or the call that failed, or of the first sign of a lock. */
   readonly record?: number;
+  /** The place of the record with which the call joined its store's queue. */
+  readonly queued?: number;
   /** What the store was when it refused this call, or set about confirming this read. */
   readonly was?: PastState;
   readonly hidden?: RefusalFacts['hidden'];

@@ -27,7 +27,7 @@ export interface Row {
   readonly coming?: string | null;
 }
 
-const PLAIN: readonly (Cost | null)[] = ['network', 'disk', 'backoff'];
+const PLAIN: readonly (Cost | null)[] = ['network', 'disk', 'cpu', 'backoff'];
 
 /** The same span, in which ordinary work counts as this wait. A wait of its own stays what it is. */
 function counted(span: TraceSpan, cost: Wait, facts?: SpanFacts, also?: Cost): TraceSpan {
@@ -76,12 +76,13 @@ const BY_ERROR: Readonly<Partial<Record<string, Wait>>> = {
   RegionNotInitialized: 'store',
   transferring: 'transfer',
   unready: 'store',
+  crowded: 'room',
   lagging: 'store',
   starting: 'start',
   'pd-refused': 'pd',
 };
 
-const DETOURS: readonly Wait[] = ['answer', 'transfer'];
+const DETOURS: readonly Wait[] = ['answer', 'transfer', 'room'];
 const UNANSWERED: readonly string[] = ['timed-out', 'unreachable'];
 const LEADERLESS: readonly string[] = [
   ...UNANSWERED,

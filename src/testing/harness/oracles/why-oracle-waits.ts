@@ -1,5 +1,6 @@
 // Confirms where an operation's time is said to have gone: each wait, and each span of a trace.
 
+import { isStayOf, processorOf } from './why-oracle-queues.ts';
 import type { Trace, TraceSpan, Wait } from '../../../projections/topics/trace/trace.ts';
 import { overlap, within } from './why-oracle-truth.ts';
 import type { Call, Operation, Stretch, Truth } from './why-oracle-truth.ts';
@@ -220,6 +221,14 @@ const WAITS: Readonly<Record<Wait, (waited: Waited, truth: Truth) => Checks>> = 
   }),
   apply: (waited) => ({ 'no store had its request': atStore(waited).length > 0 }),
   latch: (waited) => ({ 'no store had its request': atStore(waited).length > 0 }),
+  busy: (waited, truth) => ({
+    'no queue held its request all that time': atStore(waited).some((call) =>
+      processorOf(truth, call.store).stays.some(
+        (stay) => isStayOf(call, stay) && within(waited, stay),
+      ),
+    ),
+  }),
+  room: (waited) => ({ 'no busy store refused it': refusedWith(waited, 'ServerIsBusy') }),
   lock: lockChecks,
   conflict: ({ op, to }) => ({
     'the attempt was not thrown away':
@@ -266,6 +275,18 @@ function kindChecks(span: TraceSpan, parent: Stretch, truth: Truth): Checks {
       ),
       'its message took another time':
         hop === undefined || (startsAt(hop.from) && (endsAt(hop.to) || !hop.isDelivered)),
+    };
+  }
+  if (span.kind === 'cpu') {
+    const stay = processorOf(truth, span.nodes[0]!).stays.find(({ queued }) => queued.n === span.n);
+    if (stay === undefined) return { 'no such request was queued': false };
+    const isPaused = truth.outages
+      .get(`pause ${span.nodes[0]}`)
+      ?.some((pause) => overlap(pause, stay));
+    return {
+      'the processor served it at another time': isPaused
+        ? within(span, { from: stay.start, to: stay.to })
+        : Math.abs(span.from - stay.start) <= 1 && endsAt(stay.to),
     };
   }
   if (span.kind !== 'disk') return {};
@@ -324,7 +345,8 @@ function waitsIn(spans: readonly TraceSpan[], op: Operation, truth: Truth, waits
   for (const { kind, cost, from, to, facts, children } of spans.filter((s) => s.isDeciding)) {
     const own = (kind === 'operation' && truth.operations.get(facts.op ?? -1)) || op;
     if (cost === null) waitsIn(children, own, truth, waits);
-    if (cost === null || cost === 'network' || cost === 'disk' || cost === 'idle') continue;
+    if (cost === null || cost === 'network' || cost === 'disk' || cost === 'cpu' || cost === 'idle')
+      continue;
     const { region = null, op: behind = null, lock } = facts;
     const about = { region, behind, key: lock?.key ?? null, lockTs: lock?.startTs ?? null };
     const last = waits.at(-1);

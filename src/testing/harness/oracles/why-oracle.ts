@@ -10,6 +10,7 @@ import { overlap, within, type Operation, type Stretch, type Truth } from './why
 import { failed, flawsOfTrace, flawsOfWait, type Checks } from './why-oracle-waits.ts';
 import { safeTsChecks, isShifted, shiftChecks } from './why-oracle-safe-ts.ts';
 import { ROLE_CLAIMS, unclaimedIn, usedCalls } from './why-oracle-roles.ts';
+import { QUEUE_CLAIMS } from './why-oracle-queues.ts';
 import { isOfLoad } from './journal-facts.ts';
 
 type ClaimOf<Type> = Extract<Claim, { readonly type: Type }>;
@@ -160,6 +161,7 @@ const CLAIMS: ByType<Claim, Checks, [truth: Truth, now: number]> = {
     };
   },
   ...ROLE_CLAIMS,
+  ...QUEUE_CLAIMS,
   collected: ({ key, count, hasNewest }, truth) => {
     const gone = collectedOf(key, truth);
     return {

@@ -43,6 +43,7 @@ export type CauseKind =
   // Requests and transactions
   | 'waited'
   | 'refused'
+  | 'crowd'
   | 'no-route'
   | 'earlier-failure'
   | 'locked'

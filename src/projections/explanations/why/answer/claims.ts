@@ -7,7 +7,7 @@ import type { Wait } from '../../../topics/trace/trace.ts';
 import type { Stall } from '../../../../tikv/resolved-ts/event.ts';
 import type { PastState } from '../../../topics/raft/past-state.ts';
 import type { ReadWay } from '../../../topics/cluster/replica-state.ts';
-import type { Member } from '../../../topics/journal/search.ts';
+import type { Member, Span } from '../../../topics/journal/search.ts';
 import type { Peer } from '../../../../tikv/raftstore/region.ts';
 
 /** What holds a safe-ts back, at the leader, on the way, or at the replica. */
@@ -15,7 +15,39 @@ export type HoldKind = Stall['type'] | AtLeader | 'link' | AtReplica;
 type AtReplica = 'unapplied' | 'snapshot' | 'fresh' | 'starting' | 'removed';
 type AtLeader = 'off' | 'no-leader' | 'pd' | 'majority' | 'lock';
 
+/** The largest group among some requests: those of a Region, or of the load whose command has this place in the journal. */
+export interface Share {
+  readonly id: number;
+  readonly count: number;
+}
+
 export type Claim =
+  /** Just before record `n`, this many requests were in its store's queue. */
+  | {
+      readonly type: 'queued';
+      readonly n: number;
+      readonly count: number;
+      readonly region: Share | null;
+      readonly load: Share | null;
+    }
+  /** The store's processor spent this much of the stretch copying entries. */
+  | ({ readonly type: 'copied'; readonly store: NodeId; readonly time: Micros } & Span)
+  /** This many writes of the same key reached the store before the call in record `sent`, and had no answer at `at`. */
+  | {
+      readonly type: 'latched';
+      readonly sent: number;
+      readonly at: Micros;
+      readonly count: number;
+      readonly load: Share | null;
+    }
+  /** The store's processor spent these shares of the stretch, and no Region cost it more than this one. */
+  | ({
+      readonly type: 'busy';
+      readonly store: NodeId;
+      readonly serving: number;
+      readonly copying: number;
+      readonly region: RegionId | null;
+    } & Span)
   | ({ readonly type: 'was' } & PastState)
   /** The store led the Region at some point of this instant. */
   | ({ readonly type: 'led'; readonly at: Micros } & Member)

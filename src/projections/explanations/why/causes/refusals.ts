@@ -15,6 +15,7 @@ import {
 import { counted, nodeName } from '../../../state/format.ts';
 import type { TraceSpan } from '../../../topics/trace/trace.ts';
 import { cause, type Cause, claiming } from '../answer/cause.ts';
+import { fullQueue, latchLine } from './crowds.ts';
 import { regionWaits } from './disk-waits.ts';
 import { lastElection, vacancy } from './elections.ts';
 import { noMajority } from './majority.ts';
@@ -104,6 +105,7 @@ export function lostRoute(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
 function reasonWords(asked: Asked, refused: Refused, hidden: RefusalFacts['hidden']): string {
   const { error } = refused.event;
   if (hidden === 'lagging') return t('it had not caught up with a change of the Region');
+  if (hidden === 'crowded') return t('its queue was full (ServerIsBusy)');
   if (hidden !== null)
     return t(
       '{hidden, select, transferring {it was transferring its leadership} starting {it was still starting} other {it led, but could not take another entry}}',
@@ -133,6 +135,7 @@ export function refusal(asked: Asked, alike: readonly Refused[]): Cause {
   const because = (): Cause[] => {
     const instant = { from: final.at, to: final.at };
 
+    if (hidden === 'crowded') return fullQueue(asked, first);
     if (hidden === 'starting') return whyStarting(asked, store, final.at);
     if (hidden === 'transferring') return transferAt(asked, member, final);
     if (hidden === 'unready') return noMajority(asked, member, instant);
@@ -166,7 +169,11 @@ export function refusal(asked: Asked, alike: readonly Refused[]): Cause {
       case 'ReadIndexNotReady':
       case 'RegionNotInitialized':
         if (!isLeading(state)) return behind();
-        return [...noMajority(asked, member, instant), ...regionWaits(asked, region, instant)];
+        return [
+          ...noMajority(asked, member, instant),
+          ...regionWaits(asked, region, instant),
+          ...latchLine(asked, requestFor(asked, first), first),
+        ];
       default:
         return [];
     }

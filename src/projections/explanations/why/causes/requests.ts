@@ -8,7 +8,7 @@ import {
   during,
   last,
   lastCommand,
-  newest,
+  type Limit,
   type Asked,
   type RecordOf,
 } from '../../../topics/journal/search.ts';
@@ -43,9 +43,13 @@ export const handled = <Type extends `raftstore/${'proposed' | 'read-served' | '
   });
 
 /** Who asked for an operation: a person, or a load that a person started. */
-export function requestOf(asked: Asked, op: number | null): Cause[] {
+export function requestOf(
+  asked: Asked,
+  op: number | null,
+  before: Limit = asked.world.at,
+): Cause[] {
   const started =
-    op === null ? null : newest(asked, 'client/op-started', ({ event }) => event.op === op);
+    op === null ? null : last(asked, 'client/op-started', before, ({ event }) => event.op === op);
   if (started === null) return [];
   const client = started.id.node;
   return commandCause(

@@ -24,6 +24,7 @@ const REPLIES: Readonly<Partial<Record<string, () => string>>> = {
   KeyNotInRegion: () => t('“That key is not in this Region.”'),
   DiskFull: () => t('“The disk is full.”'),
   ServerIsBusy: () => t('“I am busy.”'),
+  crowded: () => t('“My queue is full.”'),
   StaleCommand: () => t('“The leader has changed.”'),
   ProposalInMergingMode: () => t('“The Region is being merged.”'),
   RecoveryInProgress: () => t('“A recovery is under way.”'),

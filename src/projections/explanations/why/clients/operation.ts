@@ -33,7 +33,7 @@ import { endOf, servedStep, symptomOf, turnsOf } from './operation-steps.ts';
 import { requestOf } from '../causes/requests.ts';
 import { culpritFor, harmStep, strayIn } from '../blame/rule-causes.ts';
 import { missedSafeTs } from '../safe-ts/safe-ts.ts';
-import { isRaised, settingClause, settingRoot } from '../blame/settings.ts';
+import { isRaised, settingAt, settingClause, settingRoot } from '../blame/settings.ts';
 import { causedBy, repairOf, commandOf, isFault } from '../blame/suspects.ts';
 import {
   calmWords,
@@ -328,9 +328,16 @@ function delayed(asked: Asked, journey: Journey): Finding | null {
     const { from, to, kind } = gap;
     claims.push({ type: 'leaderless', region: gap.region, from, to, isWorking: kind !== 'vacant' });
   }
+  const direct = fault ? [] : delay.cause.because();
+  const crowds = ofKind(
+    [...direct, ...ofKind(direct, 'refused').flatMap((each) => each.because())],
+    'crowd',
+  );
+  claims.push(...crowds.flatMap((each) => each.claims ?? []));
   if (reason === null) claims.push({ type: 'cannot-tell', isKept: delay.cost !== 'unknown' });
   return {
     reason: reason ?? plain(t('{effect}, and Loom cannot tell why', { effect })),
+    remarks: crowds.map(({ sentence }) => sentence),
     claims,
     root,
     symptom: symptomOf(asked, journey, delay),
@@ -340,7 +347,14 @@ function delayed(asked: Asked, journey: Journey): Finding | null {
 }
 
 /** These waits are part of how TiKV works, so they need no further reason. */
-const SELF_EVIDENT: readonly Delay['cost'][] = ['backoff', 'latch', 'lock', 'queue', 'conflict'];
+const SELF_EVIDENT: readonly Delay['cost'][] = [
+  'backoff',
+  'busy',
+  'latch',
+  'lock',
+  'queue',
+  'conflict',
+];
 
 /** Null if the records give no reason. */
 function delayReason(
@@ -397,17 +411,22 @@ function calm(asked: Asked, journey: Journey): Finding {
   return { ...shares, reason: plain(clause), remarks: [], claims };
 }
 
+const SETTING_OF: Readonly<
+  Partial<Record<Delay['cost'], 'network.latency' | 'disk.fsync' | 'cpu.request-time'>>
+> = { network: 'network.latency', disk: 'disk.fsync', cpu: 'cpu.request-time' };
+
 /** What took most of the time, or the raised setting behind that. */
 function timeShares(asked: Asked, journey: Journey): Finding {
   const { client, trace } = journey;
   const [most] = partsOf(trace).toSorted((a, b) => b.time - a.time);
-  const setting = most?.cost === 'disk' ? 'disk.fsync' : 'network.latency';
+  const setting = most && SETTING_OF[most.cost];
   const isSet =
-    (most?.cost === 'disk' || most?.cost === 'network') &&
+    setting !== undefined &&
+    settingAt(asked, setting, trace.from) > 0 &&
     isRaised(asked, setting, trace.from) &&
-    (most.cost === 'disk' || distanceWords(asked, trace).length === 0);
+    (most?.cost !== 'network' || distanceWords(asked, trace).length === 0);
   const effect = t(
-    '{client} spent {time} {cost, select, disk {waiting for disks} other {on round trips}}',
+    '{client} spent {time} {cost, select, disk {waiting for disks} cpu {being served} other {on round trips}}',
     { client: nodeName(client), time: seconds(most?.time ?? 0), cost: most?.cost ?? '' },
   );
   return {

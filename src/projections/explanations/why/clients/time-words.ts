@@ -23,7 +23,7 @@ export function shareWords(trace: Trace): string {
   if (most === undefined || 2 * most.time <= total) return took;
   const share = most.time === total ? 'all' : 10 * most.time >= 9 * total ? 'nearly' : 'most';
   return t(
-    '{took}, {share, select, all {all} nearly {nearly all} other {mostly}} {cost, select, network {on the network} disk {on disks} idle {between its requests} conflict {in discarded attempts} other {{part}}}',
+    '{took}, {share, select, all {all} nearly {nearly all} other {mostly}} {cost, select, network {on the network} disk {on disks} cpu {on processors} idle {between its requests} conflict {in discarded attempts} other {{part}}}',
     { took, share, cost: most.cost, part: most.label },
   );
 }

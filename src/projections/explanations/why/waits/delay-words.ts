@@ -32,6 +32,8 @@ const AWAITED: Readonly<Partial<Record<Cost, (name: string) => string>>> = {
   paused: (node) => t('{node} to resume', { node }),
   answer: (node) => t('an answer from {node}', { node }),
   store: (node) => t('an answer from {node}', { node }),
+  busy: (store) => t('its turn in {store}’s queue', { store }),
+  room: (store) => t('room in {store}’s queue', { store }),
   majority: (store) => t('{store} to reach a majority', { store }),
   deposed: (store) => t('{store} after it had stepped down', { store }),
   transfer: () => t('a leader transfer that blocked writes'),

@@ -37,6 +37,8 @@ import { txnLabel } from '../../../topics/transactions/txn-words.ts';
 import { cause, ofKind, type Cause } from '../answer/cause.ts';
 import type { Claim } from '../answer/claims.ts';
 import { cameFirst } from '../causes/conflicts.ts';
+import { latchLine, whyQueued } from '../causes/crowds.ts';
+import type { Queued } from '../../../topics/trace/queue-spans.ts';
 import { stretchWords } from './delay-words.ts';
 import { regionWaits } from '../causes/disk-waits.ts';
 import { lastElection, leaderLost, leadership } from '../causes/elections.ts';
@@ -166,6 +168,7 @@ function delayOf(
   calls: readonly TraceSpan[],
 ): Delay | null {
   const { cost, from, to, facts } = stretch;
+  if (cost === 'cpu') return null;
   const [sender = '', receiver = ''] = stretch.nodes;
   const { latency, jitter } = newLink(withZonesAt(asked, from, stretch.n), sender, receiver);
   if (cost === 'network' && to - from <= latency + jitter) return null;
@@ -234,6 +237,13 @@ function reasonsFor(
         ...faultsOf(asked, [facts.op ?? 0], { from: 0, to }, lengthOf(span)),
         ...requestOf(asked, facts.op ?? 0),
       ];
+    case 'busy':
+      return whyQueued(asked, asked.records.numbered(facts.queued ?? -1) as Queued, span);
+    case 'room':
+      return refusals(
+        asked,
+        calls.filter((call) => call.facts.hidden === 'crowded'),
+      );
     case 'lock':
       return lock === undefined ? [] : whyLocked(asked, lock.startTs, span, lock.key);
     case 'conflict':
@@ -287,7 +297,7 @@ function reasonsFor(
         ...regionWaits(asked, region, span),
         ...diskTroubles(asked, first, span, SLOW_DISK),
         ...awaitedPeers(asked, { store: first, region }, span),
-        ...(cost === 'latch' ? latchHolder(asked, first, stretch) : refusals(asked, calls)),
+        ...(cost === 'latch' ? whyLatched(asked, first, stretch, calls) : refusals(asked, calls)),
       ];
     default:
       return [...routeGaps(asked, calls), ...refusals(asked, calls)];
@@ -342,6 +352,17 @@ function awaitedPeers(asked: Asked, member: Member, span: Span): Cause[] {
   };
   const silent = silence(asked, member.store, won.id.node, { ...span, awaited });
   return silent.length > 0 ? silent : noMajority(asked, { ...member, store: won.id.node }, span);
+}
+
+function whyLatched(
+  asked: Asked,
+  store: NodeId,
+  stretch: Stretch,
+  calls: readonly TraceSpan[],
+): Cause[] {
+  const [sent = null] = requestsOf(asked, calls);
+  const line = latchLine(asked, sent, asked.records.numbered(stretch.n));
+  return line.length > 0 ? line : latchHolder(asked, store, stretch);
 }
 
 /** A latch is released as its holder is answered. */

@@ -1,0 +1,195 @@
+// What kept a store from a request: the requests ahead of it in the queue or at a key's latch, and the copying of entries.
+
+import { paragraph, t } from '../../../../language/translate.ts';
+import type { JournalRecord } from '../../../../sim/record.ts';
+import { SECOND } from '../../../../tikv/ids.ts';
+import { duration, nodeName, shown } from '../../../state/format.ts';
+import {
+  during,
+  having,
+  last,
+  withId,
+  type Asked,
+  type RecordOf,
+  type Span,
+} from '../../../topics/journal/search.ts';
+import { routeOf, type Sent } from '../../../topics/trace/calls.ts';
+import { inputOf, recordsIn } from '../../../topics/trace/inputs.ts';
+import { keyWritten, writesAhead } from '../../../topics/trace/latch-line.ts';
+import { frontOf, startOf, turnAfter, type Queued } from '../../../topics/trace/queue-spans.ts';
+import { lengthOf } from '../../../topics/trace/spans.ts';
+import { cause, claiming, type Cause } from '../answer/cause.ts';
+import type { Share } from '../answer/claims.ts';
+import { commandOf } from '../blame/suspects.ts';
+import { operationOfCall, requestOf } from './requests.ts';
+
+/** The largest share first. */
+function sharesOf(ids: readonly number[]): Share[] {
+  const counts = new Map<number, number>();
+  for (const id of ids) counts.set(id, (counts.get(id) ?? 0) + 1);
+  return [...counts].map(([id, count]) => ({ id, count })).toSorted((a, b) => b.count - a.count);
+}
+
+interface Senders {
+  /** The three commands behind most of the calls. */
+  readonly commands: readonly Cause[];
+  /** The first one's share, if it is a load. */
+  readonly load: Share | null;
+  readonly sentence: string | null;
+}
+
+/** It names nobody unless all `total` calls can still be followed back to their commands. */
+function sendersOf(asked: Asked, calls: readonly Sent[], total: number): Senders {
+  const all = calls.flatMap((sent) =>
+    requestOf(asked, routeOf(asked, sent)?.event.op ?? null, sent),
+  );
+  const isKept = all.length === total || asked.records.wholeFrom === 0;
+  const shares = isKept ? sharesOf(all.map(({ record }) => record.n)).slice(0, 3) : [];
+  const commands = shares.flatMap(({ id }) => all.find(({ record }) => record.n === id) ?? []);
+  const [load] = shares;
+  const command = commands[0] && commandOf(commands[0]);
+  if (load === undefined || command?.type !== 'load')
+    return { commands, load: null, sentence: null };
+  const sentence = t('{client}’s load sent {part}.', {
+    client: nodeName(command.client),
+    part: partWords(load, total),
+  });
+  return { commands, load, sentence };
+}
+
+function partWords({ count }: Share, total: number): string {
+  if (count < total) return t('{count, number} of them', { count });
+  return t('{count, plural, =1 {it} =2 {both} other {all of them}}', { count });
+}
+
+export const sendersOfQueued = (asked: Asked, queue: readonly Queued[], total: number): Senders =>
+  sendersOf(
+    asked,
+    queue.flatMap((each) => withId(asked, 'network/sent', each, each.cause) ?? []),
+    total,
+  );
+
+/** A queue keeps its order, so the requests in it are the last `count` that joined it. */
+function crowdBefore(asked: Asked, record: JournalRecord, count: number): Cause[] {
+  if (count === 0) return [];
+  const store = record.id.node;
+  const queue: Queued[] = [];
+  last(
+    asked,
+    'cpu/queued',
+    record,
+    (each) => each.id.node === store && queue.unshift(each) === count,
+  );
+  const [region = null] =
+    queue.length === count ? sharesOf(queue.map(({ event }) => event.region)) : [];
+  const { commands, load, sentence: senders } = sendersOfQueued(asked, queue, count);
+  const sentence = paragraph([
+    t(
+      'The request found {count, plural, one {one other} other {# others}} in {store}’s queue{share, select, one {, for Region {region}} all {, all for Region {region}} some {, {part, number} of them for Region {region}} other {}}.',
+      {
+        count,
+        store: nodeName(store),
+        share:
+          region === null
+            ? 'unknown'
+            : count === 1
+              ? 'one'
+              : region.count === count
+                ? 'all'
+                : 'some',
+        region: region?.id ?? 0,
+        part: region?.count ?? 0,
+      },
+    ),
+    senders,
+  ]);
+  return [
+    claiming(
+      cause(['crowd', 'queue'], record, sentence, () => commands),
+      { type: 'queued', n: record.n, count, region, load },
+    ),
+  ];
+}
+
+/** The requests that left no room for this one. */
+export function fullQueue(asked: Asked, refused: JournalRecord): Cause[] {
+  const store = refused.id.node;
+  const newest = last(asked, 'cpu/queued', refused, having({}, store));
+  if (newest === null) return [];
+  const isSince = ({ id, n }: JournalRecord): boolean =>
+    id.node === store && newest.n < n && n < refused.n;
+  const gone = (['cpu/served', 'cpu/dropped'] as const).flatMap((type) =>
+    during(asked, type, { from: newest.at, to: refused.at }, isSince),
+  );
+  return crowdBefore(asked, refused, newest.event.length - gone.length);
+}
+
+/** What filled this part of a request's wait, the larger share first. */
+export function whyQueued(asked: Asked, queued: Queued, wait: Span): Cause[] {
+  const store = queued.id.node;
+  const crowd = crowdBefore(asked, queued, queued.event.length - 1);
+  const isHere = having({}, store);
+  const served = during(asked, 'cpu/served', wait, isHere);
+  // A turn that is under way has no record yet, so an unfinished wait is measured only up to the last finished one.
+  const isWhole = turnAfter(asked, queued) !== null && startOf(asked, queued) === wait.to;
+  const { from } = wait;
+  const to = isWhole ? wait.to : (served.at(-1)?.at ?? from);
+  // A processor with a queue is never idle, so it copies whenever it does not serve.
+  const time = served.reduce(
+    (rest, { at, event }) => rest - Math.min(event.cost, at - from),
+    to - from,
+  );
+  const copied = last(asked, 'cpu/copied', Math.min(to, frontOf(asked, queued)?.at ?? to), isHere);
+  if (time < 1000 || copied === null || copied.at + SECOND <= from) return crowd;
+  const sentence = t(
+    '{store} spent {isWhole, select, true {} other {at least }}{time} of the wait copying other stores’ writes.',
+    { store: nodeName(store), isWhole, time: duration(time) },
+  );
+  const copying = claiming(
+    cause(['crowd', 'copying', from], queued, sentence, () => writersOf(asked, copied)),
+    { type: 'copied', store, from, to, time },
+  );
+  return 2 * time > lengthOf(wait) ? [copying, ...crowd] : [...crowd, copying];
+}
+
+/** Who asked for the newest of the entries that a store copied. */
+export function writersOf(asked: Asked, copied: RecordOf<'cpu/copied'>): Cause[] {
+  const { region } = copied.event;
+  const entries = recordsIn(inputOf(asked, copied), 'raftstore/entries-taken')
+    .filter(having({ region }))
+    .flatMap(({ event }) => event.entries);
+  const proposed = last(
+    asked,
+    'raftstore/proposed',
+    copied,
+    ({ event }) =>
+      event.region === region &&
+      entries.some(({ index, term }) => index === event.index && term === event.term),
+  );
+  if (proposed === null) return [];
+  const { client, request } = proposed.event;
+  return requestOf(asked, operationOfCall(asked, client, request, proposed), proposed);
+}
+
+/** The line at the latch of a raw write's key, when its store took it up in `record`. A single holder is no line. */
+export function latchLine(asked: Asked, sent: Sent | null, record: JournalRecord | null): Cause[] {
+  const key = sent && keyWritten(sent);
+  if (sent === null || key === null || record === null) return [];
+  const ahead = writesAhead(asked, sent, record.at);
+  const count = ahead.length;
+  if (count < 2) return [];
+  const { commands, load, sentence: senders } = sendersOf(asked, ahead, count);
+  const sentence = paragraph([
+    t(
+      'A key takes one write at a time, and {count, number} writes to {key} were ahead of this one.',
+      { count, key: shown(key) },
+    ),
+    senders,
+  ]);
+  return [
+    claiming(
+      cause(['crowd', 'latch'], record, sentence, () => commands),
+      { type: 'latched', sent: sent.n, at: record.at, count, load },
+    ),
+  ];
+}

@@ -1,0 +1,56 @@
+// A timer serves a request that has waited in a store's queue, so the journal names the previous turn as its cause.
+// This leads from such a record back to the request's own message.
+
+import type { JournalRecord } from '../../../sim/record.ts';
+import { sameId, WORLD, type RecordId } from '../../../sim/record-id.ts';
+import type { RecordOf } from './search.ts';
+
+/** A request leaves the queue with one of these. */
+export type Turn = RecordOf<'cpu/served' | 'cpu/dropped'>;
+
+type Numbered = (n: number) => JournalRecord | null | undefined;
+
+/** Whether one node made both records for one input. */
+export const isSameInput = (a: JournalRecord, b: JournalRecord): boolean =>
+  a.at === b.at &&
+  a.id.node === b.id.node &&
+  (a.cause === null || b.cause === null ? a.cause === b.cause : sameId(a.cause, b.cause));
+
+/** One input serves a request and may then drop others. All its messages come after all its events. */
+function turnOf(record: JournalRecord, numbered: Numbered): Turn | null {
+  const own = record.event;
+  const isDropOf = ({ client, request }: Turn['event']): boolean =>
+    own.type === 'network/sent'
+      ? own.to === client && 'id' in own.message && own.message.id === request
+      : 'client' in own && 'request' in own && own.client === client && own.request === request;
+  for (
+    let other: ReturnType<Numbered> = record;
+    other?.at === record.at;
+    other = numbered(other.n - 1)
+  ) {
+    const { id, event } = other;
+    if (id.node === WORLD) continue;
+    if (!isSameInput(record, other) || event.type === 'disk/durable') break;
+    if (event.type === 'cpu/served' || (event.type === 'cpu/dropped' && isDropOf(event)))
+      return other as Turn;
+  }
+  return null;
+}
+
+const requests = new WeakMap<Turn, RecordId | null>();
+
+/** The record's `cause`, or for the work on a queued request, that request. Null if its arrival is no longer kept. */
+export function ownCause(record: JournalRecord, numbered: Numbered): RecordId | null {
+  const { id, cause } = record;
+  const turn = id.node !== WORLD && cause?.node === id.node ? turnOf(record, numbered) : null;
+  if (turn === null) return cause;
+  const { client, request } = turn.event;
+  for (let n = turn.n - 1; !requests.has(turn); n--) {
+    const other = numbered(n);
+    if (!other) return null;
+    const { event } = other;
+    if (event.type === 'cpu/queued' && event.client === client && event.request === request)
+      requests.set(turn, other.cause);
+  }
+  return requests.get(turn) ?? null;
+}

@@ -1,0 +1,178 @@
+// Checks what Why says about queues, processors and latches, by playing each store's records forward from the start.
+
+import type { ByType } from '../../../base/by-type.ts';
+import type { Claim, Share } from '../../../projections/explanations/why/answer/claims.ts';
+import type { RecordOf } from '../../../sim/judges/record-of.ts';
+import { isOfLoad } from './journal-facts.ts';
+import type { Call, Stretch, Truth } from './why-oracle-truth.ts';
+import type { Checks } from './why-oracle-waits.ts';
+
+/** A request's time in a queue. `left` is the place of the record that ended it. */
+interface Stay extends Stretch {
+  readonly queued: RecordOf<'cpu/queued'>;
+  left: number;
+  /** When the processor began on it. */
+  start: number;
+}
+
+interface Played {
+  readonly stays: Stay[];
+  readonly copying: Stretch[];
+}
+
+const played = new WeakMap<object, Map<string, Played>>();
+
+export function processorOf(truth: Truth, store: string): Played {
+  const newest = truth.records.at(-1)!;
+  const known = played.get(newest) ?? new Map<string, Played>();
+  played.set(newest, known);
+  if (!known.has(store)) known.set(store, play(truth, store));
+  return known.get(store)!;
+}
+
+function play({ records }: Truth, store: string): Played {
+  const stays: Stay[] = [];
+  const copying: Stretch[] = [];
+  const queue: Stay[] = [];
+  /** Copying that came during a turn follows that turn. */
+  const owed: { at: number; cost: number }[] = [];
+  let freeAt = 0;
+  const copy = (): void => {
+    for (const { at, cost } of owed.splice(0)) {
+      const from = Math.max(freeAt, at);
+      copying.push({ from, to: (freeAt = from + cost) });
+    }
+  };
+  for (const record of records) {
+    const { id, at, n, event } = record;
+    if (
+      ['node/killed', 'node/destroyed', 'node/panicked'].includes(event.type) &&
+      'node' in event &&
+      event.node === store
+    ) {
+      for (const stay of queue.splice(0)) Object.assign(stay, { to: at, left: n });
+      for (const each of copying) each.to = Math.min(each.to, at);
+      owed.length = freeAt = 0;
+    }
+    if (id.node !== store) continue;
+    if (event.type === 'cpu/queued') {
+      stays.push({
+        queued: { ...record, event },
+        from: at,
+        to: Infinity,
+        left: Infinity,
+        start: Infinity,
+      });
+      queue.push(stays.at(-1)!);
+    } else if (event.type === 'cpu/copied') {
+      owed.push({ at, cost: event.cost });
+      if (queue.length === 0) copy();
+    } else if (event.type === 'cpu/served' || event.type === 'cpu/dropped') {
+      const stay = Object.assign(queue.shift()!, { to: at, left: n });
+      if (event.type === 'cpu/dropped') stay.start = at;
+      else freeAt = stay.start + event.cost;
+      copy();
+    }
+    if (queue[0]?.start === Infinity) queue[0].start = Math.max(freeAt, at);
+  }
+  return { stays, copying };
+}
+
+export const isStayOf = ({ request: { sent } }: Call, { queued: { event } }: Stay): boolean =>
+  sent.from === event.client && 'id' in sent.message && sent.message.id === event.request;
+
+const callsTo = ({ operations }: Truth, store: string | undefined): Call[] =>
+  [...operations.values()].flatMap(({ calls }) => calls.filter((call) => call.store === store));
+
+/** The place of the command that started a call's load. */
+const loadOf = ({ op }: Call, truth: Truth): number | undefined =>
+  truth
+    .all('command/given')
+    .findLast(
+      ({ at, event: { command } }) =>
+        isOfLoad(op.op) && at <= op.from && command.type === 'load' && command.client === op.client,
+    )?.n;
+
+function isLargest(share: Share | null, ids: readonly (number | undefined)[]): boolean {
+  const countOf = (id: number): number => ids.filter((each) => each === id).length;
+  return (
+    share === null ||
+    (countOf(share.id) === share.count &&
+      ids.every((id) => id === undefined || countOf(id) <= share.count))
+  );
+}
+
+const keyOf = ({ message }: Call['request']['sent']): string | null =>
+  message.type === 'kv-request' && message.request.type !== 'raw-get' && 'key' in message.request
+    ? message.request.key
+    : null;
+
+export const QUEUE_CLAIMS: ByType<
+  Extract<Claim, { type: 'queued' | 'copied' | 'latched' | 'busy' }>,
+  Checks,
+  [truth: Truth]
+> = {
+  queued: ({ n, count, region, load }, truth) => {
+    const store = truth.records[n]!.id.node;
+    const ahead = processorOf(truth, store).stays.filter(
+      ({ queued, left }) => queued.n < n && n < left,
+    );
+    const calls = callsTo(truth, store);
+    const loads = ahead
+      .flatMap((stay) => calls.find((call) => isStayOf(call, stay)) ?? [])
+      .map((call) => loadOf(call, truth));
+    return {
+      [`the queue held ${ahead.length}`]: ahead.length === count,
+      'the Region had another share': isLargest(
+        region,
+        ahead.map(({ queued }) => queued.event.region),
+      ),
+      'the load had another share': isLargest(load, loads),
+    };
+  },
+  copied: ({ store, from, to, time }, truth) => {
+    const real = processorOf(truth, store).copying.reduce(
+      (sum, each) => sum + Math.max(0, Math.min(to, each.to) - Math.max(from, each.from)),
+      0,
+    );
+    // A turn that costs nothing still takes a microsecond.
+    return { [`it copied for ${real}`]: Math.abs(real - time) < 100 };
+  },
+  latched: ({ sent, at, count, load }, truth) => {
+    const own = truth.hopAt(sent)!;
+    const booted = truth
+      .all('node/booted')
+      .findLast((each) => each.at <= at && each.event.node === own.sent.to);
+    const ahead = callsTo(truth, own.sent.to).filter(
+      ({ request, answer }) =>
+        keyOf(request.sent) === keyOf(own.sent) &&
+        request.isDelivered &&
+        (booted?.at ?? 0) <= request.to &&
+        (request.to - own.to || request.from - own.from) < 0 &&
+        (answer?.from ?? Infinity) > at,
+    );
+    return {
+      [`${ahead.length} writes were ahead`]: ahead.length === count,
+      'the load had another share': isLargest(
+        load,
+        ahead.map((call) => loadOf(call, truth)),
+      ),
+    };
+  },
+  busy: ({ store, from, to, serving, copying, region }, truth) => {
+    const [served = [], copied = []] = (['cpu/served', 'cpu/copied'] as const).map((type) =>
+      truth.all(type).filter(({ id, at }) => id.node === store && from <= at && at < to),
+    );
+    const costOf = (work: typeof served): number =>
+      work.reduce((sum, { event }) => sum + event.cost, 0);
+    const time = Math.max(to - from, costOf(served) + costOf(copied));
+    const all = [...served, ...copied];
+    const costIn = (id: number): number => costOf(all.filter(({ event }) => event.region === id));
+    return {
+      'it served for another share': costOf(served) / time === serving,
+      'it copied for another share': costOf(copied) / time === copying,
+      'another Region cost more':
+        region === null || all.every(({ event }) => costIn(event.region) <= costIn(region)),
+    };
+  },
+};
