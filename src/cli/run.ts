@@ -211,7 +211,7 @@ async function runScript(script: Script, plan: Plan, running: RunReaders): Promi
     warn(warningsOf({ number, text }, answer));
     const { telling } = running;
     if (telling === null || answer.kind === 'nothing') continue;
-    if (answer.kind === 'text' && (answer.look?.type === 'why' || answer.look?.type === 'trace')) {
+    if (answer.kind === 'text' && ['why', 'trace', 'traffic'].includes(answer.look?.type ?? '')) {
       say(`${clock(at).padStart(9)}  ${text.trim()}`);
       // People search this output, and would not type a no-break space between a number and its unit.
       say(answer.text.replaceAll('\u00a0', ' ').replace(/^/gm, ' '.repeat(11)));

@@ -6,6 +6,8 @@ import { figureText } from '../projections/pictures/figures/figure-text.ts';
 import { insideOf, insideText } from '../projections/pictures/inside/inside.ts';
 import { traced, tracedText, type TraceSubject } from '../projections/explanations/why/traced.ts';
 import { why, whyText } from '../projections/explanations/why/why.ts';
+import { measureTraffic } from '../projections/topics/traffic/measure.ts';
+import { trafficText } from '../projections/topics/traffic/traffic-text.ts';
 import { comparisonText } from './compare/compare-text.ts';
 import { compareTransfer, type TransferToCompare } from './compare/compare.ts';
 import { lookInside } from './look-inside.ts';
@@ -18,7 +20,9 @@ import type { RunAnswer } from './verbs/answers.ts';
 import { lineRefused } from './verbs/refusals.ts';
 import type { Action, Change } from './verbs/verb.ts';
 
-type Question = Action & { type: 'why' | 'trace' | 'figure' | 'inside' | 'compare' | 'what-if' };
+type Question = Action & {
+  type: 'why' | 'trace' | 'traffic' | 'figure' | 'inside' | 'compare' | 'what-if';
+};
 
 export async function explain(lab: LabCore, action: Question): Promise<RunAnswer> {
   const at = lab.now();
@@ -31,6 +35,8 @@ export async function explain(lab: LabCore, action: Question): Promise<RunAnswer
     }
     case 'trace':
       return trace(lab, action.subject);
+    case 'traffic':
+      return traffic(lab, action.seconds);
     case 'figure':
       return { ok: true, kind: 'text', text: figureAnswer(lab, action), look: action, at };
     case 'inside':
@@ -62,6 +68,13 @@ function trace(lab: LabCore, subject: TraceSubject): RunAnswer {
           txn: subject.name,
         });
   return { ok: true, kind: 'text', text, at };
+}
+
+function traffic(lab: LabCore, seconds: number): RunAnswer {
+  const { world } = lab;
+  const measure = measureTraffic(world, seconds);
+  const text = trafficText(world, measure);
+  return { ok: true, kind: 'text', text, look: { type: 'traffic', measure }, at: lab.now() };
 }
 
 function figureAnswer(lab: LabCore, { name, region }: Action & { type: 'figure' }): string {

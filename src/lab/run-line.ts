@@ -76,6 +76,7 @@ async function act(lab: LabCore, action: ActionNow): Promise<RunAnswer> {
     }
     case 'why':
     case 'trace':
+    case 'traffic':
     case 'figure':
     case 'inside':
     case 'compare':

@@ -347,7 +347,7 @@ export class Args {
 
   count(what: Expected, most: number, least = 1): number {
     const read = (text: string) => {
-      const value = /^-?\d{1,10}$/.test(text) ? Number(text) : NaN;
+      const value = /^-?\d{1,15}$/.test(text) ? Number(text) : NaN;
       return value >= least && value <= most ? value || 0 : null;
     };
     return this.value({ type: 'free', what }, read, (word) =>

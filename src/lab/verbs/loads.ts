@@ -11,7 +11,8 @@ import {
   type NameOptions,
   type TrafficOptions,
 } from '../../tikv/client/load.ts';
-import type { NodeId } from '../../tikv/ids.ts';
+import { SECOND, type NodeId } from '../../tikv/ids.ts';
+import { RECENT_KEPT } from '../../projections/state/traffic.ts';
 import { PERSON } from '../commands/clients.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
@@ -32,7 +33,28 @@ export const LOAD_VERBS: readonly Verb[] = [
     example: 'load uniform 10/s for 5s',
     read: readLoad,
   },
+  {
+    usage: 'traffic [DURATION]',
+    what: () =>
+      t(
+        'Shows what the loads wanted and got done, how busy each store was, and the bottleneck. It measures the last five seconds, or up to 60.',
+      ),
+    example: 'traffic 10s',
+    read: (args) => ({ type: 'traffic', seconds: args.done ? 5 : readSeconds(args) }),
+  },
 ];
+
+function readSeconds(args: Args): number {
+  const place = args.place();
+  const seconds = args.duration() / SECOND;
+  if (Number.isInteger(seconds) && seconds >= 1 && seconds <= RECENT_KEPT) return seconds;
+  throw new LineProblem(
+    t('Traffic is counted in whole seconds, from 1s to {most}s. Try: traffic 10s', {
+      most: RECENT_KEPT,
+    }),
+    place,
+  );
+}
 
 function readLoad(args: Args, client: NodeId): Action {
   const place = args.place();

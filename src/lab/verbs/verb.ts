@@ -8,6 +8,7 @@ import type { Command } from '../../sim/command.ts';
 import type { WhySubject } from '../../projections/explanations/why/answer/subject.ts';
 import type { Traced, TraceSubject } from '../../projections/explanations/why/traced.ts';
 import type { WhyAnswer } from '../../projections/explanations/why/why.ts';
+import type { TrafficMeasure } from '../../projections/topics/traffic/measure.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Asked } from '../../projections/topics/journal/search.ts';
 import type { Comparison, TransferToCompare } from '../compare/compare.ts';
@@ -40,6 +41,7 @@ export type Look =
   | { readonly type: 'comparison'; readonly comparison: Comparison }
   | { readonly type: 'why'; readonly answer: WhyAnswer }
   | ({ readonly type: 'trace'; readonly subject: TraceSubject } & Traced)
+  | { readonly type: 'traffic'; readonly measure: TrafficMeasure }
   | FigureLook
   | (InsideLook & { readonly region: RegionId })
   /** Null: all words. */
@@ -94,6 +96,7 @@ export type Action =
     }
   | { readonly type: 'why'; readonly subject: WhySubject | null }
   | { readonly type: 'trace'; readonly subject: TraceSubject }
+  | { readonly type: 'traffic'; readonly seconds: number }
   | FigureLook
   | InsideLook
   /** Null asks for the list of commands. */

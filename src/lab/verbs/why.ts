@@ -9,6 +9,8 @@ import type { TraceSubject } from '../../projections/explanations/why/traced.ts'
 import { anyNode, type Verb } from './verb.ts';
 
 const MOST = 999_999_999;
+/** The operations of a load have far larger numbers than those that people ask for. */
+const OP_MOST = 999_999_999_999_999;
 
 export const WHY_VERBS: readonly Verb[] = [
   {
@@ -35,7 +37,7 @@ export const WHY_VERBS: readonly Verb[] = [
 
 function traceSubjectOf(args: Args): TraceSubject {
   return args.oneOf(['op', 'txn'], 'op-or-txn') === 'op'
-    ? { type: 'operation', op: args.count('operation-number', MOST) }
+    ? { type: 'operation', op: args.count('operation-number', OP_MOST) }
     : { type: 'transaction', name: args.transaction() };
 }
 
@@ -48,7 +50,7 @@ function subjectOf(args: Args): WhySubject {
     return { type: 'entry', index, region: regionOr1(args) };
   }
   if (args.has('op') || args.has('read'))
-    return { type: 'operation', op: args.count('operation-number', MOST) };
+    return { type: 'operation', op: args.count('operation-number', OP_MOST) };
   if (args.has('vote')) {
     const store = args.node(['store'], 'store');
     return { type: 'vote', store, region: regionOr1(args) };

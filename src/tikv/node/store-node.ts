@@ -195,8 +195,7 @@ export class StoreNode implements Node {
 
   #newProcessor(saved?: SavedProcessor): Processor {
     const { settings } = this.#options;
-    const handle = (client: NodeId, call: StoreCall): void =>
-      this.#serve(client, call);
+    const handle = (client: NodeId, call: StoreCall): void => this.#serve(client, call);
     return new Processor({ sink: this.#out, store: this.#store, settings, handle }, saved);
   }
 

@@ -44,12 +44,16 @@ const COLORS: Partial<Record<SpanKind | Cost, string>> = {
   snapshot: 'replication',
   apply: 'replication',
   disk: 'replication',
+  cpu: 'muted',
+  room: 'fault',
 };
 
 interface AnySpan extends DrawnSpan<AnySpan> {}
 
+const isSolid = (key: SpanKind | Cost): boolean => key === 'disk' || key === 'cpu';
+
 const isWait = (cost: Cost | null | undefined): cost is Cost =>
-  cost !== undefined && cost !== null && cost !== 'network' && cost !== 'disk' && cost !== 'cpu';
+  cost !== undefined && cost !== null && cost !== 'network' && !isSolid(cost);
 
 const waitsIn = ({ cost, children }: AnySpan): Cost[] =>
   isWait(cost) ? [cost] : children.flatMap(waitsIn);
@@ -231,7 +235,7 @@ function Bar({ span, domain, time = duration(span.to - span.from) }: BarProps) {
         <i
           className="span-bar"
           data-tone={COLORS[colorKeyOf(span)]}
-          data-disk={colorKeyOf(span) === 'disk' || undefined}
+          data-solid={isSolid(colorKeyOf(span)) || undefined}
           data-wait={kind === 'wait' || kind === 'retries' || undefined}
           data-open={isOpen || to > domain[1] || undefined}
           style={{ width: percent(place(to) - place(from)) }}
@@ -251,7 +255,7 @@ export function TraceBar({ trace, children }: PropsWithChildren<{ readonly trace
   const looks = parts.map(({ cost }) => ({
     className: 'span-bar',
     'data-tone': COLORS[cost],
-    'data-disk': cost === 'disk' || undefined,
+    'data-solid': isSolid(cost) || undefined,
     'data-wait': isWait(cost) || undefined,
   }));
   return (

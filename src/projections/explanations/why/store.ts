@@ -54,6 +54,7 @@ import { recoveryOf } from './causes/recovery-waits.ts';
 import { forceOrder } from './causes/recovery.ts';
 import { mentions } from './blame/rule-causes.ts';
 import { silenceWords, whyDown } from './replicas/why-down.ts';
+import { withProcessor } from './replicas/why-busy.ts';
 import { regionAt } from '../../topics/raft/past-state.ts';
 import { stateIn } from '../../topics/cluster/replica-state.ts';
 import { led, was } from './answer/claims.ts';
@@ -71,7 +72,7 @@ export function whyStore(asked: Asked, member: Member): Explanation {
       : replica === undefined
         ? absenceTopic(asked, member)
         : roleTopic(asked, replica);
-  return explain(asked, {
+  const role = explain(asked, {
     ...topic,
     claims: [
       ...(topic.claims ?? []),
@@ -80,6 +81,7 @@ export function whyStore(asked: Asked, member: Member): Explanation {
     region,
     concerns: (violation) => mentions(violation, ['node', 'nodes', 'leaders'], member.store),
   });
+  return withProcessor(asked, member.store, role, replica !== undefined && !topic.isWell);
 }
 
 export function whyRegion(asked: Asked, region: RegionId): Explanation {
@@ -166,7 +168,8 @@ function leaderTopic(asked: Asked, replica: Replica): Topic {
   ] as const;
   const [first] = holdUps;
   const leads = t('Why is {store} the leader of Region {region}?', { store, region });
-  if (first === undefined) return { question: leads, answer: root, claims, until: won?.at };
+  if (first === undefined)
+    return { question: leads, answer: root, claims, until: won?.at, isWell: true };
   const question = t('Why is {store} held up in Region {region}?', { store, region });
   const topic = { question, answer: root, claims, causes: holdUps };
   if (first === paused[0]) return { ...topic, effect: t('no other store has taken over yet') };
@@ -250,7 +253,7 @@ function followerTopic(asked: Asked, replica: Replica): Topic {
       role,
     },
   );
-  if (!isCutOff) return { question, answer: root, causes };
+  if (!isCutOff) return { question, answer: root, causes, isWell: true };
   const effect = t('no heartbeat from {leader} gets through', { leader: nodeName(leader.store) });
   return { question: unled, answer: root, causes: unheard, effect };
 }

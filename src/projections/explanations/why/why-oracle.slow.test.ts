@@ -13,6 +13,7 @@ import {
 } from '../../../testing/harness/oracles/why-oracle.ts';
 import { Truth } from '../../../testing/harness/oracles/why-oracle-truth.ts';
 import {
+  FIRST_BUSY_SEED,
   FIRST_STALE_SEED,
   subjectsOf,
   whyRun,
@@ -70,6 +71,7 @@ const RARE = process.env['LOOM_WHY_RUNS']
       530_229,
       ...Array.from({ length: 4 }, (_, i) => FIRST_STALE_SEED + i),
       ...Array.from({ length: sampled(4, 20) }, (_, i) => FIRST_ROLE_SEED + 2 * i + 1),
+      ...Array.from({ length: sampled(4, 12) }, (_, i) => FIRST_BUSY_SEED + i),
     ];
 const SCRIPTS = process.env['LOOM_WHY_SCRIPTS'];
 

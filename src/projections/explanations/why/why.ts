@@ -8,7 +8,7 @@ import type { Micros } from '../../../tikv/ids.ts';
 import { atNow, type Asked } from '../../topics/journal/search.ts';
 import { reasonedRule } from '../../topics/rules/rule-words.ts';
 import { clock, series } from '../../state/format.ts';
-import { reasonSentence, type Brief } from './answer/brief.ts';
+import { isRepeat, reasonSentence, type Brief } from './answer/brief.ts';
 import { chainOf, type Step } from './answer/chain.ts';
 import type { Claim } from './answer/claims.ts';
 import { whyEntry } from './replicas/entry.ts';
@@ -112,6 +112,6 @@ export function whyText({ brief, reasons, chain }: WhyAnswer): string {
   const heading = steps.length > 0 && answer.length > 0 ? [t('Because:')] : [];
   const first = reasonSentence(brief.reason);
   const [opening] = reasons;
-  const details = first === answer[0] || opening?.isInBrief ? answer.slice(1) : answer;
+  const details = opening && isRepeat(brief, opening) ? answer.slice(1) : answer;
   return [first, ...brief.remarks, ...details, ...heading, ...steps].join('\n');
 }

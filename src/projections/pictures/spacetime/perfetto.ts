@@ -105,9 +105,9 @@ export class TraceWriter {
     if (hasEnded && --sent.copies === 0) this.#inFlight.delete(idText(event.sent));
   }
 
-  /** What does take time: operations, disk writes, leaderships and outages. */
+  /** What does take time: operations, queues, processors, disk writes, leaderships and outages. */
   #span(track: Track, { event, n }: JournalRecord, ts: Micros): void {
-    const open = (key: string, name: string): void => {
+    const open = (key: string, name: string, since = ts): void => {
       this.#close(track, key, ts);
       const span = { name, id: `0x${n.toString(16)}` };
       track.open.set(key, span);
@@ -117,7 +117,7 @@ export class TraceWriter {
         id2: { local: span.id },
         pid: track.pid,
         tid: track.pid,
-        ts,
+        ts: since,
         args: {},
       });
     };
@@ -127,6 +127,14 @@ export class TraceWriter {
         return open(`op ${event.op}`, requestWords(event.request));
       case 'client/op-ended':
         return close(`op ${event.op}`);
+      case 'cpu/queued':
+        return open(`queue ${event.client} ${event.request}`, 'in the queue');
+      case 'cpu/served':
+        open('processor', 'on the processor', Math.max(0, ts - event.cost));
+        close('processor');
+        return close(`queue ${event.client} ${event.request}`);
+      case 'cpu/dropped':
+        return close(`queue ${event.client} ${event.request}`);
       case 'disk/write-started':
         return open(`write ${event.queue} ${event.write}`, `${event.queue} disk write`);
       case 'disk/durable':

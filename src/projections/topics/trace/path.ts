@@ -256,8 +256,10 @@ function openLeg(walk: Walk, { client, to }: Course): Leg | null {
           ({ type: 'backoff', backoff, start: inputOf(asked, backoff), end: null }) as const,
       ),
   ].toSorted((a, b) => a.start[0].n - b.start[0].n);
-  const isCleanup = (leg: Leg): boolean =>
-    leg.type === 'call' && CLEANUP.includes(requestType(leg.call.sent.event.message));
+  const isCleanup = (leg: Leg | null): boolean =>
+    leg?.type === 'backoff' && leg.backoff.event.kind !== 'txnRestart'
+      ? isCleanup(legBefore(walk, leg.start))
+      : leg?.type === 'call' && CLEANUP.includes(requestType(leg.call.sent.event.message));
   const work = waiting.filter((leg) => !isCleanup(leg));
   // A lock's heartbeat asks PD in the operation's name, but it begins with a sleep beside the operation's own work.
   const isAwake = ({ start }: Leg): boolean =>

@@ -15,6 +15,8 @@ const ROUNDS = 12;
 export const FIRST_STALE_SEED = 100_000;
 /** From this seed on, they also have replica reads, learners, skewed clocks, stalled transfers, restarts and ties. */
 export const FIRST_ROLE_SEED = 200_000;
+/** From this seed on, requests also cost time, and traffic fills the queues. */
+export const FIRST_BUSY_SEED = 600_000;
 
 /** Each function draws anew. */
 interface Draw {
@@ -339,6 +341,12 @@ export async function* whyRun(seed: number): AsyncGenerator<WhyRun> {
   await give(['begin', ...TXN_KEYS.map((key) => `put ${key} 100`), 'commit']);
   await give(['wait until {ops().every(o => o.ended)}', draw.of('split max --txn', 'split kim')]);
   if (hasRoles && below(rng, 4) === 0) await give(LEARNER);
+  if (seed >= FIRST_BUSY_SEED)
+    await give([
+      `config set cpu.request-time ${draw.of(30, 90, 200)}`,
+      `config set cpu.queue-limit ${draw.of(3, 8, 40)}`,
+      `c2: load traffic 18/s for 9s ${draw.of('', '', '--keys one', '--reads 50 --path any')}`,
+    ]);
   const repairs = new Map<number, string[]>();
   for (let round = 0; round < ROUNDS; round++) {
     await give(repairs.get(round) ?? []);

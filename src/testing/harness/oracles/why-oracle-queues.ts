@@ -13,6 +13,8 @@ interface Stay extends Stretch {
   left: number;
   /** When the processor began on it. */
   start: number;
+  /** The store's clock jumped or drifted meanwhile, so costs do not tell the start. */
+  isSkewed?: boolean;
 }
 
 interface Played {
@@ -69,8 +71,9 @@ function play({ records }: Truth, store: string): Played {
       if (queue.length === 0) copy();
     } else if (event.type === 'cpu/served' || event.type === 'cpu/dropped') {
       const stay = Object.assign(queue.shift()!, { to: at, left: n });
+      stay.isSkewed = event.waited !== at - stay.from;
       if (event.type === 'cpu/dropped') stay.start = at;
-      else freeAt = stay.start + event.cost;
+      else freeAt = stay.isSkewed ? at : stay.start + event.cost;
       copy();
     }
     if (queue[0]?.start === Infinity) queue[0].start = Math.max(freeAt, at);
@@ -101,6 +104,8 @@ function isLargest(share: Share | null, ids: readonly (number | undefined)[]): b
       ids.every((id) => id === undefined || countOf(id) <= share.count))
   );
 }
+
+const idOf = ({ message }: Call['request']['sent']): number => ('id' in message ? message.id : 0);
 
 const keyOf = ({ message }: Call['request']['sent']): string | null =>
   message.type === 'kv-request' && message.request.type !== 'raw-get' && 'key' in message.request
@@ -148,7 +153,8 @@ export const QUEUE_CLAIMS: ByType<
         keyOf(request.sent) === keyOf(own.sent) &&
         request.isDelivered &&
         (booted?.at ?? 0) <= request.to &&
-        (request.to - own.to || request.from - own.from) < 0 &&
+        (request.to - own.to || request.from - own.from || idOf(request.sent) - idOf(own.sent)) <
+          0 &&
         (answer?.from ?? Infinity) > at,
     );
     return {

@@ -280,6 +280,7 @@ function kindChecks(span: TraceSpan, parent: Stretch, truth: Truth): Checks {
   if (span.kind === 'cpu') {
     const stay = processorOf(truth, span.nodes[0]!).stays.find(({ queued }) => queued.n === span.n);
     if (stay === undefined) return { 'no such request was queued': false };
+    if (stay.isSkewed) return { 'it was not in the queue then': within(span, stay) };
     const isPaused = truth.outages
       .get(`pause ${span.nodes[0]}`)
       ?.some((pause) => overlap(pause, stay));

@@ -9,6 +9,7 @@ import { hasManyRegions, isAlive, leaseOf } from '../../../projections/topics/cl
 import { storeStatus } from '../../../projections/topics/cluster/store-status.ts';
 import { standingWord } from '../../../projections/topics/raft/replica-words.ts';
 import { culpritOf } from '../../../projections/topics/rules/written-words.ts';
+import { measureTraffic } from '../../../projections/topics/traffic/measure.ts';
 import { ageWords } from '../../../projections/topics/transactions/staleness.ts';
 import { TERMS } from '../../../projections/topics/wording/terms.ts';
 import { microsOf } from '../../../tikv/config.ts';
@@ -41,6 +42,7 @@ export function storeFacts(world: World, store: NodeId, focus: RegionId, now: Mi
     remark:
       panic && t('Stopped because of {culprit}: {panic}', { culprit: culpritOf(world), panic }),
     parts: [
+      ...queueParts(world, store),
       rolesTable(replicas, focus),
       ...(replica && isAlive(world, store) ? replicaParts(world, replica, now) : []),
     ],
@@ -91,6 +93,25 @@ function stateWords(world: World, store: NodeId, replicas: readonly HeldRegion[]
       led: replicas.filter(({ standing }) => standing === 'leader').length,
     },
   );
+}
+
+/** The picture has the queue's length and the processor's use. */
+function queueParts(world: World, store: NodeId): Facts['parts'] {
+  if (world.settings['cpu.request-time'] === 0 || !isAlive(world, store)) return [];
+  const { waited = null, refused = 0 } = measureTraffic(world, 1).stores[store] ?? {};
+  const fields = [
+    field(
+      t('mean wait'),
+      waited === null ? '–' : duration(waited),
+      t('From a request’s arrival until the store has served it.'),
+    ),
+    field(
+      'ServerIsBusy',
+      String(refused),
+      t('How many requests the store turned away because it was busy.'),
+    ),
+  ];
+  return [{ title: t('Its queue in the last second'), fields }];
 }
 
 function rolesTable(replicas: readonly HeldRegion[], focus: RegionId): Table {

@@ -4,7 +4,7 @@ import type { CSSProperties } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
 import { clock } from '../../../projections/state/format.ts';
 import { stepInVoice } from '../../../projections/explanations/why/answer/deed-words.ts';
-import { reasonSentence } from '../../../projections/explanations/why/answer/brief.ts';
+import { isRepeat, reasonSentence } from '../../../projections/explanations/why/answer/brief.ts';
 import type { Step } from '../../../projections/explanations/why/answer/chain.ts';
 import type { WhyAnswer } from '../../../projections/explanations/why/why.ts';
 import { reasonedRule } from '../../../projections/topics/rules/rule-words.ts';
@@ -21,14 +21,20 @@ export function WhyAnswerView({ answer }: { readonly answer: WhyAnswer }) {
   const sentence = reasonSentence(answer.brief.reason, (at) => voiceAt(scene, at));
   return (
     <>
-      {sentence !== answer.reasons[0]?.sentence && <p className="why-lead">{sentence}</p>}
+      <p className="why-lead">{sentence}</p>
       <WhyDetails answer={answer} />
       {answer.brief.remarks.length > 0 && <p>{paragraph(answer.brief.remarks)}</p>}
     </>
   );
 }
 
-export function WhyDetails({ answer: { reasons, chain } }: { readonly answer: WhyAnswer }) {
+/** The reasons that go below the one sentence. If the first says the same, only its rule is left. */
+export const reasonsBelow = ({ brief, reasons }: WhyAnswer): WhyAnswer['reasons'] =>
+  reasons
+    .map((reason, i) => (i === 0 && isRepeat(brief, reason) ? { ...reason, sentence: '' } : reason))
+    .filter(({ sentence, rule }) => sentence !== '' || rule !== null);
+
+export function WhyDetails({ answer }: { readonly answer: WhyAnswer }) {
   const { session, source } = useLive();
   const scene = useScene();
   const looking = useLooking();
@@ -36,9 +42,11 @@ export function WhyDetails({ answer: { reasons, chain } }: { readonly answer: Wh
     session.stop();
     source.lookBack.toRecord(n);
   };
+  const details = reasonsBelow(answer);
+  const { chain } = answer;
   return (
     <div className="why">
-      {reasons.map(({ sentence, rule }) => (
+      {details.map(({ sentence, rule }) => (
         <p key={sentence} className="why-reason">
           {sentence} {rule !== null && <span>{reasonedRule(rule)}</span>}
         </p>

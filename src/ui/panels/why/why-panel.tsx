@@ -3,7 +3,7 @@
 import { useEffect, useRef, type SyntheticEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import { seconds } from '../../../projections/state/format.ts';
-import type { Brief } from '../../../projections/explanations/why/answer/brief.ts';
+import { isOnlyMoment, type Brief } from '../../../projections/explanations/why/answer/brief.ts';
 import {
   replayWords,
   stepInVoice,
@@ -11,7 +11,7 @@ import {
 import { actorName } from '../../../projections/topics/wording/voice.ts';
 import { openWhatIf } from '../../actions/open-what-if.ts';
 import { closeWhy, showWhyStep, showElection } from '../../actions/open-why.ts';
-import { WhyDetails } from './why-answer.tsx';
+import { reasonsBelow, WhyDetails } from './why-answer.tsx';
 import { CloseButton } from '../../components/close-button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { WholeLines } from '../../components/whole-lines.tsx';
@@ -65,16 +65,18 @@ function Answer({ open: { about, answer } }: { readonly open: OpenWhy }) {
             />
           )}
         </BriefLead>
-        {brief.steps.length > 0 && <Steps steps={brief.steps} />}
-        <details className="why-fold" onToggle={showUnfolded}>
-          <summary>
-            <Icon name="right" />
-            {brief.trace === null
-              ? t('Details: every reason')
-              : t('Details: every attempt and its reason')}
-          </summary>
-          <WhyDetails answer={answer} />
-        </details>
+        {brief.steps.length > 0 && <Steps brief={brief} />}
+        {reasonsBelow(answer).length + answer.chain.length > 0 && (
+          <details className="why-fold" onToggle={showUnfolded}>
+            <summary>
+              <Icon name="right" />
+              {brief.trace === null
+                ? t('Details: every reason')
+                : t('Details: every attempt and its reason')}
+            </summary>
+            <WhyDetails answer={answer} />
+          </details>
+        )}
       </WholeLines>
       <WhenDecided about={about} answer={answer} />
       <WhatIfNot brief={brief} />
@@ -82,10 +84,15 @@ function Answer({ open: { about, answer } }: { readonly open: OpenWhy }) {
   );
 }
 
-function Steps({ steps }: Pick<Brief, 'steps'>) {
+function Steps({ brief }: { readonly brief: Brief }) {
+  const { steps } = brief;
   const scene = useScene();
   const current = useWhyMarks(({ marks }) => marks?.current ?? null);
-  const sentences = steps.map((step) => unbroken(stepInVoice(step, voiceAt(scene, step.at))));
+  const sentences = steps.map((step) =>
+    isOnlyMoment(brief, step)
+      ? t('This is when it happened.')
+      : unbroken(stepInVoice(step, voiceAt(scene, step.at))),
+  );
   const list = useRef<HTMLOListElement>(null);
   useEffect(() => {
     list.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' });

@@ -135,3 +135,14 @@ export function reasonSentence(
         { whole, more },
       );
 }
+
+/** Whether the one sentence already says all that this reason or step does. */
+export const isRepeat = (
+  { reason }: Brief,
+  told: { readonly sentence: string; readonly isInBrief?: true },
+): boolean => told.isInBrief === true || told.sentence === reasonSentence(reason);
+
+/** A step that adds nothing to the one sentence but its moment: it says the same, or it is the sentence's root and stands alone. */
+export const isOnlyMoment = (brief: Brief, step: BriefStep): boolean =>
+  isRepeat(brief, step) ||
+  (brief.steps.length === 1 && 'n' in brief.reason.root && brief.reason.root.n === step.n);

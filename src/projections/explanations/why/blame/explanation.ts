@@ -40,6 +40,8 @@ export interface Topic extends Partial<Omit<Explanation, 'brief'>> {
   readonly plain?: string | undefined;
   /** A rule decided, so the answer is the reason, and the causes are only its history. */
   readonly isDecided?: boolean;
+  /** Nothing holds the replica up, so another question about its store may come first. */
+  readonly isWell?: boolean;
   readonly region?: RegionId | null;
   /** Since when something has been stuck. A written rule that has said no since then is the reason. */
   readonly since?: Micros | undefined;

@@ -2,17 +2,19 @@
 
 import { paragraph, t } from '../../../../language/translate.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
-import { SECOND } from '../../../../tikv/ids.ts';
+import { SECOND, type Micros } from '../../../../tikv/ids.ts';
 import { duration, nodeName, shown } from '../../../state/format.ts';
 import {
   during,
   having,
   last,
+  lastCommand,
   withId,
   type Asked,
   type RecordOf,
   type Span,
 } from '../../../topics/journal/search.ts';
+import type { Turn } from '../../../topics/journal/turns.ts';
 import { routeOf, type Sent } from '../../../topics/trace/calls.ts';
 import { inputOf, recordsIn } from '../../../topics/trace/inputs.ts';
 import { keyWritten, writesAhead } from '../../../topics/trace/latch-line.ts';
@@ -21,6 +23,7 @@ import { lengthOf } from '../../../topics/trace/spans.ts';
 import { cause, claiming, type Cause } from '../answer/cause.ts';
 import type { Share } from '../answer/claims.ts';
 import { commandOf } from '../blame/suspects.ts';
+import { commandCause } from './obstacles.ts';
 import { operationOfCall, requestOf } from './requests.ts';
 
 /** The largest share first. */
@@ -43,6 +46,8 @@ function sendersOf(asked: Asked, calls: readonly Sent[], total: number): Senders
   const all = calls.flatMap((sent) =>
     requestOf(asked, routeOf(asked, sent)?.event.op ?? null, sent),
   );
+  // Among equal shares a load comes first, because it goes on filling the queue.
+  all.sort((a, b) => Number(commandOf(b)?.type === 'load') - Number(commandOf(a)?.type === 'load'));
   const isKept = all.length === total || asked.records.wholeFrom === 0;
   const shares = isKept ? sharesOf(all.map(({ record }) => record.n)).slice(0, 3) : [];
   const commands = shares.flatMap(({ id }) => all.find(({ record }) => record.n === id) ?? []);
@@ -131,9 +136,14 @@ export function whyQueued(asked: Asked, queued: Queued, wait: Span): Cause[] {
   const isHere = having({}, store);
   const served = during(asked, 'cpu/served', wait, isHere);
   // A turn that is under way has no record yet, so an unfinished wait is measured only up to the last finished one.
-  const isWhole = turnAfter(asked, queued) !== null && startOf(asked, queued) === wait.to;
+  const turn = turnAfter(asked, queued);
+  const isWhole = turn !== null && startOf(asked, queued) === wait.to;
   const { from } = wait;
   const to = isWhole ? wait.to : (served.at(-1)?.at ?? from);
+  // A store counts costs by its own clock, so they do not divide a time in which that clock was off.
+  const lost = timeLost(asked, turn ?? served.at(-1));
+  if (lost !== 0)
+    return 4 * lost < lengthOf(wait) ? crowd : [...slowClock(asked, queued, wait), ...crowd];
   // A processor with a queue is never idle, so it copies whenever it does not serve.
   const time = served.reduce(
     (rest, { at, event }) => rest - Math.min(event.cost, at - from),
@@ -150,6 +160,23 @@ export function whyQueued(asked: Asked, queued: Queued, wait: Span): Cause[] {
     { type: 'copied', store, from, to, time },
   );
   return 2 * time > lengthOf(wait) ? [copying, ...crowd] : [...crowd, copying];
+}
+
+/** How much longer a request was in the queue than its store's clock showed. */
+function timeLost(asked: Asked, turn: Turn | undefined): Micros {
+  if (turn === undefined) return 0;
+  const { client, request, waited } = turn.event;
+  const queued = last(asked, 'cpu/queued', turn, having({ client, request }));
+  return queued === null ? 0 : turn.at - queued.at - waited;
+}
+
+function slowClock(asked: Asked, queued: Queued, { to }: Span): Cause[] {
+  const store = queued.id.node;
+  const skew = lastCommand(asked, to, (each) => each.type === 'skew' && each.node === store);
+  const sentence = t('{store}’s processor goes by that store’s clock, which fell behind.', {
+    store: nodeName(store),
+  });
+  return skew === null ? [] : [cause('fact', queued, sentence, () => commandCause(skew))];
 }
 
 /** Who asked for the newest of the entries that a store copied. */

@@ -1,0 +1,84 @@
+// What a store's processor has lately spent its time on, and who gave it that work.
+
+import { paragraph, t } from '../../../../language/translate.ts';
+import { SECOND, type NodeId, type RegionId } from '../../../../tikv/ids.ts';
+import { nodeName } from '../../../state/format.ts';
+import { during, having, type Asked } from '../../../topics/journal/search.ts';
+import { measureTraffic } from '../../../topics/traffic/measure.ts';
+import { answer, claiming, type Cause } from '../answer/cause.ts';
+import { explain, type Explanation } from '../blame/explanation.ts';
+import { sendersOfQueued, writersOf } from '../causes/crowds.ts';
+
+const FULL = 0.9;
+
+const percentOf = (share: number): number => Math.round(100 * share);
+
+/**
+ * Adds the processor's last second, which the picture shows, to the answer about a store's role. A full processor becomes the
+ * question, unless something else `isPressing`.
+ */
+export function withProcessor(
+  asked: Asked,
+  store: NodeId,
+  role: Explanation,
+  isPressing: boolean,
+): Explanation {
+  const { busy = 0, serving = 0, copying = 0 } = measureTraffic(asked.world, 1).stores[store] ?? {};
+  if (percentOf(busy) === 0) return role;
+  const to = asked.world.traffic.current.second * SECOND;
+  const second = { from: to - SECOND, to: to - 1 };
+  const isHere = having({}, store);
+  const copied = during(asked, 'cpu/copied', second, isHere);
+  const costs = new Map<RegionId, number>();
+  for (const { event } of [...during(asked, 'cpu/served', second, isHere), ...copied])
+    costs.set(event.region, (costs.get(event.region) ?? 0) + event.cost);
+  const region = [...costs].toSorted((a, b) => b[1] - a[1])[0]?.[0] ?? null;
+  const sentence = paragraph([
+    t(
+      '{store} spent {serving}% of the last second serving requests, and {copying}% copying other stores’ writes.',
+      {
+        store: nodeName(store),
+        serving: percentOf(serving),
+        copying: percentOf(busy) - percentOf(serving),
+      },
+    ),
+    region === null
+      ? null
+      : t(
+          '{count, plural, =1 {All of that was for Region {region}.} other {Of the # Regions that it worked for, Region {region} cost the most.}}',
+          { count: costs.size, region },
+        ),
+  ]);
+  const shares = claiming(answer(null, sentence), {
+    type: 'busy',
+    store,
+    from: second.from,
+    to,
+    serving,
+    copying,
+    region,
+  });
+  if (busy < FULL || isPressing) return { ...role, roots: [...role.roots, shares] };
+
+  const because = (): readonly Cause[] => {
+    const queued = during(asked, 'cpu/queued', second, isHere);
+    const { commands } = sendersOfQueued(asked, queued, queued.length);
+    const writers = copied.slice(-1).flatMap((each) => writersOf(asked, each));
+    return copying > serving ? [...writers, ...commands] : [...commands, ...writers];
+  };
+  const effect = t('{store}’s processor is {busy}% busy', {
+    store: nodeName(store),
+    busy: percentOf(busy),
+  });
+  const { brief, roots, claims } = explain(asked, {
+    question: t('Why is {store} busy?', { store: nodeName(store) }),
+    answer: { ...shares, sentence: '', because },
+    effect,
+    plain: effect,
+  });
+  return {
+    brief: { ...brief, remarks: [sentence] },
+    roots: [...role.roots, ...roots],
+    claims: [...role.claims, ...claims],
+  };
+}

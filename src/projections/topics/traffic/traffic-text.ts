@@ -1,0 +1,76 @@
+// A measure of traffic as the console prints it.
+
+import { lengthInLetters } from '../../../language/text-width.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import { duration, nodeName } from '../../state/format.ts';
+import type { StableWorld } from '../../state/world.ts';
+import { storesOf } from '../cluster/questions.ts';
+import type { StoreMeasure, TrafficMeasure } from './measure.ts';
+
+/** A single request in a minute must not read as none. */
+const rounded = (value: number): string => String(Number(value.toFixed(value < 1 ? 2 : 1)));
+
+export function trafficText(world: StableWorld, measure: TrafficMeasure): string {
+  const { seconds, wanted, done, failed, median, p99, stores } = measure;
+  const hasLoad = wanted + done + failed > 0;
+  if (!hasLoad && Object.keys(stores).length === 0)
+    return world.traffic.demand.rate > 0
+      ? t('The load has only just started. Ask again in a second.')
+      : t('There was no traffic in that time. To start some: load traffic 30/s');
+  const rates = { wanted: rounded(wanted), done: rounded(done), failed: rounded(failed) };
+  const heads = [
+    t('Store'),
+    t('busy'),
+    t('serving'),
+    t('copying'),
+    t('queue'),
+    t('mean wait'),
+    t('served/s'),
+    t('copied/s'),
+    t('refused/s'),
+  ];
+  return [
+    paragraph([
+      t('{seconds, plural, =1 {The last second:} other {The last # seconds:}}', { seconds }),
+      hasLoad
+        ? t('{wanted} wanted, {done} done and {failed} failed per second.', rates)
+        : t('no load of raw keys ran.'),
+    ]),
+    ...(median === null || p99 === null
+      ? []
+      : [
+          t('The median time was {median}, and the 99th percentile {p99}.', {
+            median: duration(median),
+            p99: duration(p99),
+          }),
+        ]),
+    ...aligned([
+      heads,
+      ...storesOf(world).map((store) => [nodeName(store), ...cellsOf(stores[store])]),
+    ]),
+    ...(world.settings['cpu.request-time'] === 0
+      ? [t('Work costs nothing here. To give it a cost: config set cpu.request-time 20')]
+      : []),
+  ].join('\n');
+}
+
+function cellsOf(store: Partial<StoreMeasure> = {}): string[] {
+  const { queue = 0, waited = null, served = 0, copied = 0, refused = 0 } = store;
+  const busy = Math.round(100 * (store.busy ?? 0));
+  const serving = Math.round(100 * (store.serving ?? 0));
+  return [
+    ...[busy, serving, busy - serving].map((share) => `${share}%`),
+    rounded(queue),
+    waited === null ? '–' : duration(waited),
+    ...[served, copied, refused].map(rounded),
+  ];
+}
+
+function aligned(rows: readonly (readonly string[])[]): string[] {
+  const padded = (cell: string, column: number): string => {
+    const width = Math.max(...rows.map((row) => lengthInLetters(row[column] ?? '')));
+    const gap = ' '.repeat(width - lengthInLetters(cell));
+    return column === 0 ? cell + gap : gap + cell;
+  };
+  return rows.map((row) => row.map(padded).join('  '));
+}
