@@ -6,13 +6,20 @@ import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { whyOf } from '../../testing/harness/drivers/why-of.ts';
+import { Conductor } from '../../sim/conductor.ts';
+import { memoryHosts } from '../../sim/memory-hosts.ts';
+import { planOf } from '../../sim/recording.ts';
+import { measureTraffic } from '../../projections/topics/traffic/measure.ts';
+import { TRAFFIC_CLUSTER } from '../../projections/topics/traffic/traffic-cluster.ts';
+import { startInMemory } from '../in-memory.ts';
+import { sampled } from '../../testing/harness/whole-matrix.ts';
 import type { SettingChanges } from '../../tikv/config.ts';
 
 async function cluster(seed: number, settings: SettingChanges = {}) {
   const records: JournalRecord[] = [];
   const lab = await labOf(seed, { stores: 3, settings }, (some) => void records.push(...some));
   const run = (lines: string) => runAll(lab, lines.split('; '));
-  await run('wait 200ms; set-timer r1 s1 1100ms s2 1900ms s3 1900ms; wait 2800ms');
+  await run('wait 400ms; set-timer r1 s1 1100ms s2 1900ms s3 1900ms; wait 2600ms');
   const repeat = async (seconds: number, lines: string): Promise<void> => {
     for (let i = 0; i < seconds; i++) await run(`${lines}; wait 1s`);
   };
@@ -70,6 +77,53 @@ test('PD merges small parts again, but only after split-merge-interval', async (
   const { splits, merges } = lab.world.timeline;
   expect(merges[0]!.mergedAt! - splits[0]!.at).toBeGreaterThan(8_000_000);
   expect(splits[1]!.at - merges[0]!.mergedAt!).toBeGreaterThan(9_000_000);
+});
+
+const BUSY = { ...TRAFFIC_CLUSTER.settings, 'split.qps-threshold': 30 };
+const SEEDS = Array.from({ length: sampled(3, 10) }, (_, i) => i + 1);
+
+test.each(SEEDS)(
+  'a range that is hot with reads splits, and gets more done (seed %i)',
+  async (seed) => {
+    const { lab, records, run } = await cluster(seed, BUSY);
+    await run('load traffic 140/s --reads 100; wait 9s');
+    const before = measureTraffic(lab.world, 5).done;
+    expect(before).toBeGreaterThan(45);
+    await run('wait 12s');
+    expect(lab.world.timeline.splits).toHaveLength(1);
+    expect(measureTraffic(lab.world, 5).done).toBeGreaterThan(1.7 * before);
+    expect(new InvariantMonitor().observe(records)).toEqual([]);
+  },
+);
+
+test.each([
+  ['one hot key', '60/s --reads 100 --keys one', 0],
+  ['writes alone', '40/s', 0],
+  ['reads of which the leader gets too few', '60/s --reads 100 --path any', 0],
+  ['reads of which each replica gets enough', '120/s --reads 100 --path any', 1],
+])('%s (%s) cause %i splits', async (_, load, count) => {
+  for (const seed of SEEDS) {
+    const { run, asks } = await cluster(seed, BUSY);
+    await run(`load traffic ${load}; wait 14s`);
+    expect(asks()).toHaveLength(count);
+  }
+});
+
+test('a checkpoint keeps the counts and the samples', async () => {
+  const hosts = memoryHosts();
+  const lab = await startInMemory({ seed: 1, hosts });
+  await runAll(
+    lab,
+    'wait 3s; config set split.qps-threshold 20; load traffic 30/s --reads 100; wait 6500ms'.split(
+      '; ',
+    ),
+  );
+  const { conductor } = lab;
+  const plan = { ...planOf(conductor.recording()), hosts: memoryHosts({ images: hosts.images() }) };
+  const loaded = await Conductor.load(plan, await conductor.save(), conductor.commands);
+  for (const each of [conductor, loaded]) await each.advance(16_000_000);
+  expect(lab.world.timeline.splits).toHaveLength(1);
+  expect(loaded.hash()).toBe(conductor.hash());
 });
 
 test('a bad threshold is refused', async () => {

@@ -1,6 +1,8 @@
 // Keeps the visitor's last commands, and follows a write among them to the disks.
 
 import { isSetup, type Mark } from '../../sim/mark.ts';
+import { isLoadOp } from '../../tikv/client/load-runner.ts';
+import type { CpuEvent } from '../../tikv/cpu/event.ts';
 import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import { votingReplicas } from '../topics/cluster/questions.ts';
 import { own, type Own } from '../state/copy-on-write.ts';
@@ -40,6 +42,16 @@ export function foldProposed(
   if (deed === undefined) return;
   const earlier = [deed.earlier ?? [], deed.entry ?? []].flat().slice(-CALLS_KEPT);
   amend(world, deed, { entry: { region, index, term }, earlier });
+}
+
+export function foldQueued(world: Own<World>, event: CpuEvent): void {
+  if (event.type === 'cpu/copied') return;
+  const { type, client, request } = event;
+  const asked = world.clients[client]?.open.find(
+    ({ op, calls }) => !isLoadOp(op) && calls.at(-1) === request,
+  );
+  const deed = asked && world.deeds.list.find(({ op }) => op === asked.op);
+  if (deed) amend(world, deed, { queuedCall: type === 'cpu/queued' ? request : null });
 }
 
 export function foldSaved(world: Own<World>, op: number): void {

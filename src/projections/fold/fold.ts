@@ -8,7 +8,7 @@ import type { Command } from '../../sim/command.ts';
 import type { JournalRecord, LoomEvent, RecordId } from '../../sim/record.ts';
 import { isSetupOp } from '../state/samples.ts';
 import { foldCall, foldClient, foldLookup, foldServed } from './fold-clients.ts';
-import { foldDeed, foldProposed, foldSaved } from './fold-deeds.ts';
+import { foldDeed, foldProposed, foldQueued, foldSaved } from './fold-deeds.ts';
 import { foldDestroyLost, foldDestroyWrite, foldRangeDestroyed } from './fold-destroyed-ranges.ts';
 import {
   foldDestroyed,
@@ -181,8 +181,10 @@ const inLoad: Fold<ClientEvent> = (world, at, { node }, event) => {
   foldDemand(world, at);
 };
 
-const inProcessor: Fold<EventOf<`cpu/${string}`>> = (world, at, { node }, event) =>
+const inProcessor: Fold<EventOf<`cpu/${string}`>> = (world, at, { node }, event) => {
   foldProcessor(world, at, node, event);
+  foldQueued(world, event);
+};
 
 const inTransaction: Fold<ClientEvent> = (world, at, { node }, event) =>
   foldTransactions(world, at, node, event);

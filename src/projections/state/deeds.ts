@@ -17,6 +17,8 @@ export interface Deed {
   readonly earlier?: readonly NonNullable<Deed['entry']>[];
   /** These voters had the entry on disk when the client got its answer. */
   readonly savedBy?: readonly NodeId[];
+  /** The call that has joined a store's queue, and has not had its turn. It may have died with that store. */
+  readonly queuedCall?: number | null;
 }
 
 export interface Deeds {

@@ -9,7 +9,7 @@ import { SECOND, type Micros, type RegionId } from '../ids.ts';
 import { boundOf, boundsOf } from '../raftstore/key-space.ts';
 import type { Bounds } from '../raftstore/region.ts';
 import type { Store } from '../raftstore/store.ts';
-import type { StoreCall } from './processor.ts';
+import type { StoreCall } from '../cpu/processor.ts';
 
 const DETECT_TIMES = 10;
 const SAMPLE_NUM = 20;

@@ -134,7 +134,7 @@ function plainStory(world: World, asked: Operation, deed: Deed): Story | null {
   return item ? { told: { ...itemNews(world, item), kind: 'answered' }, until: endedAt } : null;
 }
 
-function underWay(world: World, asked: Operation, { entry }: Deed): Told {
+function underWay(world: World, asked: Operation, { entry, queuedCall }: Deed): Told {
   const { client, request, waiting, startedAt, pdCall } = asked;
   const pace = waiting === null ? 'watch' : 'wait';
   const outage = pdCall === undefined ? null : pdOut(world);
@@ -177,6 +177,21 @@ function underWay(world: World, asked: Operation, { entry }: Deed): Told {
       ),
     );
   const key = shown(request.key);
+  const { to, calls } = asked;
+  if (
+    to !== null &&
+    to === leader?.store &&
+    queuedCall === calls.at(-1) &&
+    world.traffic.queues[to]
+  )
+    return despite(
+      world,
+      startedAt,
+      telling('sending', pace)(
+        t('{key} is in {store}’s queue.', { key, store: nodeName(to) }),
+        t('A store serves one request at a time, in the order of their arrival.'),
+      ),
+    );
   const told =
     entry?.region === region && entry.term === leader?.term
       ? telling('copying', pace, [

@@ -7,6 +7,7 @@ import { foldRecord } from '../../fold/fold.ts';
 import { listRecord, newEventList } from '../events/event-list.ts';
 import type { Line } from '../../topics/wording/line.ts';
 import { newWorld } from '../../state/world.ts';
+import { lineOfRecord, triggeredBy, triggerOf } from './triggers.ts';
 import { RecordNumbers } from './record-numbers.ts';
 
 /** A cluster where S3 leads, and the lines of its journal. */
@@ -81,4 +82,20 @@ describe('what a command caused first', () => {
     expect(what.look({ ...rest, kept: kept.slice(answer.record + 10) })).toBe(false);
     expect(what.done).toBe(true);
   });
+});
+
+test('a request that waited in a queue leads to its own entry, and back', async () => {
+  const { lab, told } = await stand();
+  await runAll(lab, ['config set cpu.request-time 200', 'c1: put ann 1', 'wait 100ms']);
+  const what = new Consequences(lab.world.records);
+  await runAll(lab, ['c2: put bob 2', 'wait 1s']);
+  const { kept, lines } = told();
+  const proposed = kept.findLast(({ event }) => event.type === 'raftstore/proposed')!;
+  const entry = lineOfRecord(lines, proposed.n)!;
+  what.look(told());
+  expect(what.lines.some(({ at }) => at === proposed.at)).toBe(true);
+  let trigger = entry;
+  while (trigger.at === entry.at) trigger = triggerOf(told(), trigger)!;
+  expect(trigger.nodes).toContain('c2');
+  expect(triggeredBy(told(), trigger).map(({ at }) => at)).toContain(entry.at);
 });

@@ -19,7 +19,7 @@ const SETTLING: Micros = SECOND / 2;
 const DRAINS_WITHIN: Micros = 3 * SECOND;
 /** These are shares: of the wanted requests, of a processor, and of all answers. */
 const ENOUGH = 0.95;
-const FULL = 0.9;
+export const FULL = 0.9;
 const NEARLY_FULL = 0.8;
 const NEARLY_ALL = 0.9;
 

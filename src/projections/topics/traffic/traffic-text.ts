@@ -17,6 +17,8 @@ export function trafficText(world: StableWorld, measure: TrafficMeasure): string
     return world.traffic.demand.rate > 0
       ? t('The load has only just started. Ask again in a second.')
       : t('There was no traffic in that time. To start some: load traffic 30/s');
+  const slowest =
+    world.traffic.recent.slice(-seconds).findLast((each) => each.slowest !== null)?.slowest ?? null;
   const rates = { wanted: rounded(wanted), done: rounded(done), failed: rounded(failed) };
   const heads = [
     t('Store'),
@@ -48,6 +50,9 @@ export function trafficText(world: StableWorld, measure: TrafficMeasure): string
       heads,
       ...storesOf(world).map((store) => [nodeName(store), ...cellsOf(stores[store])]),
     ]),
+    ...(slowest === null
+      ? []
+      : [t('To see where a slow request’s time went: trace op {op}', { op: String(slowest) })]),
     ...(world.settings['cpu.request-time'] === 0
       ? [t('Work costs nothing here. To give it a cost: config set cpu.request-time 20')]
       : []),

@@ -4,12 +4,11 @@ import { paragraph, t } from '../../../../language/translate.ts';
 import { SECOND, type NodeId, type RegionId } from '../../../../tikv/ids.ts';
 import { nodeName } from '../../../state/format.ts';
 import { during, having, type Asked } from '../../../topics/journal/search.ts';
+import { FULL } from '../../../topics/traffic/bottleneck.ts';
 import { measureTraffic } from '../../../topics/traffic/measure.ts';
 import { answer, claiming, type Cause } from '../answer/cause.ts';
 import { explain, type Explanation } from '../blame/explanation.ts';
 import { sendersOfQueued, writersOf } from '../causes/crowds.ts';
-
-const FULL = 0.9;
 
 const percentOf = (share: number): number => Math.round(100 * share);
 
