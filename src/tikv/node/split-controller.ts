@@ -86,7 +86,8 @@ function rangesRead({ type, request }: StoreCall): Bounds[] {
   if (request.type === 'batch-get' || request.type === 'raw-batch-get')
     return request.keys.map(point);
   if (request.type !== 'scan' && request.type !== 'raw-scan') return [];
-  const [start, end] = [request.startKey, request.endKey ?? ''];
+  const start = request.startKey;
+  const end = request.endKey ?? '';
   return [boundsOf(space, request.reverse ? { from: end, to: start } : { from: start, to: end })];
 }
 

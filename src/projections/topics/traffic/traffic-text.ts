@@ -19,7 +19,6 @@ export function trafficText(world: StableWorld, measure: TrafficMeasure): string
       : t('There was no traffic in that time. To start some: load traffic 30/s');
   const slowest =
     world.traffic.recent.slice(-seconds).findLast((each) => each.slowest !== null)?.slowest ?? null;
-  const rates = { wanted: rounded(wanted), done: rounded(done), failed: rounded(failed) };
   const heads = [
     t('Store'),
     t('busy'),
@@ -35,7 +34,11 @@ export function trafficText(world: StableWorld, measure: TrafficMeasure): string
     paragraph([
       t('{seconds, plural, =1 {The last second:} other {The last # seconds:}}', { seconds }),
       hasLoad
-        ? t('{wanted} wanted, {done} done and {failed} failed per second.', rates)
+        ? t('{wanted} wanted, {done} done and {failed} failed per second.', {
+            wanted: rounded(wanted),
+            done: rounded(done),
+            failed: rounded(failed),
+          })
         : t('no load of raw keys ran.'),
     ]),
     ...(median === null || p99 === null

@@ -2,7 +2,7 @@
 
 import { paragraph, t } from '../../../../language/translate.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
-import { SECOND, type Micros } from '../../../../tikv/ids.ts';
+import { SECOND, type Micros, type NodeId } from '../../../../tikv/ids.ts';
 import { duration, nodeName, shown } from '../../../state/format.ts';
 import {
   during,
@@ -22,7 +22,6 @@ import { frontOf, startOf, turnAfter, type Queued } from '../../../topics/trace/
 import { lengthOf } from '../../../topics/trace/spans.ts';
 import { cause, claiming, type Cause } from '../answer/cause.ts';
 import type { Share } from '../answer/claims.ts';
-import { commandOf } from '../blame/suspects.ts';
 import { commandCause } from './obstacles.ts';
 import { operationOfCall, requestOf } from './requests.ts';
 
@@ -32,6 +31,9 @@ function sharesOf(ids: readonly number[]): Share[] {
   for (const id of ids) counts.set(id, (counts.get(id) ?? 0) + 1);
   return [...counts].map(([id, count]) => ({ id, count })).toSorted((a, b) => b.count - a.count);
 }
+
+const loadClient = ({ act }: Cause): NodeId | null =>
+  act?.type === 'command' && act.given.command.type === 'load' ? act.given.command.client : null;
 
 interface Senders {
   /** The three commands behind most of the calls. */
@@ -47,16 +49,15 @@ function sendersOf(asked: Asked, calls: readonly Sent[], total: number): Senders
     requestOf(asked, routeOf(asked, sent)?.event.op ?? null, sent),
   );
   // Among equal shares a load comes first, because it goes on filling the queue.
-  all.sort((a, b) => Number(commandOf(b)?.type === 'load') - Number(commandOf(a)?.type === 'load'));
+  all.sort((a, b) => Number(loadClient(b) !== null) - Number(loadClient(a) !== null));
   const isKept = all.length === total || asked.records.wholeFrom === 0;
   const shares = isKept ? sharesOf(all.map(({ record }) => record.n)).slice(0, 3) : [];
   const commands = shares.flatMap(({ id }) => all.find(({ record }) => record.n === id) ?? []);
   const [load] = shares;
-  const command = commands[0] && commandOf(commands[0]);
-  if (load === undefined || command?.type !== 'load')
-    return { commands, load: null, sentence: null };
+  const client = commands[0] && loadClient(commands[0]);
+  if (load === undefined || !client) return { commands, load: null, sentence: null };
   const sentence = t('{client}’s load sent {part}.', {
-    client: nodeName(command.client),
+    client: nodeName(client),
     part: partWords(load, total),
   });
   return { commands, load, sentence };
