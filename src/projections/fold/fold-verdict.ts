@@ -25,7 +25,10 @@ const gist = ({ limit, idle, refused, failed }: Bottleneck): unknown[] => [
 ];
 
 /** Equally busy stores take turns at being the busiest, so the ones on the screen stay while what it says of them is true. */
-function asHeld(world: World, { limit }: Bottleneck, fresh: Bottleneck): Bottleneck {
+function asHeld(world: World, { limit, idle }: Bottleneck, fresh: Bottleneck): Bottleneck {
+  // The last Region is the limit wherever PD moves it.
+  if (limit.type === 'last-region' && fresh.limit.type === 'moving')
+    return { ...fresh, limit, idle };
   if (limit.type !== 'uneven' || fresh.limit.type !== 'uneven') return fresh;
   const { most, least } = limit;
   const isStill =

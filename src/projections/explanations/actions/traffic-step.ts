@@ -20,9 +20,6 @@ const MORE = 100;
 /** Less traffic is this share of what the cluster manages, because uneven stores fill up sooner. */
 const LESS = 0.7;
 
-/** From this many busy Regions on, a store is sure to lose some to new stores. */
-const CROWDED = 5;
-
 type Sender = NonNullable<World['traffic']['lastLoad']>;
 
 const changing = ({ client, load }: Sender, label: string, change: Partial<Load>): Step => ({
@@ -63,13 +60,14 @@ export function trafficStep(world: World, sender: Sender, held: Bottleneck): Ste
 function nextLimit(world: World, sender: Sender, held: Bottleneck): Step | null {
   const { load } = sender;
   if (world.settings['cpu.request-time'] === 0) return null;
+  const isSpread = held.regions.length > 1 && trafficOptions(load).path === 'leader';
+  const hasTried = (keys: Load['keys']): boolean =>
+    world.deeds.list.some(({ command }) => command.type === 'load' && command.load.keys === keys);
+  if (isSpread && hasTried('growing') && !hasTried('one') && load.rate > MORE / 2)
+    return changing(sender, t('Try one key'), { keys: 'one' });
   if (load.rate < MORE) return changing(sender, t('More traffic'), { rate: MORE });
-  const isNew = (keys: Load['keys']): boolean =>
-    held.regions.length > 1 &&
-    trafficOptions(load).path === 'leader' &&
-    !world.deeds.list.some(({ command }) => command.type === 'load' && command.load.keys === keys);
-  if (isNew('growing')) return changing(sender, t('Try growing keys'), { keys: 'growing' });
-  if (isNew('one')) return changing(sender, t('Try one key'), { keys: 'one' });
+  if (isSpread && !hasTried('growing'))
+    return changing(sender, t('Try growing keys'), { keys: 'growing' });
   return load.rate < RATE_MAX
     ? changing(sender, t('More traffic'), { rate: RATE_MAX })
     : wishing(world, t('Kill a leader'), 'kill');
@@ -114,8 +112,7 @@ function remedy(world: World, sender: Sender, held: Bottleneck): Step | null {
     case 'uneven':
       return (
         (regions.length < stores.length ? divide : null) ??
-        (balances(world, 'leader') ? null : leaderMove(world, held, limit.most)) ??
-        (limit.most.holds >= CROWDED && reads === 0 && idle.length === 0 ? grow : null)
+        (balances(world, 'leader') ? null : leaderMove(world, held, limit.most))
       );
     default:
       return null;

@@ -11,7 +11,7 @@ import { trafficLoad } from '../../topics/traffic/loads.ts';
 import { storyOf } from '../story/story.ts';
 import { leaderOf } from '../../topics/cluster/questions.ts';
 
-const SEEDS = Number(process.env['LOOM_SEEDS'] ?? sampled(1, 5));
+const SEEDS = Number(process.env['LOOM_SEEDS'] ?? sampled(2, 10));
 
 const CLICKS = [
   ['More traffic', 'One leader cannot keep up.', 'You raised the traffic.'],
@@ -24,7 +24,7 @@ test.each(Array.from({ length: SEEDS }, (_, place) => place + 1))(
   'four clicks lead to four steady headlines with seed %i',
   async (seed) => {
     const { lab, step, told, watch, problems } = await trafficVisit(seed);
-    await watch(4);
+    await watch(3 + (seed % 7) / 4);
     expect(told().what).toBe('The cluster keeps up.');
     for (const [label, what] of CLICKS) {
       expect(step()?.label).toBe(label);
@@ -75,7 +75,7 @@ test.each([
       'try divide',
       3,
       MORE,
-      4,
+      8,
     ],
     /unevenly spread.*leads 6/,
     'Move a leader',

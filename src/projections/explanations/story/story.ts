@@ -4,7 +4,7 @@ import { paragraph, t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
 import { askedIn } from '../../../sim/recording.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
-import type { Micros } from '../../../tikv/ids.ts';
+import { SECOND, type Micros } from '../../../tikv/ids.ts';
 import type { ActivityItem } from '../../state/activity.ts';
 import { counted, shown } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
@@ -24,7 +24,7 @@ export interface StoryRow {
   readonly text: string;
   /** The commands of an action that the visitor took. The list is empty in every other row. */
   readonly own: readonly Command[];
-  /** The operation that an action started. */
+  /** The operation that an action started, or that stands for the traffic. */
   readonly op: number | null;
 }
 
@@ -64,7 +64,13 @@ export function storyOf(world: World, options: StoryOptions = {}): StoryRow[] {
     );
     if (event.type === 'command' && isVisitorsCommand(event.given.command))
       steps.push({ at, record, action, command: event.given.command, op: null, item });
-    else if (!isTold) {
+    else if (item.type === 'traffic') {
+      // A count has no record of its own, so Why explains the slowest request of its last second.
+      const op =
+        world.traffic.seconds.findLast(({ second }) => (second + 1) * SECOND === at)?.slowest ??
+        null;
+      rows.push({ ...OUTCOME, at, record: op === null ? null : record, op, text: itemText(item) });
+    } else if (!isTold) {
       const kind = event.type === 'setup' ? 'setup' : 'outcome';
       rows.push({ ...OUTCOME, kind, at, record, text: itemText(item, voiceAt(at)) });
     }

@@ -17,6 +17,8 @@ const JUDGED = { least: 2, most: 5 };
 /** The first answers after a change are still to requests from before it. */
 const SETTLING: Micros = SECOND / 2;
 const DRAINS_WITHIN: Micros = 3 * SECOND;
+/** PD looks less often while it has found nothing to do, so stores may be uneven for this long before it moves anything. */
+const PD_ACTS_WITHIN: Micros = 6 * SECOND;
 /** These are shares: of the wanted requests, of a processor, and of all answers. */
 const ENOUGH = 0.95;
 export const FULL = 0.9;
@@ -45,13 +47,15 @@ export function bottleneckOf(world: StableWorld): Bottleneck {
       .filter(({ plan }) => whole.regions.includes(plan.regionId) && !plan.kinds.includes('split'))
       .map(({ endedAt }) => endedAt ?? whole.at),
   );
+  const isMoving = moved > whole.at - whole.seconds * SECOND;
   const elected = whole.regions.flatMap((id) => termSpans(world, id).at(-1)?.leaderFrom ?? []);
   if (keepsUp(whole)) return is({ type: 'keeps-up' });
   // The seconds before a move or an election say nothing about today's leaders.
   const reading = readingSince(world, Math.max(since, moved, ...elected));
-  if (reading.seconds < JUDGED.least)
-    return is({ type: moved > whole.at - whole.seconds * SECOND ? 'moving' : 'measuring' });
+  if (reading.seconds < JUDGED.least) return is({ type: isMoving ? 'moving' : 'measuring' });
   const limit = keepsUp(reading) ? { type: 'keeps-up' as const } : limitOf(world, reading);
+  if (limit?.type === 'uneven' && (isMoving || whole.at - since < PD_ACTS_WITHIN))
+    return is({ type: isMoving ? 'moving' : 'measuring' });
   return is(
     limit ?? { type: reading.seconds < JUDGED.most ? 'measuring' : 'unexplained' },
     reading,

@@ -15,7 +15,7 @@ import { useScene, type SceneState } from '../lesson/scene-store.ts';
 
 const useCode = create(() => ({ withTraffic: narrate }));
 
-const loadTraffic = fetchLater(async () => {
+export const loadTraffic = fetchLater(async () => {
   const { narrateTraffic } = await import('../../../projections/explanations/narrator/traffic.ts');
   useCode.setState({ withTraffic: narrateTraffic });
 });
