@@ -7,12 +7,10 @@
 
 import { isDrawnFrom, type FigureRun } from '../projections/pictures/figures/kit/run.ts';
 import { paragraph, t } from '../language/translate.ts';
-import { refusalWords } from '../projections/topics/commands/refusal-words.ts';
 import { assert, must } from '../base/assert.ts';
 import { evaluate } from '../base/expression-interpreter.ts';
 import { parseExpression } from '../base/expression-parser.ts';
 import type { Value, Vocabulary } from '../base/expression.ts';
-import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
 import type { Marked } from '../sim/mark.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../tikv/editions.ts';
 import type { Micros } from '../tikv/ids.ts';
@@ -64,6 +62,8 @@ export interface LabOptions {
   readonly functions?: Vocabulary['functions'];
   /** The page runs time itself, and handles `run`, `stop` and `speed`. */
   readonly paced?: boolean;
+  /** Resolves once the lab's parts have arrived, if it starts without them. */
+  readonly loadParts?: () => Promise<unknown>;
   /** How far the recording has been run again for a link to a past moment; null: to the end. May give the thread away. */
   readonly onLinking?: (place: Linking | null) => Promise<void>;
 }
@@ -252,7 +252,7 @@ export class LabCore {
     if (!parsed.ok) {
       const { mistake, ...place } = parsed.problem;
       return answered({
-        ...this.refuse('bad-expression', mistakeWords(mistake)),
+        ...this.refuse('bad-expression', this.#parts().mistakeWords(mistake)),
         from: from + place.from,
         to: from + place.to,
       });
@@ -293,11 +293,13 @@ export class LabCore {
     // PD received the command and refused it. That is its answer, so the command stays in the recording.
     if (command.type === 'pd' && pd.refused !== null && pd.refused !== refused)
       return this.#pdRefused(pd.refused.reason);
-    if (!given.ok)
+    if (!given.ok) {
+      await this.#options.loadParts?.();
       return this.refuse(
         given.refusal.kind,
-        inLanguage(() => refusalWords(given.refusal)),
+        inLanguage(() => this.#parts().refusalWords(given.refusal)),
       );
+    }
     // An upgrade may have come first.
     const told = this.journal
       .since(before)
@@ -422,7 +424,7 @@ export class LabCore {
   #nameMeant(expression: string): { text: string } | { problem: string } {
     const parsed = parseExpression(expression, this.#vocabulary);
     const result = parsed.ok ? evaluate(parsed.expression, this.#vocabulary) : parsed;
-    if (!result.ok) return { problem: mistakeWords(result.problem.mistake) };
+    if (!result.ok) return { problem: this.#parts().mistakeWords(result.problem.mistake) };
     const { value } = result;
     if (typeof value === 'string' || typeof value === 'number') return { text: `${value}` };
     return { problem: t('`{expression}` has no name as its value right now.', { expression }) };

@@ -101,6 +101,9 @@ export function stylesFor(css, code) {
     if (rule.selectors.some(canMatch)) rule.selectors = rule.selectors.filter(canMatch);
     else rule.remove();
   });
+  sheet.walkAtRules(/media|container/, (query) => {
+    if (query.nodes?.length === 0) query.remove();
+  });
   return sheet;
 }
 
@@ -124,7 +127,14 @@ export function withImports(bundle, isRoot) {
 /** @param {string} code @returns {(selector: string) => boolean} */
 function selectorTest(code) {
   // A class is a whole word in a string, unlike a property of the same name.
-  const words = new Set(code.match(/(?<=["'`\s}])[\w-]+(?=["'`\s$])/g));
+  const wordsIn = (/** @type {string} */ text) =>
+    text.match(/(?<=["'`\s}])[\w-]+(?=["'`\s$])/g) ?? [];
+  // Sentences are full of words such as `answer`, so a name without a hyphen counts only where a class is set.
+  const settings = [...code.matchAll(/\bclass(?=((?:Name|List|=)[^]{0,100}))/g)];
+  const words = new Set([
+    ...wordsIn(code).filter((word) => word.includes('-')),
+    ...settings.flatMap(([, text = '']) => wordsIn(text)),
+  ]);
   // Some names are put together, as in `button-${look}`.
   const stems = code.match(/\b[a-z][\w-]*-(?=\$)/g) ?? [];
   return function canMatch(selector) {

@@ -8,7 +8,6 @@ import type { Moment } from '../../lab/recording/moment-link.ts';
 import type { ImportAnswer } from '../../lab/client/page-api.ts';
 import { clusterProblem, refuse, seedProblem } from '../../lab/recording/recording-format.ts';
 import { paragraph, t } from '../../language/translate.ts';
-import { misfitWords } from '../../projections/topics/commands/refusal-words.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { ReplayRefused } from '../../sim/replay.ts';
 import {
@@ -343,7 +342,7 @@ export class ClusterSwitcher {
     try {
       await this.#beginNew(entry, plan.filled);
     } catch (error) {
-      const refused = refusalOf(error, this.#cluster.state);
+      const refused = refusalOf(error, this.#cluster);
       if (refused === null || this.#list === null) throw error;
       await this.#leave();
       this.#inMemory(refused.reason);
@@ -432,7 +431,7 @@ export class ClusterSwitcher {
       if (await this.#isLost()) return this.#backAfterLoss(before, recording, discard);
       await this.#back();
       return (
-        refusalOf(error, this.#cluster.state) ??
+        refusalOf(error, this.#cluster) ??
         refuse(
           t('Loom cannot start it. That is a bug in Loom: {error}', { error: reasonOf(error) }),
           'cannot-start',
@@ -484,6 +483,7 @@ export class ClusterSwitcher {
   /** The engine stumbles over a recording that is followed: what was open before it is opened again. */
   async leaveFollowed(error: unknown): Promise<void> {
     await this.#back();
+    const { misfitWords } = await this.#cluster.loadSoon();
     this.#cluster.notice({
       kind: 'link-refused',
       reason: misfitWords({ kind: 'engine-failed', error: reasonOf(error) }),
@@ -636,7 +636,7 @@ export class ClusterSwitcher {
     const begin = () =>
       this.#begin(entry, start).catch((error: unknown) => {
         // If the engine stumbles over a file from outside, the file is refused. What was open is sound, and goes on.
-        if (refusalOf(error, this.#cluster.state) !== null) throw error;
+        if (refusalOf(error, this.#cluster) !== null) throw error;
         throw new ReplayRefused({ kind: 'engine-failed', error: reasonOf(error) });
       });
     const done = await this.#instead(begin, () => this.#discard(entry.id));

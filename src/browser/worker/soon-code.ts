@@ -12,3 +12,5 @@ export { startFromDisks, withoutRecording } from './from-disks.ts';
 export { startRecording } from './start-recording.ts';
 export { disksOf, startAgain } from './start-again.ts';
 export { dataOn, lostAmong, withPd } from '../storage/lost-disks.ts';
+export { misfitWords } from '../../projections/topics/commands/refusal-words.ts';
+export { replayRefusal } from './replay-refusal.ts';

@@ -2,7 +2,6 @@
 // deliberate pause reaches the playground, because programs are waiting for it.
 
 import type { Session, SessionState } from '../../browser/protocol/session-types.ts';
-import { runLine } from './tools.ts';
 import type { WorldSource } from '../state/cluster/world-source.ts';
 
 export const isFollowing = ({ playground }: SessionState): boolean =>
@@ -15,7 +14,10 @@ export const isTimeRunning = (state: SessionState): boolean =>
 export function toggleTime(session: Session): void {
   const state = session.state();
   if (!state.playing && state.playground?.paused !== true) session.play();
-  else if (isFollowing(state)) void runLine(session, isTimeRunning(state) ? 'stop' : 'run');
+  else if (isFollowing(state))
+    void import('./tools.ts').then(({ runLine }) =>
+      runLine(session, isTimeRunning(state) ? 'stop' : 'run'),
+    );
   else session.stop();
 }
 

@@ -1,14 +1,11 @@
 // The verbs behind buttons, keys and touches: each gives commands to the session. The story tells a command once it
 // is in the journal, so only refusals and other answers are said here.
 
-import type { Mark } from '../../sim/mark.ts';
-import type { Given, Session } from '../../browser/protocol/session-types.ts';
+import type { Session } from '../../browser/protocol/session-types.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import type { Look, Pace } from '../../lab/verbs/verb.ts';
-import type { Command } from '../../sim/command.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { asSentence } from '../../projections/topics/wording/line.ts';
-import { givesAway, type Voice } from '../../projections/topics/wording/voice.ts';
 import { clock, shortClock } from '../../projections/state/format.ts';
 import { isCaseOpen, useScene } from '../state/lesson/scene-store.ts';
 import { secondWords } from '../state/selection/speed.ts';
@@ -17,52 +14,14 @@ import { showComparison } from '../state/selection/compare-store.ts';
 import { openTrace } from './open-trace.ts';
 import { lookAtRows, lookInside } from './open-inside.ts';
 import { selectionCloser } from './close-selection.ts';
-import { logGiven, logLine } from './command-log.ts';
-import {
-  setViewer,
-  showAnswer,
-  showStatus,
-  type SaidLine,
-} from '../state/selection/viewer-store.ts';
-import { printCommand } from '../../lab/commands/print-command.ts';
+import { logLine } from './command-log.ts';
+import { setViewer, showAnswer, type SaidLine } from '../state/selection/viewer-store.ts';
 import { lengthInLetters } from '../../language/text-width.ts';
 import { routeNow } from '../navigation/navigate.ts';
 import { isOnBench } from '../navigation/route.ts';
 import { addressOf } from '../platform/public-address.ts';
 
-/** The visitor's own voice, which must still keep a true story's secret. */
-const ownVoice = (): Voice => ({ actor: 'you', isRuleSecret: isCaseOpen(useScene.getState()) });
-
-const lineOf = (command: Command): string =>
-  givesAway(command, ownVoice()) ? command.type : printCommand(command);
-
-/** Gives a command, and lists it among the visitor's last commands. */
-export async function giveLogged(session: Session, command: Command, mark?: Mark): Promise<Given> {
-  const closeSelection = selectionCloser();
-  const given = await session.give(command, mark);
-  if (given.ok) closeSelection(command);
-  logGiven(session, lineOf(command), given);
-  return given;
-}
-
-export const act = (session: Session, command: Command): Promise<void> =>
-  actAll(session, [command]);
-
-/** Gives the commands in order, as one action that begins with Loom's `setup`. The first one that is refused ends it. */
-export async function actAll(
-  session: Session,
-  commands: readonly Command[],
-  setup: readonly Command[] = [],
-): Promise<void> {
-  for (const [place, command] of [...setup, ...commands].entries()) {
-    const mark: Mark | undefined = place > 0 ? { continues: true } : undefined;
-    const given = await (place < setup.length
-      ? session.give(command, { ...mark, role: 'setup' })
-      : giveLogged(session, command, mark));
-    if (!given.ok) return showStatus(lineOf(command), given.reason, true);
-  }
-  return undefined;
-}
+export { act, actAll, giveLogged } from './act.ts';
 
 /** Runs a console line as it was typed, and says what came of it. */
 export async function runLine(

@@ -5,7 +5,7 @@ import { killLeaderWords } from '../../../projections/explanations/actions/first
 import type { World } from '../../../projections/state/world.ts';
 import { soonModule } from '../../components/soon.ts';
 import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
-import { act } from '../../actions/tools.ts';
+import { act } from '../../actions/act.ts';
 import { useIsPast, useLive, useSessionState, useStageModel } from '../../state/cluster/live.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useBrokenInvariants } from '../../state/view/use-violations.ts';

@@ -10,9 +10,9 @@ export function FittedPicture(options: PictureOptions): ReactNode {
   const [ref, size] = useSize<HTMLDivElement>();
   const scale = typeScale();
   // A lesson's marks apply to every `.stage`, and they are about the live cluster.
-  const className = useDetached() === null ? 'stage' : 'detached-stage';
+  const isLive = useDetached() === null;
   return (
-    <div className={className} ref={ref}>
+    <div className={isLive ? 'stage' : 'detached-stage'} ref={ref}>
       {size !== null && (
         <ClusterPicture {...options} width={size.width / scale} height={size.height / scale} />
       )}

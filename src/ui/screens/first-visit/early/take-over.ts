@@ -1,7 +1,7 @@
 // Replaces the first screen of the HTML with the live one.
 
 import { flushSync } from 'react-dom';
-import { act } from '../../../actions/tools.ts';
+import { act } from '../../../actions/act.ts';
 import type { Live } from '../../../state/cluster/live.ts';
 import { openingOf } from '../opening.ts';
 import { removeEarlyScreen, wasPressedEarly } from './early-state.ts';

@@ -1,6 +1,7 @@
 // Where lanes, bars and their labels go: names at the left, and time running right.
 
-import { scaleLinear, tickStep, type ScaleLinear } from 'd3';
+import { tickStep } from 'd3';
+import { scaleOf, type Scale } from './scale.ts';
 import type { Hue } from '../../../../projections/pictures/figures/kit/figure.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import type { Box, Segment } from '../../../drawing/geometry.ts';
@@ -68,7 +69,7 @@ export interface PlacedLane extends Omit<Lane, 'bars'> {
 export interface LanesLayout {
   readonly narrow: boolean;
   /** An instant outside the axis is at the nearer end. The domain has both ends of each cut. */
-  readonly x: ScaleLinear<number, number>;
+  readonly x: Scale;
   readonly lanes: readonly PlacedLane[];
   readonly top: number;
   /** Where the gap of the last lane ends. */
@@ -103,12 +104,13 @@ export function uncovered({ from, to }: Stretch, others: readonly Stretch[]): St
 export function layOutLanes(plan: LanesPlan): LanesLayout {
   const { left, width, narrow, nameWidth, from, to, cuts = [] } = plan;
   const ends = [left + nameWidth + (narrow ? 6 : 14), left + width];
-  const drawn = scaleLinear([from, to - cutBefore(cuts, to)], ends);
+  const drawn = scaleOf([from, to - cutBefore(cuts, to)], ends);
   const bends = [from, ...cuts.flatMap((cut) => [cut.from, cut.to]), to];
-  const x = scaleLinear(
+  const x = scaleOf(
     bends,
     bends.map((at) => drawn(at - cutBefore(cuts, at))),
-  ).clamp(true);
+    true,
+  );
   let { top } = plan;
   const lanes = plan.lanes.map((lane) => {
     const card = { x: left, y: top, width: nameWidth, height: lane.height };
@@ -128,8 +130,8 @@ export function layOutLanes(plan: LanesPlan): LanesLayout {
 
 /** The room of the bars, with the gaps between them. */
 export function areaOf({ x, top, bottom }: LanesLayout): Box {
-  const left = x.range()[0] ?? 0;
-  const right = x.range().at(-1) ?? 0;
+  const left = x.range[0] ?? 0;
+  const right = x.range.at(-1) ?? 0;
   return { x: left, y: top, width: right - left, height: bottom - top };
 }
 

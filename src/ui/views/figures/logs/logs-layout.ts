@@ -1,6 +1,6 @@
 // Where the rows, the columns and the side panel of the figure Logs go in a given room.
 
-import { cumsum, scaleBand, sum } from 'd3';
+import { cumsum, range, sum } from 'd3';
 import type { Box } from '../../../drawing/geometry.ts';
 import type { Size } from '../../../components/use-size.ts';
 
@@ -102,7 +102,6 @@ function down({ room, narrow, rows, hasClient, hasRead, hasFoot }: LogsNeeds) {
   const y = (height - fixed - pitch * rows) / 2;
   const rowGap = narrow || pitch < 64 ? 8 : 14;
   const top = y + title + tab + heading + tag;
-  const band = scaleBand<number>(Array(rows).keys(), [top, top + pitch * rows]);
   const bottom = top + pitch * rows;
   return {
     height,
@@ -110,7 +109,7 @@ function down({ room, narrow, rows, hasClient, hasRead, hasFoot }: LogsNeeds) {
     title: isLow ? null : y + 14,
     tab: { y: y + title, height: tab },
     heading: y + title + tab + heading / 2,
-    rows: band.domain().map((row) => ({ y: band(row) ?? 0, height: pitch - rowGap })),
+    rows: range(rows).map((row) => ({ y: top + pitch * row, height: pitch - rowGap })),
     foot: { y: bottom, height: foot },
     client: { y: bottom + foot + 8, height: Math.max(0, client - 8) },
   };

@@ -1,6 +1,7 @@
 // The chart of the figure Timestamps. Its number line stands upright, so that "above the bound" is above.
 
-import { pairs, scaleLinear, type ScaleLinear } from 'd3';
+import { pairs, ticks as niceTicks } from 'd3';
+import { scaleOf, type Scale } from '../kit/scale.ts';
 import type {
   Bound,
   Oracle,
@@ -12,8 +13,6 @@ import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Box, Point, Segment } from '../../../drawing/geometry.ts';
 import type { DrawingProps, Held } from '../kit/drawing.ts';
 import { handleSize } from '../kit/handle.tsx';
-
-type Scale = ScaleLinear<number, number>;
 
 export interface ChartAsk extends DrawingProps<TimestampsFacts> {
   readonly oracle: Oracle;
@@ -75,7 +74,7 @@ function scaleOf(
   const high = bounds.length > 0 ? highest : highest + (highest - Math.min(highest, ...values)) / 8;
   const least = Math.min(high, ...values);
   const low = facts.from === 0 ? 0 : least - Math.max(500, (high - least) / 8);
-  return scaleLinear([low, high], [bottom, top + (narrow ? 22 : HEADROOM)]);
+  return scaleOf([low, high], [bottom, top + (narrow ? 22 : HEADROOM)]);
 }
 
 function dotsOf(ask: ChartAsk, y: Scale, level: Chart['level']): Dot[] {
@@ -96,17 +95,20 @@ function startOf({ facts, oracle, x, top }: ChartAsk, y: Scale): Start | null {
   const { takeover, aheadMs } = oracle;
   if (!facts.showsClock || takeover === null) return null;
   const { at, clockMs, clockFrom, startMs } = takeover;
-  const [first = 0, last = 0] = x.domain();
+  const [first = 0, last = 0] = x.domain;
   const rate =
     at === clockFrom.at ? 0.001 : (clockMs - clockFrom.ms) / (at - clockFrom.at) || 0.001;
   const reading = (when: number): Point => ({ x: x(when), y: y(clockMs + (when - at) * rate) });
   const reaches = (ms: number): number => at + (ms - clockMs) / rate;
-  const from = Math.max(clockFrom.at, first, reaches(y.domain()[0] ?? 0));
+  const from = Math.max(clockFrom.at, first, reaches(y.domain[0] ?? 0));
   const ring = reading(at);
   const ceiling = y(startMs + aheadMs);
   return {
     takeover,
-    clock: { from: reading(from), to: reading(Math.min(last, reaches(y.invert(top + HEADROOM)))) },
+    clock: {
+      from: reading(from),
+      to: reading(Math.min(last, reaches(scaleOf(y.range, y.domain)(top + HEADROOM)))),
+    },
     ring,
     jump: startMs > clockMs ? { from: ring, to: { x: ring.x, y: y(startMs) - 22 } } : null,
     room: { x: ring.x, y: ceiling, width: x(last) - ring.x, height: y(startMs) - ceiling },
@@ -150,7 +152,7 @@ export function layOutChart(ask: ChartAsk): Chart {
     ask,
     bounds.map(({ ms }) => ms),
   );
-  const [left = 0, right = 0] = x.range();
+  const [left = 0, right = 0] = x.range;
   const start = startOf(ask, y);
   const bound = start?.takeover.found ?? bounds.at(-1);
   const level = bound && {
@@ -165,7 +167,9 @@ export function layOutChart(ask: ChartAsk): Chart {
   const dots = dotsOf(ask, y, level ?? null);
   const fall = fallOf(dots);
   const plot = { x: left, y: top, width: right - left, height: bottom - top };
-  const ticks = y.ticks(Math.min(5, plot.height / 60)).map((ms) => ({ ms, y: y(ms) }));
+  const ticks = niceTicks(y.domain[0] ?? 0, y.domain[1] ?? 0, Math.min(5, plot.height / 60)).map(
+    (ms) => ({ ms, y: y(ms) }),
+  );
   const order = bounds.length === 0 ? dots : [];
   return {
     plot,

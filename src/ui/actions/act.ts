@@ -1,0 +1,45 @@
+// Gives commands to the session. The first screen needs this before the console lines of tools.ts.
+
+import type { Given, Session } from '../../browser/protocol/session-types.ts';
+import type { Mark } from '../../sim/mark.ts';
+import type { Command } from '../../sim/command.ts';
+import { givesAway, type Voice } from '../../projections/topics/wording/voice.ts';
+import { printCommand } from '../../lab/commands/print-command.ts';
+import { isCaseOpen, useScene } from '../state/lesson/scene-store.ts';
+import { showStatus } from '../state/selection/viewer-store.ts';
+import { selectionCloser } from './close-selection.ts';
+import { logGiven } from './command-log.ts';
+
+/** The visitor's own voice, which must still keep a true story's secret. */
+const ownVoice = (): Voice => ({ actor: 'you', isRuleSecret: isCaseOpen(useScene.getState()) });
+
+const lineOf = (command: Command): string =>
+  givesAway(command, ownVoice()) ? command.type : printCommand(command);
+
+/** Gives a command, and lists it among the visitor's last commands. */
+export async function giveLogged(session: Session, command: Command, mark?: Mark): Promise<Given> {
+  const closeSelection = selectionCloser();
+  const given = await session.give(command, mark);
+  if (given.ok) closeSelection(command);
+  logGiven(session, lineOf(command), given);
+  return given;
+}
+
+export const act = (session: Session, command: Command): Promise<void> =>
+  actAll(session, [command]);
+
+/** Gives the commands in order, as one action that begins with Loom's `setup`. The first one that is refused ends it. */
+export async function actAll(
+  session: Session,
+  commands: readonly Command[],
+  setup: readonly Command[] = [],
+): Promise<void> {
+  for (const [place, command] of [...setup, ...commands].entries()) {
+    const mark: Mark | undefined = place > 0 ? { continues: true } : undefined;
+    const given = await (place < setup.length
+      ? session.give(command, { ...mark, role: 'setup' })
+      : giveLogged(session, command, mark));
+    if (!given.ok) return showStatus(lineOf(command), given.reason, true);
+  }
+  return undefined;
+}
