@@ -1,7 +1,7 @@
 // Where lanes, bars and their labels go: names at the left, and time running right.
 
 import { tickStep } from 'd3';
-import { scaleOf, type Scale } from './scale.ts';
+import { linearScale, type Scale } from './scale.ts';
 import type { Hue } from '../../../../projections/pictures/figures/kit/figure.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import type { Box, Segment } from '../../../drawing/geometry.ts';
@@ -104,9 +104,9 @@ export function uncovered({ from, to }: Stretch, others: readonly Stretch[]): St
 export function layOutLanes(plan: LanesPlan): LanesLayout {
   const { left, width, narrow, nameWidth, from, to, cuts = [] } = plan;
   const ends = [left + nameWidth + (narrow ? 6 : 14), left + width];
-  const drawn = scaleOf([from, to - cutBefore(cuts, to)], ends);
+  const drawn = linearScale([from, to - cutBefore(cuts, to)], ends);
   const bends = [from, ...cuts.flatMap((cut) => [cut.from, cut.to]), to];
-  const x = scaleOf(
+  const x = linearScale(
     bends,
     bends.map((at) => drawn(at - cutBefore(cuts, at))),
     true,

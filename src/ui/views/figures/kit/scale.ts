@@ -10,7 +10,7 @@ export interface Scale {
 }
 
 /** A domain of more than two values must ascend. Unless the scale is clamped, its outer pieces go on. */
-export function scaleOf(
+export function linearScale(
   domain: readonly number[],
   range: readonly number[],
   isClamped = false,

@@ -1,7 +1,7 @@
 // The chart of the figure Timestamps. Its number line stands upright, so that "above the bound" is above.
 
 import { pairs, ticks as niceTicks } from 'd3';
-import { scaleOf, type Scale } from '../kit/scale.ts';
+import { linearScale, type Scale } from '../kit/scale.ts';
 import type {
   Bound,
   Oracle,
@@ -74,7 +74,7 @@ function scaleOf(
   const high = bounds.length > 0 ? highest : highest + (highest - Math.min(highest, ...values)) / 8;
   const least = Math.min(high, ...values);
   const low = facts.from === 0 ? 0 : least - Math.max(500, (high - least) / 8);
-  return scaleOf([low, high], [bottom, top + (narrow ? 22 : HEADROOM)]);
+  return linearScale([low, high], [bottom, top + (narrow ? 22 : HEADROOM)]);
 }
 
 function dotsOf(ask: ChartAsk, y: Scale, level: Chart['level']): Dot[] {
@@ -107,7 +107,7 @@ function startOf({ facts, oracle, x, top }: ChartAsk, y: Scale): Start | null {
     takeover,
     clock: {
       from: reading(from),
-      to: reading(Math.min(last, reaches(scaleOf(y.range, y.domain)(top + HEADROOM)))),
+      to: reading(Math.min(last, reaches(linearScale(y.range, y.domain)(top + HEADROOM)))),
     },
     ring,
     jump: startMs > clockMs ? { from: ring, to: { x: ring.x, y: y(startMs) - 22 } } : null,
