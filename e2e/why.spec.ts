@@ -237,3 +237,17 @@ test('a tie is a step, and its link shows the votes', async ({ page }) => {
   await expect(why(page)).toBeHidden();
   await expect(page.getByRole('main')).toContainText('Term 7: nobody wins');
 });
+
+test('a busy store shows its queue, and Why says each thing once', async ({ page }) => {
+  await openStopped(page, `?bench${REST}`);
+  const lines =
+    'wait 400ms; set-timer r1 s1 1100ms s2 1900ms s3 1900ms; wait 3s; config set cpu.request-time 100; load traffic 14/s --reads 100; wait 3s';
+  for (const line of lines.split('; ')) await run(page, line);
+  await nodeOf(page, 's1').click();
+  await expect(page.getByText('Its queue in the last second')).toBeVisible();
+  await page.keyboard.press('y');
+  await expect(why(page)).toContainText(
+    'You started a load on c1, and S1’s processor is 100% busy.',
+  );
+  await expect(steps(page)).toHaveText([/This is when it happened/]);
+});

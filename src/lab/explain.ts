@@ -1,11 +1,15 @@
 // Answers the console lines that explain a run. Their code is large, and a lesson plays without it.
 
-import { t } from '../language/translate.ts';
+import { paragraph, t } from '../language/translate.ts';
 import { mapRegions } from '../projections/topics/cluster/region-map.ts';
 import { figureText } from '../projections/pictures/figures/figure-text.ts';
 import { insideOf, insideText } from '../projections/pictures/inside/inside.ts';
 import { traced, tracedText, type TraceSubject } from '../projections/explanations/why/traced.ts';
 import { why, whyText } from '../projections/explanations/why/why.ts';
+import { diagnosis } from '../projections/explanations/narrator/bottlenecks.ts';
+import { bottleneckOf } from '../projections/topics/traffic/bottleneck.ts';
+import { trafficLoad } from '../projections/topics/traffic/loads.ts';
+import type { Load } from '../tikv/client/load.ts';
 import { measureTraffic } from '../projections/topics/traffic/measure.ts';
 import { trafficText } from '../projections/topics/traffic/traffic-text.ts';
 import { comparisonText } from './compare/compare-text.ts';
@@ -70,11 +74,23 @@ function trace(lab: LabCore, subject: TraceSubject): RunAnswer {
   return { ok: true, kind: 'text', text, at };
 }
 
+/** Other loads have no options to go by, so their diagnosis speaks of requests, and not of reads or writes. */
+const ANY_LOAD: Load = { kind: 'traffic', rate: 0, duration: null, reads: 50 };
+
 function traffic(lab: LabCore, seconds: number): RunAnswer {
   const { world } = lab;
   const measure = measureTraffic(world, seconds);
-  const text = trafficText(world, measure);
-  return { ok: true, kind: 'text', text, look: { type: 'traffic', measure }, at: lab.now() };
+  const bottleneck = bottleneckOf(world);
+  const verdict = { held: bottleneck, doubts: 0, outageAt: 0, before: null, last: null };
+  const told = diagnosis(world, verdict, trafficLoad(world)?.load ?? ANY_LOAD);
+  const text = trafficText(world, measure, told && paragraph([told.what, told.then]));
+  return {
+    ok: true,
+    kind: 'text',
+    text,
+    look: { type: 'traffic', measure, bottleneck },
+    at: lab.now(),
+  };
 }
 
 function figureAnswer(lab: LabCore, { name, region }: Action & { type: 'figure' }): string {

@@ -122,9 +122,13 @@ test('`traffic` and `why` describe a full store', async () => {
   await run('wait 6s');
   const text = await said('traffic');
   expect(text).toMatch(/100 wanted, 50 done[^]*\nS1 +100% +100% +0%[^]*\nS2 +50% +0% +50%/);
+  expect(text).toContain('One leader cannot keep up.');
   expect(await said(/trace op \d+/.exec(text)![0])).toContain('Wait in S1’s queue');
   expect(await lab.run('traffic 2s')).toMatchObject({
-    look: { measure: { seconds: 2, wanted: 100 } },
+    look: {
+      measure: { seconds: 2, wanted: 100 },
+      bottleneck: { limit: { type: 'one-leader', store: 's1' } },
+    },
   });
   const { brief } = await whyOf(lab, 'why s1');
   expect(brief.question).toBe('Why is S1 busy?');

@@ -8,6 +8,7 @@ import type { Command } from '../../sim/command.ts';
 import type { WhySubject } from '../../projections/explanations/why/answer/subject.ts';
 import type { Traced, TraceSubject } from '../../projections/explanations/why/traced.ts';
 import type { WhyAnswer } from '../../projections/explanations/why/why.ts';
+import type { Bottleneck } from '../../projections/state/bottleneck.ts';
 import type { TrafficMeasure } from '../../projections/topics/traffic/measure.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Asked } from '../../projections/topics/journal/search.ts';
@@ -41,7 +42,7 @@ export type Look =
   | { readonly type: 'comparison'; readonly comparison: Comparison }
   | { readonly type: 'why'; readonly answer: WhyAnswer }
   | ({ readonly type: 'trace'; readonly subject: TraceSubject } & Traced)
-  | { readonly type: 'traffic'; readonly measure: TrafficMeasure }
+  | { readonly type: 'traffic'; readonly measure: TrafficMeasure; readonly bottleneck: Bottleneck }
   | FigureLook
   | (InsideLook & { readonly region: RegionId })
   /** Null: all words. */

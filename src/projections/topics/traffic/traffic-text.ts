@@ -10,7 +10,11 @@ import type { StoreMeasure, TrafficMeasure } from './measure.ts';
 /** A single request in a minute must not read as none. */
 const rounded = (value: number): string => String(Number(value.toFixed(value < 1 ? 2 : 1)));
 
-export function trafficText(world: StableWorld, measure: TrafficMeasure): string {
+export function trafficText(
+  world: StableWorld,
+  measure: TrafficMeasure,
+  diagnosis: string | null,
+): string {
   const { seconds, wanted, done, failed, median, p99, stores } = measure;
   const hasLoad = wanted + done + failed > 0;
   if (!hasLoad && Object.keys(stores).length === 0)
@@ -53,6 +57,7 @@ export function trafficText(world: StableWorld, measure: TrafficMeasure): string
       heads,
       ...storesOf(world).map((store) => [nodeName(store), ...cellsOf(stores[store])]),
     ]),
+    ...(diagnosis === null ? [] : [diagnosis]),
     ...(slowest === null
       ? []
       : [t('To see where a slow request’s time went: trace op {op}', { op: String(slowest) })]),
