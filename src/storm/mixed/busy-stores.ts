@@ -26,7 +26,7 @@ export class BusyStores {
     this.#client = client;
   }
 
-  async act({ conductor }: Storm): Promise<void> {
+  async act({ conductor, world }: Storm): Promise<void> {
     const rng = this.#rng;
     if (conductor.now < this.#changesAt) return;
     this.#changesAt = conductor.now + between(rng, SECOND, 5 * SECOND);
@@ -34,7 +34,8 @@ export class BusyStores {
       kind: 'traffic',
       rate: pick(rng, [25, 50, 100]),
       duration: null,
-      reads: pick(rng, [0, 50, 100]),
+      // A split by load needs ten seconds of reads in a row.
+      reads: pick(rng, [world.settings['split.qps-threshold'] > 0 ? 90 : 0, 50, 100]),
       keys: pick(rng, ['all', 'all', ...TRAFFIC_KEYS] as const),
       path: pick(rng, TRAFFIC_PATHS),
     };

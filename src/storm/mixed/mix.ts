@@ -18,7 +18,7 @@ interface Ingredient {
   /** It was added after tests had pinned their seeds, so only later seeds draw it. */
   readonly late?: true;
   /** It makes sense only in a storm that has drawn this one. */
-  readonly needs?: 'pd-group' | 'merges' | 'resolved-ts';
+  readonly needs?: 'pd-group' | 'merges' | 'resolved-ts' | 'traffic';
 }
 
 /** A storm up to this seed draws no late ingredient, and therefore stays the storm that tests know. */
@@ -148,6 +148,7 @@ const SETTINGS = {
     percent: 60,
     settings: { 'resolved-ts.advance-ts-interval': 250 },
   },
+  'load-splits': { in: [], percent: 60, needs: 'traffic', settings: { 'split.qps-threshold': 1 } },
   'no-balancing': {
     in: [T, G, P],
     settings: { 'schedule.leader-schedule-limit': 0, 'schedule.region-schedule-limit': 0 },

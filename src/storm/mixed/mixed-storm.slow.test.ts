@@ -11,7 +11,11 @@ test('every ingredient is drawn by some storms and left out by others', () => {
   const mixes = Array.from({ length: 200 }, (_, i) =>
     (i % 4 === 0 ? staleReadMix : drawMix)(i + 1),
   );
-  mixes.push(trafficMix(1), ...Object.values(SAFE_TS_MIXES).flatMap((mix) => mix?.() ?? []));
+  mixes.push(
+    trafficMix(1),
+    trafficMix(2),
+    ...Object.values(SAFE_TS_MIXES).flatMap((mix) => mix?.() ?? []),
+  );
   for (const name of INGREDIENT_NAMES) {
     const count = mixes.filter(({ drawn }) => drawn.includes(name)).length;
     expect(count, name).toBeGreaterThan(0);
@@ -87,7 +91,9 @@ test.each<[rule: string, judge: string, seed: number]>([
 test.each([206, 315, 345])(
   'storm %i keeps every promise on busy stores, and recovers',
   async (seed) => {
-    const { breaches, counts } = await runSwarm(seed, trafficMix(seed));
+    const mix = trafficMix(seed);
+    const drawn = mix.drawn.filter((name) => name !== 'load-splits');
+    const { breaches, counts } = await runSwarm(seed, { ...mix, drawn });
     expect(breaches).toEqual([]);
     expect(counts.ok).toBeGreaterThan(50);
   },
