@@ -40,18 +40,18 @@ test('each control of the clients’ card gives one line, also on a phone', asyn
   expect(await linesOf(page, byKeys)).toEqual(['load traffic 60/s']);
   const byDrag = () => slider.dragTo(button('one key'), { steps: 8 });
   expect(await linesOf(page, byDrag)).toEqual(['load traffic 200/s']);
-  expect(await click('reads')).toEqual(['load traffic 200/s --reads 100']);
-  expect(await click('all replicas')).toEqual(['load traffic 200/s --reads 100 --path any']);
+  expect(await click('reads')).toEqual(['load traffic 200/s --reads 100%']);
+  expect(await click('all replicas')).toEqual(['load traffic 200/s --reads 100% --path any']);
   expect(await click('writes')).toEqual(['load traffic 200/s']);
   expect(await click('Stop the traffic')).toEqual(['load stop']);
   expect(await click('Start the traffic')).toEqual(['load traffic 200/s']);
-  await run(page, 'load traffic 7/s --reads 30');
+  await run(page, 'load traffic 7/s --reads 30%');
   await expect(button('30% reads')).toHaveAttribute('aria-pressed', 'mixed');
   await expect(slider).toHaveAttribute('aria-valuetext', '7 a second');
 
   await page.setViewportSize({ width: 390, height: 740 });
   await button('Change the traffic').click();
-  expect(await click('one key')).toEqual(['load traffic 7/s --reads 30 --keys one']);
+  expect(await click('one key')).toEqual(['load traffic 7/s --reads 30% --keys one']);
   expect(await axeFindings(page, page.getByRole('dialog'))).toEqual([]);
   await button('Close').click();
   await run(page, 'load uniform 100/s');
