@@ -2,7 +2,6 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { showsTraffic } from '../../../projections/pictures/cluster/traffic/shown.ts';
 import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { unfocusAction } from '../../actions/table/picture-actions.ts';
@@ -17,19 +16,23 @@ const countRegions = (world: World): number => mapRegions(world).length;
 interface Props {
   readonly phone: boolean;
   readonly isInCorner: boolean;
+  readonly hasTraffic: boolean;
 }
 
-export function ClusterHead({ phone, isInCorner }: Props): ReactNode {
+export function ClusterHead({ phone, isInCorner, hasTraffic }: Props): ReactNode {
   const count = useModel(countRegions);
   const focus = useViewer((viewer) => viewer.region);
   const unfocus = focus === null ? null : unfocusAction(focus);
-  const hasTraffic = useModel(showsTraffic);
   // Beside a lesson's words and under traffic, a phone needs the title's height for the picture.
   if ((useInScene() || hasTraffic) && phone && unfocus === null) return null;
   return (
     <PictureHead
       isInCorner={isInCorner}
-      title={t('{count, plural, one {# Region} other {# Regions}}', { count })}
+      title={
+        <span className={hasTraffic ? 'above-traffic' : undefined}>
+          {t('{count, plural, one {# Region} other {# Regions}}', { count })}
+        </span>
+      }
     >
       {unfocus === null ? undefined : (
         <ActionButton look="plain small" hint={unfocus.title} action={unfocus} />

@@ -15,6 +15,8 @@ import { RegionHead } from './region-head.tsx';
 import { useLessonOptions } from './use-lesson-options.ts';
 import { TopicHead } from './topic-head.tsx';
 import { useTopicOptions } from './use-topic-options.ts';
+import type { PictureOptions } from './picture-options.ts';
+import { useTraffic } from './use-traffic.ts';
 import { isNarrow } from './layout/layout.ts';
 
 export function ClusterView({ name, width, height, phone }: ViewProps): ReactNode {
@@ -32,10 +34,21 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
   const keys = useMemo(() => pinned.map((key) => boundOf('txn', key)), [pinned]);
   const foot = !isBank ? 0 : phone ? 44 : 72;
   const hasCorner = isWhole && !isBank && !about.topic?.heading && !phone && !isNarrow(width);
+  const options: PictureOptions = {
+    region: isWhole ? null : region,
+    detail: hasNumbers ? 'numbers' : 'usual',
+    keys,
+    hasCorner,
+    canSteer: true,
+    favorsLeaders: isBank,
+    ...lesson,
+    ...about,
+  };
+  const hasTraffic = useTraffic(options) !== null;
   const wholeHead = about.topic?.heading ? (
     <TopicHead topic={about.topic} />
   ) : (
-    <ClusterHead phone={phone} isInCorner={hasCorner} />
+    <ClusterHead phone={phone} isInCorner={hasCorner} hasTraffic={hasTraffic} />
   );
   const usualHead = isWhole ? wholeHead : hasTitle && <RegionHead />;
   const bankHead = !isInScene && <BankHead keys={pinned} phone={phone} />;
@@ -43,18 +56,7 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
   return (
     <>
       {isBank && (isWhole || !hasMany) ? bankHead : usualHead}
-      <ClusterPicture
-        width={width}
-        height={height - foot}
-        region={isWhole ? null : region}
-        detail={hasNumbers ? 'numbers' : 'usual'}
-        keys={keys}
-        hasCorner={hasCorner}
-        canSteer
-        favorsLeaders={isBank}
-        {...lesson}
-        {...about}
-      />
+      <ClusterPicture width={width} height={height - foot} {...options} />
       {isBank && <BankFoot keys={pinned} height={foot} />}
     </>
   );

@@ -58,12 +58,15 @@ function planActors(overview: Overview, size: Room): ActorsPlan {
   const width = size.width - 2 * x;
   const others = othersOf(overview, size);
   const pitch = Math.min(380, (width + 4 - (size.hasCorner ? CORNER : 0)) / others.length);
-  const chip = { y: 6, width: pitch - 4, height: narrow ? FINGER : 26 };
-  const boxes = others.map((node, i): [string, Box] => [
-    node,
-    { ...chip, x: x + width + 4 - (others.length - i) * pitch },
-  ]);
-  const y = others.length > 0 || size.hasCorner ? chip.height + 11 : 4;
+  const line = narrow ? FINGER : 26;
+  let left = x + width + 4;
+  const boxes = others.toReversed().map((node): [string, Box] => {
+    const isIdle = overview.clients.some((it) => it.node === node && it.steps.length === 0);
+    const own = isIdle ? Math.min(120, pitch) : pitch;
+    left -= own;
+    return [node, { x: left, y: 6, width: own - 4, height: line }];
+  });
+  const y = others.length > 0 || size.hasCorner ? line + 11 : 4;
   const sender = overview.traffic?.sender;
   if (!sender) return { boxes, bottom: y };
   const height = size.canSteer && controlLines(width, sender.load) === 2 ? 80 : narrow ? 56 : 46;
