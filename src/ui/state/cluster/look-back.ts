@@ -167,6 +167,11 @@ export class LookBack {
     return this.looking === null && this.#wanted === null;
   }
 
+  /** The past plays at the session's speed, and not at an excerpt's own. */
+  get playsAtSpeed(): boolean {
+    return this.looking?.replaying === true && this.#excerpt === null;
+  }
+
   backToNow(): void {
     this.#excerpt = null;
     this.#wanted = null;

@@ -10,6 +10,7 @@ import { nearestMajority } from '../../../projections/pictures/cluster/topics/zo
 import type { Flight } from '../../../projections/state/messages.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { toggleHandle } from '../../actions/lesson/scene-moves.ts';
+import { useScreenKind } from '../../components/use-size.ts';
 import { useRoute } from '../../navigation/navigate.ts';
 import { useLive, useModel } from '../../state/cluster/live.ts';
 import {
@@ -44,9 +45,12 @@ export function useTopicOptions(): Partial<PictureOptions> {
     (world) => (marksMajority ? nearestMajority(world) : []),
     [marksMajority],
   );
+  // A phone needs PD's line for the queues.
+  const isTight = useScreenKind().phone && topic?.name === 'load';
   return useMemo(() => {
     if (topic === undefined) return {};
-    const hasPd = topic.name === 'zones' || marks.includes('pd') || (hasMany && topic.hasNoTiles);
+    const hasPd =
+      topic.name === 'zones' || marks.includes('pd') || (hasMany && topic.hasNoTiles && !isTight);
     const cast: Cast = hasPd ? 'all' : 'clients';
     const tag = { look: 'note', tone: 'commit', words: t('majority') } as const;
     const tagsOf = (cards: readonly Card[]): Tags =>
@@ -76,5 +80,5 @@ export function useTopicOptions(): Partial<PictureOptions> {
       return true;
     };
     return { ...options, onNode };
-  }, [source, topic, tried, marks, majority, hasMany]);
+  }, [source, topic, tried, marks, majority, hasMany, isTight]);
 }

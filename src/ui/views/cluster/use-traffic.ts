@@ -6,7 +6,7 @@ import { showsTraffic } from '../../../projections/pictures/cluster/traffic/show
 import { isHeavy } from '../../../projections/topics/traffic/loads.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { fetchLater } from '../../components/later.ts';
-import { useModel } from '../../state/cluster/live.ts';
+import { useLive, useModel } from '../../state/cluster/live.ts';
 import { useTempo } from '../../state/cluster/tempo.ts';
 import type { PictureOptions } from './picture-options.ts';
 import type * as Parts from './traffic/traffic-parts.ts';
@@ -34,5 +34,9 @@ const SLOW: Micros = 100_000;
 /** Whether too much happens for messages and timers to be drawn. */
 export function useIsBusy(): boolean {
   const { playing, rate } = useTempo();
-  return useModel(isHeavy) && playing && rate > SLOW;
+  const { lookBack } = useLive().source;
+  return useModel(
+    (world) => isHeavy(world) && rate > SLOW && (lookBack.isLive ? playing : lookBack.playsAtSpeed),
+    [lookBack, playing, rate],
+  );
 }

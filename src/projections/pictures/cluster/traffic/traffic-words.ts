@@ -33,7 +33,7 @@ export function workRemarks({ served, copied, refused }: StoreTraffic, hasBar: b
     return ['ServerIsBusy', t('full')].map((words) => ({ kind: 'refused', words, tone: 'fault' }));
   const parts = [...(served > 0 ? [t('serving')] : []), ...(copied > 0 ? [t('copying')] : [])];
   const wordings = hasBar ? [series(parts) || t('idle')] : servesWordings(served).slice(1);
-  return wordings.map((words) => ({ kind: 'work', words, tone: 'plain' }));
+  return wordings.map((words) => ({ kind: hasBar ? 'work' : 'rate', words, tone: 'plain' }));
 }
 
 export function senderWords({ client, status, load, isRunning }: Sender): string {

@@ -29,7 +29,12 @@ export const RateCard = memo(function RateCard(props: CardProps): ReactNode {
   const beside = (words: string): number =>
     inner - (isHigh || words === '' ? 0 : textWidth(words, 14, true) + 4);
   // The color tells the role, so the rate keeps its room where only one of them fits.
-  const head = fitting([[role, ...notes.slice(0, 1)].join(' · '), role, ''], 14, beside(shortest));
+  const last = shortest === '' ? role : '';
+  const head = fitting(
+    [[role, ...notes.slice(0, 1)].join(' · '), role, last],
+    14,
+    beside(shortest),
+  );
   const rate = fitting(isHigh ? rates : rates.slice(-2), size, beside(head));
   return (
     <StoreCard
@@ -39,7 +44,12 @@ export const RateCard = memo(function RateCard(props: CardProps): ReactNode {
       data-thin={box.height < 16 || undefined}
       data-names={namesOf((shortest !== '' || card.status === 'leader') && 'mark:rate')}
     >
-      <span className="replica-head">{head}</span>
+      <span
+        className="replica-head"
+        style={{ fontSize: textWidth(head, 14, true) > inner ? 12 : 14 }}
+      >
+        <span className="ellipsis">{head}</span>
+      </span>
       <span className="replica-rate" style={{ fontSize: size }}>
         {rate}
       </span>

@@ -41,10 +41,12 @@ export function controlLines(width: number, load: Load | null): number {
 export const queueId = (store: NodeId): string => `queue/${store}`;
 
 /** PD and the clients other than the sender. A phone has room for them only once they have something to tell. */
-function othersOf({ clients, pd, faults }: Overview, { width }: Room): NodeId[] {
+function othersOf({ clients, pd, faults }: Overview, { width, canSteer }: Room): NodeId[] {
   const members = pd === null ? [] : pd.members.length > 0 ? pd.members : [pd];
   const all = [...clients, ...members];
+  // Where nobody steers, a lesson has decided whether PD has a part.
   const isNews =
+    (!canSteer && pd !== null) ||
     clients.some(({ steps }) => steps.length > 0) ||
     all.some(
       ({ node, status }) => status !== 'up' || faults.some((it) => [it.from, it.to].includes(node)),
@@ -69,7 +71,12 @@ function planActors(overview: Overview, size: Room): ActorsPlan {
   const y = others.length > 0 || size.hasCorner ? line + 11 : 4;
   const sender = overview.traffic?.sender;
   if (!sender) return { boxes, bottom: y };
-  const height = size.canSteer && controlLines(width, sender.load) === 2 ? 80 : narrow ? 56 : 46;
+  const height =
+    size.canSteer && controlLines(width, sender.load) === 2
+      ? 80
+      : narrow && size.canSteer
+        ? 56
+        : 46;
   return { boxes: [...boxes, [sender.client, { x, y, width, height }]], bottom: y + height };
 }
 
