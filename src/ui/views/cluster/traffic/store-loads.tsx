@@ -78,7 +78,7 @@ function Queue(props: QueueProps): ReactNode {
   const isBeside = props.hasMargin && box.width >= 2 * COUNT_WIDTH;
   const { dots, pitch, width, height } = isBeside
     ? pileOf(count, box.width - COUNT_WIDTH - 8, PILE)
-    : pileOf(count, box.width - 4, box.height + 4);
+    : pileOf(count, box.width - 4, box.height);
   const middle = box.width / 2;
   const place = isBeside
     ? { left: middle + width / 2 + 4, bottom: 4 }

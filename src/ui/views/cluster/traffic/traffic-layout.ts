@@ -91,7 +91,8 @@ function frameOf(overview: Overview, size: Room) {
       : spreadStores(overview, size, narrow ? FINGER : undefined);
   const actors = planActors(overview, size);
   const hasCosts = Boolean(traffic?.cost);
-  const lane = PILL_LANE + (faults.length > 0 ? 10 : 0);
+  // Beside a lesson's words, a phone keeps only the room for a queue's count.
+  const lane = faults.length > 0 ? PILL_LANE + 10 : size.height < 300 ? 18 : PILL_LANE;
   const storeHead = hasCosts ? 62 : 48;
   const foot = 6 + (hasCosts ? NOTE : 4);
   const spaces = new Set(rows.flatMap(({ space }) => space ?? [])).size;
@@ -99,7 +100,7 @@ function frameOf(overview: Overview, size: Room) {
   const free = size.height - above - storeHead - foot - spaces * CAPTION;
   const name = spread.gutter === 0 ? LABEL_HEIGHT + 2 : 0;
   const queue = hasCosts
-    ? clamp(narrow ? 32 : 24, free - rows.length * (ROW.usual + name), PILE)
+    ? clamp(narrow && lane >= PILL_LANE ? 32 : 24, free - rows.length * (ROW.usual + name), PILE)
     : 0;
   return {
     ...spread,
@@ -134,7 +135,7 @@ export function planTraffic(
   const share = closed > 0 ? ROW.usual : Math.floor(room / Math.max(1, open.length)) - name;
   const row = clamp(ROW.lowest, share, ROW.highest);
   const gap = row >= ROW.withLane ? PILL_LANE : clamp(2, row - 28, 6);
-  const spare = Math.max(Math.min(40, 8 * closed), room - open.length * (row + name));
+  const spare = Math.max(Math.min(40, 5 * closed), room - open.length * (row + name));
   const stripe = Math.min(FINGER, spare / Math.max(1, closed));
   const { boxes, stores, bottom } = placeRows(overview, size, frame, rows, (startKey) =>
     open.includes(startKey) ? row + name : stripe,
