@@ -59,3 +59,34 @@ test('a long answer opens, and killing a leader is foretold and fails', async ({
   await expect(page.getByRole('button', { name: /^Replace a dead store/ })).toBeInViewport();
   await expect(page.getByRole('button', { name: 'Course' })).toBeInViewport();
 });
+
+test('the three cases of Keep up are solved with the mouse alone', async ({ page }) => {
+  const press = (name: string): Promise<void> =>
+    page.getByRole('button', { name, exact: true }).click();
+  const choose = async (tool: string, name: RegExp): Promise<void> => {
+    await press(tool);
+    await page.getByRole('menuitem', { name }).click();
+  };
+  const expectSolved = (): Promise<void> =>
+    expect(page.locator('.lesson-head')).toHaveText('The cluster keeps up.', { timeout: 60_000 });
+  const openNextCase = async (): Promise<void> => {
+    await press('Next case');
+    await expect(page.locator('.lesson-head')).toHaveText('You take over a cluster.');
+    await page.getByRole('button', { name: /^Next/ }).click();
+    await expect(page.locator('.challenge-tools')).toBeVisible({ timeout: 60_000 });
+  };
+  test.slow();
+  await openLoom(page, '?host=one&storage=memory&scene=keep-up&step=2');
+  await choose('Split a Region', /^ana until yuki/);
+  await expectSolved();
+  await openNextCase();
+  for (const used of [1, 2, 3]) {
+    await press('Add a store');
+    await expect(page.locator('.budget')).toContainText(`${used} of 3 actions`);
+  }
+  await expectSolved();
+  await openNextCase();
+  await choose('Move a leader', /^before .*S1 → S2/);
+  await choose('Move a leader', /^from .*S1 → S3/);
+  await expectSolved();
+});

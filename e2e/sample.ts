@@ -89,7 +89,7 @@ const LEFT_OUT: Record<string, readonly string[]> = {
   'no-scripts': ['blocks scripts'],
   odds: ['a split vote', 'on a phone'],
   offline: ['keeps no pages'],
-  operations: ['a long answer'],
+  operations: ['a long answer', 'Keep up'],
   palette: ['on a phone', 'no key is lost', 'a deadlock', 'in the course', 'damaged lines'],
   panels: ['the drawer'],
   'pd-group': ['a worker and a database', 'on a phone'],

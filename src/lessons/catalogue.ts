@@ -9,6 +9,7 @@ import { readOld } from './challenges/read-old.ts';
 import { noWinner } from './challenges/no-winner.ts';
 import { forceSnapshot } from './challenges/force-snapshot.ts';
 import { keepThePromise } from './challenges/keep-the-promise.ts';
+import { KEEP_UP } from './challenges/keep-up.ts';
 import { leaveALock } from './challenges/leave-a-lock.ts';
 import { wrongTotal } from './challenges/wrong-total.ts';
 import { caseLostWrite } from './challenges/case-lost-write.ts';
@@ -121,6 +122,7 @@ const SOURCES: readonly SceneSource[] = [
   whoCanWin,
   writeDone,
   wrongTotal,
+  ...KEEP_UP,
   ...OPERATIONS,
   ...STORIES.map(({ scene }) => scene),
 ];

@@ -58,6 +58,7 @@ test('the built-in experiments keep their answers, options, guessed measures and
     'election-range: wider of narrower,same,wider; downtime at 5,10,25,50,150,500,1500',
     'hot-keys: hash of hash,splits,stores; busiest at 3,5,7',
     'replicas: five of five,four,six,three; written at 1,2,3,4,5,6,7',
+    'scale-out: fewer of double,fewer,more,same; done at 3,4,5,6',
     'split-chance: 100 of 100,200,300,50; split at 50,100,200,300',
   ]);
 });

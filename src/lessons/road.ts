@@ -19,6 +19,9 @@ export interface Chapter {
   readonly deeper: Readonly<Partial<Record<DeeperKind, readonly string[]>>>;
 }
 
+/** The cases of one challenge. Each has its own cluster and grade, and leads on to the next. */
+export const KEEP_UP_CASES: readonly string[] = ['keep-up', 'keep-up-2', 'keep-up-3'];
+
 export const CHAPTERS: readonly Chapter[] = [
   {
     id: 'leaders',
@@ -82,7 +85,8 @@ export const CHAPTERS: readonly Chapter[] = [
     stops: ['client-map', 'store-joins'],
     deeper: {
       lesson: ['first-program', 'hot-region', 'store-dies', 'removed'],
-      challenge: ['keep-the-promise'],
+      experiment: ['scale-out'],
+      challenge: ['keep-the-promise', ...KEEP_UP_CASES],
       story: ['story-voter', 'story-survivors'],
     },
   },

@@ -34,6 +34,7 @@ const FROM_THE_RECORDING: Record<string, string> = {
   replicas: 'op(1).ok == true',
   distance: 'op(2).at - op(2).started',
   'commit-paths': 'op(8).at - op(8).started',
+  'scale-out': 'traffic(4).done',
   'hot-keys':
     "[ev('raftstore/proposed', e => e.t > now - 10000)].map(all => max(stores().map(s => all.filter(e => e.node == s.id).length)) / all.length).at(0)",
 };
@@ -98,6 +99,12 @@ describe('the built-in experiments', { timeout: 300_000 }, () => {
       expect(runs.filter(({ point, values }) => point % 2 === 0 && values[0] !== 1)).toEqual([]);
       for (const [column, share] of [0.41, 0.25, 0.2].entries())
         expectNear(estimates[2 * column + 1], share, 0.05);
+    });
+
+  if (TRIED.includes('scale-out'))
+    test('every run of scale-out is within 5% of its formula', async () => {
+      const { runs, theory } = await resultsOf('scale-out');
+      for (const { point, values } of runs) expectNear(values[0]! / theory[point]!, 1, 0.05);
     });
 
   test('random dots replay to their hash, and to the plotted value', async () => {

@@ -5,6 +5,7 @@ import { distance } from './distance.ts';
 import { electionRange } from './election-range.ts';
 import { hotKeys } from './hot-keys.ts';
 import { replicas } from './replicas.ts';
+import { scaleOut } from './scale-out.ts';
 import { splitChance } from './split-chance.ts';
 
 export const EXPERIMENT_SOURCES = [
@@ -13,5 +14,6 @@ export const EXPERIMENT_SOURCES = [
   replicas,
   distance,
   hotKeys,
+  scaleOut,
   commitPaths,
 ];

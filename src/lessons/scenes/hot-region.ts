@@ -1,6 +1,11 @@
-// One Region takes most of the writes: PD sees that in the heartbeats and moves the Region to a store with less load.
+// One Region gets more requests than a store can serve. Moving it only moves the queue, and a split ends it.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { BUSY_STORES, SPLIT_UNEVENLY } from './busy-stores.ts';
+
+/** The sentences give the last second, as the curves beside them do. */
+const DONE = 'traffic(1).done';
+const TYPICAL_SECONDS = 'round(traffic(1).median / 100) / 10';
 
 export const hotRegion = defineScene({
   format: 'loom/1',
@@ -11,13 +16,9 @@ export const hotRegion = defineScene({
   cluster: {
     stores: 4,
     config: {
-      'replication.max-replicas': 3,
+      ...BUSY_STORES,
       'schedule.leader-schedule-limit': 0,
       'schedule.region-schedule-limit': 0,
-      'coprocessor.region-max-keys': 1000,
-      'coprocessor.region-split-keys': 1000,
-      'coprocessor.region-max-size': 100000,
-      'coprocessor.region-split-size': 100000,
     },
   },
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
@@ -25,41 +26,34 @@ export const hotRegion = defineScene({
   script: [
     {
       id: 'one',
-      do: ['put key0001 a'],
+      do: ['batch-put joe 30 max 90'],
       until: "op(1).ended && leader('r1') == 's1'",
       within: '10s',
       expect: ['op(1).ok', "store('s4').regions.length == 0"],
-      picture: 'cards',
+      picture: 'stores',
       highlight: ['store:s4'],
       title: 'One Region, and a store to spare.',
       say: 'Region 1 has three replicas, and [S4](store:s4) is empty. All other balancing is off here, so only load can make a replica move.',
     },
     {
-      id: 'three',
-      do: ['operator add split-region r1 --keys key0300 --keys key0600'],
-      until:
-        "regions().length == 3 && regions().every(r => r.leader == 's1') && operators().length == 0",
-      within: '10s',
-      picture: 'stores',
-      highlight: ['store:s1'],
-      title: 'One store leads three Regions.',
-      say: 'PD had the Region split at two keys. Now there are three Regions, and [S1](store:s1) is the leader of all three.',
-    },
-    {
       id: 'loaded',
-      do: ['load hot 40/s'],
+      do: [SPLIT_UNEVENLY, 'load traffic 36/s --reads 60'],
       until: "seen('pd/region-measured', e => e.flow.hot)",
       within: '30s',
       bind: {
-        $hot: "last('pd/region-measured', e => e.flow.hot).regionId",
-        $rate: "last('pd/region-measured', e => e.flow.hot).flow.writtenBytesRate",
+        $hot: "key('joe').region",
+        $wanted: 'round(traffic(2).wanted)',
+        $first: DONE,
+        $slow: TYPICAL_SECONDS,
       },
       expect: [
-        "regions().every(r => r.id == $hot || last('pd/region-measured', e => e.regionId == r.id).flow.writtenBytesRate * 4 < $rate)",
+        "regions().length == 5 && leader($hot) == 's1'",
+        "cpu('s1', 2).busy > 0.95",
+        '$first < 0.8 * $wanted',
       ],
       highlight: ['region:r{{$hot}}'],
       title: 'One Region gets hot.',
-      say: 'A client writes 40 times a second, mostly to ten keys in [Region {{$hot}}](region:r{{$hot}}). S1 now reports {{$rate}} bytes a second to PD, which calls a Region hot after two such reports.',
+      say: 'Now there are five Regions. Clients want {{$wanted}} requests a second, mostly in [Region {{$hot}}](region:r{{$hot}}). They queue at its leader, S1: only {{$first}} get done, and a typical one takes {{$slow}} s.',
     },
     {
       id: 'ordered',
@@ -70,7 +64,7 @@ export const hotRegion = defineScene({
         $why: "last('pd/operator-created').operator.reason",
         $from: "'s' + $why.from",
         $to: "'s' + $why.to",
-        $before: '$why.fromRate',
+        $bytes: '$why.fromRate',
       },
       expect: [
         "last('pd/operator-created').operator.regionId == $hot",
@@ -79,7 +73,7 @@ export const hotRegion = defineScene({
       ],
       highlight: ['store:{{$from}}', 'store:{{$to}}'],
       title: 'PD orders a move to the idle store.',
-      say: '[{{$from}}](store:{{$from}}) handles {{$before}} bytes a second, and [{{$to}}](store:{{$to}}) none. Even with Region {{$hot}}, {{$to}} would handle less than {{$from}} does now.',
+      say: '[{{$from}}](store:{{$from}}) reports {{$bytes}} written bytes a second to PD, and [{{$to}}](store:{{$to}}) none. Even with Region {{$hot}}, {{$to}} would handle less than {{$from}} does now.',
     },
     {
       id: 'moved',
@@ -92,7 +86,7 @@ export const hotRegion = defineScene({
         'store($to).regions.includes($hot)',
         'ops().every(o => !o.ended || o.ok)',
       ],
-      // The meters of `load` would answer the question that follows.
+      // The rates of `load` would answer the question that follows.
       picture: 'stores',
       highlight: ['region:r{{$hot}}'],
       title: 'The hot Region has moved.',
@@ -107,24 +101,38 @@ export const hotRegion = defineScene({
             id: 'less',
             text: 'Yes',
             note: '{{$to}} has nothing else to do',
-            why: '{{$to}} has room for it, but [the Region](region:r{{$hot}}) still gets every one of these writes, through one leader.',
+            why: '{{$to}} has room for it, but [the Region](region:r{{$hot}}) still gets every one of these requests, through one leader.',
           },
           { id: 'same', text: 'No', note: 'It has only moved to another store' },
         ],
-        answer: "$still > $rate ? 'same' : 'less'",
+        answer: "cpu($led).busy > 0.95 ? 'same' : 'less'",
         rule: 'Moving a Region moves its load. Only a split divides it.',
       },
       until: '6s',
-      bind: {
-        $after:
-          "regions().filter(r => r.id != $hot).map(r => last('pd/region-measured', e => e.regionId == r.id).flow.writtenBytesRate)",
-        $still: "last('pd/region-measured', e => e.regionId == $hot).flow.writtenBytesRate",
-        $rest: '$after.at(0) + $after.at(1)',
-      },
-      expect: ['$rest * 4 < $before', '$still > $rate', 'ops().every(o => !o.ended || o.ok)'],
-      highlight: ['store:{{$from}}', 'region:r{{$hot}}'],
+      bind: { $moved: DONE, $still: TYPICAL_SECONDS },
+      expect: [
+        'leader($hot) == $led',
+        'cpu($from).busy < 0.3',
+        'max($moved, traffic().done) < 0.85 * $wanted',
+      ],
+      highlight: ['store:{{$led}}', 'region:r{{$hot}}'],
       title: 'No. Its load has only moved.',
-      say: '[{{$from}}](store:{{$from}}) now handles only {{$rest}} bytes a second, but [Region {{$hot}}](region:r{{$hot}}) gets {{$still}}, on another store. It is still one Region with one leader.',
+      say: '[Region {{$hot}}](region:r{{$hot}}) still has one leader, so now the queue is at [{{$led}}](store:{{$led}}). Only {{$moved}} of {{$wanted}} requests a second get done, and a typical one takes {{$still}} s.',
+    },
+    {
+      id: 'split',
+      do: ['split lea'],
+      until: 'traffic(1).done == $wanted && traffic(3).median < 300',
+      bind: {
+        $left: "leader(key('joe').region)",
+        $right: "leader(key('max').region)",
+        $done: DONE,
+        $fast: 'round(traffic(1).median)',
+      },
+      expect: ['$left != $right', 'traffic(3).done >= 0.95 * $wanted'],
+      highlight: ['store:{{$left}}', 'store:{{$right}}'],
+      title: 'A split divides the load.',
+      say: 'We split the Region, and PD gave its halves different leaders, [{{$left}}](store:{{$left}}) and [{{$right}}](store:{{$right}}). Now {{$done}} requests a second get done, and a typical one takes {{$fast}} ms.',
     },
   ],
 });

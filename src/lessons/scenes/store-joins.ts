@@ -1,6 +1,9 @@
-// A store joins: PD moves replicas to it, one operator after another, until the stores are balanced.
+// Three stores cannot keep up. A fourth joins, and PD moves replicas to it until the stores share the work.
 
 import { defineScene } from '../../scenes/scene-format.ts';
+import { BUSY_STORES, PUT_EVERYONE } from './busy-stores.ts';
+
+const LONGEST_WAIT = 'round(max(stores().map(s => cpu(s.id, 3).waited)))';
 
 export const storeJoins = defineScene({
   format: 'loom/1',
@@ -8,20 +11,34 @@ export const storeJoins = defineScene({
   title: 'How does a new store get its data?',
   minutes: 4,
   seed: 12,
-  cluster: { stores: 3, config: { 'replication.max-replicas': 3 } },
+  cluster: {
+    stores: 3,
+    config: {
+      ...BUSY_STORES,
+      'coprocessor.region-split-keys': 25,
+      'coprocessor.region-max-keys': 30,
+    },
+  },
   steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
-  picture: 'stores',
+  picture: 'load',
   script: [
     {
       id: 'three',
-      do: ['load names 20/s for 4s'],
-      until: 'regions().length == 4 && ops().every(o => o.ended)',
-      within: '30s',
-      bind: { $count: 'regions().length' },
-      expect: ['stores().every(s => s.regions.length == $count)'],
+      do: [...PUT_EVERYONE, 'load traffic 44/s'],
+      until: '10s',
+      bind: {
+        $count: 'regions().length',
+        $wanted: 'round(traffic(3).wanted)',
+        $before: 'traffic(1).done',
+        $slow: LONGEST_WAIT,
+      },
+      expect: [
+        'stores().every(s => s.regions.length == $count)',
+        'max($before, traffic(3).done) < 0.9 * $wanted',
+      ],
       highlight: ['store:s1', 'store:s2', 'store:s3'],
-      title: 'Every store has a copy of everything.',
-      say: 'There are {{$count}} Regions with three replicas each. With only three stores, [S1](store:s1), [S2](store:s2) and [S3](store:s3) each hold a replica of every Region.',
+      title: 'Three stores cannot keep up.',
+      say: '[S1](store:s1), [S2](store:s2) and [S3](store:s3) each hold all {{$count}} Regions, so each works on every write. Clients want {{$wanted}} writes a second. Only {{$before}} get done, and the longest queue takes {{$slow}} ms.',
     },
     {
       id: 'joined',
@@ -62,7 +79,6 @@ export const storeJoins = defineScene({
         answer: "last('raft/snapshot-restored', e => e.node == 's4') == null ? 'pd' : 'leader'",
         rule: 'PD plans, and the leaders of the Regions carry it out.',
       },
-      do: ['put abe 75'],
       until: "seen('raft/snapshot-restored', e => e.node == 's4')",
       within: '20s',
       bind: { $sender: 'leader($moved)' },
@@ -73,7 +89,6 @@ export const storeJoins = defineScene({
     },
     {
       id: 'changed',
-      do: ['get abe'],
       until: "region($moved).stores.length == 3 && region($moved).stores.includes('s4')",
       within: '30s',
       highlight: ['region:r{{$moved}}'],
@@ -83,16 +98,17 @@ export const storeJoins = defineScene({
     {
       id: 'even',
       until:
-        "store('s4').regions.length >= 3 && regions().every(r => r.stores.length == 3) && operators().length == 0",
+        "operators().length == 0 && now > last('pd/operator-ended').t + 4000 && traffic(1).done == $wanted",
       within: '40s',
+      bind: { $after: 'traffic(1).done', $fast: LONGEST_WAIT },
       expect: [
-        'stores().every(s => s.regions.length == 3 || s.regions.length == 4)',
-        'ops().every(o => o.ok)',
-        'regions().every(r => r.leader != null)',
+        'stores().every(s => s.regions.length == 3 && s.leads.length == 1)',
+        'traffic(3).done >= 0.95 * $wanted && $fast < $slow / 4',
+        'traffic(60).failed == 0',
       ],
       highlight: ['store:s4', 'pd'],
-      title: 'PD repeats this until the stores are balanced.',
-      say: '[PD](pd) moves a few Regions at a time, until [S4](store:s4) holds its share. c1 can read and write the whole time.',
+      title: 'Four stores share the work, and keep up.',
+      say: '[PD](pd) repeated this until [S4](store:s4) held its share, and no write failed. Now {{$after}} writes a second get done instead of {{$before}}, and the longest queue takes {{$fast}} ms instead of {{$slow}}.',
     },
   ],
 });

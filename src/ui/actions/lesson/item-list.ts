@@ -1,7 +1,7 @@
 // The ways out of a lesson, a challenge or a rule: to the list that has it, and on to the next item.
 
 import { t } from '../../../language/translate.ts';
-import { ITEMS, type ItemPlace } from '../../../lessons/road.ts';
+import { ITEMS, KEEP_UP_CASES, type ItemPlace } from '../../../lessons/road.ts';
 import {
   isPackaged,
   navigate,
@@ -51,11 +51,15 @@ export function listOf(place: ItemPlace | null, { screen }: Pick<Route, 'screen'
   return wayTo(t('Course'), { screen: 'course', fold });
 }
 
-/** The next stop or the next drill. Deeper items are not a sequence, so nothing follows them. */
+const SEQUENCES: readonly (readonly ItemPlace[])[] = [
+  ITEMS.filter(({ stop }) => stop !== null),
+  ITEMS.filter(({ kind }) => kind === 'drill'),
+  ITEMS.filter(({ id }) => KEEP_UP_CASES.includes(id)),
+];
+
+/** The next stop, drill or case. Other items are not a sequence, so nothing follows them. */
 export function itemAfter(place: ItemPlace | null): ItemPlace | null {
-  if (place === null || (place.stop === null && place.kind !== 'drill')) return null;
-  const sequence = ITEMS.filter(({ stop, kind }) =>
-    place.stop === null ? kind === 'drill' : stop !== null,
-  );
-  return sequence[sequence.indexOf(place) + 1] ?? null;
+  if (place === null) return null;
+  const sequence = SEQUENCES.find((each) => each.includes(place));
+  return sequence?.[sequence.indexOf(place) + 1] ?? null;
 }

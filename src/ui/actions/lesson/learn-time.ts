@@ -3,8 +3,9 @@
 import { useEffect, useRef } from 'react';
 import { OPENING_SPEED } from '../../../browser/protocol/pace.ts';
 import type { Speed } from '../../../browser/protocol/session-types.ts';
-import type { Micros } from '../../../tikv/ids.ts';
-import { useSession, useSessionState } from '../../state/cluster/live.ts';
+import { isHeavy } from '../../../projections/topics/traffic/loads.ts';
+import { SECOND, type Micros } from '../../../tikv/ids.ts';
+import { useModel, useSession, useSessionState } from '../../state/cluster/live.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 
 /** Virtual time in a second: a message takes a little less than one to arrive. */
@@ -40,10 +41,12 @@ export function useLearnTime(waits: boolean): void {
 
 function useHaste(waits: boolean): void {
   const session = useSession();
+  // Rates change once a second, and a heavy load has no single message to follow.
+  const isLoaded = useModel(isHeavy);
   useEffect(() => {
     if (!waits) return undefined;
     const cancels = HASTE.map(([after, times]) =>
-      wallClock.after(after, () => {
+      wallClock.after(isLoaded ? after / 10 : after, () => {
         if (isOwn(session.state().speed)) session.setSpeed(LEARN_SPEED * times);
       }),
     );
@@ -51,7 +54,19 @@ function useHaste(waits: boolean): void {
       for (const cancel of cancels) cancel();
       if (isOwn(session.state().speed)) session.setSpeed(LEARN_SPEED);
     };
-  }, [waits, session]);
+  }, [waits, isLoaded, session]);
+}
+
+/** PD works in seconds, which would be minutes at a lesson's speed. */
+export function useRealTime(): void {
+  const session = useSession();
+  useEffect(() => {
+    const before = session.state().speed;
+    session.setSpeed(SECOND);
+    return () => {
+      if (session.state().speed === SECOND) session.setSpeed(before);
+    };
+  }, [session]);
 }
 
 /** Time gets faster for as long as the caller is shown. It returns what Speed up does. */

@@ -7,7 +7,7 @@ import { readRecording } from '../../../lab/recording/recording-format.ts';
 import type { Challenge, Scene } from '../../../scenes/scene-format.ts';
 import { carryScene } from '../../../scenes/scene-link.ts';
 import { t } from '../../../language/translate.ts';
-import { placeOf } from '../../../lessons/road.ts';
+import { placeOf, type ItemPlace } from '../../../lessons/road.ts';
 import { BUILT_IN } from '../../../lessons/catalogue.ts';
 import { attemptFailureWords } from '../../../scenes/attempt.ts';
 import { sceneText, sceneTitle, stepWords } from '../../../scenes/scene-words.ts';
@@ -29,7 +29,7 @@ import { Budget } from './challenge-tools.tsx';
 import { CloseTools } from '../bars/close-tools.tsx';
 import { itemAfter, listOf } from '../../actions/lesson/item-list.ts';
 import { Marked } from '../lesson/marked.tsx';
-import { isOperated } from './operator-lines.ts';
+import { hasBusyStores, isOperated } from './operator-lines.ts';
 import { hintsOf, noteHints, noteSolved, useProgress } from '../../state/library/progress.ts';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
 import { useSceneText } from '../../state/lesson/use-scene-text.ts';
@@ -59,6 +59,10 @@ export function ChallengeColumn({ scene, challenge }: Props) {
     if (!started.has(steps)) session.play();
     started.add(steps);
   }, [session, steps]);
+  // Traffic that nobody can act on anymore would only keep the computer busy.
+  useEffect(() => {
+    if (failed !== null && hasBusyStores(scene)) session.stop();
+  }, [failed, scene, session]);
   const homework = useRoute(({ screen }) => screen === 'task');
   const foot = solved
     ? t('The link replays your whole run.')
@@ -79,7 +83,7 @@ export function ChallengeColumn({ scene, challenge }: Props) {
           <strong>{t('Why it worked.')}</strong> {sceneText(scene, attempt.because)}
         </p>
       )}
-      {!isOver && isOperated(challenge) && <Briefing scene={scene} />}
+      {!isOver && (isOperated(challenge) || hasBusyStores(scene)) && <Briefing scene={scene} />}
       <Goals
         goals={challenge.goals}
         met={challenge.goals.map((_, i) => (attempt?.goals[i] ?? null) !== null)}
@@ -243,13 +247,16 @@ function Onward({ id }: { readonly id: string }) {
       className="lesson-link"
       onClick={next === null ? go : () => navigate({ screen: 'scene', source: next.id })}
     >
-      {next !== null
-        ? t('Next drill: {title}', { title: builtInTitle(next.id) })
-        : place?.kind === 'drill'
-          ? t('This is the last drill. Choose another')
-          : t('Choose what to do next')}
+      {onwardWords(place, next)}
     </button>
   );
+}
+
+function onwardWords(place: ItemPlace | null, next: ItemPlace | null): string {
+  if (place?.kind !== 'drill') return next === null ? t('Choose what to do next') : t('Next case');
+  return next === null
+    ? t('This is the last drill. Choose another')
+    : t('Next drill: {title}', { title: builtInTitle(next.id) });
 }
 
 const builtInTitle = (id: string): string =>

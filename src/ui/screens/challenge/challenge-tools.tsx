@@ -23,9 +23,10 @@ import { useActions } from '../../panels/action-bar/use-actions.ts';
 import { pinsNow } from '../../state/view/use-view.ts';
 import { offerKillSteps } from '../../actions/offer-kill-steps.ts';
 import { moveWords, readAccounts, startTransfer, tellersOf } from '../../actions/move-money.ts';
+import { CapacityTools } from './capacity-tools.tsx';
 import { ChallengeLine } from './challenge-line.tsx';
 import { OperatorConsole } from './operator-console.tsx';
-import { isOperated } from './operator-lines.ts';
+import { hasBusyStores, isOperated } from './operator-lines.ts';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
 import { voiceAt } from '../../state/lesson/scene-voice.ts';
 
@@ -72,10 +73,12 @@ export function ChallengeTools({ challenge }: { challenge: Challenge }) {
   const { playing } = useSessionState();
   const { allow } = challenge;
   const own = useScene(({ scene }) => scene !== null && isOwn(scene.id));
+  const isBusy = useScene(({ scene }) => scene !== null && hasBusyStores(scene));
+  const typed = isBusy ? allow.filter((verb) => verb !== 'join') : allow;
   return (
     <div className="challenge-tools" role="toolbar" aria-label={t('What you may do')}>
       <ChallengeLine />
-      {isOperated(challenge) && <OperatorConsole allow={allow} />}
+      {isOperated({ allow: typed }) && <OperatorConsole allow={allow} />}
       <Button
         icon={playing ? 'pause' : 'play'}
         onClick={() => (playing ? session.stop() : session.play())}
@@ -84,6 +87,7 @@ export function ChallengeTools({ challenge }: { challenge: Challenge }) {
       </Button>
       <span className="top-line" aria-hidden="true" />
       <Tools allow={allow} />
+      {isBusy && <CapacityTools allow={allow} />}
       {own && allow.some(isKeyed) && <KeyTools allow={allow} />}
       <ClientTools allow={own ? allow.filter((verb) => !isKeyed(verb)) : allow} />
       <BankTools allow={allow} />

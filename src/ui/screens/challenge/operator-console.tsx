@@ -1,19 +1,16 @@
 // The command line of an operator's challenge: type a line or pick one, and read the answer.
 
-import { useEffect, useLayoutEffect, useRef, useState, type FormEvent } from 'react';
+import { useLayoutEffect, useRef, useState, type FormEvent } from 'react';
 import { t } from '../../../language/translate.ts';
+import { useRealTime } from '../../actions/lesson/learn-time.ts';
 import { Button } from '../../components/button.tsx';
 import { Ticked } from '../../components/ticked.tsx';
 import { useLive, useModel } from '../../state/cluster/live.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { operatorLines } from './operator-lines.ts';
 
-/** PD works in seconds, which would be minutes at a lesson's speed. */
-const REAL_TIME = 1_000_000;
-
 export function OperatorConsole({ allow }: { allow: readonly string[] }) {
   const live = useLive();
-  const { session } = live;
   const lines = useModel((world) => operatorLines(world, allow), [allow]);
   const [line, setLine] = useState('');
   const [sentAt, setSentAt] = useState<number | null>(null);
@@ -36,13 +33,7 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
     pre.scrollTop = 0;
     setLong(said !== null && pre.scrollHeight > pre.clientHeight);
   }, [said]);
-  useEffect(() => {
-    const before = session.state().speed;
-    session.setSpeed(REAL_TIME);
-    return () => {
-      if (session.state().speed === REAL_TIME) session.setSpeed(before);
-    };
-  }, [session]);
+  useRealTime();
   const send = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
     if (line.trim() === '') return;

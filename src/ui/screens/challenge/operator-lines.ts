@@ -1,7 +1,7 @@
 // The console lines that an operator's challenge offers to pick from, so that a phone needs no typing.
 // Untranslated file: These are console lines.
 
-import type { Challenge } from '../../../scenes/scene-format.ts';
+import type { Challenge, Scene } from '../../../scenes/scene-format.ts';
 import { storesOf } from '../../../projections/topics/cluster/questions.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { nextStore } from '../../../sim/commands/nodes.ts';
@@ -46,8 +46,12 @@ function labelsOf({ pd }: World): string[] {
 }
 
 /** Whether the challenge is solved with pd-ctl's commands, which have no buttons. */
-export const isOperated = ({ allow }: Challenge): boolean =>
+export const isOperated = ({ allow }: Pick<Challenge, 'allow'>): boolean =>
   allow.some((word) => Object.hasOwn(LINES, word));
+
+/** Such a challenge has buttons for more capacity, so `join` alone needs no command line there. */
+export const hasBusyStores = ({ cluster }: Scene): boolean =>
+  Number(cluster.config['cpu.request-time'] ?? 0) > 0;
 
 export function operatorLines(world: World, allow: readonly string[]): string[] {
   const forEachStore = (line: string) =>

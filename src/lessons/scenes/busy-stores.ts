@@ -1,0 +1,35 @@
+// The cluster of everything in the course that measures traffic. A challenge's revision includes its settings, so these are
+// kept apart from those of the workbench's Traffic.
+
+import { PEOPLE } from '../../base/people.ts';
+
+/** A store manages 25 requests a second. Slow stores fill up with few requests, which keeps a run quick. */
+export const BUSY_STORES = {
+  'cpu.request-time': 40,
+  'replication.max-replicas': 3,
+  // No Region splits by its size, and no log is trimmed past a replica that is still catching up.
+  'coprocessor.region-max-keys': 10_000,
+  'coprocessor.region-max-size': 1_048_576,
+  'raftstore.capacity': 67_108_864,
+  'raftstore.raft-log-gc-threshold': 50,
+  'raftstore.raft-log-gc-count-limit': 250,
+  // A request at the end of a full queue is still answered in time.
+  'client.rpc-timeout': 8000,
+} as const;
+
+/** PD measures load in bytes. With short values, it would overlook two hot Regions that share a full store. */
+const VALUE = '0'.repeat(20);
+
+/** Writes every key that `load traffic` uses. They do not fit in one line. */
+export const PUT_EVERYONE: readonly string[] = [PEOPLE.slice(0, 50), PEOPLE.slice(50)].map(
+  (names) => `batch-put ${names.map((name) => `${name} ${VALUE}`).join(' ')}`,
+);
+
+/** Cuts the first Region into parts that each get the same share of the traffic. */
+export function splitEvenly(parts: number): string {
+  const starts = Array.from({ length: parts }, (_, i) => Math.round((i * PEOPLE.length) / parts));
+  return ['split-at-leader r1', ...starts.slice(1).map((start) => PEOPLE[start])].join(' ');
+}
+
+/** Cuts the first Region into five, of which the middle one gets 92% of the traffic. */
+export const SPLIT_UNEVENLY = 'split-at-leader r1 ali ana yuki zia';
