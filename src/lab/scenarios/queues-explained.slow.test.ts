@@ -121,7 +121,7 @@ test('`traffic` and `why` describe a full store', async () => {
   expect(await said('traffic')).toContain('only just started');
   await run('wait 6s');
   const text = await said('traffic');
-  expect(text).toMatch(/100 wanted, 50 done[^]*\nS1 +100% +100% +0%[^]*\nS2 +50% +0% +50%/);
+  expect(text).toMatch(/100 wanted, 50 done[^]*\nS1 +100% +0%[^]*\nS2 +50% +50%/);
   expect(text).toContain('One leader cannot keep up.');
   expect(await said(/trace op \d+/.exec(text)![0])).toContain('Wait in S1’s queue');
   expect(await lab.run('traffic 2s')).toMatchObject({

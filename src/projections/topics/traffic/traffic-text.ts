@@ -23,17 +23,14 @@ export function trafficText(
       : t('There was no traffic in that time. To start some: load traffic 30/s');
   const slowest =
     world.traffic.recent.slice(-seconds).findLast((each) => each.slowest !== null)?.slowest ?? null;
-  const heads = [
-    t('Store'),
-    t('busy'),
-    t('serving'),
-    t('copying'),
-    t('queue'),
-    t('mean wait'),
-    t('served/s'),
-    t('copied/s'),
-    t('refused/s'),
-  ];
+  const table = (
+    heads: readonly string[],
+    cellsOf: (store: Partial<StoreMeasure>) => string[],
+  ): string[] =>
+    aligned([
+      [t('Store'), ...heads],
+      ...storesOf(world).map((store) => [nodeName(store), ...cellsOf(stores[store] ?? {})]),
+    ]);
   return [
     paragraph([
       t('{seconds, plural, =1 {The last second:} other {The last # seconds:}}', { seconds }),
@@ -53,10 +50,9 @@ export function trafficText(
             p99: duration(p99),
           }),
         ]),
-    ...aligned([
-      heads,
-      ...storesOf(world).map((store) => [nodeName(store), ...cellsOf(stores[store])]),
-    ]),
+    // One table would be too wide for the palette.
+    ...table([t('busy'), t('copying'), t('served/s'), t('copied/s')], processorCells),
+    ...table([t('queue'), t('mean wait'), t('refused/s')], queueCells),
     ...(diagnosis === null ? [] : [diagnosis]),
     ...(slowest === null
       ? []
@@ -67,17 +63,22 @@ export function trafficText(
   ].join('\n');
 }
 
-function cellsOf(store: Partial<StoreMeasure> = {}): string[] {
-  const { queue = 0, waited = null, served = 0, copied = 0, refused = 0 } = store;
-  const busy = Math.round(100 * (store.busy ?? 0));
-  const serving = Math.round(100 * (store.serving ?? 0));
-  return [
-    ...[busy, serving, busy - serving].map((share) => `${share}%`),
-    rounded(queue),
-    waited === null ? '–' : duration(waited),
-    ...[served, copied, refused].map(rounded),
-  ];
-}
+const processorCells = ({
+  busy = 0,
+  copying = 0,
+  served = 0,
+  copied = 0,
+}: Partial<StoreMeasure>): string[] => [
+  ...[busy, copying].map((share) => `${Math.round(100 * share)}%`),
+  rounded(served),
+  rounded(copied),
+];
+
+const queueCells = ({ queue = 0, waited = null, refused = 0 }: Partial<StoreMeasure>): string[] => [
+  rounded(queue),
+  waited === null ? '–' : duration(waited),
+  rounded(refused),
+];
 
 function aligned(rows: readonly (readonly string[])[]): string[] {
   const padded = (cell: string, column: number): string => {
