@@ -47,12 +47,9 @@ async function memoryOf(browser: Browser, build: string, site: SlowSite): Promis
   const figures: Figure[] = [];
   for (const minutes of MINUTES) {
     await page.evaluate(playTo, minutes * 60_000);
-    const { targetInfos } = await session.send('Target.getTargets');
     for (const kind of ['page', 'worker']) {
-      const threads = targetInfos.filter(({ type }) => type === kind);
-      const heaps = await Promise.all(threads.map(({ targetId }) => heapOf(session, targetId)));
       const name = `${build}: ${kind} memory after ${minutes} minutes`;
-      figures.push({ name, value: sum(heaps) / 2 ** 20, unit: 'MiB' });
+      figures.push({ name, value: await heapsOf(session, [kind]), unit: 'MiB' });
     }
   }
   await page.close();
@@ -66,6 +63,13 @@ async function playTo(ms: number): Promise<number> {
   while ((await lab.now()) < ms) await new Promise((done) => setTimeout(done, 100));
   await lab.stop();
   return lab.now();
+}
+
+/** The heaps of all threads of these kinds, in MiB. */
+export async function heapsOf(session: CDPSession, kinds: readonly string[]): Promise<number> {
+  const { targetInfos } = await session.send('Target.getTargets');
+  const threads = targetInfos.filter(({ type }) => kinds.includes(type));
+  return sum(await Promise.all(threads.map(({ targetId }) => heapOf(session, targetId)))) / 2 ** 20;
 }
 
 /** The bytes of a thread's objects and buffers that survive a garbage collection. Playwright has no sessions for workers. */

@@ -68,7 +68,12 @@ export const TrafficControls = memo(function TrafficControls(props: Props): Reac
   );
   if (lines > 0)
     return (
-      <div className="traffic-controls" data-lines={lines} data-stopped={!isRunning || undefined}>
+      <div
+        className="traffic-controls"
+        aria-busy={load !== props.load}
+        data-lines={lines}
+        data-stopped={!isRunning || undefined}
+      >
         <SenderName client={client}>{isRunning ? t('Clients send') : t('Clients sent')}</SenderName>
         {fields}
         {power}

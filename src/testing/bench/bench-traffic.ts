@@ -1,0 +1,143 @@
+// Traffic's page on six stores: its speed and its controls at the highest rate, and its memory, a reload and Undo
+// after minutes of traffic.
+
+import type { Browser, Page } from 'playwright';
+import { assert } from '../../base/assert.ts';
+import { below, newRng } from '../../base/rng.ts';
+import { processorSeconds } from './bench-laptop.ts';
+import { heapsOf } from './bench-load.ts';
+import { inBrowser, PAGE_ADDRESS } from './bench-page.ts';
+import { percentile, timed, type Figure } from './figures.ts';
+
+const SECONDS = Number(process.env['LOOM_TRAFFIC_SECONDS'] ?? 30);
+const MINUTES = Number(process.env['LOOM_TRAFFIC_MINUTES'] ?? 10);
+const KEYS = (process.env['LOOM_TRAFFIC_KEYS'] ?? 'all,growing,one').split(',');
+const SPEED = process.env['LOOM_TRAFFIC_SPEED'] ?? '1s';
+
+const SCALE_OUT = ['split-at-leader r1 dan gus joe max sam', 'join s4', 'join s5', 'join s6'];
+const CONTROLS = '.traffic-controls';
+/** Clicks come at random, so that they meet the engine in every part of its work. */
+const CLICKS_APART_MS = 600;
+
+export const measureTrafficPage = (): Promise<Figure[]> =>
+  inBrowser(async (browser) => {
+    assert(
+      SECONDS >= 0 && MINUTES >= 0,
+      'LOOM_TRAFFIC_SECONDS and LOOM_TRAFFIC_MINUTES are numbers',
+    );
+    const figures = SECONDS > 0 ? await atTopRate(browser) : [];
+    if (MINUTES > 0) for (const keys of KEYS) figures.push(...(await afterMinutes(browser, keys)));
+    return figures;
+  });
+
+async function run(page: Page, ...lines: string[]): Promise<void> {
+  for (const line of lines) {
+    const answer = await page.evaluate((it) => window.lab.run(it), line);
+    if (!answer.ok) throw new Error(`${line}: ${answer.reason}`);
+  }
+}
+
+const now = (page: Page): Promise<number> => page.evaluate(() => window.lab.now());
+
+async function scaledOut(browser: Browser, load: string): Promise<Page> {
+  const page = await browser.newPage({
+    viewport: { width: 1440, height: 800 },
+    serviceWorkers: 'block',
+  });
+  page.setDefaultTimeout(120_000);
+  await page.goto(`${PAGE_ADDRESS}?traffic&seed=7`);
+  await page.locator(CONTROLS).waitFor();
+  await run(page, 'stop', ...SCALE_OUT, `load traffic ${load}`, 'wait 25s', 'run');
+  await page.waitForTimeout(5000);
+  return page;
+}
+
+/** Lets this many virtual seconds pass. */
+async function watch(browser: Browser, page: Page, seconds: number): Promise<Figure[]> {
+  const session = await browser.newBrowserCDPSession();
+  const before = await processorSeconds(session);
+  const from = await now(page);
+  let passed = 0;
+  const { wall } = await timed(async () => {
+    for (let round = 1; passed < seconds * 1000; round++) {
+      await page.waitForTimeout(1000);
+      // Without a touch, Traffic would stop by itself.
+      if (round % 60 === 0) await page.keyboard.press('Shift');
+      assert(await page.evaluate(() => window.lab.status().playing), 'the traffic runs unbroken');
+      passed = (await now(page)) - from;
+    }
+  });
+  const cost = (1000 * ((await processorSeconds(session)) - before)) / passed;
+  return [
+    { name: 'speed', value: passed / wall, unit: 'virtual s/s' },
+    { name: 'cost', value: cost, unit: 'processor s per virtual s' },
+  ];
+}
+
+const named = (prefix: string, figures: readonly Figure[]): Figure[] =>
+  figures.map((figure) => ({ ...figure, name: `${prefix}: ${figure.name}` }));
+
+async function atTopRate(browser: Browser): Promise<Figure[]> {
+  const page = await scaledOut(browser, '200/s');
+  const figures = await watch(browser, page, SECONDS);
+  const controls = page.locator(CONTROLS);
+  const rng = newRng(7, 'clicks');
+  const times: number[] = [];
+  while (times.length < 3 * SECONDS) {
+    await controls.getByText(times.length % 2 === 0 ? 'reads' : 'writes', { exact: true }).hover();
+    const click = await controls.evaluateHandle(timeNextClick);
+    await page.mouse.down();
+    await page.waitForTimeout(below(rng, CLICKS_APART_MS));
+    await page.mouse.up();
+    times.push(await click.evaluate(({ ms }) => ms));
+  }
+  await page.close();
+  for (const p of [50, 95])
+    figures.push({ name: `a control answers, p${p}`, value: percentile(times, p), unit: 'ms' });
+  return named('200 a second', figures);
+}
+
+/** This runs in the page. A button looks pressed at once, but the controls are busy until the picture has the new load. */
+function timeNextClick(controls: Element): { readonly ms: Promise<number> } {
+  const time = async (): Promise<number> => {
+    const { timeStamp } = await new Promise<Event>((clicked) =>
+      controls.addEventListener('click', clicked, { once: true }),
+    );
+    await new Promise<void>((answered) => {
+      const observer = new MutationObserver(() => {
+        if (controls.ariaBusy === 'true') return;
+        observer.disconnect();
+        answered();
+      });
+      observer.observe(controls, { attributeFilter: ['aria-busy'] });
+    });
+    // The picture changes within a frame, so the next task comes after that frame's layout and paint.
+    await new Promise((painted) => setTimeout(painted));
+    return performance.now() - timeStamp;
+  };
+  return { ms: time() };
+}
+
+async function afterMinutes(browser: Browser, keys: string): Promise<Figure[]> {
+  const page = await scaledOut(browser, `100/s --keys ${keys}`);
+  await run(page, `speed ${SPEED}`);
+  const figures = await watch(browser, page, MINUTES * 60);
+  await run(page, 'speed 1s');
+  const heaps = await heapsOf(await browser.newBrowserCDPSession(), ['page', 'worker']);
+  figures.push({ name: 'all heaps', value: heaps, unit: 'MiB' });
+  const untilTimeRuns = async (name: string, work: () => Promise<unknown>): Promise<void> => {
+    const { wall } = await timed(async () => {
+      await work();
+      await run(page, 'wait 1ms');
+    });
+    figures.push({ name, value: wall / 1000, unit: 's' });
+  };
+  await untilTimeRuns('a reload', async () => {
+    await page.reload();
+    await page.locator(CONTROLS).waitFor();
+  });
+  await run(page, 'wait 10s', 'kill s2', 'wait 5s');
+  await untilTimeRuns('undoing a kill', () => run(page, 'undo'));
+  await page.close();
+  return named(`${MINUTES} minutes at 100 a second, ${keys}`, figures);
+}
