@@ -5,10 +5,12 @@
 
 import { expect, test, type Page } from './support/test.ts';
 import { between, newRng, type Rng } from '../src/base/rng.ts';
+import type { Recording } from '../src/sim/recording.ts';
 import { runSwarmOnce } from '../src/storm/mixed/mixed-storm.ts';
 import { isWholeMatrix } from '../src/testing/harness/whole-matrix.ts';
-import { openLoom, skipPainting, SMALL_WINDOW } from './support/live-page.ts';
+import { openLoom, reload, run, skipPainting, SMALL_WINDOW } from './support/live-page.ts';
 import {
+  busyRecording,
   countOf,
   eventfulRecording,
   growingRecording,
@@ -102,6 +104,32 @@ for (let seed = 1; seed <= countOf('LOOM_SEEDS', 1); seed++)
         if (query !== '') expect(own).toEqual(host === 'workers' ? up : []);
       }
     });
+
+test('full queues give Node’s hash in every host, in the past and after a reload', async ({
+  page,
+}) => {
+  const recorded = await busyRecording(1);
+  expect(JSON.stringify((await inNode(recorded.recording)).records)).toContain('ServerIsBusy');
+  const expectNodesHash = async (): Promise<void> => {
+    await page.evaluate(() => window.lab.stop());
+    const recording = JSON.parse(await page.evaluate(() => window.lab.export())) as Recording;
+    expect(recording.commands[0]).toMatchObject({ command: { type: 'load' } });
+    expect(await page.evaluate(() => window.lab.hash())).toBe((await inNode(recording)).hash);
+  };
+  for (const { query, is } of HOSTS) {
+    await openLoom(page, query);
+    await skipPainting(page);
+    expect(await followed(page, recorded, newRng(1, 'paces')), query).toBe(recorded.hash);
+    for (const line of ['back to 3100ms', 'wait 100ms']) await run(page, line);
+    await expectNodesHash();
+    expect(await page.evaluate(async () => (await window.lab.state()).traffic.queues)).not.toEqual(
+      {},
+    );
+    if (is.includes('memory')) continue;
+    await reload(page);
+    await expectNodesHash();
+  }
+});
 
 const MERGED = 'raftstore/region-merged';
 const FAILED_OVER = 'pd/lease-awaited';

@@ -59,7 +59,7 @@ const LEFT_OUT: Record<string, readonly string[]> = {
     'picks tasks',
   ],
   hosting: ['gets ready', 'slow files', 'every error', 'next service worker'],
-  hosts: ['mixed storm', 'members, leaders', 'a store joins'],
+  hosts: ['mixed storm', 'full queues', 'members, leaders', 'a store joins'],
   keys: ['in free play'],
   'language-sweep': [
     'menus and dialogs',

@@ -53,12 +53,33 @@ export async function growingRecording(seed: number): Promise<Recorded> {
     [3000, { type: 'kill', node: 's5' }],
     [500, { type: 'restart', node: 's5' }],
   ];
+  return played(conductor, script);
+}
+
+/** Gives each command after its pause, and runs three more seconds. */
+async function played(conductor: Conductor, script: [ms: number, Command][]): Promise<Recorded> {
   for (const [after, command] of script) {
     await conductor.advance(conductor.now + after * 1000);
     await conductor.give(command);
   }
   await conductor.advance(conductor.now + 3_000_000);
   return { recording: conductor.recording(), hash: conductor.hash() };
+}
+
+/** Traffic overfills the queues, and a store loses its own in a kill. At the end, requests still wait. */
+export async function busyRecording(seed: number): Promise<Recorded> {
+  const settings = { 'cpu.request-time': 20, 'cpu.queue-limit': 8 };
+  const conductor = await Conductor.start({
+    seed,
+    cluster: { ...cluster, settings },
+    hosts: memoryHosts(),
+  });
+  const load = { kind: 'traffic', rate: 200, duration: null, reads: 50, path: 'any' } as const;
+  return played(conductor, [
+    [3000, { type: 'load', client: 'c1', load }],
+    [1000, { type: 'kill', node: 's2' }],
+    [300, { type: 'restart', node: 's2' }],
+  ]);
 }
 
 function troubles(rng: Rng): Command[][] {

@@ -41,6 +41,7 @@ export type EngineState = Pick<
   | 'host'
   | 'notices'
   | 'linking'
+  | 'filling'
   | 'violations'
   | 'edition'
   | 'histories'
@@ -58,6 +59,7 @@ export const STARTING: EngineState = {
   host: 'workers',
   notices: [],
   linking: null,
+  filling: null,
   violations: [],
   edition: NEWEST_EDITION,
   histories: [],

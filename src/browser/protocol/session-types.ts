@@ -174,6 +174,8 @@ export interface SessionState {
   readonly notices: readonly Notice[];
   /** The recording is run again in memory for a link to a past moment. */
   readonly linking: Linking | null;
+  /** Time waits while a history gets large disks. These count their rows. */
+  readonly filling: { readonly done: number; readonly of: number } | null;
   /** Promises of the database that are broken in this history, oldest first; time has stopped at each. */
   readonly violations: readonly Objection[];
   /** The edition of the engine that this history began with. */

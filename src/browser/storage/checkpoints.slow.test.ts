@@ -101,6 +101,28 @@ test('a reload runs only what came after a checkpoint, and everybody knows the s
   }
 });
 
+test('checkpoints with full queues match the disks, and no later work changes a savepoint', async () => {
+  const busy = { ...entry, id: 'busy', settings: { 'cpu.request-time': 20, 'cpu.queue-limit': 8 } };
+  const home: Home = { entry: busy, session: await SessionDb.open(busy.id) };
+  for (const isNew of [true, false, false]) {
+    const { room, news } = roomOf({ checkpointEvery: 1000 });
+    if (isNew) await room.run((around) => startNew(home, freshPlan(busy), around));
+    else await room.reopen(busy, home, { prepare: never, flip: never });
+    // A checkpoint that differed from the disks would be dropped for a replay from the start.
+    expect(news.findLast((each) => each.news === 'reset')?.begin === null).toBe(isNew);
+    const { lab, savepoints } = must(room.running, 'a cluster');
+    const point = savepoints.newest;
+    const before = structuredClone(point);
+    for (const line of ['wait 3s', 'load traffic 200/s --keys growing', 'wait 2s'])
+      expect(await runLine(lab, line)).toMatchObject({ ok: true });
+    expect(point).toEqual(before);
+    expect(lab.world.traffic.queues).not.toEqual({});
+    const whole = await replay(lab.conductor.recording(), { hosts: memoryHosts() });
+    expect(lab.hash()).toBe(whole.hash());
+    await room.end();
+  }
+});
+
 test('a person who skips the replay goes on from the disks at once', async () => {
   const long = { ...entry, id: 'skipped' };
   const home: Home = { entry: long, session: await SessionDb.open(long.id) };

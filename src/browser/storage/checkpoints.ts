@@ -38,7 +38,9 @@ export const CHECKPOINT_EVERY = 50_000;
  * time.
  */
 const OFTENER = 25;
-const SHARE = 0.03;
+const SHARE = 0.01;
+/** Whoever has just gone on from a checkpoint does not wait for an extra one. */
+const FIRST_AFTER_MS = 10_000;
 /** In the middle of a long wait they are so many times as far apart. Its end makes up for that. */
 const RARER = 4;
 /** If it is cheap, a reload starts this far back, so that the page has something to look back at. */
@@ -68,11 +70,12 @@ export class CheckpointSchedule {
   #last: number;
   readonly #timing: Timing;
   /** When the time that the last one took is a small share of the time since. */
-  #cheapAtMs = 0;
+  #cheapAtMs: number;
 
   constructor(timing: Timing) {
     this.#last = timing.last;
     this.#timing = timing;
+    this.#cheapAtMs = timing.last > 0 ? timing.wallMs() + FIRST_AFTER_MS : 0;
   }
 
   /** Calls `take` if one is due, and otherwise returns null. Call it between two windows. */

@@ -56,12 +56,14 @@ export interface DiskLogOptions {
 const AGAIN_MS = 500;
 
 export class DiskLog {
+  /** While a cluster starts, what its disks are known to hold. Reading a large one again would take seconds. */
+  readonly known = new Map<string, DiskImage>();
   readonly #entry: Home['entry'];
   readonly #options: DiskLogOptions;
   #database: Promise<IDBPDatabase> | null = null;
   /** The disks of nodes that run. */
   readonly #disks = new Map<string, IdbDisk>();
-  /** What those disks hold, with every write that is due. A disk gets its copy when a checkpoint first reads it. */
+  /** What those disks hold, with every write that is due. An unknown disk gets its copy when a checkpoint reads it. */
   readonly #copies = new Map<string, MemoryDisk>();
   /** The next group. */
   #filling: Writes = new Map();
@@ -83,8 +85,10 @@ export class DiskLog {
   /** The disk for the life of a node. Its writes go through the log. */
   attach(disk: IdbDisk): DiskBackend {
     this.#disks.set(disk.name, disk);
+    const known = this.known.get(disk.name);
+    if (known !== undefined) this.#copies.set(disk.name, new MemoryDisk(known));
     return {
-      load: () => disk.load(),
+      load: () => this.#copies.get(disk.name)?.load() ?? disk.load(),
       commit: (ops) => {
         addTo(this.#filling, disk.name, ops);
         this.#copies.get(disk.name)?.commit(ops);

@@ -24,6 +24,7 @@ import { DiskLog, LogRefused } from '../storage/disk-log.ts';
 import { browserHosts, type BrowserHosts, type NodeThread } from '../hosts/hosts.ts';
 import { diskName, eraOf, fillDisk } from '../storage/idb-disk.ts';
 import type { Locks } from '../storage/locks.ts';
+import { disksByName, fillDisks, type NamedDisks, type OnFilling } from '../storage/fill-disks.ts';
 import { HostPlacement } from '../hosts/host-placement.ts';
 import type { Savepoints } from './savepoints.ts';
 import { WriteAhead } from '../storage/write-ahead.ts';
@@ -53,6 +54,7 @@ export interface Surroundings {
   readonly savepoints: Savepoints;
   /** A recording is being run again: `done` of `of`. */
   readonly onProgress: (whose: 'own' | 'opened', done: Micros, of: Micros) => Promise<void>;
+  readonly onFilling?: OnFilling;
   readonly onDeath: (node: NodeId, reason: string, storageFull: boolean) => void;
   readonly onNotStored: (reason: string) => void;
   readonly onBehind: (isBehind: boolean) => void;
@@ -185,6 +187,10 @@ export function live(
     commands.length = done.length;
     again = false;
   };
+  /** The databases hold these images, because they were just written or compared. */
+  const knowDisks = (disks: NamedDisks): void => {
+    for (const [name, image] of disks) log.known.set(name, image);
+  };
   const stop = async (): Promise<void> => {
     try {
       await hosts.stop();
@@ -195,6 +201,7 @@ export function live(
   const start = async (conductor: Conductor): Promise<LiveCluster> => {
     opening = false;
     running = conductor;
+    log.known.clear();
     for (const [node, life] of conductor.generations())
       await watch.addIfThere(diskName(entry.id, entry.generation, node, life));
     return {
@@ -210,7 +217,7 @@ export function live(
       stop,
     };
   };
-  return { hosts, options, goOn, start, stop };
+  return { hosts, options, goOn, knowDisks, start, stop };
 }
 
 /** Runs one way of starting. If it fails, ends the nodes that it has already started. */
@@ -370,19 +377,13 @@ export async function storeAndGoOn(
 ): Promise<LiveCluster> {
   const plan = planOf(conductor.recording());
   const commands = [...conductor.commands];
-  const { id, generation } = home.entry;
   await storeRecording(home, conductor, surroundings.build);
-  const lives = new Map(conductor.generations());
-  const filled = await Promise.allSettled(
-    memory
-      .images()
-      .map(([node, image]) => fillDisk(diskName(id, generation, node, lives.get(node)), image)),
-  );
-  // Every database is closed by now, so that a failed start can delete them.
-  for (const disk of filled) if (disk.status === 'rejected') throw disk.reason;
+  const disks = disksByName(home, conductor, memory.images());
+  await fillDisks(disks, surroundings.onFilling);
   const saved = await conductor.save();
   const parts = live(home, surroundings, commands);
   parts.goOn(commands);
+  parts.knowDisks(disks);
   return starting(parts, () =>
     Conductor.load({ ...plan, ...parts.options, hosts: parts.hosts }, saved, commands),
   );

@@ -274,6 +274,7 @@ export class RunningCluster {
       },
       checkpointEvery,
       onProgress: (whose, done, of) => progress(done, of, whose),
+      onFilling: (filling) => this.set({ filling }),
       onDeath: (node, reason, storageFull) => this.#died(node, reason, storageFull),
       onNotStored: (reason) => this.notice({ kind: 'recording-not-stored', reason }),
       onBehind: (isBehindOnStoring) => {

@@ -6,6 +6,7 @@ import type { Conductor } from '../../sim/conductor.ts';
 import type { MemoryHosts } from '../../sim/memory-hosts.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { Checkpoint, JournalReaders } from '../storage/checkpoints.ts';
+import { countRows } from '../storage/fill-disks.ts';
 
 export interface Savepoint extends Omit<Checkpoint, 'engine'> {
   readonly at: Micros;
@@ -13,11 +14,8 @@ export interface Savepoint extends Omit<Checkpoint, 'engine'> {
 
 /** Past either limit, savepoints move farther apart. Disk rows stand for the size of a savepoint. */
 const MOST = 48;
-const ROWS_MAX = 400_000;
+const ROWS_MAX = 1_000_000;
 const NEAR = 4;
-
-const rowsOf = ({ disks }: Savepoint): number =>
-  disks.flatMap(([, image]) => Object.values(image)).reduce((sum, rows) => sum + rows.length, 0);
 
 export class Savepoints {
   /** Oldest first. Nothing in them is ever changed, so histories can share them. */
@@ -51,14 +49,17 @@ export class Savepoints {
     if (records <= (this.newest?.records ?? -1)) return;
     points.push({ at, records, commands, disks, conductor: clonePlain(conductor), followers });
     const isFull = (): boolean =>
-      points.length > MOST || points.reduce((sum, point) => sum + rowsOf(point), 0) > ROWS_MAX;
+      points.length > MOST || countRows(points.flatMap((point) => point.disks)) > ROWS_MAX;
     while (points.length > 2 && isFull()) points.splice(this.#leastNeeded(), 1);
   }
 
-  /** The savepoint whose neighbors are closest to each other. The first and the last stay. */
+  /** The savepoint whose neighbors are closest, for its age: most visits are to the recent past. The first and the last stay. */
   #leastNeeded(): number {
     const records = this.#points.map((point) => point.records);
-    const gaps = records.slice(2).map((after, i) => after - (records[i] ?? 0));
+    const newest = records.at(-1)!;
+    const gaps = records
+      .slice(0, -2)
+      .map((before, i) => (records[i + 2]! - before) / Math.sqrt(newest - before));
     return gaps.indexOf(Math.min(...gaps)) + 1;
   }
 

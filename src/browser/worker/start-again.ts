@@ -13,8 +13,9 @@ import type { Micros } from '../../tikv/ids.ts';
 import type { Checkpoint, JournalReaders } from '../storage/checkpoints.ts';
 import type { Home } from '../storage/cluster-list.ts';
 import { cutPoint, findDisks, type FoundDisk } from '../storage/disks.ts';
+import { disksByName } from '../storage/fill-disks.ts';
 import type { Locks } from '../storage/locks.ts';
-import { mendDisks, storesToSpare } from '../storage/lost-disks.ts';
+import { lostAmong, mendDisks, storesToSpare } from '../storage/lost-disks.ts';
 import type { StoredSession } from '../storage/session-db.ts';
 import { live, savingFrom, starting, type LiveCluster, type Surroundings } from './live-cluster.ts';
 
@@ -53,7 +54,7 @@ export async function startAgain(
   const memory = memoryHosts({ images: checkpoint?.disks ?? recording.base ?? [] });
   if (checkpoint === null && recording.base !== undefined) surroundings.onBase(recording.base);
   return starting(parts, async () => {
-    let saving: ReturnType<typeof savingFrom> | null = savingFrom(memory, surroundings);
+    let saving: ReturnType<typeof savingFrom> | null = null;
     const betweenWindows = (conductor: Conductor) =>
       (saving ?? parts.options.betweenWindows)(conductor);
     const options = { ...recording, ...parts.options, hosts: memory, betweenWindows };
@@ -61,16 +62,20 @@ export async function startAgain(
       ? Conductor.start(options)
       : resume(checkpoint, { recording, options, followers: surroundings.followers }));
     const from = conductor.now;
+    if (checkpoint !== null) surroundings.savepoints.add(from, checkpoint);
+    saving = savingFrom(memory, surroundings);
     const onProgress = (done: { at: Micros }): Promise<void> =>
       surroundings.onProgress('own', Math.min(done.at, at) - from, at - from);
     await replayOn(conductor, recording, { until, onProgress });
     saving = null;
     conductor.moveTo(at);
     parts.goOn(conductor.recording().commands);
-    const destroyed = storesToSpare(disks, memory.images());
+    const destroyed = lostAmong(disks).length > 0 ? storesToSpare(disks, memory.images()) : [];
     for (const node of destroyed) await conductor.give({ type: 'destroy', node });
     const swap = async (): Promise<Hosts> => {
-      const restored = await mendDisks(disks, memory.images(), checkpoint === null);
+      const images = memory.images();
+      const restored = await mendDisks(disks, images, checkpoint === null);
+      parts.knowDisks(disksByName(home, conductor, images));
       surroundings.onMended({ destroyed, restored });
       return parts.hosts;
     };

@@ -1,4 +1,4 @@
-// Traffic's page on six stores: its speed and its controls at the highest rate, and its memory, a reload and Undo
+// Traffic's page on six stores: its speed and its controls at the highest rate, and its memory, a reload and going back
 // after minutes of traffic.
 
 import type { Browser, Page } from 'playwright';
@@ -136,8 +136,9 @@ async function afterMinutes(browser: Browser, keys: string): Promise<Figure[]> {
     await page.reload();
     await page.locator(CONTROLS).waitFor();
   });
-  await run(page, 'wait 10s', 'kill s2', 'wait 5s');
-  await untilTimeRuns('undoing a kill', () => run(page, 'undo'));
+  await run(page, 'wait 20s');
+  const past = Math.round(await now(page)) - 10_000;
+  await untilTimeRuns('going back ten seconds', () => run(page, `back to ${past}ms`));
   await page.close();
   return named(`${MINUTES} minutes at 100 a second, ${keys}`, figures);
 }

@@ -68,7 +68,7 @@ const USAGE = `npm run bench [-- PART …] [--rounds N] [--json FILE]
   load       the speed of a page that draws a steady load, in the same turns
   memory     the heaps of a page and its workers during half a virtual hour of load, in the same turns
   traffic    Traffic on six stores, once: speed and controls at 200 a second for LOOM_TRAFFIC_SECONDS (30); then memory, a reload
-             and Undo after LOOM_TRAFFIC_MINUTES (10) at LOOM_TRAFFIC_SPEED (1s), for each of LOOM_TRAFFIC_KEYS (all,growing,one)
+             and going back after LOOM_TRAFFIC_MINUTES (10) at LOOM_TRAFFIC_SPEED (1s), for each of LOOM_TRAFFIC_KEYS (all,growing,one)
   reload     a reload after a busy virtual hour, and after an idle day
   weave      one frame of the page with 300 Regions and 2,000 messages, without and with 50 transactions
   figures    how fast each lesson's figure follows a drag of its handle; once

@@ -105,7 +105,7 @@ function PowerCut(): null {
 
 function Replays() {
   const session = useSession();
-  const { phase, linking } = useSessionState();
+  const { phase, linking, filling } = useSessionState();
   const waiting = { icon: 'slow', tone: 'replication', cannotClose: true } as const;
   const skip: NoticeButton = {
     label: t('Skip the history'),
@@ -123,6 +123,14 @@ function Replays() {
           text={t('Replaying the history.')}
           progress={{ ...phase, label: t('Replayed') }}
           buttons={[phase.whose === 'own' ? skip : { label: t('Cancel'), run: skip.run }]}
+        />
+      )}
+      {filling !== null && (
+        <Lasting
+          topic="filling"
+          {...waiting}
+          text={t('Writing this history’s disks.')}
+          progress={{ ...filling, label: t('Rows written') }}
         />
       )}
       {linking !== null && (

@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import type { Conductor } from '../../sim/conductor.ts';
+import { HostPlacement, type HostPlacementOptions } from './host-placement.ts';
+
+test('nodes stay together for as long as a heavy load runs, and a short frame starts no group', async () => {
+  let ms = 0;
+  let isHeavy = false;
+  let groups = 0;
+  const hosts = { log: null, prepare: () => Promise.resolve() };
+  const placement = new HostPlacement({
+    hosts,
+    log: { writing: null, settle: () => void groups++ },
+    mayGather: true,
+    mayPart: true,
+    isHeavy: () => isHeavy,
+    wallMs: () => ms,
+  } as unknown as HostPlacementOptions);
+  const conductor = { nodes: new Map(), moveNodes: () => Promise.resolve() };
+  for (isHeavy of [false, true, false]) {
+    for (let frame = 0; frame < 30; frame++) {
+      ms += 160;
+      placement.moves(true);
+      await placement.note(conductor as unknown as Conductor);
+      placement.moves(false);
+    }
+    expect(hosts.log !== null).toBe(isHeavy);
+  }
+  expect(groups).toBe(0);
+});
