@@ -40,6 +40,7 @@ for (const [device, viewport] of [
     await expect(button(page, /^Take the course/)).toBeInViewport({ ratio: 1 });
     await expect(button(page, /^ann,/)).toHaveCount(3);
     await expect(button(page, /^zoe, 130/)).toHaveCount(2, SLOW);
+    await expect(button(page, 'See it under traffic')).toBeInViewport({ ratio: 1 });
     await button(page, 'Play on by yourself').click();
     await expect(button(page, 'Two at once')).toBeInViewport({ ratio: 1 });
   });

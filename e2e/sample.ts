@@ -117,6 +117,7 @@ const LEFT_OUT: Record<string, readonly string[]> = {
   tabs: ['the bank fits', 'each store a lesson', 'a second tab'],
   teach: ['is handed in', 'a class link', 'a copy of', 'all mistakes'],
   time: ['keys move', 'is a bar'],
+  traffic: ['in every take'],
   'what-if': ['a history’s picture'],
   why: ['an open operation', 'every way of closing', 'a lesson’s kill', 'safe-ts'],
   'write-rule': [

@@ -1,11 +1,21 @@
 // Traffic with real workers and disks: the way in and back, and the clicks that lead from a calm cluster to a hot Region.
 
-import { byPalette, fromClusterMenu, noticeBar, showView, story } from './support/bench.ts';
+import type { Locator } from 'playwright/test';
+import {
+  byPalette,
+  fromClusterMenu,
+  noticeBar,
+  showView,
+  sidePanel,
+  story,
+} from './support/bench.ts';
 import { openLoom, openStopped, reload, run } from './support/live-page.ts';
+import { axeFindings } from './support/screen-page.ts';
 import { settled } from './support/settled.ts';
+import { faultsAtEverySize, SIZES } from './support/sweep.ts';
 import { expect, test, type Page } from './support/test.ts';
 
-test.use({ viewport: { width: 1366, height: 660 } });
+test.use({ viewport: SIZES[1] });
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const action = (page: Page, name: string) =>
@@ -81,3 +91,68 @@ test('Traffic and your own cluster each keep their state and speed, on every way
     await expectCluster(page, 'From a link', REAL);
   });
 });
+
+test('four clicks show how a cluster scales and fails to, and the other tools work there', async ({
+  page,
+}) => {
+  const headline = sidePanel(page).getByRole('heading').first();
+  const click = async (target: Locator, seconds: number): Promise<void> => {
+    await target.click();
+    await settled(page);
+    await run(page, `wait ${seconds}s`);
+    await settled(page);
+  };
+  const status = () => page.evaluate(() => window.lab.status());
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await openStopped(page, '?traffic');
+  expect(await status()).toMatchObject({ ...REAL, otherClusters: 0 });
+  await shot(page, 'start');
+  await run(page, 'wait 7s');
+  await expect(headline).toHaveText('The cluster keeps up.');
+  await click(button(page, 'More traffic'), 8);
+  await expect(headline).toHaveText('One leader cannot keep up.');
+  expect.soft(await axeFindings(page)).toEqual([]);
+  await shot(page, 'full');
+  // The sweep ends on a phone, which must show the next step too.
+  expect.soft(await faultsAtEverySize(page)).toEqual([]);
+  await shot(page, 'phone');
+  await page.setViewportSize({ width: 375, height: 664 });
+  await page.emulateMedia({ colorScheme: 'dark' });
+  await shot(page, 'small');
+  await click(button(page, 'Split the data'), 15);
+  await page.setViewportSize(SIZES[1]);
+  await expect(headline).toHaveText('Every store copies every write.');
+  await click(button(page, 'Add three stores'), 30);
+  await expect(headline).toHaveText('Six stores share the work.');
+  expect.soft(await faultsAtEverySize(page)).toEqual([]);
+  await page.setViewportSize(SIZES[1]);
+  await click(button(page, 'Try growing keys'), 8);
+  await expect(headline).toHaveText('Every new key lands in the last Region.');
+  await expect(button(page, 'growing keys')).toHaveAttribute('aria-pressed', 'true');
+
+  await click(button(page, 'all keys'), 3);
+  await click(action(page, 'Kill a leader'), 1);
+  await expect(headline).toHaveText(/^S\d is down/);
+  await click(story(page).getByRole('button', { name: /^Undo/ }), 1);
+  await expect(story(page)).not.toContainText('You killed');
+  for (const name of ['Write a key', 'Split a Region', 'Move money', 'Two at once']) {
+    await click(action(page, name), 3);
+    await expect.soft(page.getByText(/^Not possible/), name).toHaveCount(0);
+  }
+  await shot(page, 'actions');
+  expect(await page.evaluate(() => window.lab.export())).not.toContain('"convert"');
+  expect(await status()).toMatchObject({ ...REAL, violations: [] });
+  await button(page, 'Course').click();
+  await settled(page);
+  await page.goBack();
+  await button(page, 'Present').click();
+  await expect(page.locator('.present .traffic-card')).toBeVisible();
+  await shot(page, 'present');
+  await page.keyboard.press('Escape');
+  await button(page, 'Loom').click();
+  await expect(page.getByRole('button', { name: /^Kill the leader/ })).toBeVisible();
+});
+const shot = async (page, n) => {
+  await settled(page);
+  await page.screenshot({ path: `/tmp/wt/shots/entry-${n}.png` });
+};

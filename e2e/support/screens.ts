@@ -9,7 +9,7 @@ import { FIGURE_NAMES } from '../../src/projections/pictures/views/names.ts';
 import { openBench, SLOW_WRITE, splits } from './bench-runs.ts';
 import { fromPanels, menuEntry, nodeOf } from './bench.ts';
 import { settled } from './settled.ts';
-import { fileOf, openStopped } from './live-page.ts';
+import { fileOf, openStopped, run } from './live-page.ts';
 
 export interface Reader {
   readonly page: Page;
@@ -308,6 +308,20 @@ const OVERLAYS: readonly State[] = [
   dialog('Help', click('Help')),
 ];
 
+const afterLines = (name: string, ...lines: string[]): State => ({
+  name,
+  async open({ page }) {
+    for (const line of lines) await run(page, line);
+  },
+  shows: STAGE,
+});
+
+const TRAFFIC: readonly State[] = [
+  { name: 'the start', open: load('traffic'), shows: STAGE },
+  afterLines('a full leader', 'load traffic 100/s', 'wait 7s'),
+  afterLines('reads of six Regions', 'try divide', 'load traffic 100/s --reads 100', 'wait 7s'),
+];
+
 export const SCREENS: readonly Screen[] = [
   { name: 'the first screen', states: FIRST_SCREEN },
   { name: 'the road', states: ROAD },
@@ -319,4 +333,5 @@ export const SCREENS: readonly Screen[] = [
   { name: 'the workbench’s panels', states: PANELS },
   { name: 'the workbench’s views', states: VIEWS },
   { name: 'the workbench’s menus and dialogs', states: OVERLAYS },
+  { name: 'Traffic', states: TRAFFIC },
 ];

@@ -49,7 +49,7 @@ const TWO_REGIONS = [...ACCOUNTS, 'try split', SETTLE];
 const TRANSFER = 'move 30 ann zoe';
 const LOCKED = [TRANSFER, 'wait until {locks().length == 2}'];
 
-export const MOMENTS: Readonly<Record<ViewName | 'bank', Moment>> = {
+export const MOMENTS: Readonly<Record<ViewName | 'bank' | 'traffic', Moment>> = {
   logs: inLesson('figure-8', 6),
   election: inLesson('elect', 7),
   majority: inLesson('four-stores', 6),
@@ -64,6 +64,11 @@ export const MOMENTS: Readonly<Record<ViewName | 'bank', Moment>> = {
     await demo.view('bank', 'ann', 'zoe');
     await demo.see('locks().length == 1');
     return stage;
+  },
+  traffic: async (demo) => {
+    await demo.open('?traffic&present=0', EXACT);
+    for (const line of ['wait 7s', 'load traffic 100/s', 'wait 8s']) await demo.run(line);
+    return demo.loom.locator('.stage');
   },
   inside: onBench('region', [...ACCOUNTS, ...LOCKED], 'inside s3'),
   map: inLesson('one-map', 6),

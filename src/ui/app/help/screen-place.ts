@@ -40,6 +40,7 @@ export function placeFor({ route, view, scene, isWhyOpen, isPlayground }: Shown)
     case 'first':
       return 'getting-started.md#tikv-in-five-clicks';
     case 'bench':
+      if (route.traffic && route.view === undefined) return 'traffic.md';
       return viewPlace(isPlayground ? (view ?? 'calls') : view);
     case 'watch':
       return viewPlace(view);
