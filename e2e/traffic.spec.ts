@@ -106,19 +106,14 @@ test('four clicks show how a cluster scales and fails to, and the other tools wo
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openStopped(page, '?traffic');
   expect(await status()).toMatchObject({ ...REAL, otherClusters: 0 });
-  await shot(page, 'start');
+  await expect(story(page)).toContainText('You started the traffic');
   await run(page, 'wait 7s');
   await expect(headline).toHaveText('The cluster keeps up.');
   await click(button(page, 'More traffic'), 8);
   await expect(headline).toHaveText('One leader cannot keep up.');
   expect.soft(await axeFindings(page)).toEqual([]);
-  await shot(page, 'full');
   // The sweep ends on a phone, which must show the next step too.
   expect.soft(await faultsAtEverySize(page)).toEqual([]);
-  await shot(page, 'phone');
-  await page.setViewportSize({ width: 375, height: 664 });
-  await page.emulateMedia({ colorScheme: 'dark' });
-  await shot(page, 'small');
   await click(button(page, 'Split the data'), 15);
   await page.setViewportSize(SIZES[1]);
   await expect(headline).toHaveText('Every store copies every write.');
@@ -139,7 +134,6 @@ test('four clicks show how a cluster scales and fails to, and the other tools wo
     await click(action(page, name), 3);
     await expect.soft(page.getByText(/^Not possible/), name).toHaveCount(0);
   }
-  await shot(page, 'actions');
   expect(await page.evaluate(() => window.lab.export())).not.toContain('"convert"');
   expect(await status()).toMatchObject({ ...REAL, violations: [] });
   await button(page, 'Course').click();
@@ -147,12 +141,7 @@ test('four clicks show how a cluster scales and fails to, and the other tools wo
   await page.goBack();
   await button(page, 'Present').click();
   await expect(page.locator('.present .traffic-card')).toBeVisible();
-  await shot(page, 'present');
   await page.keyboard.press('Escape');
   await button(page, 'Loom').click();
   await expect(page.getByRole('button', { name: /^Kill the leader/ })).toBeVisible();
 });
-const shot = async (page, n) => {
-  await settled(page);
-  await page.screenshot({ path: `/tmp/wt/shots/entry-${n}.png` });
-};

@@ -17,6 +17,10 @@ export async function firstTraffic(plan: Plan): Promise<Recording> {
   const conductor = await filledBy(plan, puts, 'setup');
   // Traffic is counted by whole seconds, and the first count should not be of half a second.
   await conductor.advance(Math.ceil(conductor.now / SECOND) * SECOND);
-  await conductor.give({ type: 'load', client: 'c1', load: FIRST_TRAFFIC });
+  const start = { type: 'load', client: 'c1', load: FIRST_TRAFFIC } as const;
+  // The clients' card needs a load to show, even after the visitor has undone the start.
+  for (const command of [start, { type: 'load-stop', client: 'c1' } as const])
+    await conductor.give(command, { mark: { role: 'setup', isOpening: true } });
+  await conductor.give(start);
   return conductor.recording();
 }

@@ -41,6 +41,8 @@ test.each([null, 'blocked'])('both clusters outlast every visit (memory: %s)', a
   expect(await names(page)).toEqual(['Cluster 1', 'Traffic']);
   await call.startOver();
   expect(await call.hash()).toBe(start);
+  await call['histories.undo']();
+  expect((await call.state()).traffic.lastLoad).toMatchObject({ load: { rate: 30 } });
   expect(await call.import(await call.export(), 'end')).toEqual({ ok: true });
 });
 

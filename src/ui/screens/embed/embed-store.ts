@@ -11,6 +11,7 @@ import { stopOrStart } from '../../actions/stop-start.ts';
 import { pageSearch, routeNow } from '../../navigation/navigate.ts';
 import { startFrames } from '../../state/cluster/frame-loop.ts';
 import type { Live } from '../../state/cluster/live.ts';
+import { keepClock } from '../../state/view/page-memory.ts';
 import { WorldSource } from '../../state/cluster/world-source.ts';
 import { stepsAt } from '../../state/lesson/scene-places.ts';
 import { setScene, type SceneState } from '../../state/lesson/scene-store.ts';
@@ -52,6 +53,7 @@ async function openCluster(link: string): Promise<void> {
   query.set('storage', 'memory');
   query.delete('playground');
   const { session, showLab, end } = await openSession(`?${query}`, link, { filled: true });
+  keepClock(session);
   const source = new WorldSource(session);
   const stopFrames = startFrames(session, source);
   endCluster();
