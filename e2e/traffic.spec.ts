@@ -56,7 +56,7 @@ test('Traffic and your own cluster each keep their state and speed, on every way
   await action(page, 'Traffic').click();
   await expectCluster(page, 'Cluster 1', OWN);
   expect(await recording()).toContain('mine');
-  await byPalette(page, 'Traffic');
+  await byPalette(page, 'Open Traffic');
   await expectCluster(page, 'Traffic', REAL);
   await showView(page, 'Keys');
   await reload(page);

@@ -45,7 +45,7 @@ export function trafficAction({ cluster, playground }: SessionState): Action {
   const isOpen = cluster?.isTraffic === true;
   return {
     id: 'traffic',
-    label: isOpen ? t('Leave Traffic') : t('Traffic'),
+    label: isOpen ? t('Leave Traffic') : t('Open Traffic'),
     hint: isOpen
       ? t('Returns to your own cluster. This one is kept.')
       : t('Opens a cluster under load, to see how it scales. Yours is kept.'),
