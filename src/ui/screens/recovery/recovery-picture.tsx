@@ -95,6 +95,7 @@ function Survivors({ model, isRecovered }: Omit<PictureProps, 'onShow'>): ReactN
   );
   return (
     <DetachedPicture
+      keepsTiles
       {...open}
       world={withLostDisks(keepWorld(source.world), disks)}
       at={at}

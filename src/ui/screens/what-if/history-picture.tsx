@@ -3,6 +3,7 @@
 import { useMemo, type ReactNode } from 'react';
 import { isPartial } from '../../../lab/what-if/data.ts';
 import { t } from '../../../language/translate.ts';
+import { showsTraffic } from '../../../projections/pictures/cluster/traffic/shown.ts';
 import { hasManyRegions } from '../../../projections/topics/cluster/questions.ts';
 import type { Card } from '../../../projections/pictures/cluster/cards.ts';
 import { capital } from '../../../projections/state/format.ts';
@@ -34,7 +35,10 @@ export function HistoryPicture(props: Props): ReactNode {
   const contrast = useMemo(() => contrastOf(world, beside), [world, beside]);
   const keys = useMemo(() => contrast.keys.map(({ bound }) => bound), [contrast]);
   const { look, words: state } = useMemo(() => stateOf(world), [world]);
+  const hasRates = showsTraffic(world);
   const tagsOf = (cards: readonly Card[]): Tags => {
+    // Under traffic nearly every key differs, and the tags would cover the queues.
+    if (hasRates) return chosen === null ? {} : { [chosen]: { look: 'chosen', words: null } };
     const tags: Record<string, Tag> = {};
     for (const [id, words] of differencesOf(contrast, cards))
       tags[id] = {
@@ -66,6 +70,7 @@ export function HistoryPicture(props: Props): ReactNode {
         isExcerpt={besideName === null && hasManyRegions(world)}
         regions={contrast.regions}
         tagsOf={tagsOf}
+        hasMessages={!hasRates}
         onNode={(node) => {
           onChoose(node);
           return true;

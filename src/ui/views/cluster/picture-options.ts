@@ -33,6 +33,8 @@ export interface PictureOptions {
   readonly placing?: Placing;
   /** The clients leave the corner above the rows' names to the picture's title. */
   readonly hasCorner?: boolean;
+  /** The picture is about keys, so no load replaces them with rates. */
+  readonly keepsTiles?: boolean;
   /** Under traffic, the clients' card has its controls. Without this, it only names the load. */
   readonly canSteer?: boolean;
   readonly hasMessages?: boolean;

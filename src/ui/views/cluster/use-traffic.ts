@@ -21,8 +21,8 @@ const loadParts = fetchLater(async () =>
 
 /** An opened Region, the bank, a program and a lesson's other topics keep their tiles under any load. */
 export function useTraffic(options: PictureOptions): TrafficParts | null {
-  const { region, topic, clients, favorsLeaders } = options;
-  const isFree = useModel(showsTraffic) && !clients && !favorsLeaders;
+  const { region, topic, clients, favorsLeaders, keepsTiles } = options;
+  const isFree = useModel(showsTraffic) && !clients && !favorsLeaders && !keepsTiles;
   const isWanted = region === null && (topic ? topic.name === 'load' : isFree);
   useLayoutEffect(() => void (isWanted && loadParts()), [isWanted]);
   return useParts(({ code }) => (isWanted ? code : null));
