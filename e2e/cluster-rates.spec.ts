@@ -29,7 +29,8 @@ test.beforeEach(async ({ page }) => {
 });
 
 test('each control of the clients’ card gives one line, also on a phone', async ({ page }) => {
-  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  const button = (name: string) =>
+    page.locator('.traffic-card, .traffic-sheet').getByRole('button', { name, exact: true });
   const click = (name: string) => linesOf(page, () => button(name).click());
   const slider = page.getByRole('slider', { name: 'Requests a second' });
   const byKeys = async (): Promise<void> => {

@@ -10,7 +10,7 @@ import { Icon } from '../../../components/icon.tsx';
 import type { Box, Point } from '../../../drawing/geometry.ts';
 import { useScene, type SceneState } from '../../../state/lesson/scene-store.ts';
 import { around } from '../layout/glide.ts';
-import { boxIn, CAPTION, clamp, idOf } from '../layout/layout.ts';
+import { boxIn, CAPTION, idOf } from '../layout/layout.ts';
 import type { Drawn } from '../layout/lines.ts';
 import { pathOf } from '../layout/routes.ts';
 import { styleOf } from './place.ts';
@@ -93,7 +93,7 @@ export function RowBands({ overview, layout, remarks, pointedAt }: BandsProps): 
     const box = boxIn(layout.boxes, idOf.row(startKey));
     const kind = remarks[region]?.kind;
     const isTinted = kind === 'hot' || kind === 'cost';
-    const lift = clamp(0, (box.height - layout.plan.card.height) * 0.67, 8);
+    const lift = box.height <= layout.plan.card.height ? 0 : overview.traffic ? 4 : 8;
     return [
       (isTinted || pointedAt.includes(region)) && (
         <div
@@ -104,7 +104,7 @@ export function RowBands({ overview, layout, remarks, pointedAt }: BandsProps): 
             x: box.x - 8,
             y: box.y - lift,
             width: box.width + 16,
-            height: box.height - lift / 2,
+            height: box.height + (overview.traffic ? lift : -lift) / 2,
           })}
           data-tinted={isTinted || undefined}
           data-mark={kind === 'hot' ? 'heat' : undefined}

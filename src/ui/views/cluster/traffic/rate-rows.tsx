@@ -5,7 +5,7 @@ import { equalPlain } from '../../../../base/plain.ts';
 import { fitting, textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import { rowNames } from '../../../../projections/pictures/cluster/rows.ts';
-import { series } from '../../../../projections/state/format.ts';
+import { nodeName, series } from '../../../../projections/state/format.ts';
 import { showRegion } from '../../../actions/table/one-region-actions.ts';
 import { Icon } from '../../../components/icon.tsx';
 import { StoreCard } from '../../../drawing/store-card.tsx';
@@ -20,7 +20,7 @@ const TWO_LINES = 52;
 
 export const RateCard = memo(function RateCard(props: CardProps): ReactNode {
   const { card, box } = props;
-  const { role, notes, rates = [], received } = card;
+  const { role, notes, rates = [], received, snapshotFrom } = card;
   const isHigh = box.height >= TWO_LINES;
   const padding = box.width < 100 ? 3 : box.width < 112 ? 5 : 8;
   const inner = box.width - 2 * padding - 2;
@@ -30,11 +30,12 @@ export const RateCard = memo(function RateCard(props: CardProps): ReactNode {
     inner - (isHigh || words === '' ? 0 : textWidth(words, 14, true) + 4);
   // The color tells the role, so the rate keeps its room where only one of them fits.
   const last = shortest === '' ? role : '';
-  const head = fitting(
-    [[role, ...notes.slice(0, 1)].join(' · '), role, last],
-    14,
-    beside(shortest),
-  );
+  // A low row has no room for the words of the snapshot's arrow.
+  const news =
+    snapshotFrom && !isHigh
+      ? [t('Snapshot from {store}', { store: nodeName(snapshotFrom) }), t('snapshot')]
+      : notes.slice(0, 1).map((note) => `${role} · ${note}`);
+  const head = fitting([...news, role, last], 14, beside(shortest));
   const rate = fitting(isHigh ? rates : rates.slice(-2), size, beside(head));
   return (
     <StoreCard
@@ -76,7 +77,8 @@ export const RateRowName = memo(function RateRowName(props: RowNameProps): React
       <strong className="ellipsis" data-tone={box.height < 30 ? remark?.tone : undefined}>
         {fitting(names, 14, box.width - (isFixed ? 0 : 24))}
       </strong>
-      {box.height >= 30 && (remark ? <RemarkWords remark={remark} /> : id)}
+      {box.height >= (remark ? 48 : 30) && id}
+      {box.height >= 30 && remark && <RemarkWords remark={remark} />}
     </>
   );
   return (
