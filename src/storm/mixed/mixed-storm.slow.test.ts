@@ -12,8 +12,7 @@ test('every ingredient is drawn by some storms and left out by others', () => {
     (i % 4 === 0 ? staleReadMix : drawMix)(i + 1),
   );
   mixes.push(
-    trafficMix(1),
-    trafficMix(2),
+    ...[1, 2, 3, 4, 5].map(trafficMix),
     ...Object.values(SAFE_TS_MIXES).flatMap((mix) => mix?.() ?? []),
   );
   for (const name of INGREDIENT_NAMES) {
