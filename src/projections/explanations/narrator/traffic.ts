@@ -102,7 +102,7 @@ function election(world: World): Told | null {
 
 function news(world: World, at: Micros, last: Deed | undefined, usual: Told): Told | null {
   const since = Math.max(at - STILL_NEWS, last?.at ?? 0);
-  const split = world.timeline.splits.findLast((each) => 'byLoad' in each && each.at > since);
+  const split = world.timeline.splits.findLast((each) => each.byLoad && each.at > since);
   if (split !== undefined)
     return telling(
       'split',
