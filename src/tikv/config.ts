@@ -110,6 +110,7 @@ export const SETTINGS = {
   'pd.members': count([1, 3], [1, 5]),
   'pd.lease': ms([1000, 5000], [100, 3_600_000]),
   'pd.tso-update-physical-interval': ms([50, 50], [1, 10_000]),
+  'pd.min-region-size': bytes([128, 1048576], [1, 2 ** 30]),
   'pd.max-store-disconnect': ms([3000, 20000], [100, 3_600_000]),
   'pd.max-store-down-time': ms([15000, 1800000], [1000, 3_600_000]),
   'client.rpc-timeout': ms([2000, 60000], [100, 3_600_000]),

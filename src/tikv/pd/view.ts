@@ -22,9 +22,6 @@ import type { StoreLimits } from './store-limit.ts';
 import { isMember, type KnownStore, type StoreList } from './stores.ts';
 import { isUnheard } from './stuck-step.ts';
 
-/** An empty Region counts as so many bytes. (PD: 1 MiB of 256) */
-const SIZE_MIN = 128;
-
 export interface ViewParts {
   readonly now: Micros;
   readonly settings: Settings;
@@ -130,13 +127,15 @@ export class ClusterView {
   }
 
   sizeOf({ flow }: KnownRegion): number {
-    return Math.max(SIZE_MIN, flow.size);
+    return Math.max(this.settings['pd.min-region-size'], flow.size);
   }
 
   /** The average size of a Region, in bytes. */
   get averageSize(): number {
     const sum = this.all.reduce((total, known) => total + this.sizeOf(known), 0);
-    return this.all.length === 0 ? SIZE_MIN : Math.floor(sum / this.all.length);
+    return this.all.length === 0
+      ? this.settings['pd.min-region-size']
+      : Math.floor(sum / this.all.length);
   }
 
   regionsOn = (store: StoreId): readonly KnownRegion[] => this.#on(store).regions;

@@ -155,6 +155,10 @@ const DESCRIPTIONS: Readonly<Record<SettingName, () => string>> = {
     ),
   'pd.tso-update-physical-interval': () =>
     t('How often PD moves the physical part of its timestamps.'),
+  'pd.min-region-size': () =>
+    t(
+      'When PD balances the stores, a smaller Region counts as this large. (In TiKV’s PD, this is a constant.)',
+    ),
   'pd.max-store-disconnect': () =>
     t('After this time without a heartbeat, PD marks a store as disconnected.'),
   'pd.max-store-down-time': () =>

@@ -152,7 +152,7 @@ const REASONS: ByType<OperatorReason, string, [actor: Actor]> = {
     ),
   size: ({ from, fromSize, to, toSize }) =>
     t(
-      '{from} stores {fromSize, plural, one {# byte} other {# bytes}} and {to} stores {toSize, number}',
+      'the Regions on {from} count as {fromSize, plural, one {# byte} other {# bytes}} and those on {to} as {toSize, number}',
       {
         from: store(from),
         fromSize,

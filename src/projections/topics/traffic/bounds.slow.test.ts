@@ -41,6 +41,12 @@ describe.each(everyNth(10, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]))('seed %i', (seed) =
     expect(six.done / three.done).toBeLessThanOrEqual(1.1);
   });
 
+  test('after growing keys, six stores keep up with scattered keys again', async () => {
+    const lab = await busyCluster(seed, { stores: 6, regions: 6 });
+    await underTraffic(lab, '100/s --keys growing');
+    expect((await underTraffic(lab, '100/s')).done).toBeGreaterThan(97);
+  });
+
   test('more replicas cost writes', async () => {
     const shape = { stores: 5, regions: 18 };
     const three = await atBound(seed, shape, '', 125);

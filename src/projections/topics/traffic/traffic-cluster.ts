@@ -19,6 +19,8 @@ export const TRAFFIC_CLUSTER: ClusterConfig = {
     'raftstore.raft-log-gc-count-limit': 250,
     'server.snap-chunk-len': 4096,
     'server.snap-io-max-bytes-per-sec': 65_536,
+    // This is PD's real minimum. With Loom's, a few seconds of growing keys would outweigh all other Regions together.
+    'pd.min-region-size': 1_048_576,
     // A request at the end of a full queue is still answered in time.
     'client.rpc-timeout': 4000,
   },
