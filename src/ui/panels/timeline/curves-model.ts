@@ -13,7 +13,7 @@ export function curvesSpan({ traffic }: World, now: Micros, phone: boolean): Mic
   const longest = (phone ? 2 : 3) * MINUTE;
   const first = traffic.seconds.find(({ second }) => second * SECOND >= now - longest);
   const began = first === undefined ? now : first.second * SECOND;
-  const spans = [1, 1.5, 2].map((minutes) => minutes * MINUTE);
+  const spans = [0.5, 1, 1.5, 2].map((minutes) => minutes * MINUTE);
   return spans.find((span) => timelineWindow(now, span).from <= began) ?? longest;
 }
 
