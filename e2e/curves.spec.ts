@@ -36,10 +36,10 @@ test('a second of the curves leads to its figures, its trace and the past', asyn
     await showView(page, 'Cluster');
   }
 
-  const { x = 0, y = 0 } = (await seconds.boundingBox()) ?? {};
+  const { x = 0, y = 0, width = 0 } = (await seconds.boundingBox()) ?? {};
   await seconds.hover();
   await page.mouse.down();
-  await page.mouse.move(x + 50, y + 20, { steps: 4 });
+  await page.mouse.move(x + width / 3, y + 20, { steps: 4 });
   await page.mouse.up();
   await settled(page);
   await expect(noticeBar(page)).toContainText('You are looking at the past');

@@ -83,7 +83,7 @@ export const Curves = memo(function Curves({
         <SecondPicker seconds={seconds} {...place} />
       ) : (
         <TimelineScrub model={model} layout={layout}>
-          {(drag) => <SecondPicker seconds={seconds} onDrag={drag} {...place} />}
+          <SecondPicker seconds={seconds} {...place} />
         </TimelineScrub>
       )}
       <Labels

@@ -1,6 +1,7 @@
 // Chooses one second of the curves, by pointer or by key. It shows that second's figures, and opens its slowest request.
 
 import {
+  useContext,
   useRef,
   useState,
   type KeyboardEvent,
@@ -18,13 +19,13 @@ import { closeNotice } from '../../platform/notices.ts';
 import { useLive, type Live } from '../../state/cluster/live.ts';
 import { showAnswer } from '../../state/selection/viewer-store.ts';
 import { stepInRow } from './step-in-row.ts';
+import { BeginScrub } from './timeline-scrub.tsx';
 import { px } from './timeline-layout.ts';
 import type { Place } from './timeline-model.ts';
 import { SECOND } from '../../../tikv/ids.ts';
 
 interface Props extends Place {
   readonly seconds: readonly TrafficSecond[];
-  readonly onDrag?: (event: PointerEvent) => void;
 }
 
 /** A press that moves this many pixels is a drag. */
@@ -53,8 +54,9 @@ function linesOf({ second, done, wanted, failed, median, p99 }: TrafficSecond): 
   return [counts, t('Median {median}, 99th percentile {tail}.', times)];
 }
 
-export function SecondPicker({ seconds, layout, rows, onDrag }: Props): ReactNode {
+export function SecondPicker({ seconds, layout, rows }: Props): ReactNode {
   const live = useLive();
+  const beginScrub = useContext(BeginScrub);
   const [chosen, choose] = useState<number | null>(null);
   const [isTouch, setTouch] = useState(false);
   const pressedAt = useRef<number | null>(null);
@@ -90,7 +92,7 @@ export function SecondPicker({ seconds, layout, rows, onDrag }: Props): ReactNod
     if (Math.abs(event.clientX - (pressedAt.current ?? event.clientX)) < DRAG_FROM) return;
     pressedAt.current = null;
     choose(null);
-    onDrag?.(event);
+    beginScrub?.(event);
   };
   const keyed = (event: KeyboardEvent): void => {
     const next = stepInRow(seconds, current, event.key);

@@ -2,6 +2,7 @@
 // edge the timeline moves on under the hand. A label beside the pointer names the instant.
 
 import {
+  createContext,
   useEffect,
   useRef,
   useState,
@@ -30,9 +31,11 @@ import { instantsOf, markAt, type TimelineModel } from './timeline-model.ts';
 export interface TimelineScrubProps {
   readonly model: TimelineModel;
   readonly layout: TimelineLayout;
-  /** A part that takes clicks for itself, and hands over a drag. */
-  readonly children?: (drag: (event: PointerEvent) => void) => ReactNode;
+  readonly children?: ReactNode;
 }
+
+/** A child that takes clicks for itself hands a drag over to this. */
+export const BeginScrub = createContext<((event: PointerEvent) => void) | null>(null);
 
 /** So near an edge the timeline moves on. */
 const EDGE = 24;
@@ -113,7 +116,7 @@ export function TimelineScrub({ model, layout, children }: TimelineScrubProps) {
       onPointerOut={() => setPointed(null)}
       onWheel={({ deltaY }) => zoomBy(deltaY < 0 ? 1 : -1, source.liveAt())}
     >
-      {children?.(press)}
+      <BeginScrub value={press}>{children}</BeginScrub>
       <Pointed at={pointed} model={model} layout={layout} />
       <Handle layout={layout} />
     </div>
