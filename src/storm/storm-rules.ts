@@ -73,6 +73,7 @@ const SHOWN_BY_SCRIPTS = [
   'client/commit-record-decides',
   'client/recheck-outcome',
   'client/bound-retries',
+  'client/leave-silent-leader',
   'raftstore/report-full-disk',
   'raftstore/merge-rollback-quorum',
   'raftstore/tombstone-keeps-id',

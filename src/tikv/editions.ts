@@ -54,6 +54,7 @@ const ADDED = {
     'client/recheck-outcome',
     'client/bound-retries',
     'raftstore/report-full-disk',
+    'client/leave-silent-leader',
   ],
 } as const satisfies Record<number, readonly `${string}/${string}`[]>;
 

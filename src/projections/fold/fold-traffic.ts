@@ -51,7 +51,13 @@ function ownReplicaCounts(world: World, store: NodeId, region: RegionId): Own<Re
 export function finishSeconds(world: Own<World>, at: Micros): void {
   // A history that goes on from earlier disks does not start at 0.
   if (world.records === 0) world.traffic = newTraffic(Math.floor(at / SECOND));
-  while (at >= (world.traffic.current.second + 1) * SECOND) finishSecond(world);
+  while (at >= (world.traffic.current.second + 1) * SECOND) {
+    finishSecond(world);
+    // Days can pass without a record while all nodes are down. Seconds that would not be kept are counted as one.
+    const kept = world.traffic.demand.rate > 0 ? SECONDS_KEPT : RECENT_KEPT;
+    const counts = ownCounts(world);
+    counts.second = Math.max(counts.second, Math.floor(at / SECOND) - kept - 1);
+  }
 }
 
 function finishSecond(world: Own<World>): void {

@@ -9,8 +9,7 @@ import { leaderOf, storesOf } from '../../projections/topics/cluster/questions.t
 import type { World } from '../../projections/state/world.ts';
 import { tilingOf, type Breach } from '../run/storm-run.ts';
 
-/** An empty Region counts as so many bytes, for PD. */
-const SIZE_MIN = 128;
+const SIZE_MIN = SETTINGS['pd.min-region-size'].teach;
 const LEADER_TOLERANCE = SETTINGS['schedule.leader-tolerance'].teach;
 
 /**

@@ -35,7 +35,7 @@ import { PdCache, REFRESH_TIMER } from './pd-cache.ts';
 import { leastTimeout } from './pessimistic.ts';
 import { RegionCache, type CachedRegion } from './region-cache.ts';
 import { isRaw, type ClientOutcome, type ClientRequest } from './request.ts';
-import { triesEveryReplica } from './rules.ts';
+import { leavesSilentLeader, triesEveryReplica } from './rules.ts';
 import { RunningOperation, type SavedOperation } from './running.ts';
 import { Session, type SavedSession } from './session.ts';
 import { HEALTH_TIMER, StoreHealth, type HealthCheck } from './store-health.ts';
@@ -44,6 +44,8 @@ import { type Answer, type Fate, type StoreRequest, type Wait } from './wait.ts'
 
 /** Operations at a time; more fail at once. */
 const OPERATIONS_MAX = 1024;
+/** A store counts as silent after this many raw writes have timed out, with no message from it in between. */
+const SILENT_AFTER = 3;
 
 export type ClientMessage = KvRequest | TxnKvRequest | PdRequest | HealthCheck;
 
@@ -69,6 +71,7 @@ interface Saved {
   readonly pdCache: ReturnType<PdCache['save']>;
   readonly labels: readonly StoreLabel[];
   readonly unreachable: readonly StoreId[];
+  readonly timeouts: readonly (readonly [NodeId, number])[];
   readonly operations: readonly SavedOperation[];
   readonly session: SavedSession;
   readonly pd: SavedPdClient;
@@ -93,6 +96,8 @@ export class Client {
   readonly #pd: PdClient;
   readonly #pdCache: PdCache;
   readonly #health: StoreHealth;
+  /** How many raw writes have timed out at each store since its last message. */
+  readonly #timeouts: Map<NodeId, number>;
   /** The client prefers the replicas on stores that share these labels. */
   labels: readonly StoreLabel[];
   #nextCall: number;
@@ -109,6 +114,7 @@ export class Client {
     this.#pd = new PdClient({ patience, ...options }, state?.pd);
     this.#pdCache = new PdCache(options.sink, (call) => this.#askRoutinely(call), state?.pdCache);
     this.#health = new StoreHealth(options.sink, state?.unreachable);
+    this.#timeouts = new Map(state?.timeouts);
     this.labels = state?.labels ?? options.labels ?? [];
     this.#nextCall = state?.nextCall ?? options.firstCall;
     this.#trap = state?.trap ?? null;
@@ -214,6 +220,7 @@ export class Client {
 
   /** Any message from a store shows that it can be reached. */
   onHeardFrom(node: NodeId): void {
+    this.#timeouts.delete(node);
     for (const store of this.#health.unreachable)
       if (storeNode(store) === node) this.#health.onAnswer(store);
   }
@@ -311,9 +318,25 @@ export class Client {
     const changed = this.#session.end(op, outcome, sink.now);
     if (changed !== null) sink.emit(changed);
     sink.emit({ type: 'client/op-ended', op, request, outcome });
+    if (outcome.status === 'undetermined' && outcome.why.type === 'timed-out' && isRaw(request))
+      this.#onWriteTimedOut(outcome.why.node);
     for (const [part, wait] of running.held) this.#reach({ running, part }, wait);
     for (let next = this.#session.next(); next !== null; next = this.#session.next())
       this.#begin(next.op, next.request);
+  }
+
+  /**
+   * Other requests find a new leader as they retry, but a raw write ends at its timeout. So the client forgets the Regions
+   * that a silent store leads. (client-go: replica_selector.go invalidateReplicaStore, after a failed health check)
+   */
+  #onWriteTimedOut(store: NodeId): void {
+    const count = (this.#timeouts.get(store) ?? 0) + 1;
+    this.#timeouts.set(store, count);
+    if (count < SILENT_AFTER || !leavesSilentLeader(this.#options.broken.rules)) return;
+    for (const regionId of this.#cache.ledBy(store)) {
+      this.#cache.remove(regionId);
+      this.#emit({ type: 'client/region-invalidated', regionId, reason: 'its leader is silent' });
+    }
   }
 
   /** Null: the answer comes later. */
@@ -479,6 +502,7 @@ export class Client {
       pdCache: this.#pdCache.save(),
       labels: this.labels,
       unreachable: this.#health.unreachable,
+      timeouts: [...this.#timeouts],
       operations: [...this.#running.values()].map((running) => running.save()),
       session: this.#session.save(),
       pd: this.#pd.save(),

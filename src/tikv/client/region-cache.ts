@@ -2,7 +2,7 @@
 // their refusals correct it. (client-go: internal/locate/region_cache.go; entries do not age here)
 
 import type { Bytes } from '../../base/bytes.ts';
-import type { RegionId } from '../ids.ts';
+import { storeNode, type NodeId, type RegionId } from '../ids.ts';
 import { regionHolds, regionsOverlap, type Peer, type Region } from '../raftstore/region.ts';
 
 export interface CachedRegion {
@@ -45,6 +45,12 @@ export class RegionCache {
     const next = { region: cached.region, leader };
     this.#regions.set(regionId, next);
     return next;
+  }
+
+  ledBy(store: NodeId): RegionId[] {
+    return [...this.#regions.values()]
+      .filter(({ leader }) => leader !== null && storeNode(leader.storeId) === store)
+      .map(({ region }) => region.id);
   }
 
   /** True if it was here. */

@@ -40,3 +40,7 @@ export const rechecksOutcome = (broken: Broken): boolean =>
 
 /** Does an operation back off, and finally give up, if the same obstacle keeps coming back? */
 export const boundsRetries = (broken: Broken): boolean => inForce('client/bound-retries', broken);
+
+/** Does a client look for another leader when a store keeps leaving its raw writes unanswered? */
+export const leavesSilentLeader = (broken: Broken): boolean =>
+  inForce('client/leave-silent-leader', broken);

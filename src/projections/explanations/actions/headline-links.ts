@@ -114,9 +114,11 @@ function subjectOf(
 ): HeadlineLinks['why'] {
   const diagnosis = claims.find((claim) => 'limit' in claim);
   if (diagnosis !== undefined) {
+    const { limit } = diagnosis;
+    if ('store' in limit && limit.type !== 'latch') return { type: 'node', node: limit.store };
     // The slowest request of the last second shows where the time goes.
     const op = world.traffic.seconds.at(-1)?.slowest ?? null;
-    return op === null || ['keeps-up', 'stopped'].includes(diagnosis.limit.type)
+    return op === null || ['keeps-up', 'stopped'].includes(limit.type)
       ? null
       : { type: 'operation', op };
   }

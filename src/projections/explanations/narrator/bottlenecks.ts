@@ -50,12 +50,12 @@ export function diagnosis(world: World, verdict: Verdict, load: Load): Told | nu
   )(
     words.what,
     paragraph([
-      missing.length > 0 ? troubleSentence(world, missing) : null,
       words.then,
+      missing.length > 0 ? troubleSentence(world, missing) : null,
       refused > 0 && limit.type !== 'outage'
         ? t('Some requests get ServerIsBusy, and their clients try again later.')
         : null,
-      failed > 0 && limit.type !== 'outage' ? t('Some requests do not succeed.') : null,
+      failed > 0 && limit.type !== 'outage' ? t('Some requests end without a confirmation.') : null,
     ]),
   );
 }
@@ -139,10 +139,7 @@ function roomSentence({ settings }: World, { full }: Bottleneck): string {
         stores: nodeNames(full),
         count: full.length,
       })
-    : t(
-        'Here a request costs its store {cost}\u00a0ms. A real store is far faster, but has a limit too.',
-        { cost },
-      );
+    : t('Every store has time to spare.');
 }
 
 function limitWords(world: World, { held, before }: Verdict, load: Load): Words | null {
@@ -160,20 +157,7 @@ function limitWords(world: World, { held, before }: Verdict, load: Load): Words 
     case 'keeps-up':
       return null;
     case 'outage':
-      if (limit.silent.length > 0)
-        return {
-          what: t('Requests still go to {stores}.', { stores: nodeNames(limit.silent) }),
-          then: t(
-            'A client can’t tell a silent store from a slow one, so it waits until each request times out.',
-          ),
-        };
-      // The diagnosis is up to a second old, and an election may have ended the outage since.
-      return stalledRegions(world).length === 0
-        ? null
-        : {
-            what: t('Requests can’t reach a working leader.'),
-            then: t('A Region’s requests wait until its leader can answer them.'),
-          };
+      return outageWords(world, limit);
     case 'moving':
       return {
         what: t('PD is moving the work around.'),
@@ -192,13 +176,14 @@ function limitWords(world: World, { held, before }: Verdict, load: Load): Words 
             '{isAll, select, true {Every} other {Nearly every}} {kind, select, write {write} read {read} other {request}} goes through {store}, which manages about {done} a second.',
             { isAll: held.regions.length === 1, kind, store, done },
           ),
+          t('Clients have to skip the rest.'),
           idle.length > 0
             ? t(
                 'The keys are in one Region, which has only one leader. So {stores} {count, plural, one {has} other {have}} nothing to do.',
                 { stores: nodeNames(idle), count: idle.length },
               )
             : t(
-                'More stores would not help: the keys are in one Region, which has only one leader.',
+                'More stores would not help: the keys form one range, called a Region, and a Region has only one leader.',
               ),
         ]),
       };
@@ -258,7 +243,9 @@ function limitWords(world: World, { held, before }: Verdict, load: Load): Words 
         then: paragraph([
           kind === 'read'
             ? t('A read is not copied, so each store adds its full speed.')
-            : t('The work is spread out, but each write still takes time on every replica.'),
+            : t(
+                'The leaders share the writes, but followers must still copy each one. So a store adds only part of its speed.',
+              ),
           pace,
         ]),
       };
@@ -278,6 +265,23 @@ function limitWords(world: World, { held, before }: Verdict, load: Load): Words 
   }
 }
 
+function outageWords(world: World, limit: Limit & { type: 'outage' }): Words | null {
+  if (limit.silent.length > 0)
+    return {
+      what: t('Requests still go to {stores}.', { stores: nodeNames(limit.silent) }),
+      then: t(
+        'A client can’t tell a silent store from a slow one, so it waits until each request times out.',
+      ),
+    };
+  // The diagnosis is up to a second old, and an election may have ended the outage since.
+  return stalledRegions(world).length === 0
+    ? null
+    : {
+        what: t('Requests can’t reach a working leader.'),
+        then: t('A Region’s requests wait until its leader can answer them.'),
+      };
+}
+
 function unevenWords({ most, least }: Limit & { type: 'uneven' }): Words {
   const store = nodeName(most.store);
   const other = nodeName(least.store);
@@ -286,7 +290,7 @@ function unevenWords({ most, least }: Limit & { type: 'uneven' }): Words {
     return {
       what,
       then: t(
-        'It has {most, plural, one {# busy Region} other {# busy Regions}}, and {other} has {least, plural, =0 {none} other {#}}. PD mostly evens out data, not requests.',
+        'It has {most, plural, one {# busy Region} other {# busy Regions}}, and {other} has {least, plural, =0 {none} other {#}}. Loom’s PD evens out requests only if one Region is much hotter than the rest.',
         { other, most: most.holds, least: least.holds },
       ),
     };

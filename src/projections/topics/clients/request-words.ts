@@ -131,7 +131,7 @@ function trafficWords(load: Load): string {
   const requests =
     reads === 100
       ? t('reads of {keys}', { keys })
-      : t('writes and {reads}% reads of {keys}', { reads, keys });
+      : t('reads ({reads}%) and writes of {keys}', { reads, keys });
   return path === 'any' ? t('{requests} from all replicas', { requests }) : requests;
 }
 

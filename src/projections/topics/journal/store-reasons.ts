@@ -284,6 +284,7 @@ export const STORE_REASONS = {
     'it knows no Region for the key',
     () => t('it knows no Region for the key'),
   ],
+  'leader-silent': ['its leader is silent', () => t('its leader is silent')],
   'no-replica-leads': ['no replica leads', () => t('no replica leads')],
   'keys-disagree': [
     'the keys of transaction {} disagree: {}, {}',

@@ -28,6 +28,12 @@ export const CLIENT_RULES: Readonly<Record<string, RuleWords>> = {
     rule: () =>
       t('An operation backs off, and finally gives up, if the same obstacle keeps coming back.'),
   },
+  'client/leave-silent-leader': {
+    rule: () =>
+      t(
+        'A client looks for another leader when a store has left three raw writes in a row unanswered.',
+      ),
+  },
   'client/keep-reporting': {
     rule: () =>
       t('A reader reports its timestamp to PD for as long as it reads, however many reports fail.'),

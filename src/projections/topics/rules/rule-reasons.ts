@@ -116,6 +116,8 @@ export const REASONS: Readonly<Record<string, () => string>> = {
     ),
   'client/recheck-outcome': () =>
     t('An unsafe recovery may have lost that commit, and then the lock can never be committed.'),
+  'client/leave-silent-leader': () =>
+    t('Raw writes are not retried, so they would go to a paused leader forever.'),
   'client/bound-retries': () => t('Otherwise it would repeat a hopeless request forever.'),
   'raftstore/report-full-disk': () =>
     t('Otherwise PD keeps moving replicas to a store that cannot hold them.'),

@@ -107,6 +107,23 @@ test('when work becomes free, the queue drains in order, and later requests skip
   expect(all('raftstore/proposed')).toHaveLength(7);
 });
 
+test.each([
+  [[], 20],
+  [['mutate client/leave-silent-leader on'], 0],
+])(
+  'after %j, raw writes reach the successor of a paused leader %i times a second',
+  async (lines, done) => {
+    const lab = await busyCluster(3);
+    await runAll(lab, [
+      ...lines,
+      `pause ${leaderOf(lab.world, 1)!.store}`,
+      'load traffic 20/s',
+      'wait 8500ms',
+    ]);
+    expect(measureTraffic(lab.world, 2).done).toBeCloseTo(done, -0.5);
+  },
+);
+
 test('growing keys go on from the last one, also after the client restarts', async () => {
   const { lab, all } = await withQueue();
   const burst = ['load traffic 200/s for 52ms --keys growing', 'wait 500ms'];

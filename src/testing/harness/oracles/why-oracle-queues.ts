@@ -4,8 +4,7 @@ import type { ByType } from '../../../base/by-type.ts';
 import type { Claim, Share } from '../../../projections/explanations/why/answer/claims.ts';
 import type { RecordOf } from '../../../sim/judges/record-of.ts';
 import { isOfLoad } from './journal-facts.ts';
-import type { Call, Stretch, Truth } from './why-oracle-truth.ts';
-import type { Checks } from './why-oracle-waits.ts';
+import type { Call, Checks, Stretch, Truth } from './why-oracle-truth.ts';
 
 /** A request's time in a queue. `left` is the place of the record that ended it. */
 interface Stay extends Stretch {

@@ -2,8 +2,7 @@
 
 import type { Claim } from '../../../projections/explanations/why/answer/claims.ts';
 import type { ByType } from '../../../base/by-type.ts';
-import type { Call, Operation, Truth } from './why-oracle-truth.ts';
-import type { Checks } from './why-oracle-waits.ts';
+import type { Checks, Call, Operation, Truth } from './why-oracle-truth.ts';
 
 /** The keys that a call reads, or the key at which it begins to scan. */
 function keysRead({

@@ -4,8 +4,7 @@
 import type { Claim } from '../../../projections/explanations/why/answer/claims.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { isRoutineCall } from '../../../tikv/pd/message.ts';
-import type { Operation, Truth } from './why-oracle-truth.ts';
-import type { Checks } from './why-oracle-waits.ts';
+import type { Checks, Operation, Truth } from './why-oracle-truth.ts';
 
 const ROUND = 1_000_000;
 

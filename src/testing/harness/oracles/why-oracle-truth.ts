@@ -15,6 +15,9 @@ export interface Stretch {
   to: number;
 }
 
+/** Each statement, and whether it holds. A statement is worded as what is wrong if it does not. */
+export type Checks = Readonly<Record<string, boolean>>;
+
 export const overlap = (a: Stretch, b: Stretch): boolean => a.from < b.to && b.from < a.to;
 export const within = (inner: Stretch, outer: Stretch): boolean =>
   outer.from <= inner.from && inner.to <= outer.to;

@@ -3,11 +3,8 @@
 import { isStayOf, processorOf } from './why-oracle-queues.ts';
 import type { Trace, TraceSpan, Wait } from '../../../projections/topics/trace/trace.ts';
 import { overlap, within } from './why-oracle-truth.ts';
-import type { Call, Operation, Stretch, Truth } from './why-oracle-truth.ts';
+import type { Call, Checks, Operation, Stretch, Truth } from './why-oracle-truth.ts';
 import { isRoutineCall } from '../../../tikv/pd/message.ts';
-
-/** Each statement, and whether it holds. A statement is worded as what is wrong if it does not. */
-export type Checks = Readonly<Record<string, boolean>>;
 
 export const failed = (checks: Checks): string[] =>
   Object.keys(checks).filter((flaw) => !checks[flaw]);

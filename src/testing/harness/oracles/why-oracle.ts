@@ -6,8 +6,15 @@ import type { Claim } from '../../../projections/explanations/why/answer/claims.
 import type { WhySubject } from '../../../projections/explanations/why/answer/subject.ts';
 import type { WhyAnswer } from '../../../projections/explanations/why/why.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
-import { overlap, within, type Operation, type Stretch, type Truth } from './why-oracle-truth.ts';
-import { failed, flawsOfTrace, flawsOfWait, type Checks } from './why-oracle-waits.ts';
+import {
+  type Checks,
+  overlap,
+  within,
+  type Operation,
+  type Stretch,
+  type Truth,
+} from './why-oracle-truth.ts';
+import { failed, flawsOfTrace, flawsOfWait } from './why-oracle-waits.ts';
 import { safeTsChecks, isShifted, shiftChecks } from './why-oracle-safe-ts.ts';
 import { ROLE_CLAIMS, unclaimedIn, usedCalls } from './why-oracle-roles.ts';
 import { QUEUE_CLAIMS } from './why-oracle-queues.ts';

@@ -94,8 +94,12 @@ function Steps({ brief }: { readonly brief: Brief }) {
       : unbroken(stepInVoice(step, voiceAt(scene, step.at))),
   );
   const list = useRef<HTMLOListElement>(null);
+  const shown = useRef(current);
   useEffect(() => {
-    list.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' });
+    // An answer opens with its sentence in view. The list follows only when the reader goes to another step.
+    if (shown.current !== null && shown.current !== current)
+      list.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' });
+    shown.current = current;
   }, [current]);
   return (
     <>

@@ -63,8 +63,7 @@ export function WallPicture({ wall, accounts, isBrief, children }: Props): React
         overviewOn(topic, world, overviewOf(world, now, region, cast)),
         options,
         { ...wall, foot },
-        isBrief,
-        traffic,
+        { isBrief, traffic },
       ),
     [region, cast, topic, options.detail, options.keys, options.canSteer, wall, foot, isBrief],
   );

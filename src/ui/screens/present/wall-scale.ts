@@ -34,8 +34,7 @@ export function placeOnWall(
   usual: Overview,
   options: PictureOptions,
   wall: Size & { readonly foot?: number },
-  isBrief: boolean,
-  traffic: TrafficParts | null = null,
+  { isBrief, traffic }: { readonly isBrief: boolean; readonly traffic: TrafficParts | null },
 ): WallPlace {
   const overview = options.favorsLeaders ? favoringLeaders(usual) : usual;
   const unit = unitOf(wall);

@@ -9,7 +9,7 @@ import type { Topic } from '../topics/topic.ts';
 import { trafficPicture, type TrafficPicture } from '../traffic-picture.ts';
 import { copiesWordings, perSecond, servesWordings, workRemarks } from './traffic-words.ts';
 
-/** PD calls every Region hot under traffic, so only one with most of the load stands out. */
+/** Only a hot Region with most of the load stands out. Its row has the rates, so its remark needs no bytes. */
 const isNews = ({ kind, share = 0 }: Remark, rows: number): boolean =>
   kind === 'hot' ? rows > 1 && share > 0.6 : kind !== 'new' && kind !== 'filling';
 
@@ -50,7 +50,12 @@ export const TRAFFIC: Topic = {
   name: 'load',
   overview(world, usual) {
     const traffic = trafficPicture(world);
-    const remarks = Object.entries(usual.remarks).filter(([, it]) => isNews(it, usual.rows.length));
+    const remarks = Object.entries(usual.remarks)
+      .filter(([, it]) => isNews(it, usual.rows.length))
+      .map(([region, it]) => [
+        region,
+        it.kind === 'hot' ? { ...it, words: t('hot Region {region}', { region }) } : it,
+      ]);
     return {
       ...usual,
       traffic,

@@ -149,10 +149,9 @@ export function rowsThatFit(overview: Overview, size: Room): number {
 
 /** The boxes of the actors, of the rows, and of the stores around them. */
 export function placeRows(
-  { groups }: Overview,
+  { groups, rows }: Pick<Overview, 'groups' | 'rows'>,
   size: Size,
   frame: Spread & { readonly top: number; readonly storeHead: number },
-  rows: readonly Row[],
   heightOf: (row: Bytes) => number,
 ): { boxes: Map<string, Box>; stores: NodeId[]; bottom: number } {
   const { columns, top, width } = frame;
@@ -191,7 +190,7 @@ export function planColumns(
   const pitch = name + card + (closed > MANY ? THREAD : clamp(frame.thread, share - card, 56));
   const spare = Math.max(stripesHeight(closed, room), room - open.length * pitch);
   const stripe = Math.min(STRIPE.thickest, spare / Math.max(1, closed));
-  const { boxes, stores, bottom } = placeRows(overview, size, frame, rows, (row) =>
+  const { boxes, stores, bottom } = placeRows({ ...overview, rows }, size, frame, (row) =>
     open.includes(row) ? pitch : stripe,
   );
   const inset = column < 150 ? 3 : 8;

@@ -137,7 +137,7 @@ export function planTraffic(
   const gap = row >= ROW.withLane ? PILL_LANE : clamp(2, row - 28, 6);
   const spare = Math.max(Math.min(40, 5 * closed), room - open.length * (row + name));
   const stripe = Math.min(FINGER, spare / Math.max(1, closed));
-  const { boxes, stores, bottom } = placeRows(overview, size, frame, rows, (startKey) =>
+  const { boxes, stores, bottom } = placeRows({ ...overview, rows }, size, frame, (startKey) =>
     open.includes(startKey) ? row + name : stripe,
   );
   const height = Math.max(size.height, Math.floor(bottom + frame.foot));
