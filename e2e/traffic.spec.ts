@@ -31,6 +31,9 @@ async function expectCluster(
   await settled(page);
   expect(await page.evaluate(() => window.lab.status())).toMatchObject(clock);
   await page.evaluate(() => window.lab.stop());
+  await expect(action(page, 'Traffic')).toHaveText(
+    name === 'Traffic' ? 'Leave Traffic' : 'Traffic',
+  );
   await expect(action(page, 'Traffic')).toHaveAttribute('aria-pressed', `${name === 'Traffic'}`);
   expect(new URL(page.url()).searchParams.has('traffic')).toBe(name === 'Traffic');
 }
@@ -43,7 +46,9 @@ test('Traffic and your own cluster each keep their state and speed, on every way
 }) => {
   const recording = () => page.evaluate(() => window.lab.export());
   await openStopped(page, '?bench&seed=7');
-  for (const line of ['put mine 1', 'speed 40ms']) await run(page, line);
+  for (const line of ['put mine 1', 'begin', 'put open 1', 'speed 40ms']) await run(page, line);
+  const hash = () => page.evaluate(() => window.lab.hash());
+  const left = await hash();
   await action(page, 'Traffic').click();
   await expectCluster(page, 'Traffic', { ...REAL, playing: true, cluster: { seed: 7 } });
   await expect(page).toHaveTitle('Traffic · Loom');
@@ -53,9 +58,11 @@ test('Traffic and your own cluster each keep their state and speed, on every way
   await page.goForward();
   await expectCluster(page, 'Traffic', REAL);
   await expect(noticeBar(page)).toContainText('from your last visit');
-  await action(page, 'Traffic').click();
+  expect(await recording()).not.toContain('power-cut');
+  await button(page, 'Leave Traffic').click();
   await expectCluster(page, 'Cluster 1', OWN);
-  expect(await recording()).toContain('mine');
+  expect(await hash()).toBe(left);
+  expect(await page.evaluate(() => window.lab.run('commit'))).toMatchObject({ ok: true });
   await byPalette(page, 'Open Traffic');
   await expectCluster(page, 'Traffic', REAL);
   await showView(page, 'Keys');

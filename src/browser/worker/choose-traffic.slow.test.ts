@@ -60,3 +60,74 @@ test('a second tab and a new seed get their own, and a plain address gets neithe
   expect(nameOf(third)).toBe('Cluster 1');
   expect(await names(third)).toEqual(['Cluster 1', 'Traffic', 'Traffic 2']);
 });
+
+const cutsOf = async ({ call }: FakePage): Promise<number> =>
+  (await call.export()).split('"power-cut"').length - 1;
+
+const idOf = ({ session }: FakePage): string => session.state().cluster?.id ?? '';
+
+test.each([null, 'workers'] as const)(
+  'both clusters go on where they were left (host: %s)',
+  async (host) => {
+    const newTab = fakeBrowser({ webLocks: true });
+    const tab = newTab();
+    const page = await open({ host }, tab);
+    const twin = await open({ memory: 'blocked' });
+    const both = async (work: (call: FakePage['call']) => Promise<unknown>): Promise<void> => {
+      for (const { call } of [page, twin])
+        expect(await work(call)).toEqual(expect.objectContaining({ ok: true }));
+      expect(await page.call.hash()).toBe(await twin.call.hash());
+      expect(await page.call.export()).toBe(await twin.call.export());
+    };
+    const visits = [
+      ['begin', 'put mine 1', 'pause s3', 'wait 2s', 'step'],
+      ['load traffic 200/s', 'wait 500ms', 'step'],
+      ['commit', 'resume s3', 'step', 'kill s2'],
+      ['wait 100ms', 'kill c1', 'restart c1'],
+      ['restart s2', 'destroy s3', 'wait 1s'],
+      [],
+    ];
+    for (const [visit, lines] of visits.entries()) {
+      for (const line of lines) await both((call) => call.run(line));
+      await both((call) => call.switchTraffic(visit % 2 === 0 ? ANY : null));
+    }
+    expect(page.session.state().histories).toHaveLength(1);
+    tab.close();
+    const reloaded = await open({ host }, newTab());
+    expect(await cutsOf(reloaded)).toBe(1);
+    expect(await reloaded.call.export()).toContain('mine');
+    expect(reloaded.session.state().notices).toEqual([]);
+  },
+);
+
+test('a program’s opening still cuts the power, and another tab’s work wins', async () => {
+  const newTab = fakeBrowser({ webLocks: true });
+  const page = await open({}, newTab());
+  const { call } = page;
+  const own = idOf(page);
+  await call.switchTraffic(ANY);
+  await call.switchTraffic(own);
+  expect(await cutsOf(page)).toBe(0);
+  await call.switchTraffic(ANY);
+  await call.open(own);
+  expect(await cutsOf(page)).toBe(1);
+  const changes: ((other: FakePage['call']) => Promise<unknown>)[] = [
+    (other) => other.run('wait 1s'),
+    (other) => other.run('put theirs 1'),
+    (other) => other.startOver(),
+    (other) => other.startOver(),
+    (other) => other.remove(own),
+  ];
+  for (const change of changes) {
+    await call.switchTraffic(ANY);
+    const other = await open({}, newTab());
+    await change(other.call);
+    const theirs = { id: idOf(other), ...JSON.parse(await other.call.export()) };
+    await other.call.switchTraffic(ANY);
+    await call.switchTraffic(null);
+    const { commands, end } = JSON.parse(await call.export());
+    expect([idOf(page), end.at]).toEqual([theirs.id, theirs.end.at]);
+    expect(commands).toMatchObject([...theirs.commands, { command: { type: 'power-cut' } }]);
+    expect(page.session.state().notices).toEqual([]);
+  }
+});

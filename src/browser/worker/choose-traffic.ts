@@ -34,10 +34,14 @@ export async function chooseTraffic(
   return { ...TRAFFIC_CLUSTER, name, seed: seed ?? USUAL_SEED, isTraffic: true };
 }
 
-/** Leaving a stored cluster cuts its power, which ends its load. Traffic that the visitor has stopped stays stopped. */
-export async function sendAgain({ running, outbox }: RunningCluster): Promise<void> {
+/** A power cut ends a cluster's load. Traffic that the visitor has stopped stays stopped. */
+export async function sendAgain(
+  { running, outbox, left }: RunningCluster,
+  id: string,
+): Promise<void> {
   if (running === null || trafficLoad(running.lab.state()) !== null) return;
   const { lab } = running;
+  if (lab.hash() === left.get(id)?.hash) return;
   const loads = lab.conductor.commands.flatMap(({ command }) =>
     command.type === 'load' || command.type === 'load-stop' ? command : [],
   );

@@ -321,7 +321,9 @@ export class ClusterSwitcher {
         const move = { shelf: this.#shelf(entry.id), generation: next.generation };
         if (!(await finishMove(this.#cluster, move, anew)))
           await this.#cluster.reopen(entry, home, anew);
-        if (entry.isTraffic) await (await import('./choose-traffic.ts')).sendAgain(this.#cluster);
+        if (entry.isTraffic)
+          await (await import('./choose-traffic.ts')).sendAgain(this.#cluster, entry.id);
+        this.#cluster.left.delete(entry.id);
       });
     } catch (error) {
       // You chose another cluster meanwhile, which is opened next.
@@ -497,26 +499,32 @@ export class ClusterSwitcher {
 
   #park(): void {
     const { running } = this.#cluster;
-    if (this.#list === null && this.#entry !== null && running !== null)
-      this.#parked.set(this.#entry.id, [this.#entry, running.lab.conductor.recording()]);
+    if (this.#entry === null || running === null) return;
+    if (this.#list !== null) running.parkedAs = this.#entry;
+    else this.#parked.set(this.#entry.id, [this.#entry, running.lab.conductor.recording()]);
   }
 
   async openTraffic(wish: TrafficWish): Promise<Done> {
     const { chooseTraffic } = await import('./choose-traffic.ts');
     const take = (id: string) => claim(this.#locks, lockName(id));
     const chosen = await chooseTraffic(wish, await this.#entries(), this.#list && take);
-    this.#park();
-    return 'id' in chosen ? this.open(chosen.id) : this.create(chosen);
+    return this.#switchTo(chosen);
   }
 
   async leaveTraffic(): Promise<Done> {
     const entries = await this.#entries();
     const own = entries.find(({ id }) => id === this.#ownId) ?? (await this.#recent());
-    this.#park();
-    return own === null ? this.create(this.#first) : this.open(own.id);
+    return this.#switchTo(own ?? this.#first);
   }
 
-  async open(id: string): Promise<Done> {
+  #switchTo(next: ClusterEntry | ClusterPlan): Promise<Done> {
+    if ('id' in next) return this.open(next.id, true);
+    this.#park();
+    return this.create(next);
+  }
+
+  /** `isSwitch`: on the way to or from Traffic, neither cluster loses its power. */
+  async open(id: string, isSwitch = false): Promise<Done> {
     const parked = this.#parked.get(id);
     if (parked !== undefined) {
       this.#park();
@@ -525,7 +533,10 @@ export class ClusterSwitcher {
     const entry = await this.#list?.get(id);
     if (entry === null || entry === undefined)
       return refuse(t('This cluster is gone.'), 'no-cluster');
-    return this.#isHere(id) ? DONE : this.#openInstead(entry);
+    if (this.#isHere(id)) return DONE;
+    if (isSwitch) this.#park();
+    else this.#cluster.left.delete(id);
+    return this.#openInstead(entry);
   }
 
   async rename(id: string, name: string): Promise<Done> {

@@ -219,7 +219,10 @@ class ConductorService {
       create: (plan) => this.#inPlace(() => switcher.create(plan)),
       open: (id) => this.#inPlace(() => switcher.open(id)),
       switchTraffic: (wish) =>
-        this.#inPlace(() => (wish ? switcher.openTraffic(wish) : switcher.leaveTraffic())),
+        this.#inPlace(() => {
+          if (typeof wish === 'string') return switcher.open(wish, true);
+          return wish ? switcher.openTraffic(wish) : switcher.leaveTraffic();
+        }),
       rename: (id, name) => this.#inTurn(() => switcher.rename(id, name)),
       remove: (id) => this.#inTurn(() => switcher.remove(id)),
       undoRemove: () => this.#inTurn(() => switcher.undoRemove()),

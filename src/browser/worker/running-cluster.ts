@@ -18,7 +18,7 @@ import {
   type LiveCluster,
   type Surroundings,
 } from './live-cluster.ts';
-import type { Found } from './start-again.ts';
+import type { Found, Left } from './start-again.ts';
 import type * as soonCode from './soon-code.ts';
 import { Judging } from './judging.ts';
 import type { Locks } from '../storage/locks.ts';
@@ -76,6 +76,8 @@ export class RunningCluster {
   onInterrupted: Surroundings['onInterrupted'] = () => undefined;
   /** Null until it has arrived. */
   soon: typeof soonCode | null = null;
+  /** Where the parked stored clusters were left, by id. Everything else about them is in their databases. */
+  readonly left = new Map<string, Left & Pick<ClusterEntry, 'generation'>>();
   #state = STARTING;
   #notices = 0;
   #rerunEnds: RerunEnded | null = null;
@@ -343,7 +345,12 @@ export class RunningCluster {
     await this.#ending;
     const { running } = this;
     this.running = null;
-    if (running !== null) await this.stop(running);
+    if (running === null) return;
+    await this.stop(running);
+    if (running.parkedAs === undefined) return;
+    const { id, generation } = running.parkedAs;
+    const { commands, stand } = running.lab.conductor;
+    this.left.set(id, { generation, commands, stand, hash: running.lab.hash() });
   }
 
   /** Stops a cluster that the page no longer shows. */
@@ -430,15 +437,21 @@ export class RunningCluster {
     home: Home,
     found: Omit<Found, 'checkpoint'>,
   ): Promise<{ readonly why: NewHistory; readonly reason: string | null } | null> {
-    const { startAgain } = await this.loadSoon();
+    const { isAsLeft, startAgain } = await this.loadSoon();
     const { head, clock } = found.stored;
     const { build, engine } = this.#options;
     const checkpoint = await checkpointBefore(home.entry, clock.at, engine);
     let reason = '';
     // If the checkpoint does not lead to what the disks hold, the whole history still may.
-    for (const from of checkpoint === null ? [null] : [checkpoint, null])
+    const ways: Partial<Found>[] = checkpoint === null ? [{}] : [{ checkpoint }, {}];
+    const left = this.left.get(home.entry.id);
+    if (left?.generation === home.entry.generation && isAsLeft(found, left))
+      ways.unshift({ checkpoint, left });
+    for (const way of ways)
       try {
-        await this.run((around) => startAgain(home, { ...found, checkpoint: from }, around));
+        await this.run((around) =>
+          startAgain(home, { ...found, checkpoint: null, ...way }, around),
+        );
         return null;
       } catch (error) {
         if (error instanceof RerunEnded && error.instead === 'disks')

@@ -1,6 +1,7 @@
 // The parts of the cluster that runs in this thread, and the changes that calls make to them.
 
 import type { LabCore } from '../../lab/lab-core.ts';
+import type { ClusterEntry } from '../storage/cluster-list.ts';
 import type { LiveCluster } from './live-cluster.ts';
 import type { Judging } from './judging.ts';
 import type { Playback } from './playback.ts';
@@ -25,6 +26,8 @@ export interface Running {
   playback: Playback | null;
   /** What frames move time towards. */
   shown: WatchedCondition | null;
+  /** Set when a switch to or from Traffic is about to end this cluster. */
+  parkedAs?: ClusterEntry;
 }
 
 /** From here on the history is the visitor's own: no recording is followed any more. */

@@ -10,7 +10,7 @@ export { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 export { divergenceOf } from '../../lab/recording/divergence.ts';
 export { startFromDisks, withoutRecording } from './from-disks.ts';
 export { startRecording } from './start-recording.ts';
-export { disksOf, startAgain } from './start-again.ts';
+export { disksOf, isAsLeft, startAgain } from './start-again.ts';
 export { dataOn, lostAmong, withPd } from '../storage/lost-disks.ts';
 export { misfitWords } from '../../projections/topics/commands/refusal-words.ts';
 export { replayRefusal } from './replay-refusal.ts';

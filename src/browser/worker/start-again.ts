@@ -1,12 +1,14 @@
-// Starts a stored cluster from its databases after a reload. (determinism.md#reloads)
+// Starts a stored cluster from its databases after a reload, or after a switch to or from Traffic. (determinism.md#reloads)
 
 import { assert } from '../../base/assert.ts';
+import { equalPlain } from '../../base/plain.ts';
 import { clusterAfter } from '../../sim/cluster-after.ts';
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
 import { Conductor, type ConductorOptions } from '../../sim/conductor.ts';
 import type { Hosts } from '../../sim/host.ts';
+import { compareKeys } from '../../sim/key.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
-import type { Recording } from '../../sim/recording.ts';
+import type { Recording, TimedCommand } from '../../sim/recording.ts';
 import { replayOn } from '../../sim/replay.ts';
 import { nodesOfCluster } from '../../sim/simulation.ts';
 import type { Micros } from '../../tikv/ids.ts';
@@ -16,7 +18,7 @@ import { cutPoint, findDisks, type FoundDisk } from '../storage/disks.ts';
 import { disksByName } from '../storage/fill-disks.ts';
 import type { Locks } from '../storage/locks.ts';
 import { lostAmong, mendDisks, storesToSpare } from '../storage/lost-disks.ts';
-import type { StoredSession } from '../storage/session-db.ts';
+import type { Clock, StoredSession } from '../storage/session-db.ts';
 import { live, savingFrom, starting, type LiveCluster, type Surroundings } from './live-cluster.ts';
 
 /** The disks of a stored cluster, once no dying worker holds them any more. */
@@ -31,12 +33,29 @@ export function clusterNow({ head, commands }: StoredSession): ClusterConfig {
   return clusterAfter(head.recording.cluster, commands);
 }
 
+/** Where this page left a cluster that is to go on without a power cut. */
+export interface Left {
+  readonly commands: readonly TimedCommand[];
+  readonly stand: Clock;
+  readonly hash: string;
+}
+
+/** False if a disk is lost or another tab has run the cluster. The stored clock may lag, because nobody waits for it. */
+export function isAsLeft({ stored, disks }: Omit<Found, 'checkpoint'>, left: Left): boolean {
+  const found = cutPoint(stored.clock, disks);
+  const { at, until } = cutPoint(left.stand, []);
+  const hasMoved = found.at > at || compareKeys(found.until, until) > 0;
+  return !hasMoved && lostAmong(disks).length === 0 && equalPlain(stored.commands, left.commands);
+}
+
 /** What a reload finds. */
 export interface Found {
   readonly stored: StoredSession;
   readonly disks: readonly FoundDisk[];
   /** Null: the recording is run again from its beginning. */
   readonly checkpoint: Checkpoint | null;
+  /** With this, the replay ends there, and the nodes keep the memory that it gave them. */
+  readonly left?: Left;
 }
 
 /**
@@ -45,11 +64,11 @@ export interface Found {
  */
 export async function startAgain(
   home: Home,
-  { stored, disks, checkpoint }: Found,
+  { stored, disks, checkpoint, left }: Found,
   surroundings: Surroundings,
 ): Promise<LiveCluster> {
   const parts = live(home, surroundings, stored.commands, checkpoint?.records);
-  const { until, at, kept } = cutPoint(stored.clock, disks);
+  const { until, at, kept } = cutPoint(left?.stand ?? stored.clock, disks);
   const recording: Recording = { ...stored.head.recording, commands: stored.commands, end: null };
   const memory = memoryHosts({ images: checkpoint?.disks ?? recording.base ?? [] });
   if (checkpoint === null && recording.base !== undefined) surroundings.onBase(recording.base);
@@ -74,11 +93,16 @@ export async function startAgain(
     for (const node of destroyed) await conductor.give({ type: 'destroy', node });
     const swap = async (): Promise<Hosts> => {
       const images = memory.images();
-      const restored = await mendDisks(disks, images, checkpoint === null);
+      const restored = await mendDisks(disks, images, checkpoint === null && left === undefined);
       parts.knowDisks(disksByName(home, conductor, images));
       surroundings.onMended({ destroyed, restored });
       return parts.hosts;
     };
+    if (left !== undefined) {
+      assert(conductor.hash() === left.hash, 'a replay gives the same journal');
+      const onDisks = { ...recording, ...parts.options, hosts: await swap() };
+      return Conductor.load(onDisks, await conductor.save(), conductor.commands);
+    }
     const given = await conductor.give({ type: 'power-cut', kept }, { swap });
     assert(given.ok, 'a power cut is never refused');
     return conductor;

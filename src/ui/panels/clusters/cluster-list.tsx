@@ -183,8 +183,12 @@ function Row({ row, onChanged, onOpened }: RowProps) {
       else setProblem(done.reason);
       onChanged();
     });
+  const switchTo = () =>
+    row.isTraffic || session.state().cluster?.isTraffic
+      ? session.switchTraffic(row.id)
+      : session.clusters.open(row.id);
   const open = () =>
-    void session.clusters.open(row.id).then((done) => {
+    void switchTo().then((done) => {
       // Untranslated: it stands in for a console line.
       say(
         `open ${row.name}`,

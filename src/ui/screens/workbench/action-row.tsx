@@ -33,7 +33,7 @@ function TrafficButton(): ReactNode {
       aria-pressed={state.cluster?.isTraffic === true}
       onClick={({ detail }) => detail < 2 && perform(live, action)}
     >
-      {t('Traffic')}
+      {state.cluster?.isTraffic ? action.label : t('Traffic')}
     </Button>
   );
 }
