@@ -18,6 +18,8 @@ import {
   seconds,
 } from '../../projections/state/format.ts';
 import { brokenClause } from '../../projections/topics/rules/broken-words.ts';
+import { trafficLoad } from '../../projections/topics/traffic/loads.ts';
+import { measureTraffic } from '../../projections/topics/traffic/measure.ts';
 import { asSentence } from '../../projections/topics/wording/line.ts';
 import { requestWords } from '../../projections/topics/clients/request-words.ts';
 import type { Actor } from '../../projections/topics/wording/voice.ts';
@@ -67,6 +69,7 @@ export function verdictOf(
   const keys = keyPairs(yours.world, other.world).filter(({ space }) => isSound || space === 'txn');
   const data = dataClause(keys.filter((pair) => pair.yours.value !== pair.other.value));
   const invariants = invariantClauses(yours, other, actor);
+  const rates = rateClauses(yours, other);
   const rest = [
     ...few(twins.flatMap(answerClause), (count) =>
       t(
@@ -80,7 +83,12 @@ export function verdictOf(
     ...electionClauses(yours, other),
     ...leaderClauses(yours, other),
   ];
-  const [first, ...more] = [...invariants, ...(data === null ? [] : [afterName(data)]), ...rest];
+  const [first, ...more] = [
+    ...invariants,
+    ...rates,
+    ...(data === null ? [] : [afterName(data)]),
+    ...rest,
+  ];
   if (first === undefined) {
     const isUnsettled =
       openOperations(yours.world).length > 0 || keys.some((pair) => pair.yours.locked);
@@ -91,7 +99,8 @@ export function verdictOf(
       : t('It would have made no difference.');
     return { sentence: words, more: jitter(twins) };
   }
-  if (data !== null || !isSound) return { sentence: sentence(first), more: more.map(sentence) };
+  if (data !== null || rates.length > 0 || !isSound)
+    return { sentence: sentence(first), more: more.map(sentence) };
   const difference = first.text;
   const both = isPartial(yours.world, other.world)
     ? t('The most recently written data would be the same. But {difference}.', { difference })
@@ -158,6 +167,20 @@ function invariantsWords([name, ...others]: readonly string[]): {
           count: others.length,
         });
   return { checks, harm: brokenClause(name) };
+}
+
+/** Under traffic, nearly every value differs after any change, and the rate is what the visitor asks about. */
+function rateClauses(yours: Outcome, other: Outcome): Clause[] {
+  if (trafficLoad(yours.world) === null && trafficLoad(other.world) === null) return [];
+  const doneIn = ({ world }: Outcome): number => Math.round(measureTraffic(world, 3).done);
+  const [actual, would] = [doneIn(yours), doneIn(other)];
+  return [
+    inOwnWords(
+      Math.abs(would - actual) > actual / 20
+        ? t('the cluster would now do {would} a second instead of {actual}', { would, actual })
+        : t('the cluster would now do about {would} a second either way', { would }),
+    ),
+  ];
 }
 
 function dataClause(pairs: readonly KeyPair[]): string | null {

@@ -116,3 +116,10 @@ test('the commands are listed with their numbers, and an impossible change is re
   expect(await ask(lab, 'what-if 2 at 60s')).toContain('cannot move to 60.000 s');
   expect(await ask(lab, 'what-if 2 at before-locks')).toContain('does not kill a client');
 });
+
+test('under traffic, the rate comes before the values', async () => {
+  const lab = await after('load traffic 10/s', 'config set cpu.request-time 200', 'wait 4s');
+  expect(await ask(lab, 'what-if without 3')).toMatch(
+    /The cluster would now do 10 a second instead of 5\.\n.* would be /,
+  );
+});

@@ -65,7 +65,7 @@ function finishSecond(world: Own<World>): void {
   const next = traffic.current.second + 1;
   foldDemand(world, next * SECOND);
   for (const [store, { length }] of Object.entries(traffic.queues))
-    foldQueue(world, next * SECOND, store as NodeId, length);
+    foldQueue(world, next * SECOND, store, length);
   const counts = { ...traffic.current, wanted: Math.round(traffic.current.wanted) };
   traffic.recent = [...traffic.recent.slice(1 - RECENT_KEPT), counts];
   traffic.current = newCounts(next);

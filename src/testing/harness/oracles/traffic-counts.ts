@@ -166,7 +166,7 @@ export class TrafficCounts {
 /** The places where two values differ by more than a rounding error. */
 export function differences(shown: unknown, counted: unknown, path: string): string[] {
   if (shown instanceof Object && counted instanceof Object)
-    return Object.keys({ ...shown, ...counted }).flatMap((key) =>
+    return [...new Set([...Object.keys(shown), ...Object.keys(counted)])].flatMap((key) =>
       differences(Reflect.get(shown, key), Reflect.get(counted, key), `${path}.${key}`),
     );
   const isClose =

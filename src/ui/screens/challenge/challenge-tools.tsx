@@ -246,7 +246,9 @@ export function Budget({ most }: { most: number | null }) {
       endsAt === null ? null : Math.max(0, Math.ceil((endsAt - now / 1000) / 1000)),
     [endsAt],
   );
-  const time = left !== null && <span>{t('{seconds} s left', { seconds: left })}</span>;
+  const time = left !== null && (
+    <span className="budget-time">{t('{seconds} s left', { seconds: left })}</span>
+  );
   if (most === null) return time && <div className="budget">{time}</div>;
   return (
     <div className="budget">
