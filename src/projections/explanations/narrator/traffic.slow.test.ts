@@ -65,7 +65,7 @@ test.each([
   [['load traffic 200/s --reads 100', 'try divide', 9], /A read is not copied/, 'Add three stores'],
   [
     ['try divide', 'try grow', 12, 'load traffic 200/s', 4],
-    /Every store is busy.*every replica/,
+    /Every store is busy.*must still copy/,
     'Add three stores',
   ],
   [

@@ -114,6 +114,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
         {options.hasMessages !== false && !isBusy && (
           <MessageLayer
             {...drawn}
+            counts={traffic?.countBoxes(drawn) ?? []}
             lines={lines}
             hasNumbers={hasNumbers}
             isMeant={options.isMeant}

@@ -43,6 +43,8 @@ function rankOf(flight: Flight): number {
 
 interface Props extends Drawn {
   readonly lines: readonly Line[];
+  /** The queues' counts, which no label may cover. */
+  readonly counts: readonly Box[];
   readonly hasNumbers: boolean;
   readonly isMeant: ((flight: Flight) => boolean) | undefined;
 }
@@ -51,6 +53,7 @@ export function MessageLayer({
   rows,
   routes,
   lines,
+  counts,
   hasNumbers,
   isMeant = () => true,
 }: Props): ReactNode {
@@ -88,7 +91,7 @@ export function MessageLayer({
     () => flights.flatMap((flight) => messageOf(source.world, flight, routes, hasNumbers) ?? []),
     [flights, routes, source, hasNumbers],
   );
-  const labels = lines.flatMap(({ label }) => label ?? []);
+  const labels = [...counts, ...lines.flatMap(({ label }) => label ?? [])];
   const { marks, trails } = useMessageAnimator(
     (now) => spotsAt(messages, now, routes, labels),
     (spots, parts) => {

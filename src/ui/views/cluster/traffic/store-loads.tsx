@@ -13,7 +13,7 @@ import {
 import type { NodeId } from '../../../../tikv/ids.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { around } from '../layout/glide.ts';
-import { boxIn, marginOf } from '../layout/layout.ts';
+import { boxIn, LABEL_HEIGHT, marginOf } from '../layout/layout.ts';
 import type { Drawn } from '../layout/lines.ts';
 import { namesOf, styleOf } from '../parts/place.ts';
 import { NOTE, PILE, pileOf, queueId } from './traffic-layout.ts';
@@ -61,6 +61,19 @@ export function StoreLoads({ overview: { traffic }, layout: { plan, boxes } }: D
   );
 }
 
+const isCountBeside = (hasMargin: boolean, queue: Box): boolean =>
+  hasMargin && queue.width >= 2 * COUNT_WIDTH;
+
+/** A count on top of its pile reaches into the messages' lane, so their labels have to avoid it. */
+export const countBoxes = ({ overview: { traffic }, layout: { plan, boxes } }: Drawn): Box[] =>
+  plan.stores.flatMap((store) => {
+    const box = boxes.get(queueId(store));
+    const isCounted = (traffic?.stores[store]?.waiting ?? 0) >= COUNTED;
+    return box && isCounted && !isCountBeside(plan.gutter > 0, box)
+      ? { ...box, y: box.y - LABEL_HEIGHT }
+      : [];
+  });
+
 interface Props {
   readonly store: NodeId;
   readonly box: Box;
@@ -75,7 +88,7 @@ interface QueueProps extends Props {
 
 function Queue(props: QueueProps): ReactNode {
   const { store, count, box } = props;
-  const isBeside = props.hasMargin && box.width >= 2 * COUNT_WIDTH;
+  const isBeside = isCountBeside(props.hasMargin, box);
   const { dots, pitch, width, height } = isBeside
     ? pileOf(count, box.width - COUNT_WIDTH - 8, PILE)
     : pileOf(count, box.width - 4, box.height);

@@ -5,4 +5,4 @@ export { RateCard, RateRowName } from './rate-rows.tsx';
 export { TrafficActors } from './traffic-actors.tsx';
 export { planTraffic, rowsThatFit } from './traffic-layout.ts';
 export { trafficLines } from './traffic-lines.ts';
-export { StoreLoads } from './store-loads.tsx';
+export { countBoxes, StoreLoads } from './store-loads.tsx';
