@@ -4,6 +4,8 @@ import { t } from '../../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
 import { operation } from '../../topics/cluster/questions.ts';
+import { FULL } from '../../topics/traffic/bottleneck.ts';
+import { measureTraffic } from '../../topics/traffic/measure.ts';
 import { isStaleRead } from '../../topics/transactions/staleness.ts';
 import type { Claim, Kind, Told } from '../narrator/told.ts';
 
@@ -115,7 +117,9 @@ function subjectOf(
   const diagnosis = claims.find((claim) => 'limit' in claim);
   if (diagnosis !== undefined) {
     const { limit } = diagnosis;
-    if ('store' in limit && limit.type !== 'latch') return { type: 'node', node: limit.store };
+    // PD may have moved the leader since the diagnosis.
+    if ('store' in limit && (measureTraffic(world, 1).stores[limit.store]?.busy ?? 0) >= FULL)
+      return { type: 'node', node: limit.store };
     // The slowest request of the last second shows where the time goes.
     const op = world.traffic.seconds.at(-1)?.slowest ?? null;
     return op === null || ['keeps-up', 'stopped'].includes(limit.type)
