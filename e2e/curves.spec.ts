@@ -20,6 +20,10 @@ test('a second of the curves leads to its figures, its trace and the past', asyn
   expect((await deck.boundingBox())?.height).toBeLessThanOrEqual(120);
   expect(await axeFindings(page, deck)).toEqual([]);
 
+  await done.click({ force: true });
+  await settled(page);
+  await expect(page.getByText('You are looking at the past')).toHaveCount(0);
+
   await seconds.press('Enter');
   await expect(noticeBar(page)).toContainText('No request was done in that second');
   for (const key of ['Home', 'ArrowRight']) await seconds.press(key);

@@ -67,7 +67,7 @@ describe.each(KEEP_UP.map((source, place) => ({ ...sceneOf(source), place })))(
     test('a hand-in counts, unless it cheated while no referee watched', async () => {
       const handIn = async (by: string, lines: readonly string[]): Promise<string> => {
         const { lab } = await playScene({ ...scene, challenge: null });
-        await runAll(lab, [...lines, 'wait until {traffic().done >= traffic().wanted}']);
+        await runAll(lab, [...lines, 'wait 15s']);
         const moment = { recording: lab.conductor.recording(), hash: lab.hash(), build: '' };
         return writeHandIn({ challenge: scene.id, by, hints: 0, moment });
       };

@@ -48,8 +48,8 @@ const sceneOf = ({ id, title, config, split, load, ...answer }: Case): SceneSour
       because: answer.because,
       goals: [
         {
-          text: 'Over 5 seconds, 95% of the wanted requests get done',
-          when: 'traffic(5).done > 0 && traffic(5).done >= 0.95 * traffic(5).wanted',
+          text: 'Over 5 seconds, 95% of the wanted requests get done, typically within 0.4 s',
+          when: 'traffic(5).done > 0 && traffic(5).done >= 0.95 * traffic(5).wanted && traffic(5).median <= 400',
         },
       ],
       allow: ['split', 'transfer-leader', 'join'],

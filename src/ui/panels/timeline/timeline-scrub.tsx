@@ -109,7 +109,10 @@ export function TimelineScrub({ model, layout, children }: TimelineScrubProps) {
       ref={area}
       className="timeline-scrub"
       data-testid="timeline"
-      onPointerDown={(event) => event.button === 0 && press(event)}
+      // The names and figures at the left are not part of the time axis.
+      onPointerDown={(event) =>
+        event.button === 0 && placeOf(event) >= layout.left - EDGE && press(event)
+      }
       onPointerMove={move}
       onPointerUp={release}
       onPointerCancel={release}

@@ -50,14 +50,17 @@ export const TrafficControls = memo(function TrafficControls(props: Props): Reac
   const { session } = useLive();
   const [load, change] = useAsked(props);
   const [isOpen, setOpen] = useState(false);
+  const [brief, whole] = isRunning
+    ? [t('Stop'), t('Stop the traffic')]
+    : [t('Start'), t('Start the traffic')];
   const power = (
     <Button
       look={isRunning ? 'small' : 'primary small'}
       className="traffic-power"
-      aria-label={isRunning ? t('Stop the traffic') : t('Start the traffic')}
+      aria-label={whole}
       onClick={() => (isRunning ? void act(session, { type: 'load-stop', client }) : change({}))}
     >
-      {isRunning ? t('Stop') : t('Start')}
+      {isOpen ? whole : brief}
     </Button>
   );
   const fields = (
