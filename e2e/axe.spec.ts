@@ -104,7 +104,7 @@ test('axe: the phone, with a sheet', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await showStaticPage(page, still);
   expect(await axeFindings(page)).toEqual([]);
-  await sidePanel(page).getByRole('button').click();
+  await sidePanel(page).getByRole('button', { expanded: false }).click();
   expect(await axeFindings(page)).toEqual([]);
 });
 

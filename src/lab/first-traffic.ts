@@ -3,11 +3,9 @@
 import { PEOPLE } from '../base/people.ts';
 import { FIRST_TRAFFIC } from '../projections/topics/traffic/traffic-cluster.ts';
 import type { Plan, Recording } from '../sim/recording.ts';
-import type { Micros } from '../tikv/ids.ts';
+import { SECOND } from '../tikv/ids.ts';
 import { filledBy } from './first-writes.ts';
 import { KEYS_MAX } from './syntax/argument-limits.ts';
-
-const SECOND: Micros = 1_000_000;
 
 /** The names are not samples, so no action converts them to transactional keys. */
 export async function firstTraffic(plan: Plan): Promise<Recording> {

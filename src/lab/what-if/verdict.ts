@@ -173,7 +173,8 @@ function invariantsWords([name, ...others]: readonly string[]): {
 function rateClauses(yours: Outcome, other: Outcome): Clause[] {
   if (trafficLoad(yours.world) === null && trafficLoad(other.world) === null) return [];
   const doneIn = ({ world }: Outcome): number => Math.round(measureTraffic(world, 3).done);
-  const [actual, would] = [doneIn(yours), doneIn(other)];
+  const actual = doneIn(yours);
+  const would = doneIn(other);
   return [
     inOwnWords(
       Math.abs(would - actual) > actual / 20

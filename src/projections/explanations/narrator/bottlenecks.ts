@@ -177,14 +177,7 @@ function limitWords(world: World, { held, before }: Verdict, load: Load): Words 
             { isAll: held.regions.length === 1, kind, store, done },
           ),
           t('Clients have to skip the rest.'),
-          idle.length > 0
-            ? t(
-                'The keys are in one Region, which has only one leader. So {stores} {count, plural, one {has} other {have}} nothing to do.',
-                { stores: nodeNames(idle), count: idle.length },
-              )
-            : t(
-                'More stores would not help: the keys form one range, called a Region, and a Region has only one leader.',
-              ),
+          moreStoresSentence(held),
         ]),
       };
     case 'last-region':
@@ -264,6 +257,16 @@ function limitWords(world: World, { held, before }: Verdict, load: Load): Words 
       };
   }
 }
+
+const moreStoresSentence = ({ idle }: Bottleneck): string =>
+  idle.length > 0
+    ? t(
+        'The keys are in one Region, which has only one leader. So {stores} {count, plural, one {has} other {have}} nothing to do.',
+        { stores: nodeNames(idle), count: idle.length },
+      )
+    : t(
+        'More stores would not help: the keys form one range, called a Region, and a Region has only one leader.',
+      );
 
 function outageWords(world: World, limit: Limit & { type: 'outage' }): Words | null {
   if (limit.silent.length > 0)

@@ -50,8 +50,13 @@ function linesOf({ second, done, wanted, failed, median, p99 }: TrafficSecond): 
     { second, done, wanted, failed },
   );
   if (median === null || p99 === null) return [counts];
-  const times = { median: duration(median), tail: duration(p99) };
-  return [counts, t('Median {median}, 99th percentile {tail}.', times)];
+  return [
+    counts,
+    t('Median {median}, 99th percentile {tail}.', {
+      median: duration(median),
+      tail: duration(p99),
+    }),
+  ];
 }
 
 export function SecondPicker({ seconds, layout, rows }: Props): ReactNode {
