@@ -9,3 +9,10 @@ export const PEOPLE: readonly string[] = `
   tao ted tess tim tom uma uri val vera vic wei wes xia xin yan yara yuki zac zia zoe`
   .trim()
   .split(/\s+/);
+
+/** The names at which to split, so that each of these parts holds about equally many. */
+export const evenBorders = (parts: number): string[] =>
+  Array.from(
+    { length: parts - 1 },
+    (_, i) => PEOPLE[Math.round(((i + 1) * PEOPLE.length) / parts)]!,
+  );

@@ -1,7 +1,7 @@
 // The cluster of everything in the course that measures traffic. A challenge's revision includes its settings, so these are
 // kept apart from those of the workbench's Traffic.
 
-import { PEOPLE } from '../../base/people.ts';
+import { evenBorders, PEOPLE } from '../../base/people.ts';
 
 /** A store manages 25 requests a second. Slow stores fill up with few requests, which keeps a run quick. */
 export const BUSY_STORES = {
@@ -26,10 +26,8 @@ export const PUT_EVERYONE: readonly string[] = [PEOPLE.slice(0, 50), PEOPLE.slic
 );
 
 /** Cuts the first Region into parts that each get the same share of the traffic. */
-export function splitEvenly(parts: number): string {
-  const starts = Array.from({ length: parts }, (_, i) => Math.round((i * PEOPLE.length) / parts));
-  return ['split-at-leader r1', ...starts.slice(1).map((start) => PEOPLE[start])].join(' ');
-}
+export const splitEvenly = (parts: number): string =>
+  `split-at-leader r1 ${evenBorders(parts).join(' ')}`;
 
 /** Cuts the first Region into five, of which the middle one gets 92% of the traffic. */
 export const SPLIT_UNEVENLY = 'split-at-leader r1 ali ana yuki zia';

@@ -10,9 +10,9 @@ import { regionHolds, type Region } from '../raftstore/region.ts';
 import { RATE_MAX, UNANSWERED_MAX, type Load, type TrafficOptions } from './load.ts';
 import type { RawClientRequest } from './request.ts';
 
-export const ONE_KEY = 'ann';
+const ONE_KEY = 'ann';
 /** Growing keys start with this, so they sort after every name. */
-export const GROWING_PREFIX = 'zz';
+const GROWING_PREFIX = 'zz';
 /** Reads of growing keys choose among this many of the newest. */
 const NEWEST = 20;
 /** Even a Region with few of the load's keys may have this many requests under way. */

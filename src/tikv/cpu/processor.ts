@@ -16,7 +16,7 @@ import type { CpuEvent } from './event.ts';
 export const PROCESSOR_TIMER = 'cpu';
 
 /** Copying never puts a processor further behind than this, so a store that copies too much still serves requests. */
-const BACKLOG_MAX: Micros = SECOND;
+export const BACKLOG_MAX: Micros = SECOND;
 
 const QUEUE_IS_FULL: RegionError = {
   type: 'ServerIsBusy',

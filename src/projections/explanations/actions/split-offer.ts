@@ -12,7 +12,7 @@ import type { World } from '../../state/world.ts';
 import { freeNames, keysAfterConversion, type KnownKey, newKeyKind } from './key-kinds.ts';
 import { pdObstacle, regionObstacle, withSetup } from './obstacles.ts';
 import { cannot, type Offer, type Setup, type Wish } from './offer.ts';
-import { PEOPLE } from '../../../base/people.ts';
+import { evenBorders } from '../../../base/people.ts';
 import { leaderOf } from '../../topics/cluster/questions.ts';
 import { canServe } from '../../topics/cluster/store-status.ts';
 import { changedLoad } from '../../topics/traffic/changed-load.ts';
@@ -80,9 +80,7 @@ function splitAt(world: World, { space, key }: Named, needs: Partial<Setup> = {}
 }
 
 /** These divide the traffic's names into six equal parts. */
-const SIXTHS = [1, 2, 3, 4, 5].map((part) =>
-  boundOf('raw', PEOPLE[Math.round((part * PEOPLE.length) / 6)] ?? ''),
-);
+const SIXTHS = evenBorders(6).map((name) => boundOf('raw', name));
 
 /** The leaders are asked directly, because PD takes one split of a Region at a time. */
 export function divideOffer(world: World): Offer {

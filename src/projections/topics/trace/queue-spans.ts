@@ -1,7 +1,8 @@
 // A call's time in its store's queue, and on that store's processor.
 
 import { t } from '../../../language/translate.ts';
-import { SECOND, type Micros } from '../../../tikv/ids.ts';
+import { BACKLOG_MAX } from '../../../tikv/cpu/processor.ts';
+import type { Micros } from '../../../tikv/ids.ts';
 import { nodeName } from '../../state/format.ts';
 import { during, having, last, next, type Asked, type RecordOf } from '../journal/search.ts';
 import type { Turn } from '../journal/turns.ts';
@@ -31,8 +32,7 @@ export function startOf(asked: Asked, queued: Queued): Micros | null {
   const front = frontOf(asked, queued);
   if (turn?.event.type === 'cpu/dropped') return turn.at;
   const copied = front && last(asked, 'cpu/copied', front, having({}, queued.id.node));
-  // Copying puts a processor at most a second behind.
-  if (front !== null && (copied === null || copied.at + SECOND <= front.at)) return front.at;
+  if (front !== null && (copied === null || copied.at + BACKLOG_MAX <= front.at)) return front.at;
   return turn && Math.max((front ?? queued).at, turn.at - turn.event.cost);
 }
 

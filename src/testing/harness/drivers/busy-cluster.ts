@@ -1,6 +1,6 @@
 // Traffic's cluster with a given number of stores and Regions, for tests of what it can do.
 
-import { PEOPLE } from '../../../base/people.ts';
+import { evenBorders, PEOPLE } from '../../../base/people.ts';
 import type { InMemory } from '../../../lab/in-memory.ts';
 import type { Lab } from '../../../lab/lab.ts';
 import {
@@ -29,10 +29,7 @@ export async function busyCluster(seed: number, shape: BusyShape = {}): Promise<
     ...halves.map((names) => `batch-put ${names.join(' 1 ')} 1`),
     'wait 1s',
   ]);
-  const borders = Array.from(
-    { length: regions - 1 },
-    (_, i) => PEOPLE[Math.round(((i + 1) * PEOPLE.length) / regions)],
-  );
+  const borders = evenBorders(regions);
   if (regions > 1) await runAll(lab, [`split-at-leader r1 ${borders.join(' ')}`, 'wait 25s']);
   return lab;
 }

@@ -2,7 +2,8 @@
 
 import { paragraph, t } from '../../../../language/translate.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
-import { SECOND, type Micros, type NodeId } from '../../../../tikv/ids.ts';
+import { BACKLOG_MAX } from '../../../../tikv/cpu/processor.ts';
+import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 import { duration, nodeName, shown } from '../../../state/format.ts';
 import {
   during,
@@ -151,7 +152,7 @@ export function whyQueued(asked: Asked, queued: Queued, wait: Span): Cause[] {
     to - from,
   );
   const copied = last(asked, 'cpu/copied', Math.min(to, frontOf(asked, queued)?.at ?? to), isHere);
-  if (time < 1000 || copied === null || copied.at + SECOND <= from) return crowd;
+  if (time < 1000 || copied === null || copied.at + BACKLOG_MAX <= from) return crowd;
   const sentence = t(
     '{store} spent {isWhole, select, true {} other {at least }}{time} of the wait copying other stores’ writes.',
     { store: nodeName(store), isWhole, time: duration(time) },
