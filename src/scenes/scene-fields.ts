@@ -12,7 +12,9 @@ import type {
   ReasonSource,
   RuleSource,
   SceneSource,
+  StepAction,
   StepSource,
+  TryGoal,
   TrySource,
   WorldSource,
 } from './scene-format.ts';
@@ -62,6 +64,7 @@ const cluster: Says<SceneSource['cluster']> = {
 const step: Says<StepSource> = {
   id: () => t('a name for this step'),
   ask: () => t('a question, asked before the step is played'),
+  action: () => t('the step waits until the student does this'),
   do: () => t('console lines, such as `put ann 43`. Only `until` moves time'),
   until: () => t('time runs until this condition holds, or for a duration such as `500ms`'),
   within: () => t('the scene fails if `until` takes longer. `30s` if you leave it out'),
@@ -81,6 +84,11 @@ const step: Says<StepSource> = {
   try: () => t('something to hold in the figure, once the step is played'),
 };
 
+const action: Says<StepAction> = {
+  label: () => t('the words on its button, such as `Kill S1`'),
+  on: () => t('what to click in the picture instead, written like a highlight: `store:s1`'),
+};
+
 const trial: Says<TrySource> = {
   say: () => t('names the handle and asks a question'),
   from: () =>
@@ -92,6 +100,12 @@ const trial: Says<TrySource> = {
     t('values for the console lines. Each is worked out again before every line that has its name'),
   do: () =>
     t('console lines for each move. They may `wait`, and a wait that runs out is not an error'),
+  goal: () => t('what achieves the task'),
+};
+
+const tryGoal: Says<TryGoal> = {
+  when: () => t('the task is achieved if this condition holds at the end of a move'),
+  say: () => t('takes the place of the task, and says what the student has found'),
 };
 
 const handle: Says<HandleSource> = {
@@ -164,11 +178,13 @@ export const SCENE_FIELDS = {
   scene,
   cluster,
   step,
+  action,
   ask,
   option,
   world,
   try: trial,
   handle,
+  tryGoal,
   challenge,
   goal,
   reason,
@@ -180,6 +196,7 @@ const PARTS: Readonly<Record<string, keyof typeof SCENE_FIELDS>> = {
   '': 'scene',
   cluster: 'cluster',
   script: 'step',
+  action: 'action',
   ask: 'ask',
   options: 'option',
   world: 'world',
@@ -190,6 +207,7 @@ const PARTS: Readonly<Record<string, keyof typeof SCENE_FIELDS>> = {
   rules: 'rule',
   try: 'try',
   handles: 'handle',
+  goal: 'tryGoal',
 };
 
 export function fieldsUnder(parent: string): Readonly<Record<string, () => string>> {

@@ -100,10 +100,11 @@ export interface SceneSource {
   readonly challenge?: ChallengeSource;
 }
 
-/** In this order: ask, do, until, bind, expect, then the picture points at `highlight` and `say` is said. */
+/** In this order: ask, action, do, until, bind, expect, then the picture points at `highlight` and `say` is said. */
 export interface StepSource {
   readonly id: string;
   readonly ask?: AskSource;
+  readonly action?: StepAction;
   readonly do?: readonly string[];
   readonly until?: string;
   readonly within?: string;
@@ -120,6 +121,14 @@ export interface StepSource {
   readonly try?: TrySource;
 }
 
+/** The step waits until the student does this. Its lines are the same whoever starts them, so the journal is too. */
+export interface StepAction {
+  /** The words on its button, such as “Kill S1”. */
+  readonly label: Text;
+  /** The thing in the picture that a click does it on, written like a highlight. */
+  readonly on?: string;
+}
+
 /** Something to hold once the step has been played. Next returns to the scene's own history. */
 export interface TrySource {
   /** It names the handle and asks a question. */
@@ -131,6 +140,14 @@ export interface TrySource {
   readonly bind?: Readonly<Record<string, string>>;
   /** These console lines may wait, and `{{$name}}` in them is a handle's value. */
   readonly do?: readonly string[];
+  readonly goal?: TryGoal;
+}
+
+export interface TryGoal {
+  /** The task is achieved by a move at whose end this holds. */
+  readonly when: string;
+  /** It takes the place of the task, and says what the student has found. */
+  readonly say: Text;
 }
 
 export type HandleValue = number | string;
@@ -176,7 +193,7 @@ export interface OptionSource {
 export interface WorldSource {
   /** After "See what happens if": S3 wins. */
   readonly name: Text;
-  readonly script: readonly Omit<StepSource, 'ask' | 'try'>[];
+  readonly script: readonly Omit<StepSource, 'ask' | 'action' | 'try'>[];
 }
 
 export interface ChallengeSource {
@@ -239,8 +256,8 @@ export interface Scene extends Omit<
 
 export interface Step
   extends
-    Omit<Whole<StepSource, 'until' | 'title'>, 'ask' | 'picture' | 'show' | 'try'>,
-    Pick<StepSource, 'picture' | 'show'> {
+    Omit<Whole<StepSource, 'until' | 'title'>, 'ask' | 'action' | 'picture' | 'show' | 'try'>,
+    Pick<StepSource, 'action' | 'picture' | 'show'> {
   readonly ask: Ask | null;
   readonly try?: Try;
 }

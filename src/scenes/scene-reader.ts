@@ -149,7 +149,10 @@ const trial = v.strictObject({
   ),
   bind: v.exactOptional(bindings),
   do: lines,
+  goal: v.exactOptional(v.strictObject({ when: line, say: words(200) })),
 });
+
+const action = v.strictObject({ label: words(40), on: v.exactOptional(text(40)) });
 
 const plain = {
   id: slug,
@@ -233,6 +236,7 @@ const ask = v.pipe(
 const step = v.strictObject({
   ...plain,
   ask: v.optional(v.nullable(ask), null),
+  action: v.exactOptional(action),
   try: v.exactOptional(trial),
 });
 

@@ -29,6 +29,7 @@ export function textsOfScene(scene: Scene): Text[] {
 const stepWith = (step: Step, change: Change): Step => ({
   ...step,
   ask: step.ask && askWith(step.ask, change),
+  ...(step.action && { action: { ...step.action, label: change(step.action.label) } }),
   title: step.title && change(step.title),
   say: change(step.say),
   ...(step.try && { try: tryWith(step.try, change) }),
@@ -58,6 +59,7 @@ const tryWith = (tried: Try, change: Change): Try => ({
     ...handle,
     label: hasLabelList(label) ? label.map((each) => change(each)) : change(label),
   })),
+  ...(tried.goal && { goal: { ...tried.goal, say: change(tried.goal.say) } }),
 });
 
 function challengeWith(challenge: Challenge, change: Change): Challenge {
