@@ -4,7 +4,7 @@
 import { must } from '../base/assert.ts';
 import { problemWords } from '../lab/syntax/field-path.ts';
 import { paragraph, t } from '../language/translate.ts';
-import { orderProblems } from './answer-order.ts';
+import { guessingProblems } from './guessing.ts';
 import { unmetOf, attemptFailureWords } from './attempt.ts';
 import { playScene, type Played } from './play-scene.ts';
 import type { Referee } from './referee.ts';
@@ -37,7 +37,7 @@ export async function checkScene(scene: Scene, played?: Played): Promise<Finding
     { ok: true, says: summary(steps.length, questions) },
     ...winners(scene, steps),
     ...rightWithWhy(scene, steps),
-    ...orderProblems(scene, steps).map((problem): Finding => ({
+    ...guessingProblems(scene, steps).map((problem): Finding => ({
       ok: true,
       isAdvice: true,
       says: problem.message,

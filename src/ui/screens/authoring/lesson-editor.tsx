@@ -3,7 +3,7 @@
 import type { EditorView } from '@codemirror/view';
 import { useCallback, useEffect, useRef, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { orderProblems } from '../../../scenes/answer-order.ts';
+import { guessingProblems } from '../../../scenes/guessing.ts';
 import { examineDraft } from '../../../scenes/draft-mistakes.ts';
 import { onLines, readSceneText } from '../../../scenes/scene-text.ts';
 import { typosOf } from '../../../scenes/scene-typos.ts';
@@ -162,10 +162,10 @@ function wrongIn(text: string): Wrong[] {
   if (!read.ok) return [...examineDraft(text, read).mistakes];
   const { scene } = read;
   const { scene: playing, steps } = useScene.getState();
-  const order = orderProblems(scene, playing?.id === scene.id ? steps : []);
+  const clues = guessingProblems(scene, playing?.id === scene.id ? steps : []);
   return [
     ...(read.cuts ?? []),
-    ...onLines([...typosOf(scene), ...translationProblems(scene), ...order], text),
+    ...onLines([...typosOf(scene), ...translationProblems(scene), ...clues], text),
   ]
     .toSorted((a, b) => a.line - b.line)
     .map((each) => ({ ...each, isWarning: true }));

@@ -1,7 +1,7 @@
 // The place of an option must not give the answer away.
 
 import { expect, test } from 'vitest';
-import { PLACES } from '../scenes/answer-order.ts';
+import { PLACES } from '../scenes/guessing.ts';
 import { answerKeysOf } from './answer-keys.ts';
 import { LIBRARY } from './library.ts';
 import { MEETINGS, PLANS, type Meeting } from './plans.ts';

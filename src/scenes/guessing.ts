@@ -1,0 +1,206 @@
+// Ways to guess an answer without understanding it, and warnings for an author whose options reward one. Loom does not
+// shuffle options, because only their author knows whether “Neither” has to come last, and a class must see the same
+// numbers on every screen and on paper.
+
+import type { FieldProblem } from '../lab/syntax/field-path.ts';
+import { inLanguage, languagesOf } from '../language/authored.ts';
+import { t } from '../language/translate.ts';
+import type { Scene } from './scene-format.ts';
+import type { StepAnswer } from './scene-run.ts';
+
+/** An option in one language. Its note is empty if it has none. */
+export interface ShownOption {
+  readonly text: string;
+  readonly note: string;
+  readonly isRight: boolean;
+}
+
+export type Options = readonly ShownOption[];
+
+/** Returns the options among which a guesser is undecided: all of them if there is no clue. */
+export type Strategy = (options: Options) => Options;
+
+type Measure = (option: ShownOption) => number;
+
+/** The places that somebody might always choose. The last one is -1. */
+export const PLACES = [0, 1, 2, 3, -1];
+
+const orAll = (picked: Options, options: Options): Options =>
+  picked.length > 0 ? picked : options;
+
+export const byPlace =
+  (place: number): Strategy =>
+  (options) =>
+    orAll(
+      options.filter((option) => option === options.at(place)),
+      options,
+    );
+
+/** Picks the options that have a trait, unless most do. */
+export const oddOneOut =
+  (has: (option: ShownOption) => boolean): Strategy =>
+  (options) => {
+    const picked = options.filter(has);
+    return orAll(picked.length * 2 <= options.length ? picked : [], options);
+  };
+
+export const BY_NOTE = [oddOneOut(({ note }) => note !== ''), oddOneOut(({ note }) => note === '')];
+
+/** An East Asian character is as wide as two letters, and so is a typical bound value. */
+const widthOf = (text: string): number =>
+  text.replaceAll(/\{\{.*?\}\}|[\u2E80-\uD7A3\uFF01-\uFF60]/g, '..').length;
+
+export const WIDTHS: readonly Measure[] = [
+  ({ text }) => widthOf(text),
+  ({ text, note }) => widthOf(text + note),
+];
+
+export const EXTREMES = ['longest', 'shortest'] as const;
+
+type Extreme = (typeof EXTREMES)[number];
+
+/** Two lengths look different once they differ by this many letters and by this factor. */
+interface Gap {
+  readonly letters: number;
+  readonly factor: number;
+}
+
+const ANY: Gap = { letters: 1, factor: 1 };
+/** “Yes” and “No”, or “One” and “Three”, look equally long. */
+const VISIBLE: Gap = { letters: 4, factor: 1.1 };
+const GLARING: Gap = { letters: 15, factor: 1.5 };
+
+export function byLength(extreme: Extreme, measure: Measure, gap = ANY): Strategy {
+  const isLonger = (a: ShownOption, b: ShownOption): boolean =>
+    measure(a) >= Math.max(measure(b) + gap.letters, measure(b) * gap.factor);
+  return (options) =>
+    options.filter(
+      (a) => !options.some((b) => (extreme === 'longest' ? isLonger(b, a) : isLonger(a, b))),
+    );
+}
+
+/** The chance that a strategy gets this question right. */
+export function chanceOf(strategy: Strategy, options: Options): number {
+  const picked = strategy(options);
+  return picked.filter(({ isRight }) => isRight).length / picked.length;
+}
+
+interface Question {
+  readonly step: string;
+  readonly path: FieldProblem['path'];
+  readonly options: Options;
+}
+
+const hitsOf = (strategy: Strategy, questions: readonly Question[]): Question[] =>
+  questions.filter(({ options }) => chanceOf(strategy, options) === 1);
+
+/** Three questions with two options each cannot do better. */
+const FAIR_SHARE = 2 / 3;
+
+/** If a strategy wins too often, this is the question at which that becomes a pattern. */
+function patternOf(
+  strategy: Strategy,
+  questions: readonly Question[],
+): (Question & { readonly hits: number })[] {
+  const hits = hitsOf(strategy, questions);
+  if (hits.length / questions.length <= FAIR_SHARE) return [];
+  return hits.slice(1, 2).map((question) => ({ ...question, hits: hits.length }));
+}
+
+const placeProblems = (questions: readonly Question[]): FieldProblem[] =>
+  PLACES.flatMap((place) =>
+    patternOf(byPlace(place), questions).map(({ path, step, hits }) => ({
+      path,
+      message: t(
+        'Always choosing {place, plural, =0 {the last option} other {option #}} gets {hits} of {all} questions right. Move the right option in step {step} to another place.',
+        { place: place + 1, hits, all: questions.length, step },
+      ),
+    })),
+  ).slice(0, 1);
+
+/** A wrong option that stands out is a clue too, so this needs no answer. */
+const hasOddNote = ({ options }: Question): boolean =>
+  BY_NOTE.some((strategy) => strategy(options).length < options.length);
+
+const noteProblems = (questions: readonly Question[]): FieldProblem[] =>
+  questions.filter(hasOddNote).map(({ path, step }) => ({
+    path,
+    message: t(
+      'In step {step}, only some options have a `note`, so students can guess from the odd one out. Give every option a note, or none.',
+      { step },
+    ),
+  }));
+
+function lengthProblems(extreme: Extreme, questions: readonly Question[]): FieldProblem[] {
+  const glaring = new Set(
+    WIDTHS.flatMap((width) => hitsOf(byLength(extreme, width, GLARING), questions)),
+  );
+  if (glaring.size > 0)
+    return [...glaring].map(({ path, step }) => ({
+      path,
+      message: t(
+        'In step {step}, the right option is by far the {extreme, select, longest {longest} other {shortest}}. Reword the options to a similar length.',
+        { step, extreme },
+      ),
+    }));
+  return WIDTHS.flatMap((width) => patternOf(byLength(extreme, width, VISIBLE), questions))
+    .slice(0, 1)
+    .map(({ path, step, hits }) => ({
+      path,
+      message: t(
+        'Always choosing the {extreme, select, longest {longest} other {shortest}} option gets {hits} of {all} questions right. Reword the options in step {step} to a similar length.',
+        { extreme, hits, all: questions.length, step },
+      ),
+    }));
+}
+
+/** Uneven notes have their own warning, so they do not count as length too. */
+const withoutOddNotes = (question: Question): Question =>
+  hasOddNote(question)
+    ? { ...question, options: question.options.map((option) => ({ ...option, note: '' })) }
+    : question;
+
+function problemsIn(
+  language: string,
+  { script }: Scene,
+  played: readonly StepAnswer[],
+): FieldProblem[] {
+  const questions = script.flatMap(({ id, ask }, index): Question[] => {
+    if (ask === null) return [];
+    const step = played.find((each) => each.id === id);
+    const named = ask.options.find((option) => ask.answer === `'${option.id}'`);
+    const right = named?.id ?? (step?.ok ? step.answer : null);
+    const options = ask.options.map((option) => ({
+      text: inLanguage(option.text, language),
+      note: inLanguage(option.note ?? '', language),
+      isRight: option.id === right,
+    }));
+    return [{ step: id, path: ['script', index, 'ask', 'options'], options }];
+  });
+  return [
+    ...placeProblems(questions),
+    ...noteProblems(questions),
+    ...EXTREMES.flatMap((extreme) => lengthProblems(extreme, questions.map(withoutOddNotes))),
+  ];
+}
+
+/**
+ * An answer that names its option is known at once, and any other once its step is among those `played`. A warning names
+ * its language unless it holds in all of them.
+ */
+export function guessingProblems(scene: Scene, played: readonly StepAnswer[]): FieldProblem[] {
+  const options = scene.script.flatMap(({ ask }) => ask?.options ?? []);
+  const [first = 'en', ...others] = languagesOf(
+    options.flatMap(({ text, note }) => [text, note ?? '']),
+  );
+  const found = [first, ...others].flatMap((language) =>
+    problemsIn(language, scene, played).map((problem) => ({ ...problem, language })),
+  );
+  return found.flatMap(({ path, message, language }) => {
+    if (found.filter((each) => each.message === message).length > others.length)
+      return language === first ? [{ path, message }] : [];
+    return [
+      { path, message: t('In the language {language}: {problem}', { language, problem: message }) },
+    ];
+  });
+}
