@@ -1,0 +1,19 @@
+// Each chapter opens with a simple design that the student breaks, and closes with the same clicks against TiKV's.
+
+import type { SceneSource } from '../../scenes/scene-format.ts';
+import { GROWTH } from './growth.ts';
+import { LEADERS } from './leaders.ts';
+import { LOG } from './log.ts';
+import { MAJORITIES } from './majorities.ts';
+import { REGIONS } from './regions.ts';
+import { TRANSACTIONS } from './transactions.ts';
+
+/** In the order of the chapters, each opening before its closing. */
+export const OPENINGS: readonly SceneSource[] = [
+  LEADERS,
+  LOG,
+  MAJORITIES,
+  REGIONS,
+  GROWTH,
+  TRANSACTIONS,
+].flat();

@@ -1,0 +1,65 @@
+// Three stores join a cluster that cannot keep up. Unless somebody moves data to them, they stay idle.
+
+import { BUSY_STORES, PUT_EVERYONE } from '../scenes/busy-stores.ts';
+import { definePair } from './pair.ts';
+
+/** The keys make four Regions, and PD may move replicas of all four at once. */
+const CONFIG = {
+  ...BUSY_STORES,
+  'coprocessor.region-split-keys': 25,
+  'coprocessor.region-max-keys': 30,
+  'schedule.region-schedule-limit': 4,
+  'schedule.hot-region-schedule-limit': 0,
+};
+
+const NEW_STORES = "['s4', 's5', 's6']";
+
+export const GROWTH = definePair('growth', {
+  picture: 'load',
+  opening: {
+    title: 'Nobody moves data',
+    cluster: { stores: 3, config: { ...CONFIG, 'schedule.region-schedule-limit': 0 } },
+  },
+  closing: { title: 'PD moves the data', cluster: { stores: 3, config: CONFIG } },
+  steps: [
+    {
+      id: 'design',
+      do: [...PUT_EVERYONE, 'load traffic 48/s'],
+      until: 'now >= 10000',
+      bind: { $wanted: 'traffic(1).wanted', $before: 'traffic(1).done' },
+      expect: ['traffic(3).done < 0.85 * $wanted'],
+      opening: {
+        title: 'Three stores cannot keep up.',
+        say: 'They manage {{$before}} of {{$wanted}} writes a second. We switched off moving data between stores. Will more computers help?',
+      },
+      closing: {
+        highlight: ['pd'],
+        title: 'Three stores cannot keep up.',
+        say: 'They manage {{$before}} of {{$wanted}} writes a second. This time, [PD](pd) may move replicas.',
+      },
+    },
+    {
+      id: 'joined',
+      action: { label: 'Add three stores' },
+      do: ['join s4', 'join s5', 'join s6'],
+      until: '10s',
+      bind: { $after: 'traffic(1).done' },
+      opening: {
+        expect: [
+          `${NEW_STORES}.every(s => store(s).regions.length == 0 && cpu(s).busy == 0)`,
+          'traffic(3).done < 0.85 * $wanted',
+        ],
+        title: 'The new stores stay idle.',
+        say: 'You pay for twice the computers, and get {{$after}} writes a second. A store without data has nothing to do.',
+      },
+      closing: {
+        expect: [
+          `${NEW_STORES}.every(s => cpu(s, 1).busy > 0.2)`,
+          'traffic(3).done >= 0.95 * $wanted',
+        ],
+        title: 'All six stores share the work.',
+        say: 'PD moved replicas to the new stores, and the work followed the data. Now {{$after}} writes a second get done.',
+      },
+    },
+  ],
+});

@@ -1,0 +1,48 @@
+// Builds a chapter's opening and closing from one list of steps, so that both get the same clicks and the same faults.
+
+import { SCENE_FORMAT, type SceneSource, type StepSource } from '../../scenes/scene-format.ts';
+import type { Chapter } from '../road.ts';
+
+type Side = 'opening' | 'closing';
+
+/** What a design makes of a step. It has no lines, so it cannot add or spare a fault. */
+type Outcome = Pick<StepSource, 'until' | 'bind' | 'expect' | 'highlight' | 'title' | 'say'>;
+
+/** A side's fields replace the shared ones. */
+type SharedStep = Omit<StepSource, 'ask' | 'try' | 'title' | 'say'> & Record<Side, Outcome>;
+
+interface Design extends Pick<SceneSource, 'title' | 'cluster'> {
+  /** How its clients make their requests, by step, if that is the design. These lines follow the step's own. */
+  readonly requests?: Readonly<Record<string, readonly string[]>>;
+}
+
+interface Pair extends Pick<SceneSource, 'picture' | 'steer'>, Record<Side, Design> {
+  readonly steps: readonly SharedStep[];
+}
+
+export const definePair = (chapter: Chapter['id'], pair: Pair): SceneSource[] =>
+  (['opening', 'closing'] as const).map((side) => {
+    const { title, cluster, requests } = pair[side];
+    return {
+      format: SCENE_FORMAT,
+      id: `${chapter}-${side}`,
+      title,
+      seed: 1,
+      cluster,
+      steer: [{ electionTimeout: firstTimers(cluster.stores) }, ...(pair.steer ?? [])],
+      picture: pair.picture,
+      script: pair.steps.map(({ opening, closing, ...shared }) => ({
+        ...shared,
+        ...{ opening, closing }[side],
+        do: [...(shared.do ?? []), ...(requests?.[shared.id] ?? [])],
+      })),
+    };
+  });
+
+/** S1 is the first leader, whatever the seed. */
+const firstTimers = (stores: number): Record<string, string> =>
+  stores === 1 ? { s1: '1s' } : { s1: '1s', s2: '1900ms', s3: '1900ms' };
+
+/** A request counts as unanswered after three seconds. Its client would keep trying for much longer. */
+export const answeredOrLate = (op: number): string =>
+  `(op(${op}).ended || now >= op(${op}).started + 3000)`;
