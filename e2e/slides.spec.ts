@@ -99,6 +99,30 @@ for (const mode of ['embed', 'present&storage=memory']) {
     await press(page, 'PageUp', 0);
   });
 
+  test(`${mode}: a press counts even if the deck has yet to hear that the lesson is ready`, async ({
+    page,
+    openDeck,
+  }) => {
+    await page.addInitScript(() => {
+      const hold = (event: MessageEvent) => {
+        if (!event.isTrusted || event.data?.loom !== 'ready') return;
+        event.stopImmediatePropagation();
+        const { data, source } = event;
+        document.title = 'held';
+        addEventListener(
+          'keyup',
+          () => dispatchEvent(new MessageEvent('message', { data, source })),
+          { once: true },
+        );
+      };
+      addEventListener('message', hold);
+    });
+    await openDeck(iframe(`${mode}&${SHORT}`, 'data-src'));
+    await press(page, 'PageDown', 1, SAYINGS.slice(0, 1));
+    await expect(page).toHaveTitle('held');
+    await press(page, 'PageDown', 1, SAYINGS.slice(1, 2));
+  });
+
   test(`${mode}: after a click, the keys return at either end`, async ({ page, openDeck }) => {
     const click = () =>
       expect(async () => {

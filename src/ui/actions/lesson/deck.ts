@@ -23,6 +23,8 @@ let hasDeck = false;
 /** The end at which the deck has entered the slide, until the lesson can go there. */
 let entry: 'first' | 'last' | null = null;
 let hasPlayed = false;
+/** A press that the deck sent before it heard `ready`. The lesson was on the screen by then, so the press counts. */
+let earlyPress: Way | null = null;
 
 /** These words reveal nothing, so a parent of any origin may hear them. */
 const tell = (word: Way | 'ready' | 'taken'): void => parent.postMessage({ loom: word }, '*');
@@ -34,7 +36,7 @@ export function stayInDeck(): void {
   hasDeck = true;
 }
 
-/** Call it with each cluster that the frame shows, or with null when it shows an error. */
+/** Call it with each cluster that the frame shows, or with null for an error, before the audience can see either. */
 export function joinDeck(live: Live | null): void {
   const hasJoined = shown !== undefined;
   shown = live;
@@ -69,7 +71,12 @@ function hear({ source, data }: MessageEvent<{ readonly loom?: unknown } | null>
     hasPlayed = false;
     entry = word;
     settle();
-  } else if (hasDeck && (word === 'next' || word === 'prev')) turn(word);
+    if (earlyPress !== null) turn(earlyPress);
+    earlyPress = null;
+  } else if (word === 'next' || word === 'prev') {
+    if (hasDeck) turn(word);
+    else earlyPress = word;
+  }
 }
 
 /** A lesson that is on its way stays silent, so that the deck can leave one that never arrives. */

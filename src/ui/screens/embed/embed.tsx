@@ -1,6 +1,6 @@
 // A live figure for somebody else's page: one sentence, the picture, and a small player.
 
-import { useEffect, type ReactNode } from 'react';
+import { useEffect, useLayoutEffect, type ReactNode } from 'react';
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { t } from '../../../language/translate.ts';
 import { joinDeck } from '../../actions/lesson/deck.ts';
@@ -73,7 +73,7 @@ const Starting = (): ReactNode => (
 );
 
 function Problem({ children }: { readonly children: ReactNode }): ReactNode {
-  useEffect(() => joinDeck(null), []);
+  useLayoutEffect(() => joinDeck(null), []);
   return (
     <Words isAlone>
       <h1>{t('Loom cannot show this figure.')}</h1>
@@ -137,7 +137,7 @@ function Figure(): ReactNode {
   useLearnTime(playing && !free);
   useEffect(() => (free ? paceByNarrator(live, { followsAll: true }) : undefined), [free, live]);
   useEffect(() => listenToPages(live), [live]);
-  useEffect(() => joinDeck(live), [live]);
+  useLayoutEffect(() => joinDeck(live), [live]);
   return (
     <>
       <EmbedWords />

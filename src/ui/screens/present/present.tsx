@@ -1,7 +1,7 @@
 // The page on a projector: one sentence, a large picture, and nothing else. The buttons come when the mouse goes to the lower
 // edge, into the margin below the picture.
 
-import { useEffect, useRef, useState, type CSSProperties } from 'react';
+import { useEffect, useLayoutEffect, useRef, useState, type CSSProperties } from 'react';
 import { t } from '../../../language/translate.ts';
 import {
   familyOf,
@@ -58,7 +58,7 @@ export function Present() {
   const { scene, phase, hastens } = useScene();
   useLearnTime(phase === 'running');
   useEffect(() => listenInTalk(live), [live]);
-  useEffect(() => joinDeck(live), [live]);
+  useLayoutEffect(() => joinDeck(live), [live]);
   return (
     <main
       className="present stage"
