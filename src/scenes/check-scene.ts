@@ -3,17 +3,16 @@
 
 import { must } from '../base/assert.ts';
 import { problemWords } from '../lab/syntax/field-path.ts';
-import { paragraph, t } from '../language/translate.ts';
+import { t } from '../language/translate.ts';
 import { guessingProblems } from './guessing.ts';
 import { unmetOf, attemptFailureWords } from './attempt.ts';
 import { playScene, type Played } from './play-scene.ts';
 import type { Referee } from './referee.ts';
-import type { HandleValue, Scene } from './scene-format.ts';
+import type { Scene } from './scene-format.ts';
 import { typosOf } from './scene-typos.ts';
 import { warningsOf, type Finding } from './scene-warnings.ts';
 import { failureWords } from './scene-run.ts';
-import { withMove } from './scene-try.ts';
-import { startTry } from './try-player.ts';
+import { checkTries } from './check-tries.ts';
 import { sceneText } from './scene-words.ts';
 import { translationProblems } from './scene-translations.ts';
 
@@ -141,39 +140,6 @@ async function checkWorlds(scene: Scene): Promise<Finding[]> {
         });
       else findings.push({ ok: true, says: t('{world} shows it', { world }) });
     }
-  return findings;
-}
-
-/** A handle needs a position that plays at once. Another may play only after it, as a store restarts only after a kill. */
-async function checkTries(scene: Scene): Promise<Finding[]> {
-  const findings: Finding[] = [];
-  for (const [i, { id: step, try: tried }] of scene.script.entries()) {
-    if (tried === undefined) continue;
-    const player = await startTry(scene, i);
-    for (const { name, values } of tried.handles) {
-      const refused: HandleValue[] = [];
-      for (const value of values)
-        if ((await player.play([{ name, value }])).tried.refused !== null) refused.push(value);
-      const first = values.find((value) => !refused.includes(value));
-      const refusals: string[] = [];
-      for (const value of refused) {
-        const move = { name, value };
-        const moves =
-          first === undefined ? [move] : withMove(tried, [{ name, value: first }], move);
-        const reason = (await player.play(moves)).tried.refused;
-        if (reason !== null)
-          refusals.push(t('`{line}` is refused: {reason}', { line: String(value), reason }));
-      }
-      const plays = values.length - refusals.length;
-      const says = t('step {step}: the handle {name} plays in {plays} of {all} positions.', {
-        step,
-        name,
-        plays,
-        all: values.length,
-      });
-      findings.push({ ok: plays > 0, says: paragraph([says, refusals[0] ?? null]) });
-    }
-  }
   return findings;
 }
 

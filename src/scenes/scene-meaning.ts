@@ -184,7 +184,13 @@ function tryWrong(tried: Try, path: FieldPath, check: Check, atFork = check): Pr
       linesWrong(handle.do, place);
     if (problem !== null) return problem;
   }
-  return at([...path, 'say'], check.text(tried.say)) ?? linesWrong(tried.do, path);
+  const { goal } = tried;
+  return (
+    at([...path, 'say'], check.text(tried.say)) ??
+    linesWrong(tried.do, path) ??
+    (goal && at([...path, 'goal', 'when'], lines.expression(goal.when))) ??
+    at([...path, 'goal', 'say'], words.text(goal?.say ?? ''))
+  );
 }
 
 const circle = (name: string, other: string): string =>

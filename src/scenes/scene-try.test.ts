@@ -85,11 +85,22 @@ test('moves without `from` add up, and a refusal ends them with its reason', asy
   });
 });
 
+test.each([
+  ["leader('r1') == 's2'", /achieved with \$wait = 1\.8$/, undefined],
+  ["leader('r1') == 's1'", /holds before any move/, true],
+  ["leader('r1') == 's3'", /none of 3 runs/, true],
+])('the check searches for moves that achieve %s', async (when, says, isAdvice) => {
+  const scene = read({ try: { ...REPLAYS, goal: { when, say: 'At {{$wait}} s.' } } });
+  const found = (await checkScene(scene)).at(-1);
+  expect(found).toEqual({ ok: true, says: expect.stringMatching(says), isAdvice });
+});
+
 test.each<[Partial<StepSource>, string, RegExp]>([
   [{ show: ['nothing'] }, 'show.0', /no part `nothing`/],
   [{ highlight: ['mark:nothing'] }, 'highlight.0', /no mark `nothing`/],
   [{ say: '[It](store:s7) wins.' }, 'say', /no node s7/],
   [{ picture: 'cards', try: REPLAYS }, 'try', /needs a figure/],
+  [{ try: { ...REPLAYS, goal: { when: '$won', say: 'Yes.' } } }, 'try.goal.when', /\$won/],
   [{ try: { ...REPLAYS, from: 'rase' } }, 'try.from', /Did you mean `race`/],
   [{ try: { ...REPLAYS, do: ['kill {{$won}}'] } }, 'try.do.0', /\$won has no value yet/],
   [{ try: { ...REPLAYS, do: ['kil s1'] } }, 'try.do.0', /not a command/],

@@ -71,6 +71,8 @@ export interface Tried {
   readonly hash: string;
   /** Why the cluster refused a line. The run ends there. */
   readonly refused: string | null;
+  /** The try's goal holds at the end of the run. */
+  readonly meetsGoal: boolean;
 }
 
 /** A try's run with the records from before its fork. */

@@ -43,7 +43,7 @@ export class Typos {
   };
 
   steps(steps: readonly Step[], path: FieldPath, bound: Bound): void {
-    for (const [i, { ask, until, bind, expect, do: lines }] of steps.entries()) {
+    for (const [i, { ask, until, bind, expect, do: lines, try: tried }] of steps.entries()) {
       const at = (...more: FieldPath) => [...path, i, ...more];
       for (const [j, { world }] of (ask?.options ?? []).entries())
         this.steps(world?.script ?? [], at('ask', 'options', j, 'world', 'script'), new Map(bound));
@@ -53,6 +53,7 @@ export class Typos {
         bound.set(name, this.condition(text, at('bind', name), bound));
       for (const [j, text] of expect.entries()) this.condition(text, at('expect', j), bound);
       this.condition(ask?.answer ?? '', at('ask', 'answer'), bound);
+      this.condition(tried?.goal?.when ?? '', at('try', 'goal', 'when'), bound);
     }
   }
 

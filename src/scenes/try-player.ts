@@ -34,6 +34,7 @@ export async function startTry(
   const last = steps.at(-1);
   if (last?.ok === false) throw new Error(failureWords(last));
   const bound = last?.bound ?? {};
+  const tried = tryOf(scene, step);
   const fork = await forkPoint(atFork, disks);
   return {
     before,
@@ -42,9 +43,11 @@ export async function startTry(
       const lab = await fork((batch) => {
         for (const record of batch) if (keeps(record)) records.push(record);
       });
-      const refused = await playMoves(lab, tryOf(scene, step), moves, bound);
+      const refused = await playMoves(lab, tried, moves, bound);
       const run = { world: lab.world, records, now: lab.conductor.now };
-      return { lab, tried: { run, hash: lab.hash(), refused } };
+      const found = tried.goal && lab.evaluate(tried.goal.when);
+      const meetsGoal = refused === null && found?.ok === true && Boolean(found.value);
+      return { lab, tried: { run, hash: lab.hash(), refused, meetsGoal } };
     },
   };
 }

@@ -68,6 +68,7 @@ import './panels/glossary/terms.css';
 import './screens/lesson-frame/learn.css';
 import './screens/lesson-frame/learn-phone.css';
 import './screens/lesson-frame/learn-fits.css';
+import './screens/lesson/earlier-steps.css';
 import './views/versions/versions-panel.css';
 import './panels/panel.css';
 import './screens/present/present.css';

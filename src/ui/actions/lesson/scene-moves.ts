@@ -70,7 +70,7 @@ async function follow(handle: string): Promise<void> {
     if (thread !== shownThread() || state.steps !== steps || tryShown(state) === null) return;
     if (tried.refused === null) {
       drawn = moves;
-      setScene({ tried, drawnMoves: moves });
+      setScene({ tried, drawnMoves: moves, isAchieved: state.isAchieved || tried.meetsGoal });
     } else setScene({ moves: drawn, refused: tried.refused });
   }
   tries.playAhead(drawn, handle);

@@ -8,7 +8,8 @@ import { answer } from '../../actions/lesson/scene-player.ts';
 import { Button } from '../../components/button.tsx';
 import { useSize } from '../../components/use-size.ts';
 import { useIsPast, useSessionState } from '../../state/cluster/live.ts';
-import { tryShown, useScene } from '../../state/lesson/scene-store.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { tryWords } from '../../state/lesson/try-words.ts';
 import { useNarrator } from '../../state/view/use-narration.ts';
 import { Chip } from '../../views/highlights/chip.tsx';
 import { isFree, useEmbed } from './embed-store.ts';
@@ -42,8 +43,7 @@ export function EmbedWords(): ReactNode {
       </Words>
     );
   const asked = scene.script[steps.length - 1]?.ask;
-  const tried = tryShown(state);
-  const instead = doing ?? (tried && say(tried.say));
+  const instead = doing ?? tryWords(state);
   // Words that have left keep their room, so that the picture and its handles stay under the pointer.
   return (
     <Words>

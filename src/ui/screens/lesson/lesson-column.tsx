@@ -19,6 +19,7 @@ import { listenToPages } from './page-keys.ts';
 import { optionKeys } from '../../actions/lesson/sayings.ts';
 import { answer, backTo, nextStep, playWorld } from '../../actions/lesson/scene-player.ts';
 import { pictureShown, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
+import { EarlierSteps } from './earlier-steps.tsx';
 import { LinkNote } from './link-note.tsx';
 import { CloseTools } from '../bars/close-tools.tsx';
 import { LessonTurns } from './lesson-turns.tsx';
@@ -41,7 +42,7 @@ export function LessonColumn() {
       data-step={steps.length}
       data-tried={state.moves.length > 0 || undefined}
     >
-      <Count {...state} />
+      <EarlierSteps />
       <LinkNote />
       <Said {...state} />
       <CloseTools />
@@ -63,27 +64,6 @@ function Said(state: SceneState): ReactNode {
   return (
     <div className="lesson-words" role="status" aria-live="polite" ref={ref}>
       {doing === null ? <Words {...state} /> : <p className="lesson-say">{doing}</p>}
-    </div>
-  );
-}
-
-const isAsked = (step: Step | undefined): boolean => (step?.ask ?? null) !== null;
-
-/** It counts steps, as the address does. A question shares the step that is its premise, until it has its answer. */
-function Count({ scene, steps, asking, phase, world }: SceneState) {
-  if (scene === null) return null;
-  const isOpen =
-    asking || (phase === 'running' && world === null && isAsked(scene.script[steps.length]));
-  const hasAnswer = (steps.at(-1)?.answer ?? null) !== null;
-  const at = Math.max(1, steps.length + Number(isOpen && hasAnswer));
-  return (
-    <div className="lesson-count">
-      <span>{t('Step {at} of {steps}', { at, steps: scene.script.length })}</span>
-      <span className="lesson-dots" aria-hidden="true">
-        {scene.script.map(({ id }, i) => (
-          <i key={id} data-done={i < steps.length} data-now={i === at - 1} />
-        ))}
-      </span>
     </div>
   );
 }

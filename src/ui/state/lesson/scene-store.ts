@@ -77,6 +77,8 @@ export interface SceneState {
   /** The figure draws the run of these moves in place of the scene's own. They catch up with `moves`. */
   readonly drawnMoves: readonly Move[];
   readonly tried: Tried | null;
+  /** Some move has met the try's goal. It stays achieved while the visitor plays on. */
+  readonly isAchieved: boolean;
   /** Why the cluster refused the last move. */
   readonly refused: string | null;
   /** A demo points at these, in place of the step's highlights. It needs no scene for that. */
@@ -85,7 +87,13 @@ export interface SceneState {
   readonly headline: string | null;
 }
 
-export const NO_MOVES = { moves: NONE, drawnMoves: NONE, tried: null, refused: null } as const;
+export const NO_MOVES = {
+  moves: NONE,
+  drawnMoves: NONE,
+  tried: null,
+  isAchieved: false,
+  refused: null,
+} as const;
 
 export const NO_SCENE: SceneState = {
   scene: null,

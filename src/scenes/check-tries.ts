@@ -1,0 +1,92 @@
+// Checks a scene's tries for its author: each handle plays, and some moves achieve the goal.
+
+import { paragraph, t } from '../language/translate.ts';
+import { series } from '../projections/state/format.ts';
+import type { Handle, HandleValue, Scene, Try } from './scene-format.ts';
+import { withMove, type Move } from './scene-try.ts';
+import type { Finding } from './scene-warnings.ts';
+import { startTry, type TryPlayer } from './try-player.ts';
+
+interface Checked {
+  /** The id of the try's step. */
+  readonly step: string;
+  readonly tried: Try;
+  readonly player: TryPlayer;
+}
+
+export async function checkTries(scene: Scene): Promise<Finding[]> {
+  const findings: Finding[] = [];
+  for (const [i, { id: step, try: tried }] of scene.script.entries()) {
+    if (tried === undefined) continue;
+    const checked = { step, tried, player: await startTry(scene, i) };
+    for (const handle of tried.handles) findings.push(await checkHandle(checked, handle));
+    if (tried.goal !== undefined) findings.push(await checkGoal(checked));
+  }
+  return findings;
+}
+
+/** A handle needs a position that plays at once. Another may play only after it, as a store restarts only after a kill. */
+async function checkHandle(
+  { step, tried, player }: Checked,
+  { name, values }: Handle,
+): Promise<Finding> {
+  const refused: HandleValue[] = [];
+  for (const value of values)
+    if ((await player.play([{ name, value }])).tried.refused !== null) refused.push(value);
+  const first = values.find((value) => !refused.includes(value));
+  const refusals: string[] = [];
+  for (const value of refused) {
+    const move = { name, value };
+    const moves = first === undefined ? [move] : withMove(tried, [{ name, value: first }], move);
+    const reason = (await player.play(moves)).tried.refused;
+    if (reason !== null)
+      refusals.push(t('`{line}` is refused: {reason}', { line: String(value), reason }));
+  }
+  const plays = values.length - refusals.length;
+  const says = t('step {step}: the handle {name} plays in {plays} of {all} positions.', {
+    step,
+    name,
+    plays,
+    all: values.length,
+  });
+  return { ok: plays > 0, says: paragraph([says, refusals[0] ?? null]) };
+}
+
+/** Handles have too many combinations to play them all, so a goal that these runs miss may still be achievable. */
+const RUNS_MAX = 300;
+
+/** Searches breadth first, so the moves that it reports are the fewest. */
+async function checkGoal({ step, tried, player }: Checked): Promise<Finding> {
+  const choices = tried.handles.flatMap(({ name, values }) =>
+    values.map((value) => ({ name, value })),
+  );
+  // A map's iterator also visits the entries that are added meanwhile, which makes it a queue without duplicates.
+  const queue = new Map<string, readonly Move[]>([['[]', []]]);
+  for (const moves of queue.values()) {
+    const { meetsGoal, refused } = (await player.play(moves)).tried;
+    if (meetsGoal) return goalMet(step, moves);
+    if (refused !== null) continue;
+    for (const longer of choices.map((move) => withMove(tried, moves, move)))
+      if (queue.size < RUNS_MAX) queue.set(JSON.stringify(longer), longer);
+  }
+  const says = t(
+    'step {step}: none of {runs} runs achieved the try’s goal. Make sure that its handles can make `when` true',
+    { step, runs: queue.size },
+  );
+  return { ok: true, isAdvice: true, says };
+}
+
+function goalMet(step: string, moves: readonly Move[]): Finding {
+  if (moves.length === 0) {
+    const says = t(
+      'step {step}: the try’s goal holds before any move. Make `when` ask for something that a handle changes',
+      { step },
+    );
+    return { ok: true, isAdvice: true, says };
+  }
+  const values = series(moves.map(({ name, value }) => `${name} = ${value}`));
+  return {
+    ok: true,
+    says: t('step {step}: the try’s goal is achieved with {values}', { step, values }),
+  };
+}

@@ -1,0 +1,16 @@
+// What a try says: its task, or what the visitor has found while the figure shows a run that meets the goal.
+
+import { sayerOf } from '../../../scenes/scene-words.ts';
+import { tryShown, type SceneState } from './scene-store.ts';
+
+export function tryWords(state: SceneState): string | null {
+  const { scene, steps, tried, drawnMoves } = state;
+  const shown = tryShown(state);
+  if (scene === null || shown === null) return null;
+  const bound = steps.at(-1)?.bound;
+  if (shown.goal === undefined || !tried?.meetsGoal) return sayerOf(scene, bound)(shown.say);
+  const values = { ...bound };
+  for (const { name, start } of shown.handles) values[name] = start ?? null;
+  for (const { name, value } of drawnMoves) values[name] = value;
+  return sayerOf(scene, values)(shown.goal.say);
+}
