@@ -2,6 +2,9 @@
 
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 
+/** A store whose processor is busy for this share of the time is at its limit. */
+export const FULL = 0.9;
+
 export type Limit = Readonly<
   /** No load runs, too little time has passed since the last change, or nothing limits the loads. */
   | { type: 'stopped' | 'measuring' | 'keeps-up' }

@@ -4,7 +4,7 @@ import { t } from '../../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
 import { operation } from '../../topics/cluster/questions.ts';
-import { FULL } from '../../topics/traffic/bottleneck.ts';
+import { FULL } from '../../state/bottleneck.ts';
 import { measureTraffic } from '../../topics/traffic/measure.ts';
 import { isStaleRead } from '../../topics/transactions/staleness.ts';
 import type { Claim, Kind, Told } from '../narrator/told.ts';

@@ -4,7 +4,13 @@
 import { isLoadOp } from '../../../tikv/client/load-runner.ts';
 import { trafficOptions } from '../../../tikv/client/traffic.ts';
 import { SECOND, type Micros, type NodeId, type RegionId } from '../../../tikv/ids.ts';
-import type { Bottleneck, Limit, Reading, StoreShare } from '../../state/bottleneck.ts';
+import {
+  FULL,
+  type Bottleneck,
+  type Limit,
+  type Reading,
+  type StoreShare,
+} from '../../state/bottleneck.ts';
 import { linkKey, type StableWorld } from '../../state/world.ts';
 import { isAlive, leaderOf, storesOf, termSpans } from '../cluster/questions.ts';
 import { canTalk } from '../cluster/reach.ts';
@@ -21,7 +27,6 @@ const DRAINS_WITHIN: Micros = 3 * SECOND;
 const PD_ACTS_WITHIN: Micros = 6 * SECOND;
 /** These are shares: of the wanted requests, of a processor, and of all answers. */
 const ENOUGH = 0.95;
-export const FULL = 0.9;
 const NEARLY_FULL = 0.8;
 const NEARLY_ALL = 0.9;
 

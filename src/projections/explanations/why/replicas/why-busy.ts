@@ -4,7 +4,7 @@ import { paragraph, t } from '../../../../language/translate.ts';
 import { SECOND, type NodeId, type RegionId } from '../../../../tikv/ids.ts';
 import { nodeName } from '../../../state/format.ts';
 import { during, having, type Asked } from '../../../topics/journal/search.ts';
-import { FULL } from '../../../topics/traffic/bottleneck.ts';
+import { FULL } from '../../../state/bottleneck.ts';
 import { measureTraffic } from '../../../topics/traffic/measure.ts';
 import { answer, claiming, type Cause } from '../answer/cause.ts';
 import { explain, type Explanation } from '../blame/explanation.ts';

@@ -10,6 +10,7 @@ import {
   storeWords,
   waitingWords,
 } from '../../../../projections/pictures/cluster/traffic/traffic-words.ts';
+import { FULL } from '../../../../projections/state/bottleneck.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { around } from '../layout/glide.ts';
@@ -18,8 +19,6 @@ import type { Drawn } from '../layout/lines.ts';
 import { namesOf, styleOf } from '../parts/place.ts';
 import { NOTE, PILE, pileOf, queueId } from './traffic-layout.ts';
 
-/** A store that is this many percent busy is at its limit. */
-const FULL = 95;
 /** Shorter queues come and go by chance. */
 const LONG = 10;
 /** A reader counts fewer dots than this at a glance. */
@@ -135,7 +134,9 @@ function Bar({ store, traffic, box }: Props & { readonly traffic: StoreTraffic }
     >
       <i style={{ width: `${serving}%` }} />
       <i style={{ width: `${copying}%` }} />
-      {box.width >= 76 && <span data-full={busy >= FULL || undefined}>{percentWords(busy)}</span>}
+      {box.width >= 76 && (
+        <span data-full={busy >= FULL * 100 || undefined}>{percentWords(busy)}</span>
+      )}
     </div>
   );
 }
