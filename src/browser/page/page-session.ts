@@ -308,8 +308,8 @@ export class PageSession implements Session {
     if (!done.ok && playing) this.play();
     return done;
   };
-  readonly switchTraffic: Session['switchTraffic'] = (wish) =>
-    this.#caller.call.switchTraffic(wish);
+  readonly switchCluster: Session['switchCluster'] = (wish) =>
+    this.#caller.call.switchCluster(wish);
   readonly exportRecording: Session['exportRecording'] = () => this.#caller.call.export();
   readonly importRecording: Session['importRecording'] = (json) =>
     this.#caller.call.import(json, 'end');

@@ -118,7 +118,7 @@ export interface ConductorCalls
   link(past: Cut | null): LinkMade;
   /** Opens a cluster of its own at the moment that a link leads to. */
   openLink(link: string): Done;
-  switchTraffic(wish: TrafficWish | string | null): Done;
+  switchCluster(wish: TrafficWish | string | null): Done;
   /**
    * Advances time for one frame: by a stretch, or for about as long as a frame lasts. With `onlyToGoal`, only if a
    * condition is waiting.
@@ -182,7 +182,7 @@ export function answersOfEnded(reason: string) {
     evaluate: refused,
     import: refused,
     openLink: refused,
-    switchTraffic: refused,
+    switchCluster: refused,
     create: refused,
     open: refused,
     rename: refused,

@@ -310,9 +310,9 @@ export interface Clusters {
 export interface Session {
   /**
    * Opens Traffic's cluster, or with null the visitor's own again. Either is made if there is none. A string is the id
-   * of either. A cluster that is left and opened this way goes on without a power cut.
+   * of any cluster. One that was left this way, or for a new cluster, goes on without a power cut.
    */
-  switchTraffic(wish: TrafficWish | string | null): Promise<Done>;
+  switchCluster(wish: TrafficWish | string | null): Promise<Done>;
   /** Whether frames move time. In an exact demo they never do, even while the page shows that it is playing. */
   readonly runsByItself: () => boolean;
   /** It grows whenever a program acts or moves time through `window.lab`. Reading does not count. */

@@ -23,7 +23,7 @@ test.each([null, 'blocked'])('both clusters outlast every visit (memory: %s)', a
   const page = await open({ memory }, fakeBrowser({ webLocks: true })());
   const { call } = page;
   await call.run('put mine 1');
-  await call.switchTraffic(ANY);
+  await call.switchCluster(ANY);
   const start = await call.hash();
   const { regions, clients, samples } = await call.state();
   expect(Object.values(regions).map(({ data }) => data.length)).toEqual([100]);
@@ -32,9 +32,9 @@ test.each([null, 'blocked'])('both clusters outlast every visit (memory: %s)', a
   await call.run('put theirs 1');
   await call.run('load traffic 40/s');
   for (let visit = 0; visit < 2; visit++) {
-    await call.switchTraffic(null);
+    await call.switchCluster(null);
     expect(await call.export()).toContain('mine');
-    await call.switchTraffic(ANY);
+    await call.switchCluster(ANY);
     expect(await call.export()).toContain('theirs');
     expect((await call.state()).clients['c1']?.load?.load.rate).toBe(40);
   }
@@ -53,7 +53,7 @@ test('a second tab and a new seed get their own, and a plain address gets neithe
   expect([first, second].map(nameOf)).toEqual(['Traffic', 'Traffic 2']);
   const third = await open({}, newTab());
   expect(nameOf(third)).toBe('Cluster 1');
-  await third.call.switchTraffic({ seed: 7, last: null });
+  await third.call.switchCluster({ seed: 7, last: null });
   const { cluster } = third.session.state();
   expect(cluster).toMatchObject({ name: 'Traffic 3', seed: 7 });
   await third.call.remove(cluster?.id ?? '');
@@ -89,7 +89,7 @@ test.each([null, 'workers'] as const)(
     ];
     for (const [visit, lines] of visits.entries()) {
       for (const line of lines) await both((call) => call.run(line));
-      await both((call) => call.switchTraffic(visit % 2 === 0 ? ANY : null));
+      await both((call) => call.switchCluster(visit % 2 === 0 ? ANY : null));
     }
     expect(page.session.state().histories).toHaveLength(1);
     tab.close();
@@ -105,10 +105,10 @@ test('a program’s opening still cuts the power, and another tab’s work wins'
   const page = await open({}, newTab());
   const { call } = page;
   const own = idOf(page);
-  await call.switchTraffic(ANY);
-  await call.switchTraffic(own);
+  await call.switchCluster(ANY);
+  await call.switchCluster(own);
   expect(await cutsOf(page)).toBe(0);
-  await call.switchTraffic(ANY);
+  await call.switchCluster(ANY);
   await call.open(own);
   expect(await cutsOf(page)).toBe(1);
   const changes: ((other: FakePage['call']) => Promise<unknown>)[] = [
@@ -119,12 +119,12 @@ test('a program’s opening still cuts the power, and another tab’s work wins'
     (other) => other.remove(own),
   ];
   for (const change of changes) {
-    await call.switchTraffic(ANY);
+    await call.switchCluster(ANY);
     const other = await open({}, newTab());
     await change(other.call);
     const theirs = { id: idOf(other), ...JSON.parse(await other.call.export()) };
-    await other.call.switchTraffic(ANY);
-    await call.switchTraffic(null);
+    await other.call.switchCluster(ANY);
+    await call.switchCluster(null);
     const { commands, end } = JSON.parse(await call.export());
     expect([idOf(page), end.at]).toEqual([theirs.id, theirs.end.at]);
     expect(commands).toMatchObject([...theirs.commands, { command: { type: 'power-cut' } }]);

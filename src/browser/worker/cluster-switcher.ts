@@ -403,10 +403,12 @@ export class ClusterSwitcher {
     return this.#entry?.id === id && this.#cluster.running !== null;
   }
 
-  async create(plan: ClusterPlan): Promise<Done> {
+  /** A switch can return to the cluster that this leaves. One in memory is kept only if `isSwitch` is set. */
+  async create(plan: ClusterPlan, isSwitch = false): Promise<Done> {
     const problem = seedProblem(plan.seed) ?? clusterProblem(plan);
     if (problem !== null) return refuse(problem);
     const entry = await newEntry(plan, this.#list);
+    if (isSwitch || this.#list !== null) this.#park();
     return this.#instead(
       () => this.#beginNew(entry, plan.filled),
       () => this.#discard(entry.id),
@@ -518,12 +520,10 @@ export class ClusterSwitcher {
   }
 
   #switchTo(next: ClusterEntry | ClusterPlan): Promise<Done> {
-    if ('id' in next) return this.open(next.id, true);
-    this.#park();
-    return this.create(next);
+    return 'id' in next ? this.open(next.id, true) : this.create(next, true);
   }
 
-  /** `isSwitch`: on the way to or from Traffic, neither cluster loses its power. */
+  /** With `isSwitch`, neither cluster loses its power. */
   async open(id: string, isSwitch = false): Promise<Done> {
     const parked = this.#parked.get(id);
     if (parked !== undefined) {

@@ -218,7 +218,7 @@ class ConductorService {
           : this.#inTurn(() => switcher.list()),
       create: (plan) => this.#inPlace(() => switcher.create(plan)),
       open: (id) => this.#inPlace(() => switcher.open(id)),
-      switchTraffic: (wish) =>
+      switchCluster: (wish) =>
         this.#inPlace(() => {
           if (typeof wish === 'string') return switcher.open(wish, true);
           return wish ? switcher.openTraffic(wish) : switcher.leaveTraffic();

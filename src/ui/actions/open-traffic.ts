@@ -54,7 +54,7 @@ function switchTo(live: Live, isWanted: boolean, isDue = (): boolean => true): v
     else if (!wasPlaying) session.stop();
     setViewer({ selection: null, tool: null, region: null });
     closeSheet();
-    const done = await session.switchTraffic(isWanted ? trafficWish() : null);
+    const done = await session.switchCluster(isWanted ? trafficWish() : null);
     if (!done.ok) return showNotOpened(isWanted ? t('Traffic') : t('your cluster'), done.reason);
     if (isWanted || wasPlaying) session.play();
     if (isWanted) offerStart(live);

@@ -1,5 +1,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { fakePage } from '../../testing/harness/fakes/fake-page.ts';
+import { fakeBrowser } from '../../testing/harness/fakes/fake-tabs.ts';
 import { noticesNow } from '../platform/notices.ts';
 import { WorldSource } from '../state/cluster/world-source.ts';
 import { openRecording } from './open-recording.ts';
@@ -34,4 +35,16 @@ test('a file offers that note, unless it is refused or replaces an untouched clu
   expect(await session.exportRecording()).not.toContain('mine');
   back?.run();
   expect(await session.exportRecording()).toContain('mine');
+});
+
+test('a stored cluster comes back without a power cut', async () => {
+  const { session, close } = await fakePage({}, fakeBrowser({ webLocks: true })());
+  onTestFinished(close);
+  await session.run('put mine 1');
+  const { buttons } = await wayBack(session);
+  await session.clusters.create({ name: 'Other', stores: 1, clients: 1, seed: 1, settings: {} });
+  buttons[0]?.run();
+  const recording = await session.exportRecording();
+  expect(recording).toContain('mine');
+  expect(recording).not.toContain('power-cut');
 });

@@ -22,7 +22,7 @@ export async function wayBack(session: Session): Promise<WayBack> {
   const recording = storage.kind === 'memory' ? await session.exportRecording() : null;
   const goBack = async (): Promise<void> => {
     const opening =
-      recording === null ? session.clusters.open(cluster.id) : session.importRecording(recording);
+      recording === null ? session.switchCluster(cluster.id) : session.importRecording(recording);
     say('open', await opening, '');
     chooseScreen('bench');
   };

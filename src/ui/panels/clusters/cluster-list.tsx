@@ -185,7 +185,7 @@ function Row({ row, onChanged, onOpened }: RowProps) {
     });
   const switchTo = () =>
     row.isTraffic || session.state().cluster?.isTraffic
-      ? session.switchTraffic(row.id)
+      ? session.switchCluster(row.id)
       : session.clusters.open(row.id);
   const open = () =>
     void switchTo().then((done) => {
