@@ -56,7 +56,7 @@ export async function tourOfSingleFile(page: Driver, folder: string, query: stri
   await test.step('the lesson ends', async () => {
     await until(
       page,
-      `(document.querySelector('.scene-next, .answer')?.click(), void window.lab.play('max'), /Next lesson|Pick the next lesson/.test(document.body.innerText))`,
+      `(document.querySelector('.scene-next, .answer:enabled')?.click(), void window.lab.play('max'), /Next lesson|Pick the next lesson/.test(document.body.innerText))`,
     );
   });
   await test.step('an experiment runs', async () => {

@@ -102,3 +102,4 @@ import './screens/what-if/what-if.css';
 import './views/calls/call-list.css';
 import './views/calls/program.css';
 import './views/highlights/scene-marks.css';
+import './views/highlights/step-action.css';

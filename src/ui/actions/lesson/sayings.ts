@@ -48,10 +48,13 @@ export function optionLines(
 }
 
 /** The question is what stands on the wall: what led to it has been read. */
-export const isQuestionShown = ({ asking, phase, scene, steps, heard }: SceneState): boolean => {
+export const isQuestionShown = (state: SceneState): boolean => {
+  const { asking, predicted, phase, scene, steps, heard } = state;
   const next = scene?.script[steps.length];
   if (!next?.ask || (!asking && phase !== 'running')) return false;
-  return phase === 'running' || hasNothingToHear(steps.at(-1)) || heard === steps.length;
+  return (
+    phase === 'running' || predicted || hasNothingToHear(steps.at(-1)) || heard === steps.length
+  );
 };
 
 const hasNothingToHear = (step: StepDone | undefined): boolean =>
@@ -92,9 +95,10 @@ export function sayingOf(state: SceneState, chosen: string | null, live: Saying)
 
 /** What the class chose stays marked while the answer plays. */
 export const markedOf = (
-  { asking, answers, scene, steps }: SceneState,
+  { asking, predicted, answers, scene, steps }: SceneState,
   chosen: string | null,
-): string | null => (asking ? chosen : (answers[scene?.script[steps.length]?.id ?? ''] ?? null));
+): string | null =>
+  asking && !predicted ? chosen : (answers[scene?.script[steps.length]?.id ?? ''] ?? null);
 
 function questionOf(ask: Ask, say: (text: Text) => string, chosen: string | null): Saying {
   const lines = optionLines(ask, say, chosen);

@@ -31,6 +31,8 @@ import {
   setScene,
   useScene,
 } from '../../state/lesson/scene-store.ts';
+import { actionAwaited } from '../../state/lesson/step-action.ts';
+import type { Actor } from '../../../projections/topics/wording/voice.ts';
 import { postpone } from '../../clock/timers.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 
@@ -157,6 +159,7 @@ function touch(now: Thread): void {
 /** Plays so many steps from the scene's first instant, as fast as possible. */
 async function playTo(now: Thread, scene: Scene, steps: number): Promise<void> {
   now.step = steps;
+  if (steps !== stateOf(now).steps.length) update(now, { predicted: false });
   update(now, { scene, phase: 'coming', failure: null, touched: false, ownAt: [], ...NO_MOVES });
   setViewer({ said: null });
   // What is drawn stands still until the cluster is where it should be.
@@ -199,7 +202,7 @@ async function stand(
     steps,
     failure,
     phase: failure === null ? 'standing' : 'failed',
-    asking: isRead && isAsked(script[runOf(now).done]),
+    asking: (isRead || stateOf(now).predicted) && isAsked(script[runOf(now).done]),
     world: null,
   });
   now.steppedBack = false;
@@ -211,28 +214,40 @@ const isAsked = (step: Step | undefined): boolean => (step?.ask ?? null) !== nul
  * The next step, so that one can watch it; where one is running, the rest of it at once. Where the visitor has acted, the
  * scene first comes back to where it stood.
  */
-export function nextStep(): void {
+export const nextStep = (): void => advance('lesson');
+
+/** The student does the next step's action. */
+export function takeAction(): void {
+  if (actionAwaited(useScene.getState()) !== null) advance('you');
+}
+
+function advance(actor: Actor): void {
   const { scene, handIn, phase, steps, touched, hastens, asking, world } = useScene.getState();
   const now = shownThread();
   if (scene === null || now === null || hastens || handIn !== null) return;
   if (touched) return backTo(steps.length);
   if (phase === 'running') return void now.on.hurry();
   if (phase !== 'standing' || runOf(now).done >= scene.script.length) return;
-  if (asking) return answer(null);
+  if (asking) return useScene.getState().predicted ? play(now, actor) : answer(null);
   if (world !== null || useScene.getState().tried !== null)
-    return backTo(steps.length, () => nextStep());
+    return backTo(steps.length, () => advance(actor));
   if (isAsked(scene.script[runOf(now).done])) return setScene({ asking: true });
-  play(now);
+  play(now, actor);
 }
 
-/** An option of the question that is shown, by its id; null: "I don't know". The step that answers it is played. */
+/**
+ * An option of the question that is shown, by its id; null: "I don't know". The step that answers it is played, but after a
+ * prediction it waits for its action.
+ */
 export function answer(option: string | null): void {
-  const { scene, steps, answers, asking } = useScene.getState();
+  const { scene, steps, answers, asking, predicted } = useScene.getState();
   const now = shownThread();
   const step = scene?.script[steps.length];
-  if (!asking || now === null || step === undefined) return;
-  setScene({ asking: false, answers: { ...answers, [step.id]: option } });
-  play(now);
+  if (!asking || predicted || now === null || step === undefined) return;
+  const waits = option !== null && step.action !== undefined;
+  setScene({ asking: waits, predicted: waits, answers: { ...answers, [step.id]: option } });
+  if (waits) setScene({ hastens: false });
+  else play(now, 'lesson');
 }
 
 /** Plays the last question's step again, in the world in which this option is the right answer. */
@@ -256,16 +271,19 @@ export function playWorld(option: string): void {
   });
 }
 
-function play(now: Thread): void {
-  const scene = runOf(now).scene;
-  setScene({ phase: 'running' });
+function play(now: Thread, actor: Actor): void {
+  const { scene, done } = runOf(now);
+  const { id } = must(scene.script[done], 'a step');
+  const others = stateOf(now).acted.filter((each) => each !== id);
+  const acted = actor === 'you' ? [...others, id] : others;
+  setScene({ phase: 'running', asking: false, predicted: false, acted });
   const began = wallClock.now();
   void inTurn(now, async () => {
     const { at, commands } = await now.on.standing();
     // A command that came through window.lab has bypassed the views.
     if (commands !== now.left.commands) return update(now, { phase: 'standing', touched: true });
     if (at !== now.left.at) await playTo(now, scene, runOf(now).done);
-    update(now, { phase: 'running' });
+    update(now, { phase: 'running', asking: false });
     now.source.lookBack.backToNow();
     now.on.pace = 'shown';
     const { steps } = stateOf(now);
@@ -299,7 +317,7 @@ export function previousStep(): void {
   if (phase === 'running' && world === null && isAsked(scene?.script[steps.length]))
     return backTo(steps.length, () => setScene({ asking: true, heard: steps.length }));
   const isRead = (steps.at(-1)?.answer ?? null) !== null;
-  if (asking && isRead) return setScene({ asking: false });
+  if (asking && isRead) return setScene({ asking: false, predicted: false });
   if (world !== null) return backTo(steps.length);
   if (isRead && now !== null) now.steppedBack = true;
   return backTo(steps.length - (failure === null ? 1 : 0));

@@ -4,7 +4,7 @@ import { lookAtPrevious, runToNext } from '../run-on.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { setScene, useScene } from '../../state/lesson/scene-store.ts';
 import { isQuestionShown } from './sayings.ts';
-import { answer, nextStep, previousStep } from './scene-player.ts';
+import { answer, nextStep, previousStep, takeAction } from './scene-player.ts';
 import { useTalk } from './talk.ts';
 
 /** One idea further: what happened, the question, its answer. The plain cluster runs to the next notable event. */
@@ -12,10 +12,19 @@ export function onward(live: Live): void {
   const scene = useScene.getState();
   if (scene.scene === null) return void runToNext(live);
   const { chosen } = useTalk.getState();
-  if (!scene.asking || scene.touched) return nextStep();
+  if (!scene.asking || scene.touched || scene.predicted) return nextStep();
   useTalk.setState({ chosen: null });
   if (!isQuestionShown(scene)) return setScene({ heard: scene.steps.length });
   answer(chosen);
+  if (useScene.getState().predicted) nextStep();
+}
+
+/** Does the next step's action. In a talk, the class's choice becomes its answer first. */
+export function doAction(): void {
+  const { chosen } = useTalk.getState();
+  useTalk.setState({ chosen: null });
+  if (chosen !== null) answer(chosen);
+  takeAction();
 }
 
 export function back(live: Live): void {

@@ -58,6 +58,7 @@ export const toggleSpot = (): void => setTalk({ spot: !useTalk.getState().spot }
 
 /** Marks the class's choice; the answer comes with the next step on. */
 export function choose(option: string): void {
-  const { asking } = useScene.getState();
-  if (asking) setTalk({ chosen: useTalk.getState().chosen === option ? null : option });
+  const { asking, predicted } = useScene.getState();
+  if (asking && !predicted)
+    setTalk({ chosen: useTalk.getState().chosen === option ? null : option });
 }

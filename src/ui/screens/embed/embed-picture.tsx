@@ -12,6 +12,7 @@ import { VerdictLine } from '../../drawing/verdict-line.tsx';
 import type { ViewProps } from '../../drawing/view-props.ts';
 import { useIsPast, useLive, useModel } from '../../state/cluster/live.ts';
 import { isQuestionOpen, setScene, tryShown, useScene } from '../../state/lesson/scene-store.ts';
+import { actionAwaited } from '../../state/lesson/step-action.ts';
 import { select, useViewer } from '../../state/selection/viewer-store.ts';
 import { usePinned } from '../../state/view/pins.ts';
 import { useManyRegions, useRegionShown, useView } from '../../state/view/use-view.ts';
@@ -49,7 +50,7 @@ export function EmbedPicture(): ReactNode {
     <>
       <Invitation hidesStores={replacesCluster(view)} />
       <div className="embed-picture stage" ref={ref} data-layout={phone ? 'phone' : 'desk'}>
-        {!isPast && <SceneMarks />}
+        {!isPast && <SceneMarks isAlone />}
         {room !== null && room.height > 0 && (
           <div className="embed-scaled" style={{ ...room, scale: `${scale}` }}>
             <View name={view} {...room} scale={1} phone={phone} Cluster={Cluster} />
@@ -83,11 +84,12 @@ const hasStoreDown = (world: World): boolean =>
 function Invitation({ hidesStores }: { readonly hidesStores: boolean }): ReactNode {
   const isSwitched = useScene(({ shows }) => shows !== null);
   const isAsking = useScene((state) => isQuestionShown(state) && !isFree(state));
+  const hasAction = useScene((state) => actionAwaited(state) !== null);
   const isDown = useModel(hasStoreDown);
   const words = isDown ? t('Click a store to kill or restart it') : t('Click a store to kill it');
   return (
     <div className="embed-hint">
-      {!hidesStores && !isAsking && <span>{words}</span>}
+      {!hidesStores && !isAsking && !hasAction && <span>{words}</span>}
       {(hidesStores || isSwitched) && (
         <button type="button" onClick={() => setScene({ shows: isSwitched ? null : 'cluster' })}>
           {isSwitched ? t('Back to the figure') : t('Choose a store to kill')}

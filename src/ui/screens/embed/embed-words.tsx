@@ -33,7 +33,7 @@ export function EmbedWords(): ReactNode {
             <Button
               key={id}
               look={id === markedOf(state, null) ? 'small primary' : 'small'}
-              aria-disabled={!asking}
+              aria-disabled={!asking || state.predicted}
               onClick={() => answer(id)}
             >
               {say(text)}

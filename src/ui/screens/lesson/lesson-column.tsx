@@ -110,7 +110,8 @@ const sayer = (scene: Scene | null, step: StepDone | null | undefined) =>
   sayerOf(scene ?? { id: '' }, step?.bound);
 
 function Question({ step, ask, premise }: { step: Step; ask: Ask; premise: StepDone | null }) {
-  const { scene, answers, asking, steps } = useScene();
+  const { scene, answers, steps } = useScene();
+  const asking = useScene((state) => state.asking && !state.predicted);
   const say = sayer(scene, steps.at(-1));
   useAnswerKeys(ask, asking);
   const chosen = answers[step.id];

@@ -1,13 +1,18 @@
-// Back, Next and Speed up. Each keeps its place at the foot of the lesson, so a late click never lands on another one.
+// Back, Next or the step's action, and Speed up. Each keeps its place at the foot of the lesson, so a late click never lands
+// on another one.
 
+import { useEffect, useRef } from 'react';
 import { t } from '../../../language/translate.ts';
 import { Icon } from '../../components/icon.tsx';
-import { nextStep, previousStep } from '../../actions/lesson/scene-player.ts';
+import { nextStep, previousStep, takeAction } from '../../actions/lesson/scene-player.ts';
 import type { SceneState } from '../../state/lesson/scene-store.ts';
+import { actionAwaited } from '../../state/lesson/step-action.ts';
 import { LessonEnd } from './lesson-end.tsx';
 
-function footWords({ scene, steps, asking, phase, touched }: SceneState): string {
+function footWords(state: SceneState): string {
+  const { scene, steps, asking, phase, touched } = state;
   if (touched) return t('This lesson has a cluster of its own. Yours is safe.');
+  if (actionAwaited(state) !== null) return t('Your turn. Time waits for you.');
   if (asking) return t('Time is paused until you answer.');
   if (phase === 'running') return t('Time is running.');
   return steps.length === scene?.script.length ? '' : t('Time is paused while you read.');
@@ -15,15 +20,19 @@ function footWords({ scene, steps, asking, phase, touched }: SceneState): string
 
 /** `isQuiet`: the words above have a black button of their own. */
 export function LessonTurns({ state, isQuiet }: { state: SceneState; isQuiet: boolean }) {
-  const { scene, steps, phase, hastens, asking, touched, failure, world } = state;
+  const { scene, steps, phase, hastens, asking, predicted, touched, failure, world } = state;
+  const onward = useRef<HTMLButtonElement>(null);
+  // The option that had the focus is disabled now.
+  useEffect(() => void (predicted && onward.current?.focus()), [predicted]);
   if (scene === null) return null;
   const words = <p className="lesson-foot">{footWords(state)}</p>;
-  if (asking || touched || failure !== null || world !== null) return words;
+  if ((asking && !predicted) || touched || failure !== null || world !== null) return words;
   const isRunning = phase === 'running' || hastens;
   const isHeld = isRunning || phase === 'coming';
   const isQuestionNext = (scene.script[steps.length]?.ask ?? null) !== null;
+  const action = actionAwaited(state);
   // Untranslated: These are class names.
-  const look = isQuiet ? 'big-button' : 'big-button big-primary';
+  const look = isQuiet && !predicted ? 'big-button' : 'big-button big-primary';
   return (
     <div className="lesson-turns lesson-stays">
       {words}
@@ -36,7 +45,9 @@ export function LessonTurns({ state, isQuiet }: { state: SceneState; isQuiet: bo
         type="button"
         className="big-button lesson-back"
         aria-label={t('Back (context: one step)')}
-        disabled={steps.length < 2 || phase === 'coming' || (isRunning && isQuestionNext)}
+        disabled={
+          steps.length < 2 || phase === 'coming' || ((isRunning || predicted) && isQuestionNext)
+        }
         onClick={previousStep}
       >
         <Icon name="left" />
@@ -48,13 +59,17 @@ export function LessonTurns({ state, isQuiet }: { state: SceneState; isQuiet: bo
         // It is never `disabled`, because it would lose the focus at every step.
         <button
           type="button"
-          className={isHeld ? 'big-button' : `${look} scene-next`}
+          ref={onward}
+          className={isHeld ? 'big-button' : `${look} scene-next ${action ? 'step-action' : ''}`}
           aria-keyshortcuts="PageDown"
           aria-disabled={isHeld}
-          onClick={isHeld ? undefined : nextStep}
+          onClick={isHeld ? undefined : action ? takeAction : nextStep}
         >
-          <strong>{isQuestionNext && !isHeld ? t('Next question') : t('Next')}</strong>
-          <Icon name="right" />
+          {action && <Icon name={action.icon} size={22} />}
+          <strong>
+            {action?.label ?? (isQuestionNext && !isHeld ? t('Next question') : t('Next'))}
+          </strong>
+          {!action && <Icon name="right" />}
         </button>
       )}
     </div>

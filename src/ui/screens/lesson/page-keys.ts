@@ -7,8 +7,8 @@ import { useScene } from '../../state/lesson/scene-store.ts';
 
 /** Going on from a question gives it up, and in an assignment one key press too many must not cost its points. */
 function forward(): void {
-  const { asking, touched } = useScene.getState();
-  if (!asking || touched || routeNow().screen !== 'task') nextStep();
+  const { asking, predicted, touched } = useScene.getState();
+  if (!asking || predicted || touched || routeNow().screen !== 'task') nextStep();
 }
 
 const TURNS: Readonly<Record<string, () => void>> = {

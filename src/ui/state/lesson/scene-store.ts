@@ -64,6 +64,10 @@ export interface SceneState {
   readonly staged: Staged | null;
   /** Time stands at the question of the next step. */
   readonly asking: boolean;
+  /** That question has the student's answer, and stays until they do the step's action. */
+  readonly predicted: boolean;
+  /** The ids of the steps whose action the student did, and did not leave to the lesson. */
+  readonly acted: readonly string[];
   /** In a talk: after so many steps, what led to the question has been read. */
   readonly heard: number | null;
   /** What was answered, by the id of the step; null: "I don't know". */
@@ -109,6 +113,8 @@ export const NO_SCENE: SceneState = {
   ownAt: [],
   staged: null,
   asking: false,
+  predicted: false,
+  acted: NONE,
   heard: null,
   answers: {},
   world: null,

@@ -74,7 +74,7 @@ export function useLessonOptions(): Partial<PictureOptions> {
         !isSwitched(state) &&
         (!hasMany || state.scene.cluster.accounts.length > 0),
       onNode(node) {
-        const isAnswer = asking && node in tags;
+        const isAnswer = asking && !state.predicted && node in tags;
         if (isAnswer) (isTalk ? choose : answer)(node);
         return isAnswer;
       },

@@ -4,9 +4,13 @@
 
 import { useEffect } from 'react';
 import { targetOf } from '../../actions/thing-element.ts';
+import { later } from '../../components/later.ts';
+import { leaveOut, Loading } from '../../components/loading.tsx';
 import { useMarks } from '../../state/selection/marks-store.ts';
 import { highlightShown, useScene } from '../../state/lesson/scene-store.ts';
 import { selectorOf } from './mark-places.ts';
+
+const ActionTarget = later(() => import('./action-target.tsx'), 'ActionTarget');
 
 /** A link gets thicker, and everything else gets an outline. */
 const MARKED = `outline: 3px solid var(--mark, var(--ink)); outline-offset: var(--mark-offset, 1px); --wire: 5px;`;
@@ -51,7 +55,20 @@ function followPointer(): () => void {
   };
 }
 
-export function SceneMarks() {
+/** `isAlone`: the picture has no lesson's column beside it. */
+export function SceneMarks({ isAlone = false }) {
+  const hasAction = useScene(
+    ({ scene, steps }) => scene?.script[steps.length]?.action !== undefined,
+  );
+  return (
+    <>
+      <Highlights />
+      <Loading failed={leaveOut}>{hasAction && <ActionTarget isAlone={isAlone} />}</Loading>
+    </>
+  );
+}
+
+function Highlights() {
   const highlight = useScene(highlightShown);
   const lit = useMarks((marks) => marks.lit);
   // A demo's caption has no chips that lead the eye to the thing, so the thing glows.

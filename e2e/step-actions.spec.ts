@@ -1,0 +1,139 @@
+// A step that waits for the student's action: by mouse, keyboard and touch, in a lesson, a talk and an embed.
+
+import { stepEnded } from './support/lesson.ts';
+import { axeFindings } from './support/screen-page.ts';
+import { settled } from './support/settled.ts';
+import { expect, test, type Page } from './support/test.ts';
+
+const LESSON = `
+format: loom/1
+id: hands
+title: In your hands
+seed: 7
+cluster: { stores: 3 }
+picture: cards
+steer: [{ electionTimeout: { s1: 1100ms, s2: 1900ms, s3: 1900ms } }]
+script:
+  - id: leads
+    do: [put ann 43]
+    until: 3s
+    bind: { $first: "leader('r1')" }
+    say: Kill the leader.
+  - id: kill
+    action: { label: 'Kill {{$first}}', on: 'store:{{$first}}' }
+    do: ['kill {$first}', set-timer s2 100ms]
+    until: 5ms
+    say: It is down.
+  - id: restart
+    ask:
+      question: Will it still have ann?
+      options: [{ id: kept, text: It will }, { id: lost, text: It will not }]
+      answer: kept
+    action: { label: Restart S1, on: 'store:s1' }
+    do: [restart s1]
+    until: 5ms
+    picture: logs
+    title: Its disk has ann.
+    say: It is back.
+  - id: freeze
+    action: { label: Freeze S3, on: 'store:s3' }
+    do: [freeze s3]
+    until: 5ms
+    say: S3 is frozen.
+  - id: cut
+    action: { label: Cut the link, on: 'link:s1-s2' }
+    do: [cut s1 s2]
+    until: 5ms
+    say: The link is cut.
+  - id: heal
+    action: { label: Heal it }
+    do: [heal]
+    say: It is healed.
+`;
+
+async function open(page: Page, query: string): Promise<void> {
+  await page.route('**/lessons/hands.yaml', (route) => route.fulfill({ body: LESSON }));
+  await page.goto(`/?scene=lessons/hands.yaml&host=one&storage=memory&${query}`);
+  await page.locator('[data-phase=standing]').waitFor();
+  await settled(page);
+}
+
+async function standsAt(page: Page, step: number): Promise<void> {
+  await page.locator(`[data-phase=standing][data-step="${step}"]`).waitFor();
+  await settled(page);
+}
+
+async function middleOfRing(page: Page): Promise<[number, number]> {
+  const { x, y, width, height } = (await page.locator('.step-target > i').boundingBox())!;
+  return [x + width / 2, y + height / 2];
+}
+
+const hashOf = (page: Page): Promise<string> => page.evaluate(() => window.lab.hash());
+
+test.use({ hasTouch: true });
+
+test('a step waits for its action, and is the same whoever does it', async ({ page }) => {
+  const lesson = page.locator('.lesson');
+  const action = lesson.locator('.step-action');
+  const target = page.locator('.step-target button');
+  await open(page, 'step=1');
+  await expect(action).toHaveText('Kill S1');
+  await expect(target).toHaveText('Kill S1');
+  await expect(lesson).toContainText('Time waits for you.');
+  expect(await axeFindings(page)).toEqual([]);
+  await page.mouse.dblclick(...(await middleOfRing(page)));
+  await standsAt(page, 2);
+  await expect(page.locator('.learn-events')).toBeHidden();
+
+  // The prediction comes first, and stays in sight.
+  await expect(target).toBeHidden();
+  await page.keyboard.press('2');
+  await expect(action).toBeFocused();
+  await expect(lesson.locator('.answer[data-chosen]')).toBeDisabled();
+  await page.keyboard.press('Enter');
+  await standsAt(page, 3);
+  await expect(lesson).toContainText('You said: It will not');
+  await expect(action).toBeFocused();
+
+  // A figure's store and a link carry an action too.
+  await page.touchscreen.tap(...(await middleOfRing(page)));
+  await standsAt(page, 4);
+  await target.tap();
+  await standsAt(page, 5);
+  await expect(target).toBeHidden();
+  await action.click();
+  await standsAt(page, 6);
+  const hash = await hashOf(page);
+
+  await open(page, 'step=1');
+  for (const step of [2, 3, 4, 5, 6]) {
+    await page.keyboard.press('PageDown');
+    await standsAt(page, step);
+  }
+  expect(await hashOf(page)).toBe(hash);
+  await stepEnded(page);
+});
+
+test('a talk and an embed show the action, and a remote needs no more presses', async ({
+  page,
+}) => {
+  const target = page.locator('.step-target button');
+  for (const goOn of [() => page.keyboard.press('PageDown'), () => target.click()]) {
+    await open(page, 'present&question=1');
+    await expect(target).toBeHidden();
+    await page.keyboard.press('1');
+    await expect(target).toHaveText('Restart S1');
+    await goOn();
+    await expect(page.locator('.present-words')).toContainText('It is back.');
+  }
+
+  await open(page, 'embed&question=1');
+  await page.getByRole('button', { name: 'It will not' }).click();
+  await page.mouse.click(...(await middleOfRing(page)));
+  // The last action has no thing, and still has its button.
+  for (const step of [3, 4, 5]) {
+    await standsAt(page, step);
+    await target.click();
+  }
+  await standsAt(page, 6);
+});

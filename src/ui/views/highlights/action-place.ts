@@ -1,0 +1,78 @@
+// Finds the thing that carries a step's action, and a spot for its button. It reads the document, so it serves every picture.
+// Untranslated file: these are selectors.
+
+import type { Size } from '../../components/use-size.ts';
+import { around, centreOf, grown, within, type Box, type Point } from '../../drawing/geometry.ts';
+import { beside, either, inside, Placer } from '../../drawing/placer.ts';
+import { selectorOf } from './mark-places.ts';
+
+const CONTROLS = 'input, select, [role="slider"], [role="switch"]';
+const SHAPES = '[data-names]:not(g), .store-card, .figure-tile, .key-tile, button';
+/** The gap between a thing and its button, and the farthest that the button may stray. */
+const GAP = 8;
+const REACH = 70;
+
+export function boxOf(element: Element | Range): Box {
+  const { x, y, width, height } = element.getBoundingClientRect();
+  return { x, y, width, height };
+}
+
+/** Only a link's middle counts. A figure's group would reach to the corner of the sheet if it holds HTML. */
+function outlineOf(thing: Element): Box {
+  const wire = thing.querySelector<SVGPathElement>('.wire-hit');
+  if (wire === null) return boxOf(thing.querySelector('.figure-placed > div') ?? thing);
+  const middle = wire.getPointAtLength(wire.getTotalLength() / 2);
+  return around(middle.matrixTransform(wire.getScreenCTM() ?? undefined), 12);
+}
+
+function elementsOf(ref: string, stage: Element): Element[] {
+  const selector = selectorOf(ref);
+  if (selector === null) return [];
+  return [...stage.querySelectorAll(`${selector}, .figure-thing[data-ref~='${ref}']`)];
+}
+
+/** Each place where the thing is in sight. */
+export const boxesOf = (ref: string, stage: Element): Box[] =>
+  elementsOf(ref, stage)
+    .map(outlineOf)
+    .filter((box) => box.width > 0 && within(around(centreOf(box), 0), boxOf(stage)));
+
+/** A store's cards lie on its frame without being inside it, so the place of the click counts too. */
+export function isClickOn(ref: string, stage: Element, event: MouseEvent): boolean {
+  const { target, detail } = event;
+  if (!(target instanceof Element) || !stage.contains(target) || target.closest(CONTROLS))
+    return false;
+  // A click from the keyboard has no place.
+  const point = around(detail === 0 ? centreOf(boxOf(target)) : event, 0);
+  return (
+    elementsOf(ref, stage).some((thing) => thing.contains(target)) ||
+    boxesOf(ref, stage).some((box) => within(point, box))
+  );
+}
+
+function wordsIn(stage: Element): Box[] {
+  const texts = document.createTreeWalker(stage, NodeFilter.SHOW_TEXT);
+  const range = document.createRange();
+  const boxes: Box[] = [];
+  while (texts.nextNode() !== null) {
+    if (texts.currentNode.parentElement?.closest('.step-target, .unseen')) continue;
+    range.selectNode(texts.currentNode);
+    boxes.push(grown(boxOf(range), 2));
+  }
+  return boxes;
+}
+
+/** The button prefers empty space, and never covers words or a control. It is null if there is no such spot. */
+export function spotBeside(thing: Box, size: Size, stage: Element): Point | null {
+  const all = (selector: string): Box[] =>
+    [...stage.querySelectorAll(`:is(${selector}):not(.step-target *)`)].map(boxOf);
+  const kept = [...wordsIn(stage), ...all(CONTROLS)];
+  // What surrounds the thing is its background.
+  const shapes = all(SHAPES).filter((box) => !within(thing, box));
+  const sides = beside(grown(thing, GAP / 2, GAP), 'above', 'below', 'right', 'left');
+  const near = inside(grown(thing, size.width + GAP, REACH));
+  return (
+    new Placer(boxOf(stage), [thing, ...kept, ...shapes]).place([size], sides) ??
+    new Placer(boxOf(stage), kept).place([size], either(inside(grown(thing, -4)), sides, near))
+  );
+}

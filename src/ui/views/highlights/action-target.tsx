@@ -1,0 +1,127 @@
+// A step's action in the picture: a ring around its thing, and a button beside it. A click on either does the action.
+
+import { useEffect, useLayoutEffect, useRef, useState, type ReactNode } from 'react';
+import { equalPlain } from '../../../base/plain.ts';
+import { doAction } from '../../actions/lesson/talk-steps.ts';
+import { useTalk } from '../../actions/lesson/talk.ts';
+import { poll } from '../../clock/timers.ts';
+import { wallClock } from '../../clock/wall-clock.ts';
+import { Icon } from '../../components/icon.tsx';
+import { grown, lengthOf, type Box, type Point } from '../../drawing/geometry.ts';
+import { routeNow, useRoute } from '../../navigation/navigate.ts';
+import { useIsPast } from '../../state/cluster/live.ts';
+import { tryShown, useScene } from '../../state/lesson/scene-store.ts';
+import { actionAwaited, type ShownAction } from '../../state/lesson/step-action.ts';
+import { useViewer } from '../../state/selection/viewer-store.ts';
+import { STILL_PX } from '../cluster/use-drag.ts';
+import { boxesOf, boxOf, isClickOn, spotBeside } from './action-place.ts';
+
+/** A thing moves without telling anyone, so it is looked for this often. */
+const LOOK_MS = 200;
+const DOUBLE_CLICK_MS = 500;
+
+export function ActionTarget({ isAlone }: { readonly isAlone: boolean }): ReactNode {
+  const state = useScene();
+  const isPast = useIsPast();
+  const isTalk = useRoute(({ present }) => present === true);
+  const hasChosen = useTalk(({ chosen }) => chosen !== null) && isTalk && state.asking;
+  const action = actionAwaited({ ...state, predicted: state.predicted || hasChosen });
+  // After a move, the picture shows another run than the one that the action belongs to.
+  if (action === null || isPast || state.moves.length > 0 || state.pointed.length > 0) return null;
+  return <Target {...action} isAlone={isTalk || isAlone} />;
+}
+
+interface Places {
+  readonly ring: Box | null;
+  readonly button: Point | null;
+}
+
+/** `isAlone`: the screen has no other button for the action, so this one takes a corner if its thing is not drawn. */
+function Target({ label, icon, on, isAlone }: ShownAction & { readonly isAlone: boolean }) {
+  const ref = useRef<HTMLDivElement>(null);
+  const [{ ring, button }, setPlaces] = useState<Places>({ ring: null, button: null });
+  useLayoutEffect(() => {
+    const look = (): void => {
+      const found = placesOf(on, ref.current);
+      setPlaces((before) => (equalPlain(before, found) ? before : found));
+    };
+    look();
+    return poll(LOOK_MS, look);
+  }, [on, label]);
+  useEffect(() => {
+    const stage = ref.current?.closest('.stage');
+    return on !== null && stage ? listenToThing(on, stage) : undefined;
+  }, [on]);
+  return (
+    <div className="step-target" ref={ref}>
+      {ring && <i style={{ left: ring.x, top: ring.y, width: ring.width, height: ring.height }} />}
+      <button
+        type="button"
+        data-place={button ? 'beside' : isAlone ? 'corner' : 'none'}
+        style={button ? { left: button.x, top: button.y } : undefined}
+        onClick={act}
+      >
+        <Icon name={icon} />
+        {label}
+      </button>
+    </div>
+  );
+}
+
+/** The places are measured from the layer's own corner. */
+function placesOf(on: string | null, layer: HTMLElement | null): Places {
+  const stage = layer?.closest('.stage');
+  const button = layer?.querySelector('button');
+  const [thing] = on !== null && stage ? boxesOf(on, stage) : [];
+  if (!layer || !stage || !button || !thing) return { ring: null, button: null };
+  const corner = boxOf(layer);
+  const local = ({ x, y }: Point): Point => ({
+    x: Math.round(x - corner.x),
+    y: Math.round(y - corner.y),
+  });
+  const ring = grown(thing, 7);
+  const spot = spotBeside(thing, { width: button.offsetWidth, height: button.offsetHeight }, stage);
+  return { ring: { ...ring, ...local(ring) }, button: spot && local(spot) };
+}
+
+/** The second half of a double click would open the thing, or restart the store that the first half has killed. */
+function act(): void {
+  const stop = new AbortController();
+  const swallow = (event: MouseEvent): void => void (event.detail > 1 && event.stopPropagation());
+  for (const type of ['click', 'dblclick'] as const)
+    addEventListener(type, swallow, { capture: true, signal: stop.signal });
+  wallClock.after(DOUBLE_CLICK_MS, () => stop.abort());
+  // The picture's button is about to go, and the lesson's own keeps the focus from step to step.
+  document.querySelector<HTMLElement>('.step-action')?.focus({ preventScroll: true });
+  doAction();
+}
+
+/** The workbench, a tool in hand, an open question and a handle each have their own use for a click on the thing. */
+function isTaken(on: string): boolean {
+  const state = useScene.getState();
+  const { tools, present } = routeNow();
+  const name = on.split(':').at(-1);
+  const options = state.predicted ? [] : state.scene?.script[state.steps.length]?.ask?.options;
+  return (
+    (tools === true && present !== true) ||
+    useViewer.getState().tool !== null ||
+    options?.some(({ id }) => id === name) === true ||
+    tryShown(state)?.handles.some((handle) => handle.on?.split(':').at(-1) === name) === true
+  );
+}
+
+function listenToThing(on: string, stage: Element): () => void {
+  let from: Point | null = null;
+  const onClick = (event: MouseEvent): void => {
+    const isDrag = event.detail > 0 && from !== null && lengthOf({ from, to: event }) > STILL_PX;
+    if (isDrag || isTaken(on) || useTalk.getState().black || !isClickOn(on, stage, event)) return;
+    event.stopPropagation();
+    act();
+  };
+  const stop = new AbortController();
+  const early = { capture: true, signal: stop.signal };
+  // A browser may move a tap onto a button nearby, and sends no click after a finger's drag anyway.
+  document.addEventListener('mousedown', ({ x, y }) => (from = { x, y }), early);
+  document.addEventListener('click', onClick, early);
+  return () => stop.abort();
+}
