@@ -9,13 +9,13 @@ import type { Scene } from './scene-format.ts';
 import type { StepAnswer } from './scene-run.ts';
 
 /** An option in one language. Its note is empty if it has none. */
-export interface ShownOption {
+interface ShownOption {
   readonly text: string;
   readonly note: string;
   readonly isRight: boolean;
 }
 
-export type Options = readonly ShownOption[];
+type Options = readonly ShownOption[];
 
 /** Returns the options among which a guesser is undecided: all of them if there is no clue. */
 export type Strategy = (options: Options) => Options;
@@ -85,7 +85,7 @@ export function chanceOf(strategy: Strategy, options: Options): number {
   return picked.filter(({ isRight }) => isRight).length / picked.length;
 }
 
-interface Question {
+export interface Question {
   readonly step: string;
   readonly path: FieldProblem['path'];
   readonly options: Options;
@@ -160,6 +160,12 @@ const withoutOddNotes = (question: Question): Question =>
     ? { ...question, options: question.options.map((option) => ({ ...option, note: '' })) }
     : question;
 
+export const cluesIn = (questions: readonly Question[]): FieldProblem[] => [
+  ...placeProblems(questions),
+  ...noteProblems(questions),
+  ...EXTREMES.flatMap((extreme) => lengthProblems(extreme, questions.map(withoutOddNotes))),
+];
+
 function problemsIn(
   language: string,
   { script }: Scene,
@@ -177,11 +183,7 @@ function problemsIn(
     }));
     return [{ step: id, path: ['script', index, 'ask', 'options'], options }];
   });
-  return [
-    ...placeProblems(questions),
-    ...noteProblems(questions),
-    ...EXTREMES.flatMap((extreme) => lengthProblems(extreme, questions.map(withoutOddNotes))),
-  ];
+  return cluesIn(questions);
 }
 
 /**

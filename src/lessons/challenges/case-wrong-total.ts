@@ -32,13 +32,13 @@ export const caseWrongTotal = defineScene({
         options: [
           {
             id: 'locks',
-            text: 'A client ignored a lock',
+            text: 'A transfer ignored ann’s lock',
             why: 'c2 met the locks of c1 and waited, as it should. Look at what each of them had read before.',
           },
-          { id: 'stale', text: 'A transfer did not notice that ann had changed' },
+          { id: 'stale', text: 'A transfer missed a change to ann' },
           {
             id: 'primary',
-            text: 'bob was committed without ann',
+            text: 'A transfer committed only bob',
             why: 'In both transfers ann and bob changed together. But one of them used an old balance.',
           },
         ],

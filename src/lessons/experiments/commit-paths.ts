@@ -66,9 +66,9 @@ export const commitPaths = {
   ask: {
     question: 'What does one-phase commit save, compared with async commit?',
     options: [
-      { id: 'wait', text: 'A round trip that the client waits for' },
-      { id: 'entry', text: 'A log entry' },
-      { id: 'nothing', text: 'Nothing' },
+      { id: 'wait', text: 'A round trip for the client' },
+      { id: 'entry', text: 'An entry in the Region’s log' },
+      { id: 'nothing', text: 'Nothing that you can count' },
     ],
     answer: 'entry',
   },

@@ -72,8 +72,8 @@ export const hotKeys = {
     question: 'Your keys are timestamps, and one store leads every write. What helps?',
     options: [
       { id: 'hash', text: 'A hash in front of each key' },
-      { id: 'stores', text: 'More stores' },
-      { id: 'splits', text: 'Smaller Regions' },
+      { id: 'stores', text: 'More stores to share the work' },
+      { id: 'splits', text: 'A smaller size for Regions' },
     ],
     answer: 'hash',
   },

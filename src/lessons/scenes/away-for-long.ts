@@ -59,11 +59,11 @@ export const awayForLong = defineScene({
         question:
           'S3 needs the entry after {{$last}}, but the leader has deleted it. What does it get?',
         options: [
-          { id: 'snapshot', text: 'All the data at once', note: 'A snapshot' },
+          { id: 'snapshot', text: 'All the data at once', note: 'From the leader' },
           {
             id: 'entries',
             text: 'The missing entries',
-            note: 'From PD',
+            note: 'From PD’s archive',
             why: 'PD has no log entries. The leader sends a [snapshot](mark:snapshot): a copy of the data, which contains whatever the old entries did.',
           },
         ],

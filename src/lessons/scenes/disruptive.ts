@@ -74,14 +74,14 @@ export const disruptive = defineScene({
     {
       id: 'voting',
       ask: {
-        question: 'S3 brought the highest term. Will it be the next leader?',
+        question: 'S3 brought the highest term. Who will be the next leader?',
         options: [
           {
             id: 'yes',
-            text: 'Yes',
+            text: 'The store that came back',
             why: 'A high term gets attention, not votes. S3 missed a write, so [the others refuse it](mark:refusals). It takes one more election until {{$next}} leads again.',
           },
-          { id: 'no', text: 'No' },
+          { id: 'no', text: 'A store that never left' },
         ],
         answer: "$next == 's3' ? 'yes' : 'no'",
         rule: 'A store never votes for a log that is older than its own.',
@@ -92,7 +92,7 @@ export const disruptive = defineScene({
       bind: { $next: "leader('r1')", $new: "region('r1').term" },
       expect: ['$next == $leader', '$new > $term'],
       highlight: ['mark:refusals'],
-      title: 'No, {{$next}} is elected again.',
+      title: '{{$next}} is elected again.',
       say: 'S3 asks first, but it missed a write, so [both others refuse](mark:refusals). It takes one more election until {{$next}} is the leader in term {{$new}}.',
     },
     {

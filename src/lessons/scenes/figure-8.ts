@@ -92,7 +92,7 @@ export const figure8 = defineScene({
             note: 'Four of five are a majority',
             why: 'Votes go by the last term in a log. [Entry {{$x}}](entry:{{$x}}) is from [term {{$first}}](term:{{$first}}) and S5’s log ends in [term {{$second}}](term:{{$second}}), so [S5 could still win](mark:rival). S1 must first copy an entry from [term {{$third}}](term:{{$third}}) to a majority.',
           },
-          { id: 'unsafe', text: 'No', note: 'It could still be erased' },
+          { id: 'unsafe', text: 'No', note: 'The fifth has another entry' },
         ],
         answer: "region('r1').commit >= $x ? 'safe' : 'unsafe'",
         rule: 'A leader counts disks only for entries of its own term.',

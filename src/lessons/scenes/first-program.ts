@@ -93,7 +93,7 @@ export const firstProgram = defineScene({
       ask: {
         question: 'Your program calls begin. Who gets the request?',
         options: [
-          { id: 'pd', text: 'PD', note: 'It has none of the data' },
+          { id: 'pd', text: 'PD', note: 'It serves the whole cluster' },
           {
             id: 'leader',
             text: 'The leader',
@@ -137,10 +137,10 @@ export const firstProgram = defineScene({
           {
             id: 'forwards',
             text: 'It forwards it',
-            note: 'To S2',
+            note: 'S2 can handle it',
             why: 'Then the client would keep asking the wrong store, [S1](store:s1), and pay for the detour every time. So S1 answers NotLeader and names S2, and the client library tries again there.',
           },
-          { id: 'refuses', text: 'It refuses', note: 'And names S2' },
+          { id: 'refuses', text: 'It refuses it', note: 'The client can try S2' },
         ],
         answer: `${ANSWER}.result.ok ? 'forwards' : 'refuses'`,
         rule: 'Only the leader accepts writes. Any other store answers NotLeader, and names the leader if it knows one.',

@@ -46,7 +46,7 @@ export const followerRead = defineScene({
             note: 'That is in its data',
             why: 'c1 already has the confirmation of ann = 2, so 1 would be stale. S3 cannot tell by itself that it is behind, so it asks the leader for a [read index](mark:read-index).',
           },
-          { id: 'asks', text: 'It asks the leader', note: 'How far is the log committed?' },
+          { id: 'asks', text: 'It asks the leader', note: 'It may be behind' },
           {
             id: 'rejects',
             text: 'It rejects the read',
@@ -70,7 +70,7 @@ export const followerRead = defineScene({
         question:
           'The read index is {{$write}}, but S3 has applied only up to {{$has}}. What does it do?',
         options: [
-          { id: 'waits', text: 'It waits', note: 'Until it has applied entry {{$write}}' },
+          { id: 'waits', text: 'It holds the read', note: 'Entry {{$write}} may yet arrive' },
           {
             id: 'forwards',
             text: 'It forwards the read',

@@ -65,7 +65,7 @@ export const fourStores = defineScene({
             note: 'Half are left',
             why: 'Half is not enough. S3 and S4 might only be cut off, and could claim the same. Both halves would then write different values. So [ann = 80](mark:open) is not committed.',
           },
-          { id: 'no', text: 'No' },
+          { id: 'no', text: 'No', note: 'Half are gone' },
         ],
         answer: "op(3).ok ? 'yes' : 'no'",
         rule: 'A majority is more than half, so a majority of four is three.',
@@ -91,13 +91,12 @@ export const fourStores = defineScene({
     {
       id: 'overlap',
       ask: {
-        question: 'Now S1 dies. Can the next leader lack that write?',
+        question: 'Now S1 dies. Which stores could become the next leader?',
         options: [
-          { id: 'no', text: 'No' },
+          { id: 'no', text: 'Any that has the write' },
           {
             id: 'yes',
-            text: 'Yes',
-            note: 'S4 could win',
+            text: 'Any that is still running',
             why: 'S4 would need three votes, and three stores [saved the write](mark:saved). Some store is [in both](mark:both) groups, and it refuses a candidate whose log is behind. So they [elected S2](mark:elected).',
           },
         ],
@@ -108,7 +107,7 @@ export const fourStores = defineScene({
       until: "leader('r1') == 's2'",
       show: ['values', 'saved', 'elected', 'stacks'],
       highlight: ['mark:saved', 'mark:elected', 'mark:both'],
-      title: 'No, two majorities always overlap.',
+      title: 'Any with the write: majorities overlap.',
       say: 'Three stores [saved the write](mark:saved). Then S1 died, and three [elected S2](mark:elected). Some store has to be [in both](mark:both) groups. Two pairs could miss each other, so a majority of four is three.',
       try: {
         say: 'Click a store to switch it off or on, or drag the number of replicas. c1 then tries to write a new balance. When do writes stop?',

@@ -95,15 +95,15 @@ export const hotRegion = defineScene({
     {
       id: 'cooler',
       ask: {
-        question: 'PD has moved Region {{$hot}} to {{$to}}. Is the Region less busy now?',
+        question: 'PD has moved Region {{$hot}} to {{$to}}. How busy is the Region now?',
         options: [
           {
             id: 'less',
-            text: 'Yes',
+            text: 'Less busy',
             note: '{{$to}} has nothing else to do',
             why: '{{$to}} has room for it, but [the Region](region:r{{$hot}}) still gets every one of these requests, through one leader.',
           },
-          { id: 'same', text: 'No', note: 'It has only moved to another store' },
+          { id: 'same', text: 'Just as busy', note: 'It has the same keys' },
         ],
         answer: "cpu($led).busy > 0.95 ? 'same' : 'less'",
         rule: 'Moving a Region moves its load. Only a split divides it.',
@@ -116,7 +116,7 @@ export const hotRegion = defineScene({
         'max($moved, traffic().done) < 0.85 * $wanted',
       ],
       highlight: ['store:{{$led}}', 'region:r{{$hot}}'],
-      title: 'No. Its load has only moved.',
+      title: 'Its load has only moved.',
       say: '[Region {{$hot}}](region:r{{$hot}}) still has one leader, so now the queue is at [{{$led}}](store:{{$led}}). Only {{$moved}} of {{$wanted}} requests a second get done, and a typical one takes {{$still}} s.',
     },
     {

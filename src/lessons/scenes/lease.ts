@@ -29,7 +29,7 @@ export const lease = defineScene({
       ask: {
         question: 'Next we cut {{$old}} off from the other stores. Can c1 still read ann from it?',
         options: [
-          { id: 'yes', text: 'Yes', note: 'The others are still waiting for {{$old}}' },
+          { id: 'yes', text: 'Yes', note: 'No other store leads yet' },
           {
             id: 'no',
             text: 'No',

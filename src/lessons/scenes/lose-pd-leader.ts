@@ -38,13 +38,13 @@ export const losePdLeader = defineScene({
         options: [
           {
             id: 'both',
-            text: 'Both',
+            text: 'Both clients',
             why: '[c1’s write](mark:write) needs no timestamp, and c1 remembers which store to ask. So it does not need PD. [PD1’s lease](mark:lease-left), its right to lead for a short time, has yet to run out.',
           },
-          { id: 'txn', text: 'Only the transaction' },
+          { id: 'txn', text: 'Only the second' },
           {
             id: 'nobody',
-            text: 'Nobody',
+            text: 'Neither client',
             why: 'A transaction begins with a timestamp, and PD’s followers give out none. So [c2 waits](mark:timestamp). [PD1’s lease](mark:lease-left), its right to lead for a short time, has yet to run out.',
           },
         ],
@@ -106,13 +106,12 @@ export const losePdLeader = defineScene({
     {
       id: 'planned',
       ask: {
-        question:
-          'Now PD2 hands its leadership to PD1 on request. Does PD1 wait for the lease too?',
+        question: 'Now PD2 hands its leadership to PD1 on request. When does PD1 take over?',
         options: [
-          { id: 'at-once', text: 'No, it takes over at once' },
+          { id: 'at-once', text: 'As soon as PD2 steps down' },
           {
             id: 'waits',
-            text: 'Yes, as before',
+            text: 'Once PD2’s lease runs out',
             why: 'The wait is for a leader that may still be serving. PD2 stops first, and tells the other members that it has given up its lease. So [PD1 leads](mark:leads) at once.',
           },
         ],
@@ -122,7 +121,7 @@ export const losePdLeader = defineScene({
       do: ['member leader transfer pd1'],
       until: "pdLeader() == 'pd1'",
       highlight: ['mark:leads', 'pd1'],
-      title: 'No, a planned handover needs no wait.',
+      title: 'A planned handover needs no wait.',
       say: '[PD1 leads](mark:leads) after a fraction of a second, because PD2 gave up its lease. So before you restart the member that leads, hand its job over with the command “member leader transfer”.',
     },
   ],

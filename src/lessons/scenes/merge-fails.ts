@@ -59,7 +59,7 @@ export const mergeFails = defineScene({
         options: [
           {
             id: 'target',
-            text: 'Region 1',
+            text: 'What is left of Region 1',
             why: 'After the split, Region 1 begins at pam and is no longer a neighbor. The keys were promised to Region 1 at epoch {{$epoch}}, but it is at [epoch {{$changed}}](mark:changed).',
           },
           {
@@ -67,7 +67,7 @@ export const mergeFails = defineScene({
             text: 'The new Region beside them',
             why: 'It is the neighbor now, but no log promises it these keys. They may go only to Region 1 at epoch {{$epoch}}, and that is at [epoch {{$changed}}](mark:changed).',
           },
-          { id: 'neither', text: 'Neither' },
+          { id: 'neither', text: 'Neither of the two halves' },
         ],
         answer:
           "key('bob').region == $source ? 'neither' : key('bob').region == 1 ? 'target' : 'new'",
@@ -83,12 +83,12 @@ export const mergeFails = defineScene({
     {
       id: 'majority',
       ask: {
-        question: 'One frozen replica has seen the new epoch. Is that enough to roll back?',
+        question: 'One frozen replica has seen the new epoch. When can the merge roll back?',
         options: [
-          { id: 'no', text: 'No' },
+          { id: 'no', text: 'Once another has seen it too' },
           {
             id: 'yes',
-            text: 'Yes',
+            text: 'As soon as that replica asks',
             why: 'A store that missed a successful merge also finds the target changed. So one replica can be wrong, and the leader waits until [a majority has asked](mark:ballots).',
           },
         ],
@@ -98,7 +98,7 @@ export const mergeFails = defineScene({
       until: "seen('raftstore/admin-proposed', e => e.command == 'rollback-merge')",
       show: ['epochs', 'ballots'],
       highlight: ['mark:ballots'],
-      title: 'No, it takes a majority.',
+      title: 'It takes a majority.',
       say: 'One replica can be wrong: a store that missed a successful merge also finds the target changed. So the leader waits until [at least two of three have asked](mark:ballots).',
     },
     {

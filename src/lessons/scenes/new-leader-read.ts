@@ -54,8 +54,8 @@ export const newLeaderRead = defineScene({
         options: [
           {
             id: 'old',
-            text: 'ann = 1',
-            note: 'That is in its data',
+            text: 'The old value',
+            note: 'Its data has ann = 1',
             why: 'c1 already has the confirmation of ann = 2, so 1 would be stale. S2 knows that its data may be behind, and rejects [the read](mark:read).',
             world: {
               name: 'S2 answers 1',
@@ -75,11 +75,11 @@ export const newLeaderRead = defineScene({
           },
           {
             id: 'new',
-            text: 'ann = 2',
-            note: 'That is in its log',
+            text: 'The new value',
+            note: 'Its log has ann = 2',
             why: 'S2 cannot tell whether [entry {{$write}}](entry:s2/{{$write}}) is committed. If it is not, a later leader could replace it, and c1 would have read a write that never happened. So S2 rejects the read.',
           },
-          { id: 'later', text: 'Try again later', note: 'It cannot be sure yet' },
+          { id: 'later', text: 'No value yet', note: 'Its log and data differ' },
         ],
         answer: "!op(3).ended ? 'later' : op(3).value == '1' ? 'old' : 'new'",
         rule: 'A leader serves reads only after it has committed an entry of its own term.',

@@ -75,11 +75,10 @@ export const removed = defineScene({
         options: [
           {
             id: 'votes',
-            text: 'Votes',
-            note: 'It was a member once',
+            text: 'The votes of its old peers',
             why: 'Its request carries the old epoch, so the others can tell that [S3](store:s3) is no longer a member. They tell it so, and it deletes its replica.',
           },
-          { id: 'told', text: 'The news that it was removed' },
+          { id: 'told', text: 'The news of its removal' },
         ],
         answer: "$why == 'told' ? 'told' : 'votes'",
         rule: 'Every message carries its sender’s epoch.',

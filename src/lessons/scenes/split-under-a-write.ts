@@ -56,15 +56,15 @@ export const splitUnderAWrite = defineScene({
       id: 'refused',
       ask: {
         question:
-          'The write arrives with the old epoch. S1 leads both Regions. Does it accept the write?',
+          'The write arrives with the old epoch. S1 leads both Regions. What does it do with the write?',
         options: [
           {
             id: 'yes',
-            text: 'Yes',
+            text: 'It accepts it',
             note: 'It is responsible either way',
             why: 'It leads both, but each has a log of its own. The request names Region 1, which no longer holds ann. Only [this rejection](mark:rejection) keeps the write out of the wrong log.',
           },
-          { id: 'no', text: 'No', note: 'The epoch is out of date' },
+          { id: 'no', text: 'It rejects it', note: 'The epoch is out of date' },
         ],
         answer: "key('ann').value == '2' ? 'yes' : 'no'",
         rule: 'A store rejects every request that names an old epoch of its Region.',
@@ -80,7 +80,7 @@ export const splitUnderAWrite = defineScene({
         "last('raftstore/request-refused').error.currentRegions.length == 2",
       ],
       highlight: ['mark:rejection'],
-      title: 'No. The epoch is out of date.',
+      title: 'S1 rejects it: the epoch is out of date.',
       say: 'S1 is the leader of both Regions and still [rejects the write](mark:rejection), with {{$error}}. Otherwise it could end up in the log of the wrong Region.',
     },
     {

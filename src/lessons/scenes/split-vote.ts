@@ -61,7 +61,7 @@ export const splitVote = defineScene({
           { id: 'nobody', text: 'Nobody' },
           {
             id: 's3',
-            text: 'S3, the highest number',
+            text: 'The highest-numbered one',
             why: 'Only votes count, not store numbers. With one vote each, nobody reaches [a majority](mark:majority) in this term.',
           },
         ],
@@ -91,7 +91,7 @@ export const splitVote = defineScene({
       ask: {
         question: 'What keeps this from going on forever?',
         options: [
-          { id: 'chance', text: 'Chance' },
+          { id: 'chance', text: 'Chance breaks the tie' },
           {
             id: 'never',
             text: 'A person has to step in',

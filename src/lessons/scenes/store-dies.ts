@@ -52,11 +52,11 @@ export const storeDies = defineScene({
       ask: {
         question: 'S3 dies. What does PD do in the first seconds?',
         options: [
-          { id: 'nothing', text: 'Nothing' },
+          { id: 'nothing', text: 'It waits and watches', note: 'Two copies are left' },
           {
             id: 'copies',
             text: 'It makes new copies',
-            note: 'On S4',
+            note: 'S4 has room for them',
             why: 'Copying is expensive, and most stores are back soon. [PD](pd) waits before it gives up on a store.',
           },
         ],

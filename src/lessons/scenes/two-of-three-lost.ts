@@ -39,15 +39,15 @@ export const twoOfThreeLost = defineScene({
     {
       id: 'steps-down',
       ask: {
-        question: 'Only S1 is left. It has all the data. Can it serve reads?',
+        question: 'Only S1 is left. It has all the data. What does it do about reads?',
         options: [
           {
             id: 'yes',
-            text: 'Yes',
-            note: 'Nobody else can',
+            text: 'It keeps serving them',
+            note: 'No other store can',
             why: '[S1](store:s1) cannot know that it has all the data. The others might be alive, with newer data and a new leader.',
           },
-          { id: 'no', text: 'No' },
+          { id: 'no', text: 'It stops serving them', note: 'No other store answers' },
         ],
         answer: "leader('r1') == null ? 'no' : 'yes'",
         rule: 'Without a majority no store may serve data, however complete its own copy is.',
@@ -56,7 +56,7 @@ export const twoOfThreeLost = defineScene({
       within: '5s',
       expect: ["store('s1').up", "key('ann').value == '1'", '!op(2).ok'],
       highlight: ['store:s1'],
-      title: 'No, not without a majority.',
+      title: 'It serves nothing without a majority.',
       say: 'No majority answers, so [S1](store:s1) steps down. The Region is unavailable: all its data is still there, but no store may serve it.',
     },
     {

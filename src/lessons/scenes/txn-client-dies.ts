@@ -37,7 +37,8 @@ export const txnClientDies = defineScene({
           },
           {
             id: 'stuck',
-            text: 'bob stays locked forever',
+            text: 'It stays locked',
+            note: 'Only its client can unlock it',
             why: 'A lock has a lifetime. Once it has expired, a client that meets it may [ask the primary](mark:ask) and clean up. ann is not committed, so c2 removes both locks.',
           },
         ],
@@ -70,11 +71,11 @@ export const txnClientDies = defineScene({
         options: [
           {
             id: 'undone',
-            text: 'The transfer is undone',
+            text: 'c2 undoes the transfer',
             note: 'Its client is dead',
             why: 'Too late for that: c2 [learns](mark:ask) that ann is committed, and another client may already have read her new balance. So c2 commits bob too.',
           },
-          { id: 'finished', text: 'c2 finishes it', note: 'ann is committed' },
+          { id: 'finished', text: 'c2 finishes the transfer', note: 'ann is committed' },
         ],
         answer: "versions('bob').at(0).value == '130' ? 'finished' : 'undone'",
         rule: 'If the primary is committed, the others must follow.',

@@ -49,6 +49,7 @@ export const txnDeadlock = defineScene({
           {
             id: 'both-wait',
             text: 'Both wait forever',
+            note: 'Neither lets go',
             why: 'They would. But one store tracks who waits for whom, and it sees the cycle at once. So c2 is [refused](mark:refused).',
           },
           {

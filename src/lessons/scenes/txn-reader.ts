@@ -40,7 +40,7 @@ export const txnReader = defineScene({
             note: 'It has to wait',
             why: 'It doesn’t have to wait. It [asks the primary](mark:ask), and makes sure that c1 commits at a later timestamp. Then it [reads 100](mark:read).',
           },
-          { id: 'old', text: '100, without waiting', note: 'The old value' },
+          { id: 'old', text: '100', note: 'The value before the lock' },
         ],
         answer: "!op(7).ended ? 'waits' : op(7).value == '100' ? 'old' : 'new'",
         rule: 'A reader at a lock asks the primary. If that is committed, it reads the new value. If the transaction is still running, it reads the old value, and the commit must get a later timestamp.',
@@ -69,11 +69,11 @@ export const txnReader = defineScene({
         question:
           'c1 has committed. c2 reads ann again, in the same transaction. What does it get?',
         options: [
-          { id: 'old', text: '100', note: 'As before' },
+          { id: 'old', text: '100', note: 'The value that it read before' },
           {
             id: 'new',
             text: '70',
-            note: 'The newest value',
+            note: 'The newest committed value',
             why: 'A transaction reads everything as of the moment it began. c2 began before c1’s commit, so it [reads 100](mark:read) again.',
           },
         ],

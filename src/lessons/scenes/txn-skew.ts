@@ -48,7 +48,7 @@ export const txnSkew = defineScene({
       ask: {
         question: 'Each signs off, in a transaction of its own. Who is on duty then?',
         options: [
-          { id: 'nobody', text: 'Nobody' },
+          { id: 'nobody', text: 'Neither of them', note: 'Both transactions commit' },
           {
             id: 'one',
             text: 'One of them',
@@ -94,7 +94,7 @@ export const txnSkew = defineScene({
         options: [
           {
             id: 'nobody',
-            text: 'Nobody, again',
+            text: 'Neither of them',
             why: 'Now both transactions touch both keys, so they conflict, and one of them [fails](mark:refused).',
           },
           { id: 'one', text: 'One of them' },

@@ -54,10 +54,10 @@ export const txnSplit = defineScene({
         options: [
           {
             id: 'fails',
-            text: 'The transfer fails',
+            text: 'c1 gives up the transfer',
             why: 'The lock is still there, so a wrong address is harmless. After the [rejection](mark:rejection), the client only has to ask again.',
           },
-          { id: 'again', text: 'c1 asks again', note: 'At the new Region' },
+          { id: 'again', text: 'c1 sends the commit again' },
         ],
         answer: "txn('A').committed ? 'again' : 'fails'",
         rule: 'A store rejects a request that names an old epoch of its Region, and replies with the current Regions.',

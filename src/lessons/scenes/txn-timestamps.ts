@@ -83,7 +83,7 @@ export const txnTimestamps = defineScene({
         options: [
           {
             id: 'old',
-            text: 'Still 100',
+            text: '100',
             why: 'This report began after the transfer was committed, so it [sees 130](mark:found). The start timestamp fixes what a transaction sees.',
           },
           { id: 'new', text: '130' },

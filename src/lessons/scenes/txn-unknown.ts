@@ -41,15 +41,15 @@ export const txnUnknown = defineScene({
         options: [
           {
             id: 'ok',
-            text: 'It worked',
+            text: 'The transfer worked',
             why: 'It did, but c1 [cannot know](mark:unknown) that: a lost commit and a lost answer look the same. So c1 reports “unknown”.',
           },
           {
             id: 'failed',
-            text: 'It failed',
+            text: 'The transfer did not work',
             why: 'That would be wrong: ann is committed, and a second transfer would move 30 twice. So c1 reports [“unknown”](mark:unknown).',
           },
-          { id: 'undetermined', text: 'It may or may not have worked' },
+          { id: 'undetermined', text: 'The transfer is in doubt' },
         ],
         answer: 'op(5).status',
         rule: 'After a lost answer the outcome is unknown, and a client must not claim more.',

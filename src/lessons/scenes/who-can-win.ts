@@ -35,11 +35,11 @@ export const whoCanWin = defineScene({
       ask: {
         question: 'The link from S1 to S3 is cut. Can c1 still write joe?',
         options: [
-          { id: 'yes', text: 'Yes', note: 'Two of three stores are enough' },
+          { id: 'yes', text: 'Yes', note: 'S1 can still reach S2' },
           {
             id: 'no',
             text: 'No',
-            note: 'S3 would miss it',
+            note: 'S3 would miss the write',
             why: 'S3 does miss it. But S1 and S2 are a majority, so [joe](entry:{{$joe}}) is safe without S3.',
           },
         ],
@@ -163,7 +163,7 @@ export const whoCanWin = defineScene({
             text: 'It never gets joe',
             why: 'It does get [joe](entry:s3/{{$joe}}): the new leader compares logs with each follower and sends what is missing.',
           },
-          { id: 'gets-it', text: 'S2 sends it joe' },
+          { id: 'gets-it', text: 'It is sent joe later' },
         ],
         answer: "peer('s3').applied == peer('s2').applied ? 'gets-it' : 'stays'",
         rule: 'The leader makes every follower’s log match its own.',

@@ -84,13 +84,13 @@ export const changedPast: TrueStory = {
           options: [
             {
               id: 'lock',
-              text: 'c2 ignored a lock',
+              text: 'The read ignored a lock',
               why: 'There was no lock at either read. Compare the transfer’s commit timestamp with c2’s snapshot: S2 chose one that is not after it. Only S1 knew about the first read.',
             },
             { id: 'dated', text: 'The commit was dated too early' },
             {
               id: 'snapshot',
-              text: 'c2 took a new snapshot',
+              text: 'The read took a newer snapshot',
               why: 'Both reads used the same timestamp. S2 dated the commit no later than that, because it did not know about the first read.',
             },
           ],

@@ -81,10 +81,10 @@ export const lateLetter: TrueStory = {
           options: [
             {
               id: 'timer',
-              text: 'Its election timer ran out',
+              text: 'S2’s election timer ran out',
               why: 'S2 had just heard from S1, so its timer was far from over. It obeyed an old message from S1 that said: take over now.',
             },
-            { id: 'order', text: 'S1 itself had told it to' },
+            { id: 'order', text: 'S1 had told it to campaign' },
             {
               id: 'forgot',
               text: 'S3 forgot about the lease',

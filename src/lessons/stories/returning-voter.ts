@@ -91,15 +91,15 @@ export const returningVoter: TrueStory = {
         ask: {
           question: 'Where did S1’s second vote come from?',
           options: [
-            { id: 'ghost', text: 'From the voter that was removed' },
+            { id: 'ghost', text: 'From the old voter on S3' },
             {
               id: 'learner',
-              text: 'From the learner on S3',
+              text: 'From the new learner on S3',
               why: 'S1 never heard of the learner, which was gone anyway. It asked for the old voter, and [S3](store:s3) created that replica again.',
             },
             {
               id: 'none',
-              text: 'S1 needed no second vote',
+              text: 'From nowhere: one was enough',
               why: 'S1 still counts three voters, so it needs two votes. It asked S3 for the old voter, and [S3](store:s3) created that replica again.',
             },
           ],

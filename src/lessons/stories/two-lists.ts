@@ -94,13 +94,13 @@ export const twoLists: TrueStory = {
           options: [
             {
               id: 'data',
-              text: 'The value of ann',
+              text: 'Which value ann has',
               why: 'Both applied that write long before. But S3 applied the change that adds S4 only after the rescue, so S4 is on [its list](mark:old-voters).',
             },
-            { id: 'members', text: 'Whether S4 is a member' },
+            { id: 'members', text: 'Which stores are members' },
             {
               id: 'log',
-              text: 'An entry of the log',
+              text: 'What is in the log',
               why: 'Their logs are equal. The rescue is in neither log, and it came after the change that adds S4 on S2, but before it on [S3](store:s3).',
             },
           ],

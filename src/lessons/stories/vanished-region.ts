@@ -83,13 +83,13 @@ export const vanishedRegion: TrueStory = {
           options: [
             {
               id: 'late',
-              text: 'S1’s lease had run out',
+              text: 'S1 read after its lease had run out',
               why: '[The lease](mark:lease) was still valid, and it kept its promise: Region 1001 got no other leader. But the key had moved to another Region. S1’s stalled disk kept it from applying the merge.',
             },
-            { id: 'lease', text: 'S1 used the lease of a Region that was gone' },
+            { id: 'lease', text: 'S1 read from a Region that was gone' },
             {
               id: 'lost',
-              text: 'The merge lost the write',
+              text: 'S3 lost the new value in the merge',
               why: 'The write came after the merge, and Region 1 has it. But c1 asked S1 about Region 1001, and S1 answered from [its lease](mark:lease). Its stalled disk kept it from applying the merge.',
             },
           ],
