@@ -60,6 +60,7 @@ import { newLeaderRead } from './scenes/new-leader-read.ts';
 import { txnAsyncRecovery } from './scenes/txn-async-recovery.ts';
 import { hotRegion } from './scenes/hot-region.ts';
 import { losePdLeader } from './scenes/lose-pd-leader.ts';
+import { OPENINGS } from './openings/all.ts';
 import { OPERATIONS } from './operations/all.ts';
 import { CHAPTERS, familyOf, ITEMS, placeOf, type Chapter, type ItemKind } from './road.ts';
 import { STORIES } from './stories/all.ts';
@@ -123,6 +124,7 @@ const SOURCES: readonly SceneSource[] = [
   writeDone,
   wrongTotal,
   ...KEEP_UP,
+  ...OPENINGS,
   ...OPERATIONS,
   ...STORIES.map(({ scene }) => scene),
 ];
@@ -146,7 +148,7 @@ export const SCENES: readonly SceneSource[] = ofKinds('lesson');
 export const CHALLENGES: readonly SceneSource[] = ofKinds('challenge');
 
 /** The scenes that play to their end by themselves. Each has golden values. */
-export const SCRIPTED: readonly SceneSource[] = ofKinds('lesson', 'story', 'drill');
+export const SCRIPTED: readonly SceneSource[] = ofKinds('lesson', 'story', 'drill', 'opening', 'closing');
 
 export interface SceneGroup {
   readonly title: () => string;
@@ -154,9 +156,9 @@ export interface SceneGroup {
 }
 
 const scenesIn = (chapter: Chapter | null): SceneSource[] =>
-  BUILT_IN.filter(({ id }) => placeOf(id)?.chapter === chapter);
+  BUILT_IN.filter(({ id }) => placeOf(id)?.chapter === chapter).filter((scene) => !OPENINGS.includes(scene));
 
-/** Every scene once: by chapter, and then the drills. */
+/** The scenes that teachers choose from, by chapter and then the drills. Openings and closings would only lengthen their lists. */
 export const SCENE_GROUPS: readonly SceneGroup[] = [
   ...CHAPTERS.map((chapter) => ({ title: chapter.title, scenes: scenesIn(chapter) })),
   { title: () => t('For operators'), scenes: scenesIn(null) },

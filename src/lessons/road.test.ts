@@ -6,7 +6,8 @@ import { BUILT_IN, SCENE_GROUPS } from './catalogue.ts';
 import { EXPERIMENT_SOURCES } from './experiments/sources.ts';
 import { KEYWORDS, keywordsOf } from './keywords.ts';
 import { LIBRARY } from './library.ts';
-import { comesBefore, familyOf, ITEMS, placeLabel, placeOf, type Family } from './road.ts';
+import { CHAPTERS, comesBefore, familyOf, isBookend, ITEMS, placeLabel, placeOf, ROAD, type Family } from './road.ts';
+import { taskAt } from './tasks.ts';
 
 const idsOf = (family: Family): string[] =>
   ITEMS.filter((item) => familyOf(item) === family).map(({ id }) => id);
@@ -15,7 +16,7 @@ test('every built-in scene, rule and experiment appears exactly once, and the li
   const scenes = idsOf('scene');
   expect(new Set(scenes).size).toBe(scenes.length);
   expect(BUILT_IN.map(({ id }) => id)).toEqual(scenes);
-  expect(SCENE_GROUPS.flatMap((group) => group.scenes.map(({ id }) => id))).toEqual(scenes);
+  expect(SCENE_GROUPS.flatMap((group) => group.scenes.map(({ id }) => id))).toEqual(scenes.filter((id) => !/-(opening|closing)$/.test(id)));
   const rules = builtInExercises().map(({ name }) => name);
   expect(idsOf('rule').toSorted()).toEqual(rules.toSorted());
   expect(LIBRARY.rules.map(({ id }) => id)).toEqual(idsOf('rule'));
@@ -52,6 +53,15 @@ test('only the early stops come before Regions and PD', () => {
   const ids = ['partition', 'one-map', 'first-split', 'client-map', 'lease', 'my-own'];
   expect(ids.filter((id) => comesBefore(id, 'region'))).toEqual(['partition']);
   expect(ids.filter((id) => comesBefore(id, 'pd'))).toEqual(ids.slice(0, 3));
+  expect(comesBefore('growth-opening', 'pd')).toBe(true);
+  expect(comesBefore('growth-closing', 'pd')).toBe(false);
+});
+
+test('each chapter has an opening before its stops and a closing after them, and neither is graded', () => {
+  expect(ROAD.map(({ id }) => id)).toEqual(
+    CHAPTERS.flatMap(({ id, stops }) => [`${id}-opening`, ...stops, `${id}-closing`]),
+  );
+  expect(ROAD.filter(isBookend).flatMap((place) => taskAt(place) ?? [])).toEqual([]);
 });
 
 test('keywords belong to items that exist', () => {

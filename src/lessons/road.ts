@@ -8,7 +8,10 @@ export const DEEPER_KINDS = ['lesson', 'experiment', 'rule', 'challenge', 'story
 
 export type DeeperKind = (typeof DEEPER_KINDS)[number];
 
-export type ItemKind = DeeperKind | 'drill';
+/** A chapter opens with a simple design to break, and closes with the same actions against TiKV's. */
+export type Bookend = 'opening' | 'closing';
+
+export type ItemKind = DeeperKind | Bookend | 'drill';
 
 export interface Chapter {
   /** The name of its fold in an address, as in `?course=leaders`. */
@@ -156,7 +159,7 @@ export interface ItemPlace {
   readonly after: number | null;
 }
 
-const offRoad = (id: string, kind: ItemKind, chapter: Chapter | null): ItemPlace => ({
+const unnumbered = (id: string, kind: ItemKind, chapter: Chapter | null): ItemPlace => ({
   id,
   kind,
   chapter,
@@ -164,22 +167,33 @@ const offRoad = (id: string, kind: ItemKind, chapter: Chapter | null): ItemPlace
   after: AFTER_STOP.get(id) ?? null,
 });
 
+export const bookendId = ({ id }: Chapter, kind: Bookend): string => `${id}-${kind}`;
+
 function itemsOf(chapter: Chapter, index: number): ItemPlace[] {
   const { stops, deeper } = chapter;
   return [
+    unnumbered(bookendId(chapter, 'opening'), 'opening', chapter),
     ...stops.map((id, i) => ({
-      ...offRoad(id, 'lesson', chapter),
+      ...unnumbered(id, 'lesson', chapter),
       stop: index * stops.length + i + 1,
     })),
-    ...DEEPER_KINDS.flatMap((kind) => deeper[kind]?.map((id) => offRoad(id, kind, chapter)) ?? []),
+    unnumbered(bookendId(chapter, 'closing'), 'closing', chapter),
+    ...DEEPER_KINDS.flatMap((kind) => deeper[kind]?.map((id) => unnumbered(id, kind, chapter)) ?? []),
   ];
 }
 
-/** Each chapter's stops and then its deeper items, and at last the drills. */
+/** Each chapter's opening, stops, closing and deeper items, and at last the drills. */
 export const ITEMS: readonly ItemPlace[] = [
   ...CHAPTERS.flatMap(itemsOf),
-  ...DRILLS.map((id) => offRoad(id, 'drill', null)),
+  ...DRILLS.map((id) => unnumbered(id, 'drill', null)),
 ];
+
+export const isBookend = ({ kind }: ItemPlace): boolean => kind === 'opening' || kind === 'closing';
+
+/** The scenes that lead from one to the next: each chapter's opening, its stops and its closing. */
+export const ROAD: readonly ItemPlace[] = ITEMS.filter(
+  (item) => item.stop !== null || isBookend(item),
+);
 
 /** Scenes, rules and experiments each have names of their own. */
 export type Family = 'scene' | 'rule' | 'experiment';
@@ -200,6 +214,8 @@ const KIND_NAMES: Readonly<Record<ItemKind, () => string>> = {
   rule: () => t('Write the rule'),
   challenge: () => t('Challenge'),
   story: () => t('True story'),
+  opening: () => t('Break it'),
+  closing: () => t('Now try TiKV'),
   drill: () => t('Drill'),
 };
 
@@ -210,6 +226,8 @@ export const placeLabel = ({ stop, kind }: Pick<ItemPlace, 'stop' | 'kind'>): st
 /** The stops that introduce the things that most pictures would otherwise show. */
 const TAUGHT_AT = { region: 7, pd: 9 } as const;
 
-/** Whether the scene is a stop that comes before this thing is taught, so that its picture leaves the thing out. */
-export const comesBefore = (id: string, thing: keyof typeof TAUGHT_AT): boolean =>
-  (placeOf(id)?.stop ?? Infinity) < TAUGHT_AT[thing];
+/** Whether the scene is on the road before this thing is taught, so that its picture leaves the thing out. */
+export function comesBefore(id: string, thing: keyof typeof TAUGHT_AT): boolean {
+  const taught = ROAD.findIndex(({ stop }) => stop === TAUGHT_AT[thing]);
+  return ROAD.slice(0, taught).some((place) => place.id === id);
+}

@@ -1,7 +1,7 @@
 // The ways out of a lesson, a challenge or a rule: to the list that has it, and on to the next item.
 
 import { t } from '../../../language/translate.ts';
-import { ITEMS, KEEP_UP_CASES, type ItemPlace } from '../../../lessons/road.ts';
+import { ITEMS, KEEP_UP_CASES, ROAD, type ItemPlace } from '../../../lessons/road.ts';
 import {
   isPackaged,
   navigate,
@@ -47,17 +47,17 @@ export function listOf(place: ItemPlace | null, { screen }: Pick<Route, 'screen'
   if (place === null)
     return isFromTeacher(screen) ? wayTo(t('Course'), { screen: 'course' }) : toTeachers();
   if (place.chapter === null) return wayTo(t('For operators'), { screen: 'operators' });
-  const fold = place.stop === null ? place.chapter.id : undefined;
+  const fold = ROAD.includes(place) ? undefined : place.chapter.id;
   return wayTo(t('Course'), { screen: 'course', fold });
 }
 
 const SEQUENCES: readonly (readonly ItemPlace[])[] = [
-  ITEMS.filter(({ stop }) => stop !== null),
+  ROAD,
   ITEMS.filter(({ kind }) => kind === 'drill'),
   ITEMS.filter(({ id }) => KEEP_UP_CASES.includes(id)),
 ];
 
-/** The next stop, drill or case. Other items are not a sequence, so nothing follows them. */
+/** The next scene of the road, or the next drill or case. Other items are not a sequence, so nothing follows them. */
 export function itemAfter(place: ItemPlace | null): ItemPlace | null {
   if (place === null) return null;
   const sequence = SEQUENCES.find((each) => each.includes(place));

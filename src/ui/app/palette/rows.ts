@@ -57,6 +57,8 @@ const ICONS: Readonly<Record<ItemKind, IconName>> = {
   rule: 'console',
   challenge: 'target',
   story: 'search',
+  opening: 'kill',
+  closing: 'flag',
   drill: 'disk',
 };
 

@@ -2,13 +2,13 @@
 
 import { t } from '../../../language/translate.ts';
 import { newExperiment } from '../../../lessons/experiments/new-experiment.ts';
-import { ITEMS, type Chapter, type DeeperKind, type ItemPlace } from '../../../lessons/road.ts';
+import { ITEMS, ROAD, type Chapter, type DeeperKind, type ItemPlace } from '../../../lessons/road.ts';
 import type { IconName } from '../../components/icon.tsx';
 import { navigate } from '../../navigation/navigate.ts';
 import { ActionRow, ItemRow, Rows } from './rows.tsx';
 
 export const deeperIn = (chapter: Chapter): ItemPlace[] =>
-  ITEMS.filter((item) => item.chapter === chapter && item.stop === null);
+  ITEMS.filter((item) => item.chapter === chapter && !ROAD.includes(item));
 
 const HEADS: Readonly<Record<DeeperKind, () => { icon: IconName; title: string; about: string }>> =
   {

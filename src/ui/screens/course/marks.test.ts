@@ -50,7 +50,7 @@ test('the road leads to the lowest unseen stop, then to missed answers, then to 
   const onward = (progress: Partial<Progress>) => onwardOf(earned(progress));
   const ids = STOPS.map(({ id }) => id);
   const right = Object.fromEntries(ids.map((id) => [id, 0]));
-  expect(onward(seen('lease'))).toMatchObject({ kind: 'start', place: { stop: 1 } });
+  expect(onward(seen('lease'))).toMatchObject({ kind: 'start', place: { id: 'leaders-opening' } });
   expect(onward(seen('elect', 'partition'))).toMatchObject({
     kind: 'continue',
     place: { stop: 2 },
@@ -60,6 +60,27 @@ test('the road leads to the lowest unseen stop, then to missed answers, then to 
     place: { stop: 6 },
   });
   expect(onward({ ...seen(...ids), missed: right })).toEqual({ kind: 'workbench' });
+});
+
+const begun = (id: string, ...done: string[]): Pick<Progress, 'lessons'> => ({
+  lessons: { ...seen(...done).lessons, [id]: { answered: [], done: false } },
+});
+
+const LEADERS = ['leaders-opening', 'elect', 'lose-the-leader'];
+
+test.each<[string, string, Partial<Progress>]>([
+  ['an opening', 'elect', seen('leaders-opening')],
+  ['a skipped opening', 'elect', begun('leaders-opening')],
+  ['half a stop', 'elect', begun('elect')],
+  ['a stop’s questions', 'elect', { missed: { elect: 1 } }],
+  ['steps that are gone', 'elect', answered('a-step-that-was-cut')],
+  ['only the second stop', 'elect', seen('lose-the-leader')],
+  ['an opening and its stops', 'leaders-closing', seen(...LEADERS)],
+  ['both stops without their opening', 'log-opening', seen('elect', 'lose-the-leader')],
+  ['a skipped closing', 'log-opening', begun('leaders-closing', ...LEADERS)],
+  ['going past a closing', 'write-done', begun('write-done', ...LEADERS)],
+])('after %s, the road goes on with %s', (_, id, progress) => {
+  expect(onwardOf(earned(progress))).toMatchObject({ place: { id } });
 });
 
 test('no two items have the same title', () => {

@@ -2,7 +2,7 @@
 
 import { t } from '../../../language/translate.ts';
 import { answerKeysOf } from '../../../lessons/answer-keys.ts';
-import { experimentProgressId, type ItemPlace } from '../../../lessons/road.ts';
+import { bookendId, experimentProgressId, ROAD, type ItemPlace } from '../../../lessons/road.ts';
 import type { RuleWork } from '../../state/library/rule-work.ts';
 import type { Progress } from '../../state/library/progress.ts';
 import { minutesOf, sceneOf, STOPS } from './items.ts';
@@ -57,14 +57,48 @@ export type Onward =
   | { readonly kind: 'start' | 'continue' | 'retake'; readonly place: ItemPlace }
   | { readonly kind: 'workbench' };
 
-/** The lowest unseen stop comes first, then the lowest one that is only seen, and at last the workbench. */
+/** An unseen stop always waits. An opening or a closing does not call back somebody who has skipped it or gone past it. */
+function isWaiting(place: ItemPlace, earned: Earned): boolean {
+  const { stop, kind, chapter } = place;
+  if (stop !== null || chapter === null) return markOf(place, earned).kind === 'open';
+  const { lessons, missed } = earned.progress;
+  const isBegun = ({ id }: ItemPlace): boolean => id in lessons || missed?.[id] !== undefined;
+  const ahead = ROAD[ROAD.indexOf(place) + 1]?.chapter;
+  if (isBegun(place) || ROAD.some((each) => each.chapter === ahead && isBegun(each))) return false;
+  return kind === 'opening' || lessons[bookendId(chapter, 'opening')]?.done === true;
+}
+
+export const nextOnRoad = (earned: Earned): ItemPlace | null =>
+  ROAD.find((place) => isWaiting(place, earned)) ?? null;
+
+/** The road's next scene comes first, then the lowest stop that is only seen, and at last the workbench. */
 export function onwardOf(earned: Earned): Onward {
-  const unseen = stopsWith(earned, 'open');
-  if (unseen[0] !== undefined)
-    return { kind: unseen.length === STOPS.length ? 'start' : 'continue', place: unseen[0] };
+  const next = nextOnRoad(earned);
+  const isNew = ROAD.every((place) => markOf(place, earned).kind === 'open');
+  if (next !== null) return { kind: isNew ? 'start' : 'continue', place: next };
   const seen = stopsWith(earned, 'seen');
   const place = seen.find(({ id }) => earned.progress.missed?.[id] !== undefined) ?? seen[0];
   return place === undefined ? { kind: 'workbench' } : { kind: 'retake', place };
+}
+
+/** The words above the title on the black button. */
+export function leadOf(onward: Onward): string {
+  if (onward.kind === 'workbench') return t('You answered every stop correctly');
+  const { stop, kind } = onward.place;
+  if (kind === 'closing') return t('Continue: try to break TiKV');
+  if (stop === null)
+    return onward.kind === 'start'
+      ? t('Start: break a simple design')
+      : t('Continue: break a simple design');
+  const minutes = minutesOf(onward.place) ?? 0;
+  switch (onward.kind) {
+    case 'start':
+      return t('Start with stop {stop} · {minutes} min', { stop, minutes });
+    case 'continue':
+      return t('Continue with stop {stop} · {minutes} min', { stop, minutes });
+    case 'retake':
+      return t('Retake stop {stop} · {minutes} min', { stop, minutes });
+  }
 }
 
 /** What an item's row says beside its title: its mark, or else what it takes. */

@@ -1,8 +1,8 @@
-// One chapter of the road: its card, its two stops, and its fold.
+// One chapter of the road: its card, its two stops between its opening and its closing, and its fold.
 
 import { useId, type CSSProperties } from 'react';
 import { rich, t } from '../../../language/translate.ts';
-import type { Chapter, ItemPlace } from '../../../lessons/road.ts';
+import { placeLabel, ROAD, type Chapter, type ItemPlace } from '../../../lessons/road.ts';
 import { Icon } from '../../components/icon.tsx';
 import { lengthInLetters } from '../../../language/text-width.ts';
 import { Phrased } from '../../components/phrased.tsx';
@@ -10,14 +10,14 @@ import { useScreenKind } from '../../components/use-size.ts';
 import { navigate, replaceRoute, routeNow, useRoute } from '../../navigation/navigate.ts';
 import { deeperIn, DeeperSheet } from './deeper-sheet.tsx';
 import { Emphasized } from '../../components/emphasized.tsx';
-import { minutesOf, STOPS, titleOf } from './items.ts';
-import { markOf, noteOf, onwardOf, type Earned } from './marks.ts';
+import { minutesOf, titleOf } from './items.ts';
+import { leadOf, markOf, noteOf, onwardOf, type Earned } from './marks.ts';
 import { Sketch } from './sketches.tsx';
 
 interface Props {
   readonly chapter: Chapter;
   readonly earned: Earned;
-  /** The road is dark up to this stop. */
+  /** The road is dark up to this index of `ROAD`. */
   readonly reached: number;
 }
 
@@ -39,8 +39,8 @@ export function RoadChapter({ chapter, earned, reached }: Props) {
           <Sketch chapter={chapter.id} />
         </div>
         <ol className="road-stops">
-          {STOPS.filter((place) => place.chapter === chapter).map((place) => (
-            <Stop key={place.id} place={place} earned={earned} reached={reached} />
+          {ROAD.filter((place) => place.chapter === chapter).map((place) => (
+            <Place key={place.id} place={place} earned={earned} reached={reached} />
           ))}
         </ol>
         <button
@@ -60,13 +60,46 @@ export function RoadChapter({ chapter, earned, reached }: Props) {
   );
 }
 
-function Stop({ place, earned, reached }: Omit<Props, 'chapter'> & { readonly place: ItemPlace }) {
+function Place({ place, earned, reached }: Omit<Props, 'chapter'> & { readonly place: ItemPlace }) {
   const { verticalRoad } = useScreenKind();
-  const stop = place.stop ?? 0;
+  const index = ROAD.indexOf(place);
+  const isNext = index === reached;
+  const isStop = place.stop !== null;
+  const Words = isStop ? StopWords : BookendWords;
+  const isOnlyDisc = !isStop && !verticalRoad;
+  return (
+    <li data-walked={index < reached || undefined} data-bookend={isStop ? undefined : place.kind}>
+      <button
+        type="button"
+        className="road-stop"
+        data-earned={markOf(place, earned).kind}
+        aria-current={isNext ? 'step' : undefined}
+        title={isOnlyDisc ? `${placeLabel(place)} · ${titleOf(place)}` : undefined}
+        onClick={() => navigate({ screen: 'scene', source: place.id })}
+      >
+        <span className="road-disc" aria-hidden="true">
+          {place.stop ?? <Icon name={place.kind === 'opening' ? 'kill' : 'flag'} size={14} />}
+        </span>
+        <span className={isOnlyDisc ? 'unseen' : 'road-words'}>
+          <Words place={place} earned={earned} isNext={isNext} />
+          {isNext && verticalRoad && <Icon name="play" size={20} />}
+        </span>
+      </button>
+    </li>
+  );
+}
+
+interface WordsProps {
+  readonly place: ItemPlace;
+  readonly earned: Earned;
+  readonly isNext: boolean;
+}
+
+function StopWords({ place, earned, isNext }: WordsProps) {
+  const { verticalRoad } = useScreenKind();
   const { kind } = markOf(place, earned);
   const title = titleOf(place);
   const minutes = minutesOf(place) ?? 0;
-  const isNext = stop === reached;
   const note = () => {
     if (!isNext) return noteOf(place, earned);
     if (!verticalRoad)
@@ -76,34 +109,27 @@ function Stop({ place, earned, reached }: Omit<Props, 'chapter'> & { readonly pl
       : t('Continue · {minutes} min', { minutes });
   };
   return (
-    <li data-walked={stop < reached || undefined}>
-      <button
-        type="button"
-        className="road-stop"
-        data-earned={kind}
-        aria-current={isNext ? 'step' : undefined}
-        onClick={() => navigate({ screen: 'scene', source: place.id })}
-      >
-        <span className="road-disc" aria-hidden="true">
-          {stop}
-        </span>
-        <span className="road-words">
+    <>
           <strong style={{ '--letters': lengthInLetters(title) } as CSSProperties}>
             <Phrased text={title} />
           </strong>{' '}
-          <span className="unseen">{t('Stop {stop}', { stop })}</span>{' '}
+          <span className="unseen">{placeLabel(place)}</span>{' '}
           <small>
             {kind !== 'open' && <Icon name={kind === 'seen' ? 'eye' : 'check'} size={14} />}
             <span>{note()}</span>
           </small>
-          {isNext && verticalRoad && <Icon name="play" size={20} />}
-        </span>
-      </button>
-      {place === STOPS.at(-1) && (
-        <span className="road-flag">
-          <Icon name="flag" />
-        </span>
-      )}
-    </li>
+    </>
   );
 }
+
+const BookendWords = ({ place, earned, isNext }: WordsProps) =>
+  isNext ? (
+    <>
+      <strong>{titleOf(place)}</strong> <small>{leadOf(onwardOf(earned))}</small>
+    </>
+  ) : (
+    <small>
+      {placeLabel(place)} · {titleOf(place)}{' '}
+      {markOf(place, earned).kind === 'seen' && <span className="unseen">{t('Seen')}</span>}
+    </small>
+  );

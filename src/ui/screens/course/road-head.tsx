@@ -2,18 +2,19 @@
 
 import { lengthInLetters } from '../../../language/text-width.ts';
 import { paragraph, rich, t } from '../../../language/translate.ts';
+import { ROAD } from '../../../lessons/road.ts';
 import { openWorkbench } from '../../actions/cluster-screen.ts';
 import { Icon } from '../../components/icon.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { navigate } from '../../navigation/navigate.ts';
 import { Emphasized } from '../../components/emphasized.tsx';
 import { minutesOf, STOPS, titleOf } from './items.ts';
-import { markOf, onwardOf, stopsWith, type Earned, type Onward } from './marks.ts';
+import { leadOf, markOf, onwardOf, stopsWith, type Earned, type Onward } from './marks.ts';
 
 export function RoadHead({ earned }: { readonly earned: Earned }) {
   const { phone, verticalRoad } = useScreenKind();
   const onward = onwardOf(earned);
-  const minutes = STOPS.reduce((sum, place) => sum + (minutesOf(place) ?? 0), 0);
+  const minutes = ROAD.reduce((sum, place) => sum + (minutesOf(place) ?? 0), 0);
   const seen = stopsWith(earned, 'seen', 'correct').length;
   const correct = stopsWith(earned, 'correct').length;
   // On a vertical road the next stop is itself the black button.
@@ -53,20 +54,6 @@ export function RoadHead({ earned }: { readonly earned: Earned }) {
       </div>
     </div>
   );
-}
-
-function leadOf(onward: Onward): string {
-  if (onward.kind === 'workbench') return t('You answered every stop correctly');
-  const stop = onward.place.stop ?? 0;
-  const minutes = minutesOf(onward.place) ?? 0;
-  switch (onward.kind) {
-    case 'start':
-      return t('Start with stop {stop} · {minutes} min', { stop, minutes });
-    case 'continue':
-      return t('Continue with stop {stop} · {minutes} min', { stop, minutes });
-    case 'retake':
-      return t('Retake stop {stop} · {minutes} min', { stop, minutes });
-  }
 }
 
 /** A title with more letters gets smaller type, so that the button stays about as wide as a chapter. */

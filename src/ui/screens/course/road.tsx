@@ -2,12 +2,12 @@
 
 import { useLayoutEffect, useRef } from 'react';
 import { t } from '../../../language/translate.ts';
-import { CHAPTERS } from '../../../lessons/road.ts';
+import { CHAPTERS, ROAD } from '../../../lessons/road.ts';
 import { Icon, type IconName } from '../../components/icon.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { navigate, useNavigation, useRoute } from '../../navigation/navigate.ts';
-import { DRILLS, STOPS } from './items.ts';
-import { stopsWith } from './marks.ts';
+import { DRILLS } from './items.ts';
+import { nextOnRoad } from './marks.ts';
 import { RoadChapter } from './road-chapter.tsx';
 import { RoadFrame } from './road-frame.tsx';
 import { RoadHead } from './road-head.tsx';
@@ -19,7 +19,8 @@ const ROWS = [CHAPTERS.slice(0, 3), CHAPTERS.slice(3)];
 
 export function Road() {
   const earned = useEarned();
-  const reached = stopsWith(earned, 'open')[0]?.stop ?? STOPS.length + 1;
+  const next = nextOnRoad(earned);
+  const reached = next === null ? ROAD.length : ROAD.indexOf(next);
   useScrollToWhatMatters();
   return (
     <RoadFrame>
@@ -28,7 +29,7 @@ export function Road() {
       <TeachersLessons />
       <div className="road-way">
         {ROWS.map((chapters, i) => (
-          <div key={i} className="road-row" data-turned={reached > STOPS.length / 2 || undefined}>
+          <div key={i} className="road-row" data-turned={reached >= ROAD.length / 2 || undefined}>
             {chapters.map((chapter) => (
               <RoadChapter key={chapter.id} chapter={chapter} earned={earned} reached={reached} />
             ))}

@@ -1,11 +1,12 @@
 // Turns what happens in the open lesson into progress. A run belongs to a visit, and this tab stores it, so that a reload
 // neither forgets a wrong answer nor loses a right one. Opening the lesson again starts a new run.
 
+import { placeOf } from '../../../lessons/road.ts';
 import { useNavigation } from '../../navigation/navigate.ts';
 import { recall, remember } from '../../platform/memory.ts';
 import { useScene, type SceneState } from '../../state/lesson/scene-store.ts';
 import { hasReachedEnd, missesOf, NEW_RUN, runAfter, type LessonRun } from './lesson-run.ts';
-import { noteAnswer, noteDone, noteMissed } from '../../state/library/progress.ts';
+import { noteAnswer, noteBegun, noteDone, noteMissed } from '../../state/library/progress.ts';
 import { isRecord } from '../../../base/plain.ts';
 
 const KEY = 'runs';
@@ -29,6 +30,7 @@ export function followRuns(): void {
       runs.set(key, run);
       remember('sessionStorage', KEY, Object.fromEntries([...runs].slice(-RUNS_MAX)));
     }
+    if (run.hasWalked && steps.length > 1 && placeOf(scene.id)?.stop) noteBegun(scene.id);
     const misses = missesOf(run, state);
     if (misses !== null) noteMissed(scene.id, misses);
     if (!hasReachedEnd(run, state)) return;

@@ -1,10 +1,12 @@
-// The button that takes the place of Next after a lesson's last step.
+// The button that takes the place of Next after a lesson's last step, and the link that skips an opening or a closing.
 
 import { t } from '../../../language/translate.ts';
-import { placeOf, type ItemPlace } from '../../../lessons/road.ts';
+import { isBookend, placeOf, ROAD, type ItemPlace } from '../../../lessons/road.ts';
 import { Icon } from '../../components/icon.tsx';
 import { useRoute } from '../../navigation/navigate.ts';
 import type { Route } from '../../navigation/route.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { noteBegun } from '../../state/library/progress.ts';
 import {
   isFromTeacher,
   itemAfter,
@@ -13,20 +15,42 @@ import {
   type Way,
 } from '../../actions/lesson/item-list.ts';
 
+function wordsBetween(place: ItemPlace, next: ItemPlace): string {
+  if (place.kind === 'opening') return t('See what TiKV does');
+  if (next.kind === 'closing') return t('Try to break TiKV');
+  if (next.kind === 'opening') return t('Next chapter');
+  return next.kind === 'drill' ? t('Next drill') : t('Next lesson');
+}
+
 function wayOn(place: ItemPlace | null, screen: Route['screen']): Way {
   const { go } = listOf(place, { screen });
   if (screen === 'task') return { words: t('All tasks'), go };
   if (place === null)
     return { words: isFromTeacher(screen) ? t('Pick the next lesson') : t('Your lessons'), go };
-  const isDrill = place.kind === 'drill';
   const next = itemAfter(place);
   if (next !== null)
-    return wayTo(isDrill ? t('Next drill') : t('Next lesson'), {
-      screen: 'scene',
+    return wayTo(wordsBetween(place, next), {      screen: 'scene',
       source: next.id,
     });
-  if (isDrill) return { words: t('All drills'), go };
-  return { words: place.stop === null ? t('Pick the next lesson') : t('Back to the road'), go };
+  if (place.kind === 'drill') return { words: t('All drills'), go };
+  return { words: ROAD.includes(place) ? t('Back to the road') : t('Pick the next lesson'), go };
+}
+
+export function SkipLink() {
+  const screen = useRoute((route) => route.screen);
+  const place = useScene(({ scene, steps }) =>
+    scene !== null && steps.length < scene.script.length ? placeOf(scene.id) : null,
+  );
+  if (screen !== 'scene' || place === null || !isBookend(place)) return null;
+  const skip = (): void => {
+    noteBegun(place.id);
+    wayOn(place, screen).go();
+  };
+  return (
+    <button type="button" className="lesson-link lesson-skip" onClick={skip}>
+      {t('Skip this part')}
+    </button>
+  );
 }
 
 export function LessonEnd({ id, look }: { readonly id: string; readonly look: string }) {

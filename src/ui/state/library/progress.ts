@@ -21,7 +21,7 @@ import { askToPersist } from '../../platform/persistence.ts';
 import { isRecord } from '../../../base/plain.ts';
 
 export interface Progress {
-  /** By lesson: the ids of the steps whose questions were answered, right or wrong, and whether it was seen to its end. */
+  /** By lesson that was begun: the ids of the steps whose questions were answered, right or wrong, and whether it was seen to its end. */
   readonly lessons: Readonly<Record<string, LessonProgress>>;
   /** By challenge: the fewest actions that solved it. */
   readonly challenges: Readonly<Record<string, number>>;
@@ -41,7 +41,7 @@ export interface LessonProgress {
 /** Ids contain no dots. */
 type Fact =
   | `answered.${string}.${string}`
-  | `done.${string}`
+  | `${'begun' | 'done'}.${string}`
   | `${'solved' | 'hints' | 'missed'}.${string}.${number}`;
 
 const KEY = 'progress';
@@ -69,6 +69,7 @@ function withFacts(progress: Progress, added: readonly string[]): Progress {
     });
     if (kind === 'answered' && !lesson.answered.includes(detail))
       return changed({ answered: [...lesson.answered, detail] });
+    if (kind === 'begun' && lesson === NONE) return changed({});
     if (kind === 'done' && !lesson.done) return changed({ done: true });
     const best = Object.hasOwn(sum.challenges, id) ? sum.challenges[id] : undefined;
     if (kind === 'solved' && Number(detail) < (best ?? Infinity))
@@ -166,6 +167,8 @@ function note(fact: Fact, lesson?: string): void {
 }
 
 export const noteAnswer = (id: string, step: string): void => note(`answered.${id}.${step}`, id);
+
+export const noteBegun = (id: string): void => note(`begun.${id}`);
 
 export const noteDone = (id: string): void => note(`done.${id}`, id);
 
