@@ -148,7 +148,13 @@ export const SCENES: readonly SceneSource[] = ofKinds('lesson');
 export const CHALLENGES: readonly SceneSource[] = ofKinds('challenge');
 
 /** The scenes that play to their end by themselves. Each has golden values. */
-export const SCRIPTED: readonly SceneSource[] = ofKinds('lesson', 'story', 'drill', 'opening', 'closing');
+export const SCRIPTED: readonly SceneSource[] = ofKinds(
+  'lesson',
+  'story',
+  'drill',
+  'opening',
+  'closing',
+);
 
 export interface SceneGroup {
   readonly title: () => string;
@@ -156,7 +162,9 @@ export interface SceneGroup {
 }
 
 const scenesIn = (chapter: Chapter | null): SceneSource[] =>
-  BUILT_IN.filter(({ id }) => placeOf(id)?.chapter === chapter).filter((scene) => !OPENINGS.includes(scene));
+  BUILT_IN.filter(({ id }) => placeOf(id)?.chapter === chapter).filter(
+    (scene) => !OPENINGS.includes(scene),
+  );
 
 /** The scenes that teachers choose from, by chapter and then the drills. Openings and closings would only lengthen their lists. */
 export const SCENE_GROUPS: readonly SceneGroup[] = [

@@ -6,7 +6,17 @@ import { BUILT_IN, SCENE_GROUPS } from './catalogue.ts';
 import { EXPERIMENT_SOURCES } from './experiments/sources.ts';
 import { KEYWORDS, keywordsOf } from './keywords.ts';
 import { LIBRARY } from './library.ts';
-import { CHAPTERS, comesBefore, familyOf, isBookend, ITEMS, placeLabel, placeOf, ROAD, type Family } from './road.ts';
+import {
+  CHAPTERS,
+  comesBefore,
+  familyOf,
+  isBookend,
+  ITEMS,
+  placeLabel,
+  placeOf,
+  ROAD,
+  type Family,
+} from './road.ts';
 import { taskAt } from './tasks.ts';
 
 const idsOf = (family: Family): string[] =>
@@ -16,7 +26,9 @@ test('every built-in scene, rule and experiment appears exactly once, and the li
   const scenes = idsOf('scene');
   expect(new Set(scenes).size).toBe(scenes.length);
   expect(BUILT_IN.map(({ id }) => id)).toEqual(scenes);
-  expect(SCENE_GROUPS.flatMap((group) => group.scenes.map(({ id }) => id))).toEqual(scenes.filter((id) => !/-(opening|closing)$/.test(id)));
+  expect(SCENE_GROUPS.flatMap((group) => group.scenes.map(({ id }) => id))).toEqual(
+    scenes.filter((id) => !/-(opening|closing)$/.test(id)),
+  );
   const rules = builtInExercises().map(({ name }) => name);
   expect(idsOf('rule').toSorted()).toEqual(rules.toSorted());
   expect(LIBRARY.rules.map(({ id }) => id)).toEqual(idsOf('rule'));

@@ -178,7 +178,9 @@ function itemsOf(chapter: Chapter, index: number): ItemPlace[] {
       stop: index * stops.length + i + 1,
     })),
     unnumbered(bookendId(chapter, 'closing'), 'closing', chapter),
-    ...DEEPER_KINDS.flatMap((kind) => deeper[kind]?.map((id) => unnumbered(id, kind, chapter)) ?? []),
+    ...DEEPER_KINDS.flatMap(
+      (kind) => deeper[kind]?.map((id) => unnumbered(id, kind, chapter)) ?? [],
+    ),
   ];
 }
 

@@ -16,6 +16,7 @@ const EMBED_NEEDS = {
   traffic: /\/traffic-parts\.ts$/,
   recovery: /\/recovery-(?:words|forecast)\.ts$/,
   link: /\/scene-link\.ts$/,
+  designs: /\/both-designs\.tsx$/,
 };
 
 /** @param {string} id @returns {boolean} */

@@ -72,6 +72,7 @@ import './screens/lesson/earlier-steps.css';
 import './views/versions/versions-panel.css';
 import './panels/panel.css';
 import './screens/present/present.css';
+import './screens/designs/designs.css';
 import './screens/embed/embed.css';
 import './app/help/markdown.css';
 import './app/help/help.css';

@@ -18,6 +18,7 @@ import type { Recording } from '../../sim/recording.ts';
 import { runTrial } from '../../scenes/range-or-hash.ts';
 import type { sceneFromRun } from '../../scenes/scene-from-run.ts';
 import type { demoFromRun } from '../../scenes/demo-from-run.ts';
+import { endingOf } from '../../scenes/scene-ending.ts';
 import type { Move, Tried } from '../../scenes/scene-try.ts';
 import { startTry, type TryPlayer } from '../../scenes/try-player.ts';
 import type { recordingOfScript } from '../../scenes/script-recording.ts';
@@ -40,6 +41,7 @@ export interface ReplayCalls {
   demoFromRun: typeof demoFromRun;
   recordingOfScript: typeof recordingOfScript;
   handoutOf: typeof handoutOf;
+  endingOf: typeof endingOf;
   runTrial: typeof runTrial;
   /** `Threads` gives this call its types. */
   experimentJob(kind: string, job: unknown): unknown;
@@ -126,6 +128,7 @@ export function replayTable(): Answering<ReplayCalls> {
     handoutOf: async (...args) => (await import('../../scenes/handout.ts')).handoutOf(...args),
     demoFromRun: async (...args) =>
       (await import('../../scenes/demo-from-run.ts')).demoFromRun(...args),
+    endingOf,
     runTrial,
     experimentJob: async (kind, job) =>
       doJob((await import('../../experiments/jobs.ts')).JOBS, kind, job),

@@ -2,7 +2,13 @@
 
 import { t } from '../../../language/translate.ts';
 import { newExperiment } from '../../../lessons/experiments/new-experiment.ts';
-import { ITEMS, ROAD, type Chapter, type DeeperKind, type ItemPlace } from '../../../lessons/road.ts';
+import {
+  ITEMS,
+  ROAD,
+  type Chapter,
+  type DeeperKind,
+  type ItemPlace,
+} from '../../../lessons/road.ts';
 import type { IconName } from '../../components/icon.tsx';
 import { navigate } from '../../navigation/navigate.ts';
 import { ActionRow, ItemRow, Rows } from './rows.tsx';

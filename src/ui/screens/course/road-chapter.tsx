@@ -110,14 +110,14 @@ function StopWords({ place, earned, isNext }: WordsProps) {
   };
   return (
     <>
-          <strong style={{ '--letters': lengthInLetters(title) } as CSSProperties}>
-            <Phrased text={title} />
-          </strong>{' '}
-          <span className="unseen">{placeLabel(place)}</span>{' '}
-          <small>
-            {kind !== 'open' && <Icon name={kind === 'seen' ? 'eye' : 'check'} size={14} />}
-            <span>{note()}</span>
-          </small>
+      <strong style={{ '--letters': lengthInLetters(title) } as CSSProperties}>
+        <Phrased text={title} />
+      </strong>{' '}
+      <span className="unseen">{placeLabel(place)}</span>{' '}
+      <small>
+        {kind !== 'open' && <Icon name={kind === 'seen' ? 'eye' : 'check'} size={14} />}
+        <span>{note()}</span>
+      </small>
     </>
   );
 }

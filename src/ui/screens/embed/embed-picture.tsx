@@ -23,7 +23,7 @@ import { useTopicOptions } from '../../views/cluster/use-topic-options.ts';
 import { SceneMarks } from '../../views/highlights/scene-marks.tsx';
 import { View } from '../../views/view-components.tsx';
 import { isFree, killOrRestart } from './embed-store.ts';
-import { useFittingScale } from './use-fitting-scale.ts';
+import { useFittingScale } from '../../components/use-fitting-scale.ts';
 import { castOf } from '../../../projections/pictures/cluster/cast.ts';
 
 const PHONE_WIDTH = 700;

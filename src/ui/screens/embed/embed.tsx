@@ -6,6 +6,7 @@ import { t } from '../../../language/translate.ts';
 import { joinDeck } from '../../actions/lesson/deck.ts';
 import { useLearnTime } from '../../actions/lesson/learn-time.ts';
 import { paceByNarrator } from '../../actions/lesson/narrator-pace.ts';
+import { playScene } from '../../actions/lesson/scene-player.ts';
 import { back, onward } from '../../actions/lesson/talk-steps.ts';
 import { Button } from '../../components/button.tsx';
 import { Loading, tryAgain } from '../../components/loading.tsx';
@@ -15,6 +16,8 @@ import { useUpdates } from '../../platform/updates.ts';
 import { LiveContext, useLive, useSessionState, type Live } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
+import { BothDesigns, useEndedClosing } from '../designs/use-closing.ts';
+import { findScene } from './embed-files.ts';
 import { EmbedPicture } from './embed-picture.tsx';
 import { OpenInLoom, Player } from './embed-player.tsx';
 import { isFree, openEmbed, useEmbed } from './embed-store.ts';
@@ -132,6 +135,7 @@ const listenToPages = (live: Live): (() => void) =>
 
 function Figure(): ReactNode {
   const live = useLive();
+  const closing = useEndedClosing();
   const free = useScene(isFree);
   const { playing } = useSessionState();
   useLearnTime(playing && !free);
@@ -140,8 +144,20 @@ function Figure(): ReactNode {
   useLayoutEffect(() => joinDeck(live), [live]);
   return (
     <>
-      <EmbedWords />
-      <EmbedPicture />
+      {closing === null ? (
+        <>
+          <EmbedWords />
+          <EmbedPicture />
+        </>
+      ) : (
+        <Loading>
+          <BothDesigns
+            closing={closing}
+            find={findScene}
+            onReplay={(opening) => void playScene(opening, {})}
+          />
+        </Loading>
+      )}
       <Player />
     </>
   );

@@ -28,10 +28,7 @@ function wayOn(place: ItemPlace | null, screen: Route['screen']): Way {
   if (place === null)
     return { words: isFromTeacher(screen) ? t('Pick the next lesson') : t('Your lessons'), go };
   const next = itemAfter(place);
-  if (next !== null)
-    return wayTo(wordsBetween(place, next), {      screen: 'scene',
-      source: next.id,
-    });
+  if (next !== null) return wayTo(wordsBetween(place, next), { screen: 'scene', source: next.id });
   if (place.kind === 'drill') return { words: t('All drills'), go };
   return { words: ROAD.includes(place) ? t('Back to the road') : t('Pick the next lesson'), go };
 }

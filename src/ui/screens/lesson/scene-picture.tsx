@@ -2,10 +2,12 @@
 
 import type { ReactNode } from 'react';
 import { later } from '../../components/later.ts';
+import { Loading } from '../../components/loading.tsx';
 import { CurveStrip } from '../../panels/timeline/curve-strip.tsx';
 import { useHasCurves } from '../../panels/timeline/use-curves.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { SceneMarks } from '../../views/highlights/scene-marks.tsx';
+import { BothDesigns, useEndedClosing } from '../designs/use-closing.ts';
 import { WithVerdict } from './with-verdict.tsx';
 
 const ProgramStage = later(() => import('../../views/calls/program-stage.tsx'), 'ProgramStage');
@@ -24,6 +26,15 @@ export const ProgramPicture = ({ parts }: { readonly parts: ReactNode }): ReactN
 export function ScenePicture({ phone }: { readonly phone: boolean }): ReactNode {
   const hasCurves = useHasCurves();
   const hasTimeline = useViewer(({ timelineOpen }) => timelineOpen);
+  const hasEvents = useViewer(({ panelOpen }) => panelOpen);
+  const closing = useEndedClosing();
+  // The timeline and the events are about the closing's own cluster.
+  if (closing !== null && !hasTimeline && !hasEvents)
+    return (
+      <Loading>
+        <BothDesigns closing={closing} />
+      </Loading>
+    );
   return (
     <WithVerdict>
       <Stage phone={phone} />

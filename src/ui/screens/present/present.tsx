@@ -27,6 +27,8 @@ import {
   useScene,
 } from '../../state/lesson/scene-store.ts';
 import { useLive, useSessionState } from '../../state/cluster/live.ts';
+import { Loading } from '../../components/loading.tsx';
+import { BothDesigns, useEndedClosing } from '../designs/use-closing.ts';
 import { WallPicture } from './wall-picture.tsx';
 import {
   arrangeFigure,
@@ -90,6 +92,13 @@ function Wall({ size }: { size: Size }) {
   const doing = useDoing();
   const own = doing === null ? sayingOf(scene, chosen, live) : { head: null, lines: [doing] };
   const saying: Saying = scene.headline === null ? own : { head: scene.headline, lines: [] };
+  const closing = useEndedClosing();
+  if (closing !== null && !isDemo && scene.headline === null)
+    return (
+      <Loading>
+        <BothDesigns closing={closing} />
+      </Loading>
+    );
   const unit = unitOf(size);
   const isChosen = scene.scene === null || isDemo || isFigure(view);
   const name = isChosen ? view : named(pictureShown(scene)).view;

@@ -2,8 +2,8 @@
 // scale gives it more room, and only the document can tell whether that is enough.
 
 import { useLayoutEffect, useState, type RefObject } from 'react';
-import type { Size } from '../../components/use-size.ts';
-import { throttled } from '../../clock/timers.ts';
+import type { Size } from './use-size.ts';
+import { throttled } from '../clock/timers.ts';
 
 /** No picture is laid out for less room than this, and with more than the roomy size it is enlarged. */
 const LEAST: Size = { width: 360, height: 340 };

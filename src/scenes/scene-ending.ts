@@ -1,0 +1,21 @@
+// Plays a scene unseen, for a page that shows only how it ends.
+
+import type { World } from '../projections/state/world.ts';
+import type { Micros } from '../tikv/ids.ts';
+import { playScene } from './play-scene.ts';
+import type { Scene } from './scene-format.ts';
+import { failureWords, type StepDone } from './scene-run.ts';
+
+export interface Ending {
+  readonly scene: Scene;
+  readonly steps: readonly StepDone[];
+  readonly world: World;
+  readonly at: Micros;
+}
+
+export async function endingOf(scene: Scene): Promise<Ending> {
+  const { lab, steps } = await playScene(scene);
+  const last = steps.at(-1);
+  if (last?.ok === false) throw new Error(failureWords(last));
+  return { scene, steps: steps.filter((step) => step.ok), world: lab.world, at: lab.conductor.now };
+}

@@ -1,0 +1,99 @@
+// The end of a chapter: what the same actions did to the simple design and to TiKV.
+
+import type { ReactNode } from 'react';
+import { must } from '../../../base/assert.ts';
+import { t } from '../../../language/translate.ts';
+import type { Bookend } from '../../../lessons/road.ts';
+import { topicOf } from '../../../projections/pictures/cluster/topics/all.ts';
+import type { Ending } from '../../../scenes/scene-ending.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
+import { sceneTitle, stepWords } from '../../../scenes/scene-words.ts';
+import { Button } from '../../components/button.tsx';
+import { useFittingScale } from '../../components/use-fitting-scale.ts';
+import { useSize } from '../../components/use-size.ts';
+import { navigate, routeNow } from '../../navigation/navigate.ts';
+import { regionShown } from '../../state/cluster/readings.ts';
+import { needsColumns } from '../../state/view/use-view.ts';
+import { DetachedPicture } from '../../views/cluster/detached-picture.tsx';
+import { useEndings, type FindScene } from './use-endings.ts';
+
+interface Props {
+  readonly closing: Scene;
+  /** An embed has neither the library nor other addresses, so it finds and plays the opening in its own way. */
+  readonly find?: FindScene;
+  readonly onReplay?: (opening: Scene) => void;
+}
+
+const goTo = ({ id }: Scene): void =>
+  navigate({ screen: 'scene', source: id, present: routeNow().present });
+
+export function BothDesigns({ closing, find, onReplay = goTo }: Props): ReactNode {
+  const endings = useEndings(closing, find);
+  return (
+    <div className="both-designs">
+      {endings === undefined ? (
+        <p role="status">{t('Running …')}</p>
+      ) : (
+        <div>
+          <Design side="opening" ending={endings.opening}>
+            <Button look="small" icon="restart" onClick={() => onReplay(endings.opening.scene)}>
+              {t('Break it again')}
+            </Button>
+          </Design>
+          <Design side="closing" ending={endings.closing} />
+        </div>
+      )}
+    </div>
+  );
+}
+
+interface DesignProps {
+  readonly side: Bookend;
+  readonly ending: Ending;
+  readonly children?: ReactNode;
+}
+
+function Design({ side, ending, children }: DesignProps): ReactNode {
+  const { scene, steps } = ending;
+  const name = side === 'opening' ? t('The simple design') : 'TiKV';
+  const design = stepWords(scene, must(steps[0], 'a first step'));
+  const outcome = stepWords(scene, must(steps.at(-1), 'a last step'));
+  return (
+    <section className="design-side" data-side={side} aria-label={name}>
+      <div className="design-name">
+        <h2>{name}</h2>
+        {children}
+      </div>
+      <p className="design-idea">
+        <strong>{sceneTitle(scene)}</strong> <span>{design.say}</span>
+      </p>
+      <FinalPicture {...ending} />
+      <p className="design-outcome">
+        <strong>{outcome.title}</strong> <span>{outcome.say}</span>
+      </p>
+    </section>
+  );
+}
+
+function FinalPicture({ scene, world, at }: Ending): ReactNode {
+  const [ref, size] = useSize<HTMLDivElement>();
+  const scale = useFittingScale(ref, size, scene.id);
+  return (
+    <div className="design-picture" ref={ref}>
+      {size !== null && (
+        <div style={{ width: size.width / scale, height: size.height / scale, scale: `${scale}` }}>
+          <DetachedPicture
+            world={world}
+            at={at}
+            region={needsColumns(world) ? null : regionShown(world, null)}
+            topic={topicOf(scene.picture)}
+            detail="plain"
+            cast="clients"
+            hasMessages={false}
+            hasLogMarks={false}
+          />
+        </div>
+      )}
+    </div>
+  );
+}

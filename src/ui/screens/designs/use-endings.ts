@@ -1,0 +1,45 @@
+// Plays a closing and its opening in a thread without a cluster, whether or not the student has seen the opening.
+
+import { useEffect, useState } from 'react';
+import { must } from '../../../base/assert.ts';
+import { startReplays } from '../../../browser/page/replays.ts';
+import type { Read } from '../../../lab/recording/recording-format.ts';
+import { bookendId, placeOf, type Bookend } from '../../../lessons/road.ts';
+import type { Ending } from '../../../scenes/scene-ending.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
+
+export type FindScene = (id: string) => Promise<Read<{ readonly scene: Scene }>>;
+
+type Endings = Readonly<Record<Bookend, Ending>>;
+
+const inLibrary: FindScene = async (id) =>
+  (await import('../../state/library/known-scenes.ts')).sceneNamed(id);
+
+const played = new WeakMap<Scene, Endings>();
+
+async function playBoth(closing: Scene, find: FindScene): Promise<void> {
+  const chapter = must(placeOf(closing.id)?.chapter, 'the chapter of a closing');
+  const found = await find(bookendId(chapter, 'opening'));
+  if (!found.ok) throw new Error(found.reason);
+  const { call, end } = await startReplays();
+  try {
+    const opening = await call.endingOf(found.scene);
+    played.set(closing, { opening, closing: await call.endingOf(closing) });
+  } finally {
+    end();
+  }
+}
+
+/** It is undefined until both have been played. A failure goes to the nearest `Loading`, which offers Try again. */
+export function useEndings(closing: Scene, find: FindScene = inLibrary): Endings | undefined {
+  const [result, setResult] = useState<{ readonly error?: Error }>({});
+  useEffect(() => {
+    if (played.has(closing)) return;
+    playBoth(closing, find).then(
+      () => setResult({}),
+      (error: Error) => setResult({ error }),
+    );
+  }, [closing, find]);
+  if (result.error !== undefined) throw result.error;
+  return played.get(closing);
+}
