@@ -22,11 +22,14 @@ test('the road fits its window with few controls, and its folds and doors have a
   await openStopped(page, `?${FAST}`);
   await openCourse(page);
   await expect(page).toHaveTitle('Course · Loom');
-  await expect(button(page, /^Start with stop 1/)).toBeVisible();
+  await expect(button(page, /^Start: break a simple design/)).toBeVisible();
   const controls = page.locator('button, a[href], input, select, summary, [tabindex="0"]');
-  expect(await controls.filter({ visible: true }).count()).toBeLessThanOrEqual(30);
+  await expect(page.locator('[data-bookend] button')).toHaveCount(12);
+  expect(await controls.filter({ visible: true }).count()).toBeLessThanOrEqual(30 + 12);
   expect([await overflow(page), await smallTexts(page)]).toEqual([0, []]);
   await page.setViewportSize({ width: 1280, height: 720 });
+  await expect.poll(() => overflow(page)).toBe(0);
+  await page.setViewportSize({ width: 1366, height: 660 });
   await expect.poll(() => overflow(page)).toBe(0);
 
   const entries = await page.evaluate(() => history.length);
@@ -91,7 +94,7 @@ test('a wrong first answer is only seen, also after a reload, and a retake earns
   await expect(page).toHaveTitle('What if the network splits in two? · Loom');
   await openCourse(page);
   await expect(itemRow(page, title)).toContainText('Answered correctly');
-  await expect(button(page, /^Continue with stop 1/)).toBeVisible();
+  await expect(button(page, /^Continue: break a simple design/)).toBeVisible();
 });
 
 test('on a phone the road opens at the next stop, and a lesson shows its title', async ({

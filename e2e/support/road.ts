@@ -1,7 +1,7 @@
 // The road and its doors, as a person finds their way to them.
 
 import type { Locator, Page } from 'playwright/test';
-import { placeOf, type Family } from '../../src/lessons/road.ts';
+import { placeOf, ROAD, type Family } from '../../src/lessons/road.ts';
 import { titleOf } from '../../src/ui/screens/course/items.ts';
 import { menuEntry } from './bench.ts';
 import { settled } from './settled.ts';
@@ -43,7 +43,7 @@ export async function openItem(page: Page, id: string, family: Family = 'scene')
     await openCourse(page);
     const chapter = page.getByRole('region', { name: place.chapter.title(), exact: true });
     const closed = chapter.getByRole('button', { name: 'Go deeper', expanded: false });
-    if (place.stop === null && (await closed.isVisible())) await closed.click();
+    if (!ROAD.includes(place) && (await closed.isVisible())) await closed.click();
   }
   await itemRow(page, titleOf(place)).click();
   await settled(page);

@@ -20,6 +20,15 @@ export const lessonParts = (): Parts => ({
       lessonTable(SCENES.filter(({ id }) => placeOf(id)?.chapter === chapter)),
     ]),
   ),
+  openings: table(
+    ['Chapter', 'The simple design', 'Link', 'TiKV', 'Link'],
+    CHAPTERS.map((chapter) => [
+      chapter.title(),
+      ...[...ofKind('opening'), ...ofKind('closing')]
+        .filter(({ id }) => placeOf(id)?.chapter === chapter)
+        .flatMap(({ id, title }) => [inLanguage(title), code(`?scene=${id}`)]),
+    ]),
+  ),
   drills: lessonTable(ofKind('drill')),
   stories: lessonTable(ofKind('story')),
   challenges: table(

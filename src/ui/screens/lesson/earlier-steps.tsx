@@ -11,6 +11,7 @@ import { useScreenKind } from '../../components/use-size.ts';
 import { useRoute } from '../../navigation/navigate.ts';
 import { isQuestionOpen, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
+import { SkipLink } from './lesson-end.tsx';
 
 /** It counts steps, as the address does. A question shares the step that is its premise, until it has its answer. */
 function stepNumber(state: SceneState): number {
@@ -59,6 +60,7 @@ export function EarlierSteps(): ReactNode {
         ) : (
           <span>{count}</span>
         )}
+        <SkipLink />
         <span className="lesson-dots" aria-hidden="true">
           {scene.script.map(({ id }, i) => (
             <i key={id} data-done={i < steps.length} data-now={i === at - 1} />

@@ -22,7 +22,6 @@ import { pictureShown, useScene, type SceneState } from '../../state/lesson/scen
 import { EarlierSteps } from './earlier-steps.tsx';
 import { LinkNote } from './link-note.tsx';
 import { CloseTools } from '../bars/close-tools.tsx';
-import { SkipLink } from './lesson-end.tsx';
 import { LessonTurns } from './lesson-turns.tsx';
 import { StoryTools } from './story-tools.tsx';
 import { Marked } from './marked.tsx';
