@@ -115,3 +115,55 @@ test('on a phone the road opens at the next stop, and a lesson shows its title',
   await expect(page.locator('.learn-title')).toBeInViewport({ ratio: 1 });
   expect((await button(page, 'Help').boundingBox())?.x).toBeGreaterThan(330);
 });
+
+test('the road leads through a chapter’s opening, stops and closing, and remembers a skip', async ({
+  page,
+}) => {
+  const leadsTo = async (words: string | RegExp, id: string): Promise<void> => {
+    await button(page, words).click();
+    await expect(page).toHaveURL(RegExp(`scene=${id}&`));
+  };
+  await page.goto(`/?course&${FAST}`);
+  await leadsTo(/^Start: break/, 'leaders-opening');
+  await playUntil(page, button(page, 'See what TiKV does'));
+  await leadsTo('See what TiKV does', 'elect');
+  await page.goto(`/?scene=lose-the-leader&step=99&${FAST}`);
+  await leadsTo('Try to break TiKV', 'leaders-closing');
+  await leadsTo('Skip this part', 'log-opening');
+  await openCourse(page);
+  await expect(page.getByText('No stop seen yet')).toBeVisible();
+  await expect(button(page, /^Continue with stop 1/)).toBeVisible();
+  await page.evaluate(() => {
+    for (const id of ['elect', 'lose-the-leader'])
+      localStorage.setItem(`loom.progress.done.${id}`, '');
+  });
+  await page.reload();
+  await leadsTo(/^Continue: break/, 'log-opening');
+
+  // One step into a stop begins its chapter.
+  await openItem(page, 'write-done');
+  await playUntil(page, page.locator('.lesson:not([data-step="1"])'));
+  await openCourse(page);
+  await expect(button(page, /^Continue with stop 3/)).toBeVisible();
+});
+
+/** Release 6949fdee stored this after three stops, which had other steps then. */
+const RELEASED_PROGRESS =
+  '{"lessons":{"elect":{"answered":["runs-out","leads"],"done":true},"lose-the-leader":{"answered":["elected","read"],"done":true},"power-cut":{"answered":["dark"],"done":true}},"challenges":{},"missed":{"elect":1,"lose-the-leader":1,"power-cut":1},"last":"power-cut"}';
+
+test('a returning student keeps every mark, and goes on in the chapter that they have begun', async ({
+  page,
+}) => {
+  await openStopped(page, `?course&${FAST}`);
+  await page.evaluate((text) => localStorage.setItem('loom.progress', text), RELEASED_PROGRESS);
+  await page.reload();
+  await expect(page.getByText('3 seen, 0 with every answer right')).toBeVisible();
+  await expect(itemRow(page, 'Seen, one answer missed').locator('.road-disc')).toHaveText([
+    '1',
+    '2',
+    '4',
+  ]);
+  await button(page, /^Continue with stop 3/).click();
+  await expect(page).toHaveURL(/scene=write-done&/);
+  expect(await page.evaluate(() => localStorage.getItem('loom.progress'))).toBe(RELEASED_PROGRESS);
+});

@@ -59,6 +59,10 @@ export async function tourOfSingleFile(page: Driver, folder: string, query: stri
       `(document.querySelector('.scene-next, .answer:enabled')?.click(), void window.lab.play('max'), /Next lesson|Pick the next lesson/.test(document.body.innerText))`,
     );
   });
+  await test.step('a closing shows both designs', async () => {
+    await page.goto(`${plain}${query}&scene=leaders-closing&step=9`);
+    await until(page, `document.querySelectorAll('.design-side .replica-card').length === 4`);
+  });
   await test.step('an experiment runs', async () => {
     await page.goto(plain + query + experimentFragment(experimentWith({ seeds: 3 })));
     await click(page, 'Skip');

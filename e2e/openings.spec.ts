@@ -1,0 +1,114 @@
+// Each chapter's opening does its harm and its closing does not, by mouse, by keyboard and by touch. Both then stand side by side.
+
+import { must } from '../src/base/assert.ts';
+import { OPENINGS } from '../src/lessons/openings/all.ts';
+import { bookendId, CHAPTERS, type Chapter } from '../src/lessons/road.ts';
+import type { StepAction } from '../src/scenes/scene-format.ts';
+import { isWholeMatrix } from '../src/testing/harness/whole-matrix.ts';
+import { goldenOf, stepEnded } from './support/lesson.ts';
+import { axeFindings } from './support/screen-page.ts';
+import { settled } from './support/settled.ts';
+import { expect, test, type Page } from './support/test.ts';
+
+const FAST = 'host=one&storage=memory';
+
+/** What is true after each chapter's opening, and false after its closing. */
+const HARMS: Readonly<Record<Chapter['id'], string>> = {
+  leaders: "client('c1').last.value != '100' || !client('c1').last.ok",
+  log: "broken('leader-completeness') && client('c2').last.value == '100'",
+  majorities:
+    "broken() && client('c1').last.ok && client('c1').last.value != client('c2').last.value",
+  regions: 'stores().some(s => cpu(s.id, 1).queue > 10)',
+  growth: 'stores().some(s => cpu(s.id, 3).busy == 0)',
+  transactions: "client('c2').last.sum != 200",
+};
+
+async function expectTrue(page: Page, condition: string): Promise<void> {
+  const answer = await page.evaluate((line) => window.lab.run(line), `expect ${condition}`);
+  expect(answer, JSON.stringify(answer)).toMatchObject({ ok: true });
+}
+
+/** The middle of the action's thing in the picture, or of its button if it has no thing. */
+async function pointOf(page: Page, { on }: StepAction): Promise<[number, number]> {
+  const target = page.locator(on === undefined ? '.lesson .step-action' : '.step-target > i');
+  await expect(target).toBeInViewport();
+  const { x, y, width, height } = must(await target.boundingBox(), 'the target’s box');
+  return [x + width / 2, y + height / 2];
+}
+
+async function tabToAction(page: Page): Promise<void> {
+  const focused = page.locator('.lesson .step-action:focus');
+  for (let tabs = 0; tabs < 30 && !(await focused.isVisible()); tabs++)
+    await page.keyboard.press('Tab');
+  await expect(focused).toBeVisible();
+}
+
+type Hand = (page: Page, action: StepAction) => Promise<void>;
+
+const HANDS: Readonly<Record<string, Hand>> = {
+  mouse: async (page, action) => page.mouse.click(...(await pointOf(page, action))),
+  keyboard: (page) => tabToAction(page).then(() => page.keyboard.press('Enter')),
+  touch: async (page, action) => page.touchscreen.tap(...(await pointOf(page, action))),
+};
+
+const SAMPLE = ['log by mouse', 'transactions by keyboard', 'majorities by touch'];
+
+/** It returns the headline of the outcome. */
+async function play(page: Page, id: string, hand: Hand): Promise<string> {
+  const { script } = must(
+    OPENINGS.find((scene) => scene.id === id),
+    id,
+  );
+  await page.goto(`/?scene=${id}&${FAST}`);
+  await stepEnded(page);
+  await page.evaluate(() => window.lab.run('speed max'));
+  for (const [i, { action }] of script.slice(1).entries()) {
+    await hand(page, must(action, 'an action'));
+    await page.locator(`.lesson[data-step="${i + 2}"]`).waitFor();
+    await stepEnded(page);
+  }
+  expect(await page.evaluate(() => window.lab.hash())).toBe(goldenOf(id).hash);
+  return page.locator('.lesson-words .lesson-head').innerText();
+}
+
+const outcomesOf = (page: Page) => page.locator('.design-outcome strong');
+
+for (const [name, hand] of Object.entries(HANDS))
+  test.describe(() => {
+    const hasTouch = name === 'touch';
+    const viewport = hasTouch ? { width: 390, height: 760 } : { width: 1366, height: 660 };
+    test.use({ hasTouch, viewport });
+    for (const chapter of CHAPTERS) {
+      const title = `${chapter.id} by ${name}`;
+      if (!isWholeMatrix && !SAMPLE.includes(title)) continue;
+      test(`${title}: only the simple design comes to harm`, async ({ page }) => {
+        const harm = await play(page, bookendId(chapter, 'opening'), hand);
+        await expectTrue(page, HARMS[chapter.id]);
+        const outcome = await play(page, bookendId(chapter, 'closing'), hand);
+        await expect(outcomesOf(page)).toHaveText([harm, outcome]);
+        for (const each of await outcomesOf(page).all()) await expect(each).toBeInViewport();
+        await expectTrue(page, `!(${HARMS[chapter.id]}) && !broken()`);
+      });
+    }
+  });
+
+test('a lesson, a talk and an embed draw both real runs without the opening, and can replay it', async ({
+  page,
+}) => {
+  const survivorIn = (name: string) =>
+    page.getByRole('region', { name, exact: true }).locator('.replica-card', { hasText: 'S2' });
+  for (const mode of ['', 'present&', 'embed&']) {
+    await page.goto(`/?${mode}scene=log-closing&step=9&${FAST}`);
+    await outcomesOf(page).first().waitFor();
+    await expect(survivorIn('The simple design')).toContainText('100');
+    await expect(survivorIn('TiKV')).toContainText('70');
+    await expect(page.locator('.both-designs')).toHaveCSS('display', 'grid');
+    await settled(page);
+    if (mode === '') expect(await axeFindings(page)).toEqual([]);
+    await page.getByRole('button', { name: 'Break it again' }).click();
+    await page.locator('.step-target button').waitFor();
+    await expect(page.locator('.lesson-words, .present-words, .embed-words')).toContainText(
+      'switched off',
+    );
+  }
+});
