@@ -186,13 +186,14 @@ test('without the bank, a selected transfer has its steps, its totals and the pl
 test('a phone shows both accounts in a lesson and in a challenge', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   for (const [scene, sign] of [
-    ['txn-two-keys&step=5', 'c1 does not wait for bob.'],
+    ['txn-two-keys&step=5', 'c1 dies halfway.'],
     ['wrong-total&step=2', 'Kill c1 at a step'],
   ] as const) {
     await openLoom(page, `?host=one&storage=memory&scene=${scene}`);
     await expect(page.getByText(sign).first()).toBeVisible();
     for (const key of ['ann', 'bob'])
       await expect(account(page, key)).toBeInViewport({ ratio: 0.9 });
+    await expect(account(page, 'bob')).not.toContainText('counts as');
   }
   await page.getByRole('button', { name: 'Kill c1 at a step' }).click();
   await page.getByRole('button', { name: /^Kill c1 before bob’s commit/ }).click();

@@ -72,26 +72,26 @@ const button = (page: Page, name: RegExp) => embed(page).getByRole('button', { n
 const standsAt = (page: Page, step: number): Promise<void> =>
   expect(embed(page).locator(`[data-phase=standing][data-step="${step}"]`)).toBeVisible();
 
-/** This step looks inside a store, which needs more scripts. */
-const INSIDE = 4;
+/** This step is the first with a figure, which needs more scripts. */
+const FIGURE = 2;
 
-async function goInside(page: Page, site: Site, state: Site['state']): Promise<void> {
-  await site.open('scene=txn-two-keys');
+async function goToFigure(page: Page, site: Site, state: Site['state']): Promise<void> {
+  await site.open('scene=read-nearby');
   await standsAt(page, 1);
   await page.waitForLoadState('networkidle');
   site.state = state;
-  await embed(page).getByRole('slider', { name: 'Playhead' }).fill(`${INSIDE}`);
+  await embed(page).getByRole('slider', { name: 'Playhead' }).fill(`${FIGURE}`);
 }
 
 test('a lesson reloads at its step, stays in its deck, and starts over where it began', async ({
   page,
   site,
 }) => {
-  await goInside(page, site, 'new');
+  await goToFigure(page, site, 'new');
   await expect.poll(() => site.loads).toBe(2);
-  await standsAt(page, INSIDE);
+  await standsAt(page, FIGURE);
   await page.frames()[1]?.evaluate(() => window.loomTest?.settled());
-  await standsAt(page, INSIDE);
+  await standsAt(page, FIGURE);
   await expect(button(page, /try again/i)).toBeHidden();
   await button(page, /Start over/).click();
   await standsAt(page, 1);
@@ -112,7 +112,7 @@ test('it does not reload offline, and only once if the old page comes back', asy
   await page.route('**/files.json', (route) =>
     site.state === 'offline' ? route.abort() : clicked.then(() => route.continue()),
   );
-  await goInside(page, site, 'offline');
+  await goToFigure(page, site, 'offline');
   await failed;
   site.state = 'stale';
   expect(site.loads).toBe(1);
@@ -122,15 +122,15 @@ test('it does not reload offline, and only once if the old page comes back', asy
   expect(site.loads).toBe(2);
   site.state = 'new';
   await button(page, /Reload/).click();
-  await standsAt(page, INSIDE);
+  await standsAt(page, FIGURE);
   expect(site.loads).toBe(3);
 });
 
 test('a step that is playing is not lost', async ({ page, site }) => {
-  await site.open('scene=txn-two-keys&question=2');
-  await standsAt(page, INSIDE - 1);
+  await site.open('scene=read-nearby&question=1');
+  await standsAt(page, FIGURE - 1);
   site.state = 'new';
   await page.getByRole('button', { name: 'Next' }).click();
   await expect.poll(() => site.loads).toBe(2);
-  await standsAt(page, INSIDE);
+  await standsAt(page, FIGURE);
 });

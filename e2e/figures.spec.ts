@@ -92,7 +92,12 @@ test('a figure follows the mouse, and Next goes on in the lesson’s own history
 
 test('a stale read is dragged toward now, and tried again behind a cut', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
+  await openAt(page, 'read-nearby', 2);
+  await expect(page.locator('.cluster-picture')).toContainText('S3 asks S1');
+  await openAt(page, 'read-nearby', 6);
+  await expect(page.getByText('checks for a lock, and answers')).toBeVisible();
   await openAt(page, 'read-nearby', 4);
+  await expect(page.getByText('old version: 100')).toBeVisible();
   const alone = /^S3 answered alone in 2\sms\. The leader read took 162\sms\.$/;
   await expect(verdictOf(page)).toHaveText(alone);
   const read = page.locator('[data-handle="$ago"]');

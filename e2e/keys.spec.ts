@@ -114,7 +114,11 @@ test('Keys in free play, and the lessons about keys', async ({ page }) => {
   await expect(page.locator('[data-pointed]')).toHaveCount(2);
   expect(await axeFindings(page)).toEqual([]);
 
-  await open('versions-seek', 4);
+  // The bars would answer the open question.
+  await open('versions-seek', 2);
+  await expect(page.locator('.keys-row')).toHaveCount(7);
+  await expect(page.locator('.keys-bar')).toHaveCount(0);
+  await open('versions-seek', 6);
   await expect(found).toHaveText(['ann @7']);
   await expect(page.locator('.keys-row[data-state="not-kept"] code')).toHaveText([
     'ann @5',

@@ -72,7 +72,7 @@ export const MOMENTS: Readonly<Record<ViewName | 'bank' | 'traffic', Moment>> = 
   },
   inside: onBench('region', [...ACCOUNTS, ...LOCKED], 'inside s3'),
   map: inLesson('one-map', 6),
-  versions: inLesson('versions-seek', 3),
+  versions: inLesson('versions-seek', 4),
   'range-or-hash': inLesson('range-or-hash', 5),
   'client-map': inLesson('client-map', 7),
   chronicle: onBench('versions', [...ACCOUNTS, TRANSFER, SETTLE, 'move 20 bob joe', SETTLE]),

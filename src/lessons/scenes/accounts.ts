@@ -10,6 +10,13 @@ export const STEADY = {
   'schedule.region-schedule-limit': 0,
 };
 
+/** Each account splits off into a Region of its own. */
+export const KEYS_APART = {
+  ...STEADY,
+  'coprocessor.region-split-keys': 1,
+  'coprocessor.region-max-keys': 1,
+};
+
 export const BANK: Pick<SceneSource, 'cluster' | 'steer' | 'picture'> = {
   picture: 'bank',
   cluster: {

@@ -1,7 +1,10 @@
-// Two-phase commit: locks on both keys, then one record that decides for both.
+// Two-phase commit: locks on both keys, then one record that decides for both, even if the client dies.
 
 import { defineScene } from '../../scenes/scene-format.ts';
-import { BANK, SPLIT, TWO_REGIONS } from './accounts.ts';
+import { BANK, KEYS_APART, TWO_REGIONS } from './accounts.ts';
+
+/** A follower that lags would show another state than the sentence names. */
+const ALL_APPLIED = 'regions().every(r => r.stores.every(s => peer(s, r.id).applied == r.applied))';
 
 export const txnTwoKeys = defineScene({
   format: 'loom/1',
@@ -10,103 +13,114 @@ export const txnTwoKeys = defineScene({
   minutes: 5,
   seed: 3,
   ...BANK,
+  cluster: { ...BANK.cluster, config: KEYS_APART },
   script: [
     {
       ...TWO_REGIONS,
+      until: `regions().length == 2 && regions().every(r => r.leader != null) && ${TWO_REGIONS.until}`,
       highlight: ['key:ann', 'key:bob'],
-      title: 'A transfer changes two keys.',
-      say: '[ann](key:ann) and [bob](key:bob) have 100 each. A transfer must change both or neither, so that the total stays 200. Such a group of changes is called a transaction.',
+      title: 'Half a transfer loses money.',
+      say: '[ann](key:ann) and [bob](key:bob) have 100 each. A transfer changes both, and its client may die at any moment. We need a transaction: a group of changes that happen together or not at all.',
     },
     {
-      ...SPLIT,
+      id: 'two-regions',
+      bind: { $left: "key('ann').region" },
+      expect: ["$left != 1 && key('bob').region == 1"],
       highlight: ['region:r{{$left}}', 'region:r1'],
       title: 'Two keys, two logs.',
-      say: 'ann is now in [Region {{$left}}](region:r{{$left}}), and bob is in [Region 1](region:r1). No single log entry can change both.',
+      say: '[ann’s Region](region:r{{$left}}) and [bob’s Region](region:r1) each have their own log, so no single entry can change both keys.',
     },
     {
       id: 'locked',
       ask: {
         question: 'c1 moves 30 from ann to bob. What does it do first?',
         options: [
-          { id: 'locks', text: 'Lock both accounts', note: 'Nothing moves yet' },
+          { id: 'locks', text: 'Reserve both keys', note: 'It moves no money yet' },
           {
             id: 'writes',
             text: 'Take 30 from ann',
-            note: 'Then give it to bob',
-            why: 'A crash in between would lose 30. So c1 first locks [ann](lock:ann) and [bob](lock:bob), and the new values wait behind the locks.',
+            note: 'It can refund them later',
+            why: 'A dead client refunds nothing. So c1’s transaction, named A, first puts a lock on [ann](lock:ann) and [bob](lock:bob). A lock keeps other writers out, and holds the new value ready.',
           },
         ],
         answer: "versions('ann').at(0).value == '100' ? 'locks' : 'writes'",
-        rule: 'A transaction writes its new values behind locks, where nobody can read them yet.',
+        rule: 'Lock all keys first, then change them. This is two-phase commit.',
       },
+      action: { label: 'Start the transfer', on: 'client:c1' },
       do: ['move 30 ann bob'],
       until: "txn('A').phase == 'locked'",
       within: '10s',
-      expect: ["lock('ann').txn == 'A' && lock('bob').txn == 'A'"],
+      expect: [
+        "lock('ann').txn == 'A' && lock('bob').txn == 'A'",
+        "!seen('client/txn-committing', e => e.startTs == txn('A').startTs) && key('ann').value == '100' && key('bob').value == '100'",
+      ],
       highlight: ['lock:ann', 'lock:bob'],
-      title: 'It locks both accounts.',
-      say: 'The new values, 70 and 130, wait behind the locks on [ann](lock:ann) and [bob](lock:bob), and c1 could still give up. This first phase is called prewrite.',
+      title: 'It reserves both keys with locks.',
+      say: 'c1’s transaction, named A, puts a lock on [ann](lock:ann) and [bob](lock:bob). A lock keeps other writers out, and holds the new value ready. If c1 died now, both would keep their 100.',
     },
     {
       id: 'commit-point',
       ask: {
-        question: 'Next, c1 commits ann, then bob. At which point is the transfer final?',
+        question:
+          'Committing a key replaces its lock with the new value. c1 commits ann, then bob. When is the transfer final?',
         options: [
-          { id: 'ann', text: 'Once ann is committed', note: 'bob is still locked then' },
+          { id: 'ann', text: 'Once ann is committed' },
           {
             id: 'both',
             text: 'Once both are committed',
-            why: 'It is decided earlier. ann is the [primary](mark:primary), the key that decides for all. The lock on bob says “ask ann”, so whatever happened to ann will happen to bob.',
+            why: 'Two commits cannot happen at one instant, so one key decides for both: the [primary](mark:primary), here ann. [The lock on bob](lock:bob) only says “ask ann”.',
           },
         ],
         answer: "lock('bob') == null ? 'both' : 'ann'",
-        rule: 'One key is the primary. Its commit record commits the whole transaction.',
+        rule: 'Committing the primary commits the whole transaction.',
       },
+      action: { label: 'Commit ann', on: 'key:ann' },
       until: "txn('A').committed",
       within: '5s',
       expect: ["versions('ann').at(0).value == '70'", "versions('bob').at(0).value == '100'"],
-      picture: 'inside',
       highlight: ['lock:bob', 'mark:primary'],
       title: 'Once ann is committed.',
-      say: 'One key decides for all: the [primary](mark:primary), which here is ann. [The lock on bob](lock:bob) is a row that says “ask ann”, so bob can only follow. TiKV keeps such rows in RocksDB, a sorted map on each store’s disk.',
+      say: 'One key decides for both: the [primary](mark:primary), here ann. Its commit is one log entry, which cannot happen halfway. [The lock on bob](lock:bob) only says “ask ann”. What if c1 dies right now?',
     },
     {
-      id: 'told',
-      // Only the commit of bob is still to be sent, and the reader must get there first.
-      do: ['hold kv-commit from c1'],
-      until: 'op(5).ended',
-      within: '5s',
-      expect: ['op(5).ok', "lock('bob') != null"],
-      highlight: ['client:c1', 'lock:bob'],
-      title: 'c1 does not wait for bob.',
-      say: '[c1](client:c1) gets its answer, “committed”, although [bob is still locked](lock:bob). The outcome can no longer change, so there is nothing to wait for.',
+      id: 'dies',
+      action: { label: 'Kill c1 before it commits bob', on: 'client:c1' },
+      do: ['kill c1'],
+      until: `!client('c1').up && ${ALL_APPLIED} && quiet()`,
+      expect: [
+        "!client('c1').up && lock('bob') != null",
+        "key('ann').value == '70' && versions('bob').at(0).value == '100'",
+      ],
+      highlight: ['client:c1'],
+      title: 'c1 dies halfway.',
+      say: '[c1](client:c1) will never commit bob. The stores have 70 for ann, and still 100 for bob.',
     },
     {
       id: 'total',
       ask: {
-        question: 'ann has 70, and bob still has 100. c2 reads both now. What do they add up to?',
+        question: 'Another client, c2, reads both. What total does it get?',
         options: [
           {
             id: 'wrong',
             text: '170',
-            note: 'That is what is stored',
-            why: 'That is what is stored, but [c2](client:c2) does not stop there. It finds bob locked, asks ann, and learns that the transfer is committed.',
+            why: '170 was stored, but [c2](client:c2) found the lock on bob and asked ann, which is committed. So c2 committed bob itself, and read 130.',
           },
-          { id: 'right', text: '200', note: 'As always' },
+          { id: 'right', text: '200' },
         ],
-        answer: "op(8).value == '130' ? 'right' : 'wrong'",
+        answer: "op(6).pairs[1][1] == '130' ? 'right' : 'wrong'",
         rule: 'A read that meets a lock asks the primary what became of the transaction.',
       },
-      do: ['c2: begin as B', 'c2: get ann', 'c2: get bob'],
-      until: "op(8).ended && lock('bob') == null",
+      action: { label: 'Read ann and bob', on: 'client:c2' },
+      do: ['c2: read ann bob'],
+      until: `op(6).ended && lock('bob') == null && ${ALL_APPLIED}`,
       within: '10s',
       expect: [
-        "op(7).value == '70'",
+        "op(6).pairs[0][1] == '70'",
         "seen('client/lock-settled', e => e.node == 'c2' && e.status == 'committed')",
       ],
       highlight: ['client:c2', 'mark:total'],
-      title: '200, as always.',
-      say: '[c2](client:c2) found bob locked and asked ann, which is committed. So c2 committed bob itself and read 130, for [a total of 200](mark:total). This protocol is called Percolator.',
+      title: '200. The reader finishes the transfer.',
+      say: '[c2](client:c2) found the lock on bob and asked ann, which is committed. So c2 committed bob itself, and read 130. [The total](mark:total) is right, although c1 never came back.',
     },
   ],
 });

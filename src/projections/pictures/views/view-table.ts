@@ -198,6 +198,7 @@ export const VIEWS = {
       found: () => t('the version that answers the read'),
       removed: () => t('the versions that garbage collection has removed'),
       seek: () => t('the read’s Seek'),
+      bars: () => t('the ruler of timestamps, with each version’s bar'),
       'safe-point': () => t('the safe point'),
     },
   },

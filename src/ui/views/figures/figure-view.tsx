@@ -39,7 +39,7 @@ interface FigureViewProps extends ViewProps {
   readonly Drawing: ComponentType<DrawingProps<never>>;
 }
 
-function useAsk(name: FigureName): FigureAsk {
+export function useAsk(name: FigureName): FigureAsk {
   const state = useScene();
   const region = useRegionShown();
   const { scene, steps, world } = state;

@@ -44,9 +44,11 @@ export function mapVerdict(map: OrderedMap, walk: Walk | null): Verdict {
 
 export function versionsVerdict({ rows }: RowsOnDiskModel): string {
   const kept = rows.filter((row) => hasBar(row) && !row.removed);
+  const keys = new Set(kept.map(({ key }) => key)).size;
+  if (keys > 0 && keys === rows.length) return t('Each key has one row.');
   return t(
     'The map holds {versions, plural, one {# version} other {# versions}} of {keys, plural, one {# key} other {# keys}}.',
-    { keys: new Set(kept.map(({ key }) => key)).size, versions: kept.length },
+    { keys, versions: kept.length },
   );
 }
 

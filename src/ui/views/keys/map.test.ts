@@ -105,7 +105,7 @@ describe('versions', () => {
   };
 
   test('show what garbage collection removed, and every read finds what a client gets', async () => {
-    const lab = await played(versionsSeek, 4);
+    const lab = await played(versionsSeek, 6);
     expect(lines(lab)).toEqual([
       'ann @13=25',
       'ann @11=40',

@@ -13,6 +13,7 @@ import type { World } from '../../../projections/state/world.ts';
 import { KeyTile } from '../../drawing/key-tile.tsx';
 import { EmptyPicture } from '../controls/empty-picture.tsx';
 import { useModel } from '../../state/cluster/live.ts';
+import { useIsAhead } from '../../state/lesson/scene-store.ts';
 import { RunButton, ScrollingList, useSight, type PictureProps } from './picture-parts.tsx';
 import { Heading, RowsFrame, rowType, SeekArrows, useSeek } from './sorted-rows.tsx';
 import {
@@ -111,7 +112,8 @@ export function RowsOnDiskView(props: PictureProps) {
   );
   const height = (tops.at(-1) ?? 0) + at.pitch;
   const { axis } = at;
-  const bars = at.size !== 'narrow' && rows.length > 0;
+  const hasAxis = !useIsAhead('mark:bars') && rows.length > 0;
+  const bars = at.size !== 'narrow' && hasAxis;
   const { from, to } = axis.range;
   const line: ReadProps | null = reading && {
     axis,
@@ -142,22 +144,22 @@ export function RowsOnDiskView(props: PictureProps) {
       <div className="keys-head" style={{ height: at.head }}>
         {at.size !== 'narrow' && (
           <>
-            <Heading left={at.left} title={t('The same map')}>
+            <Heading left={at.left} title={t('Rows on disk')}>
               {t('by key, then newest first')}
             </Heading>
-            <Heading left={axis.left} title={t('Which reads see each row')}>
-              {at.head > 110 && t('by timestamp')}
-            </Heading>
+            {bars && (
+              <Heading left={axis.left} title={t('Which reads see each row')}>
+                {at.head > 110 && t('by timestamp')}
+              </Heading>
+            )}
             <p className="keys-columns" aria-hidden="true">
               <span>{t('key @timestamp')}</span>
               <span>{t('value')}</span>
             </p>
           </>
         )}
-        {rows.length > 0 && (
-          <Ruler axis={axis} marked={[position, safePoint]} onRead={line?.onRead} />
-        )}
-        {line !== null && (
+        {hasAxis && <Ruler axis={axis} marked={[position, safePoint]} onRead={line?.onRead} />}
+        {hasAxis && line !== null && (
           <ReadHandle
             {...line}
             aria-description={t('Up and Down pick another key.')}
@@ -177,6 +179,7 @@ export function RowsOnDiskView(props: PictureProps) {
                   key={row.id}
                   row={row}
                   at={at}
+                  bars={bars}
                   safePoint={safePoint}
                   top={tops[i] ?? 0}
                   startsKey={i > 0 && rows[i - 1]?.key !== row.key}
@@ -222,6 +225,7 @@ interface ItemProps {
   readonly row: VersionRow;
   readonly top: number;
   readonly at: Measures;
+  readonly bars: boolean;
   readonly startsKey: boolean;
   readonly safePoint: number | null;
   /** The position of the read that this row answers; null: it answers none. */
@@ -229,12 +233,21 @@ interface ItemProps {
   readonly onPick: (() => void) | undefined;
 }
 
-function VersionItem({ row, top, at, startsKey, safePoint, readAt, onPick }: ItemProps): ReactNode {
+function VersionItem({
+  row,
+  top,
+  at,
+  bars,
+  startsKey,
+  safePoint,
+  readAt,
+  onPick,
+}: ItemProps): ReactNode {
   const { axis } = at;
   const mark = row.removed ? 'removed' : readAt === null ? row.kind : 'found';
   const state = versionState(row, readAt !== null);
   const stays = stayWords(row, safePoint);
-  const bar = at.size !== 'narrow' && hasBar(row);
+  const bar = bars && hasBar(row);
   const plate = readAt !== null && row.kind === 'value' ? { at: readAt, word: row.value } : null;
   const end = Math.min(axis.right, axis.x(row.to ?? Infinity));
   // A note stands clear of the plate and of the safe point's line.

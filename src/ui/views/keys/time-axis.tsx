@@ -40,6 +40,7 @@ export function Ruler({ axis, marked, last = Infinity, onRead, onZoom }: RulerPr
   return (
     <div
       className="keys-axis"
+      data-names="mark:bars"
       aria-hidden="true"
       title={onZoom && t('Click to read there, drag to zoom in')}
       style={{ left, width: right - left }}

@@ -128,7 +128,9 @@ test('a read at a follower waits for the read index', async () => {
 });
 
 test('a client that has its answer is not drawn as waiting', async () => {
-  const after = await pictures(txnTwoKeys, ({ world }) => clientCard(world, 'c1', world.at));
+  const told = { id: 'told', do: ['hold kv-commit from c1'], until: 'op(5).ended', say: 'Look.' };
+  const scene = { ...txnTwoKeys, script: [...txnTwoKeys.script.slice(0, 4), told] };
+  const after = await pictures(scene, ({ world }) => clientCard(world, 'c1', world.at));
   const writer = after('told');
   expect(writer).toMatchObject({ doing: 'was told “committed”', waits: [] });
   expect(writer.steps.at(-1)?.words).toBe('Commit bob: in the background');

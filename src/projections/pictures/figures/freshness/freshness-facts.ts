@@ -95,6 +95,7 @@ function keyOf(world: World, key: Bytes, held: StaleRead | null) {
     name: shown(key),
     versions: versions?.toReversed() ?? [],
     lockedFrom: startTs === undefined ? null : momentOf(world, startTs),
+    isRolledBack: met !== null && met.startTs === startTs,
   };
 }
 
@@ -110,8 +111,26 @@ function timesOf(reads: readonly Operation[], like?: Pick<Operation, 'client' | 
   return (['leader', 'follower', 'stale'] as const).flatMap((kind) => {
     const read = done.findLast((each) => kindOf(each) === kind);
     if (!read?.served || read.endedAt === null) return [];
-    return { kind, store: read.served.store, took: read.endedAt - read.startedAt };
+    const { client, region, startedAt } = read;
+    return {
+      kind,
+      client,
+      region,
+      startedAt,
+      store: read.served.store,
+      took: read.endedAt - startedAt,
+    };
   });
+}
+
+/** The way of a follower read, while it is the newest and the leader that it asked still leads. */
+function detourOf(world: World, times: ReturnType<typeof timesOf>) {
+  const read = times.toSorted((a, b) => a.startedAt - b.startedAt).at(-1);
+  if (read?.kind !== 'follower' || read.region === null) return null;
+  const leaders = replicasOf(world, read.region).filter(({ role }) => role === 'leader');
+  const leader = leaders.length === 1 ? leaders[0] : undefined;
+  if (leader === undefined || leader.since > read.startedAt) return null;
+  return { client: read.client, follower: read.store, leader: leader.store };
 }
 
 export function freshnessFacts(run: FigureRun, ask: FigureAsk) {
@@ -137,6 +156,7 @@ export function freshnessFacts(run: FigureRun, ask: FigureAsk) {
   const [oldestLock] = rows
     .filter(isHeldBack)
     .toSorted((a, b) => tsOf(a.lock?.startTs ?? 0) - tsOf(b.lock?.startTs ?? 0));
+  const times = timesOf(reads, read ?? reads.at(-1));
   return {
     isOn: world.settings['resolved-ts.enable'],
     now: held?.startedAt ?? now,
@@ -144,10 +164,12 @@ export function freshnessFacts(run: FigureRun, ask: FigureAsk) {
     showsTimes,
     /** An open question hides the safe timestamps, unless its step points at them. */
     marksSafe: ask.highlight.includes('mark:safe'),
-    times: timesOf(reads, read ?? reads.at(-1)),
+    times,
+    detour: showsTimes ? detourOf(world, times) : null,
     keys: [...new Set([oldestLock?.key ?? [], main ?? []].flat())].map((key) =>
       keyOf(world, key, held),
     ),
+    showsReplicas: !showsTimes && !ask.show.includes('no-replicas'),
     replicas: replicasOf(world, region).map((replica) => {
       const { store, role } = replica;
       const safeTs = held ? safeTsMetBy(run, held, replica) : replica.safeTs;

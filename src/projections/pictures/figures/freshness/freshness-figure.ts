@@ -83,9 +83,9 @@ function verdictOn(facts: FreshnessFacts): Verdict {
 
 function textOf(facts: FreshnessFacts, isSecret: boolean): string[] {
   const { now, keys, read } = facts;
-  const replicas = isSecret && !facts.marksSafe ? [] : facts.replicas;
+  const replicas = !facts.showsReplicas || (isSecret && !facts.marksSafe) ? [] : facts.replicas;
   if (facts.showsTimes) return facts.times.map((each) => textOfParts(timeLine(each)));
-  const ofKeys = keys.map(({ name: key, versions, lockedFrom }) =>
+  const ofKeys = keys.map(({ name: key, versions, lockedFrom, isRolledBack }) =>
     paragraph([
       ...versions.slice(-3).map(({ from, value }) => {
         const time = duration(now - from);
@@ -93,7 +93,8 @@ function textOf(facts: FreshnessFacts, isSecret: boolean): string[] {
           ? t('{key} was deleted {time} ago.', { key, time })
           : t('{key} became {value} as of {time} ago.', { key, value: shown(value), time });
       }),
-      lockedFrom === null
+      isRolledBack ? t('The read rolled back the lock on {key}.', { key }) : null,
+      lockedFrom === null || isRolledBack
         ? null
         : t('{key} is locked by a transaction that began {time} ago.', {
             key,
@@ -117,6 +118,7 @@ export const FRESHNESS: Figure<FreshnessFacts> = {
   parts: {
     times: () => t('In place of the lanes, how long a client’s newest read of each kind took'),
     'no-read': () => t('Leaves out the newest stale read'),
+    'no-replicas': () => t('Leaves out the replicas and their safe timestamps'),
   },
   marks: {
     safe: { hue: 'commit', about: () => t('The time up to each replica’s safe timestamp') },

@@ -36,9 +36,9 @@ test('S3 answers alone exactly where its bar is green, with the value that is dr
     expect({ event: end?.event }, where).toMatchObject({
       event: isCut && !isGreen ? undefined : { outcome: { result: { pairs } } },
     });
-    outcomes.add(/alone|still|trip to PD|rollback/.exec(verdict)?.[0] ?? 'leader');
+    outcomes.add(/alone|still|trip to PD|rollback|check of a lock/.exec(verdict)?.[0] ?? 'leader');
   });
-  expect(outcomes).toEqual(new Set(['alone', 'leader', 'trip to PD', 'rollback', 'still']));
+  expect(outcomes).toEqual(new Set(['alone', 'leader', 'trip to PD', 'check of a lock', 'still']));
 });
 
 test('a lesson with five stores, other keys and no zones gets true words', async () => {
@@ -50,6 +50,12 @@ test('a lesson with five stores, other keys and no zones gets true words', async
     [['read plum'], '1s', /^S5 answered alone in \d+\sms\. kiwi became 1/],
     [['read kiwi'], '1s', /^S5 answered alone in \d+\sms\. The leader read took/],
     [['read fig --max-stale 5s --store s4'], '1s', /^S4 answered alone/],
+    [['kill c1 at before-primary-commit', 'begin', 'put kiwi 3', 'commit'], '5s', /kiwi is locked/],
+    [
+      ['restart c1', 'read kiwi --stale 1s --store s5'],
+      "client('c1').last.ok == true && locks().length == 0",
+      /ago\. The read rolled back the lock on kiwi\. S1’s/,
+    ],
     [['kill s5', 'read plum --stale 3s --store s5'], '5s', /^S1 answered after.*S5 has no safe/],
   ];
   const scene = sceneOf({

@@ -122,7 +122,12 @@ function UsualFace({ tile, box, namesOwner }: Props): ReactNode {
   );
 }
 
-export function ReplicaKey(props: Props): ReactNode {
+export function ReplicaKey(given: Props): ReactNode {
+  // What a lock counts as would give away the total that a read returns.
+  const isSecret = useIsAhead('mark:total') && given.tile.isNextRead === true;
+  const props = isSecret
+    ? { ...given, tile: { ...given.tile, isNextRead: false, news: [t('still locked')] } }
+    : given;
   const { tile, box, isSelected, isAfterSplit, isSmall } = props;
   const { key, space, state, next, lock, owner, print } = tile;
   const waiting = lock && next !== undefined ? `→${nextWords(next)}` : undefined;

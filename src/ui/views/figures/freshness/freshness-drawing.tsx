@@ -38,10 +38,13 @@ const FreshnessDrawing = (props: Props): ReactNode =>
   props.facts.showsTimes ? <Times {...props} /> : <Past {...props} />;
 
 function Times({ facts: { times }, room, narrow, isMarked }: Props): ReactNode {
-  const lanes = times.map(({ kind, store, took }): Lane => {
+  const lanes = times.map(({ kind, client, store, took }): Lane => {
     const ref = `mark:${kind}-read`;
     const time = duration(took);
-    const labels = [t('{time}, from {store}', { time, store: nodeName(store) }), time];
+    const way = [client, nodeName(store), ...(kind === 'follower' ? [t('leader')] : [])].join(
+      ' → ',
+    );
+    const labels = [t('{time}: {way} and back', { time, way }), `${time} · ${way}`, time];
     const hue = kind === 'stale' ? 'commit' : 'replication';
     const bar = { key: kind, from: 0, to: took, labels, refs: [ref], isMarked: isMarked(ref) };
     return {
@@ -68,23 +71,32 @@ function Times({ facts: { times }, room, narrow, isMarked }: Props): ReactNode {
 }
 
 const keyRows = ({ facts: { keys, now, read }, isMarked, isSecret }: Props): Row[] =>
-  keys.map(({ name, versions, lockedFrom }, row) => {
+  keys.map(({ name, versions, lockedFrom, isRolledBack }, row) => {
     // A pessimistic transaction may have begun before the newest version.
     const end = Math.max(lockedFrom ?? now, versions.at(-1)?.from ?? 0);
     const moment = row === keys.length - 1 && !isSecret ? (read?.moment ?? -1) : -1;
     const bars = versions.map(({ from, value }, i): Bar => {
-      const labels = [value === null ? t('deleted') : shown(value)];
+      const word = value === null ? t('deleted') : shown(value);
       const to = versions[i + 1]?.from ?? end;
-      const hue = from <= moment && moment < to ? 'ink' : 'cloth';
-      return { key: `${i}`, from, to, hue, look: 'soft', labels };
+      const isRead = from <= moment && moment < to;
+      const isOld = isRead && i < versions.length - 1;
+      const labels = isOld ? [t('old version: {value}', { value: word }), word] : [word];
+      return { key: `${i}`, from, to, hue: isRead ? 'ink' : 'cloth', look: 'soft', labels };
     });
     const ref = `lock:${name}`;
     const lock = { key: ref, from: end, to: now, refs: [ref], isMarked: isMarked(ref) };
-    const labels = [t('locked: old value or new?'), t('locked')];
-    if (lockedFrom !== null) bars.push({ ...lock, hue: 'lock', look: 'soft', labels });
+    const labels = isRolledBack
+      ? [t('lock rolled back by this read'), t('rolled back')]
+      : [t('locked: old value or new?'), t('locked')];
+    if (lockedFrom !== null)
+      bars.push({ ...lock, hue: 'lock', look: isRolledBack ? 'dashed' : 'soft', labels });
     const key = `key:${name}`;
     return { key, named: { name, status: null, look: 'key', refs: [key] }, bars };
   });
+
+/** A leader answers past its own safe timestamp, because the client repeats a refused read as an ordinary one. */
+const steppedIn = ({ facts: { read }, isSecret }: Pick<Props, 'facts' | 'isSecret'>) =>
+  isSecret || read === null || read.refusedAt === null ? [] : read.servedBy;
 
 const replicaRows = ({ facts, isMarked, isSecret }: Props): Row[] =>
   facts.replicas.map(({ store, isUp, leads, safeUntil }) => {
@@ -103,7 +115,11 @@ const replicaRows = ({ facts, isMarked, isSecret }: Props): Row[] =>
       refs: ['mark:safe'],
       isMarked: isAsked && isMarked('mark:safe'),
     };
-    const labels = hasWords && !leads ? [t('not ready: ask the leader'), t('not ready')] : [];
+    const refuses = hasWords && !leads ? [t('not ready: ask the leader'), t('not ready')] : [];
+    const labels =
+      leads && steppedIn({ facts, isSecret }).includes(store)
+        ? [t('checks for a lock, and answers'), t('checks locks')]
+        : refuses;
     const rest = { key: 'rest', from: safe.to, to: facts.now, labels };
     const status = !isUp ? t('down') : leads ? t('leader') : null;
     const look = !isUp ? 'down' : leads ? 'leader' : 'plain';
@@ -139,7 +155,7 @@ function Past(props: Props): ReactNode {
   const reach = Math.max(6, ...(agos ?? moments.map((at) => (now - (at ?? now)) / SECOND)));
   const step = 2 * Math.ceil(reach / 8);
   const steps = Math.ceil(reach / step);
-  const rows = [...keyRows(props), ...replicaRows(props)];
+  const rows = [...keyRows(props), ...(facts.showsReplicas ? replicaRows(props) : [])];
   const top = held ? HEAD : 3 * GAP;
   const free = room.height - top - AXIS - (switches.length > 0 ? TRACK : 0);
   const height = Math.max(24, Math.min(48, Math.floor(free / rows.length) - GAP));
@@ -163,6 +179,9 @@ function Past(props: Props): ReactNode {
   const hasLine = read !== null && read.moment !== null;
   const isAnswered = !isSecret && read !== null && (read.isAlone || read.refusedAt !== null);
   const asked = isAnswered && layout.lanes.find(({ key }) => key === `store:${read.asked}`);
+  const helpers = layout.lanes.filter(
+    (lane) => lane !== asked && steppedIn(props).some((store) => lane.key === `store:${store}`),
+  );
   const spot = (ago: unknown) => ({
     x: layout.x((read?.startedAt ?? now) - (Number(ago) || 0) * SECOND),
     y: HEAD / 2 - 2,
@@ -178,6 +197,9 @@ function Past(props: Props): ReactNode {
           {hasLine && <Line {...line} kind="strong" />}
           {asked && read.isAlone && <Badge x={x} y={asked.y} icon="check" hue="commit" />}
           {asked && !read.isAlone && <Badge x={x} y={asked.y} icon="close" hue="fault" />}
+          {helpers.map(({ key, y }) => (
+            <Badge key={key} x={x} y={y} icon="check" hue="replication" />
+          ))}
         </Thing>
       </Sheet>
       <div className="figure-switches">

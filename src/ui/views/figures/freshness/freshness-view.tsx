@@ -1,19 +1,36 @@
 // The figure Freshness has the cluster's own picture above its lanes, if the stage is high enough for both.
 
 import { useMemo, type ReactNode } from 'react';
-import { replicasOf } from '../../../../projections/topics/cluster/questions.ts';
+import { t } from '../../../../language/translate.ts';
+import type { FreshnessFacts } from '../../../../projections/pictures/figures/freshness/freshness-facts.ts';
+import { FRESHNESS } from '../../../../projections/pictures/figures/freshness/freshness-figure.ts';
+import { nodeName } from '../../../../projections/state/format.ts';
 import { px } from '../../../drawing/place.ts';
 import type { ViewProps } from '../../../drawing/view-props.ts';
-import { useModel } from '../../../state/cluster/live.ts';
 import { DetachedContext } from '../../../state/selection/detached.ts';
 import { ClusterPicture } from '../../cluster/cluster-picture.tsx';
 import { useLessonOptions } from '../../cluster/use-lesson-options.ts';
-import { useTriedRun } from '../use-figure.ts';
+import type { Arrow } from '../../cluster/layout/lines.ts';
+import { useAsk } from '../figure-view.tsx';
+import { useFacts, useTriedRun } from '../use-figure.ts';
 import { FreshnessLanes } from './freshness-drawing.tsx';
 
 const LOWEST = { cluster: 262, lanes: 232, replica: 30 };
 /** The cluster moves down into the figure's own top margin. */
 const MARGIN = 10;
+
+/** A finished read has no message left to draw, so its way across the cluster is drawn again. */
+const arrowsOf = ({ follower, leader }: NonNullable<FreshnessFacts['detour']>): Arrow[] => [
+  {
+    from: follower,
+    to: leader,
+    words: t('{follower} asks {leader}', {
+      follower: nodeName(follower),
+      leader: nodeName(leader),
+    }),
+    tone: 'replication',
+  },
+];
 
 export function FreshnessView(props: ViewProps): ReactNode {
   const { width, height, phone } = props;
@@ -21,7 +38,8 @@ export function FreshnessView(props: ViewProps): ReactNode {
   // The live cluster follows a handle only once it rests, and the two halves must never disagree.
   const run = useTriedRun();
   const tried = useMemo(() => run && { world: run.world, at: run.now, openRow() {} }, [run]);
-  const replicas = useModel((world, _, region) => replicasOf(world, region).length, []);
+  const facts = useFacts(FRESHNESS, useAsk('freshness')) as FreshnessFacts;
+  const replicas = facts.showsReplicas ? facts.replicas.length : 0;
   const spare = height - LOWEST.cluster - LOWEST.lanes - replicas * LOWEST.replica;
   const top = spare < 0 || phone ? 0 : Math.round(LOWEST.cluster + spare / 2);
   return (
@@ -31,6 +49,7 @@ export function FreshnessView(props: ViewProps): ReactNode {
           <div style={{ position: 'relative', top: px(MARGIN) }}>
             <ClusterPicture
               {...lesson}
+              {...(facts.detour && { arrows: arrowsOf(facts.detour) })}
               width={width}
               height={top}
               region={null}
