@@ -87,17 +87,17 @@ test('one button switches between the figure and the cluster, and keeps an open 
 }) => {
   const toggle = (name: string) => page.locator('.learn-parts').getByRole('button', { name });
   const candidate = page.locator('.replica-card[data-mark=candidate]');
-  await openLesson(page, 'elect', 5);
-  await standing(page, 5);
+  await openLesson(page, 'elect', 3);
+  await standing(page, 3);
   await asFastAsItGoes(page);
-  const fifth = await hash(page);
+  const third = await hash(page);
   await toggle('Cluster').click();
   await expect(page.locator('.figure')).toBeHidden();
   await expect(candidate).toContainText('needs 1 vote');
-  expect(await hash(page)).toBe(fifth);
+  expect(await hash(page)).toBe(third);
 
   await next(page).click();
-  await expect(page.locator('.lesson')).toContainText('How many more does it need?');
+  await expect(page.locator('.lesson')).toContainText('How many more votes does S1 need?');
   await expect(candidate).toBeVisible();
   await expect(candidate).not.toContainText('needs');
 
@@ -201,7 +201,7 @@ test('in a scene the console opens, time may pass, and no Next is lost', async (
     const options = { subtree: true, childList: true, characterData: true };
     look.observe(document.querySelector('.lesson') ?? document.body, options);
   });
-  // The fifth step asks first.
+  // The third step asks first.
   await expect(page.locator('.lesson-show')).toBeVisible({ timeout: 60_000 });
 });
 
@@ -306,8 +306,8 @@ test('a link to a scene that does not exist says which there are', async ({ page
 });
 
 test('it can be heard, and nothing is too small or too wide', async ({ page }) => {
-  await openLesson(page, 'elect', 7);
-  await standing(page, 7);
+  await openLesson(page, 'elect', 5);
+  await standing(page, 5);
   await expect(page.getByRole('region', { name: /^Lesson: / }).getByRole('status')).toContainText(
     'more than half: a majority',
   );

@@ -51,7 +51,7 @@ const LOCKED = [TRANSFER, 'wait until {locks().length == 2}'];
 
 export const MOMENTS: Readonly<Record<ViewName | 'bank' | 'traffic', Moment>> = {
   logs: inLesson('figure-8', 6),
-  election: inLesson('elect', 7),
+  election: inLesson('elect', 5),
   majority: inLesson('four-stores', 6),
   timestamps: inLesson('lose-pd-leader', 5),
   race: inLesson('txn-same-key', 5),

@@ -71,7 +71,7 @@ const RAFT: Meeting = {
     {
       kind: 'practice',
       tasks: ['write-done', 'power-cut', 'who-can-win'],
-      talk: talk(3, QUESTIONS.log),
+      talk: talk(4, QUESTIONS.log),
     },
     { kind: 'present', tasks: ['partition'], talk: talk(3, QUESTIONS.majorities) },
     {
@@ -94,7 +94,7 @@ const TIKV: Meeting = {
   title: () => t('TiKV in 90 minutes'),
   blocks: [
     WELCOME,
-    { kind: 'present', tasks: ['lose-the-leader', 'write-done'], talk: talk(4, QUESTIONS.log) },
+    { kind: 'present', tasks: ['lose-the-leader', 'write-done'], talk: talk(5, QUESTIONS.log) },
     {
       kind: 'practice',
       tasks: ['one-map', 'first-split', 'client-map'],

@@ -1,4 +1,4 @@
-// How three stores get their first leader: timers, a term, votes, and heartbeats. Pre-votes are left to a later lesson.
+// Why three stores need one leader, and how they get it: timers, votes and heartbeats. Pre-votes are left to a later lesson.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { timerHandle } from './timer-handles.ts';
@@ -7,9 +7,9 @@ export const elect = defineScene({
   format: 'loom/1',
   id: 'elect',
   title: 'How do three stores agree on a leader?',
-  minutes: 3,
+  minutes: 4,
   seed: 1,
-  cluster: { stores: 3 },
+  cluster: { stores: 3, clients: 2 },
   steer: [{ electionTimeout: { s1: '1200ms', s2: '1600ms', s3: '2s' } }],
   picture: 'election',
   show: ['plain'],
@@ -20,27 +20,56 @@ export const elect = defineScene({
       expect: ["leader('r1') == null"],
       show: ['plain', 'only-stores'],
       highlight: ['store:s1', 'store:s2', 'store:s3'],
-      title: 'Three computers need one leader.',
-      say: '[S1](store:s1), [S2](store:s2) and [S3](store:s3) are computers, called stores. Each keeps a copy of the same data. To keep the copies alike, one store must decide the order of all changes. There is no leader yet.',
+      title: 'Three copies could disagree.',
+      say: 'One computer can fail, so three keep the data: the stores [S1](store:s1), [S2](store:s2) and [S3](store:s3). A store that decides on changes is a leader. There is no leader yet.',
+      try: {
+        say: 'One person sets the account ann to 70, another to 30. Drag the slider until the copies disagree.',
+        from: 'nobody-leads',
+        handles: [
+          {
+            name: '$leaders',
+            values: [0, 1, 2],
+            start: 0,
+            label: ['No leader', 'One leader', 'Two leaders'],
+          },
+        ],
+        bind: {
+          $s1: '$leaders > 0 ? 1000 : 2000',
+          $s2: '$leaders > 1 ? 1000 : 2000',
+          $avoided: "$leaders > 1 ? 's1' : 's2'",
+        },
+        do: [
+          'mutate raft/vote-once on',
+          'set-timer s1 {{$s1}}ms s2 {{$s2}}ms',
+          'wait 1400ms',
+          // A client cannot be told which store to use, so it is kept away from the other one.
+          'cut c1 s2',
+          'cut c2 {{$avoided}}',
+          'c1: put ann 70',
+          'c2: put ann 30',
+          'wait until {$leaders == 0 || (op(1).ended && op(2).ended)} within 5s',
+          'wait 300ms',
+        ],
+        goal: {
+          when: "leaders('r1').length == 2 && op(1).ok && op(2).ok && op(1).to != op(2).to",
+          say: 'Each leader took a different change. We switched off the rule that allows only one leader.',
+        },
+      },
     },
     {
       id: 'timers',
       until: '600ms',
       expect: ["stores().every(s => peer(s.id).role == 'follower')"],
       highlight: ['mark:timers'],
-      title: 'Each store sets a timer.',
-      say: 'A store waits to hear from a leader until [its timer](mark:timers) runs out. The lengths are random, so they differ.',
+      title: 'They need exactly one leader.',
+      say: 'To settle who acts first, each store sets [a timer](mark:timers) of random length, and waits.',
     },
     {
       id: 'runs-out',
       ask: {
         question: 'S1’s timer will run out first. Does that make S1 the leader?',
         options: [
-          {
-            id: 'at-once',
-            text: 'Yes',
-            why: '[Being first](mark:first) is not enough: S1 cannot see the other timers. If two ran out together, there would be two leaders. So S1 has to ask the others for their votes.',
-          },
+          { id: 'at-once', text: 'Yes' },
           { id: 'not-yet', text: 'No' },
         ],
         answer: "leader('r1') == null ? 'not-yet' : 'at-once'",
@@ -53,44 +82,27 @@ export const elect = defineScene({
       expect: ["leader('r1') == null", "$first == 's1'"],
       highlight: ['mark:first'],
       title: 'No, it has to ask for votes.',
-      say: '[{{$first}}’s timer](mark:first) ran out, so it acts first. But it cannot see the other timers, and another store might be acting too. So it calls an election.',
-    },
-    {
-      id: 'candidate',
-      until: "peer($first).role == 'candidate'",
-      bind: { $term: 'peer($first).term' },
-      expect: ['$term == $old + 1', 'peer($first).vote == $first'],
-      highlight: ['term:{{$term}}', 'mark:ballots'],
-      title: 'Each election has a number.',
-      say: 'That number is called the term. {{$first}} opens [term {{$term}}](term:{{$term}}) as its candidate, and [votes for itself](mark:ballots). Every store has just one vote in each term.',
-    },
-    {
-      id: 'five',
-      bind: { $index: "peer('s2').lastIndex" },
-      expect: ["peer('s2').term == $old", '$index == $old'],
-      show: ['plain', 'store-terms', 'no-ballots'],
-      highlight: ['mark:terms'],
-      title: 'Why {{$term}}? Counting starts at {{$old}}.',
-      say: 'TiKV starts [the terms](mark:terms) at {{$old}}, and likewise its log, the numbered list of changes. The start only has to be above 0. That forces a store that joins later, at 0, to get a full copy first.',
+      say: '{{$first}} sees only [its own timer](mark:first). Without a vote, two timers that ended together would make two leaders.',
     },
     {
       id: 'vote',
-      until: '35ms',
-      expect: ["messages().filter(m => m.kind == 'vote').length == 2"],
-      highlight: ['mark:requests'],
-      title: '{{$first}} asks the other two.',
-      say: '[Its requests](mark:requests) are on their way. S2 and S3 still have their votes for term {{$term}}. A store gives its one vote in a term to the first request that reaches it.',
+      until: "messages().filter(m => m.kind == 'vote').length == 2",
+      bind: { $term: 'peer($first).term' },
+      expect: ['$term == $old + 1', 'peer($first).vote == $first'],
+      highlight: ['term:{{$term}}', 'mark:ballots'],
+      title: 'Each store votes once per election.',
+      say: 'An election’s number is its term. {{$first}} is the candidate in [term {{$term}}](term:{{$term}}), and [votes for itself](mark:ballots). (TiKV counts from {{$old}}.)',
     },
     {
       id: 'leads',
       ask: {
-        question: '{{$first}} has one vote, its own. How many more does it need?',
+        question: 'How many more votes does {{$first}} need?',
         options: [
           { id: 'one', text: 'One' },
           {
             id: 'two',
             text: 'Two',
-            why: 'Then one dead store could stop every election. [Two of three votes](mark:majority) are more than half: a majority. Each store votes once, so no rival can get two as well.',
+            why: 'If all had to vote, one dead store would stop every election. [Two of three votes](mark:majority) are more than half: a majority. No rival can get two as well.',
           },
         ],
         answer:
@@ -101,9 +113,9 @@ export const elect = defineScene({
       expect: ["leader('r1') == $first", "region('r1').term == $term", "leaders('r1').length == 1"],
       highlight: ['mark:majority', 'mark:ballots'],
       title: 'One more is enough.',
-      say: '[Two of three votes](mark:majority) are more than half: a majority. Each store votes once, so no rival can get two as well.',
+      say: '[Two of three votes](mark:majority) are more than half: a majority. No rival can get two as well.',
       try: {
-        say: 'Drag the ends of the timers. Can you make S3 the leader?',
+        say: 'Drag the timers’ ends to make S3 the leader.',
         from: 'timers',
         handles: [
           timerHandle('s1', 1200, 2000),
@@ -115,6 +127,10 @@ export const elect = defineScene({
           "wait until {region('r1').term > $old} within 3s",
           "wait until {leader('r1') != null} within 200ms",
         ],
+        goal: {
+          when: "leader('r1') == 's3'",
+          say: 'S3 leads. No store is special: timing decides.',
+        },
       },
     },
     {
@@ -127,7 +143,7 @@ export const elect = defineScene({
       show: ['plain', 'heartbeats', 'no-ballots'],
       highlight: ['mark:heartbeats'],
       title: 'Heartbeats keep the peace.',
-      say: '{{$first}} now sends a steady stream of short messages, called [heartbeats](mark:heartbeats). Each one restarts a timer before it can run out. So S2 and S3 remain followers, and nobody calls another election.',
+      say: '{{$first}} keeps sending short messages, called [heartbeats](mark:heartbeats), to the others, its followers. Each heartbeat restarts a timer, so nobody calls another election.',
     },
   ],
 });

@@ -24,10 +24,10 @@ const note = (id: string, from: Earned, family: Family = 'scene'): string =>
   noteOf(must(placeOf(id, family), id), from);
 
 test.each<[string, Partial<Progress>, string]>([
-  ['elect', {}, '3 min'],
-  ['elect', answered('runs-out'), '3 min'],
+  ['elect', {}, '4 min'],
+  ['elect', answered('runs-out'), '4 min'],
   ['elect', answered('runs-out', 'leads'), 'Seen'],
-  ['elect', { missed: { elect: 1 } }, '3 min'],
+  ['elect', { missed: { elect: 1 } }, '4 min'],
   ['elect', { ...seen('elect'), missed: { elect: 1 } }, 'Seen, one answer missed'],
   ['elect', { ...seen('elect'), missed: { elect: 0 } }, 'Answered correctly'],
   ['pre-vote', {}, 'After stop 4'],

@@ -8,6 +8,7 @@ import { linkKey, type World } from '../../../state/world.ts';
 import { regionStatus } from '../../../topics/status/region-status.ts';
 import type { FigureAsk } from '../kit/figure.ts';
 import type { FigureRun } from '../kit/run.ts';
+import { dataOf, type StoreData } from '../kit/store-data.ts';
 import { cutOffs, type CutOff } from './cut-offs.ts';
 import { timerSpans, type Span, type Wait } from './timer-spans.ts';
 import { isOpen, voteRounds, winnersOf, type Round } from './vote-rounds.ts';
@@ -50,6 +51,8 @@ export interface ElectionFacts {
   readonly hasMajority: boolean;
   readonly hasPreVote: boolean;
   readonly client: { readonly node: NodeId; readonly requests: readonly Request[] } | null;
+  /** With the part `only-stores`, each store's value of the key that was written last. */
+  readonly data: StoreData | null;
   readonly show: readonly string[];
   readonly highlight: readonly string[];
 }
@@ -148,6 +151,9 @@ export function electionFacts(run: FigureRun, ask: FigureAsk): ElectionFacts {
   const changes = [...rounds.map((round) => round.to), ...troubles, from];
   const heals = cuts.map((cut) => cut.to ?? from);
   const to = Math.min(now, Math.max(...changes, ...heals) + TAIL);
+  const newest = world.recovery.applied.findLast(
+    (each) => each.region.id === region && each.content.type === 'put',
+  )?.content;
   return {
     now,
     from,
@@ -169,6 +175,10 @@ export function electionFacts(run: FigureRun, ask: FigureAsk): ElectionFacts {
     hasMajority: regionStatus(world, region).kind !== 'no-majority',
     hasPreVote: world.settings['raftstore.prevote'],
     client: show.includes('client') ? clientOf(world, { from, to }) : null,
+    data:
+      show.includes('only-stores') && newest?.type === 'put'
+        ? dataOf(world, replicas, newest.key)
+        : null,
     show,
     highlight,
   };

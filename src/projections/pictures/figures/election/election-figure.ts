@@ -11,7 +11,8 @@ export const ELECTION: Figure<ElectionFacts> = {
     plain: () => t('Leaves out pre-votes that succeed, and does not name those that fail'),
     'no-terms': () => t('Leaves the term out of each round’s title'),
     'no-ballots': () => t('Leaves out the stacks of ballots'),
-    'only-stores': () => t('Only the stores, for a step that has not introduced timers'),
+    'only-stores': () =>
+      t('Only the stores and their newest value, for a step that has not introduced timers'),
     'store-terms': () => t('The term that each store is in'),
     heartbeats: () => t('The leader’s messages, which reset the timers'),
     client: () => t('A lane for the first client’s requests'),

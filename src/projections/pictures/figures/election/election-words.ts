@@ -5,6 +5,7 @@ import { requestWords } from '../../../topics/clients/request-words.ts';
 import { standingWord } from '../../../topics/raft/replica-words.ts';
 import { duration, nodeName, nodeNames, series, shown } from '../../../state/format.ts';
 import type { Hue, Verdict } from '../kit/figure.ts';
+import { dataVerdict } from '../kit/store-data.ts';
 import type { ElectionFacts, Elector } from './election-facts.ts';
 import { ballotsOf, showsDeadlines, showsMajority } from './election-secrets.ts';
 import { decidersOf, outcomeOf } from './election-outcome.ts';
@@ -13,6 +14,7 @@ import { isOpen, TOGETHER, winnersOf, type Round, type Vote } from './vote-round
 const said = (parts: Part[], ...hues: Hue[]): Verdict => ({ parts, hues });
 
 export function electionVerdict(facts: ElectionFacts): Verdict {
+  if (facts.data !== null) return dataVerdict(facts.data);
   const outcome = outcomeOf(facts);
   const stores = 'stores' in outcome ? nodeNames(outcome.stores) : '';
   const store = 'store' in outcome ? nodeName(outcome.store) : '';

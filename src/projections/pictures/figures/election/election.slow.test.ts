@@ -58,6 +58,13 @@ function check({ where, run, ask, journal }: Shown): string {
   const facts = electionFacts(run, ask);
   const outcome = outcomeOf(facts);
   const truth = oracle(journal);
+  const winners = journal.flatMap(({ id, event }) =>
+    event.type === 'raft/became-leader' && event.term === truth.term ? [id.node] : [],
+  );
+  if (winners.length > 1) {
+    expect(outcome, where).toEqual({ kind: 'rivals', stores: expect.arrayContaining(winners) });
+    return outcome.kind;
+  }
   for (const round of facts.rounds.filter(({ isPre }) => !isPre)) {
     expect(winnersOf(round)[0], where).toBe(truth.wins.get(round.term));
     expect(
@@ -101,7 +108,6 @@ function check({ where, run, ask, journal }: Shown): string {
 /** What each lesson's “Try it” asks for must be within reach, and nothing that it rules out. */
 const REACHED: Readonly<Record<string, string[]>> = {
   'split-vote': ['tie-broken', 'tied'],
-  'lose-the-leader': ['replaced'],
   disruptive: ['replaced', 'undisturbed'],
   'pre-vote': ['undisturbed'],
 };

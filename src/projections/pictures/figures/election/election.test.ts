@@ -96,9 +96,20 @@ test('the first lesson names no pre-vote, no term too early, and not the votes t
   expect(steps['heartbeats']?.verdict).toBe('S1 leads. It won with 2 of 3 votes.');
 });
 
+test.each([
+  [0, /^Nobody leads/],
+  [1, /agrees: ann = [37]0/],
+  [2, /differs: ann = 70 on S1.*ann = 30 on S2/],
+])('with %i leaders, the stores show what became of two writes', async (value, verdict) => {
+  const { tried } = await playTry(sceneOf(elect), 0, [{ name: '$leaders', value }]);
+  const shown = read({ run: tried.run, ask: { ...ASK, show: ['only-stores'] } });
+  expect([tried.refused, shown.facts.leaders.length]).toEqual([null, value]);
+  expect(shown.verdict).toMatch(verdict);
+});
+
 test('the time without a leader runs from the power cut', async () => {
-  const { elected } = await stepsOf(loseTheLeader);
-  expect(elected?.verdict).toBe('S2 leads, after 1.3 s without a leader.');
+  const { elected } = await stepsOf({ ...loseTheLeader, picture: 'election' });
+  expect(elected?.verdict).toBe('S2 leads, after 1.4 s without a leader.');
   expect(elected?.facts.rounds.map(({ isPre, term }) => [isPre, term])).toEqual([
     [true, 7],
     [false, 7],

@@ -1,5 +1,6 @@
 // The facts of the figure Logs: a row for each replica, a column for each of the newest entries, and the entry in question.
 
+import type { Bytes } from '../../../../base/bytes.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../../../tikv/raftstore/bootstrap.ts';
 import { isAlive, leaderOf, membersIn } from '../../../topics/cluster/questions.ts';
@@ -8,6 +9,7 @@ import { majoritiesOf, votersIn } from '../../../state/membership.ts';
 import { linkKey, type World } from '../../../state/world.ts';
 import type { FigureAsk } from '../kit/figure.ts';
 import type { FigureRun } from '../kit/run.ts';
+import { dataOf, type StoreData } from '../kit/store-data.ts';
 import { clientWritesOf, type ClientWrite } from './client-writes.ts';
 import { commitIn, fateOf, fatesAt, groupOf, lostWriteIn } from './entry-fate.ts';
 import type { Fate, Group } from './entry-fate.ts';
@@ -52,7 +54,11 @@ export interface LogsFacts {
   readonly writes: readonly ClientWrite[] | null;
   /** It is null unless the part `read` is shown. */
   readonly read: Read | null;
+  /** Each row's value of the read's key or, with the part `data`, of the subject's. */
+  readonly data: StoreData | null;
   readonly link: MarkedLink | null;
+  /** Disks are counted below the columns. */
+  readonly showsCounts: boolean;
   readonly showsCommit: boolean;
   readonly showsWinners: boolean;
   readonly stressesTerms: boolean;
@@ -130,6 +136,14 @@ function termsIn(columns: readonly Column[]): number[] {
   return [...new Set(ranked.map(({ term }) => term))].slice(0, VIOLETS).toSorted((a, b) => a - b);
 }
 
+const keyOf = (fate: Fate | null): Bytes | null =>
+  fate?.entry.content.type === 'put' ? fate.entry.content.key : null;
+
+function oneOf(logs: readonly ReplicaLog[], highlight: readonly string[]): ReplicaLog[] {
+  const marked = logs.filter(({ store }) => highlight.includes(`store:${store}`));
+  return [...marked, ...logs].slice(0, 1);
+}
+
 export function logsFacts(run: FigureRun, ask: FigureAsk): LogsFacts {
   const { world } = run;
   const { show, highlight } = ask;
@@ -157,12 +171,22 @@ export function logsFacts(run: FigureRun, ask: FigureAsk): LogsFacts {
   };
   const showsWinners = show.includes('winners');
   const stressesTerms = show.includes('terms');
-  const fewColumns = columnsOf(group, wanted, FEW_COLUMNS);
+  const isAlone = show.includes('one-log');
+  const logs = isAlone ? oneOf(group.logs, highlight) : group.logs;
+  const read = showsRead ? readOf(world, logs) : null;
+  const replicas = logs.map(({ replica }) => replica);
+  const data =
+    read ??
+    (show.includes('data')
+      ? dataOf(world, replicas, keyOf(subject) ?? keyOf(newestWrite(group, end, [])))
+      : null);
+  const drawn = { ...group, logs };
+  const fewColumns = columnsOf(drawn, wanted, FEW_COLUMNS);
   const columns =
-    showsWinners || stressesTerms || showsRead ? fewColumns : columnsOf(group, wanted, COLUMNS);
+    showsWinners || stressesTerms || data !== null ? fewColumns : columnsOf(drawn, wanted, COLUMNS);
   const members = membersIn(world, region);
   return {
-    rows: group.logs.map((log) => rowOf(group, log, leader)),
+    rows: logs.map((log) => rowOf(group, log, leader)),
     columns,
     fewColumns,
     leader,
@@ -173,7 +197,9 @@ export function logsFacts(run: FigureRun, ask: FigureAsk): LogsFacts {
     prospects: prospectsOf(group, subject),
     terms: termsIn(columns),
     writes,
-    read: showsRead ? readOf(world, group.logs) : null,
+    read,
+    data,
+    showsCounts: !showsRead && !isAlone,
     link: markedLink(world, highlight),
     // A read depends on what each store knows to be committed, so one band for all would mislead.
     showsCommit: !show.includes('no-commit') && !showsRead,

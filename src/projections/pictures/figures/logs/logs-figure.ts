@@ -10,6 +10,8 @@ export const LOGS: Figure<LogsFacts> = {
   title: () => t('Logs'),
   parts: {
     client: () => t('A row with the client’s writes, and what it has heard about each'),
+    data: () => t('Each store’s value of the key that the highlighted or newest write sets'),
+    'one-log': () => t('Only the log of the highlighted store, or of the first'),
     'no-commit': () =>
       t('Leaves out what is committed, for a step that has not introduced the word'),
     read: () => t('Each store’s data, and what the newest read waits for'),

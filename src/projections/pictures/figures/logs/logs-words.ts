@@ -10,12 +10,13 @@ import {
   series,
 } from '../../../state/format.ts';
 import type { Hue, Verdict } from '../kit/figure.ts';
+import { dataVerdict } from '../kit/store-data.ts';
 import type { Fate } from './entry-fate.ts';
 import type { Cell, Column } from './logs-columns.ts';
 import { rivalsIn, type LogsFacts, type Row } from './logs-facts.ts';
 import { contentLabel, entryName, heardLabel, statusLabel } from './logs-labels.ts';
 import type { Prospect } from './next-winners.ts';
-import { readText, readVerdict } from './read-words.ts';
+import { dataText, readText, readVerdict } from './read-words.ts';
 
 const said = (hue: Hue, parts: readonly Part[]): Verdict => ({ parts, hues: [hue] });
 
@@ -142,6 +143,7 @@ export function logsVerdict(facts: LogsFacts): Verdict {
   const { subject, rows, showsWinners, commit } = facts;
   if (facts.read !== null && rows.length > 0) return readVerdict(facts.read);
   if (subject?.kind === 'lost') return fateVerdict(facts, subject);
+  if (facts.data !== null && rows.length > 0) return dataVerdict(facts.data);
   const behind = rows.find(({ snapshot }) => snapshot !== null);
   if (behind !== undefined) return snapshotVerdict(behind);
   if (subject !== null && !facts.showsCommit) {
@@ -228,6 +230,7 @@ export function logsText(facts: LogsFacts, isSecret: boolean): string[] {
       ? [t('The commit index is {commit}.', { commit })]
       : []),
     ...linkText(facts),
+    ...(facts.data === null ? [] : dataText(facts.data)),
     ...(facts.read === null ? [] : readText(facts.read)),
     ...(writes ?? []).toReversed().map((write) =>
       t('{client} sent {write}: {heard}.', {

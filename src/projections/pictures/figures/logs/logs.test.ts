@@ -55,13 +55,27 @@ test('two copies of the leader’s own entry move the commit point, and leave S5
   expect(verdictOf(facts)).toBe('Every store that could win has ann = 1, so it is safe.');
 });
 
+test('one store’s data loses a value and gets it back, while its entry stays committed', async () => {
+  const at = await stepsOf(powerCut);
+  const steps = ['acknowledged', 'forgotten', 'rebuilt'].map(at);
+  expect(steps.map(verdictOf)).toEqual([
+    'S3’s data: ann = 43.',
+    'S3’s data: no ann.',
+    'S3’s data: ann = 43.',
+  ]);
+  for (const facts of steps)
+    expect([facts.rows.length, facts.commit, kindsIn(facts, 0)]).toEqual([1, 7, ['disk', 'disk']]);
+  expect(verdictOf(at('elected'))).toBe('The stores’ data agrees: ann = 43.');
+});
+
 test('a power cut takes what was only in memory, and leaves the commit point', async () => {
   const at = await stepsOf(powerCut);
   expect(kindsIn(at('in-memory'), 0)).toEqual(['disk', 'disk', 'memory']);
   expect(kindsIn(at('in-memory'), 1)).toEqual(['disk', 'disk', 'coming']);
   expect(kindsIn(at('dark'), 0)).toEqual(['disk', 'disk', 'gone']);
   expect(at('dark').writes?.map(({ heard }) => heard)).toEqual(['waiting', 'confirmed']);
-  const { lab } = await playScene(sceneOf(powerCut), { steps: 4 });
+  const { lab } = await playScene(sceneOf(powerCut), { steps: 5 });
+  for (const line of ['restart s1', 'restart s2', 'restart s3', 'wait 200ms']) await lab.run(line);
   expect(LOGS.facts(lab.figureRun(), { region: 1, show: [], highlight: [] }).commit).toBe(7);
 });
 
@@ -70,7 +84,7 @@ test.each([
   [40, 'Every store that could lead next has bob = 7, so it will survive.'],
   [80, '3 of 3 disks have bob = 7, and it is committed.'],
 ])('after a power cut %i ms later, the verdict tells the write’s fate', async (value, verdict) => {
-  const { tried } = await playTry(sceneOf(powerCut), 2, [{ name: '$after', value }]);
+  const { tried } = await playTry(sceneOf(powerCut), 4, [{ name: '$after', value }]);
   const facts = LOGS.facts(tried.run, { region: 1, show: ['client'], highlight: ['entry:8'] });
   expect(verdictOf(facts)).toBe(verdict);
 });

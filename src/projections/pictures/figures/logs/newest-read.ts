@@ -1,24 +1,20 @@
 // The newest read or write of a raw key, what each store has applied of that key, and what the read waits for.
 
 import type { Bytes } from '../../../../base/bytes.ts';
-import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
+import type { RegionId } from '../../../../tikv/ids.ts';
 import { boundOf } from '../../../../tikv/raftstore/key-space.ts';
 import { mapRegions, regionAt } from '../../../topics/cluster/region-map.ts';
-import { heldKey } from '../../cluster/replica-keys.ts';
+import { storeValueOf, type StoreValue } from '../kit/store-data.ts';
 import type { Operation, Try } from '../../../state/clients.ts';
 import { entryAt } from '../../../state/log-window.ts';
 import type { World } from '../../../state/world.ts';
 import type { ReplicaLog } from './replica-logs.ts';
 
-export interface ReadStore {
-  readonly store: NodeId;
+export interface ReadStore extends StoreValue {
   readonly isLeader: boolean;
   readonly term: number;
   readonly commit: number;
-  readonly applied: number;
   readonly hasCommittedInTerm: boolean;
-  /** The value in its data. It is false if the world no longer knows it. */
-  readonly value: Bytes | null | false;
 }
 
 export interface Read {
@@ -55,16 +51,13 @@ export function readOf(world: World, logs: readonly ReplicaLog[]): Read {
   const { operation, key } = newestOf(world);
   const attempt = operation?.request.type === 'get' ? (operation.tries?.at(-1) ?? null) : null;
   const stores = logs.map(({ replica }): ReadStore => {
-    const { store, role, term, commit, applied, log } = replica;
-    const held = heldKey(world, replica, { space: 'raw', key: key ?? '' }, world.at);
+    const { role, term, commit, log } = replica;
     return {
-      store,
+      ...storeValueOf(world, replica, key),
       isLeader: role === 'leader',
       term,
       commit,
-      applied,
       hasCommittedInTerm: (entryAt(log, commit)?.term ?? term) === term,
-      value: held.state !== 'not-kept' && held.value,
     };
   });
   const isIndexOnItsWay = world.flights.some(

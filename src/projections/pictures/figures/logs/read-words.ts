@@ -4,18 +4,14 @@ import { rich, t } from '../../../../language/translate.ts';
 import { answerWords } from '../../../topics/clients/outcome-words.ts';
 import { regionErrorWords } from '../../../topics/clients/region-error-words.ts';
 import type { Operation, Try } from '../../../state/clients.ts';
-import { capital, nodeName, nodeNames, series, shown } from '../../../state/format.ts';
+import { capital, nodeName, shown } from '../../../state/format.ts';
 import type { Verdict } from '../kit/figure.ts';
+import { dataVerdict, dataWords, distinctData, type StoreData } from '../kit/store-data.ts';
 import type { Read, ReadStore } from './newest-read.ts';
 
 interface ReadStep {
   readonly text: string;
   readonly state: 'done' | 'waiting' | 'failed';
-}
-
-function dataWords({ key }: Read, { value, applied }: ReadStore): string {
-  if (key === null || value === false) return t('as of entry {applied}', { applied });
-  return value === null ? t('no {key}', { key: shown(key) }) : `${shown(key)} = ${shown(value)}`;
 }
 
 export function readHead({ operation, attempt, key: bytes }: Read): string {
@@ -126,38 +122,26 @@ export function readAnswer({ operation, attempt }: Read): string | null {
 
 export function readVerdict(read: Read): Verdict {
   if (read.key === null) return { parts: rich('No key has been read or written yet.'), hues: [] };
-  const kinds = [...new Set(read.stores.map((each) => dataWords(read, each)))];
-  if (kinds.length <= 1 && readAnswer(read) !== null && read.attempt !== null)
+  if (distinctData(read).length <= 1 && readAnswer(read) !== null && read.attempt !== null)
     return {
       parts: rich('{store} answered the read <strong>from its own data</strong>.', {
         store: nodeName(read.attempt.store),
       }),
       hues: ['commit'],
     };
-  if (kinds.length <= 1)
-    return {
-      parts: rich('The stores’ data <strong>agrees</strong>: {data}.', { data: kinds[0] ?? '' }),
-      hues: ['commit'],
-    };
-  const groups = kinds.map((data) => {
-    const stores = read.stores.filter((each) => dataWords(read, each) === data);
-    return t('{data} on {stores}', { data, stores: nodeNames(stores.map(({ store }) => store)) });
-  });
-  return {
-    parts: rich('The stores’ data <strong>differs</strong>: {groups}.', { groups: series(groups) }),
-    hues: ['lock'],
-  };
+  return dataVerdict(read);
 }
 
-export const readText = (read: Read): string[] => [
-  ...read.stores.map((each) =>
+export const dataText = (data: StoreData): string[] =>
+  data.stores.map((each) =>
     t('{store} has applied up to entry {applied}. Its data: {data}.', {
       store: nodeName(each.store),
       applied: each.applied,
-      data: dataWords(read, each),
+      data: dataWords(data, each),
     }),
-  ),
-  ...[readHead(read), ...readSteps(read).map(({ text }) => text)]
+  );
+
+export const readText = (read: Read): string[] =>
+  [readHead(read), ...readSteps(read).map(({ text }) => text)]
     .filter(Boolean)
-    .map((clause) => t('{clause}.', { clause })),
-];
+    .map((clause) => t('{clause}.', { clause }));

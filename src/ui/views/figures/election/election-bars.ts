@@ -7,7 +7,6 @@ import type {
   Elector,
   Request,
 } from '../../../../projections/pictures/figures/election/election-facts.ts';
-import { showsDeadlines } from '../../../../projections/pictures/figures/election/election-secrets.ts';
 import type { Span, Wait } from '../../../../projections/pictures/figures/election/timer-spans.ts';
 import { duration } from '../../../../projections/state/format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
@@ -30,7 +29,7 @@ export function isOvertaken(wait: Wait, { rounds }: ElectionFacts): boolean {
 }
 
 function waitLooks(wait: Wait, { store }: Elector, props: ElectionProps): Looks {
-  const { facts, isMarked, isSecret } = props;
+  const { facts, isMarked } = props;
   const time = duration(wait.length);
   const own = `timer:${store}`;
   const plain = { hue: 'cloth', look: 'solid' } as const;
@@ -46,9 +45,8 @@ function waitLooks(wait: Wait, { store }: Elector, props: ElectionProps): Looks 
   if (isOvertaken(wait, facts))
     return { ...plain, labels: [t('still waiting'), t('waits')], refs: [own] };
   if (wait.end !== 'running') return { ...plain, labels: [t('waits')] };
-  const labels = showsDeadlines(facts, isSecret)
-    ? [t('waits {time}', { time }), t('waits')]
-    : [t('waits')];
+  // The bar is only the time that has passed, so the timer's length stands at its end instead.
+  const labels = [t('waits')];
   const isPointed = isMarked(own) || isMarked('mark:timers');
   return { ...plain, labels, refs: [own, 'mark:timers'], isMarked: isPointed };
 }

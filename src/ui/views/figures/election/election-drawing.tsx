@@ -12,7 +12,7 @@ import type { ElectionProps } from './election-bars.ts';
 import { layOutElection, type ElectionLayout } from './election-layout.ts';
 import { Overlay } from './overlay.tsx';
 import { Rounds } from './round-panel.tsx';
-import { StoreRow } from './store-row.tsx';
+import { LinkedStores } from './linked-stores.tsx';
 import { ELECTION } from '../../../../projections/pictures/figures/election/election-figure.ts';
 import { figureView } from '../figure-view.tsx';
 
@@ -106,7 +106,7 @@ function TimersAndBallots(props: ElectionProps): ReactNode {
 
 function ElectionDrawing(props: ElectionProps) {
   return props.facts.show.includes('only-stores') ? (
-    <StoreRow {...props} />
+    <LinkedStores {...props} />
   ) : (
     <TimersAndBallots {...props} />
   );

@@ -34,6 +34,8 @@ interface Deadline {
   readonly store: NodeId;
   readonly from: Micros;
   readonly at: Micros;
+  /** The timer's length, if it is to be written there. */
+  readonly length?: Micros;
 }
 
 export interface ElectionLayout {
@@ -97,7 +99,9 @@ function deadlinesOf(props: ElectionProps, grips: readonly Grip[]): Deadline[] {
       (isBehind ? waits.find((each) => isOvertaken(each, facts)) : undefined) ??
       waits.find(({ end }) => end === 'running');
     const isShown = isBehind || showsDeadlines(facts, isSecret);
-    return wait !== undefined && isShown ? [{ store, from: wait.to, at: wait.deadline }] : [];
+    return wait !== undefined && isShown
+      ? [{ store, from: wait.to, at: wait.deadline, length: wait.length }]
+      : [];
   });
 }
 

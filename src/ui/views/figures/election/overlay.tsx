@@ -95,9 +95,9 @@ export function Overlay(props: ElectionProps & { layout: ElectionLayout }): Reac
       .filter((span) => span.kind === 'wait' && span.end === 'ran-out' && !isHeld(span))
       .map(({ to }) => ({ x: x(to), y: laneOf(layout, store)?.y ?? 0 })),
   );
-  const rests = layout.deadlines.map(({ store, from, at }) => {
+  const rests = layout.deadlines.map(({ store, from, at, length }) => {
     const y = laneOf(layout, store)?.y ?? 0;
-    return { store, from: { x: x(from), y }, to: { x: x(at), y } };
+    return { store, length, from: { x: x(from), y }, to: { x: x(at), y } };
   });
   const requests = requestsOf(props, layout);
   const beats = beatsOf(props, layout);
@@ -117,6 +117,13 @@ export function Overlay(props: ElectionProps & { layout: ElectionLayout }): Reac
   ];
   const wishes = [
     ...leadWish(props, layout, boxes),
+    ...rests.flatMap(({ store, to, length }): Wish[] => {
+      if (length === undefined) return [];
+      const time = duration(length);
+      const spots = beside(around(to, radius), 'above', 'right', 'above-left', 'below');
+      const refs = [`timer:${store}`, 'mark:timers'];
+      return [{ texts: [t('ends after {time}', { time }), time], hue: 'ink', refs, spots }];
+    }),
     ...layout.cuts.map((box): Wish => ({
       texts: [t('cut off')],
       sizes: [leastType(narrow)],

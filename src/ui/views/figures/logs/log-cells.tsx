@@ -120,7 +120,8 @@ function faceOf({ facts }: LogsSheet, { store }: Row, cell: Cell): Face | null {
   const tone = cell.entry.isSetup ? 'cloth' : termHue(facts, term);
   const face = { state: 'disk', tone, main: [main], refs } as const;
   const own = facts.read?.stores.find((each) => each.store === store);
-  if (own === undefined) return { ...face, note: [note] };
+  // Without the count of disks below it, the entry itself says where it is.
+  if (own === undefined) return { ...face, note: [facts.showsCounts ? note : STATE_WORDS.disk()] };
   const word =
     STATE_WORDS[index <= own.applied ? 'applied' : index <= own.commit ? 'committed' : 'disk']();
   return { ...face, note: [`${note} · ${word}`, word] };

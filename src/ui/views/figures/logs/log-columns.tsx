@@ -188,7 +188,7 @@ export function ColumnFrames({ sheet }: { readonly sheet: LogsSheet }) {
         {fate?.hasMajority === true && isInQuestion && (
           <Majority sheet={sheet} at={at} fate={fate} />
         )}
-        {facts.read === null && fate !== null && <Foot sheet={sheet} at={at} fate={fate} />}
+        {facts.showsCounts && fate !== null && <Foot sheet={sheet} at={at} fate={fate} />}
       </g>
     );
   });

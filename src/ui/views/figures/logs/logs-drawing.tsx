@@ -67,7 +67,7 @@ function sideOf(
 ): Side | null {
   if (handles.some(({ place }) => place === 'power')) return 'power';
   if (copy !== null && copy.home === null) return 'copy';
-  if (facts.read !== null) return 'data';
+  if (facts.data !== null) return facts.read === null ? 'data' : 'read';
   if (facts.link !== null) return 'link';
   return facts.showsWinners && facts.prospects.length > 0 && !isSecret ? 'winners' : null;
 }
@@ -93,7 +93,7 @@ function planFor(props: DrawingProps<LogsFacts>, columns: readonly Column[]) {
     side,
     hasClient: writes !== null,
     hasRead: facts.read !== null,
-    hasFoot: facts.read === null && columns.some(isCounted),
+    hasFoot: facts.showsCounts && columns.some(isCounted),
   };
   return { columns, copy, needs };
 }
@@ -109,9 +109,10 @@ function bestPlan(props: DrawingProps<LogsFacts>) {
   return canDrop && !areReadable(few.needs) ? planFor(props, fewColumns.slice(1)) : few;
 }
 
-function aboutWords({ read, terms }: LogsFacts): string {
+function aboutWords({ read, terms, rows }: LogsFacts): string {
   if (read !== null)
     return t('a green line shows how far each store knows its log to be committed');
+  if (rows.length === 1) return t('inside one store');
   return terms.length > 1
     ? t('the stronger the color, the newer the term')
     : t('one row for each store, with the newest entry at the right');
@@ -119,9 +120,10 @@ function aboutWords({ read, terms }: LogsFacts): string {
 
 function LogsDrawing(props: DrawingProps<LogsFacts>) {
   const { facts, isMarked, isSecret, handles } = props;
-  const { rows, link, read } = facts;
+  const { rows, link, read, data } = facts;
   const { columns, copy, needs } = bestPlan(props);
   const { marked, side } = needs;
+  const hasData = side === 'data' || side === 'read';
   const layout = logsLayout(needs);
   const sheet = { facts, columns, marked, layout, isMarked, isSecret };
   const controls = (
@@ -139,11 +141,11 @@ function LogsDrawing(props: DrawingProps<LogsFacts>) {
         <Title
           x={layout.cards.x}
           y={layout.title}
-          width={layout.side.x + (side === 'data' ? layout.side.width : 0) - layout.cards.x}
+          width={layout.side.x + (hasData ? layout.side.width : 0) - layout.cards.x}
           narrow={false}
           about={aboutWords(facts)}
         >
-          {read === null ? t('Logs') : t('Logs and data')}
+          {data === null ? t('Logs') : t('Logs and data')}
         </Title>
       )}
       {read !== null && <ReadIndex sheet={sheet} read={read} />}
@@ -156,7 +158,7 @@ function LogsDrawing(props: DrawingProps<LogsFacts>) {
       <ClientRow sheet={sheet} />
       {read !== null && <CommitPoints sheet={sheet} read={read} />}
       {read !== null && <ReadProgress sheet={sheet} read={read} />}
-      {read !== null && side === 'data' && <DataColumn sheet={sheet} read={read} />}
+      {data !== null && hasData && <DataColumn sheet={sheet} data={data} />}
       {copy !== null && <DropPlaces sheet={sheet} copy={copy} />}
       {side === 'winners' && <NextWinners sheet={sheet} />}
       {side === 'link' && link !== null && <LinkBetween sheet={sheet} link={link} />}

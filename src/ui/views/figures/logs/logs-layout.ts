@@ -5,7 +5,7 @@ import type { Box } from '../../../drawing/geometry.ts';
 import type { Size } from '../../../components/use-size.ts';
 
 /** What stands to the right of the logs. */
-export type Side = 'winners' | 'link' | 'power' | 'copy' | 'data';
+export type Side = 'winners' | 'link' | 'power' | 'copy' | 'data' | 'read';
 
 export interface LogsNeeds {
   readonly room: Size;
@@ -54,7 +54,8 @@ const SIDE_WIDTHS: Readonly<Record<Side, readonly [phone: number, narrow: number
     winners: [78, 120, 226],
     link: [84, 110, 170],
     power: [80, 100, 130],
-    data: [66, 100, 330],
+    data: [66, 100, 200],
+    read: [66, 100, 330],
     copy: [78, 90, 170],
   };
 

@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react';
 import { fitted, textWidth } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
+import type { StoreData } from '../../../../projections/pictures/figures/kit/store-data.ts';
 import type { Read } from '../../../../projections/pictures/figures/logs/newest-read.ts';
 import {
   readAnswer,
@@ -36,26 +37,32 @@ export const CommitPoints = ({ sheet: { layout, columns }, read }: Props): React
   });
 
 /** Where there is room, the reading client stands beside the data that it asks for. */
-export function DataColumn({ sheet, read }: Props): ReactNode {
+export function DataColumn({ sheet, data }: { sheet: LogsSheet; data: StoreData }): ReactNode {
+  const { read } = sheet.facts;
   const { layout, isMarked } = sheet;
   const { side, narrow, heading } = layout;
-  const x = side.x + (narrow ? 0 : 14);
+  const hasArrows = read === null && !narrow;
+  const x = side.x + (narrow ? 0 : hasArrows ? 76 : 14);
   const width = narrow ? side.width : 120;
   return (
     <>
       <Label x={x + width / 2} y={heading} size={narrow ? 13 : 18} weight={600} anchor="middle">
         {t('Its data')}
       </Label>
-      {read.stores.map(({ store, value, applied }, at) => {
+      {data.stores.map(({ store, value, applied }, at) => {
         const row = layout.rows[at];
         if (row === undefined) return null;
         const box = grown({ x, width, ...row }, 0, Math.min(0, (84 - row.height) / 2));
-        const isAsked = store === read.attempt?.store;
+        const isAsked = read !== null && store === read.attempt?.store;
+        const y = box.y + box.height / 2;
         return (
           <g key={store}>
+            {hasArrows && value !== null && (
+              <Arrow from={{ x: side.x - 10, y }} to={{ x: x - 12, y }} hue="commit" weight={3} />
+            )}
             <Thing refs={['mark:data']}>
               <Placed box={box} size={narrow ? 13 : 20} isMarked={isMarked('mark:data')}>
-                {read.key === null || value === false ? (
+                {data.key === null || value === false ? (
                   <p
                     className="logs-remark"
                     data-tone="cloth"
@@ -65,7 +72,7 @@ export function DataColumn({ sheet, read }: Props): ReactNode {
                   </p>
                 ) : (
                   <KeyTile
-                    name={shown(read.key)}
+                    name={shown(data.key)}
                     value={value === null ? '–' : shown(value)}
                     state={value === null ? 'absent' : 'applied'}
                     isRow={box.height < 48}

@@ -1,0 +1,71 @@
+// What each store has applied of one raw key, and whether the stores agree.
+
+import type { Bytes } from '../../../../base/bytes.ts';
+import { rich, t } from '../../../../language/translate.ts';
+import type { NodeId } from '../../../../tikv/ids.ts';
+import { nodeName, nodeNames, series, shown } from '../../../state/format.ts';
+import type { Replica } from '../../../state/raft.ts';
+import type { World } from '../../../state/world.ts';
+import { heldKey } from '../../cluster/replica-keys.ts';
+import type { Verdict } from './figure.ts';
+
+export interface StoreValue {
+  readonly store: NodeId;
+  readonly applied: number;
+  /** The value in its data. It is false if the world no longer knows it. */
+  readonly value: Bytes | null | false;
+}
+
+export interface StoreData {
+  readonly key: Bytes | null;
+  readonly stores: readonly StoreValue[];
+}
+
+export function storeValueOf(world: World, replica: Replica, key: Bytes | null): StoreValue {
+  const { state, value } = heldKey(world, replica, { space: 'raw', key: key ?? '' }, world.at);
+  return { store: replica.store, applied: replica.applied, value: state !== 'not-kept' && value };
+}
+
+export const dataOf = (
+  world: World,
+  replicas: readonly Replica[],
+  key: Bytes | null,
+): StoreData => ({
+  key,
+  stores: replicas.map((replica) => storeValueOf(world, replica, key)),
+});
+
+export function dataWords({ key }: StoreData, { value, applied }: StoreValue): string {
+  if (key === null || value === false) return t('as of entry {applied}', { applied });
+  return value === null ? t('no {key}', { key: shown(key) }) : `${shown(key)} = ${shown(value)}`;
+}
+
+export const distinctData = (data: StoreData): string[] => [
+  ...new Set(data.stores.map((each) => dataWords(data, each))),
+];
+
+export function dataVerdict(all: StoreData): Verdict {
+  const kinds = distinctData(all);
+  const [only, other] = all.stores;
+  if (only !== undefined && other === undefined)
+    return {
+      parts: rich('{store}’s data: <strong>{data}</strong>.', {
+        store: nodeName(only.store),
+        data: dataWords(all, only),
+      }),
+      hues: [only.value === null ? 'lock' : 'commit'],
+    };
+  if (kinds.length <= 1)
+    return {
+      parts: rich('The stores’ data <strong>agrees</strong>: {data}.', { data: kinds[0] ?? '' }),
+      hues: ['commit'],
+    };
+  const groups = kinds.map((data) => {
+    const stores = all.stores.filter((each) => dataWords(all, each) === data);
+    return t('{data} on {stores}', { data, stores: nodeNames(stores.map(({ store }) => store)) });
+  });
+  return {
+    parts: rich('The stores’ data <strong>differs</strong>: {groups}.', { groups: series(groups) }),
+    hues: ['lock'],
+  };
+}

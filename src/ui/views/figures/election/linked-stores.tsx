@@ -1,0 +1,67 @@
+// The stores of the figure Election, each linked to all others, before a lesson has said anything about timers.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../../language/translate.ts';
+import { dataWords } from '../../../../projections/pictures/figures/kit/store-data.ts';
+import { centreOf, type Box } from '../../../drawing/geometry.ts';
+import { StoreCard } from '../../../drawing/store-card.tsx';
+import { Line, Placed, Sheet, Thing } from '../kit/sheet.tsx';
+import type { ElectionProps } from './election-bars.ts';
+import { namedOf } from './election-layout.ts';
+
+const EDGE = 6;
+
+/** The stores go clockwise through two rows, so three form the triangle of the cluster's picture. */
+function boxOf({ facts: { stores }, room }: ElectionProps, i: number): Box {
+  const above = Math.floor(stores.length / 2);
+  const below = stores.length - above;
+  const width = Math.min(280, (0.8 * room.width) / below);
+  const height = Math.min(170, 0.37 * room.height);
+  const middle = i < above ? (i + 0.5) / above : 1 - (i - above + 0.5) / below;
+  const y = i < above ? EDGE : room.height - height - 3 * EDGE;
+  return { x: middle * room.width - width / 2, y, width, height };
+}
+
+export function LinkedStores(props: ElectionProps): ReactNode {
+  const { facts, room, narrow, isMarked } = props;
+  const { data, stores } = facts;
+  const centers = stores.map((_, i) => centreOf(boxOf(props, i)));
+  return (
+    <Sheet {...room}>
+      {centers.flatMap((from, i) =>
+        centers
+          .slice(0, i)
+          .map((to, k) => <Line key={`${i}/${k}`} from={from} to={to} kind="strong" />),
+      )}
+      {stores.map((elector, i) => {
+        const { name, status, look, refs } = namedOf(elector, props);
+        const box = boxOf(props, i);
+        const own = data?.stores[i];
+        const size = Math.max(12, Math.min(20, box.width / 11, box.height / 6));
+        return (
+          <Thing key={name} refs={refs}>
+            <Placed box={box} size={size} isMarked={refs.some(isMarked)}>
+              <StoreCard
+                look={
+                  look === 'leader' || look === 'candidate' || look === 'down' ? look : 'follower'
+                }
+                name={name}
+                words={status}
+              >
+                <p className="election-copy">
+                  {data && own ? (
+                    <b>{dataWords(data, own)}</b>
+                  ) : narrow ? (
+                    t('a copy')
+                  ) : (
+                    t('a copy of the data')
+                  )}
+                </p>
+              </StoreCard>
+            </Placed>
+          </Thing>
+        );
+      })}
+    </Sheet>
+  );
+}
