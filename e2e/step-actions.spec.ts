@@ -1,6 +1,5 @@
 // A step that waits for the student's action: by mouse, keyboard and touch, in a lesson, a talk and an embed.
 
-import { stepEnded } from './support/lesson.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { settled } from './support/settled.ts';
 import { expect, test, type Page } from './support/test.ts';
@@ -46,7 +45,7 @@ script:
     until: 5ms
     say: The link is cut.
   - id: heal
-    action: { label: Heal it }
+    action: Heal it
     do: [heal]
     say: It is healed.
 `;
@@ -66,6 +65,13 @@ async function standsAt(page: Page, step: number): Promise<void> {
 async function middleOfRing(page: Page): Promise<[number, number]> {
   const { x, y, width, height } = (await page.locator('.step-target > i').boundingBox())!;
   return [x + width / 2, y + height / 2];
+}
+
+async function type(page: Page, line: string): Promise<void> {
+  await page.keyboard.press('Control+k');
+  await page.getByRole('dialog').getByRole('combobox').fill(line);
+  await settled(page);
+  await page.keyboard.press('Enter');
 }
 
 const hashOf = (page: Page): Promise<string> => page.evaluate(() => window.lab.hash());
@@ -104,6 +110,8 @@ test('a step waits for its action, and is the same whoever does it', async ({ pa
   await action.click();
   await standsAt(page, 6);
   const hash = await hashOf(page);
+  await page.getByRole('button', { name: 'Events' }).click();
+  await expect(page.locator('.learn-events')).toContainText('You killed S1');
 
   await open(page, 'step=1');
   for (const step of [2, 3, 4, 5, 6]) {
@@ -111,7 +119,23 @@ test('a step waits for its action, and is the same whoever does it', async ({ pa
     await standsAt(page, step);
   }
   expect(await hashOf(page)).toBe(hash);
-  await stepEnded(page);
+
+  // The deed counts from a menu and from the console. Any other command is exploring, which keeps the prediction.
+  await open(page, 'step=1&tools');
+  await page.locator('.stage [data-node=s1]').first().click({ button: 'right' });
+  await page.getByRole('menuitem', { name: /^Kill/ }).first().click();
+  await standsAt(page, 2);
+  await lesson.getByRole('button', { name: 'It will not' }).click();
+  await type(page, 'kill s2');
+  await lesson.getByRole('button', { name: 'Back to the question' }).click();
+  for (const [i, line] of ['restart S1', 'freeze s3', 'cut s1 s2', 'heal'].entries()) {
+    await expect(action).toBeVisible();
+    await type(page, line);
+    await standsAt(page, i + 3);
+  }
+  expect(await hashOf(page)).toBe(hash);
+  await lesson.locator('.lesson-back').click();
+  await expect(action).toHaveText('Heal it');
 });
 
 test('a talk and an embed show the action, and a remote needs no more presses', async ({

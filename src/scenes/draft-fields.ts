@@ -54,7 +54,7 @@ function standIn(path: FieldPath, id: string): unknown {
 
 /** These fields do not change what the cluster does in the script. */
 const ONLY_SHOWN =
-  /^(?:format|id|title|minutes|picture|show|challenge|say|highlight|expect|ask|try)$/;
+  /^(?:format|id|title|minutes|picture|show|challenge|say|highlight|expect|ask|action|try)$/;
 
 /** Beginners guess these names, and no spelling leads from them to the right ones. */
 const MEANT = new Map(
@@ -83,7 +83,7 @@ function dependsOn({ path, text }: Written, lost: Written): boolean {
   const to = path.join('.');
   const isInStep = isWithin(path, lost.path.slice(0, 2));
   const gives = (name: string): boolean => lost.text.split(/\W+/).includes(name);
-  const mayBind = !/\.(?:do|until|expect|say|title|highlight|ask)\b/.test(from);
+  const mayBind = !/\.(?:do|until|expect|say|title|highlight|ask|action)\b/.test(from);
   return (
     isWithin(path, lost.path) ||
     // A list whose items are all of the wrong kind is one mistake.
@@ -94,6 +94,7 @@ function dependsOn({ path, text }: Written, lost: Written): boolean {
     (/^script\.\d+(?:\.id)?$/.test(from) && to.endsWith('.from')) ||
     (isInStep && /\.options\.\d+(?:\.id)?$/.test(from) && to.endsWith('.answer')) ||
     (isInStep && from.endsWith('.ask') && to.endsWith('.try')) ||
+    (isInStep && from.endsWith('.do') && to.endsWith('.action')) ||
     (mayBind && (text.match(/(?<=\$)\w+/g) ?? []).some(gives)) ||
     [...lost.text.matchAll(/(\w+) (s\d+)/g)].some(
       ([, verb = '', store = '']) => closestWord(verb, ['join']) !== null && text.includes(store),

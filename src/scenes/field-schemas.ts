@@ -61,7 +61,7 @@ export const bound = v.pipe(
   ),
 );
 
-const LANGUAGE = /^[a-z]{2}(?:-[A-Za-z]{2,4})?$/;
+export const LANGUAGE = /^[a-z]{2}(?:-[A-Za-z]{2,4})?$/;
 const LANGUAGES_MAX = 20;
 
 const hasLanguage = (given: unknown): boolean =>

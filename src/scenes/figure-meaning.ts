@@ -33,6 +33,12 @@ export function figureProblem(scene: Scene): Problem {
         }),
       );
     return (
+      // An action is shown in the picture of the step before it.
+      markWrong(pictureOf(scene, scene.script[i - 1]), step.action?.on ?? null, [
+        ...path,
+        'action',
+        'on',
+      ]) ??
       partsWrong(scene, step, path) ??
       marksWrong(pictureOf(scene, step), step, path) ??
       inWorlds() ??
@@ -80,16 +86,17 @@ function partsWrong(scene: Scene, step: Step, path: FieldPath): Problem {
 const marksOf = (picture: Picture | null): string[] =>
   Object.keys((figureIn(picture) ?? named(picture)).marks ?? {});
 
+function markWrong(picture: Picture | null, ref: string | null, path: FieldPath): Problem {
+  const word = /^mark:([a-z-]+)$/.exec(ref ?? '')?.[1];
+  if (word === undefined) return null;
+  const message = t('This picture has no mark `{word}`.', { word: word.slice(0, 40) });
+  return notAmong(word, marksOf(picture), path, message);
+}
+
 function marksWrong(picture: Picture | null, step: Step, path: FieldPath): Problem {
-  const wrong = (ref: string | null, place: FieldPath): Problem => {
-    const word = /^mark:([a-z-]+)$/.exec(ref ?? '')?.[1];
-    if (word === undefined) return null;
-    const message = t('This picture has no mark `{word}`.', { word: word.slice(0, 40) });
-    return notAmong(word, marksOf(picture), [...path, ...place], message);
-  };
   return (
-    firstOf(step.highlight, (ref, i) => wrong(ref, ['highlight', i])) ??
-    firstOf(stretchesOf(mainText(step.say)), ({ ref }) => wrong(ref, ['say']))
+    firstOf(step.highlight, (ref, i) => markWrong(picture, ref, [...path, 'highlight', i])) ??
+    firstOf(stretchesOf(mainText(step.say)), ({ ref }) => markWrong(picture, ref, [...path, 'say']))
   );
 }
 

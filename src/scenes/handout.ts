@@ -10,6 +10,8 @@ import {
   storeToOpen,
   type InsideSection,
 } from '../projections/pictures/inside/inside.ts';
+import { paragraph } from '../language/translate.ts';
+import { withStop } from '../projections/state/format.ts';
 import type { World } from '../projections/state/world.ts';
 import type { Trace } from '../projections/topics/trace/trace.ts';
 import { newestSubject } from '../projections/topics/trace/newest-subject.ts';
@@ -65,7 +67,10 @@ export async function handoutOf(scene: Scene): Promise<Read<{ readonly handout: 
     if (!step.ok) return refuse(failureWords(step));
     const ask = scene.script[i]?.ask ?? null;
     if (ask === null) {
-      narration.push(stepWords(scene, step).say);
+      // Paper has no button, and the step's words may not repeat what was done.
+      const label = scene.script[i]?.action?.label;
+      const deed = label && withStop(sayerOf(scene, (steps[i - 1] as StepDone).bound)(label));
+      narration.push(paragraph([deed ?? null, stepWords(scene, step).say]));
       continue;
     }
     const { lab } = await playScene(scene, { steps: i });

@@ -17,9 +17,10 @@ export function sceneCompletions(text: string, cursor: number, world: World): Co
   const of = field === undefined || parent === 'bind' ? parent : field;
   if (LINES.includes(of)) return inside(lastItem(value), cursor, world, '');
   if (CONDITIONS.includes(of)) return inside(value.replace(/^[["']+/, ''), cursor, world, '{');
-  if (of === 'highlight')
+  const target = [field, parent].includes('action') ? /\bon: +(.*)/.exec(line)?.[1] : undefined;
+  if (of === 'highlight' || target !== undefined)
     return starting(
-      lastItem(value),
+      lastItem(target ?? value),
       cursor,
       HIGHLIGHTS.map((ref) => ({ text: ref, means: '' })),
     );

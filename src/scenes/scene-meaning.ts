@@ -98,6 +98,13 @@ function scriptWrong(scene: Scene): Problem {
       ['script', 0, 'ask'],
       t('The first step cannot ask: nothing is on the screen yet. Add a step before it.'),
     );
+  if (scene.script[0]?.action !== undefined)
+    return at(
+      ['script', 0, 'action'],
+      t(
+        'The first step cannot wait for an action: nothing is on the screen yet. Add a step before it.',
+      ),
+    );
   const check = new Check(nodesIn(scene));
   return stepsWrong(scene.script, ['script'], check) ?? challengeWrong(scene, check);
 }
@@ -130,6 +137,7 @@ function stepWrong(step: Step, path: FieldPath, check: Check): Problem {
   };
   const before =
     (step.ask === null ? null : askWrong(step.ask, [...path, 'ask'], check)) ??
+    actionWrong(step, [...path, 'action'], check) ??
     look(step.do, 'do', (line) => check.line(line)) ??
     (step.until === null ? null : at([...path, 'until'], check.until(step.until)));
   if (before !== null) return before;
@@ -146,6 +154,26 @@ function stepWrong(step: Step, path: FieldPath, check: Check): Problem {
     at([...path, 'title'], check.text(step.title ?? '')) ??
     at([...path, 'say'], check.text(step.say) ?? chipProblem(step.say, check)) ??
     (step.ask === null ? null : at([...path, 'ask', 'answer'], check.expression(step.ask.answer)))
+  );
+}
+
+function actionWrong({ action, do: lines }: Step, path: FieldPath, check: Check): Problem {
+  if (action === undefined) return null;
+  if (lines.length === 0)
+    return at(path, t('This action does nothing. Add `do` to its step, such as `do: kill s1`.'));
+  const textWrong = (text: Text): string | null => {
+    const name = boundNames(mainText(text)).find((each) => !check.has(each));
+    return name === undefined
+      ? check.text(text)
+      : t(
+          '{name} has no value yet, because an action is shown before its step plays. Bind it in an earlier step.',
+          { name },
+        );
+  };
+  const { label, on } = action;
+  return (
+    at([...path, 'label'], textWrong(label)) ??
+    (on === undefined ? null : at([...path, 'on'], textWrong(on) ?? refProblem(on, check.nodes)))
   );
 }
 

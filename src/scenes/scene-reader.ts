@@ -4,6 +4,7 @@ import * as v from 'valibot';
 import { CLIENTS_MAX, STORES_AT_START } from '../sim/cluster-config.ts';
 import { whole } from '../lab/commands/atoms.ts';
 import { SEED_MAX } from '../sim/recording.ts';
+import { isRecord } from '../base/plain.ts';
 import { type FieldProblem, fieldOf } from '../lab/syntax/field-path.ts';
 import { misspelled, readShape } from '../lab/syntax/schema-problem.ts';
 import { t } from '../language/translate.ts';
@@ -11,6 +12,7 @@ import { series } from '../projections/state/format.ts';
 import { PICTURES } from '../projections/pictures/views/names.ts';
 import {
   ACTING_FIELDS,
+  LANGUAGE,
   anyCase,
   bindings,
   bound,
@@ -152,7 +154,19 @@ const trial = v.strictObject({
   goal: v.exactOptional(v.strictObject({ when: line, say: words(200) })),
 });
 
-const action = v.strictObject({ label: words(40), on: v.exactOptional(text(40)) });
+/** `on` looks like a language's code, and is none. */
+const isText = (given: unknown): boolean =>
+  !isRecord(given) || Object.keys(given).every((key) => key !== 'on' && LANGUAGE.test(key));
+
+/** A text alone is short for an action with that label. */
+const action = v.pipe(
+  v.custom<unknown>(
+    (given) => typeof given === 'string' || isRecord(given),
+    () => t('must be the words on its button, such as `action: Kill S1`'),
+  ),
+  v.transform((given) => (isText(given) ? { label: given } : given)),
+  v.strictObject({ label: words(40), on: v.exactOptional(text(80)) }),
+);
 
 const plain = {
   id: slug,

@@ -39,7 +39,9 @@ export function refProblem(ref: string, nodes: readonly string[]): string | null
   const [kind = '', rest = ''] = ref.split(/:(.*)/s);
   const known = FORMS[Object.hasOwn(FORMS, kind) ? kind : ''];
   if (known === undefined) {
-    const near = closestWord(kind, Object.keys(FORMS));
+    const name = ref.toLowerCase();
+    const meant = ['store', 'client', 'region'].find((each) => FORMS[each]?.form.test(name));
+    const near = meant === undefined ? closestWord(kind, Object.keys(FORMS)) : `${meant}:${name}`;
     return paragraph([
       t('There is no `{kind}` to highlight. Use pd, or one of: {kinds}.', {
         kind: kind.slice(0, 24),

@@ -95,7 +95,7 @@ function actionRow(steps: readonly Step[], voiceAt: VoiceAt): StoryRow[] {
   const [first] = steps;
   if (first === undefined) return [];
   const { at, record, op } = first;
-  const voice = voiceAt(at);
+  const voice = voiceAt(at, first.command);
   const own = voice.actor === 'you' ? steps.map(({ command }) => command) : [];
   return [{ kind: 'action', at, record, op, own, text: actionText(steps, voice) }];
 }

@@ -56,7 +56,7 @@ export function bystanderWords(trace: Trace, voiceAt: VoiceAt = () => OWN_VOICE)
     );
     if (hit.length === 0 || later.length === 0 || !isUntouched) return [];
     return t('{deed} meanwhile, but the answer was no longer waiting for {nodes}.', {
-      deed: deedWords(given, voiceAt(at)),
+      deed: deedWords(given, voiceAt(at, given.command)),
       nodes: namesIn(given, hit),
     });
   });

@@ -13,7 +13,7 @@ export interface Voice {
 }
 
 /** The voice can change within a run, because the visitor may act after a lesson's script. */
-export type VoiceAt = (at: Micros) => Voice;
+export type VoiceAt = (at: Micros, command?: Command) => Voice;
 
 /** The voice outside a lesson, and of the console and the command line. */
 export const OWN_VOICE: Voice = { actor: 'you', isRuleSecret: false };

@@ -22,6 +22,7 @@ import {
 import { challengeRefusal, showReferee, watchChallenge } from '../../state/lesson/referee-store.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { actingInPast } from '../act-in-past.ts';
+import { withDeedAsAction } from './deed-as-action.ts';
 import { reportFailure, setViewer } from '../../state/selection/viewer-store.ts';
 import { stepsAt } from '../../state/lesson/scene-places.ts';
 import {
@@ -135,7 +136,7 @@ function liveOf(now: Thread): Live {
       undo: (which) => finishStep(now).then(() => session.histories.undo(which)),
     },
   };
-  return { session: actingInPast(watched, source), source };
+  return { session: actingInPast(withDeedAsAction(watched, now, takeAction), source), source };
 }
 
 /** A step that is running would fail if its history were left. */

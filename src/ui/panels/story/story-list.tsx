@@ -24,7 +24,8 @@ function useStory(told = NO_CLAIMS): StoryRow[] {
   const broken = useBrokenInvariants();
   const scene = useScene();
   return useLiveModel(
-    (world) => storyOf(world, { broken, told, voiceAt: (at) => voiceAt(scene, at) }),
+    (world) =>
+      storyOf(world, { broken, told, voiceAt: (at, command) => voiceAt(scene, at, command) }),
     [broken, scene, told],
   );
 }

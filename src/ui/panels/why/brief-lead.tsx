@@ -24,7 +24,7 @@ interface Props {
 
 export function BriefLead({ brief, trace, children }: Props) {
   const scene = useScene();
-  const voices: VoiceAt = (at) => voiceAt(scene, at);
+  const voices: VoiceAt = (at, command) => voiceAt(scene, at, command);
   const sentence = reasonSentence(brief.reason, voices);
   const remarks = [brief.remarks, trace === null ? [] : bystanderWords(trace, voices)]
     .filter((sentences) => sentences.length > 0)

@@ -10,7 +10,7 @@ import type { WhyAnswer } from '../../../projections/explanations/why/why.ts';
 import { reasonedRule } from '../../../projections/topics/rules/rule-words.ts';
 import { useLive, useLooking } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import { voiceAt } from '../../state/lesson/scene-voice.ts';
+import { voiceAt, voiceOfAct } from '../../state/lesson/scene-voice.ts';
 
 /** A narrow panel has no room to indent a long chain further. */
 const DEEPEST = 5;
@@ -18,7 +18,9 @@ const DEEPEST = 5;
 /** The console's answer, which begins with the one sentence. */
 export function WhyAnswerView({ answer }: { readonly answer: WhyAnswer }) {
   const scene = useScene();
-  const sentence = reasonSentence(answer.brief.reason, (at) => voiceAt(scene, at));
+  const sentence = reasonSentence(answer.brief.reason, (at, command) =>
+    voiceAt(scene, at, command),
+  );
   return (
     <>
       <p className="why-lead">{sentence}</p>
@@ -66,7 +68,7 @@ export function WhyDetails({ answer }: { readonly answer: WhyAnswer }) {
                 onClick={() => visit(step)}
               >
                 <time>{clock(step.at)}</time>
-                <span>{stepInVoice(step, voiceAt(scene, step.at))}</span>
+                <span>{stepInVoice(step, voiceOfAct(scene, step))}</span>
               </button>
             </li>
           ))}

@@ -20,7 +20,7 @@ import { useWhyMarks } from '../../state/selection/why-marks.ts';
 import { useWhy, type OpenWhy } from '../../state/selection/why-store.ts';
 import { useSession } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import { voiceAt } from '../../state/lesson/scene-voice.ts';
+import { voiceAt, voiceOfAct } from '../../state/lesson/scene-voice.ts';
 import { BriefLead } from './brief-lead.tsx';
 import { TraceButton } from './trace-button.tsx';
 import { WhenDecided } from './when-decided.tsx';
@@ -91,7 +91,7 @@ function Steps({ brief }: { readonly brief: Brief }) {
   const sentences = steps.map((step) =>
     isOnlyMoment(brief, step)
       ? t('This is when it happened.')
-      : unbroken(stepInVoice(step, voiceAt(scene, step.at))),
+      : unbroken(stepInVoice(step, voiceOfAct(scene, step))),
   );
   const list = useRef<HTMLOListElement>(null);
   const shown = useRef(current);
@@ -150,7 +150,9 @@ function WhatIfNot({ brief: { reason } }: { readonly brief: Brief }) {
       >
         <Icon name="branch" size={20} />
         <strong>
-          {t('What if {actor} had not?', { actor: actorName(voiceAt(scene, at).actor) })}
+          {t('What if {actor} had not?', {
+            actor: actorName(voiceAt(scene, at, given.command).actor),
+          })}
         </strong>
         <small>{replayWords(given)}</small>
       </button>

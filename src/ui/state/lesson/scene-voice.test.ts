@@ -143,3 +143,26 @@ test('what a storm or the bank did on the visitor’s cluster is not said of the
   expect(Object.values(told).flat().join(' ')).not.toMatch(/\bYou |(if|because) you /);
   expect(voiceAt(state, instants.at(-1)! + 1).actor).toBe('you');
 });
+
+test('an action is the student’s if they did it, but not what steers or shares its instant', async () => {
+  const hands = sceneOf({
+    format: 'loom/1',
+    id: 'hands',
+    title: 'Hands',
+    seed: 1,
+    cluster: { stores: 3 },
+    script: [
+      { id: 'setup', do: ['kill s3'], say: 'One.' },
+      { id: 'kill', action: { label: 'Kill S1' }, do: ['kill s1', 'link s1 s2 9ms'], say: 'Two.' },
+    ],
+  });
+  const { lab, steps: all } = await playScene(hands);
+  const steps = all.flatMap((step) => (step.ok ? [step] : []));
+  const { commands } = lab.conductor.recording();
+  const actors = (acted: string[]) =>
+    commands.map(
+      ({ at, command }) => voiceAt({ ...NO_SCENE, scene: hands, steps, acted }, at, command).actor,
+    );
+  expect(actors(['kill'])).toEqual(['lesson', 'you', 'lesson']);
+  expect(actors([])).toEqual(['lesson', 'lesson', 'lesson']);
+});

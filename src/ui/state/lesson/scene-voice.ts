@@ -1,12 +1,16 @@
 // Decides in whose voice the page tells a command. In a lesson, the script gave most of them.
 
 import type { Actor, Voice } from '../../../projections/topics/wording/voice.ts';
+import { printCommand } from '../../../lab/commands/print-command.ts';
+import type { Act } from '../../../projections/state/acts.ts';
+import { isDeedOf } from '../../../scenes/step-deeds.ts';
+import type { Command } from '../../../sim/command.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { isCaseOpen, type SceneState } from './scene-store.ts';
 
 export type Told = Pick<
   SceneState,
-  'scene' | 'steps' | 'phase' | 'touched' | 'handIn' | 'ownAt' | 'staged'
+  'scene' | 'steps' | 'phase' | 'touched' | 'handIn' | 'ownAt' | 'staged' | 'acted'
 >;
 
 function actorAt({ scene, steps, phase, touched, handIn, ownAt, staged }: Told, at: Micros): Actor {
@@ -22,11 +26,34 @@ function actorAt({ scene, steps, phase, touched, handIn, ownAt, staged }: Told, 
   return at > end || at === Infinity ? 'you' : 'lesson';
 }
 
+/** Whether the student gave this through a step's action. Several steps may share an instant, and only the command tells them apart. */
+function isActed({ scene, steps, acted }: Told, at: Micros, command?: Command): boolean {
+  if (scene === null || acted.length === 0) return false;
+  const beginsThen = (i: number): boolean =>
+    Math.round((steps[Math.max(0, i - 1)]?.at ?? -1) * 1000) === at;
+  const then = scene.script.filter((_, i) => beginsThen(i));
+  // A challenge asks by the instant alone what belongs to the attempt, and its script never does.
+  if (command === undefined)
+    return scene.challenge === null && then.some(({ id }) => acted.includes(id));
+  if (then.length === 0) return false;
+  const line = printCommand(command);
+  // A step that is still playing has no lines yet.
+  const step = then.find(
+    ({ id }) => steps.find((done) => done.id === id)?.lines.includes(line) ?? true,
+  );
+  return step !== undefined && acted.includes(step.id) && isDeedOf(step, line);
+}
+
 /** The rule is secret whoever acts, because the visitor can restore it and break it again without knowing its name. */
-export const voiceAt = (state: Told, at: Micros): Voice => ({
-  actor: actorAt(state, at),
+export const voiceAt = (state: Told, at: Micros, command?: Command): Voice => ({
+  actor: isActed(state, at, command) ? 'you' : actorAt(state, at),
   isRuleSecret: isCaseOpen(state),
 });
+
+export const voiceOfAct = (
+  state: Told,
+  { at, act }: { readonly at: Micros; readonly act?: Act | null },
+): Voice => voiceAt(state, at, act?.type === 'command' ? act.given.command : undefined);
 
 /** The run as a whole is the visitor's only once they have acted. */
 export const voiceOfRun = (state: Told): Voice => voiceAt(state, Infinity);

@@ -13,16 +13,18 @@ export interface ShownAction {
 
 /** A step may also have lines that only set the stage, so the first row that fits any line wins. */
 const ICONS: readonly (readonly [verbs: RegExp, icon: IconName])[] = [
-  [/^(?:kill|crash|destroy)\b/, 'kill'],
-  [/^(?:restart|thaw)\b/, 'restart'],
-  [/^freeze\b/, 'freeze'],
-  [/^(?:partition|isolate|split)\b/, 'cut'],
-  [/^(?:join|add)\b/, 'add'],
+  [/^(?:kill|power-cut|destroy)\b/, 'kill'],
+  [/^(?:restart|resume)\b/, 'restart'],
+  [/^(?:pause|freeze)\b/, 'freeze'],
+  [/^(?:partition|isolate|(?:operator add )?split)\b/, 'cut'],
+  [/^join\b/, 'add'],
   [/^merge\b/, 'merge'],
-  [/\b(?:put|delete|commit|load)\b/, 'send'],
-  [/\b(?:get|scan)\b/, 'eye'],
+  [/\b(?:put|delete|commit|load|move)\b/, 'send'],
+  [/\b(?:get|read|scan)\b/, 'eye'],
   [/^cut\b/, 'cut'],
-  [/^heal\b/, 'heal'],
+  [/^(?:heal|mend)\b/, 'heal'],
+  [/^gc\b/, 'trash'],
+  [/^(?:link|latency|lag)\b/, 'slow'],
 ];
 
 /** The next step's action, whether or not its turn has come. */

@@ -1,6 +1,8 @@
 // What a lesson says while one of its steps plays. The words of the step before it are no longer true, and its own are not yet.
 
 import { t } from '../../../language/translate.ts';
+import { printCommand } from '../../../lab/commands/print-command.ts';
+import { isDeedOf } from '../../../scenes/step-deeds.ts';
 import { askedIn } from '../../../sim/recording.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { askedWords, commandText } from '../../../projections/topics/commands/all.ts';
@@ -15,12 +17,15 @@ export function doingOf(state: SceneState, world: World): string | null {
   const { scene, steps, phase, touched } = state;
   if (phase !== 'running' || touched || state.world !== null || isQuestionOpen(state)) return null;
   const from = Math.round((steps.at(-1)?.at ?? 0) * 1000);
-  const hasCommands = (scene?.script[steps.length]?.do.length ?? 0) > 0;
+  const step = scene?.script[steps.length];
+  const hasCommands = (step?.do.length ?? 0) > 0;
   const given = hasCommands ? world.deeds.list.filter(({ at }) => at >= from) : [];
-  const deed = askedIn(given).at(-1);
+  const deed = askedIn(given).findLast(
+    ({ command }) => step?.action === undefined || isDeedOf(step, printCommand(command)),
+  );
   const words =
     deed &&
-    (commandText(givenAlone(deed.command, world), voiceAt(state, deed.at)) ??
+    (commandText(givenAlone(deed.command, world), voiceAt(state, deed.at, deed.command)) ??
       askedWords(deed.command));
   return words ? withStop(words) : t('Watch what happens.');
 }

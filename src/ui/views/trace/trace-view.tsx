@@ -57,7 +57,9 @@ export function TraceView({ width, height, scale, isPresented }: ViewProps) {
           />
           {!hasPanel && !isQuestionOpen(scene) && <TraceBar trace={found.trace} />}
           <PictureVerdict
-            verdict={reasonSentence(found.brief.reason, (at) => voiceAt(scene, at))}
+            verdict={reasonSentence(found.brief.reason, (at, command) =>
+              voiceAt(scene, at, command),
+            )}
           />
         </>
       )}
@@ -117,7 +119,7 @@ function Spans({ trace, traceKey: key, room }: SpansProps) {
     2 * lengthOf(span) > lengthOf(trace) &&
     spans.length + span.children.length <= room;
   const marks = trace.marks.map(({ given, at }): WaterfallMark => {
-    return { at, label: deedWords(given, voiceAt(scene, at)), tone: 'fault' };
+    return { at, label: deedWords(given, voiceAt(scene, at, given.command)), tone: 'fault' };
   });
   return (
     <div className="trace-spans" ref={box}>

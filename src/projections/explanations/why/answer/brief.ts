@@ -96,7 +96,7 @@ function rootWords(root: BriefRoot, voiceAt: VoiceAt): string {
   switch (root.kind) {
     case 'command':
       return root.killed === undefined
-        ? withStanding(deedWords(root.given, voiceAt(root.at)), root.given)
+        ? withStanding(deedWords(root.given, voiceAt(root.at, root.given.command)), root.given)
         : t('{actor} killed {nodes}', {
             actor: actorSubject(voiceAt(root.at).actor),
             nodes: namesIn(root.given, root.killed),

@@ -1,0 +1,55 @@
+// Recognizes a step's deeds in what a student gives from a menu, a key or the console, however it is spelled.
+
+import { printCommand } from '../lab/commands/print-command.ts';
+import { readLine } from '../lab/console/console.ts';
+import { namesIn } from '../lab/console/world-names.ts';
+import type { World } from '../projections/state/world.ts';
+import type { Command } from '../sim/command.ts';
+import type { Step } from './scene-format.ts';
+import { isDeedOf } from './step-deeds.ts';
+import type { SceneLab } from './step-parts.ts';
+
+type Evaluator = Pick<SceneLab, 'evaluate'>;
+
+export type DeedMatcher = (given: Command | string) => Promise<boolean>;
+
+/** The step's lines are read at once, because `kill {leader('r1')}` means something else after the kill. */
+export async function deedMatcher(step: Step, world: World, lab: Evaluator): Promise<DeedMatcher> {
+  const spell = async (given: Command | string): Promise<string | null> => {
+    const command = typeof given === 'string' ? await commandOf(given, world, lab) : given;
+    return command && printCommand(inOneOrder(command));
+  };
+  const deeds = await Promise.all(step.do.filter((line) => isDeedOf(step, line)).map(spell));
+  return async (given) => {
+    const line = await spell(given);
+    return line !== null && deeds.includes(line);
+  };
+}
+
+function inOneOrder(command: Command): Command {
+  if (command.type !== 'partition') return command;
+  const groups = command.groups.map((group) => group.toSorted());
+  if (!command.oneWay) groups.sort((a, b) => (a.join() < b.join() ? -1 : 1));
+  return { ...command, groups };
+}
+
+/** The reader cannot wait for an expression's value, so the line is read again with each value that it has asked for. */
+async function commandOf(line: string, world: World, lab: Evaluator): Promise<Command | null> {
+  const values = new Map<string, { readonly text: string }>();
+  for (;;) {
+    const missing: string[] = [];
+    const read = readLine(line, {
+      ...namesIn(world),
+      value(expression) {
+        if (!values.has(expression)) missing.push(expression);
+        return values.get(expression) ?? { problem: '' };
+      },
+    });
+    const [expression] = missing;
+    if (expression === undefined)
+      return read.ok && read.action.type === 'command' ? read.action.command : null;
+    const found = await lab.evaluate(expression);
+    if (!found.ok || typeof found.value === 'object') return null;
+    values.set(expression, { text: String(found.value) });
+  }
+}
