@@ -12,6 +12,7 @@ const CONFIG = {
   'schedule.hot-region-schedule-limit': 0,
 };
 
+const PILES_UP = 'traffic(3).done < 0.85 * $wanted && stores().some(s => cpu(s.id, 1).queue > 15)';
 const NEW_STORES = "['s4', 's5', 's6']";
 
 export const GROWTH = definePair('growth', {
@@ -26,39 +27,38 @@ export const GROWTH = definePair('growth', {
       id: 'design',
       do: [...PUT_EVERYONE, 'load traffic 48/s'],
       until: 'now >= 10000',
-      bind: { $wanted: 'traffic(1).wanted', $before: 'traffic(1).done' },
-      expect: ['traffic(3).done < 0.85 * $wanted'],
+      bind: { $wanted: 'traffic(1).wanted' },
+      expect: [PILES_UP],
       opening: {
         title: 'Three stores cannot keep up.',
-        say: 'They manage {{$before}} of {{$wanted}} writes a second. We switched off moving data between stores. Will more computers help?',
+        say: 'Writes pile up, so you buy more computers. We switched off moving data between stores.',
       },
       closing: {
         highlight: ['pd'],
         title: 'Three stores cannot keep up.',
-        say: 'They manage {{$before}} of {{$wanted}} writes a second. This time, [PD](pd) may move replicas.',
+        say: 'Writes pile up again. This time, [PD](pd) may move replicas.',
       },
     },
     {
       id: 'joined',
       action: { label: 'Add three stores' },
       do: ['join s4', 'join s5', 'join s6'],
-      until: '10s',
-      bind: { $after: 'traffic(1).done' },
+      until: '6s',
       opening: {
         expect: [
           `${NEW_STORES}.every(s => store(s).regions.length == 0 && cpu(s).busy == 0)`,
-          'traffic(3).done < 0.85 * $wanted',
+          PILES_UP,
         ],
         title: 'The new stores stay idle.',
-        say: 'You pay for twice the computers, and get {{$after}} writes a second. A store without data has nothing to do.',
+        say: 'You pay for twice the computers, and writes still pile up. A store without data has nothing to do.',
       },
       closing: {
         expect: [
           `${NEW_STORES}.every(s => cpu(s, 1).busy > 0.2)`,
-          'traffic(3).done >= 0.95 * $wanted',
+          'traffic(3).done >= 0.95 * $wanted && stores().every(s => cpu(s.id, 1).queue < 5)',
         ],
         title: 'All six stores share the work.',
-        say: 'PD moved replicas to the new stores, and the work followed the data. Now {{$after}} writes a second get done.',
+        say: 'PD moved replicas to the new stores, and the work followed. Together, they keep up with {{$wanted}} writes a second.',
       },
     },
   ],

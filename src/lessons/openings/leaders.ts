@@ -4,7 +4,7 @@ import { STEADY } from '../scenes/accounts.ts';
 import { answeredOrLate, definePair } from './pair.ts';
 
 export const LEADERS = definePair('leaders', {
-  picture: 'cards',
+  picture: 'answers',
   opening: { title: 'One computer', cluster: { stores: 1, config: STEADY } },
   closing: { title: 'Three stores that elect a leader', cluster: { stores: 3, config: STEADY } },
   steps: [
@@ -18,7 +18,7 @@ export const LEADERS = definePair('leaders', {
       },
       closing: {
         title: 'Now your bank runs on three stores.',
-        say: 'Each has a copy of ann, and S1 leads. Try to break it again.',
+        say: 'Each store has a copy of ann, and S1 leads.',
       },
     },
     {

@@ -7,7 +7,7 @@ import { answeredOrLate, definePair } from './pair.ts';
 const CLUSTER = { stores: 3, clients: 2, config: STEADY };
 
 export const LOG = definePair('log', {
-  picture: 'cards',
+  picture: 'answers',
   opening: {
     title: 'Say “done” first, copy later',
     cluster: { ...CLUSTER, mutations: ['raft/commit-quorum'] },
@@ -16,11 +16,11 @@ export const LOG = definePair('log', {
   steps: [
     {
       id: 'design',
-      do: ['put ann 100'],
+      do: ['latency s1 s2 200ms', 'latency s1 s3 200ms', 'put ann 100'],
       until: "op(1).ok && leader('r1') == 's1' && quiet()",
       opening: {
         title: 'Why wait for copies?',
-        say: 'S1’s links are slow, so we switched off its wait for the followers.',
+        say: 'S1’s links are slow, so we switched off waiting for followers.',
       },
       closing: {
         title: 'This leader waits for a majority.',
@@ -30,7 +30,7 @@ export const LOG = definePair('log', {
     {
       id: 'written',
       action: { label: 'Write ann = 70', on: 'client:c1' },
-      do: ['latency s1 s2 200ms', 'latency s1 s3 200ms', 'put ann 70'],
+      do: ['put ann 70'],
       until: 'op(2).ok',
       bind: { $took: 'round(op(2).at - op(2).started)' },
       opening: {

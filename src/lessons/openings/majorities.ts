@@ -6,7 +6,7 @@ import { answeredOrLate, definePair } from './pair.ts';
 const CLUSTER = { stores: 3, clients: 2, config: STEADY };
 
 export const MAJORITIES = definePair('majorities', {
-  picture: 'cards',
+  picture: 'answers',
   opening: {
     title: 'A leader goes on without a majority',
     cluster: {
@@ -23,17 +23,17 @@ export const MAJORITIES = definePair('majorities', {
       until: "op(1).ok && leader('r1') == 's1' && quiet()",
       opening: {
         title: 'This leader never gives up.',
-        say: 'We switched off its need for a majority.',
+        say: 'We switched off S1’s need for a majority.',
       },
       closing: {
         title: 'This leader needs a majority.',
-        say: 'Nothing is switched off. Make the same cut.',
+        say: 'Nothing is switched off.',
       },
     },
     {
       id: 'cut',
       action: { label: 'Cut off S1 and c1', on: 'store:s1' },
-      do: ['partition s1,c1|s2,s3,c2', 'set-timer s2 1200ms s3 1900ms'],
+      do: ['partition s1,c1|s2,s3,c2,pd1', 'set-timer s2 1200ms s3 1900ms'],
       opening: {
         until: "leaders('r1').length == 2 && peer('s3').applied > peer('s1').applied",
         title: 'Now there are two leaders.',
@@ -74,8 +74,8 @@ export const MAJORITIES = definePair('majorities', {
       },
       closing: {
         expect: ["!op(2).ok && !op(4).ended && $most == '50'"],
-        title: 'ann has one value.',
-        say: 'c2 reads {{$most}}. c1 gets no answer, rather than a wrong one.',
+        title: 'Nobody reads a wrong value.',
+        say: 'c2 reads {{$most}}. Alone, S1 will not answer from its old copy.',
       },
     },
   ],

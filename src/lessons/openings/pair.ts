@@ -16,7 +16,7 @@ interface Design extends Pick<SceneSource, 'title' | 'cluster'> {
   readonly requests?: Readonly<Record<string, readonly string[]>>;
 }
 
-interface Pair extends Pick<SceneSource, 'picture' | 'steer'>, Record<Side, Design> {
+interface Pair extends Pick<SceneSource, 'picture'>, Record<Side, Design> {
   readonly steps: readonly SharedStep[];
 }
 
@@ -29,7 +29,7 @@ export const definePair = (chapter: Chapter['id'], pair: Pair): SceneSource[] =>
       title,
       seed: 1,
       cluster,
-      steer: [{ electionTimeout: firstTimers(cluster.stores) }, ...(pair.steer ?? [])],
+      steer: [{ electionTimeout: firstTimers(cluster.stores) }],
       picture: pair.picture,
       script: pair.steps.map(({ opening, closing, ...shared }) => ({
         ...shared,

@@ -22,13 +22,13 @@ export const REGIONS = definePair('regions', {
       until: 'now >= 12000',
       opening: {
         expect: ["regions().length == 1 && leader('r1') == 's1'"],
-        title: 'One leader answers every read.',
-        say: 'We switched off dividing the data among leaders. And your bank is getting popular.',
+        title: 'Your bank is getting popular.',
+        say: 'Each account is a key, and S1 serves them all. We switched off dividing them up.',
       },
       closing: {
         expect: ['stores().every(s => s.leads.length == 1)'],
         title: 'Each store leads one Region.',
-        say: 'Splitting is switched on. The stores and the traffic are the same as before.',
+        say: 'Splitting is on. The stores and the traffic are the same.',
       },
     },
     {
@@ -37,7 +37,7 @@ export const REGIONS = definePair('regions', {
       do: [reads(20)],
       until: '2s',
       expect: ['traffic(1).done >= 0.9 * traffic(1).wanted'],
-      opening: { title: 'S1 still keeps up.', say: 'But it has little time to spare.' },
+      opening: { title: 'S1 still keeps up.', say: 'But only just.' },
       closing: {
         title: 'All three share the work.',
         say: 'Each read goes to the leader of its key’s Region.',

@@ -11,7 +11,7 @@ const CLUSTER = {
 };
 
 export const TRANSACTIONS = definePair('transactions', {
-  picture: 'cards',
+  picture: 'answers',
   opening: {
     title: 'Two separate writes',
     cluster: CLUSTER,
@@ -37,16 +37,18 @@ export const TRANSACTIONS = definePair('transactions', {
       expect: ["key('ann').region != key('bob').region", 'ops().every(o => o.ok)'],
       opening: {
         title: 'ann and bob have 200 together.',
-        say: 'A transfer takes two writes. Nothing ties them together.',
+        say: 'A transfer takes two writes. Nothing connects them.',
       },
       closing: {
         title: 'ann and bob have 200 together.',
-        say: 'This time, one transaction ties both writes together.',
+        say: 'This time, one transaction holds both writes.',
       },
     },
     {
       id: 'halfway',
-      action: { label: 'Move 30 from ann to bob', on: 'client:c1' },
+      action: { label: 'Move 30 to bob', on: 'client:c1' },
+      // A key's second version would otherwise split its Region again.
+      do: ['config set coprocessor.region-max-keys 24'],
       expect: ["key('ann').value == '70' && key('bob').value == '100'"],
       opening: {
         until: "client('c1').last.ok && quiet()",

@@ -31,6 +31,8 @@ import { isStaleRead, notReadyStore, servedAloneBy } from '../../topics/transact
 const NO_WORK = { startTs: null, steps: [], waits: [], keys: [] } as const;
 /** Under a load, a person's own request keeps the card for this long after it has ended. */
 const STAYS: Micros = 3_000_000;
+/** A person gives up on a request after this long, although the client keeps trying. */
+const PATIENCE: Micros = 3_000_000;
 const LONGEST_DOING = 44;
 const LONGEST_ANSWER = 32;
 
@@ -47,7 +49,8 @@ export function clientCard(world: World, node: NodeId, now: Micros): ClientCard 
     status === 'up' ? (cut ?? work.doing) : status === 'paused' ? t('is paused') : t('is down');
   // An answer may be waiting for a paused client.
   const waits = work.waits.filter(({ kind }) => status === 'up' || kind !== 'no-answer');
-  return { ...work, node, status, waits, doing: clippedToLetters(doing, LONGEST_DOING) };
+  const isLate = now - (client?.open.at(-1)?.startedAt ?? now) >= PATIENCE;
+  return { ...work, node, status, waits, isLate, doing: clippedToLetters(doing, LONGEST_DOING) };
 }
 
 function workOf(world: World, { node, open, ended, load }: ClientState, now: Micros): Work | null {

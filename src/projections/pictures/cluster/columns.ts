@@ -120,9 +120,10 @@ function abilityOf(
 ): NonNullable<StoreGroup['ability']> {
   if (holdsMajority(world, region, stores))
     return { wordings: [t('Can elect a leader, write and read'), t('Can go on')], tone: 'commit' };
-  const isLeased = leadersOf(world, region).some(
-    (leader) => stores.includes(leader.store) && leaseOf(world, leader, now)?.state === 'valid',
-  );
+  const leaders = leadersOf(world, region).filter(({ store }) => stores.includes(store));
+  if (leaders.length > 0 && world.broken.includes('raft/commit-quorum'))
+    return { wordings: [t('Goes on anyway')], tone: 'fault' };
+  const isLeased = leaders.some((leader) => leaseOf(world, leader, now)?.state === 'valid');
   return isLeased && world.settings['client.lease-reads']
     ? { wordings: [t('Can only read, until the lease ends'), t('Can read for now')], tone: 'lock' }
     : { wordings: [t('Can’t elect a leader, write or read'), t('Can only wait')], tone: 'fault' };

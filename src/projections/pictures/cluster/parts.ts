@@ -123,6 +123,10 @@ export interface ClientCard {
   readonly startTs: number | null;
   /** There are at most five, and none before the first request. */
   readonly steps: readonly Step[];
+  /** Its only step is an answer in large type. */
+  readonly isLarge?: boolean;
+  /** Its newest open request has had no answer for three seconds. */
+  readonly isLate?: boolean;
   readonly waits: readonly Wait[];
   /** The store that owes it an answer to a single request. */
   readonly asked?: NodeId;

@@ -16,7 +16,7 @@ interface Name {
   readonly marks?: Readonly<Record<string, () => string>>;
 }
 
-export type TopicName = 'sizes' | 'locks' | 'zones' | 'stores' | 'load';
+export type TopicName = 'answers' | 'sizes' | 'locks' | 'zones' | 'stores' | 'load';
 
 /** An alias asks for its view with these options. */
 export interface Alias extends Name {

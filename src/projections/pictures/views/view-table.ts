@@ -82,6 +82,13 @@ export const VIEWS = {
         isLarge: true,
         isPlain: true,
       },
+      answers: {
+        namedIn: 'lessons',
+        about: () => t('`cards` with each client’s answer in large type'),
+        isLarge: true,
+        isPlain: true,
+        topic: 'answers',
+      },
       sides: {
         namedIn: 'lessons',
         about: () => t('the two sides of a partition'),

@@ -6,6 +6,7 @@ import type { Speed } from '../../../browser/protocol/session-types.ts';
 import { isHeavy } from '../../../projections/topics/traffic/loads.ts';
 import { SECOND, type Micros } from '../../../tikv/ids.ts';
 import { useModel, useSession, useSessionState } from '../../state/cluster/live.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 
 /** Virtual time in a second: a message takes a little less than one to arrive. */
@@ -15,6 +16,12 @@ const HASTE = [
   [3500, 2],
   [5500, 6],
   [7000, 30],
+] as const;
+
+/** A lesson about the clients' answers has no single message to follow. */
+const BRISK = [
+  [0, 6],
+  [1200, 30],
 ] as const;
 
 /** After Speed up, a wait of five seconds takes about one. */
@@ -43,9 +50,10 @@ function useHaste(waits: boolean): void {
   const session = useSession();
   // Rates change once a second, and a heavy load has no single message to follow.
   const isLoaded = useModel(isHeavy);
+  const haste = useScene(({ scene }) => (scene?.picture === 'answers' ? BRISK : HASTE));
   useEffect(() => {
     if (!waits) return undefined;
-    const cancels = HASTE.map(([after, times]) =>
+    const cancels = haste.map(([after, times]) =>
       wallClock.after(isLoaded ? after / 10 : after, () => {
         if (isOwn(session.state().speed)) session.setSpeed(LEARN_SPEED * times);
       }),
@@ -54,7 +62,7 @@ function useHaste(waits: boolean): void {
       for (const cancel of cancels) cancel();
       if (isOwn(session.state().speed)) session.setSpeed(LEARN_SPEED);
     };
-  }, [waits, isLoaded, session]);
+  }, [waits, isLoaded, haste, session]);
 }
 
 /** PD works in seconds, which would be minutes at a lesson's speed. */

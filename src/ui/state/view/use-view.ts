@@ -80,7 +80,7 @@ interface ViewFacts {
 
 function viewOf(facts: ViewFacts): ViewName {
   const { chosen, isDemo, scene, picture, tools, many, calls, isBank } = facts;
-  const { view: own, isWhole, isPlain } = named(picture);
+  const { view: own, isWhole, isPlain, topic } = named(picture);
   // A Region that was opened in one step must not hide the figure of the next.
   const yields = chosen === null || (!isDemo && !isApart(chosen));
   // The workbench has a tab for the pictures of keys. Beside a lesson with any other picture, it opens on the cluster.
@@ -91,7 +91,7 @@ function viewOf(facts: ViewFacts): ViewName {
   const isAboutCalls =
     scene === null ? calls && !isBank : own === 'calls' && scene.challenge === null;
   if (isAboutCalls) return 'calls';
-  if (isPlain && !tools) return 'ring';
+  if (isPlain && !topic && !tools) return 'ring';
   return many || isWhole ? 'weave' : 'ring';
 }
 

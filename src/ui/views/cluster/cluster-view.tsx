@@ -50,7 +50,7 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
   ) : (
     <ClusterHead phone={phone} isInCorner={hasCorner} hasTraffic={hasTraffic} />
   );
-  const usualHead = isWhole ? wholeHead : hasTitle && <RegionHead />;
+  const usualHead = isWhole ? !lesson.hidesRegion && wholeHead : hasTitle && <RegionHead />;
   const bankHead = !isInScene && <BankHead keys={pinned} phone={phone} />;
   // Both depths share one element, so that its cards glide from one layout to the other.
   return (

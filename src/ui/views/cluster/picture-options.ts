@@ -44,6 +44,8 @@ export interface PictureOptions {
   readonly marksNews?: boolean;
   /** If it is false, a log without room for its entries' names is left out. */
   readonly hasLogMarks?: boolean;
+  /** The reader has not met Regions yet, so the only row goes by its keys. */
+  readonly hidesRegion?: boolean;
   readonly hidesDoom?: boolean;
   /** The cards and rows show their state, without the notes that say what follows from it. */
   readonly isBare?: boolean;

@@ -62,6 +62,7 @@ export function useLessonOptions(): Partial<PictureOptions> {
       detail: isPlain ? 'plain' : hasSides ? 'logs' : isAboutRaft ? 'numbers' : 'usual',
       cast: hidesPd ? 'clients' : 'all',
       hasLogMarks: isAboutRaft || hasSides === true || state.scene.script.some(pointsAtLog),
+      hidesRegion: !hasMany && comesBefore(state.scene.id, 'region'),
       hidesDoom: hasQuestionAhead(state),
       tags,
       arrows,

@@ -6,6 +6,7 @@ import { isAlive } from '../../../projections/topics/cluster/questions.ts';
 import type { Card } from '../../../projections/pictures/cluster/cards.ts';
 import type { Cast } from '../../../projections/pictures/cluster/overview.ts';
 import { topicOf } from '../../../projections/pictures/cluster/topics/all.ts';
+import { comesBefore } from '../../../lessons/road.ts';
 import { nearestMajority } from '../../../projections/pictures/cluster/topics/zones.ts';
 import type { Flight } from '../../../projections/state/messages.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
@@ -34,6 +35,7 @@ export function useTopicOptions(): Partial<PictureOptions> {
   const marks = useScene(highlightShown);
   const tried = useScene(tryShown);
   const hasTools = useRoute((route) => route.tools === true);
+  const isEarly = useScene(({ scene }) => scene !== null && comesBefore(scene.id, 'pd'));
   const asked = topicOf(demo ?? (hasTools ? null : picture));
   const hasMany = useManyRegions();
   const isOpened = useViewer(({ view }) => view === 'ring');
@@ -50,7 +52,9 @@ export function useTopicOptions(): Partial<PictureOptions> {
   return useMemo(() => {
     if (topic === undefined) return {};
     const hasPd =
-      topic.name === 'zones' || marks.includes('pd') || (hasMany && topic.hasNoTiles && !isTight);
+      topic.name === 'zones' ||
+      marks.includes('pd') ||
+      (hasMany && topic.hasNoTiles && !isTight && !isEarly);
     const cast: Cast = hasPd ? 'all' : 'clients';
     const tag = { look: 'note', tone: 'commit', words: t('majority') } as const;
     const tagsOf = (cards: readonly Card[]): Tags =>
@@ -63,9 +67,12 @@ export function useTopicOptions(): Partial<PictureOptions> {
       // Green would single out nothing while a Region fills, and elsewhere it is for a record or a majority.
       marksNews: false,
       favorsLeaders: topic.name === 'locks',
-      // Unless a step names a kind of message, only a vote or a late prewrite has to do with its sentence.
+      // Unless a step names a kind of message, only a copy, a vote or a late prewrite has to do with its sentence.
       isMeant: ({ kind, message }: Flight) =>
         marks.includes(`message:${kind}`) ||
+        (topic.name === 'answers' &&
+          message.type === 'raft' &&
+          message.message.entries.length > 0) ||
         (topic.name === 'stores' && !hasMany && kind.includes('vote')) ||
         (topic.name === 'locks' &&
           message.type === 'txn-request' &&
@@ -80,5 +87,5 @@ export function useTopicOptions(): Partial<PictureOptions> {
       return true;
     };
     return { ...options, onNode };
-  }, [source, topic, tried, marks, majority, hasMany, isTight]);
+  }, [source, topic, tried, marks, majority, hasMany, isTight, isEarly]);
 }

@@ -1,6 +1,7 @@
 // The topics by the names of their pictures.
 
 import { named, type DemoView } from '../../views/names.ts';
+import { ANSWERS } from './answers.ts';
 import { LOCKS } from './locks.ts';
 import { SIZES } from './sizes.ts';
 import { STORES } from './stores.ts';
@@ -11,4 +12,4 @@ import { ZONES } from './zones.ts';
 const LOAD: Topic = { name: 'load', hasNoTiles: true };
 
 export const topicOf = (picture: DemoView | null): Topic | undefined =>
-  [LOCKS, SIZES, ZONES, STORES, LOAD].find(({ name }) => name === named(picture).topic);
+  [ANSWERS, LOCKS, SIZES, ZONES, STORES, LOAD].find(({ name }) => name === named(picture).topic);

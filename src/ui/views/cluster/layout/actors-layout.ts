@@ -84,7 +84,7 @@ export interface PlacedStep {
 }
 
 /** As a card gets narrower, its steps get shorter words, until only the current step is left. */
-export function placeSteps(steps: readonly Step[], cardWidth: number): PlacedStep[] {
+export function placeSteps(steps: readonly Step[], cardWidth: number, fontSize = 14): PlacedStep[] {
   const room = cardWidth - 2 * ACTOR_PADDING;
   const current = Math.max(
     0,
@@ -93,7 +93,7 @@ export function placeSteps(steps: readonly Step[], cardWidth: number): PlacedSte
   const worded = (isLong: (index: number) => boolean): Omit<PlacedStep, 'x'>[] =>
     steps.map((step, index) => {
       const words = isLong(index) ? step.words : step.shortWords;
-      return { index, words, state: step.state, width: textWidth(words, 14, true) + 18 };
+      return { index, words, state: step.state, width: textWidth(words, fontSize, true) + 18 };
     });
   const long = worded(() => true);
   const short = worded(() => false);

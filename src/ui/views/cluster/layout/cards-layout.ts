@@ -106,10 +106,11 @@ export function layoutCards(plan: Plan, { rows, cards }: OpenRows): Layout {
       ? [{ row: card.startKey, tiles: parts.flatMap((it) => it.tiles) }]
       : parts;
     for (const { row, tiles } of runs) {
+      const across = Math.min(width - 2 * padding, tiles.length * widest);
       const area = {
-        x: x + padding,
+        x: x + (width - across) / 2,
         y: plan.cardTop(store, row) + head,
-        width: Math.min(width - 2 * padding, tiles.length * widest),
+        width: across,
         height: (isOneRun ? box.height : height) - head - padding - log,
       };
       const size = rows[0]?.size;

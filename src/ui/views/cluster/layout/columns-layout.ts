@@ -50,8 +50,8 @@ export function widthsOf(overview: Overview, even: number): number[] {
 }
 
 /** A program's picture has columns with a high lane, because a ring leaves no room for the words of its requests. */
-export const isAboutRequests = ({ clients }: Overview): boolean =>
-  clients.some(({ name }) => name !== undefined);
+export const isAboutRequests = ({ clients, topic }: Overview): boolean =>
+  topic !== 'answers' && clients.some(({ name }) => name !== undefined);
 
 /** The clients and PD stand above all columns, which begin at `left`. */
 export function actorsAbove(overview: Overview, size: Room, left: number): ActorsPlan {

@@ -39,13 +39,22 @@ export function planRing(overview: Overview, room: Room): Plan | null {
   const between = narrow ? 32 : isTorn ? clamp(120, across * 0.29, 300) : apart;
   const widest =
     detail !== 'plain' && overview.topic !== 'stores' ? 440 : stores.length > 4 ? 260 : 340;
-  const width = Math.min(widest, (across - between) / 2);
-  const area = { x: left, y: room.height > 660 ? 20 : 4, width: across, height: room.height };
+  const width = Math.min(widest, stores.length === 1 ? across : (across - between) / 2);
+  const hasAnswers = overview.topic === 'answers';
+  const area = {
+    x: left,
+    y: room.height > (hasAnswers ? 560 : 660) ? 20 : 4,
+    width: across,
+    height: room.height,
+  };
   const parted =
     overview.groupedBy === 'side'
       ? actorsBySide(overview, area, narrow || overview.pd === null ? width : across / 2 - 40)
       : null;
-  const actors = parted ?? planActors(overview, area);
+  // One client stands straight above the store at the top, so that its answer is read first.
+  const isAbove = hasAnswers && overview.clients.length === 1 && !overview.pd;
+  const line = isAbove && !narrow ? { ...area, x: left + (across - width) / 2, width } : area;
+  const actors = parted ?? planActors(overview, line);
   const hasCompany = parted === null && overview.groups[0]?.company !== undefined;
   const caption = isTorn ? CAPTION * (hasCompany ? 2 : 1) : 0;
   const places = isTorn ? stacked(sides) : clockwise(stores.length);
@@ -73,8 +82,9 @@ export function planRing(overview: Overview, room: Room): Plan | null {
   );
   const spare = Math.max(0, free - levels * height);
   const gap = clamp(least, spare / Math.max(1, levels - 1), isTorn ? 16 : across * 0.3);
-  // Without actors above it, the ring is centered.
-  const drop = actors.boxes.length === 0 ? Math.max(0, spare - (levels - 1) * gap) / 2 : 0;
+  // Without actors above it, the ring is centered. A lone store leaves room for the words on its link.
+  const share = actors.boxes.length === 0 ? 1 / 2 : stores.length === 1 ? 1 / 3 : 0;
+  const drop = Math.max(0, spare - (levels - 1) * gap) * share;
   const top = actors.bottom + lane + caption + drop;
   const boxes = new Map(actors.boxes);
   stores.forEach((store, i) => {

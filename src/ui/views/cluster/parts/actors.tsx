@@ -53,8 +53,15 @@ function Client({ client, box, isPlain }: ClientProps): ReactNode {
   const title = t('Client {name}', { name });
   const isIntroduced =
     isPlain && name === node && textWidth(`${title} ${doing}`, 15, true) <= box.width - 30;
-  const chips = placeSteps(steps, box.width).map(({ index, words, state, width }) => (
-    <span key={index} className="step-chip ellipsis" style={{ width }} data-state={state}>
+  const fontSize = client.isLarge ? (box.height > 60 ? 28 : 22) : undefined;
+  const chips = placeSteps(steps, box.width, fontSize).map(({ index, words, state, width }) => (
+    <span
+      key={index}
+      className="step-chip ellipsis"
+      style={{ width, fontSize }}
+      data-state={state}
+      data-large={client.isLarge}
+    >
       {words}
     </span>
   ));

@@ -19,6 +19,7 @@ import { StoreHeads, useHeads, useSelectedNode } from './stores.tsx';
 
 interface Props extends Drawn {
   readonly look: CardStyle;
+  readonly hidesRegion?: boolean;
   /** Under traffic, these take the place of the usual cards and names. */
   readonly traffic: {
     RateCard: ComponentType<CardProps>;
@@ -83,7 +84,7 @@ export function ReplicaTable(props: Props): ReactNode {
               (plan.detail === 'plain' || plan.tear) && !isWhole ? undefined : remarks[row.region]
             }
             box={nameBox(layout, row)}
-            isNamed={isWhole}
+            isNamed={isWhole && !props.hidesRegion}
           />
           {cardsOf(row).map(cell)}
         </div>

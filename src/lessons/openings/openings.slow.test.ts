@@ -1,0 +1,92 @@
+// Each opening does its harm and its closing does not, with the same clicks and whatever the seed.
+
+import { describe, expect, test } from 'vitest';
+import { must } from '../../base/assert.ts';
+import { mainText } from '../../language/authored.ts';
+import { overviewOf } from '../../projections/pictures/cluster/overview.ts';
+import { ANSWERS } from '../../projections/pictures/cluster/topics/answers.ts';
+import { overviewOn } from '../../projections/pictures/cluster/topics/topic.ts';
+import { checkScene } from '../../scenes/check-scene.ts';
+import { playScene } from '../../scenes/play-scene.ts';
+import type { Scene } from '../../scenes/scene-format.ts';
+import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
+import { sceneOf } from '../../testing/harness/drivers/figure-runs.ts';
+import { CHAPTERS } from '../road.ts';
+import { OPENINGS } from './all.ts';
+
+const sceneNamed = (id: string): Scene => sceneOf(OPENINGS.find((scene) => scene.id === id));
+
+/** The other openings keep every promise that a store makes, so only a measurement shows their harm. */
+const FAILING_CHECKS: Readonly<Record<string, string>> = {
+  'log-opening': 'leader-completeness',
+  'majorities-opening': 'state-machine-safety',
+};
+
+/** The lines of a transfer and of its reader, which are the design in the last chapter. */
+const REQUEST = /^(c2: )?(put|batch-put|batch-get|begin|commit|move|read)\b/;
+
+async function judged(scene: Scene) {
+  const monitor = new InvariantMonitor();
+  const played = await playScene(scene, {
+    onRecord: (_, record) => void monitor.observe([record]),
+  });
+  const failing = monitor.verdicts().flatMap(({ holds, name }) => (holds ? [] : name));
+  return { ...played, failing };
+}
+
+describe.each(CHAPTERS.map(({ id }) => id))('%s', (chapter) => {
+  const opening = sceneNamed(`${chapter}-opening`);
+  const closing = sceneNamed(`${chapter}-closing`);
+
+  test('both designs get the same few clicks and faults, and few words', () => {
+    const deeds = ({ script }: Scene) =>
+      script.map((step) => [
+        step.action,
+        step.do.filter((line) => chapter !== 'transactions' || !REQUEST.test(line)),
+      ]);
+    expect(deeds(closing)).toEqual(deeds(opening));
+    for (const { script } of [opening, closing]) {
+      expect(script.length).toBeLessThanOrEqual(4);
+      expect(script.slice(1).filter(({ action }) => action === undefined)).toEqual([]);
+      const texts = script.flatMap(({ title, say }) => [mainText(title ?? ''), mainText(say)]);
+      expect(texts.join(' ').split(' ').length).toBeLessThanOrEqual(60);
+    }
+  });
+
+  test.each([1, 2, 3, 4, 5])('only the opening does harm with seed %i', async (seed) => {
+    const harm = must(opening.script.at(-1), 'a last step').expect.join(' && ');
+    for (const scene of [opening, closing]) {
+      const played = await judged({ ...scene, seed });
+      expect((await checkScene(scene, played)).filter(({ ok }) => !ok)).toEqual([]);
+      expect(played.lab.evaluate(harm)).toMatchObject({ value: scene === opening });
+      const check = FAILING_CHECKS[scene.id];
+      expect(played.failing).toEqual(check ? expect.arrayContaining([check]) : []);
+    }
+  });
+});
+
+async function lastPicture(id: string) {
+  const { lab } = await playScene(sceneNamed(id));
+  return overviewOn(ANSWERS, lab.world, overviewOf(lab.world, Math.round(lab.now() * 1000), 1));
+}
+
+test.each([
+  ['leaders-opening', ['No answer']],
+  ['leaders-closing', ['ann = 100']],
+  ['log-opening', ['Done: ann = 70', 'ann = 100']],
+  ['log-closing', ['Done: ann = 70', 'ann = 70']],
+  ['majorities-opening', ['ann = 70', 'ann = 50']],
+  ['majorities-closing', ['No answer', 'ann = 50']],
+  ['transactions-opening', ['Done: ann = 70', '70 + 100 = 170']],
+  ['transactions-closing', ['70 + 130 = 200']],
+])('the last picture of %s shows its outcome in large type', async (id, answers) => {
+  const { clients } = await lastPicture(id);
+  expect(clients.flatMap(({ isLarge, steps }) => (isLarge ? steps[0]?.words : []))).toEqual(
+    answers,
+  );
+});
+
+test('a side whose leader needs no majority is not said to wait', async () => {
+  const { groups } = await lastPicture('majorities-opening');
+  expect(groups[0]?.ability?.wordings).toEqual(['Goes on anyway']);
+});

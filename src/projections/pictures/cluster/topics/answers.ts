@@ -1,0 +1,78 @@
+// The topic of a lesson that judges a cluster by what its clients are told. Each client shows its newest answer in large type.
+
+import { t } from '../../../../language/translate.ts';
+import type { Operation } from '../../../state/clients.ts';
+import type { World } from '../../../state/world.ts';
+import { storesOf } from '../../../topics/cluster/questions.ts';
+import { canTalk } from '../../../topics/cluster/reach.ts';
+import { brief } from '../entry-label.ts';
+import type { ClientCard, Step } from '../parts.ts';
+import { stepOf } from '../txn-work.ts';
+import type { Topic } from './topic.ts';
+
+/** It is null where the card's usual words say it as well. */
+function answerOf({ request, outcome, endedAt }: Operation, isLate: boolean): Step | null {
+  if (endedAt === null)
+    return isLate ? stepOf(t('no answer'), 'failed') : stepOf(t('waiting'), 'running');
+  if (outcome?.status !== 'ok') return null;
+  const { result } = outcome;
+  if (request.type === 'put') {
+    const value = brief(request.value);
+    const done = (what: string): string => t('Done: {what}', { what });
+    return stepOf(done(`${brief(request.key)} = ${value}`), 'committed', done(value));
+  }
+  if (request.type === 'get' && result.type === 'get' && result.value !== null) {
+    const value = brief(result.value);
+    return { words: `${brief(request.key)} = ${value}`, shortWords: value, state: 'done' };
+  }
+  const values = 'pairs' in result ? result.pairs.map(([, value]) => value) : [];
+  if (values.length < 2 || !values.every((value) => /^\d{1,9}$/.test(value))) return null;
+  const total = values.reduce((sum, value) => sum + Number(value), 0);
+  return stepOf(`${values.join(' + ')} = ${total}`, 'done', t('Total: {total}', { total }));
+}
+
+function withAnswer(world: World, card: ClientCard): ClientCard {
+  const { node, startTs, steps, isLate = false } = card;
+  const operation = world.clients[node]?.open.at(-1) ?? world.clients[node]?.ended.at(-1);
+  // A transaction keeps its steps.
+  const answer = startTs === null && steps.length === 1 && operation && answerOf(operation, isLate);
+  if (!operation || !answer) return card;
+  return {
+    ...card,
+    steps: [answer],
+    isLarge: true,
+    // A line to a later leader would suggest that the answer came from there.
+    ...(operation.endedAt !== null && operation.to !== null && { asked: operation.to }),
+    // The cut already shows why nothing comes back.
+    waits: card.waits.filter((wait) => canTalk(world, node, wait.node)),
+  };
+}
+
+/** A single computer is no cluster, and needs none of a cluster's words. */
+const isAlone = (world: World): boolean => storesOf(world).length === 1;
+
+export const ANSWERS: Topic = {
+  name: 'answers',
+  overview: (world, usual) => ({
+    ...usual,
+    remarks: {},
+    // The tear shows who is cut off, and a narrow card needs the room for its role.
+    heads: usual.heads.map((it) =>
+      it.remark?.kind === 'cut-off' && usual.groupedBy === 'side' ? { ...it, remark: null } : it,
+    ),
+    clients: usual.clients.map((card) => ({
+      ...withAnswer(world, card),
+      ...(isAlone(world) && usual.clients.length === 1 && { name: t('Your app') }),
+    })),
+  }),
+  rows: (world, _now, usual) =>
+    isAlone(world)
+      ? {
+          ...usual,
+          cards: usual.cards.map((card) => ({
+            ...card,
+            role: card.status === 'down' ? '' : t('computer'),
+          })),
+        }
+      : usual,
+};
