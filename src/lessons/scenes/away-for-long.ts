@@ -41,6 +41,10 @@ export const awayForLong = defineScene({
         say: 'Switch S3 back on. Where does it get the writes that it missed?',
         handles: [powerSwitch('s3', 'off')],
         do: ["wait until {peer('s3').persisted == region('r1').lastIndex} within 1s"],
+        goal: {
+          when: "store('s3').up && peer('s3').persisted == region('r1').lastIndex && !seen('raft/snapshot-sent', e => e.t > op(1).at)",
+          say: 'S3 has caught up from the leader’s log, which still had every entry that it missed.',
+        },
       },
     },
     {

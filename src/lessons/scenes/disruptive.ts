@@ -105,8 +105,12 @@ export const disruptive = defineScene({
       title: 'A needless election made the client wait.',
       say: 'No data was in danger, but [c1’s write](mark:request) had to wait for a leader. The safeguard that prevents this is called PreVote, and it has a lesson of its own.',
       try: {
-        say: 'Drag the moment at which S3 returns. How long can it be away without harm?',
+        say: 'Drag S3’s return, so that it causes no election.',
         ...returnOfS3(4400, 5200),
+        goal: {
+          when: "region('r1').term == $term && op(2).ok",
+          say: 'S3 heard a heartbeat before its timer ran out, so it never raised its term.',
+        },
       },
     },
   ],

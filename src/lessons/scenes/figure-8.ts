@@ -110,9 +110,13 @@ export const figure8 = defineScene({
       title: 'A majority has it, and it is still not safe.',
       say: '[Entry {{$x}}](entry:{{$x}}) is on four disks, but it is from [term {{$first}}](term:{{$first}}). S5’s log ends in [term {{$second}}](term:{{$second}}), so [S5 could still win](mark:rival) and erase it. S1 must first copy an entry from [term {{$third}}](term:{{$third}}) to a majority.',
       try: {
-        say: 'Drag entry {{$own}} to two more stores. Can S5 still win?',
+        say: 'Drag entry {{$own}} to more stores, until S5 can no longer win.',
         handles: [{ name: '$to', on: 'copy', values: ['s3', 's4'], label: 'Copy entry {{$own}}' }],
         do: ['release MsgAppend from s1 to {{$to}}', 'wait 150ms'],
+        goal: {
+          when: "region('r1').commit >= $own",
+          say: 'Three of five logs now end in a newer term than S5’s. Entry {{$own}} is committed, and ann = 1 with it.',
+        },
       },
     },
     {

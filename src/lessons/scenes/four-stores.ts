@@ -110,9 +110,13 @@ export const fourStores = defineScene({
       title: 'Any with the write: majorities overlap.',
       say: 'Three stores [saved the write](mark:saved). Then S1 died, and three [elected S2](mark:elected). Some store has to be [in both](mark:both) groups. Two pairs could miss each other, so a majority of four is three.',
       try: {
-        say: 'Click a store to switch it off or on, or drag the number of replicas. c1 then tries to write a new balance. When do writes stop?',
+        say: 'Click a store to switch it off or on, and c1 tries a write. Stop the writes with half of the replicas still up.',
         handles: [...POWER, replicasUpTo(7, 4)],
         ...thenWrite('ann'),
+        goal: {
+          when: "region('r1').voters.filter(s => store(s).up).length * 2 == region('r1').voters.length && !client('c1').last.ok",
+          say: 'Half is not a majority. Two halves share no store, so neither may go on alone.',
+        },
       },
     },
     {
@@ -135,9 +139,13 @@ export const fourStores = defineScene({
       title: 'Add replicas two at a time.',
       say: 'S3 and S4 die again, and this time three stores [save the write](mark:saved). An even number of replicas is one more copy, but only the next odd number has one more [to spare](mark:spare).',
       try: {
-        say: 'Drag the number of replicas, and click stores to switch them off or on. c1 then tries a write. How many replicas does it take to survive three failures?',
+        say: 'Drag the number of replicas, and click stores to switch them off or on. Get a write through with three replicas down.',
         handles: [...POWER, replicasUpTo(7, 5)],
         ...thenWrite('ann'),
+        goal: {
+          when: "region('r1').voters.filter(s => !store(s).up).length == 3 && client('c1').last.ok",
+          say: 'It takes seven replicas, so that the four that are left are still a majority.',
+        },
       },
     },
   ],

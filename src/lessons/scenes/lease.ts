@@ -78,7 +78,7 @@ export const lease = defineScene({
       title: 'c1 gets no answer.',
       say: '[Without a lease](mark:no-lease), {{$old}} must first ask a majority whether it is still the leader. It hears nothing, so c1 gets [no answer](mark:read) instead of a value that may be old.',
       try: {
-        say: 'Drag c1’s read to the left. How late can it start and still get an answer?',
+        say: 'Drag c1’s read to the left, until it gets an answer.',
         from: 'expired',
         handles: [
           {
@@ -90,6 +90,10 @@ export const lease = defineScene({
           },
         ],
         do: ['wait {{$late}}ms', 'c1: get ann', 'wait 150ms'],
+        goal: {
+          when: 'op(3).ok',
+          say: 'This read arrived before the lease ran out, so {{$old}} could answer alone.',
+        },
       },
     },
     {

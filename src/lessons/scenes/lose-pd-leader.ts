@@ -77,7 +77,7 @@ export const losePdLeader = defineScene({
       title: 'Timestamps go on, and never back.',
       say: 'PD2 cannot know which timestamp PD1 gave out last. It knows only the [saved bound](mark:bound), which PD1 never passed. So PD2 [jumps above it](mark:jump), even though we set its clock 4 seconds slow.',
       try: {
-        say: 'Drag PD2’s clock up or down. Can you get a timestamp below the bound?',
+        say: 'Drag PD2’s clock as far back as it goes. Does its timestamp fall below the bound?',
         // A clock never runs backward, but PD2's is still far behind at this step. So every offset takes effect at once.
         from: 'skip',
         handles: [
@@ -92,6 +92,10 @@ export const losePdLeader = defineScene({
           },
         ],
         do: ['skew pd2 {{$offset}}ms', 'wait until {op(6).ended} within 5s'],
+        goal: {
+          when: "$offset == -4500 && txn('B').startTs > txn('A').commitTs",
+          say: 'However slow its clock is, PD2 starts above the saved bound. Timestamps never go back.',
+        },
       },
     },
     {

@@ -109,7 +109,7 @@ export const mergeFails = defineScene({
       title: 'The target changed, so the freeze ends.',
       say: 'Region {{$source}} [froze](mark:freeze) to join Region 1 at epoch {{$epoch}}, but found [epoch {{$changed}}](mark:changed). It rolls back, which raises its own epoch too. So c1 is [rejected](mark:rejection) once more for an old epoch, and then its write goes through.',
       try: {
-        say: 'Drag the split to the right. When does the merge go through?',
+        say: 'Drag the split to the right, until the merge goes through.',
         from: 'freeze',
         handles: [
           {
@@ -126,6 +126,10 @@ export const mergeFails = defineScene({
           'split-at-leader r1 pam',
           `wait until {${SETTLED} && count('raftstore/merge-rolled-back') + count('raftstore/region-merged') == 3} within 2s`,
         ],
+        goal: {
+          when: "count('raftstore/region-merged') == 3",
+          say: 'This time the merge came first, while Region 1 was still at the promised epoch.',
+        },
       },
     },
     {

@@ -66,8 +66,12 @@ export const preVote = defineScene({
       title: 'The client notices nothing.',
       say: 'There was no election, so [c1’s write](mark:request) went straight through. S3’s requests were lost while it was cut off. Had one arrived, it would have been ignored: the others still had a working leader.',
       try: {
-        say: 'Drag the moment at which S3 returns. At 2.3 s, its next request gets through. Can you make S1 step down?',
+        say: 'Drag S3’s return to keep it away as long as you can. Does S1 step down then?',
         ...returnOfS3(3500, 5900),
+        goal: {
+          when: "$away == 5900 && seen('raft/vote-ignored') && leader('r1') == $leader && peer('s3').term == $term",
+          say: 'S1 still leads. S3 never raised its term, and the request that got through was ignored.',
+        },
       },
     },
   ],

@@ -92,7 +92,7 @@ export const removed = defineScene({
       title: 'The news that it was removed.',
       say: 'The network heals, and [S3](store:s3) asks for votes with its old epoch. The others answer that it was removed, so S3 deletes its replica.',
       try: {
-        say: 'Click S3 to cut its link or to mend it. Does it find out while it is cut off?',
+        say: 'Click S3 to keep it cut off. Does it find out that it was removed?',
         from: 'asks',
         handles: [
           {
@@ -104,6 +104,10 @@ export const removed = defineScene({
           },
         ],
         do: ['{{$link}} s3', "wait until {peer('s3') == null} within 5s"],
+        goal: {
+          when: "link('s3', 's1').cut && peer('s3') != null",
+          say: 'No news reaches S3, so it keeps its replica. Without votes, it can do no harm.',
+        },
       },
     },
     {

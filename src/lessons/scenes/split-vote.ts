@@ -109,7 +109,7 @@ export const splitVote = defineScene({
       title: 'Chance breaks the tie.',
       say: 'After the tie, each store drew a new random timeout. [{{$leader}} was first](mark:first), and a store gives its one vote to the first request that reaches it.',
       try: {
-        say: 'Drag the three timers. Can you cause another tie?',
+        say: 'Drag the three timers to cause another tie.',
         from: 'chance',
         handles: [timerHandle('s1', 1500), timerHandle('s2', 1000), timerHandle('s3', 1900)],
         do: [
@@ -117,6 +117,10 @@ export const splitVote = defineScene({
           "wait until {region('r1').term > $term} within 3s",
           "wait until {leader('r1') != null} within 200ms",
         ],
+        goal: {
+          when: "leader('r1') == null && count('raft/became-candidate', e => e.term > $term) == 3",
+          say: 'Another tie. All three timers had to run out at almost the same moment, which random timeouts make rare.',
+        },
       },
     },
   ],

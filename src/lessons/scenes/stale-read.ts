@@ -63,7 +63,7 @@ export const staleRead = defineScene({
       title: 'Without a lease, a leader can return old data.',
       say: 'c1 asks {{$old}} and [gets 1](mark:read). The [write of 2](mark:write) had ended before this read began, so 1 was out of date. Checking the lease prevents exactly that.',
       try: {
-        say: 'Drag c1’s read to the left and right. When is 1 still a correct answer?',
+        say: 'Drag c1’s read to a moment at which 1 is still a correct answer.',
         from: 'written',
         handles: [
           {
@@ -80,6 +80,10 @@ export const staleRead = defineScene({
           'c1: get ann',
           'wait until {op(2).ended && op(3).ended} within 400ms',
         ],
+        goal: {
+          when: "op(3).value == '1' && op(3).started < op(2).at",
+          say: 'This read began before the write ended. While the two overlap, either value is correct.',
+        },
       },
     },
   ],

@@ -122,6 +122,10 @@ export const storeDies = defineScene({
         say: 'Click S4 to switch it off, and S3 to restart it. After each click, c1 tries a new write. Can S3 take S4’s place?',
         handles: powerOf('s1', 's2', 's3', 's4'),
         ...thenWrite('zoe'),
+        goal: {
+          when: "store('s1').up && store('s3').up && !store('s4').up && !region('r1').voters.includes('s3') && !client('c1').last.ok",
+          say: 'S3 runs, but writes have stopped. PD replaced its replica, so it no longer counts toward a majority.',
+        },
       },
     },
   ],

@@ -146,9 +146,13 @@ export const threeZones = defineScene({
       title: 'A write waits for the nearest majority.',
       say: 'With [S1](store:s1) and [S3](store:s3), a write takes {{$again}} ms again. Replication costs a round trip to the nearest other zone, not to the farthest.',
       try: {
-        say: 'Click a store to switch it off or on. c1 then tries a new write. Which failure slows a write, and which costs nothing?',
+        say: 'Click a store to switch it off or on, and c1 tries a write. Find a replica whose failure does not slow it.',
         handles: powerOf('s1', 's2', 's3', 's4', 's5'),
         ...thenWrite('ann'),
+        goal: {
+          when: "!store('s5').up && client('c1').last.ok && last('raft/committed', e => e.node == leader('r1')).t - last('raftstore/proposed').t < 80",
+          say: 'Writes are just as fast without S5. The nearest majority never had to wait for it.',
+        },
       },
     },
   ],

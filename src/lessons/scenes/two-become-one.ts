@@ -129,7 +129,7 @@ export const twoBecomeOne = defineScene({
       title: 'One Region now holds all four keys.',
       say: 'S3 has caught up, and Region 1005 is gone. c1 found [Region 1009](mark:merged), and its write went through.',
       try: {
-        say: 'Drag c1’s write left and right. When does it get through without a rejection?',
+        say: 'Drag c1’s write to a moment at which it gets through without a rejection.',
         from: 'order',
         handles: [
           {
@@ -145,6 +145,10 @@ export const twoBecomeOne = defineScene({
           'put gus 2',
           "wait until {count('raftstore/region-merged') == 3 && ops().every(o => o.ended)} within 2s",
         ],
+        goal: {
+          when: "client('c1').last.ok && client('c1').last.attempts == 1",
+          say: 'This write reached the log before the freeze, so the merge took it along.',
+        },
       },
     },
   ],

@@ -96,9 +96,13 @@ export const twoOfThreeLost = defineScene({
       title: 'Nothing was lost, because a store came back.',
       say: '[Two stores save](mark:saved) the waiting write, and c1 reads {{$value}}. Had both disks been gone for good, only an unsafe recovery could have helped, and that can lose writes.',
       try: {
-        say: 'Click a store to switch it off or on. c1 then tries a new write. Does it matter which two are up?',
+        say: 'Click a store to switch it off or on, and c1 tries a write. Get one through without S1.',
         handles: powerOf('s1', 's2', 's3'),
         ...thenWrite('ann'),
+        goal: {
+          when: "!store('s1').up && client('c1').last.ok",
+          say: 'S2 and S3 saved it. No store is special: any two of the three will do.',
+        },
       },
     },
   ],

@@ -88,7 +88,7 @@ export const txnClientDies = defineScene({
       title: 'c2 finishes it.',
       say: 'The lock on bob names its primary, so c2 [asks ann](mark:ask), which is committed. c2 then commits [bob](key:bob), for a client that will never come back.',
       try: {
-        say: 'Slide the moment at which c1 dies. From which moment on does the money move?',
+        say: 'Slide c1’s death to the earliest moment at which the money still moves.',
         from: 'dies-later',
         handles: [
           {
@@ -118,6 +118,10 @@ export const txnClientDies = defineScene({
           ...linesOf('c2', ['begin as D', 'read ann bob', 'commit']),
           "wait until {client('c2').open.length == 0 && locks().length == 0}",
         ],
+        goal: {
+          when: "$step == 'before-answer' && key('bob').value == '130'",
+          say: 'Once ann, the primary, is committed, the transfer is final, even if c1 never hears of it.',
+        },
       },
     },
   ],

@@ -71,7 +71,7 @@ export const txnDeadlock = defineScene({
       title: 'c2 is refused.',
       say: 'Each would wait for the other forever, which is a deadlock. One store keeps track of who waits for whom, so the request that would close the cycle is [refused](mark:refused) at once.',
       try: {
-        say: 'Drag c2’s start to the right. Why does the deadlock turn into a plain wait?',
+        say: 'Drag c2’s start to the right, until the deadlock turns into a plain wait.',
         from: 'one-each',
         handles: [startOfC2(0, 0.8)],
         do: [
@@ -84,6 +84,10 @@ export const txnDeadlock = defineScene({
         ],
         // A deadlock stays in the picture. Without one, c2 goes on to its commit.
         bind: { $finish: "seen('txn/deadlock-found') ? 'wait 0ms' : 'c2: commit'" },
+        goal: {
+          when: "!seen('txn/deadlock-found') && seen('txn/lock-wait-started')",
+          say: 'c1 got both locks first. c2 waits while it holds nothing, so there is no cycle.',
+        },
       },
     },
     {

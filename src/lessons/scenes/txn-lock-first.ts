@@ -128,6 +128,10 @@ export const txnLockFirst = defineScene({
         from: 'twice-or-wait',
         handles: [startOfC2(0.1)],
         do: [...round('reset2', ''), ...round('reset3', 'pessimistic')],
+        goal: {
+          when: "count('txn/prewrite-rejected') == $rejected && !seen('txn/lock-wait-started', e => e.t > client('c2').last.started) && ops('c2').at(-2).at - ops('c2').at(-2).started < client('c2').last.at - client('c2').last.started",
+          say: 'Without a conflict, checking at the end is faster, because locking first is extra work.',
+        },
       },
     },
     {

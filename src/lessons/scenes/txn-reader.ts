@@ -87,7 +87,7 @@ export const txnReader = defineScene({
       title: '100, as before.',
       say: 'Everything that a transaction reads is from one moment. So c2 [reads 100](mark:read) again, and the numbers that it sees always fit together.',
       try: {
-        say: 'Drag c2’s start. When does it miss the lock, and when does it read 70?',
+        say: 'Drag c2’s start, until it reads 70.',
         from: 'locked',
         handles: [startOfC2(0.5, 1.1)],
         do: [
@@ -103,6 +103,10 @@ export const txnReader = defineScene({
           'c2: get ann',
           `wait until {${ALL_DONE}}`,
         ],
+        goal: {
+          when: "op(7).value == '70' && txn('B').startTs > versions('ann').at(0).commitTs",
+          say: 'c2’s start timestamp is now later than c1’s commit timestamp, so it sees the transfer.',
+        },
       },
     },
   ],

@@ -87,7 +87,7 @@ export const txnSameKey = defineScene({
       title: 'c2 starts over, and both count.',
       say: 'This time c2 [reads 70](mark:read) and writes 40. Now both withdrawals count, and [ann](key:ann) has lost 60.',
       try: {
-        say: 'Drag c2’s start to the right. How late must it begin to get through at its first attempt?',
+        say: 'Drag c2’s start to the right, until it gets through at its first attempt.',
         from: 'both-read',
         handles: [startOfC2(0)],
         // Only a transfer starts over by itself, so each client's cash goes to a wallet of its own.
@@ -99,6 +99,10 @@ export const txnSameKey = defineScene({
           'c2: move 30 ann wallet2',
           `wait until {${ALL_DONE}}`,
         ],
+        goal: {
+          when: "client('c2').last.ok && txns().filter(x => x.client == 'c2').length == 1",
+          say: 'c2 began after c1’s commit timestamp. It read 70, and ann did not change again before its check.',
+        },
       },
     },
   ],

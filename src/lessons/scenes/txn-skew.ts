@@ -67,7 +67,7 @@ export const txnSkew = defineScene({
       title: 'Nobody.',
       say: 'One wrote [amy](key:amy) and the other [ben](key:ben), so no check failed. Each transaction was correct on its own. This is called write skew, and TiKV’s isolation allows it.',
       try: {
-        say: 'Drag c2’s start, and Ben only looks. How late must he look to see that Amy has left?',
+        say: 'This time Ben only looks. Drag c2’s start until he sees that Amy has left.',
         from: 'both-look',
         handles: [startOfC2(0)],
         do: [
@@ -76,6 +76,10 @@ export const txnSkew = defineScene({
           ...linesOf('c2', ['begin as B', ...READ_BOTH]),
           `wait until {${ALL_DONE}}`,
         ],
+        goal: {
+          when: "ops('c2').some(o => o.key == 'amy' && o.value == 'off')",
+          say: 'Ben began after Amy’s commit, so he knows that he must stay. Write skew needs transactions that overlap.',
+        },
       },
     },
     {

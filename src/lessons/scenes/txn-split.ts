@@ -70,7 +70,7 @@ export const txnSplit = defineScene({
       title: 'c1 asks again.',
       say: 'The store [rejects](mark:rejection) the old address and replies with the new Regions. c1 sends the commit there, and the transfer is committed. bob’s lock is cleaned up later.',
       try: {
-        say: 'Drag the split to the left. Is there a moment at which it makes the transfer fail?',
+        say: 'Drag the split to the left, until it hits the locking instead of the commit. Does the transfer fail?',
         from: 'locked',
         handles: [
           {
@@ -90,6 +90,10 @@ export const txnSplit = defineScene({
           'release all',
           'wait until {op(5).ended} within 3s',
         ],
+        goal: {
+          when: "op(5).ok && seen('raftstore/request-refused', e => e.error.type == 'EpochNotMatch' && e.t > last('client/txn-prewriting').t && e.t < last('client/txn-committing').t)",
+          say: 'The transfer still commits. Whichever request meets the split, c1 corrects its map and sends it again.',
+        },
       },
     },
   ],

@@ -91,6 +91,10 @@ export const txnUnknown = defineScene({
           ...READ_BOTH,
           'wait until {op(8).ended}',
         ],
+        goal: {
+          when: "op(5).status == 'undetermined' && op(7).value == '100' && op(8).value == '100'",
+          say: 'c2 finds that no money moved. c1 hears the same silence as before, so it cannot tell the two cases apart.',
+        },
       },
     },
   ],

@@ -142,7 +142,7 @@ export const whoCanWin = defineScene({
       title: 'S2 is the next leader.',
       say: 'S3 asked first, but S2 [did not vote for it](mark:refusals), because S3 does not have joe = 30. Then S3 voted for [S2](store:s2).',
       try: {
-        say: 'Drag S3’s timer. Is there a timeout with which S3 wins?',
+        say: 'Drag S3’s timer to give it the biggest head start. Does it win?',
         from: 'down',
         handles: [timerHandle('s3', 1500)],
         do: [
@@ -151,6 +151,10 @@ export const whoCanWin = defineScene({
           'set-timer s2 1900ms s3 {{$s3}}ms',
           "wait until {leader('r1') != null} within 6s",
         ],
+        goal: {
+          when: "$s3 == 1000 && leader('r1') == 's2'",
+          say: 'S2 still wins. However early S3 asks, it needs S2’s vote, and its log lacks joe.',
+        },
       },
     },
     {

@@ -152,6 +152,10 @@ export const failedTransfer: TrueStory = {
             'c2: read ann bob',
             'wait until {op(7).ended}',
           ],
+          goal: {
+            when: "key('ann').value == '100' && key('bob').value == '100'",
+            say: 'The total stays 200, because c1 undid both keys. It goes wrong only if a reader commits one of them first.',
+          },
         },
       },
     ],

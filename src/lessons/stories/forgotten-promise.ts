@@ -108,7 +108,7 @@ export const forgottenPromise: TrueStory = {
         title: 'S3 forgot its promise.',
         say: 'By answering S1, S3 promised not to vote for one election timeout. That promise was only in memory. After the restart S3 [voted at once](mark:vote), so there were [two leases](mark:overlap).',
         try: {
-          say: 'Drag S3’s restart to the right. How late must it come for c1 not to get old data?',
+          say: 'Drag S3’s restart to the right, until c1 no longer gets old data.',
           from: 'restart',
           handles: [
             {
@@ -132,6 +132,10 @@ export const forgottenPromise: TrueStory = {
             'c1: get ann',
             'wait until {op(4).ended} within 200ms',
           ],
+          goal: {
+            when: "op(3).ok && op(4).value != '1'",
+            say: 'S1’s lease ran out before the read arrived. The bug needs a restart, an election and a write within one lease.',
+          },
         },
       },
       {

@@ -99,7 +99,7 @@ export const lateLetter: TrueStory = {
         title: 'S1’s old order arrived.',
         say: 'S1’s [order to take over](mark:order), MsgTimeoutNow, was delayed, not lost. It makes S2 campaign at once, and lets the others [vote](mark:vote) despite the lease.',
         try: {
-          say: 'Drag the late order to the right. How late must it come to do no harm?',
+          say: 'Drag the late order to the right, until it does no harm.',
           from: 'replaced',
           handles: [
             {
@@ -120,6 +120,10 @@ export const lateLetter: TrueStory = {
             'c1: get ann',
             'wait until {op(4).ended} within 200ms',
           ],
+          goal: {
+            when: "op(3).ok && op(4).value != '2'",
+            say: 'S1’s lease ran out before the read arrived, so S1 no longer answers alone.',
+          },
         },
       },
       {

@@ -85,7 +85,7 @@ export const oracle: TrueStory = {
         title: 'Its timestamp was too old.',
         say: '[c1’s timestamp](mark:newest) lies below [c2’s commit](mark:earlier). PD1 cleared its timestamp when it resigned, but a background update filled it again. Back in office, PD1 took that value for a current one.',
         try: {
-          say: 'Drag the start of c1’s transaction to the right. When does it see the 130?',
+          say: 'Drag the start of c1’s transaction to the right, until it sees the 130.',
           from: 'stale',
           handles: [
             {
@@ -102,6 +102,10 @@ export const oracle: TrueStory = {
             'c1: get ann',
             'wait until {op(8).ended} within 2s',
           ],
+          goal: {
+            when: "op(8).value == '130'",
+            say: 'By now PD1 has saved a new bound and replaced its old timestamp. The bug lasts only while its disk is writing.',
+          },
         },
       },
       {

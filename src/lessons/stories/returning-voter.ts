@@ -129,6 +129,10 @@ export const returningVoter: TrueStory = {
             'partition s1,s3|s2,s4',
             "wait until {leaders('r1').length == 2} within 3s",
           ],
+          goal: {
+            when: "!leaders('r1').includes('s1') && peer('s3').peer != $voter",
+            say: 'The old voter stays dead, and S1 cannot win. The bug needs the learner’s empty tombstone.',
+          },
         },
       },
       {

@@ -111,9 +111,13 @@ export const twoLists: TrueStory = {
         title: 'S3 added S4 after the rescue.',
         say: 'S2 added S4, and then struck S1 and S4: it lists [two voters](mark:voters). S3 still had two of three, so it struck nothing. Then it applied entry {{$change}}, and now lists [four](mark:old-voters).',
         try: {
-          say: 'Click a survivor to switch it off or on. c1 then tries a new write. Is the other survivor a majority of its own list?',
+          say: 'Click a survivor to switch it off. c1 then tries a new write. Is the other survivor a majority of its own list?',
           handles: powerOf('s2', 's3'),
           ...thenWrite('ann'),
+          goal: {
+            when: "store('s2').up != store('s3').up && !client('c1').last.ok",
+            say: 'Writes stop. By its own list, S2 needs two of two voters, and S3 needs three of four.',
+          },
         },
       },
       {

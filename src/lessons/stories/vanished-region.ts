@@ -102,7 +102,7 @@ export const vanishedRegion: TrueStory = {
         title: 'S1 answered for Region 1001.',
         say: 'S1 committed PrepareMerge, the entry that freezes the Region, and told the others. But its stalled disk kept it from applying the entry, so it went on reading from [its lease](mark:lease).',
         try: {
-          say: 'Drag c1’s read to the right. When does S1 stop giving the old value?',
+          say: 'Drag c1’s read to the right, until S1 stops giving the old value.',
           from: 'stale',
           handles: [
             {
@@ -114,6 +114,10 @@ export const vanishedRegion: TrueStory = {
             },
           ],
           do: ['wait {{$late}}ms', 'c1: get ann', 'wait until {op(4).ended} within 1s'],
+          goal: {
+            when: "op(4).value != '1'",
+            say: 'S1’s lease has run out. It could answer for the vanished Region only while that lasted.',
+          },
         },
       },
       {
