@@ -120,7 +120,7 @@ export const txnClientDies = defineScene({
         ],
         goal: {
           when: "$step == 'before-answer' && key('bob').value == '130'",
-          say: 'Once ann, the primary, is committed, the transfer is final, even if c1 never hears of it.',
+          say: 'Once ann, the primary, is committed, the transfer is final, even if c1 never finds out.',
         },
       },
     },
