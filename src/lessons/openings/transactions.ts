@@ -1,13 +1,13 @@
 // A client dies halfway through a transfer. If the transfer is two separate writes, money vanishes.
 
-import { STEADY } from '../scenes/accounts.ts';
+import { KEYS_APART } from '../scenes/accounts.ts';
 import { definePair } from './pair.ts';
 
 /** The accounts split into a Region each, so no single log entry can change both. */
 const CLUSTER = {
   stores: 3,
   clients: 2,
-  config: { ...STEADY, 'coprocessor.region-split-keys': 1, 'coprocessor.region-max-keys': 1 },
+  config: KEYS_APART,
 };
 
 export const TRANSACTIONS = definePair('transactions', {

@@ -153,7 +153,7 @@ export const readNearby = defineScene({
     {
       id: 'lock',
       show: ['no-replicas', 'no-read'],
-      action: { label: 'Write 40, but hold its commit', on: 'key:ann' },
+      action: { label: 'Write 40, but hold its commit' },
       // A pessimistic transaction keeps renewing its lock, which would otherwise expire after three seconds.
       do: [
         'hold kv-commit from c1',
@@ -205,7 +205,7 @@ export const readNearby = defineScene({
     {
       id: 'cut',
       show: ['no-read'],
-      action: { label: 'Cut off the east, then commit', on: 'store:s3' },
+      action: { label: 'Cut off the east, then commit' },
       do: [CUT, 'release all'],
       until: TWO_ROUNDS,
       expect: [

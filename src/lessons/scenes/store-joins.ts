@@ -32,6 +32,7 @@ export const storeJoins = defineScene({
         $count: 'regions().length',
         $wanted: 'round(traffic(3).wanted)',
         $before: 'traffic(1).done',
+        $typical: 'round(traffic(1).median)',
         $slow: LONGEST_WAIT,
       },
       expect: [
@@ -40,7 +41,7 @@ export const storeJoins = defineScene({
       ],
       highlight: ['mark:queue'],
       title: 'Three stores cannot keep up.',
-      say: 'Clients want {{$wanted}} writes a second, but only {{$before}} get done. The rest pile up, one dot each. In [the longest queue](mark:queue), a write waits {{$slow}} ms.',
+      say: 'Clients want {{$wanted}} writes a second, but only {{$before}} get done. Each dot is a waiting write. A typical one takes {{$typical}} ms, but those in [the longest queue](mark:queue) wait {{$slow}} ms.',
     },
     {
       id: 'busy',
@@ -101,7 +102,8 @@ export const storeJoins = defineScene({
     },
     {
       id: 'changed',
-      until: "region($moved).stores.length == 3 && region($moved).stores.includes('s4')",
+      until:
+        "region($moved).stores.length == 3 && region($moved).stores.includes('s4') && operators().every(o => o.region != $moved)",
       within: '30s',
       bind: { $left: 'stores().find(s => !s.regions.includes($moved)).id' },
       expect: ["region($moved).voters.includes('s4')"],
@@ -112,7 +114,7 @@ export const storeJoins = defineScene({
     {
       id: 'even',
       until:
-        "operators().length == 0 && now > last('pd/operator-ended').t + 4000 && traffic(1).done == $wanted",
+        "operators().length == 0 && now > last('pd/operator-ended').t + 4000 && traffic(1).done == $wanted && stores().every(s => cpu(s.id, 1).busy < 0.97)",
       within: '40s',
       bind: { $after: 'traffic(1).done', $fast: LONGEST_WAIT },
       expect: [

@@ -17,7 +17,8 @@ export const txnTwoKeys = defineScene({
   script: [
     {
       ...TWO_REGIONS,
-      until: `regions().length == 2 && regions().every(r => r.leader != null) && ${TWO_REGIONS.until}`,
+      // By then the split is no longer marked as news.
+      until: `now >= 8000 && ${TWO_REGIONS.until}`,
       highlight: ['key:ann', 'key:bob'],
       title: 'Half a transfer loses money.',
       say: '[ann](key:ann) and [bob](key:bob) have 100 each. A transfer changes both, and its client may die at any moment. We need a transaction: a group of changes that happen together or not at all.',
@@ -74,7 +75,6 @@ export const txnTwoKeys = defineScene({
         answer: "lock('bob') == null ? 'both' : 'ann'",
         rule: 'Committing the primary commits the whole transaction.',
       },
-      action: { label: 'Commit ann', on: 'key:ann' },
       until: "txn('A').committed",
       within: '5s',
       expect: ["versions('ann').at(0).value == '70'", "versions('bob').at(0).value == '100'"],
@@ -84,10 +84,11 @@ export const txnTwoKeys = defineScene({
     },
     {
       id: 'dies',
-      action: { label: 'Kill c1 before it commits bob', on: 'client:c1' },
+      action: { label: 'Kill c1', on: 'client:c1' },
       do: ['kill c1'],
-      until: `!client('c1').up && ${ALL_APPLIED} && quiet()`,
+      until: '600ms',
       expect: [
+        ALL_APPLIED,
         "!client('c1').up && lock('bob') != null",
         "key('ann').value == '70' && versions('bob').at(0).value == '100'",
       ],

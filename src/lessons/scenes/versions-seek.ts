@@ -31,7 +31,7 @@ export const versionsSeek = defineScene({
     },
     {
       id: 'more',
-      action: { label: 'Write ann four times, bob once', on: 'key:ann' },
+      action: { label: 'Write five values', on: 'key:ann' },
       do: ['ann 90', 'ann 70', 'bob 80', 'ann 40', 'ann 25'].flatMap((pair) => write(pair)),
       until: SETTLED,
       within: '10s',
@@ -66,7 +66,7 @@ export const versionsSeek = defineScene({
         answer: "client('c1').last.pairs[0][1]",
         rule: 'A read sees the newest version that was committed at or before its timestamp.',
       },
-      action: { label: 'Read ann at 10', on: 'key:ann' },
+      action: { label: 'Read ann at 10' },
       do: ['read ann at 10'],
       until: ALL_ENDED,
       within: '5s',
@@ -120,7 +120,7 @@ export const versionsSeek = defineScene({
     },
     {
       id: 'too-old',
-      action: { label: 'Read ann at 6', on: 'key:ann' },
+      action: { label: 'Read ann at 6', on: 'mark:seek' },
       do: ['read ann at 6'],
       until: ALL_ENDED,
       within: '5s',

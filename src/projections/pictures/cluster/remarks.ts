@@ -150,6 +150,8 @@ function fillRemark(
   const state = regions[id];
   if (flow === undefined || state === undefined) return null;
   const most = settings['coprocessor.region-max-keys'];
+  // A Region that may hold only one key is always full, so its meter would say nothing.
+  if (most === 1) return null;
   // What PD heard before a split or a merge is about another range.
   const isCurrent = pd.regions[id]?.region.epoch.version === state.region.epoch.version;
   const keys = state.data.length;

@@ -69,8 +69,9 @@ function measuresOf({ width, height, wall }: PictureProps, rows: number, span: [
   const left = margin + { wide: 200, medium: 156, narrow: 132 }[size];
   const rowWidth = { wide: 208, medium: 160, narrow: Math.min(200, width - left - 100) }[size];
   const head = narrow ? 64 : height >= 700 ? 140 : 108;
-  const fitting = Math.floor((height - head - (narrow ? 28 : 72)) / (rows + 1.5));
-  const pitch = fitting < 14 ? 36 : Math.max(wall ? 22 : 28, Math.min(narrow ? 44 : 84, fitting));
+  const fitting = Math.floor((height - head - (narrow ? 44 : 72)) / (rows + 1.5));
+  const pitch =
+    fitting < 14 ? 36 : Math.max(wall ? 22 : narrow ? 26 : 28, Math.min(narrow ? 44 : 84, fitting));
   const rowHeight = Math.min(60, pitch - (pitch > 40 ? 10 : 4));
   const [from, to] = span;
   // A narrow picture has no bars, so its ruler takes the whole width.

@@ -46,7 +46,15 @@ function Times({ facts: { times }, room, narrow, isMarked }: Props): ReactNode {
     );
     const labels = [t('{time}: {way} and back', { time, way }), `${time} · ${way}`, time];
     const hue = kind === 'stale' ? 'commit' : 'replication';
-    const bar = { key: kind, from: 0, to: took, labels, refs: [ref], isMarked: isMarked(ref) };
+    // The large type of a marked bar would leave a phone no room for the way.
+    const bar = {
+      key: kind,
+      from: 0,
+      to: took,
+      labels,
+      refs: [ref],
+      isMarked: !narrow && isMarked(ref),
+    };
     return {
       key: kind,
       named: { name: readName(kind), status: null, look: 'client', refs: [] },
