@@ -96,6 +96,7 @@ test('a step waits for its action, and is the same whoever does it', async ({ pa
   await page.keyboard.press('2');
   await expect(action).toBeFocused();
   await expect(lesson.locator('.answer[data-chosen]')).toBeDisabled();
+  await expect(lesson.locator('.answer:visible')).toHaveCount(1);
   await page.keyboard.press('Enter');
   await standsAt(page, 3);
   await expect(lesson).toContainText('You said: It will not');
@@ -153,6 +154,8 @@ test('a talk and an embed show the action, and a remote needs no more presses', 
 
   await open(page, 'embed&question=1');
   await page.getByRole('button', { name: 'It will not' }).click();
+  // An embed has a style sheet of its own.
+  await expect(target).toHaveCSS('position', 'absolute');
   await page.mouse.click(...(await middleOfRing(page)));
   // The last action has no thing, and still has its button.
   for (const step of [3, 4, 5]) {

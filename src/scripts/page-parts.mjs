@@ -15,6 +15,7 @@ const EMBED_NEEDS = {
   inside: /\/inside-view\.tsx$/,
   traffic: /\/traffic-parts\.ts$/,
   recovery: /\/recovery-(?:words|forecast)\.ts$/,
+  action: /\/(?:action-target\.tsx|deed-matcher\.ts)$/,
   link: /\/scene-link\.ts$/,
   designs: /\/both-designs\.tsx$/,
 };

@@ -12,7 +12,7 @@ import { VerdictLine } from '../../drawing/verdict-line.tsx';
 import type { ViewProps } from '../../drawing/view-props.ts';
 import { useIsPast, useLive, useModel } from '../../state/cluster/live.ts';
 import { isQuestionOpen, setScene, tryShown, useScene } from '../../state/lesson/scene-store.ts';
-import { actionAwaited } from '../../state/lesson/step-action.ts';
+import { actionAhead } from '../../state/lesson/step-action.ts';
 import { select, useViewer } from '../../state/selection/viewer-store.ts';
 import { usePinned } from '../../state/view/pins.ts';
 import { useManyRegions, useRegionShown, useView } from '../../state/view/use-view.ts';
@@ -84,7 +84,7 @@ const hasStoreDown = (world: World): boolean =>
 function Invitation({ hidesStores }: { readonly hidesStores: boolean }): ReactNode {
   const isSwitched = useScene(({ shows }) => shows !== null);
   const isAsking = useScene((state) => isQuestionShown(state) && !isFree(state));
-  const hasAction = useScene((state) => actionAwaited(state) !== null);
+  const hasAction = useScene((state) => actionAhead(state) !== null && !isFree(state));
   const isDown = useModel(hasStoreDown);
   const words = isDown ? t('Click a store to kill or restart it') : t('Click a store to kill it');
   return (

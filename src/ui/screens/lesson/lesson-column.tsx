@@ -134,6 +134,7 @@ function Question({ step, ask, premise }: { step: Step; ask: Ask; premise: StepD
             type="button"
             className="answer"
             data-chosen={chosen === option.id || undefined}
+            data-passed={(step.action && !asking && chosen && chosen !== option.id) || undefined}
             disabled={!asking}
             onClick={() => answer(option.id)}
           >

@@ -69,7 +69,7 @@ export function Present() {
       style={size === null ? undefined : ({ '--unit': `${unitOf(size)}px` } as CSSProperties)}
       data-phase={scene === null ? undefined : hastens ? 'ending' : phase}
     >
-      <SceneMarks />
+      <SceneMarks isAlone />
       {size !== null && size.height > 0 && <Wall size={size} />}
       <Foot />
       <TalkButtons />

@@ -2,7 +2,15 @@
 // Untranslated file: these are selectors.
 
 import type { Size } from '../../components/use-size.ts';
-import { around, centreOf, grown, within, type Box, type Point } from '../../drawing/geometry.ts';
+import {
+  around,
+  centreOf,
+  grown,
+  overlaps,
+  within,
+  type Box,
+  type Point,
+} from '../../drawing/geometry.ts';
 import { beside, either, inside, Placer } from '../../drawing/placer.ts';
 import { selectorOf } from './mark-places.ts';
 
@@ -10,7 +18,7 @@ const CONTROLS = 'input, select, [role="slider"], [role="switch"]';
 const SHAPES = '[data-names]:not(g), .store-card, .figure-tile, .key-tile, button';
 /** The gap between a thing and its button, and the farthest that the button may stray. */
 const GAP = 8;
-const REACH = 70;
+const REACH = 60;
 
 export function boxOf(element: Element | Range): Box {
   const { x, y, width, height } = element.getBoundingClientRect();
@@ -32,10 +40,30 @@ function elementsOf(ref: string, stage: Element): Element[] {
 }
 
 /** Each place where the thing is in sight. */
-export const boxesOf = (ref: string, stage: Element): Box[] =>
+const boxesOf = (ref: string, stage: Element): Box[] =>
   elementsOf(ref, stage)
     .map(outlineOf)
     .filter((box) => box.width > 0 && within(around(centreOf(box), 0), boxOf(stage)));
+
+/** The thing's first place, with those that adjoin it, as a key's versions do. */
+export function thingBox(ref: string, stage: Element): Box | null {
+  const [first, ...others] = boxesOf(ref, stage);
+  if (first === undefined) return null;
+  return others.reduce((all, box) => {
+    if (!overlaps(grown(all, GAP), box)) return all;
+    const x = Math.min(all.x, box.x);
+    const y = Math.min(all.y, box.y);
+    const width = Math.max(all.x + all.width, box.x + box.width) - x;
+    return { x, y, width, height: Math.max(all.y + all.height, box.y + box.height) - y };
+  }, first);
+}
+
+/** The ring leaves room for a highlight's mark, unless it would then cross words. */
+export function ringAround(thing: Box, stage: Element): Box {
+  const wide = grown(thing, GAP - 1);
+  const isCrowded = wordsIn(stage).some((box) => overlaps(box, wide) && !within(box, wide));
+  return isCrowded ? grown(thing, 2) : wide;
+}
 
 /** A store's cards lie on its frame without being inside it, so the place of the click counts too. */
 export function isClickOn(ref: string, stage: Element, event: MouseEvent): boolean {
@@ -72,7 +100,7 @@ export function spotBeside(thing: Box, size: Size, stage: Element): Point | null
   const sides = beside(grown(thing, GAP / 2, GAP), 'above', 'below', 'right', 'left');
   const near = inside(grown(thing, size.width + GAP, REACH));
   return (
-    new Placer(boxOf(stage), [thing, ...kept, ...shapes]).place([size], sides) ??
+    new Placer(boxOf(stage), [thing, ...kept, ...shapes]).place([size], either(sides, near)) ??
     new Placer(boxOf(stage), kept).place([size], either(inside(grown(thing, -4)), sides, near))
   );
 }

@@ -7,14 +7,14 @@ import { useTalk } from '../../actions/lesson/talk.ts';
 import { poll } from '../../clock/timers.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 import { Icon } from '../../components/icon.tsx';
-import { grown, lengthOf, type Box, type Point } from '../../drawing/geometry.ts';
+import { lengthOf, type Box, type Point } from '../../drawing/geometry.ts';
 import { routeNow, useRoute } from '../../navigation/navigate.ts';
 import { useIsPast } from '../../state/cluster/live.ts';
 import { tryShown, useScene } from '../../state/lesson/scene-store.ts';
 import { actionAwaited, type ShownAction } from '../../state/lesson/step-action.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { STILL_PX } from '../cluster/use-drag.ts';
-import { boxesOf, boxOf, isClickOn, spotBeside } from './action-place.ts';
+import { boxOf, isClickOn, ringAround, spotBeside, thingBox } from './action-place.ts';
 
 /** A thing moves without telling anyone, so it is looked for this often. */
 const LOOK_MS = 200;
@@ -28,7 +28,7 @@ export function ActionTarget({ isAlone }: { readonly isAlone: boolean }): ReactN
   const action = actionAwaited({ ...state, predicted: state.predicted || hasChosen });
   // After a move, the picture shows another run than the one that the action belongs to.
   if (action === null || isPast || state.moves.length > 0 || state.pointed.length > 0) return null;
-  return <Target {...action} isAlone={isTalk || isAlone} />;
+  return <Target {...action} isAlone={isAlone} />;
 }
 
 interface Places {
@@ -72,14 +72,14 @@ function Target({ label, icon, on, isAlone }: ShownAction & { readonly isAlone: 
 function placesOf(on: string | null, layer: HTMLElement | null): Places {
   const stage = layer?.closest('.stage');
   const button = layer?.querySelector('button');
-  const [thing] = on !== null && stage ? boxesOf(on, stage) : [];
+  const thing = on !== null && stage ? thingBox(on, stage) : null;
   if (!layer || !stage || !button || !thing) return { ring: null, button: null };
   const corner = boxOf(layer);
   const local = ({ x, y }: Point): Point => ({
     x: Math.round(x - corner.x),
     y: Math.round(y - corner.y),
   });
-  const ring = grown(thing, 7);
+  const ring = ringAround(thing, stage);
   const spot = spotBeside(thing, { width: button.offsetWidth, height: button.offsetHeight }, stage);
   return { ring: { ...ring, ...local(ring) }, button: spot && local(spot) };
 }
