@@ -87,7 +87,7 @@ test('Keys in free play, and the lessons about keys', async ({ page }) => {
     );
 
   await open('one-map', 4);
-  await expect(page.locator('.keys-band')).toHaveCount(4);
+  await expect(page.locator('.keys-band')).toHaveCount(3);
   await button('Next question').click();
   await expect(seek).toHaveCount(0);
   await page.getByRole('button', { name: /^eve/ }).click();
@@ -100,6 +100,15 @@ test('Keys in free play, and the lessons about keys', async ({ page }) => {
   expect([await axeFindings(page), await smallTexts(page)]).toEqual([[], []]);
   await page.locator('.keys-grip').dragTo(page.locator('[data-key="tom"]'));
   await expect(seek).toHaveValue('tom');
+  await advance(6);
+  await expect(seek).toHaveValue('fay');
+  await page.locator('.keys-grip').dragTo(page.locator('[data-key="dan"]'));
+  for (const key of ['dan', 'eve', 'gus', 'ivy']) {
+    await expect(found.last()).toHaveText(key);
+    await expect(page.locator('.lesson-try')).toContainText('Make one scan');
+    await button('Call Next').click();
+  }
+  await expect(page.locator('.lesson-try')).toContainText('Three leaders answered');
 
   await open('range-or-hash', 2);
   const verdicts = page.locator('.keys-verdict strong');

@@ -301,12 +301,26 @@ test('beside the events, a rule shows whole, and an arrow says when words are hi
 });
 
 test('the label of a split is whole in Chinese', async ({ page }) => {
-  await page.goto(`/${fast}&scene=client-map&step=6&lang=zh`);
+  await page.goto(`/${fast}&scene=client-map&step=5&lang=zh`);
   const label = page.locator('.routes-region mark');
   for (const width of [1280, 1100]) {
     await page.setViewportSize({ width, height: 720 });
     await expect.poll(() => label.evaluate((mark) => mark.scrollWidth - mark.clientWidth)).toBe(0);
   }
+});
+
+test('the slider reaches five replicas, which survive two failures', async ({ page }) => {
+  await openLoom(page, '?host=one&storage=memory&scene=two-stores&step=6');
+  const slider = page.getByRole('slider', { name: 'Number of replicas' });
+  const five = page.locator('.majority-stop').last();
+  const track = (await slider.locator('..').boundingBox())!;
+  expect(track.x + track.width).toBeGreaterThan((await five.boundingBox())!.x);
+  await slider.dragTo(five, { force: true });
+  for (const store of ['S5', 'S1']) {
+    await expect(page.locator('.lesson-try')).toContainText('Keep c1 writing');
+    await page.getByRole('button', { name: `Switch off ${store}` }).click();
+  }
+  await expect(page.locator('.lesson-try')).toContainText('It takes five replicas');
 });
 
 test('a challenge offers to read what the learner wrote', async ({ page }) => {

@@ -315,9 +315,10 @@ test('it can be heard, and nothing is too small or too wide', async ({ page }) =
   expect(await smallTexts(page)).toEqual([]);
   expect(await scrolls(page)).toBe(false);
   expect(await unexplained(page)).toEqual([]);
-  await page.goto('/?scene=first-split&step=7');
-  await standing(page, 7);
-  await expect(page.locator('.row-size strong')).toHaveText(['16 keys', '23 keys']);
+  await page.goto('/?scene=first-split&step=5');
+  await standing(page, 5);
+  await expect(page.locator('.row-size strong')).toHaveText(['16 keys', '14 keys']);
+  await expect(page.getByText(/outdated map|in its map/)).toHaveCount(0);
   expect(await smallTexts(page)).toEqual([]);
 });
 

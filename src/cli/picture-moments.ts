@@ -71,10 +71,10 @@ export const MOMENTS: Readonly<Record<ViewName | 'bank' | 'traffic', Moment>> = 
     return demo.loom.locator('.stage');
   },
   inside: onBench('region', [...ACCOUNTS, ...LOCKED], 'inside s3'),
-  map: inLesson('one-map', 6),
+  map: inLesson('one-map', 5),
   versions: inLesson('versions-seek', 4),
   'range-or-hash': inLesson('range-or-hash', 5),
-  'client-map': inLesson('client-map', 7),
+  'client-map': inLesson('client-map', 6),
   chronicle: onBench('versions', [...ACCOUNTS, TRANSFER, SETTLE, 'move 20 bob joe', SETTLE]),
   spacetime: async (demo) => {
     const stage = await onBench('messages', [...RAW_KEYS, 'put zoe 100', 'wait 200ms'])(demo);

@@ -73,7 +73,7 @@ const RAFT: Meeting = {
       tasks: ['write-done', 'power-cut', 'who-can-win'],
       talk: talk(4, QUESTIONS.log),
     },
-    { kind: 'present', tasks: ['partition'], talk: talk(3, QUESTIONS.majorities) },
+    { kind: 'present', tasks: ['partition'], talk: talk(4, QUESTIONS.majorities) },
     {
       kind: 'practice',
       tasks: ['two-leaders'],

@@ -105,9 +105,9 @@ function tryWrong(scene: Scene, index: number, { from, handles }: Try): Problem 
   const path = ['script', index, 'try'];
   const picture = pictureOf(scene, script[index]);
   const figure = figureIn(picture);
-  const isPower =
-    named(picture).hasPower && handles.every(({ on }) => /^(?:power|zones):/.test(on ?? ''));
-  if (figure === null && !isPower) {
+  const known = figure === null ? (named(picture).handles ?? []) : Object.keys(figure.handles);
+  // Only a figure has sliders for the handles without a place.
+  if (figure === null && (known.length === 0 || handles.some(({ on }) => on === undefined))) {
     const figures = series(FIGURE_NAMES);
     return {
       path,
@@ -130,7 +130,6 @@ function tryWrong(scene: Scene, index: number, { from, handles }: Try): Problem 
       const place = [...path, 'handles', i];
       const where = handle.on?.split(':')[0];
       const noPlace = t('This figure has no such place for a handle.');
-      const known = figure === null ? ['power', 'zones'] : Object.keys(figure.handles);
       return (
         (where === undefined ? null : notAmong(where, known, [...place, 'on'], noPlace)) ??
         handleWrong(handle, handles.slice(0, i), from !== undefined, place)

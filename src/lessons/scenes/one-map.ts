@@ -1,45 +1,49 @@
 // TiKV is one ordered map: each key belongs to one Region, and Seek and Next read across all of them.
 
 import { defineScene } from '../../scenes/scene-format.ts';
-import { ALL_ENDED, FOUR_REGIONS, PD_IS_READY, PUT_JOE, PUT_THE_OTHERS } from './twelve-keys.ts';
+import { ALL_ENDED, PD_IS_READY, PUT_JOE, PUT_THE_OTHERS } from './twelve-keys.ts';
 
 const LEADERS_ARE_SPREAD =
   'stores().every(s => s.leads.length >= 1) && operators().length == 0 && quiet()';
+
+const SOUGHT = 'ann bob dan eve fay gus ivy joe kim max pam tom zoe'.split(' ');
 
 export const oneMap = defineScene({
   format: 'loom/1',
   id: 'one-map',
   title: 'Where is a key kept?',
-  minutes: 3,
+  minutes: 4,
   seed: 2,
   cluster: { stores: 3 },
   picture: 'map',
   script: [
     {
-      id: 'empty',
-      until: PD_IS_READY,
-      highlight: ['region:r1'],
-      title: 'TiKV is one big map.',
-      say: 'A store’s data is a map from keys to values, and both are just bytes. [This map](region:r1) is still empty. Next, a client writes tom, ann, eve and eight more keys, in no particular order.',
-    },
-    {
       id: 'writes',
       do: PUT_THE_OTHERS,
-      until: ALL_ENDED,
-      within: '5s',
+      until: `${ALL_ENDED} && ${PD_IS_READY}`,
       expect: ['ops().every(o => o.ok)'],
-      highlight: ['key:eve', 'key:pam'],
-      title: 'The map keeps its keys sorted.',
-      say: 'Keys are compared byte by byte. A real map is too big for one computer, so TiKV cuts it into ranges called Regions. Let’s cut this one at [eve](key:eve), joe and [pam](key:pam).',
+      highlight: ['key:ann'],
+      title: 'TiKV is one sorted map.',
+      say: 'Each value is stored under a name such as [ann](key:ann), its key. The keys stay in order, as in a dictionary.',
     },
     {
-      ...FOUR_REGIONS,
-      until: `regions().length == 4 && ${LEADERS_ARE_SPREAD}`,
-      within: '30s',
+      id: 'one-leader',
+      bind: { $only: "leader('r1')" },
+      expect: ['regions().length == 1', 'ops().every(o => o.to == $only)'],
+      highlight: ['mark:range'],
+      title: 'One leader gets every request.',
+      say: 'A range of keys with its own log and leader is a Region. [This one](mark:range) covers all keys, so heavy traffic queues up at {{$only}}. Cut it into three.',
+    },
+    {
+      id: 'regions',
+      action: { label: 'Cut at eli and joe', on: 'region:r1' },
+      // No border is a stored key, whose place would answer the next question.
+      do: ['operator add split-region r1 --keys eli --keys joe'],
+      until: `regions().length == 3 && ${LEADERS_ARE_SPREAD}`,
       bind: { $before: "key('ivy').region", $after: "key('kim').region" },
       highlight: ['region:r{{$before}}', 'region:r{{$after}}'],
-      title: 'Each Region has its own leader.',
-      say: '[Region {{$before}}](region:r{{$before}}) ends at joe, and [Region {{$after}}](region:r{{$after}}) starts there.',
+      title: 'Three leaders share the work.',
+      say: 'Each serves only its own range. [Region {{$before}}](region:r{{$before}}) and [Region {{$after}}](region:r{{$after}}) meet at joe.',
     },
     {
       id: 'border',
@@ -50,75 +54,88 @@ export const oneMap = defineScene({
             id: 'before',
             text: 'Region {{$before}}',
             note: 'It ends at joe',
-            why: 'A range stops just short of its end key. Region {{$before}} holds ivy, and it would hold jod, but [joe](key:joe) is the first key of the next Region.',
+            why: 'A range stops just short of its end (the hollow dot). So [joe](key:joe) is the first key of the next Region.',
           },
           { id: 'after', text: 'Region {{$after}}', note: 'It starts at joe' },
           {
             id: 'both',
-            text: 'Both',
-            note: 'joe is on the border',
-            why: 'Then two leaders could accept different values for [joe](key:joe). Ranges never overlap: each includes its start key and leaves out its end key.',
+            text: 'Both Regions',
+            note: 'They meet at joe',
+            why: 'Then two leaders could accept different values for [joe](key:joe). A range includes its start (the filled dot), but not its end (the hollow dot).',
           },
         ],
         answer: "key('joe').region == $after ? 'after' : 'before'",
-        rule: 'Every key belongs to exactly one Region: the one whose range contains it.',
+        rule: 'Every key belongs to exactly one Region.',
       },
+      action: { label: 'Write joe = 30' },
       do: [PUT_JOE],
       until: ALL_ENDED,
       within: '5s',
       highlight: ['key:joe'],
       title: 'Region {{$after}} holds joe.',
-      say: 'A range includes its start key, here [joe](key:joe), and leaves out its end key. So neighboring Regions fit together with no gap and no overlap.',
+      say: 'A range includes its start, here [joe](key:joe) (the filled dot), but not its end (the hollow dot).',
     },
     {
       id: 'seek',
       ask: {
         question:
-          'To read keys in order, you first seek a place to start. You seek fay, which nobody wrote. What do you get?',
+          'A scan reads keys in order. You start one at fay, which nobody wrote. What comes first?',
         options: [
           {
             id: 'nothing',
             text: 'Nothing',
-            note: 'There is no such key',
-            why: 'A get of fay would find nothing. [Seek](mark:seek) asks for a place in the order instead: the first key at or after fay.',
+            note: 'No such key',
+            why: 'A scan needs only a place in the order. [Seek](mark:seek) finds the first key at or after fay, and each Next moves one key on.',
           },
           {
             id: 'eve',
             text: 'eve',
             note: 'The key before it',
-            why: '[Seek](mark:seek) looks forward: it jumps to the first key at or after fay. eve sorts before fay, so it is left behind.',
+            why: 'eve sorts before fay, so it is left behind. [Seek](mark:seek) finds the first key at or after fay, and each Next moves one key on.',
           },
           { id: 'gus', text: 'gus', note: 'The key after it' },
         ],
         answer: "client('c1').last.pairs[0][0]",
-        rule: 'A scan reads keys in order: one Seek, and then Next, again and again.',
+        rule: 'A scan starts at the first key at or after the one that you seek.',
       },
+      action: { label: 'Scan four keys from fay' },
       do: ['scan fay limit 4'],
       until: ALL_ENDED,
       within: '5s',
       expect: ["client('c1').last.pairs.length == 4"],
       highlight: ['mark:seek', 'key:gus'],
-      title: 'You get gus, the next key in order.',
-      say: '[Seek](mark:seek) jumps to the first key at or after fay, which is [gus](key:gus). Then each call of Next walks on by one key.',
+      title: 'You get gus.',
+      say: 'The jump to [gus](key:gus) is called [Seek](mark:seek). Each Next then moves one key on.',
     },
     {
       id: 'stores',
-      bind: { $first: 'leader($before)', $second: 'leader($after)' },
       expect: [
-        '$first != $second',
         "count('raftstore/read-served') == 2",
-        "first('raftstore/read-served').node == $first",
-        "last('raftstore/read-served').node == $second",
+        "first('raftstore/read-served').node == leader($before)",
+        "last('raftstore/read-served').node == leader($after)",
       ],
       highlight: ['mark:asked'],
-      title: 'This scan asked two stores.',
-      say: 'A scan asks the [leader of each Region](mark:asked) that it crosses, one after the other: {{$first}} for gus and ivy, then {{$second}} for joe and kim. If one store led both Regions, it would get both requests.',
-    },
-    {
-      id: 'try',
-      highlight: ['mark:seek'],
-      title: 'Now seek a key yourself.',
-      say: 'Drag [Seek](mark:seek), or type any key into it, then call Next. Can you make one scan ask all three stores? Try Zoe, too: a capital Z sorts before every lowercase letter.',
+      title: 'A scan can cross borders.',
+      say: 'It asks only [the leaders](mark:asked) of the Regions on its way.',
+      try: {
+        say: 'Make one scan ask all three stores. Drag Seek, then press Call Next.',
+        from: 'seek',
+        handles: [
+          { name: '$from', on: 'seek', values: SOUGHT, start: 'fay', label: '{{$from}}' },
+          {
+            name: '$keys',
+            on: 'next',
+            values: [1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12],
+            start: 4,
+            label: '{{$keys}}',
+          },
+        ],
+        do: ['scan {{$from}} limit {{$keys}}', `wait until {${ALL_ENDED}} within 5s`],
+        goal: {
+          when: "stores().every(s => seen('raftstore/read-served', e => e.node == s.id))",
+          say: 'Three leaders answered, and the client still saw one sorted map.',
+        },
+      },
     },
   ],
 });

@@ -30,8 +30,8 @@ export interface Alias extends Name {
   readonly isWhole?: true;
   /** The cluster's picture also shows this. */
   readonly topic?: TopicName;
-  /** A click on a store moves its handle `power`. */
-  readonly hasPower?: true;
+  /** The places for a try's handles, in a picture that is not a figure. */
+  readonly handles?: readonly string[];
   /** The figure always shows these parts. */
   readonly parts?: readonly string[];
   /** These keys are drawn as accounts: those that the lesson or the demo gives, or those that transactions use. */

@@ -136,7 +136,7 @@ export const VIEWS = {
         ...WITH_TOPIC,
         topic: 'zones',
         about: () => t('the distances between zones'),
-        hasPower: true,
+        handles: ['power', 'zones'],
       },
       stores: {
         namedIn: 'lessons',
@@ -193,7 +193,9 @@ export const VIEWS = {
     entry: () => ({ label: t('Keys'), title: t('Keys: all of them in order, with their Regions') }),
     // Untranslated: only the English page had the former name.
     tab: { icon: 'map', digit: 4, formerName: 'Map' },
+    handles: ['seek', 'next'],
     marks: {
+      range: () => t('each Region’s range'),
       seek: () => t('the field in which a key is sought'),
       asked: () => t('the leaders that the scan asks'),
     },

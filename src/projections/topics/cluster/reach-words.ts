@@ -13,6 +13,8 @@ export function cutWords(world: World, client: NodeId): string | null {
   const [first] = lost;
   if (first === undefined) return null;
   if (storesOf(world).every((store) => lost.includes(store))) return t('cut off');
+  if (lost.length > 1 && lost.every((node) => storesOf(world).includes(node)))
+    return t('no link to {count} stores', { count: lost.length });
   return t('{count, plural, =1 {no link to {node}} other {no link to # nodes}}', {
     count: lost.length,
     node: nameIn(world, first),

@@ -13,9 +13,9 @@ export function TryIt() {
   const words = useScene(tryWords);
   const { steps, moves, isAchieved } = useScene();
   const view = useView();
-  const hasPower = useScene((state) => named(pictureShown(state)).hasPower === true);
+  const hasHandles = useScene((state) => named(pictureShown(state)).handles !== undefined);
   const hasTools = useRoute((route) => route.tools === true);
-  if (words === null || !(hasPower ? !hasTools : isFigure(view))) return null;
+  if (words === null || !(hasHandles ? !hasTools : isFigure(view))) return null;
   return (
     <div className="lesson-rule lesson-try" data-achieved={isAchieved || undefined}>
       <small>

@@ -6,6 +6,7 @@ import { isAlive } from '../../../projections/topics/cluster/questions.ts';
 import type { Card } from '../../../projections/pictures/cluster/cards.ts';
 import type { Cast } from '../../../projections/pictures/cluster/overview.ts';
 import { topicOf } from '../../../projections/pictures/cluster/topics/all.ts';
+import { SIZES, SIZES_WITHOUT_MAPS } from '../../../projections/pictures/cluster/topics/sizes.ts';
 import { comesBefore } from '../../../lessons/road.ts';
 import { nearestMajority } from '../../../projections/pictures/cluster/topics/zones.ts';
 import type { Flight } from '../../../projections/state/messages.ts';
@@ -36,7 +37,8 @@ export function useTopicOptions(): Partial<PictureOptions> {
   const tried = useScene(tryShown);
   const hasTools = useRoute((route) => route.tools === true);
   const isEarly = useScene(({ scene }) => scene !== null && comesBefore(scene.id, 'pd'));
-  const asked = topicOf(demo ?? (hasTools ? null : picture));
+  const whole = topicOf(demo ?? (hasTools ? null : picture));
+  const asked = isEarly && whole === SIZES ? SIZES_WITHOUT_MAPS : whole;
   const hasMany = useManyRegions();
   const isOpened = useViewer(({ view }) => view === 'ring');
   // Somebody who opens a Region wants to see its keys.

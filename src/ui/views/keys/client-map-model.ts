@@ -69,7 +69,8 @@ export interface ClientMap {
 const keysShown = (regions: number): number => (regions === 1 ? 12 : regions <= 3 ? 6 : 3);
 const REGIONS_SHOWN = 3;
 
-export function clientMapOf(world: World, client: NodeId): ClientMap {
+/** Without `hasEpoch`, a request does not name its epoch. */
+export function clientMapOf(world: World, client: NodeId, hasEpoch = true): ClientMap {
   const map = orderedMap(world).regions;
   const described = map.flatMap(({ id }) => world.regions[id]?.region ?? []);
   const operation = newestRouted(world, client);
@@ -120,7 +121,7 @@ export function clientMapOf(world: World, client: NodeId): ClientMap {
     pdKnows: pdWords(world, described),
     lookup: lookupWords(world, client),
     sought,
-    calls: operation ? callsOf(world, operation, tries, rowOf) : [],
+    calls: operation ? callsOf(world, operation, rowOf, hasEpoch) : [],
   };
 }
 
@@ -191,9 +192,10 @@ export const keyWord = (key: Bytes): string => (key === '' ? t('(start)') : show
 function callsOf(
   world: World,
   operation: Operation,
-  tries: readonly Try[],
   rowOf: ReadonlyMap<RegionId, number>,
+  hasEpoch: boolean,
 ): Call[] {
+  const tries = retriesOf(operation.tries ?? []);
   const calls = tries.slice(-2).flatMap((tried): Call[] => {
     const { region, version, store, call } = tried;
     const row = rowOf.get(region) ?? null;
@@ -202,8 +204,8 @@ function callsOf(
         heldAt !== null && from === operation.client && 'id' in message && message.id === call,
     );
     const detail = t(
-      '{held, select, true {held on its way } other {}}to {store}: Region {region}, epoch {version}',
-      { held: String(isHeld), store: nodeName(store), region, version },
+      '{held, select, true {held on its way } other {}}to {store}: Region {region}{hasEpoch, select, true {, epoch {version}} other {}}',
+      { held: String(isHeld), store: nodeName(store), region, version, hasEpoch },
     );
     const request: Call = { kind: 'request', head: requestOf(operation, tried), detail, row };
     const failure = failureOf(world, tried);

@@ -100,7 +100,8 @@ const rowsOf = (from: number, to = from): CSSProperties => ({ gridRow: `${from +
 export function ClientMapView(props: PictureProps): ReactNode {
   const whose = useClient(props.step);
   const { client } = whose;
-  const model = useModel((world) => clientMapOf(world, client), [client]);
+  const hasEpoch = !useIsAhead('mark:epoch');
+  const model = useModel((world) => clientMapOf(world, client, hasEpoch), [client, hasEpoch]);
   const [picked, pick] = useState<MapKey | null>(null);
   const { sought, regions, calls } = model;
   const { wide, low, type, pitch, least } = measuresOf(props, regions.length);
@@ -133,7 +134,7 @@ export function ClientMapView(props: PictureProps): ReactNode {
       <div className="routes-heads">
         <p>
           <strong data-names={`client:${client}`}>{t('{client}’s map', { client })}</strong>{' '}
-          {model.isUp ? t('a cached copy') : t('the client is down')}
+          {model.isUp ? t('what it remembers') : t('the client is down')}
         </p>
         <p>{sentence('<strong>The true map</strong> on the stores')}</p>
       </div>
@@ -145,7 +146,7 @@ export function ClientMapView(props: PictureProps): ReactNode {
         <ul className="routes-side" aria-label={t('{client}’s map', { client })}>
           {cells.map(({ from, to, entries }) => (
             <li key={from} style={rowsOf(from, to)}>
-              {entries.length === 0 && <p className="routes-unknown">{t('not cached')}</p>}
+              {entries.length === 0 && <p className="routes-unknown">{t('not known yet')}</p>}
               {entries.map((entry) => (
                 <Cached key={`${entry.id} ${entry.version}`} entry={entry} model={model} />
               ))}

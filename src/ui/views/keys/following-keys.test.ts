@@ -18,17 +18,24 @@ describe('a client’s map', () => {
     expect(after('regions')).toMatchObject({ cache: [], calls: [], sought: null });
     expect(after('lookup').calls.at(-1)?.detail).toBe('On the first try, after asking PD');
     expect(after('cached').calls.at(-1)?.detail).toBe('On the first try, without asking PD');
-    expect(after('split')).toMatchObject({ calls: [], pdKnows: 'It knows all 4 Regions.' });
+    expect(after('split')).toMatchObject({ calls: [], pdKnows: 'It knows all 3 Regions.' });
     const rejected = after('rejected');
-    expect(rejected.cache.at(-1)).toMatchObject({ state: 'out of date', rows: [2, 3], version: 3 });
-    expect(rejected.sought).toMatchObject({ key: 'max', row: 2 });
-    expect(rejected.calls.map(({ row }) => row)).toEqual([3, 3]);
+    expect(rejected.cache.at(-1)).toMatchObject({ state: 'out of date', rows: [0, 1], version: 2 });
+    expect(rejected.sought).toMatchObject({ key: 'dan', row: 0 });
+    expect(rejected.calls.map(({ row }) => row)).toEqual([1, 1]);
     expect(rejected.calls[1]?.regions?.map(({ range }) => range)).toEqual([
-      '[joe, pam)',
-      '[pam, +∞)',
+      '[−∞, eve)',
+      '[eve, joe)',
     ]);
-    expect(states(after('retried'))).toEqual(['same', 'same', 'same', 'same']);
+    expect(states(after('retried'))).toEqual(['same', 'same']);
     expect(after('retried').calls.at(-1)?.detail).toBe('On the second try, without asking PD');
+  });
+
+  test('leaves the epoch out of a request until a lesson has explained it', async () => {
+    const after = await pictures(clientMap, ({ world }) =>
+      [false, true].map((hasEpoch) => clientMapOf(world, 'c1', hasEpoch).calls[0]?.detail),
+    );
+    expect(after('lookup')).toEqual(['to S2: Region 1001', 'to S2: Region 1001, epoch 2']);
   });
 
   test('shows the write that a split overtakes', async () => {

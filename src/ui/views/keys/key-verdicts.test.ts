@@ -39,9 +39,8 @@ function scanVerdict(world: World): Verdict {
 
 test('the map counts the Regions and the stores that a scan asks', async () => {
   expect(await verdictsOf(oneMap, scanVerdict)).toMatchObject({
-    empty: 'The map is empty.',
     writes: 'The map holds 11 keys.',
-    border: 'The map holds 12 keys, in 4 Regions.',
+    border: 'The map holds 12 keys, in 3 Regions.',
     // The lesson's own conditions read these two stores from the journal.
     stores: 'To read 4 keys, this scan asks 2 Regions on 2 stores: S2 and S1.',
   });
@@ -51,8 +50,8 @@ test('a client’s map fills, goes out of date, and is repaired', async () => {
   const said = await verdictsOf(clientMap, (world) => clientMapVerdict(clientMapOf(world, 'c1')));
   expect(said).toMatchObject({
     empty: 'c1 knows no Region yet.',
-    lookup: 'c1 knows 1 of 3 Regions, and its map is right.',
+    lookup: 'c1 knows 1 of 2 Regions, and its map is right.',
     split: 'c1’s map is wrong about 1 Region.',
-    retried: 'c1 knows 4 of 4 Regions, and its map is right.',
+    retried: 'c1 knows 2 of 3 Regions, and its map is right.',
   });
 });

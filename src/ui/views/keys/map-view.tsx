@@ -28,7 +28,9 @@ import {
 import { Grip, KeyField, RunButton, ScrollingList, useDrag, useSight } from './picture-parts.tsx';
 import type { PictureProps, Sight } from './picture-parts.tsx';
 import { Heading, RowsFrame, SeekArrows, useSeek } from './sorted-rows.tsx';
-import { useScene } from '../../state/lesson/scene-store.ts';
+import { useHeldScan } from './use-held-scan.ts';
+import { placeOf } from '../../../lessons/road.ts';
+import { useIsAhead, useScene } from '../../state/lesson/scene-store.ts';
 import { Leads, NamedRegion, ReplicaCard } from './region-parts.tsx';
 import { KeyTile } from '../../drawing/key-tile.tsx';
 import { useSaying } from '../../state/selection/view-words.ts';
@@ -73,7 +75,10 @@ export function MapView(props: PictureProps) {
   const map = useModel(orderedMap);
   const first = map.regions.find(({ entries }) => entries.length > 0)?.entries[0];
   const atFirst = useMemo(() => (first ? { ...first, count: 1 } : null), [first]);
-  const [cursor, choose] = useSeek<Cursor>(props, useModel(newestScan), atFirst);
+  const free = useSeek<Cursor>(props, useModel(newestScan), atFirst);
+  const held = useHeldScan();
+  const [cursor, choose] = held ?? free;
+  const hasRegions = !useIsAhead('mark:range');
   const seek: Seek = ({ space, key }, count = 1) => choose({ space, key, count });
   const at = measuresOf(props, map);
   const { pitch, pad, gap, least } = at;
@@ -100,14 +105,14 @@ export function MapView(props: PictureProps) {
   });
   return (
     <RowsFrame at={at} gap={map.gap}>
-      {at.head > 0 && <Headings map={map} at={at} />}
+      {at.head > 0 && <Headings map={map} at={at} hasRegions={hasRegions} />}
       <ScrollingList
         sight={sight}
         name={t('The ordered map')}
         style={{ height: layout.height + 20 }}
       >
         {layout.bands
-          .filter(({ y, height }) => sight.shows(y, y + height))
+          .filter(({ y, height }) => hasRegions && sight.shows(y, y + height))
           .map((band) => (
             <RegionBand
               key={band.region.id}
@@ -133,7 +138,13 @@ export function MapView(props: PictureProps) {
         </ul>
         {walk !== null && (
           <>
-            <SeekField walk={walk} layout={layout} at={at} seek={seek} readOnly={props.wall} />
+            <SeekField
+              walk={walk}
+              layout={layout}
+              at={at}
+              seek={seek}
+              readOnly={props.wall || held !== null}
+            />
             <Steps walk={walk} at={at} sight={sight} seek={seek} />
           </>
         )}
@@ -153,7 +164,12 @@ export function MapView(props: PictureProps) {
   );
 }
 
-function Headings({ map, at }: { map: OrderedMap; at: Measures }) {
+/** The stops of the road do not speak of bytes. */
+const useHasHex = (): boolean =>
+  useScene(({ scene }) => scene === null || !placeOf(scene.id)?.stop);
+
+function Headings({ map, at, hasRegions }: { map: OrderedMap; at: Measures; hasRegions: boolean }) {
+  const hasHex = useHasHex();
   const regions = map.regions.length;
   const stores = new Set(map.regions.flatMap((region) => region.stores)).size;
   const isEverywhere = map.regions.every((region) => region.stores.length === stores);
@@ -170,17 +186,21 @@ function Headings({ map, at }: { map: OrderedMap; at: Measures }) {
       <Heading left={at.left} title={t('One map')}>
         {map.spaces.length > 1 ? t('raw keys, then transactional') : t('sorted by key')}
       </Heading>
-      <Heading left={at.left + at.rowWidth + 36} title={capital(regionsTitle)}>
-        {regions === 1 ? t('it covers the whole map') : t('each a range of that map')}
-      </Heading>
-      {at.size === 'wide' && (
+      {hasRegions && (
+        <Heading left={at.left + at.rowWidth + 36} title={capital(regionsTitle)}>
+          {regions === 1 ? t('it covers the whole map') : t('each a range of that map')}
+        </Heading>
+      )}
+      {hasRegions && at.size === 'wide' && (
         <Heading left={at.width - at.margin - 164} title={capital(storesTitle)}>
           {isEverywhere ? t('each keeps a copy') : t('they share the copies')}
         </Heading>
       )}
       <p className="keys-columns" aria-hidden="true">
         <span>{t('key')}</span>
-        <span className="keys-hex">{at.rowWidth < 260 ? t('in hex') : t('its bytes, in hex')}</span>
+        <span className="keys-hex">
+          {hasHex && (at.rowWidth < 260 ? t('in hex') : t('its bytes, in hex'))}
+        </span>
         <span>{t('value')}</span>
       </p>
     </div>
@@ -210,11 +230,12 @@ function RegionBand({ band: { region, y, height }, at, tools, isAsked }: BandPro
   return (
     <NamedRegion
       className="keys-band"
+      data-names="mark:range"
       region={id}
       keys={
         mayExplain || isWhole
           ? rangeName(region)
-          : t('{from} to {to}', { from: from ?? '−∞', to: to ?? '+∞' })
+          : t('{from} to {to}', { from: from ?? t('(start)'), to: to ?? t('(end)') })
       }
       detail={
         !isWide && (
@@ -281,6 +302,7 @@ function KeyRow({
   isThing,
   onPick,
 }: RowProps): ReactNode {
+  const hasHex = useHasHex();
   const isChosen = useViewer(({ selection }) =>
     isSameThing(thingOf(selection), keyThing(key, space)),
   );
@@ -310,7 +332,7 @@ function KeyRow({
         {tagged && <small>{space === 'raw' ? t('raw') : t('txn')}</small>}
         {entry?.locked === true && <span className="unseen">{t('locked')}</span>}
         <span className="keys-hex ellipsis" aria-hidden="true">
-          {spacedHex(key)}
+          {hasHex && spacedHex(key)}
         </span>
       </KeyTile>
     </li>

@@ -48,9 +48,9 @@ describe('the ordered map', () => {
   test('shows the lesson’s scan, and any Seek lands where a real scan does', async () => {
     const lab = await played(oneMap);
     const ranges = orderedMap(lab.world).regions.map(rangeWords);
-    expect(ranges).toEqual(['[−∞, eve)', '[eve, joe)', '[joe, pam)', '[pam, +∞)']);
+    expect(ranges).toEqual(['[−∞, eli)', '[eli, joe)', '[joe, +∞)']);
     const { start, visited, next } = walk(lab, must(newestScan(lab.world), 'a scan'));
-    expect([start.key, start.entry, start.region.from]).toEqual(['fay', null, 'eve']);
+    expect([start.key, start.entry, start.region.from]).toEqual(['fay', null, 'eli']);
     expect([...visited, next].map((row) => row?.key)).toEqual(['gus', 'ivy', 'joe', 'kim', 'max']);
     expect([...new Set(visited.map(({ region }) => region.id))]).toEqual(
       endedOperations(lab.world).at(-1)?.scanned,

@@ -53,13 +53,10 @@ function named(card: Card): Card {
   };
 }
 
-export const SIZES: Topic = {
+/** This is for a student who has not met a client's map yet. */
+export const SIZES_WITHOUT_MAPS: Topic = {
   name: 'sizes',
   heading: () => ({ title: t('Regions and their sizes'), about: t('each tile is one key') }),
-  overview: (world, usual) => ({
-    ...usual,
-    clients: usual.clients.map((card) => withMap(world, card)),
-  }),
   rows(world, _now, { rows, cards }) {
     const { regions } = orderedMap(world);
     const sized = rows.map((row) => {
@@ -72,4 +69,12 @@ export const SIZES: Topic = {
     const counted = (tile: Tile): Tile | [] => (applied.has(tile.bound) ? tile : []);
     return { rows: sized, cards: cards.map((card) => named(withTiles(card, counted))) };
   },
+};
+
+export const SIZES: Topic = {
+  ...SIZES_WITHOUT_MAPS,
+  overview: (world, usual) => ({
+    ...usual,
+    clients: usual.clients.map((card) => withMap(world, card)),
+  }),
 };

@@ -54,15 +54,21 @@ function logs(lab: Lab, scene: Scene) {
 }
 
 test('the first split shows the size and the cut, and who knows of it', async () => {
-  const after = await pictures(firstSplit, cluster);
-  expect(after('fills').rows).toMatchObject([{ size: { count: 20, limit: 24 } }]);
+  const script = [
+    ...firstSplit.script.slice(0, 2),
+    { id: 'first-cut', until: "seen('raftstore/region-split')", say: 'One store has split.' },
+    ...firstSplit.script.slice(2),
+    { id: 'read', do: ['get abe'], until: 'ops().every(o => o.ended)', say: 'c1 has read.' },
+  ];
+  const after = await pictures({ ...firstSplit, script }, cluster);
+  expect(after('too-large').rows).toMatchObject([{ size: { count: 30, limit: 24 } }]);
   const cuts = (step: string) => after(step).tiles.filter(({ isAfterSplit }) => isAfterSplit);
-  expect(['fills', 'too-large', 'first-cut'].map(cuts)).toMatchObject([[], [{ key: 'dan' }], []]);
+  expect(['one', 'too-large', 'first-cut'].map(cuts)).toMatchObject([[], [{ key: 'dan' }], []]);
   expect([after('first-cut').cards.length, after('all-cut').cards.length]).toEqual([4, 6]);
   expect(after('all-cut').clients[0]?.steps).toMatchObject([
     { words: 'Region 1: all keys', state: 'running' },
   ]);
-  expect(after('learned').clients[0]?.steps.map(({ words }) => words)).toEqual([
+  expect(after('read').clients[0]?.steps.map(({ words }) => words)).toEqual([
     'Region 1001: before dan',
     'Region 1: from dan on',
   ]);

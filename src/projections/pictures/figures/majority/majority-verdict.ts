@@ -5,7 +5,7 @@ import { capital, counted, nodeName, nodeNames, shown } from '../../../state/for
 import type { Hue, Verdict } from '../kit/figure.ts';
 import type { Count } from './majority-count.ts';
 import { shows, type MajorityFacts, type Request } from './majority-facts.ts';
-import { overlapOf } from './majority-outlines.ts';
+import { outlinesOf, overlapOf } from './majority-outlines.ts';
 
 const judged = (state: string, judgment: string, hue: Hue): Verdict => ({
   parts: rich('{state} <strong>{judgment}</strong>', { state, judgment }),
@@ -40,7 +40,8 @@ function upSentence(count: Count, write: Request | null): string {
   );
 }
 
-function marginVerdict(count: Count, write: Request | null): Verdict {
+/** With `isOutlined`, an outline already gives the size of a majority. */
+function marginVerdict(count: Count, write: Request | null, isOutlined: boolean): Verdict {
   const { spare, sets, voters, working } = count;
   const up = upSentence(count, write);
   const isWhole = working === voters.length;
@@ -51,7 +52,7 @@ function marginVerdict(count: Count, write: Request | null): Verdict {
   if (spare < 0)
     return judged(
       up,
-      t('A majority is {needed}.', { needed: counted(sets[0]?.needed ?? 0) }),
+      isOutlined ? t('Too few are left.') : t('A majority is {needed}.', { needed: counted(sets[0]?.needed ?? 0) }),
       'fault',
     );
   if (spare === 0) {
@@ -114,5 +115,5 @@ export function majorityVerdict(facts: MajorityFacts): Verdict {
   const isCalm = write === null && count.working === count.voters.length && count.sets.length === 1;
   return shows(facts, 'zones') && isLabeled && isCalm
     ? zoneVerdict(count)
-    : marginVerdict(count, write);
+    : marginVerdict(count, write, outlinesOf(facts)[0]?.mark === 'voters' && shows(facts, 'voters'));
 }

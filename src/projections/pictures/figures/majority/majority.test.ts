@@ -58,6 +58,12 @@ test('a snapshot and a lone candidate’s requests are shown, except beside an o
   expect(MAJORITY.text(alone, true).join(' ')).not.toContain('asks for votes');
 });
 
+test('the verdict does not repeat the size of a majority that an outline gives', async () => {
+  const facts = (await stepsOf(twoStores))('one-dies');
+  expect(outlinesOf(facts)[0]?.label).toBe('A majority is two of two');
+  expect(verdictOf(facts)).not.toContain('majority');
+});
+
 test('an outline says that its write is an earlier one once a card inside shows a newer value', async () => {
   const { tried } = await playTry(sceneOf(fourStores), 5, [{ name: '$s3', value: 'kill' }]);
   const facts = MAJORITY.facts(tried.run, { ...ASK, show: ['values', 'saved'] });

@@ -7,7 +7,7 @@ import type { Box } from '../../../drawing/geometry.ts';
 import { clamp } from './layout.ts';
 
 /** These sizes include the gap to the next tile. */
-const SMALL = { width: 54, narrowest: 34, height: 24 };
+const SMALL = { width: 54, fourLetters: 42, narrowest: 34, height: 24 };
 const LARGE = { width: 110, height: 56 };
 const GAP = 2;
 /** The line of a coming cut needs this height for its words. */
@@ -31,7 +31,8 @@ export function topicGrid(
 ): { perLine: number; tiles: number; perCut: number } | null {
   if (topic === 'stores' || topic === 'load') return { perLine: 1, tiles: 0, perCut: 0 };
   if (topic !== 'sizes' && topic !== 'locks') return null;
-  const small = width > 200 && height >= 6 * SMALL.height ? SMALL.width : SMALL.narrowest;
+  const roomy = height >= 6 * SMALL.height ? SMALL.width : SMALL.fourLetters;
+  const small = width > 200 && height >= 4 * SMALL.height ? roomy : SMALL.narrowest;
   const tile = topic === 'locks' ? LARGE : { ...SMALL, width: small };
   const perLine = Math.max(1, Math.floor((width + GAP) / tile.width));
   const lines = Math.max(1, Math.floor((height + GAP) / tile.height));

@@ -1,0 +1,27 @@
+// The map's iterator as the two handles of a lesson's try, whose lines can then run the same scan in the cluster.
+
+import { useMemo } from 'react';
+import { bytesOf } from '../../../base/bytes.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { heldOf } from '../figures/use-figure.ts';
+import type { Cursor } from './map-model.ts';
+
+/** Null unless the step has a handle on Seek. Without one on Next, the scan reads one key. */
+export function useHeldScan(): [Cursor, (to: Cursor) => void] | null {
+  const state = useScene();
+  return useMemo(() => {
+    const handles = heldOf(state);
+    const seek = handles.find(({ place }) => place === 'seek');
+    const next = handles.find(({ place }) => place === 'next');
+    if (seek === undefined) return null;
+    const move = ({ key, count }: Cursor): void => {
+      const sought = seek.values.find((value) => bytesOf(String(value)) === key);
+      if (sought === undefined) return;
+      // The count goes first, so that no scan runs from the new key with the old count.
+      if (next?.values.includes(count) && count !== next.value) next.move(count);
+      if (sought !== seek.value) seek.move(sought);
+    };
+    const key = bytesOf(String(seek.value ?? ''));
+    return [{ space: 'raw', key, count: Number(next?.value ?? 1) }, move];
+  }, [state]);
+}
