@@ -52,7 +52,9 @@ function marginVerdict(count: Count, write: Request | null, isOutlined: boolean)
   if (spare < 0)
     return judged(
       up,
-      isOutlined ? t('Too few are left.') : t('A majority is {needed}.', { needed: counted(sets[0]?.needed ?? 0) }),
+      isOutlined
+        ? t('Too few are left.')
+        : t('A majority is {needed}.', { needed: counted(sets[0]?.needed ?? 0) }),
       'fault',
     );
   if (spare === 0) {
@@ -115,5 +117,9 @@ export function majorityVerdict(facts: MajorityFacts): Verdict {
   const isCalm = write === null && count.working === count.voters.length && count.sets.length === 1;
   return shows(facts, 'zones') && isLabeled && isCalm
     ? zoneVerdict(count)
-    : marginVerdict(count, write, outlinesOf(facts)[0]?.mark === 'voters' && shows(facts, 'voters'));
+    : marginVerdict(
+        count,
+        write,
+        outlinesOf(facts)[0]?.mark === 'voters' && shows(facts, 'voters'),
+      );
 }

@@ -84,7 +84,7 @@ export function Stacks(props: Props): ReactNode {
           </span>
         ))}
       </div>
-      {held && <Slider {...props} held={held} column={column} />}
+      {held && <Slider {...props} held={held} column={column} width={column * sizes.length} />}
     </div>
   );
 }
@@ -102,9 +102,9 @@ function Slider({
   narrow,
   held,
   column,
-}: Props & { held: Held; column: number }): ReactNode {
+  width,
+}: Props & { held: Held; column: number; width: number }): ReactNode {
   const value = pillOf(facts, held);
-  const width = column * stackSizes(facts).length;
   const askedAt = useRef<MajorityFacts | null>(null);
   // A pill that has sprung back is still under the hand, and must not ask for the same number again and again.
   const move = (to: HandleValue): void => {
