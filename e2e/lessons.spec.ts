@@ -309,6 +309,14 @@ test('the label of a split is whole in Chinese', async ({ page }) => {
   }
 });
 
+test('a rejection and its retry fit a low window', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 660 });
+  await openLoom(page, '?host=one&storage=memory&scene=client-map&step=7');
+  const regions = page.getByRole('list', { name: 'The true map' }).getByRole('listitem');
+  await expect(page.locator('.routes-calls li')).toHaveCount(4);
+  for (const region of await regions.all()) await expect(region).toBeInViewport({ ratio: 0.99 });
+});
+
 test('the slider reaches five replicas, which survive two failures', async ({ page }) => {
   await openLoom(page, '?host=one&storage=memory&scene=two-stores&step=6');
   const slider = page.getByRole('slider', { name: 'Number of replicas' });

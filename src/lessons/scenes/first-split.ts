@@ -64,11 +64,11 @@ export const firstSplit = defineScene({
       expect: ["store('s1').leads.length == 2"],
       highlight: ['store:s1'],
       title: 'The new Region elects its own leader.',
-      say: '[S1](store:s1) asks first and wins, so it still gets every request. But S2 has the same keys, and could take over.',
+      say: '[S1](store:s1) wins, so it still gets every request. But S2 could lead Region {{$new}} just as well.',
     },
     {
       id: 'shared',
-      action: { label: 'Let S2 lead Region {{$new}}', on: 'store:s2' },
+      action: { label: 'Let S2 lead it', on: 'store:s2' },
       do: ['transfer-leader r1001 s2'],
       until: "leader($new) == 's2' && quiet()",
       within: '10s',

@@ -32,18 +32,18 @@ export const oneMap = defineScene({
       expect: ['regions().length == 1', 'ops().every(o => o.to == $only)'],
       highlight: ['mark:range'],
       title: 'One leader gets every request.',
-      say: 'A range of keys with its own log and leader is a Region. [This one](mark:range) covers all keys, so heavy traffic queues up at {{$only}}. Cut it into three.',
+      say: 'A range of keys with its own log and leader is a Region. [This one](mark:range) covers all keys, so heavy traffic would queue up at {{$only}}.',
     },
     {
       id: 'regions',
-      action: { label: 'Cut at eli and joe', on: 'region:r1' },
+      action: { label: 'Cut it into three', on: 'region:r1' },
       // No border is a stored key, whose place would answer the next question.
       do: ['operator add split-region r1 --keys eli --keys joe'],
       until: `regions().length == 3 && ${LEADERS_ARE_SPREAD}`,
       bind: { $before: "key('ivy').region", $after: "key('kim').region" },
       highlight: ['region:r{{$before}}', 'region:r{{$after}}'],
       title: 'Three leaders share the work.',
-      say: 'Each serves only its own range. [Region {{$before}}](region:r{{$before}}) and [Region {{$after}}](region:r{{$after}}) meet at joe.',
+      say: 'Any key can be a border, stored or not. [Region {{$before}}](region:r{{$before}}) and [Region {{$after}}](region:r{{$after}}) meet at joe.',
     },
     {
       id: 'border',

@@ -50,7 +50,7 @@ export const partition = defineScene({
       ask: {
         question: 'S3, S4 and S5 no longer hear S1. What do they do?',
         options: [
-          { id: 'elects', text: 'Elect another leader' },
+          { id: 'elects', text: 'Elect their own leader' },
           {
             id: 'waits',
             text: 'Wait for S1 to return',

@@ -24,7 +24,7 @@ export const twoStores = defineScene({
       show: ['values', 'client'],
       highlight: ['store:s1', 'store:s2'],
       title: 'Two stores keep ann.',
-      say: 'Two stores cost less than three. [S1](store:s1) leads, and [S2](store:s2) has a full copy.',
+      say: 'Why pay for three? [S1](store:s1) leads, [S2](store:s2) has a full copy, and all of TiKV’s rules are on.',
     },
     {
       id: 'one-dies',
@@ -58,7 +58,7 @@ export const twoStores = defineScene({
       expect: ["store('s1').up", '!op(2).ok'],
       highlight: ['store:s1'],
       title: 'Going on alone is not safe.',
-      say: '[S1](store:s1) cannot tell whether S2 is dead or only cut off. If each went on alone, ann could have two values. So S1 stops leading.',
+      say: '[S1](store:s1) cannot tell whether S2 is dead or only cut off. If each went on alone, ann could have two values. So S1 stops leading. Can you still read?',
     },
     {
       id: 'nobody',

@@ -160,7 +160,7 @@ function pdWords(world: World, regions: readonly Region[]): string {
     return t('It knows {known} of the {count} Regions so far.', { known, count: regions.length });
   return known === 1
     ? t('It knows the only Region.')
-    : t('It knows all {count, plural, one {# Region} other {# Regions}}.', { count: known });
+    : t('It knows {count, plural, =2 {both Regions} other {all # Regions}}.', { count: known });
 }
 
 function lookupWords(world: World, client: NodeId): string {

@@ -70,7 +70,8 @@ function measuresOf({ width, height, tools }: PictureProps, count: number) {
   const wide = width >= 800;
   const low = height < 680;
   const room = height - (wide ? (low ? 124 : 170) : 64) - (tools ? 44 : 0);
-  const fits = (size: number): boolean => size * 48 <= width && size * 7.4 * count <= room;
+  // A rejection and its retry make two rows taller, and the calls take width from the keys.
+  const fits = (size: number): boolean => size * 54 <= width && size * (7.4 * count + 4) <= room;
   const type = wide ? ([20, 17, 15].find(fits) ?? 14) : 13;
   // A row is at least `pitch` high, and grows with its keys and its calls.
   const pitch = wide ? type * 7 : 76;

@@ -39,7 +39,7 @@ test('of four stores, two are in both majorities, and one more failure stops all
   expect(overlap.cards.map(({ copy }) => copy?.value)).toEqual(['70', '70', '70', '90']);
   expect(['three', 'half', 'overlap', 'fifth'].map((step) => verdictOf(at(step)))).toEqual([
     'All three are up, and c1 wrote ann = 100. One may fail.',
-    'Two of four are up, and c1’s write is not confirmed. A majority is three.',
+    'Two of four are up, and c1’s write is not confirmed. Too few are left.',
     'Three of four are up. One more failure stops all writes.',
     'All five are up. Two may fail.',
   ]);

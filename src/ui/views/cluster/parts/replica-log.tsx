@@ -44,7 +44,7 @@ export function ReplicaLog({ store, cells, height }: Props): ReactNode {
           // A long label such as “compact the log” takes room from the short ones.
           style={isNamed ? { flexGrow: Math.max(7, lengthInLetters(label)) } : undefined}
           label={isNamed && (state === 'compacted' ? '…' : label)}
-          note={isNumbered && t('entry {index}', { index })}
+          note={isNumbered && state !== 'missing' && t('entry {index}', { index })}
         />
       ))}
     </LogStrip>

@@ -45,7 +45,9 @@ export function Stacks(props: Props): ReactNode {
         <b style={{ gridRow: 4 }}>{t('Replicas')}</b>
         {sizes.includes(even) && (
           <b className="majority-pair" style={{ gridColumn: `${even} / span 2` }}>
-            {column < 90 ? t('No gain') : t('One more store, no gain')}
+            {column < 90
+              ? t('No gain')
+              : t('{even} is no better than {odd}', { even, odd: even - 1 })}
           </b>
         )}
         {sizes.map((replicas) => (
