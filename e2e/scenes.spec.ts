@@ -86,7 +86,7 @@ test('one button switches between the figure and the cluster, and keeps an open 
   page,
 }) => {
   const toggle = (name: string) => page.locator('.learn-parts').getByRole('button', { name });
-  const candidate = page.locator('.replica-card[data-mark=candidate]');
+  const candidate = page.locator('.replica-card').filter({ hasText: /candidate/ });
   await openLesson(page, 'elect', 3);
   await standing(page, 3);
   await asFastAsItGoes(page);

@@ -75,7 +75,7 @@ test('a class link opens at its question; a lesson of one’s own is kept, and o
   await openDoor(page, 'teachers');
   await page.getByRole('button', { name: /^Class links/ }).click();
   await page.getByRole('combobox', { name: /^Lesson/ }).selectOption('elect');
-  await expect(page.getByLabel('Begins')).toContainText('question 2: S1 ');
+  await expect(page.getByLabel('Begins')).toContainText('question 2: How many more votes does S1 ');
 
   await page.goto('/');
   await page.getByRole('button', { name: 'Kill the leader' }).click();

@@ -21,7 +21,7 @@ export const elect = defineScene({
       show: ['plain', 'only-stores'],
       highlight: ['store:s1', 'store:s2', 'store:s3'],
       title: 'Three copies could disagree.',
-      say: 'One computer can fail, so three keep the data: the stores [S1](store:s1), [S2](store:s2) and [S3](store:s3). A store that decides on changes is a leader. There is no leader yet.',
+      say: 'One computer can fail, so three keep the data: the stores [S1](store:s1), [S2](store:s2) and [S3](store:s3). A leader decides on changes, and followers copy them. There is no leader yet.',
       try: {
         say: 'One person sets the account ann to 70, another to 30. Drag the slider until the copies disagree.',
         from: 'nobody-leads',
@@ -61,7 +61,7 @@ export const elect = defineScene({
       until: '600ms',
       expect: ["stores().every(s => peer(s.id).role == 'follower')"],
       highlight: ['mark:timers'],
-      title: 'They need exactly one leader.',
+      title: 'To agree, they need exactly one leader.',
       say: 'To settle who acts first, each store sets [a timer](mark:timers) of random length, and waits.',
     },
     {
@@ -143,7 +143,7 @@ export const elect = defineScene({
       show: ['plain', 'heartbeats', 'no-ballots'],
       highlight: ['mark:heartbeats'],
       title: 'Heartbeats keep the peace.',
-      say: '{{$first}} keeps sending short messages, called [heartbeats](mark:heartbeats), to the others, its followers. Each heartbeat restarts a timer, so nobody calls another election.',
+      say: '{{$first}} keeps sending short messages, called [heartbeats](mark:heartbeats). Each restarts a follower’s timer, so nobody calls another election.',
     },
   ],
 });

@@ -26,7 +26,7 @@ export const powerCut = defineScene({
       show: ONE_STORE,
       highlight: ['store:s3', 'entry:{{$safe}}', 'mark:data'],
       title: 'A store builds its data from its log.',
-      say: 'S3 carried out, or applied, [entry {{$safe}}](entry:{{$safe}}), so [its data](mark:data) has ann = 43. The log goes to disk at once. New data stays in memory for a while.',
+      say: 'S3 carried out, or applied, [entry {{$safe}}](entry:{{$safe}}), so [its data](mark:data) has ann = 43. The entry is on disk, but new data stays in memory for a while.',
     },
     {
       id: 'forgotten',
@@ -105,10 +105,9 @@ export const powerCut = defineScene({
       do: ['restart s1', 'restart s2', 'restart s3'],
       until: "leader('r1') != null && stores().every(s => peer(s.id).applied == $new)",
       within: '10s',
-      bind: { $now: "leader('r1')" },
       expect: [
         "region('r1').term > $term",
-        "entry($now, 'r1', $new).type == 'empty'",
+        "entry(leader('r1'), 'r1', $new).type == 'empty'",
         "key('ann').value == '43' && !key('bob').exists",
       ],
       show: ['data'],

@@ -38,7 +38,7 @@ export const writeDone = defineScene({
       highlight: ['link:s1-s3'],
       show: BEFORE_COMMIT,
       title: 'Saying “done” is a promise.',
-      say: 'Once S1 confirms a write, it must never be lost. And a copy [to S3](link:s1-s3) now takes almost a second.',
+      say: 'Once S1 confirms a write, c1 relies on it. And a copy [to S3](link:s1-s3) now takes almost a second.',
     },
     {
       id: 'answered',

@@ -108,7 +108,7 @@ export const TERMS: Readonly<Record<string, () => Term>> = {
   entry: () => ({
     forms: t('entry|entries'),
     is: t('One line of the log: a write, or a change to the Region itself.'),
-    why: t('Its index gives it the same position on every store.'),
+    why: t('Its number, or index, is the same on every store. TiKV’s first is 6.'),
   }),
   'no-op': () => ({
     forms: t('no-op|no-ops'),

@@ -94,7 +94,13 @@ function check({ where, run, ask, journal }: Shown): string {
     expect(outcome, where).toEqual({ kind: 'replaced', store, time: vacancy });
   else if (tie > 0)
     expect(outcome, where).toEqual({ kind: 'tie-broken', store, time: truth.tieCost });
-  else if (journal.some(({ event }) => event.type === 'network/cut'))
+  else if (
+    journal.some(
+      ({ event }) =>
+        event.type === 'network/cut' &&
+        [event.from, event.to].every((node) => node.startsWith('s')),
+    )
+  )
     expect(outcome, where).toEqual({ kind: 'undisturbed', store });
   else
     expect(outcome, where).toMatchObject({

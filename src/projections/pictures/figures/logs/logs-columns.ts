@@ -84,13 +84,19 @@ function cellOver(log: ReplicaLog, from: number, to: number): Cell | null {
   return { kind: 'several', count: last - first + 1, term: a === b ? (a ?? null) : null };
 }
 
-export function columnsOf(group: Group, wanted: Wanted, most: number): Column[] {
+/** Only the logs in `rows` get cells, but an entry's fate depends on the whole group. */
+export function columnsOf(
+  group: Group,
+  rows: readonly ReplicaLog[],
+  wanted: Wanted,
+  most: number,
+): Column[] {
   const starts = [...new Set(beginnings(group, wanted, most))]
     .slice(0, most)
     .toSorted((a, b) => a - b);
   return starts.map((from, i) => {
     const to = (starts[i + 1] ?? wanted.end + 1) - 1;
-    const cells = group.logs.map((log) =>
+    const cells = rows.map((log) =>
       from === to ? cellAt(group, log, from, wanted.lost) : cellOver(log, from, to),
     );
     return { from, to, cells, fate: from === to ? (fatesAt(group, from)[0] ?? null) : null };

@@ -180,10 +180,11 @@ export function logsFacts(run: FigureRun, ask: FigureAsk): LogsFacts {
     (show.includes('data')
       ? dataOf(world, replicas, keyOf(subject) ?? keyOf(newestWrite(group, end, [])))
       : null);
-  const drawn = { ...group, logs };
-  const fewColumns = columnsOf(drawn, wanted, FEW_COLUMNS);
+  const fewColumns = columnsOf(group, logs, wanted, FEW_COLUMNS);
   const columns =
-    showsWinners || stressesTerms || data !== null ? fewColumns : columnsOf(drawn, wanted, COLUMNS);
+    showsWinners || stressesTerms || data !== null
+      ? fewColumns
+      : columnsOf(group, logs, wanted, COLUMNS);
   const members = membersIn(world, region);
   return {
     rows: logs.map((log) => rowOf(group, log, leader)),
