@@ -118,6 +118,7 @@ test('a challenge has a referee, a budget, and a result to hand in', async ({ pa
   await page.getByRole('button', { name: /^S2, follower/ }).click();
   await page.evaluate(() => window.lab.play('max'));
   await expect(page.getByRole('heading', { name: 'Two stores led at once.' })).toBeVisible();
+  await page.getByRole('button', { name: 'Hand in this attempt' }).click();
   await page.getByLabel('Your name').fill('Mia Park');
   await page.getByRole('button', { name: 'Copy the link to hand in' }).click();
   await expect(page.locator('.result-said')).toContainText('Copied.');
@@ -260,7 +261,7 @@ test.describe('on a phone', () => {
     await page.getByRole('button', { name: /^S2, follower/ }).tap();
     await page.evaluate(() => window.lab.play('max'));
     await expect(page.getByRole('heading', { name: 'Two stores led at once.' })).toBeVisible();
-    await expect(page.getByRole('button', { name: 'Copy the link to hand in' })).toBeInViewport();
+    await expect(page.getByRole('button', { name: 'Next challenge' })).toBeInViewport({ ratio: 1 });
   });
 });
 

@@ -18,6 +18,12 @@ test('a dead store is replaced with picked and typed commands', async ({ page })
   await expect(page.locator('.challenge')).toContainText('S3’s disk is destroyed');
   await pick(page, 'store delete s3');
   await expect(page.locator('.challenge-tools')).toContainText('S3 cannot be removed');
+  await expect(page.locator('.challenge-tools')).not.toContainText('max-replicas');
+  await page.getByLabel('Command', { exact: true }).fill('config set max-replicas 2');
+  await page.getByRole('button', { name: 'Send' }).click();
+  await expect(page.locator('.challenge-line')).toHaveText(
+    'config is not allowed here. Use: join, store.',
+  );
   await pick(page, 'join s4');
   await page.evaluate(() => window.lab.until("stores().some(s => s.id == 's4' && s.pd == 'Up')"));
   await pick(page, 'store');
@@ -28,6 +34,8 @@ test('a dead store is replaced with picked and typed commands', async ({ page })
   await expect(page.getByText('Every Region has three replicas again.').first()).toBeVisible({
     timeout: 120_000,
   });
+  await expect(page.getByText('This is the winning moment.')).toBeVisible();
+  await expect(page.locator('.big-primary')).toHaveText('Next drill: A disk hangs');
   await page.getByRole('button', { name: 'For operators' }).click();
   await expect(page.getByRole('button', { name: /^Replace a dead store.*Solved/ })).toBeVisible();
 });
@@ -46,8 +54,6 @@ test('a long answer opens, and killing a leader is foretold and fails', async ({
   await expect(page.locator('.challenge-line code').first()).toHaveText('shuffle');
   await page.getByRole('button', { name: 'Kill', exact: true }).click();
   await expect(page.getByRole('button', { name: /^S1,/ })).toContainText(/\d leader/);
-  await send('kill s1');
-  await expect(page.locator('.referee')).toHaveText('Referee: this attempt failed');
   await send('scheduler add evict-leader-scheduler s2');
   await expect(page.getByRole('button', { name: /^Placement driver/ })).toContainText(
     'keeps leaders off S2',
@@ -55,6 +61,8 @@ test('a long answer opens, and killing a leader is foretold and fails', async ({
   // While Kill is in hand, a store's head shows its cost instead.
   await page.getByRole('button', { name: 'Kill', exact: true }).click();
   await expect(page.getByRole('button', { name: /^S2,/ })).toContainText('evicted');
+  await send('kill s1');
+  await expect(page.locator('.referee')).toHaveText('Referee: this attempt failed');
   await page.getByRole('button', { name: 'For operators' }).click();
   await expect(page.getByRole('button', { name: /^Replace a dead store/ })).toBeInViewport();
   await expect(page.getByRole('button', { name: 'Course' })).toBeInViewport();
@@ -71,8 +79,6 @@ test('the three cases of Keep up are solved with the mouse alone', async ({ page
     expect(page.locator('.lesson-head')).toHaveText('The cluster keeps up.', { timeout: 60_000 });
   const openNextCase = async (): Promise<void> => {
     await press('Next case');
-    await expect(page.locator('.lesson-head')).toHaveText('You take over a cluster.');
-    await page.getByRole('button', { name: /^Next/ }).click();
     await expect(page.locator('.challenge-tools')).toBeVisible({ timeout: 60_000 });
   };
   test.slow();

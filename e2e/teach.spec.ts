@@ -23,6 +23,8 @@ test('a run that is handed in opens by its link, and is judged again in the tabl
     await window.lab.run('campaign s2');
     await window.lab.play('max');
   });
+  await expect(page.getByText('This is the winning moment.')).toBeVisible();
+  await page.getByRole('button', { name: 'Hand in this attempt' }).click();
   await page.getByLabel('Your name').fill('Mia Park');
   await page.getByRole('button', { name: 'Copy the link to hand in' }).click();
   await expect(page.locator('.result-said')).toContainText('Copied.');

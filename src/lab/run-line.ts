@@ -1,12 +1,12 @@
 // Reads a console line and carries it out on a lab.
 
-import { t } from '../language/translate.ts';
+import { paragraph, t } from '../language/translate.ts';
 import { TIME_MAX } from '../sim/recording.ts';
 import { irreversibleWords } from '../projections/topics/commands/irreversible.ts';
 import { newestUndo } from '../projections/fold/undo.ts';
 import { readLine } from './console/console.ts';
 import { nothingToUndo } from './histories/history.ts';
-import { runWish } from './run-wish.ts';
+import { beyond, runWish } from './run-wish.ts';
 import type { RunAnswer, StepAnswer } from './verbs/answers.ts';
 import { printCommand } from './commands/print-command.ts';
 import { helpText } from './console/all.ts';
@@ -15,26 +15,36 @@ import type { Action } from './verbs/verb.ts';
 import type { LabCore } from './lab-core.ts';
 import { linkToNow, linkToPast } from './links.ts';
 import { answered, type Begun } from './waits.ts';
+import type { Allowance } from './commands/allowance.ts';
+import { whyStartForbidden } from './console/forbidden.ts';
+import { advice } from '../projections/topics/wording/advice.ts';
 
-/** See client/page-api.ts for what it answers. */
-export const runLine = (lab: LabCore, line: string): Promise<RunAnswer> =>
-  lab.waits.finish(() => beginLine(lab, line));
+/** See client/page-api.ts for what it answers. With an allowance, a line that exceeds it does nothing at all. */
+export const runLine = (lab: LabCore, line: string, allowance?: Allowance): Promise<RunAnswer> =>
+  lab.waits.finish(() => beginLine(lab, line, allowance));
 
 export function beginLine(
   lab: LabCore,
   line: unknown,
+  allowance?: Allowance,
 ): Begun<RunAnswer> | Promise<Begun<RunAnswer>> {
   if (typeof line !== 'string')
     return answered(
       lab.refuse('bad-line', t('A console line must be a string, such as `kill s1`.')),
     );
   const read = readLine(line, lab.names(), lab.edition);
-  if (!read.ok) return answered({ ...read, at: lab.now() });
+  if (!read.ok) {
+    // The mistake's remedy would only lead to a forbidden line.
+    const ban = whyStartForbidden(line);
+    return answered(
+      ban === null ? { ...read, at: lab.now() } : lab.refuse('challenge-forbids', ban),
+    );
+  }
   const { action } = read;
   if (action.type === 'wait') return beginWait(lab, action);
   if (action.type === 'until') return lab.beginUntilLine(action);
   if (action.type === 'step') return beginStep(lab, action);
-  return actWithNotes(lab, action, read).then(answered);
+  return actWithNotes(lab, action, read, allowance).then(answered);
 }
 
 type ActionNow = Exclude<Action, { type: 'wait' | 'until' | 'step' }>;
@@ -43,17 +53,18 @@ async function actWithNotes(
   lab: LabCore,
   action: ActionNow,
   { background, warning }: ReturnType<typeof readLine> & { ok: true },
+  allowance?: Allowance,
 ): Promise<RunAnswer> {
   const noted = action.type === 'command' && action.note;
   const note = typeof noted === 'function' ? await noted(lab.world) : noted;
-  const answer = await act(lab, action);
+  const answer = await act(lab, action, allowance);
   if (!answer.ok || (answer.kind !== 'command' && answer.kind !== 'text')) return answer;
   const warned = { ...answer, ...(warning && { warning }) };
   if (warned.kind === 'text') return warned;
   return { ...warned, ...(background && { background }), ...(note && { note }) };
 }
 
-async function act(lab: LabCore, action: ActionNow): Promise<RunAnswer> {
+async function act(lab: LabCore, action: ActionNow, allowance?: Allowance): Promise<RunAnswer> {
   const at = lab.now();
   switch (action.type) {
     case 'nothing':
@@ -98,9 +109,9 @@ async function act(lab: LabCore, action: ActionNow): Promise<RunAnswer> {
       return { ok: true, kind: 'link', fragment, moment: made.at / 1000, at: lab.now() };
     }
     case 'try':
-      return runWish(lab, action.wish);
+      return runWish(lab, action.wish, allowance);
     case 'undo':
-      return undo(lab);
+      return undo(lab, allowance);
     case 'histories': {
       const done = await lab.histories?.run(action.request);
       if (done === undefined)
@@ -109,7 +120,7 @@ async function act(lab: LabCore, action: ActionNow): Promise<RunAnswer> {
       return { ok: true, kind: 'text', text: done.text, at: lab.now() };
     }
     case 'command':
-      return lab.give(action.command);
+      return beyond(lab, allowance, [action.command]) ?? lab.give(action.command);
   }
 }
 
@@ -143,17 +154,22 @@ async function beginStep(
       ? timeAnswer(lab, isCanceled)
       : lab.refuse(
           'nothing-runs',
-          t('Nothing can happen, because no node is running. Start one with: restart s1'),
+          paragraph([
+            t('Nothing can happen, because no node is running.'),
+            advice('restart', t('Start one with: restart s1')),
+          ]),
         );
   return lab.beginStep(answerOf, stopsBefore ? moveClock : undefined);
 }
 
 /** Gives the commands that undo the newest fault, one after the other. */
-async function undo(lab: LabCore): Promise<RunAnswer> {
+async function undo(lab: LabCore, allowance?: Allowance): Promise<RunAnswer> {
   const step = newestUndo(lab.world);
   if (step === null) return lineRefused(nothingToUndo(), lab.now());
   if (step.why !== null) return lab.refuse('cannot-undo', irreversibleWords(step.why, lab.world));
   const back = step.back.slice(step.done);
+  const refused = beyond(lab, allowance, back);
+  if (refused !== null) return refused;
   for (const command of back) {
     const given = await lab.give(command);
     if (!given.ok) return given;

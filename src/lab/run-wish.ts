@@ -30,6 +30,7 @@ import {
 } from '../projections/topics/transactions/staleness.ts';
 import { regionOfKey, versionsOfKey } from '../projections/topics/transactions/key-home.ts';
 import { microsOf } from '../tikv/config.ts';
+import { allowanceRefusal, type Allowance } from './commands/allowance.ts';
 
 const SETUP_WITHIN: Micros = 20_000_000;
 const LOOK_EVERY: Micros = 10_000;
@@ -42,20 +43,38 @@ const RIPE_WITHIN: Micros = 10_000_000;
 const ESTIMATE_LAG: Micros = 500_000;
 
 /** A playground's cluster runs elsewhere, so this lab can neither copy it nor stop its time. */
-export const runWish = (lab: LabCore, wish: Wish): Promise<RunAnswer> =>
-  lab.upstream === null ? lab.serveUnseen(() => carryOut(lab, wish)) : carryOut(lab, wish);
+export const runWish = (lab: LabCore, wish: Wish, allowance?: Allowance): Promise<RunAnswer> =>
+  lab.upstream === null
+    ? lab.serveUnseen(() => carryOut(lab, wish, allowance))
+    : carryOut(lab, wish, allowance);
 
-async function carryOut(lab: LabCore, wish: Wish): Promise<RunAnswer> {
+/** The answer to commands that exceed a challenge's allowance. It is null if they do not. */
+export function beyond(
+  lab: LabCore,
+  allowance: Allowance | undefined,
+  commands: readonly Command[],
+): LineRefused | null {
+  const reason = allowanceRefusal(allowance, commands);
+  return reason === null ? null : lab.refuse('challenge-forbids', reason);
+}
+
+async function carryOut(lab: LabCore, wish: Wish, allowance?: Allowance): Promise<RunAnswer> {
   const offer = offerOf(lab.world, wish);
   if (!offer.ok) return lab.refuse('cannot-try', offer.reason);
+  const refused = beyond(lab, allowance, offer.commands);
+  if (refused !== null) return refused;
   // A request that PD refuses would stay in the recording.
   const mayFail =
-    offer.setup !== null || offer.waits !== undefined || ['split', 'zone'].includes(wish.type);
+    offer.setup !== null ||
+    offer.waits !== undefined ||
+    ['split', 'zone'].includes(wish.type) ||
+    // Starting a client may exceed the allowance too.
+    (allowance !== undefined && offer.clients.length > 0);
   const copy = mayFail && lab.upstream === null ? await lab.histories?.copyOfLab() : null;
-  const tried = copy && (await new ActionRun(copy).run(offer));
+  const tried = copy && (await new ActionRun(copy, allowance).run(offer));
   if (tried?.ok === false)
     return lab.refuse(tried.kind, paragraph([tried.reason, t('Nothing has changed.')]));
-  return new ActionRun(lab).run(offer);
+  return new ActionRun(lab, allowance).run(offer);
 }
 
 class ActionRefused extends Error {
@@ -70,9 +89,11 @@ class ActionRefused extends Error {
 class ActionRun {
   readonly #lab: LabCore;
   readonly #limit: Micros;
-  #hasBegun = false;
+  readonly #allowance: Allowance | undefined;
+  readonly #given: Command[] = [];
 
-  constructor(lab: LabCore) {
+  constructor(lab: LabCore, allowance?: Allowance) {
+    this.#allowance = allowance;
     this.#lab = lab;
     this.#limit = lab.conductor.now + SETUP_WITHIN;
   }
@@ -134,7 +155,7 @@ class ActionRun {
    */
   async #ripen({ keys, read }: StaleRead): Promise<void> {
     const { world, conductor } = this.#lab;
-    const hasSetUp = this.#hasBegun;
+    const hasSetUp = this.#given.length > 0;
     const young = keys.filter((key) => hasSetUp || world.samples.converted.includes(key));
     const firstTs = Math.max(
       0,
@@ -199,13 +220,16 @@ class ActionRun {
 
   async #give(command: Command, role: Mark['role']): Promise<RunAnswer & { ok: true }> {
     const lab = this.#lab;
-    const mark: Mark = { ...(this.#hasBegun && { continues: true }), ...(role && { role }) };
+    const mark: Mark = {
+      ...(this.#given.length > 0 && { continues: true }),
+      ...(role && { role }),
+    };
     const options = Object.keys(mark).length > 0 ? { mark } : {};
-    const answer = await (lab.upstream === null
-      ? lab.giveInTurn(command, options)
-      : lab.give(command));
+    const answer =
+      beyond(lab, this.#allowance, [...this.#given, command]) ??
+      (await (lab.upstream === null ? lab.giveInTurn(command, options) : lab.give(command)));
     if (!answer.ok) throw new ActionRefused(answer);
-    this.#hasBegun = true;
+    this.#given.push(command);
     return answer;
   }
 

@@ -3,14 +3,9 @@
 import { must } from '../base/assert.ts';
 import type { Text } from '../language/authored.ts';
 import { t } from '../language/translate.ts';
-import { series } from '../projections/state/format.ts';
 import type { Scene } from './scene-format.ts';
 import { sceneText } from './scene-words.ts';
-
-/** A command that the challenge does not allow. */
-export type Foul =
-  | { readonly kind: 'rule-not-offered' | 'second-rule' | 'no-actions-left' }
-  | { readonly kind: 'verb-not-allowed'; readonly verb: string };
+import { foulWords, type Foul } from '../lab/commands/allowance.ts';
 
 /** `never` has the position of the challenge's forbidden condition that came true. */
 type AttemptFailure =
@@ -44,17 +39,8 @@ export function attemptFailureWords(scene: Scene, failure: AttemptFailure): stri
       return sceneText(scene, never[failure.index]?.text ?? '');
     case 'time-over':
       return t('The time is over.');
-    case 'rule-not-offered':
-      return t('You cannot break this rule here.');
-    case 'second-rule':
-      return t('You may break only one rule.');
-    case 'no-actions-left':
-      return t('No actions left.');
-    case 'verb-not-allowed':
-      return t('`{verb}` is not allowed here. Use: {allowed}.', {
-        verb: failure.verb,
-        allowed: series(allow),
-      });
+    default:
+      return foulWords(failure, { allow });
   }
 }
 

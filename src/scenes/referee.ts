@@ -17,12 +17,12 @@ import type { Command } from '../sim/command.ts';
 import { allJudges, InvariantMonitor, type Verdict } from '../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { durationOf } from '../lab/syntax/read-duration.ts';
-import { printCommand } from '../lab/commands/print-command.ts';
 import type { Challenge, Scene } from './scene-format.ts';
 import { isQuiet } from '../lab/conditions/vocabulary.ts';
 import type { Lab } from '../lab/lab.ts';
 import { t } from '../language/translate.ts';
-import { attemptFailureWords, type Attempt, type Foul } from './attempt.ts';
+import { attemptFailureWords, type Attempt } from './attempt.ts';
+import { allowanceRefusal, foulOf, type Allowance } from '../lab/commands/allowance.ts';
 
 const FRESH = {
   broken: [],
@@ -74,23 +74,6 @@ export function refereeFunctions(
   };
 }
 
-/** The commands of one tool share a name, so a student who may cut may also mend. */
-const SAME: Readonly<Record<string, string>> = {
-  mend: 'cut',
-  partition: 'cut',
-  isolate: 'cut',
-  heal: 'cut',
-  resume: 'pause',
-};
-
-/** The first word of its line: `put`, `kill`. */
-function verbWord(command: Command): string {
-  // Only the first client's lines start with their verb.
-  const line = printCommand('client' in command ? { ...command, client: 'c1' } : command);
-  const [word = ''] = line.split(' ');
-  return SAME[word] ?? word;
-}
-
 /** Has a referee watch a lab that has taken nothing yet. A scene without a challenge has none. */
 export function refereeIn(lab: Lab, scene: Scene): Referee | null {
   const { challenge } = scene;
@@ -107,10 +90,14 @@ export class Referee {
   readonly #vocabulary: Vocabulary;
   readonly #goals: readonly Expression[];
   readonly #never: readonly Expression[];
+  readonly #momentEnd: Expression | null;
   readonly #monitor = new InvariantMonitor();
   /** Commands of the script that are still to come; after the last one the visitor acts. */
   #before: number;
   #attempt: Attempt;
+  #winningRecord: number | null = null;
+  /** The first record of the newest instant or command. A picture from after it may show half of a change. */
+  #opening: JournalRecord | null = null;
 
   /** Judges need every record of a journal, so a referee is there from its first one. */
   constructor(
@@ -136,6 +123,8 @@ export class Referee {
     };
     this.#goals = challenge.goals.map(({ when }) => this.#parse(when));
     this.#never = challenge.never.map(({ when }) => this.#parse(when));
+    const before = challenge.moment?.before;
+    this.#momentEnd = before === undefined ? null : this.#parse(before);
     this.#attempt = { ...FRESH, goals: challenge.goals.map(() => null) };
   }
 
@@ -173,33 +162,35 @@ export class Referee {
     return holdAt(late, this.#never).includes(true) ? null : late;
   }
 
-  /** Why the visitor cannot do this now; null where it is allowed. */
-  refusal(command: Command): string | null {
-    const { failed, solvedAt } = this.#attempt;
-    if (solvedAt !== null) return t('The challenge is solved. Start again to try another way.');
-    if (failed !== null) {
-      // An author may leave out the full stop of a forbidden condition's text.
-      const words = attemptFailureWords(this.#scene, failed);
-      const reason = failed.kind === 'never' ? withStop(words) : words;
-      return t('This attempt is over: {reason} Start again.', { reason });
-    }
-    const foul = this.#foulOf(command);
-    return foul === null ? null : attemptFailureWords(this.#scene, foul);
+  /** The number of the record after which the picture shows the win. It is null until the challenge is solved. */
+  get winningRecord(): number | null {
+    return this.#attempt.solvedAt === null ? null : this.#winningRecord;
   }
 
-  #foulOf(command: Command): Foul | null {
+  get allowance(): Allowance {
     const { allow, budget, rules } = this.#challenge;
-    const { actions, rule } = this.#attempt;
-    if (command.type === 'mutate') {
-      if (!rules.some((each) => ruleIdOf(each.rule) === command.rule))
-        return { kind: 'rule-not-offered' };
-      return command.on && rule !== null && rule !== command.rule ? { kind: 'second-rule' } : null;
-    }
-    const verb = verbWord(command);
-    if (!allow.includes(verb)) return { kind: 'verb-not-allowed', verb };
-    return budget.actions !== null && actions >= budget.actions
-      ? { kind: 'no-actions-left' }
-      : null;
+    return {
+      allow,
+      rules: rules.flatMap(({ rule }) => ruleIdOf(rule) ?? []),
+      rule: this.#attempt.rule,
+      actionsLeft: (budget.actions ?? Infinity) - this.#attempt.actions,
+      over: this.#whyOver(),
+    };
+  }
+
+  /** Why the visitor cannot do this now; null where it is allowed. */
+  refusal(...commands: readonly Command[]): string | null {
+    return allowanceRefusal(this.allowance, commands);
+  }
+
+  #whyOver(): string | null {
+    const { failed, solvedAt } = this.#attempt;
+    if (solvedAt !== null) return t('The challenge is solved. Start again to try another way.');
+    if (failed === null) return null;
+    // An author may leave out the full stop of a forbidden condition's text.
+    const words = attemptFailureWords(this.#scene, failed);
+    const reason = failed.kind === 'never' ? withStop(words) : words;
+    return t('This attempt is over: {reason} Start again.', { reason });
   }
 
   /** The next record, which the world and the vocabulary know already. */
@@ -219,10 +210,18 @@ export class Referee {
       this.#change({ broken: broken.map(({ name }) => name) });
     }
     this.#judge(at);
+    this.#winningRecord ??= this.#momentAt(record);
+  }
+
+  #momentAt(record: JournalRecord): number | null {
+    if (this.#opening?.at !== record.at || record.event.type === 'command/given')
+      this.#opening = record;
+    if (this.#momentEnd !== null && this.#holds(this.#momentEnd)) return this.#opening.n - 1;
+    return this.#attempt.solvedAt === null ? null : record.n;
   }
 
   #count(command: Command): void {
-    const foul = this.#foulOf(command);
+    const foul = foulOf(this.allowance, command);
     if (foul !== null) return this.#change({ failed: foul });
     if (command.type === 'mutate') return this.#change({ rule: command.on ? command.rule : null });
     this.#change({ actions: this.#attempt.actions + 1 });

@@ -16,6 +16,7 @@ import type {
   StepSource,
   TryGoal,
   TrySource,
+  WinningMoment,
   WorldSource,
 } from './scene-format.ts';
 import { HIGHLIGHTS } from './scene-refs.ts';
@@ -143,6 +144,7 @@ const challenge: Says<ChallengeSource> = {
   task: () => t('what to reach, as a request: `Make two stores lead at once.`'),
   solved: () => t('the headline when it is reached: `Two stores led at once.`'),
   because: () => t('why it worked, shown after a win: one text, or a list of reasons'),
+  moment: () => t('what the picture shows after a win, if not the instant of the win'),
   goals: () => t('what has to become true, in any order'),
   never: () => t('what must not happen. The attempt ends there'),
   allow: () =>
@@ -168,6 +170,11 @@ const reason: Says<ReasonSource> = {
     ),
 };
 
+const moment: Says<WinningMoment> = {
+  before: () => t('a condition. The picture stops just before it first held'),
+  figure: () => t('a figure that takes the picture’s place, such as `election`'),
+};
+
 const rule: Says<RuleSource> = {
   rule: () => t('the rule, such as `M01`. `rules` in the console lists all of them'),
   text: () => t('the rule in words: `Never vote for an older log`'),
@@ -188,6 +195,7 @@ export const SCENE_FIELDS = {
   challenge,
   goal,
   reason,
+  moment,
   rule,
 } as const;
 
@@ -204,6 +212,7 @@ const PARTS: Readonly<Record<string, keyof typeof SCENE_FIELDS>> = {
   goals: 'goal',
   never: 'goal',
   because: 'reason',
+  moment: 'moment',
   rules: 'rule',
   try: 'try',
   handles: 'handle',

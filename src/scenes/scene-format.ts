@@ -44,7 +44,7 @@
 
 import type { Micros } from '../tikv/ids.ts';
 import type { Text } from '../language/authored.ts';
-import type { Picture } from '../projections/pictures/views/names.ts';
+import type { FigureName, Picture } from '../projections/pictures/views/names.ts';
 
 export const SCENE_FORMAT = 'loom/1';
 
@@ -203,6 +203,7 @@ export interface ChallengeSource {
   readonly solved: Text;
   /** Why it worked, shown after a win. From a list, the first reason whose condition holds at that moment. */
   readonly because?: Text | readonly ReasonSource[];
+  readonly moment?: WinningMoment;
   readonly goals: readonly GoalSource[];
   /** What must not happen: the attempt ends there. */
   readonly never?: readonly Omit<GoalSource, 'end'>[];
@@ -216,6 +217,13 @@ export interface ChallengeSource {
   readonly solution: readonly (readonly string[])[];
   /** Console lines that must not. Doing nothing must not, either. */
   readonly wrong?: readonly (readonly string[])[];
+}
+
+/** What the picture shows after a win, if not the challenge's own picture at the instant of the win. */
+export interface WinningMoment {
+  /** The picture stops just before this condition first held. */
+  readonly before?: string;
+  readonly figure?: FigureName;
 }
 
 export interface GoalSource {
@@ -284,7 +292,10 @@ export interface OtherWorld {
   readonly script: readonly Step[];
 }
 
-export interface Challenge extends Omit<Required<ChallengeSource>, 'budget' | 'because'> {
+export interface Challenge
+  extends
+    Omit<Required<ChallengeSource>, 'budget' | 'because' | 'moment'>,
+    Pick<ChallengeSource, 'moment'> {
   readonly because: readonly ReasonSource[];
   readonly budget: { readonly actions: number | null; readonly time: string | null };
 }

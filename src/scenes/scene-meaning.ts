@@ -254,7 +254,7 @@ function askWrong(ask: Ask, path: FieldPath, check: Check): Problem {
 function challengeWrong({ challenge }: Scene, check: Check): Problem {
   if (challenge === null) return null;
   const path = ['challenge'];
-  const condition = ({ when }: { readonly when?: string }) =>
+  const condition = ({ when }: { readonly when?: string | undefined }) =>
     when === undefined ? null : check.expression(when, REFEREE);
   const { goals, never, because, allow, rules, solution, wrong } = challenge;
   for (const [field, list] of Object.entries({ goals, never, because }))
@@ -262,6 +262,8 @@ function challengeWrong({ challenge }: Scene, check: Check): Problem {
       const message = condition(goal);
       if (message !== null) return at([...path, field, i, 'when'], message);
     }
+  const moment = condition({ when: challenge.moment?.before });
+  if (moment !== null) return at([...path, 'moment', 'before'], moment);
   const verb = allow.findIndex((word) => !VERB_WORDS.includes(word));
   if (verb >= 0)
     return at(

@@ -9,7 +9,7 @@ import { type FieldProblem, fieldOf } from '../lab/syntax/field-path.ts';
 import { misspelled, readShape } from '../lab/syntax/schema-problem.ts';
 import { t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
-import { PICTURES } from '../projections/pictures/views/names.ts';
+import { FIGURE_NAMES, PICTURES } from '../projections/pictures/views/names.ts';
 import {
   ACTING_FIELDS,
   LANGUAGE,
@@ -275,10 +275,19 @@ const reasons = v.pipe(
   v.maxLength(8, () => t('has more than 8 reasons')),
 );
 
+const figure = anyCase(
+  v.picklist(FIGURE_NAMES, () =>
+    t('must be {pictures}, or left out', { pictures: series(FIGURE_NAMES) }),
+  ),
+);
+
 const challenge = v.strictObject({
   task: words(120),
   solved: words(120),
   because: v.optional(reasons, []),
+  moment: v.exactOptional(
+    v.strictObject({ before: v.exactOptional(line), figure: v.exactOptional(figure) }),
+  ),
   goals: v.pipe(
     v.array(
       v.pipe(

@@ -24,6 +24,7 @@ import {
   type SessionState,
 } from '../protocol/session-types.ts';
 import { reasonOf } from '../protocol/stored.ts';
+import type { Allowance } from '../../lab/commands/allowance.ts';
 
 type Own = Pick<SessionState, 'playing' | 'speed' | 'autoPace' | 'behind' | 'hasTempo'>;
 
@@ -279,8 +280,8 @@ export class PageSession implements Session {
     void this.#caller.call.loadRest().catch(() => undefined);
 
   readonly give: Session['give'] = (command, mark) => this.#caller.call.give(command, mark);
-  readonly run = (line: string): Promise<RunAnswer> =>
-    this.#caller.call.run(line).then(this.setPace);
+  readonly run = (line: string, allowance?: Allowance): Promise<RunAnswer> =>
+    this.#caller.call.run(line, allowance).then(this.setPace);
   /** `run`, `stop` and `speed` are the page's to carry out: the conductor's thread has no clock of its own. */
   readonly setPace = async (answer: RunAnswer): Promise<RunAnswer> => {
     if (!answer.ok || answer.kind !== 'pace') return answer;

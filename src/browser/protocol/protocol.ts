@@ -27,6 +27,8 @@ import type {
   SessionState,
   TrafficWish,
 } from './session-types.ts';
+import type { Allowance } from '../../lab/commands/allowance.ts';
+import type { Permit } from '../../projections/topics/wording/advice.ts';
 
 /** What the conductor's side knows of `SessionState`; the page adds what is its own. */
 export type EngineState = Pick<
@@ -106,7 +108,7 @@ export type HistoryCalls = {
  * and what only the page asks.
  */
 export interface ConductorCalls
-  extends Omit<PageLab, 'version' | 'import' | 'client'>, Clusters, HistoryCalls {
+  extends Omit<PageLab, 'version' | 'import' | 'client' | 'run'>, Clusters, HistoryCalls {
   /**
    * The first call. Opens the last cluster, or creates the first one. `linked` means that the URL's link was opened,
    * and time is stopped at its moment.
@@ -149,6 +151,8 @@ export interface ConductorCalls
   import(recording: unknown, from: 'end' | 'beginning'): ImportAnswer;
   /** No history of this cluster may differ before the present moment, at which a challenge begins. */
   fence(): void;
+  run(line: string, allowance?: Allowance): ReturnType<PageLab['run']>;
+  limitAdvice(permit: Permit | null): void;
   'playground.rejoin': PlaygroundCalls['rejoin'];
   'playground.pause': PlaygroundCalls['pause'];
   'playground.hold': PlaygroundCalls['hold'];
@@ -194,6 +198,7 @@ export function answersOfEnded(reason: string) {
     history: refused,
     removeHistory: refused,
     fence: undefined,
+    limitAdvice: undefined,
     inside: null,
     'histories.list': [],
     'histories.prepare': undefined,

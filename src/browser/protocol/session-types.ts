@@ -20,6 +20,7 @@ import type { World } from '../../projections/state/world.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { ReplicaAsked, ReplicaDisk } from '../../projections/pictures/inside/replica-disk.ts';
 import type { Cut } from '../../sim/replay.ts';
+import type { Allowance } from '../../lab/commands/allowance.ts';
 
 /** The page's phase. Every phase except `running` is drawn over the cluster or in its place. */
 export type Phase =
@@ -236,7 +237,9 @@ export interface ClusterRow extends ClusterInfo {
 }
 
 /** What you do at a past moment: a command, or a console line. */
-export type Act = (Marked & { readonly command: Command }) | { readonly line: string };
+export type Act =
+  | (Marked & { readonly command: Command })
+  | { readonly line: string; readonly allowance?: Allowance };
 
 export interface Acted {
   /** Null if the line moves time. It has not run yet, so run it in the new history. */
@@ -354,8 +357,8 @@ export interface Session {
   dismiss(notice: number): void;
 
   give(command: Command, mark?: Mark): Promise<Given>;
-  /** A console line, as `window.lab.run` takes it. */
-  run(line: string): Promise<unknown>;
+  /** A console line, as `window.lab.run` takes it. One that exceeds the allowance is refused. */
+  run(line: string, allowance?: Allowance): Promise<unknown>;
 
   /**
    * While a recording is run again: does not wait for its end. One's own cluster goes on from its disks, without its

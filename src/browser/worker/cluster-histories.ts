@@ -139,7 +139,7 @@ async function answerOf(lab: LabCore, act: Act): Promise<RunAnswer | null> {
   // The draft is a copy already, and the histories would give `try` a copy of the present.
   const { histories } = lab;
   lab.histories = null;
-  return runLine(lab, act.line).finally(() => (lab.histories = histories));
+  return runLine(lab, act.line, act.allowance).finally(() => (lab.histories = histories));
 }
 
 /** Takes the cluster from one history to another. */

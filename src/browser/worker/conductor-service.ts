@@ -46,6 +46,8 @@ import { isQuotaExceeded, reasonOf } from '../protocol/stored.ts';
 import { tryOnce } from '../protocol/downloads.ts';
 import type { Command } from '../../sim/command.ts';
 import { type Running, moves, goLive } from './running.ts';
+import type { Allowance } from '../../lab/commands/allowance.ts';
+import { limitAdvice } from '../../projections/topics/wording/advice.ts';
 
 export interface ServiceOptions {
   readonly loom: string;
@@ -233,6 +235,7 @@ class ConductorService {
       removeHistory: (id, key) => this.#inTurn(() => switcher.removeHistory(id, key)),
       dump: () => this.#inTurn(() => switcher.dump()),
       ...historyCalls(noCluster, (work, otherwise) => this.#onHistories(work, otherwise)),
+      limitAdvice,
       fence: () => switcher.histories?.fence(),
       inside: (asked, cut) =>
         cluster.running && must(this.#later, 'the inspector').inside(cluster.running, asked, cut),
@@ -250,9 +253,9 @@ class ConductorService {
         ),
       'program.start': (id, call) => this.#startCall(id, call),
       'program.move': () => this.#moveForProgram(),
-      run: (line) =>
+      run: (line, allowance) =>
         this.#onLab(
-          (running) => running.lab.waits.finish(() => this.#beginLine(running, line)),
+          (running) => running.lab.waits.finish(() => this.#beginLine(running, line, allowance)),
           noCluster().run,
         ),
       until: (expression, options) =>
@@ -279,8 +282,8 @@ class ConductorService {
     } satisfies Partial<Answering<ConductorCalls>>;
   }
 
-  #beginLine(running: Running, line: unknown) {
-    return must(this.#later, 'the console').beginOn(running, line);
+  #beginLine(running: Running, line: unknown, allowance?: Allowance) {
+    return must(this.#later, 'the console').beginOn(running, line, allowance);
   }
 
   /** It outlasts a cluster, because leaving one ends the program's waits with answers that are still to be heard. */

@@ -6,6 +6,7 @@ import type { ReplicaAsked, ReplicaDisk } from '../../projections/pictures/insid
 import type { Cut } from '../../sim/replay.ts';
 import { rareBreaths } from '../protocol/replay-calls.ts';
 import type { Readers } from './readers.ts';
+import type { Allowance } from '../../lab/commands/allowance.ts';
 
 type Live = Pick<Readers, 'lab' | 'savepoints'>;
 
@@ -21,5 +22,8 @@ export const inside = (live: Live, asked: ReplicaAsked, cut: Cut): Promise<Repli
   lookInside(withInspector(live), asked, cut);
 
 /** Any line may be `inside`. */
-export const beginOn = (live: Live, line: unknown): ReturnType<typeof beginLine> =>
-  beginLine(withInspector(live), line);
+export const beginOn = (
+  live: Live,
+  line: unknown,
+  allowance?: Allowance,
+): ReturnType<typeof beginLine> => beginLine(withInspector(live), line, allowance);

@@ -25,6 +25,7 @@ import { TRY } from '../verbs/try.ts';
 import type { Verb } from '../verbs/verb.ts';
 import { WHAT_IF } from '../verbs/what-if.ts';
 import { WHY_VERBS } from '../verbs/why.ts';
+import { advised, whyVerbForbidden } from './advised-verbs.ts';
 
 const FAMILIES: readonly (readonly [title: () => string, verbs: readonly Verb[]])[] = [
   [() => t('Data'), [...DATA_VERBS, ...LOAD_VERBS, OUTSIDE, CALLS, OPERATION_HISTORY]],
@@ -50,6 +51,13 @@ export const GROUPS = FAMILIES.map(([title, verbs]) => ({
 
 export const VERBS = GROUPS.flatMap(({ verbs }) => verbs);
 
+/** The groups as help lists them now. */
+export const advisedGroups = (): typeof GROUPS =>
+  GROUPS.map(({ title, verbs }) => ({
+    title,
+    verbs: verbs.flatMap((verb) => advised(verb) ?? []),
+  })).filter(({ verbs }) => verbs.length > 0);
+
 const wordsOf = ({ word, aliases }: NamedVerb): string[] => [word, ...aliases];
 
 export const verbOf = (word: string): NamedVerb | null =>
@@ -74,7 +82,7 @@ export function unknownWord(word: string): string {
     );
   const near = MEANT.get(word.toLowerCase()) ?? closestWord(word, VERBS.flatMap(wordsOf));
   const meant =
-    near === null
+    near === null || whyVerbForbidden(verbOf(near)?.word ?? near) !== null
       ? t('Type `help` to see all commands.')
       : t('Did you mean `{word}`?', { word: near });
   const shown = clipped(escapeControls(word), LONGEST);
@@ -90,8 +98,10 @@ export const whatOf = ({ usage, what }: Verb): string =>
 /** The answer to `help` and `help WORD`; with a world, the example has names of this moment in it. */
 export function helpText(word: string | null, world: World | null = null): string {
   if (word === null) return overview();
-  const verb = verbOf(word.toLowerCase());
-  if (verb === null) return unknownWord(word);
+  const known = verbOf(word.toLowerCase());
+  if (known === null) return unknownWord(word);
+  const verb = advised(known);
+  if (verb === null) return whyVerbForbidden(known.word) ?? '';
   const also =
     verb.aliases.length === 0 ? [] : [t('Also: {aliases}', { aliases: series(verb.aliases) })];
   const first = (verb.before ?? []).map((line) => t('First: {line}', { line }));
@@ -113,7 +123,7 @@ export function exampleNow({ example }: Verb, world: World | null): string {
 }
 
 function overview(): string {
-  const groups = GROUPS.map(
+  const groups = advisedGroups().map(
     ({ title, verbs }) => `${title()}\n${verbs.map((verb) => `  ${verb.usage}`).join('\n')}`,
   );
   return [...groups, ...lineAdvice()].join('\n');

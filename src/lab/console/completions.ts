@@ -22,10 +22,12 @@ import { wordOf } from '../../projections/topics/wording/line-word.ts';
 import { messageLabel } from '../../projections/topics/network/message-label.ts';
 import { LineProblem, readWords, type Token } from '../syntax/line-tokens.ts';
 import { EndOfLine, type Want } from '../syntax/line-wants.ts';
-import { VERBS, verbOf } from './all.ts';
+import { advisedGroups, verbOf } from './all.ts';
 import { namesIn } from './world-names.ts';
 import { KINDS } from '../verbs/network.ts';
 import { WORD_MEANINGS } from './word-meanings.ts';
+import { whyForbidden } from './forbidden.ts';
+import { adviceLimit } from '../../projections/topics/wording/advice.ts';
 
 export interface Completion {
   /** The text at the cursor once the completion is accepted. */
@@ -58,7 +60,10 @@ export function completions(line: string, cursor: number, world: World): Complet
   const list = wants.some((want) => want.type === 'change' || ('many' in want && want.many));
   const piece = list ? typed.replace(/^.*[,|]/, '') : typed.replace(/^(c\d+:)/i, '');
   const words = wants.flatMap((want) => completionsOf(want, world, before));
-  const options = distinct(words).filter(({ text }) => fits(text, piece));
+  const start = before.slice(0, cursor - piece.length);
+  const options = distinct(words).filter(
+    ({ text }) => fits(text, piece) && whyForbidden(world, { line: start + text }) === null,
+  );
   return {
     from: cursor - piece.length,
     to: cursor,
@@ -170,7 +175,11 @@ const OPTIONS: Readonly<
     world.transactions.list
       .filter(({ phase }) => phase === 'open')
       .map(({ name, client }) => ({ text: name, means: t('opened by {client}', { client }) })),
-  rule: () => RULE_NAMES.map((text) => ({ text: text.replace(/^mut:/, ''), means: means(text) })),
+  rule: () =>
+    (adviceLimit()?.rules ?? RULE_NAMES).map((text) => ({
+      text: text.replace(/^mut:/, ''),
+      means: means(text),
+    })),
   setting: (world) =>
     (Object.keys(SETTINGS) as SettingName[]).map((text) => ({
       text,
@@ -193,7 +202,10 @@ const OPTIONS: Readonly<
   expression: () => [
     { text: '{', means: t('a condition, such as {example}', { example: "{leader('r1')}" }) },
   ],
-  verb: () => VERBS.map(({ word, what }) => ({ text: word, means: what() })),
+  verb: () =>
+    advisedGroups()
+      .flatMap(({ verbs }) => verbs)
+      .map(({ word, what }) => ({ text: word, means: what() })),
 };
 
 const means = (rule: string): string =>

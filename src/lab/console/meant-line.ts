@@ -16,6 +16,7 @@ import { by, printRequest } from '../commands/clients.ts';
 import { printWish } from '../commands/print-wish.ts';
 import type { LineRead } from './console.ts';
 import { isStaleRead } from '../../projections/topics/transactions/staleness.ts';
+import { whyForbidden } from './forbidden.ts';
 
 export interface Meant {
   /** It is null if no single line does what was meant. */
@@ -26,6 +27,12 @@ export interface Meant {
 }
 
 export function meantBy(world: World, read: LineRead): Meant | null {
+  const meant = meantLine(world, read);
+  const isForbidden = meant?.line && whyForbidden(world, { line: meant.line }) !== null;
+  return isForbidden ? { ...meant, line: null } : meant;
+}
+
+function meantLine(world: World, read: LineRead): Meant | null {
   const command = read.ok && read.action.type === 'command' ? read.action.command : null;
   if (command?.type === 'request') return meantRequest(world, command.client, command.request);
   if (command?.type !== 'pd' || command.request.type !== 'split-region') return null;

@@ -29,6 +29,7 @@ import { ruleGroupWords } from '../../projections/topics/pd/rule-group-words.ts'
 import { duration, series } from '../../projections/state/format.ts';
 import { settingDescription } from '../../projections/topics/cluster/setting-words.ts';
 import { hotRegions, storeFlow, type FlowKind } from './pd-select.ts';
+import { advice } from '../../projections/topics/wording/advice.ts';
 
 /** A row is a list of items that are each complete. This joins them, and skips the missing ones. */
 const row = (first: string, ...rest: readonly (string | null)[]): string =>
@@ -254,7 +255,10 @@ export const regionLabelsText = ({ pd: { pinned } }: World): string =>
 
 export function storeLimitsText({ pd: { limits } }: World): string {
   if (limits.length === 0)
-    return t('No store has a limit (TiKV: 15 replicas a minute). Set one: store limit all 15');
+    return paragraph([
+      t('No store has a limit (TiKV: 15 replicas a minute).'),
+      advice('store', t('Set one: store limit all 15')),
+    ]);
   return limits
     .map(({ store, type, rate }) =>
       t('{store} {limit}: {rate, plural, one {# replica} other {# replicas}} a minute', {

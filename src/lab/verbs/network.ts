@@ -11,6 +11,7 @@ import { anyNode, does, looks, type Action, type Verb } from './verb.ts';
 import { LABEL } from './pd.ts';
 import type { Timing } from '../../sim/geography.ts';
 import { zonesText } from '../../projections/topics/cluster/zone-words.ts';
+import { advice } from '../../projections/topics/wording/advice.ts';
 
 export const NETWORK_VERBS: readonly Verb[] = [
   {
@@ -136,7 +137,10 @@ function takeZone(args: Args): string {
 }
 
 const emptyZone = (zone: string): string =>
-  t('No node is in zone {zone} yet. To put one there: store label s1 zone={zone}', { zone });
+  paragraph([
+    t('No node is in zone {zone} yet.', { zone }),
+    advice('store', t('To put one there: store label s1 zone={zone}', { zone })),
+  ]);
 
 function distance(args: Args): Action {
   const a = takeZone(args);

@@ -24,9 +24,9 @@ export const forceSnapshot = defineScene({
   ],
   challenge: {
     task: 'Make a store need a snapshot.',
-    solved: 'The log was not enough, so the store got a snapshot.',
+    solved: 'The log was not enough, so the store needs a snapshot.',
     because:
-      'The store needed entries that the leader had already removed from its log. The leader could no longer send them one by one, so it sent a copy of all the data instead.',
+      'The store needed entries that the leader had already removed from its log. The leader can no longer send them one by one, so it sends a copy of all the data instead.',
     goals: [
       { text: 'A leader sends a snapshot', when: "seen('raft/snapshot-sent')" },
       { text: 'A store installs it', when: "seen('raft/snapshot-restored')" },

@@ -1,4 +1,4 @@
-// Three clusters fall behind their clients, each for another reason. The briefing and the tools are the same in all cases, so
+// Three clusters fall behind their clients, each for another reason. The task and the tools are the same in all cases, so
 // only the measurements tell which remedy fits. No tool changes the load or a setting.
 
 import { defineScene, type SceneSource } from '../../scenes/scene-format.ts';
@@ -7,6 +7,8 @@ import { BUSY_STORES, PUT_EVERYONE, SPLIT_UNEVENLY, splitEvenly } from '../scene
 interface Case {
   readonly id: string;
   readonly title: string;
+  /** It tells the cases apart, and gives no bottleneck away. */
+  readonly briefing: string;
   readonly config?: Readonly<Record<string, number>>;
   readonly split: string;
   readonly load: string;
@@ -15,7 +17,7 @@ interface Case {
   readonly solution: readonly string[];
 }
 
-const sceneOf = ({ id, title, config, split, load, ...answer }: Case): SceneSource =>
+const sceneOf = ({ id, title, briefing, config, split, load, ...answer }: Case): SceneSource =>
   defineScene({
     format: 'loom/1',
     id,
@@ -39,6 +41,7 @@ const sceneOf = ({ id, title, config, split, load, ...answer }: Case): SceneSour
         until: '9s',
         bind: { $wanted: 'round(traffic().wanted)', $done: 'round(traffic().done)' },
         expect: ['$done < 0.85 * $wanted'],
+        title: briefing,
         say: 'At the start, the clients wanted {{$wanted}} requests a second and got {{$done}}. Find the bottleneck before you act.',
       },
     ],
@@ -63,6 +66,7 @@ export const KEEP_UP: readonly SceneSource[] = [
   sceneOf({
     id: 'keep-up',
     title: 'Keep up: case 1 of 3',
+    briefing: 'This cluster serves a catalog.',
     split: SPLIT_UNEVENLY,
     load: 'load traffic 40/s --reads 100',
     because:
@@ -73,6 +77,7 @@ export const KEEP_UP: readonly SceneSource[] = [
   sceneOf({
     id: 'keep-up-2',
     title: 'Keep up: case 2 of 3',
+    briefing: 'The second cluster records orders.',
     split: splitEvenly(6),
     load: 'load traffic 48/s',
     because:
@@ -83,6 +88,7 @@ export const KEEP_UP: readonly SceneSource[] = [
   sceneOf({
     id: 'keep-up-3',
     title: 'Keep up: case 3 of 3',
+    briefing: 'The last cluster serves user profiles.',
     config: {
       'schedule.leader-schedule-limit': 0,
       'schedule.region-schedule-limit': 0,

@@ -2,6 +2,10 @@
 
 import { defineScene } from '../../scenes/scene-format.ts';
 
+/** `a` is an event of a term that is over, had several candidates, and had no winner. */
+const IN_TIED_TERM =
+  "region('r1').term > a.term && !seen('raft/became-leader', e => e.term == a.term) && ev('raft/became-candidate').filter(b => b.term == a.term).length >= 2";
+
 export const noWinner = defineScene({
   format: 'loom/1',
   id: 'no-winner',
@@ -23,8 +27,19 @@ export const noWinner = defineScene({
   challenge: {
     task: 'Hold an election that nobody wins.',
     solved: 'Nobody won.',
-    because:
-      'Several stores asked for votes in the same term. Each store votes only once per term, so nobody got three of the four votes. It took a new election, in a later term, to find a leader.',
+    because: [
+      {
+        when: `ev('raft/vote-ignored').some(a => ${IN_TIED_TERM})`,
+        text: 'Each candidate voted for itself, and nobody got three of the four votes. A store that leads, or has heard from its leader within the last second, ignores requests for votes. That keeps one impatient store from unseating a healthy leader.',
+      },
+      {
+        text: 'Several stores asked for votes in the same term. Each store votes only once per term, so nobody got three of the four votes. It took a new election, in a later term, to find a leader.',
+      },
+    ],
+    moment: {
+      before: `ev('raft/became-candidate').some(a => ${IN_TIED_TERM})`,
+      figure: 'election',
+    },
     goals: [
       {
         text: 'Two stores ask for votes in the same term',

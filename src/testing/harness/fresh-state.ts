@@ -6,6 +6,7 @@ import { measureWith } from '../../language/text-width.ts';
 import { ENGLISH, setLanguage } from '../../language/translate.ts';
 import { resetStores } from './fresh-stores.ts';
 import { replaceClock, wallClock } from '../../ui/clock/wall-clock.ts';
+import { limitAdvice } from '../../projections/topics/wording/advice.ts';
 
 globalThis.indexedDB = new IDBFactory();
 
@@ -16,6 +17,7 @@ afterEach(() => {
   resetStores();
   setLanguage(ENGLISH);
   measureWith(null);
+  limitAdvice(null);
 });
 
 // A file may set these up once for all its tests.

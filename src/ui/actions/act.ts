@@ -9,6 +9,7 @@ import { isCaseOpen, useScene } from '../state/lesson/scene-store.ts';
 import { showStatus } from '../state/selection/viewer-store.ts';
 import { selectionCloser } from './close-selection.ts';
 import { logGiven } from './command-log.ts';
+import { challengeRefusal } from '../state/lesson/referee-store.ts';
 
 /** The visitor's own voice, which must still keep a true story's secret. */
 const ownVoice = (): Voice => ({ actor: 'you', isRuleSecret: isCaseOpen(useScene.getState()) });
@@ -34,7 +35,12 @@ export async function actAll(
   commands: readonly Command[],
   setup: readonly Command[] = [],
 ): Promise<void> {
-  for (const [place, command] of [...setup, ...commands].entries()) {
+  const all = [...setup, ...commands];
+  // Half of an action would only use up a challenge's budget.
+  const refusal =
+    all.length > 1 && challengeRefusal(all, useScene.getState().live?.source.looking?.records);
+  if (refusal) return showStatus('', refusal, true);
+  for (const [place, command] of all.entries()) {
     const mark: Mark | undefined = place > 0 ? { continues: true } : undefined;
     const given = await (place < setup.length
       ? session.give(command, { ...mark, role: 'setup' })

@@ -11,6 +11,7 @@ import { isSameThing } from '../state/selection/things.ts';
 import { setViewer, type KeyThing, type Target } from '../state/selection/viewer-store.ts';
 import { ifNoAccount, ifNoFreeClient } from './key-requests.ts';
 import { give } from './touch.ts';
+import { challengeBan } from '../state/lesson/referee-store.ts';
 
 interface DraggedReplica {
   readonly type: 'replica';
@@ -36,11 +37,17 @@ export function dropOf(world: World, dragged: Dragged, onto: Target): Drop | nul
   if (onto.type !== 'node' || onto.node === dragged.store) return null;
   if (world.nodes[onto.node]?.kind !== 'store') return null;
   const { words, request } = replicaMove(world, dragged, onto.node);
+  const ban = request && challengeBan(world, { commands: [{ type: 'pd', request }] });
+  if (ban !== null) return { words: ban, run: null };
   return { words, run: request && ((live) => give(live, [{ type: 'pd', request }])) };
 }
 
 function keyDrop(world: World, from: KeyThing, to: KeyThing): Drop {
-  const obstacle = ifNoAccount(world, from) ?? ifNoAccount(world, to) ?? ifNoFreeClient(world);
+  const obstacle =
+    challengeBan(world, { verbs: ['move'] }) ??
+    ifNoAccount(world, from) ??
+    ifNoAccount(world, to) ??
+    ifNoFreeClient(world);
   if (obstacle !== undefined) return { words: obstacle, run: null };
   return {
     words: t('Move money from {from} to {to}', { from: shown(from.key), to: shown(to.key) }),

@@ -2,7 +2,7 @@
 // What an earlier death has left is cleaned up first.
 
 import type { Bytes } from '../../base/bytes.ts';
-import { t } from '../../language/translate.ts';
+import { paragraph, t } from '../../language/translate.ts';
 import { isInTransaction } from '../../projections/explanations/actions/obstacles.ts';
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
 import type { NodeId } from '../../tikv/ids.ts';
@@ -17,6 +17,7 @@ import { setViewer, showStatus } from '../state/selection/viewer-store.ts';
 import { isChallengeOpen, useScene } from '../state/lesson/scene-store.ts';
 import { startTransfer } from './move-money.ts';
 import { runSetup } from './run-setup.ts';
+import { advice } from '../../projections/topics/wording/advice.ts';
 
 /** The accounts of the transfer in which the client will die. Without any, it dies in whichever commit comes next. */
 export function accountsFor(
@@ -45,7 +46,11 @@ export async function killAt(live: Live, client: NodeId, step: CommitStep): Prom
   if (isChallengeOpen(useScene.getState())) {
     // Every command costs the learner an action, so nothing is cleaned up unasked.
     if (!isAlive(world, client))
-      return showStatus(line, t('{client} is dead. Restart it first.', { client }), true);
+      return showStatus(
+        line,
+        paragraph([t('{client} is dead.', { client }), advice('restart', t('Restart it first.'))]),
+        true,
+      );
   } else if (transfers.some((txn) => txn.client === client)) {
     const problem = await cleanUp(live, client, keys);
     if (problem !== null) return showStatus(line, problem, true);

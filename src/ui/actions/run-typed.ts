@@ -15,11 +15,12 @@ import { closePalette } from '../state/selection/palette-store.ts';
 import { setViewer, type ViewerState } from '../state/selection/viewer-store.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { runLine } from './tools.ts';
+import { mayAdvise } from '../../projections/topics/wording/advice.ts';
 
 const WARNING = 'typed';
 
 export async function runTyped({ session, source }: Live, line: string): Promise<RunAnswer> {
-  const recovery = recoveryIn(line, source.world);
+  const recovery = mayAdvise('unsafe') ? recoveryIn(line, source.world) : null;
   // Untranslated: This is a console line.
   const asked =
     recovery === null ? line : `${printCommand({ type: 'pd', request: recovery })} --dry-run`;

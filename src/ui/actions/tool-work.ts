@@ -112,6 +112,16 @@ export const TOOLS = Object.keys(KINDS) as readonly Tool[];
 
 export const toolKind = (tool: Tool): ToolKind => KINDS[tool]();
 
+const VERBS: Readonly<Partial<Record<Tool, string>>> = {
+  slow: 'latency',
+  lossy: 'loss',
+  retire: 'store',
+};
+
+/** The console's verb for what the tool does. */
+export const toolVerb = (tool: Tool): string =>
+  VERBS[tool] ?? (tool.startsWith('disk-') ? 'disk' : tool);
+
 const TARGETS: Readonly<Partial<Record<Tool, readonly ToolTarget[]>>> = {
   cut: ['store', 'link'],
   drop: ['message'],

@@ -2,7 +2,7 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
-import { t } from '../../../language/translate.ts';
+import { paragraph, t } from '../../../language/translate.ts';
 import { CLIENTS_MAX } from '../../../sim/cluster-config.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { KeySpace } from '../../../tikv/raftstore/key-space.ts';
@@ -16,6 +16,7 @@ import type { World } from '../../state/world.ts';
 import { impairedSentence, missingVoters, troubleWords } from '../../topics/status/outage-words.ts';
 import { regionStatus } from '../../topics/status/region-status.ts';
 import { type ActionPlan, cannot, type Offer, type Setup } from './offer.ts';
+import { advice } from '../../topics/wording/advice.ts';
 
 /** Whether the client's next request would become part of a transaction. */
 export function isInTransaction(world: World, client: NodeId): boolean {
@@ -43,7 +44,10 @@ export const isIdle = (world: World, client: NodeId): boolean =>
   (world.clients[client]?.open.length ?? 0) === 0;
 
 export const noFreeClient = (): string =>
-  t('Too few clients are free. Resume one, or end its transaction or load.');
+  paragraph([
+    t('Too few clients are free.'),
+    advice('resume', t('Resume one, or end its transaction or load.')),
+  ]);
 
 /** Why the Region of this encoded key cannot take a write, from `client` if one is named. */
 export function regionObstacle(world: World, bound: Bytes, client?: NodeId): string | null {
@@ -79,10 +83,10 @@ export function pdObstacle(world: World, client?: NodeId): string | null {
 const cutObstacle = (world: World, client: NodeId, node: NodeId): string | null =>
   canTalk(world, client, node)
     ? null
-    : t('{client} cannot reach {node}. Heal the network first.', {
-        client,
-        node: nameIn(world, node),
-      });
+    : paragraph([
+        t('{client} cannot reach {node}.', { client, node: nameIn(world, node) }),
+        advice('heal', t('Heal the network first.')),
+      ]);
 
 /** A client needs PD for timestamps, and to find a Region that it does not know. */
 export function writeObstacle(

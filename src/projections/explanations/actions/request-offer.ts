@@ -1,6 +1,6 @@
 // A client's request, fitted to the kind of its key. A new key is of the kind that the cluster holds.
 
-import { t } from '../../../language/translate.ts';
+import { paragraph, t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
 import type { ClientRequest, RawClientRequest } from '../../../tikv/client/request.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
@@ -13,6 +13,7 @@ import { kindOfKey, kindToCreate, newKeyKind, takesSamples } from './key-kinds.t
 import { isInTransaction, withSetup } from './obstacles.ts';
 import { cannot, switchStaleReads, type ActionPlan, type Offer } from './offer.ts';
 import { isStaleRead } from '../../topics/transactions/staleness.ts';
+import { advice } from '../../topics/wording/advice.ts';
 
 export const FITTED = ['put', 'get', 'read', 'delete', 'scan', 'cas', 'begin', 'lock'] as const;
 
@@ -53,10 +54,15 @@ export function requestOffer(world: World, client: NodeId, request: ClientReques
   const write = writeInTransaction(request);
   if (write === null)
     return cannot(
-      t(
-        'Only raw keys have compare and swap. For {name}, use a transaction: begin, get, put and commit.',
-        { name: shown(request.key) },
-      ),
+      paragraph([
+        t('Only raw keys have compare and swap.'),
+        advice(
+          'begin',
+          t('For {name}, use a transaction: begin, get, put and commit.', {
+            name: shown(request.key),
+          }),
+        ),
+      ]),
     );
   return withSetup(world, planOf({ type: 'begin', name: nextTransaction(world) }, write, COMMIT));
 }

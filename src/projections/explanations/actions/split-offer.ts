@@ -2,7 +2,7 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
-import { t } from '../../../language/translate.ts';
+import { paragraph, t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { mapRegions, regionAt } from '../../topics/cluster/region-map.ts';
@@ -17,6 +17,7 @@ import { leaderOf } from '../../topics/cluster/questions.ts';
 import { canServe } from '../../topics/cluster/store-status.ts';
 import { changedLoad } from '../../topics/traffic/changed-load.ts';
 import { trafficLoad } from '../../topics/traffic/loads.ts';
+import { advice } from '../../topics/wording/advice.ts';
 
 type Named = Pick<KnownKey, 'space' | 'key'>;
 
@@ -109,7 +110,10 @@ export function divideOffer(world: World): Offer {
 /** Scattered keys help only if they are in several Regions, so this splits the data too if it can. */
 export function scatterOffer(world: World): Offer {
   const traffic = trafficLoad(world);
-  if (traffic === null) return cannot(t('No traffic is running. Start it with: load traffic'));
+  if (traffic === null)
+    return cannot(
+      paragraph([t('No traffic is running.'), advice('load', t('Start it with: load traffic'))]),
+    );
   const divided = divideOffer(world);
   const commands: Command[] = [
     ...(divided.ok ? divided.commands : []),

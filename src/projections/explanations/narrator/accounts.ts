@@ -1,7 +1,7 @@
 // The narrator while keys are pinned as accounts.
 
 import type { Bytes } from '../../../base/bytes.ts';
-import { t } from '../../../language/translate.ts';
+import { paragraph, t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { transferInFocus } from '../../topics/bank/account-words.ts';
 import { bankOf } from '../../topics/bank/bank.ts';
@@ -11,6 +11,7 @@ import type { Kind, Words } from './told.ts';
 import { txnStory } from './transactions.ts';
 import { stopped } from './troubles.ts';
 import { isStaleRead } from '../../topics/transactions/staleness.ts';
+import { advice } from '../../topics/wording/advice.ts';
 
 /** A challenge gives many commands on the side, so its subject is the transaction on these keys and not the last command. */
 export function narrateKeys(world: World, at: Micros, keys: readonly Bytes[]): Words | null {
@@ -41,9 +42,9 @@ export function invitation(
   if (transfers.length > 0 || stored === null) return null;
   if (accounts.length < 2) return t('One account. Pin another key to move money between them.');
   return capital(
-    t('{count} accounts, {total} in all. Move some money.', {
-      count: counted(accounts.length),
-      total: stored,
-    }),
+    paragraph([
+      t('{count} accounts, {total} in all.', { count: counted(accounts.length), total: stored }),
+      advice('move', t('Move some money.')),
+    ]),
   );
 }

@@ -10,6 +10,7 @@ import type { Setback } from '../../state/clients.ts';
 import { duration, nodeName, nodeNames, shown } from '../../state/format.ts';
 import { refusalClause } from '../transactions/refusal-words.ts';
 import { writeDoubtWords } from './region-error-words.ts';
+import { mayAdvise } from '../wording/advice.ts';
 
 /** Joins whole statements and skips the missing ones. The last one gets no period, so that a frame can hold them all. */
 export const statements = (first: string, ...rest: readonly (string | null)[]): string =>
@@ -74,9 +75,11 @@ function failureWords(why: Failure): string {
         refusalClause(why.error) ?? t('a store refused it with {error}', { error: why.error.kind })
       );
     case 'not-pessimistic':
-      return t(
-        'only a pessimistic transaction can lock a key if it exists. Start one with: begin pessimistic',
-      );
+      return mayAdvise('begin')
+        ? t(
+            'only a pessimistic transaction can lock a key if it exists. Start one with: begin pessimistic',
+          )
+        : t('only a pessimistic transaction can lock a key if it exists');
     case 'lock-not-free':
       return t('another transaction holds the lock on {key}', { key: shown(why.key) });
     case 'lock-wait-timeout':
@@ -97,22 +100,25 @@ function failureWords(why: Failure): string {
     case 'future-timestamp':
       return t('PD has not issued this timestamp yet');
     case 'stale-reads-off':
-      return t(
-        'stale reads are switched off. Switch them on with: config set resolved-ts.enable true',
-      );
+      return mayAdvise('config')
+        ? t('stale reads are switched off. Switch them on with: config set resolved-ts.enable true')
+        : t('stale reads are switched off');
     case 'read-only':
       return t('transaction {txn} reads an earlier moment and cannot write', { txn: why.name });
     case 'no-transaction':
-      return t('no transaction is open. Start one with: begin');
+      return mayAdvise('begin')
+        ? t('no transaction is open. Start one with: begin')
+        : t('no transaction is open');
     case 'transaction-open':
       return t('transaction {txn} is open. Commit it or roll it back first', { txn: why.name });
     case 'other-transaction':
       return t('the open transaction is {txn}', { txn: why.open });
     case 'no-account':
-      return t(
-        'there is no account {key}. Open one in a transaction: begin, put {key} 100, commit',
-        { key: shown(why.key) },
-      );
+      return mayAdvise('begin')
+        ? t('there is no account {key}. Open one in a transaction: begin, put {key} 100, commit', {
+            key: shown(why.key),
+          })
+        : t('there is no account {key}', { key: shown(why.key) });
     case 'no-balance':
       return t('{key} = {value} is not a whole number', {
         key: shown(why.key),

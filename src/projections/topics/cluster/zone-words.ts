@@ -1,11 +1,12 @@
 // Zones and their distances, in words.
 
-import { t } from '../../../language/translate.ts';
+import { paragraph, t } from '../../../language/translate.ts';
 import type { Timing } from '../../../sim/geography.ts';
 import { duration, namesIn } from '../../state/format.ts';
 import { defaultTiming, type World } from '../../state/world.ts';
 import { nodesIn, zoneNames } from './zone.ts';
 import type { Micros } from '../../../tikv/ids.ts';
+import { advice } from '../wording/advice.ts';
 
 export function zonePair(a: string, b: string | null): string {
   if (b === null) return t('between zone {zone} and the nodes in no zone', { zone: a });
@@ -22,7 +23,13 @@ export function zonesText(world: World): string {
   const zones = zoneNames(world);
   const members = (zone: string | null): string => namesIn(world, nodesIn(world, zone));
   const lines = zones.map((zone) => t('Zone {zone}: {nodes}', { zone, nodes: members(zone) }));
-  if (zones.length === 0) lines.push(t('No node is in a zone yet. Try: store label s1 zone=west'));
+  if (zones.length === 0)
+    lines.push(
+      paragraph([
+        t('No node is in a zone yet.'),
+        advice('store', t('Try: store label s1 zone=west')),
+      ]),
+    );
   else if (members(null) !== '') lines.push(t('In no zone: {nodes}', { nodes: members(null) }));
   const usual = defaultTiming(world);
   for (const { a, b, timing } of world.geography.distances)

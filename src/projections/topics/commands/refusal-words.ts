@@ -8,9 +8,10 @@ import type { NodeId } from '../../../tikv/ids.ts';
 import { series } from '../../state/format.ts';
 import { mistakeWords } from '../wording/expression-mistake-words.ts';
 import { asSentence, withoutStop } from '../wording/line.ts';
+import { advice } from '../wording/advice.ts';
 
 /** One sentence says what is wrong. The advice is for someone who typed the command. */
-type Words = readonly [problem: string, advice?: string];
+type Words = readonly [problem: string, advice?: string | null];
 
 type Table = {
   readonly [Kind in Refusal['kind']]: (refusal: Refusal & { readonly kind: Kind }) => Words;
@@ -33,9 +34,12 @@ const TASKS: Readonly<Record<Task, () => string>> = {
 
 const nameOf = (node: NodeId): string => node.toUpperCase();
 const idOf = ({ node, n }: RecordId): string => `${node}#${n}`;
-const resumeIt = (node: NodeId): string => t('Resume it with: resume {node}', { node });
-const startIt = (node: NodeId): string => t('Start it with: restart {node}', { node });
-const killIt = (node: NodeId): string => t('Kill it first with: kill {node}', { node });
+const resumeIt = (node: NodeId): string | null =>
+  advice('resume', t('Resume it with: resume {node}', { node }));
+const startIt = (node: NodeId): string | null =>
+  advice('restart', t('Start it with: restart {node}', { node }));
+const killIt = (node: NodeId): string | null =>
+  advice('kill', t('Kill it first with: kill {node}', { node }));
 
 const WORDS: Table = {
   'no-such-node': ({ node, nodes }) => [
@@ -105,7 +109,7 @@ const WORDS: Table = {
     t('{node} lost its disk, so it cannot come back under its old peer ids.', {
       node: nameOf(node),
     }),
-    t('Let a new store take its place: join {next}', { next }),
+    advice('join', t('Let a new store take its place: join {next}', { next })),
   ],
 
   'cannot-join': ({ node }) => [
@@ -134,7 +138,7 @@ const WORDS: Table = {
   ],
   'too-many-stores': ({ most }) => [
     t('A cluster has at most {most} stores at a time.', { most }),
-    t('Empty one and destroy it first: store delete s1'),
+    advice('destroy', t('Empty one and destroy it first: store delete s1')),
   ],
   'label-twice': ({ label }) => [t('The label {label} is given twice.', { label })],
 
@@ -163,7 +167,7 @@ const WORDS: Table = {
   ],
   'latency-too-high': () => [
     t('Latency can be at most 60 s.'),
-    t('To stop all messages, cut the link: partition s1|s2'),
+    advice('cut', t('To stop all messages, cut the link: partition s1|s2')),
   ],
   'latency-too-low': () => [
     t(
@@ -196,7 +200,10 @@ const WORDS: Table = {
     t('{node} is still running, and recovery is only for stores that are gone.', {
       node: nameOf(node),
     }),
-    t('If it is cut off, heal it. To give it up, stop it first: kill {node}', { node }),
+    paragraph([
+      advice('heal', t('If it is cut off, heal it.')),
+      advice('kill', t('To give it up, stop it first: kill {node}', { node })),
+    ]),
   ],
 
   'same-account': () => [t('Money moves between two different accounts.')],
@@ -250,8 +257,8 @@ const wordsFor = (refusal: Refusal): Words =>
 
 /** Says what is wrong with a command, and what to do instead. */
 export function refusalWords(refusal: Refusal): string {
-  const [problem, advice = null] = wordsFor(refusal);
-  return paragraph([problem, advice]);
+  const [problem, remedy = null] = wordsFor(refusal);
+  return paragraph([problem, remedy]);
 }
 
 /** Says only what is wrong, for a command that nobody typed. */

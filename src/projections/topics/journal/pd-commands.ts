@@ -3,6 +3,7 @@
 import { paragraph, t } from '../../../language/translate.ts';
 import { listed } from '../../state/format.ts';
 import { andList, type Entry } from './entry.ts';
+import { mayAdvise, advice } from '../wording/advice.ts';
 
 // Untranslated: The first text of each entry is the engine's.
 export const PD_COMMANDS = {
@@ -26,10 +27,13 @@ export const PD_COMMANDS = {
   'last-to-lead': [
     'S{} cannot be removed: evict-leader-scheduler runs for every other store, so none could lead. Stop it first: scheduler remove evict-leader-scheduler',
     ([id]) =>
-      t(
-        'S{id} cannot be removed: evict-leader-scheduler runs for every other store, so none could lead. Stop it first: scheduler remove evict-leader-scheduler',
-        { id },
-      ),
+      paragraph([
+        t(
+          'S{id} cannot be removed: evict-leader-scheduler runs for every other store, so none could lead.',
+          { id },
+        ),
+        advice('scheduler', t('Stop it first: scheduler remove evict-leader-scheduler')),
+      ]),
   ],
   'not-being-emptied': [
     'S{} is {}: only a store that is being emptied can be kept.',
@@ -73,10 +77,10 @@ export const PD_COMMANDS = {
   'has-operator': [
     'Region {} already has an operator: {}. Wait for it, or: operator remove {}',
     ([region, operator]) =>
-      t(
-        'Region {region} already has an operator: {operator}. Wait for it, or: operator remove {region}',
-        { region, operator },
-      ),
+      paragraph([
+        t('Region {region} already has an operator: {operator}.', { region, operator }),
+        advice('operator', t('Wait for it, or: operator remove {region}', { region })),
+      ]),
   ],
   'store-limit': [
     'S{} has reached its store limit for {}.',
@@ -123,10 +127,13 @@ export const PD_COMMANDS = {
   evicted: [
     '{} must not lead: evict-leader-scheduler runs for it. Stop that first: scheduler remove evict-leader-scheduler {}',
     ([store, node]) =>
-      t(
-        '{store} must not lead: evict-leader-scheduler runs for it. Stop that first: scheduler remove evict-leader-scheduler {node}',
-        { store, node },
-      ),
+      paragraph([
+        t('{store} must not lead: evict-leader-scheduler runs for it.', { store }),
+        advice(
+          'scheduler',
+          t('Stop that first: scheduler remove evict-leader-scheduler {node}', { node }),
+        ),
+      ]),
   ],
   'follower-by-rule': [
     'Your placement rules make {} a follower: config placement-rules show',
@@ -290,7 +297,7 @@ export const PD_COMMANDS = {
   ],
   'no-store-left': [
     'No store would be left. Add one first, with join.',
-    () => t('No store would be left. Add one first, with join.'),
+    () => paragraph([t('No store would be left.'), advice('join', t('Add one first, with join.'))]),
   ],
 } satisfies Record<string, Entry>;
 
@@ -299,9 +306,11 @@ function tooFewStores(id: string, left: number, replicas: string): string {
     'S{id} cannot be removed: {left, plural, one {# other store} other {# other stores}} would be left, and every Region needs {replicas}.',
     { id, left, replicas },
   );
-  const advice =
-    left === 0
-      ? t('Add a store first')
-      : t('Add a store first, or: config set max-replicas {left}', { left });
-  return paragraph([problem, advice]);
+  const mayLower = left > 0 && mayAdvise('config');
+  if (!mayLower) return paragraph([problem, advice('join', t('Add a store first'))]);
+  return paragraph([
+    problem,
+    advice('join', t('Add a store first, or: config set max-replicas {left}', { left })) ??
+      t('To keep fewer replicas: config set max-replicas {left}', { left }),
+  ]);
 }

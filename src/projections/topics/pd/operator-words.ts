@@ -1,7 +1,7 @@
 // Operators of PD in words: what one will do, why, and how far it has come.
 
 import { byType, type ByType } from '../../../base/by-type.ts';
-import { t } from '../../../language/translate.ts';
+import { paragraph, t } from '../../../language/translate.ts';
 import { storeNode, type RegionId, type StoreId } from '../../../tikv/ids.ts';
 import type {
   OperatorReason,
@@ -16,6 +16,7 @@ import type { OperatorState, withoutRoom } from '../../state/pd.ts';
 import { keyText } from '../cluster/region-map.ts';
 import { duration, listed, nodeName } from '../../state/format.ts';
 import { actorName, type Actor } from '../wording/voice.ts';
+import { advice } from '../wording/advice.ts';
 
 const store = (id: StoreId): string => nodeName(storeNode(id));
 
@@ -258,11 +259,17 @@ type Waiting = ReturnType<typeof withoutRoom>[number];
 /** Why a store keeps its replicas although PD wants to move them, and what helps. */
 export const roomWords = ({ store: { node, state }, regions }: Waiting): string =>
   state === 'Offline'
-    ? t(
-        'PD cannot empty {store}: every other running store already has a replica of {regions, plural, =1 {one} other {{regions}}} of its Regions. Add a store.',
-        { store: nodeName(node), regions },
-      )
-    : t(
-        'PD cannot replace {store}: every other running store already has a replica of {regions, plural, =1 {one} other {{regions}}} of its Regions. Add a store.',
-        { store: nodeName(node), regions },
-      );
+    ? paragraph([
+        t(
+          'PD cannot empty {store}: every other running store already has a replica of {regions, plural, =1 {one} other {{regions}}} of its Regions.',
+          { store: nodeName(node), regions },
+        ),
+        advice('join', t('Add a store.')),
+      ])
+    : paragraph([
+        t(
+          'PD cannot replace {store}: every other running store already has a replica of {regions, plural, =1 {one} other {{regions}}} of its Regions.',
+          { store: nodeName(node), regions },
+        ),
+        advice('join', t('Add a store.')),
+      ]);

@@ -16,6 +16,7 @@ import { listed, nameIn, nodeName } from '../../state/format.ts';
 import type { StableWorld } from '../../state/world.ts';
 import { missingVoters, troubleWords } from './outage-words.ts';
 import { asSentence } from '../wording/line.ts';
+import { advice } from '../wording/advice.ts';
 
 export type Loss = 'kill' | 'pause' | 'cut' | 'destroy' | 'retire';
 
@@ -248,10 +249,13 @@ export function retireProblem(world: StableWorld): string | null {
   const left = Math.max(0, membersOfPd(world).length - 1);
   const needed = world.pd.maxReplicas ?? 1;
   return left < needed
-    ? t(
-        'Every Region needs {needed, plural, one {# store} other {# stores}}, and only {left} would be left. Add a store first.',
-        { needed, left },
-      )
+    ? paragraph([
+        t(
+          'Every Region needs {needed, plural, one {# store} other {# stores}}, and only {left} would be left.',
+          { needed, left },
+        ),
+        advice('join', t('Add a store first.')),
+      ])
     : null;
 }
 

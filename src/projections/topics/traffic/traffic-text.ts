@@ -6,6 +6,7 @@ import { duration, nodeName } from '../../state/format.ts';
 import type { StableWorld } from '../../state/world.ts';
 import { storesOf } from '../cluster/questions.ts';
 import type { StoreMeasure, TrafficMeasure } from './measure.ts';
+import { advice } from '../wording/advice.ts';
 
 /** A single request in a minute must not read as none. */
 const rounded = (value: number): string => String(Number(value.toFixed(value < 1 ? 2 : 1)));
@@ -20,7 +21,10 @@ export function trafficText(
   if (!hasLoad && Object.keys(stores).length === 0)
     return world.traffic.demand.rate > 0
       ? t('The load has only just started. Ask again in a second.')
-      : t('There was no traffic in that time. To start some: load traffic 30/s');
+      : paragraph([
+          t('There was no traffic in that time.'),
+          advice('load', t('To start some: load traffic 30/s')),
+        ]);
   const slowest =
     world.traffic.recent.slice(-seconds).findLast((each) => each.slowest !== null)?.slowest ?? null;
   const table = (
@@ -58,7 +62,12 @@ export function trafficText(
       ? []
       : [t('To see where a slow request’s time went: trace op {op}', { op: String(slowest) })]),
     ...(world.settings['cpu.request-time'] === 0
-      ? [t('Work costs nothing here. To give it a cost: config set cpu.request-time 20')]
+      ? [
+          paragraph([
+            t('Work costs nothing here.'),
+            advice('config', t('To give it a cost: config set cpu.request-time 20')),
+          ]),
+        ]
       : []),
   ].join('\n');
 }

@@ -1,7 +1,7 @@
 // The ways out of a lesson, a challenge or a rule: to the list that has it, and on to the next item.
 
 import { t } from '../../../language/translate.ts';
-import { ITEMS, KEEP_UP_CASES, ROAD, type ItemPlace } from '../../../lessons/road.ts';
+import { ITEMS, ROAD, type ItemPlace } from '../../../lessons/road.ts';
 import {
   isPackaged,
   navigate,
@@ -54,10 +54,9 @@ export function listOf(place: ItemPlace | null, { screen }: Pick<Route, 'screen'
 const SEQUENCES: readonly (readonly ItemPlace[])[] = [
   ROAD,
   ITEMS.filter(({ kind }) => kind === 'drill'),
-  ITEMS.filter(({ id }) => KEEP_UP_CASES.includes(id)),
 ];
 
-/** The next scene of the road, or the next drill or case. Other items are not a sequence, so nothing follows them. */
+/** The next scene of the road, or the next drill. Other items are not a sequence, so nothing follows them. */
 export function itemAfter(place: ItemPlace | null): ItemPlace | null {
   if (place === null) return null;
   const sequence = SEQUENCES.find((each) => each.includes(place));

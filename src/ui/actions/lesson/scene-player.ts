@@ -5,7 +5,6 @@ import { must } from '../../../base/assert.ts';
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import type { RunAnswer } from '../../../lab/verbs/answers.ts';
 import type { HandIn } from '../../../grading/hand-in.ts';
-import { lineRefused } from '../../../lab/verbs/refusals.ts';
 import type { Scene, Step } from '../../../scenes/scene-format.ts';
 import type { SceneRun, StepDone, StepFailed } from '../../../scenes/scene-run.ts';
 import type { Place } from '../../navigation/route.ts';
@@ -19,7 +18,7 @@ import {
   update,
   type Thread,
 } from './scene-threads.ts';
-import { challengeRefusal, showReferee, watchChallenge } from '../../state/lesson/referee-store.ts';
+import { showReferee, watchChallenge } from '../../state/lesson/referee-store.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { actingInPast } from '../act-in-past.ts';
 import { withDeedAsAction } from './deed-as-action.ts';
@@ -36,6 +35,7 @@ import { actionAwaited } from '../../state/lesson/step-action.ts';
 import type { Actor } from '../../../projections/topics/wording/voice.ts';
 import { postpone } from '../../clock/timers.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
+import { refereedSession } from './refereed-session.ts';
 
 /** Wall time. A step that takes longer may be hurried. */
 const LONG_MS = 1000;
@@ -94,7 +94,7 @@ const runOf = ({ run }: Thread): SceneRun => must(run, 'a scene that has begun')
 /** The live that views get: what the visitor does there is noted. Time may pass: that changes nothing of the scene. */
 function liveOf(now: Thread): Live {
   const { source } = now;
-  const { session } = now.on;
+  const session = refereedSession(now);
   let acts = 0;
   session.onRecords({
     reset: () => undefined,
@@ -113,8 +113,6 @@ function liveOf(now: Thread): Live {
   const watched: Session = {
     ...session,
     give: async (command, mark) => {
-      const reason = challengeRefusal(command);
-      if (reason !== null) return { ok: false, kind: 'challenge-forbids', reason };
       const given = await asVisitor(session.give(command, mark));
       if (given.ok) touch(now);
       return given;
@@ -127,9 +125,6 @@ function liveOf(now: Thread): Live {
     histories: {
       ...session.histories,
       actAt: async (cut, act) => {
-        const reason = 'command' in act ? challengeRefusal(act.command, cut.records) : null;
-        if (reason !== null)
-          return { answer: lineRefused({ kind: 'challenge-forbids', reason }, 0), switched: null };
         await finishStep(now);
         return asVisitor(session.histories.actAt(cut, act));
       },

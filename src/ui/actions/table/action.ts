@@ -47,6 +47,8 @@ export interface Action {
   readonly commands?: readonly Command[];
   /** Its console line, if that is not a command. */
   readonly line?: string;
+  /** The verbs of the commands that it leads to, if it has neither `commands` nor `line`. A challenge may forbid them. */
+  readonly verbs?: readonly string[];
   /** Why it cannot be done now. */
   readonly unavailable?: string | undefined;
   /** For a choice or a switch, whether it is on. */

@@ -53,6 +53,7 @@ export function clientEntries(world: World, client: NodeId): Entries {
     },
     'kill-at': {
       ...killAt,
+      verbs: ['kill'],
       run: () => offerKillSteps(client),
     },
   };

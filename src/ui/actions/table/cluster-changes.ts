@@ -1,6 +1,6 @@
 // The actions that change the cluster as a whole. Each is an ordinary command, or says why it would not work now.
 
-import { t } from '../../../language/translate.ts';
+import { paragraph, t } from '../../../language/translate.ts';
 import { pdLeader } from '../../../projections/topics/cluster/pd-group.ts';
 import { mendAll } from '../../../projections/topics/network/broken.ts';
 import { needsPdWords } from '../../../projections/topics/pd/pd-group-words.ts';
@@ -17,6 +17,7 @@ import { noClient } from '../key-requests.ts';
 import type { Entry } from './thing-action.ts';
 import { tryActions, tryEntry } from './try-actions.ts';
 import { switchStaleReads } from '../../../projections/explanations/actions/offer.ts';
+import { advice } from '../../../projections/topics/wording/advice.ts';
 
 type Offer = Pick<Action, 'hint' | 'commands' | 'unavailable'>;
 
@@ -52,7 +53,12 @@ export function clusterChanges(world: World, isInScene: boolean): Action[] {
         })
       : change('load', { label: t('Stop writing'), icon: 'pause', ...stop(world, loading) }),
     ...(isInScene ? [] : [bank]),
-    change('gc', { label: t('Collect old versions'), icon: 'trash', ...collect(world) }),
+    change('gc', {
+      label: t('Collect old versions'),
+      verbs: ['gc'],
+      icon: 'trash',
+      ...collect(world),
+    }),
     change('stale-reads', {
       label: hasStaleReads ? t('Switch stale reads off') : t('Switch stale reads on'),
       icon: 'clock',
@@ -80,6 +86,7 @@ export function clusterChanges(world: World, isInScene: boolean): Action[] {
       icon: 'branch',
       place: 'own',
       keywords: ['reseed', 'random', 'chance'],
+      verbs: ['reseed'],
       run: (live) => give(live, [{ type: 'reseed', seed: freshSeed() }]),
     }),
   ];
@@ -91,7 +98,12 @@ const clientOf = (world: StableWorld): NodeId | undefined =>
 const stop = (world: StableWorld, client: NodeId): Offer =>
   statusOf(world, client) === 'up'
     ? { commands: [{ type: 'load-stop', client }] }
-    : { unavailable: t('{client} is paused. Resume it first.', { client }) };
+    : {
+        unavailable: paragraph([
+          t('{client} is paused.', { client }),
+          advice('resume', t('Resume it first.')),
+        ]),
+      };
 
 const hasOldVersions = untilChange(({ transactions }) =>
   Object.values(transactions.versions).some((keys) => keys.some(({ writes }) => writes.length > 1)),

@@ -15,7 +15,7 @@ import { pinsNow, regionNow } from '../../state/view/use-view.ts';
 import { askWhy } from '../open-why.ts';
 import { moveMoney, moveTogether } from '../move-money.ts';
 import { stopOrStart } from '../stop-start.ts';
-import { toolKind, TOOLS } from '../tool-work.ts';
+import { toolKind, TOOLS, toolVerb } from '../tool-work.ts';
 import { act } from '../tools.ts';
 import { cancel, choose, takeTool, openForm } from '../touch.ts';
 import type { Action } from './action.ts';
@@ -44,6 +44,7 @@ export function toolActions(): Action[] {
       shortcut: key,
       hint: means,
       tool,
+      verbs: [toolVerb(tool)],
       isOn: inHand === tool,
       run: ({ session }) => {
         takeTool(tool);
@@ -62,6 +63,7 @@ export function toolActions(): Action[] {
       label: t('Kill the leader, or restart the store that is down'),
       icon: 'restart',
       shortcut: 'R',
+      verbs: ['kill', 'restart'],
       run: stopStart,
     },
     {
@@ -159,6 +161,7 @@ function transactionForms(client: NodeId): Action[] {
     label,
     heading: t('Transactions, locks and deadlocks'),
     icon: 'send',
+    verbs: ['begin'],
     run: () => openForm(client, verb),
   });
   return [
@@ -188,6 +191,7 @@ function requestActions({ source }: Live): Action[] {
     label: t('Write or read with {client}', { client }),
     icon: 'send',
     shortcut: client === nearest ? 'W' : undefined,
+    verbs: ['put'],
     run: () => openForm(client),
   }));
   return [
@@ -199,6 +203,7 @@ function requestActions({ source }: Live): Action[] {
       label: t('Move money with one client'),
       icon: 'twin',
       shortcut: 'M',
+      verbs: ['move'],
       run: moveMoney,
       ...unlessPinned('move'),
     },
@@ -208,6 +213,7 @@ function requestActions({ source }: Live): Action[] {
       label: t('Move money with all clients at once'),
       icon: 'twin',
       shortcut: 'Shift M',
+      verbs: ['move'],
       run: (live) => void moveTogether(live),
       ...unlessPinned('conflict'),
     },

@@ -123,6 +123,7 @@ function writeAndRead(world: World, { key, space }: KeyThing): Entries {
       hint: isRaw
         ? t('Choose a value, and {client} writes it as one log entry.', { client })
         : t('Choose a value, and {client} writes it in a transaction.', { client }),
+      verbs: ['put'],
       run: ({ source }) =>
         openForm(client, 'put', {
           isRaw,
@@ -142,12 +143,13 @@ function writeAndRead(world: World, { key, space }: KeyThing): Entries {
 }
 
 /** A dead client stays dead if there is room for a new one, because its locks may be what the read is meant to find. */
-function byNewReader({ clients }: World, request: ClientRequest): Pick<Entry, 'run'> {
+function byNewReader({ clients }: World, request: ClientRequest): Pick<Entry, 'run' | 'verbs'> {
   const added = nextClient(Object.keys(clients));
   const client = added ?? 'c1';
   const start: Command =
     added === null ? { type: 'restart', node: client } : { type: 'join', node: client, labels: [] };
   return {
+    verbs: [start.type, request.type],
     run: ({ session }) => void actAll(session, [{ type: 'request', client, request }], [start]),
   };
 }
@@ -191,6 +193,7 @@ export function staleReadActions(world: World, thing: KeyThing): Action[] {
       under,
       label: t('Choose the age, client and store…'),
       title: t('Stale read of {name}…', { name }),
+      verbs: ['read'],
       icon: 'filter',
       run: () =>
         // Untranslated: a verb is a word of the console.
@@ -212,6 +215,7 @@ function moveEntry(world: World, thing: KeyThing): Entry {
   const entry = {
     label: t('Move money'),
     title: t('Move money from {name}…', { name }),
+    verbs: ['move'],
     icon: 'twin',
     unavailable: ifNoAccount(world, thing) ?? ifNoFreeClient(world),
   } as const;

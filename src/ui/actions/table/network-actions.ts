@@ -90,6 +90,7 @@ export function linkActions(world: World, thing: Extract<Target, { type: 'link' 
         label: t('Latency, jitter and loss…'),
         title: t('Change {name}…', { name }),
         icon: 'filter',
+        verbs: ['link'],
         keywords: ['latency', 'jitter'],
         // The menu that this was chosen from has to close first.
         run: () => void inNextTask(() => setViewer({ opened: { what: 'link', target: thing } })),

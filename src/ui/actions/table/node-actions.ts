@@ -12,7 +12,7 @@ import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { Target, Tool } from '../../state/selection/viewer-store.ts';
 import { isIsolated } from '../../state/cluster/readings.ts';
 import { openWhatIf } from '../open-what-if.ts';
-import { lossOf, SKEW, toolKind } from '../tool-work.ts';
+import { lossOf, SKEW, toolKind, toolVerb } from '../tool-work.ts';
 import { takeTool } from '../touch.ts';
 import { inMore, type Action } from './action.ts';
 import { clientEntries } from './client-actions.ts';
@@ -283,7 +283,14 @@ function linkEntries({ thing, name }: Subject): Entries {
     const { icon, key } = toolKind(tool);
     // X cuts the node off from all others.
     const shortcut = tool === 'cut' ? undefined : key;
-    return { label, title, icon, shortcut, run: () => takeTool(tool, thing.node) };
+    return {
+      label,
+      title,
+      icon,
+      shortcut,
+      verbs: [toolVerb(tool)],
+      run: () => takeTool(tool, thing.node),
+    };
   };
   return {
     'cut-to': toOther('cut', t('Cut a link to…'), t('Cut a link from {name} to…', { name })),

@@ -90,6 +90,7 @@ function mergeEntries(world: World, region: RegionId, ifNoPd: string | undefined
       label: choiceOf,
       title: t('Merge Region {region} into…', { region }),
       icon: 'merge',
+      verbs: ['merge', 'split'],
       unavailable: t('There is only one Region. Split it first.'),
     },
   };

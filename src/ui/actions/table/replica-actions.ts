@@ -133,6 +133,7 @@ export function recoveryEntries(world: World): Entries {
       label: t('Recover…'),
       title: t('Recover the Regions that lost their majority…'),
       icon: 'heal',
+      verbs: ['unsafe'],
       run: () => setViewer({ recovery }),
     },
     'show-recovery': world.recovery.run && {

@@ -18,6 +18,7 @@ export const ruleActions = (off: readonly string[], isSecret: boolean): Action[]
     icon: 'cut',
     place: 'own',
     section: 'rules',
+    verbs: ['mutate'],
     keywords: ['mutate', 'mutation'],
     run: () => {
       showSide('rules');

@@ -38,12 +38,19 @@ import { figureActions, viewActions } from './view-actions.ts';
 import { versionsNow } from '../../../projections/topics/transactions/key-home.ts';
 import { zoneActions } from './zone-actions.ts';
 import { MENU_ENTRIES_MAX } from './menu-level.ts';
+import { challengeBan } from '../../state/lesson/referee-store.ts';
 
 /** A page such as the course shows no cluster, so nothing may act on one there. */
 const showsCluster = (): boolean => kindOf(routeNow()) !== 'page';
 
+/** No list has what the open challenge forbids. */
+const allowed = ({ source }: Live, actions: readonly Action[]): Action[] =>
+  actions.filter((action) => challengeBan(source.world, action) === null);
+
 /** The actions that belong to no thing. */
-export const generalActions = (live: Live): Action[] =>
+export const generalActions = (live: Live): Action[] => allowed(live, everyGeneralAction(live));
+
+const everyGeneralAction = (live: Live): Action[] =>
   showsCluster() ? benchActions(live) : [courseAction(), ...pageActions()];
 
 function benchActions(live: Live): Action[] {
@@ -81,7 +88,10 @@ export function watchActions({ session, source }: Live, changed: () => void): ()
 }
 
 /** Those of the bar come first, and then those under More. There are none for a thing that is gone. */
-export function actionsOn(live: Live, thing: Target): Action[] {
+export const actionsOn = (live: Live, thing: Target): Action[] =>
+  allowed(live, everyActionOn(live, thing));
+
+function everyActionOn(live: Live, thing: Target): Action[] {
   const { world } = live.source;
   switch (thing.type) {
     case 'node':
@@ -160,18 +170,18 @@ export function allActions(live: Live, text = ''): Action[] {
     .filter((id) => id in world.regions);
   // Every store's part in every Region would be thousands of actions.
   const actionsListed = (thing: Target): Action[] => {
-    if (thing.type !== 'node') return actionsOn(live, thing);
+    if (thing.type !== 'node') return everyActionOn(live, thing);
     const offered = regionsOffered(world, thing.node, regionNow(live));
     const held = offered.filter((id) => world.replicas[thing.node]?.[id] !== undefined);
     const usual = isSameThing(thing, selected) ? offered : [held[0] ?? regionNow(live)];
     return nodeActions(world, thing.node, [...new Set([...usual, ...named])]);
   };
-  return [
+  return allowed(live, [
     ...things.flatMap(actionsListed),
     ...things.map((thing) => detailsAction(thing, thingName(live.source.world, thing))),
     ...benchActions(live),
     ...(things.some(({ type }) => type === 'key') ? [] : anyStaleRead(world, text)),
-  ];
+  ]);
 }
 
 /** With no key selected or pinned, a stale read is offered for the key that the text names, or else for the first. */
@@ -182,20 +192,28 @@ function anyStaleRead(world: World, text: string): Action[] {
 }
 
 export const menuActions = (live: Live, menu: MenuName): Action[] =>
-  generalActions(live).filter(({ place }) => place === menu);
+  allowed(
+    live,
+    everyGeneralAction(live).filter(({ place }) => place === menu),
+  );
 
 /** One of the actions that belong to no thing. */
 export const actionById = (live: Live, id: string): Action | undefined =>
-  generalActions(live).find((action) => action.id === id);
+  allowed(
+    live,
+    everyGeneralAction(live).filter((action) => action.id === id),
+  )[0];
 
 /** A shortcut goes to the thing whose bar is on the screen, then to the general actions, and then to the Region in focus. */
 export function actionByShortcut(live: Live, shortcut: string): Action | undefined {
   const find = (actions: readonly Action[]) => actions.find((each) => each.shortcut === shortcut);
   if (!showsCluster()) return find(generalActions(live));
   const thing = thingWithBar();
-  return (
-    find(thing === null ? [] : actionsOn(live, thing)) ??
-    find(generalActions(live)) ??
-    find(actionsOn(live, { type: 'region', region: regionNow(live) }))
-  );
+  const action =
+    find(thing === null ? [] : everyActionOn(live, thing)) ??
+    find(everyGeneralAction(live)) ??
+    find(everyActionOn(live, { type: 'region', region: regionNow(live) }));
+  // A key that did nothing would leave the visitor guessing.
+  const ban = action && challengeBan(live.source.world, action);
+  return action && ban ? { ...action, unavailable: ban } : action;
 }

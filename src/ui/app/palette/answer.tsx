@@ -25,6 +25,7 @@ import { useLive, useModel } from '../../state/cluster/live.ts';
 import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
 import { useInSceneVoice } from '../../state/lesson/scene-lines.ts';
 import { HelpGroups, HelpVerb } from './help-answer.tsx';
+import { advised } from '../../../lab/console/advised-verbs.ts';
 
 export type Fill = (line: string) => void;
 
@@ -126,7 +127,8 @@ function Told({ entry, onFill }: Props): ReactNode {
   const { look, text } = answer;
   if (look?.type === 'why') return <WhyAnswerView answer={look.answer} />;
   if (look?.type === 'help') {
-    const verb = verbOf(look.word?.toLowerCase() ?? '');
+    const known = verbOf(look.word?.toLowerCase() ?? '');
+    const verb = known && advised(known);
     if (look.word === null) return <HelpGroups onFill={onFill} />;
     if (verb !== null) return <HelpVerb verb={verb} onFill={onFill} />;
   }

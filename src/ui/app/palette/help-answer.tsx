@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import {
   exampleNow,
-  GROUPS,
+  advisedGroups,
   lineAdvice,
   whatOf,
   type NamedVerb,
@@ -39,7 +39,7 @@ export function HelpGroups({ onFill }: Props): ReactNode {
   const { source } = useLive();
   return (
     <div className="palette-told palette-help">
-      {GROUPS.map(({ title, verbs }) => (
+      {advisedGroups().map(({ title, verbs }) => (
         <div key={title()} className="palette-verbs">
           <h3>{title()}</h3>
           <p className="palette-examples">

@@ -19,6 +19,7 @@ import { isProse } from '../search/words.ts';
 import { actionGroups, searchActions } from './action-search.ts';
 import type { Lesson } from './lesson-search.ts';
 import { actionRow, linesOfAction, type Row, type Section } from './row.ts';
+import { whyForbidden } from '../../../lab/console/forbidden.ts';
 
 export interface Library {
   readonly lessons: readonly Lesson[];
@@ -171,7 +172,9 @@ function findsFor(asked: Asked): Finds {
   const hasVerb = world !== null && verbIn(text.slice(0, cursor).replace(/\S*$/, '')) !== null;
   const actions = likeliestFirst(asked);
   const read = world && readLine(text, namesOf(world));
-  const line = read && lineRow(text, read, actions);
+  const typed = read && lineRow(text, read, actions);
+  const ban = world && whyForbidden(world, { line: text });
+  const line = typed && ban !== null ? { ...typed, note: ban } : typed;
   const reference = isPlainlyLine(text, world) ? null : library;
   return {
     line,

@@ -20,6 +20,7 @@ import { fieldText, fittedLine, NEAREST, requestLine, type Verb } from './reques
 import { openForm } from '../../actions/touch.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { inNextTask } from '../../clock/timers.ts';
+import { mayAdvise } from '../../../projections/topics/wording/advice.ts';
 
 interface Filled {
   readonly verb: Verb;
@@ -40,8 +41,11 @@ const isStale = (verb: Verb): boolean => verb.startsWith('read');
 
 const clientsOf = ({ clients }: World): NodeId[] => Object.keys(clients);
 
+const offered = (): ReturnType<typeof operations> =>
+  operations().filter(({ verb }) => mayAdvise(verb.split(' ')[0] ?? ''));
+
 const blank = (draft: Draft): Filled => ({
-  verb: draft === null ? 'put' : 'move',
+  verb: draft === null ? (offered()[0]?.verb ?? 'put') : 'move',
   words:
     draft === null
       ? AT_FIRST
@@ -110,7 +114,8 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
   };
   const stores = useStores();
   const clients = useModel(clientsOf);
-  const all = operations();
+  const all = offered();
+  if (all.length === 0) return null;
   return (
     <form
       ref={form}

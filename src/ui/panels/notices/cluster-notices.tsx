@@ -24,6 +24,7 @@ import { Lasting } from './lasting.ts';
 import { sessionWords } from './session-words.ts';
 import { isAboutStorage, type StorageNotice } from './storage-words.ts';
 import { tellInNotice, Loading } from '../../components/loading.tsx';
+import { mayAdvise } from '../../../projections/topics/wording/advice.ts';
 
 const PlaygroundNotices = later(() => import('./playground-notices.tsx'), 'PlaygroundNotices');
 
@@ -208,7 +209,7 @@ function SessionNotice({ notice }: { readonly notice: Exclude<Notice, StorageNot
     const run = (): void => void saveHistory(session, notice.cluster, ORIGINAL);
     buttons.push({ label: t('Save the original'), keepsNotice: true, run });
   }
-  if (notice.kind === 'node-died') {
+  if (notice.kind === 'node-died' && mayAdvise('restart')) {
     const { node } = notice;
     const run = (): void => void act(session, { type: 'restart', node });
     buttons.push({ label: t('Restart {node}', { node: longName(node) }), run });

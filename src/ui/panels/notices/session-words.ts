@@ -5,6 +5,7 @@ import { divergenceWords } from '../../../lab/recording/divergence-words.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import { listed, longName } from '../../../projections/state/format.ts';
 import type { StorageNotice, Words } from './storage-words.ts';
+import { advice } from '../../../projections/topics/wording/advice.ts';
 
 const NEW_HISTORY: Record<NewHistory, () => string> = {
   'other-build': () =>
@@ -39,7 +40,7 @@ export function sessionWords(notice: Exclude<Notice, StorageNotice>): Words {
     case 'node-died':
       return {
         head: t('{node} stopped because of a bug in Loom.', { node: longName(notice.node) }),
-        text: t('You can restart it from its disk.'),
+        text: advice('restart', t('You can restart it from its disk.')) ?? '',
       };
     case 'history-begins-anew':
       return {

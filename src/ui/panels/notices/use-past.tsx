@@ -7,6 +7,8 @@ import { Button } from '../../components/button.tsx';
 import { noticesNow, type Notice, type NoticeButton } from '../../platform/notices.ts';
 import { useWhyMarks } from '../../state/selection/why-marks.ts';
 import { useLive } from '../../state/cluster/live.ts';
+import { useAttempt } from '../../state/lesson/referee-store.ts';
+import { useScreenKind } from '../../components/use-size.ts';
 
 interface Shown {
   readonly notice: Notice | undefined;
@@ -18,10 +20,17 @@ interface Shown {
 export function usePastOr(newest: Notice | undefined): Shown {
   const { session, source } = useLive();
   const isReplaying = useSyncExternalStore(source.subscribe, () => source.looking?.replaying);
+  const { phone } = useScreenKind();
+  const won = useAttempt(({ winningRecord }) => winningRecord);
+  const isWin = useSyncExternalStore(
+    source.subscribe,
+    () => won !== null && source.looking?.records === won + 1,
+  );
   const isPast = isReplaying !== undefined;
   const step = useWhyMarks(({ marks }) => marks?.current ?? null);
   const older = useMemo(() => ({ isPast, step, notices: noticesNow() }), [isPast, step]);
-  if (!isPast) return { notice: newest, more: null };
+  // On a phone, a win needs the bar's room for its picture.
+  if (!isPast || (isWin && phone)) return { notice: newest, more: null };
   const label = t('Back to now');
   const run = (): void => source.lookBack.backToNow();
   const isSame = (old: Notice): boolean =>
@@ -40,6 +49,11 @@ export function usePastOr(newest: Notice | undefined): Shown {
     const text = t('You are looking at step {step}, in the past.', { step: step + 1 });
     return { notice: { ...past, text, buttons: [back] }, more: null };
   }
+  if (isWin)
+    return {
+      notice: { ...past, text: t('This is the winning moment.'), buttons: [{ label, run }] },
+      more: null,
+    };
   const replay: NoticeButton = {
     label: isReplaying ? t('Pause') : t('Play from here'),
     icon: isReplaying ? 'pause' : 'play',

@@ -11,6 +11,7 @@ import { useRuleTools } from '../../state/selection/rule-tools.ts';
 import { useModel, useSession } from '../../state/cluster/live.ts';
 import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
 import { act } from '../../actions/tools.ts';
+import { adviceLimit } from '../../../projections/topics/wording/advice.ts';
 
 const brokenOf = (world: World): readonly string[] => world.broken;
 
@@ -22,6 +23,8 @@ export function BreakMenu() {
   // A check mark would name the guard of a true story.
   const broken = useScene(isCaseOpen) ? [] : off;
   const open = useRuleTools(({ isBreaking }) => isBreaking);
+  const offered = mutations().filter(([rule]) => adviceLimit()?.rules.includes(rule) ?? true);
+  if (offered.length === 0) return null;
   const opener = (
     <Button look="small">
       {t('Break a rule')}
@@ -30,7 +33,7 @@ export function BreakMenu() {
   );
   return (
     <Menu opener={opener} root={{ open, onOpenChange }} className="menu floating break-menu">
-      {mutations().map(([rule, words]) => (
+      {offered.map(([rule, words]) => (
         <DropdownMenu.CheckboxItem
           key={rule}
           className="menu-item break-item"

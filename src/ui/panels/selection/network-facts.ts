@@ -1,7 +1,7 @@
 // A selected link, or a message with every field that it carries, under the names of TiKV's own protocols.
 
 import { printable } from '../../../base/printable.ts';
-import { t } from '../../../language/translate.ts';
+import { paragraph, t } from '../../../language/translate.ts';
 import { flightById } from '../../../projections/state/flights.ts';
 import {
   capital,
@@ -24,6 +24,7 @@ import { thingName } from '../../actions/table/thing-name.ts';
 import { field, toEntry, toLink, type Facts, type Field, type Value } from './facts.ts';
 import { protoField } from './meanings.ts';
 import type { LinkState } from '../../../projections/state/cluster.ts';
+import { advice } from '../../../projections/topics/wording/advice.ts';
 
 /** The two directions can differ in everything, so each has a column. */
 export function linkFacts(world: World, from: NodeId, to: NodeId, both: boolean): Facts {
@@ -76,7 +77,10 @@ export function messageFacts(world: World, id: string, now: Micros): Facts | nul
 
 function fateWords(flight: Flight, now: Micros): string {
   if (flight.heldAt !== null)
-    return t('Held since {time}. Release it to let it go on.', { time: clock(flight.heldAt) });
+    return paragraph([
+      t('Held since {time}.', { time: clock(flight.heldAt) }),
+      advice('release', t('Release it to let it go on.')),
+    ]);
   if (flight.doomed !== null) return doomWords(flight) ?? '';
   const end = flight.arrivesAt;
   return end === null

@@ -15,6 +15,7 @@ import { usePinned } from '../../state/view/pins.ts';
 import { moveTogether, startTransfer, tellersOf } from '../../actions/move-money.ts';
 import { openBank, useOpening } from '../../actions/open-bank.ts';
 import { runLine } from '../../actions/tools.ts';
+import { mayAdvise } from '../../../projections/topics/wording/advice.ts';
 
 interface BankStep {
   readonly label: string;
@@ -91,9 +92,11 @@ function stepAt(world: World, now: Micros, keys: readonly Bytes[]): BankStep | n
     };
   if (expiries.length > 0 || firstRepair(world) !== null) return null;
   if (accounts.some(({ stored }) => stored === null))
-    return { label: t('Open ann and bob with 100 each'), run: openBank };
+    return mayAdvise('begin')
+      ? { label: t('Open ann and bob with 100 each'), run: openBank }
+      : null;
   const { client, move } = alive;
-  if (move === null) return null;
+  if (move === null || !mayAdvise('move')) return null;
   if (tellers.length > 1 && transfers.some(({ committedAt }) => committedAt !== null))
     return { label: t('Both clients at once'), run: moveTogether };
   return {

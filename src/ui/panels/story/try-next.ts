@@ -14,6 +14,7 @@ import type { Told } from '../../../projections/explanations/narrator/told.ts';
 import { printWish } from '../../../lab/commands/print-wish.ts';
 import { runLine } from '../../actions/tools.ts';
 import { trafficLoad } from '../../../projections/topics/traffic/loads.ts';
+import { challengeBan } from '../../state/lesson/referee-store.ts';
 
 export function tryNext(
   world: World,
@@ -22,7 +23,7 @@ export function tryNext(
 ): Action | undefined {
   const offered = (entry: Entry | null): Action | undefined =>
     section({ type: 'region', region }, { place: 'own', section: 'now' }, { next: entry }).find(
-      ({ unavailable }) => unavailable === undefined,
+      (action) => action.unavailable === undefined && challengeBan(world, action) === null,
     );
   const step = nextStep(world, told);
   if (step !== null) {
@@ -44,5 +45,7 @@ export function tryNext(
     Object.values(world.clients).every(({ load }) => load === null)
   )
     return undefined;
-  return clusterChanges(world, false).find(({ id }) => id === 'load');
+  return clusterChanges(world, false).find(
+    (action) => action.id === 'load' && challengeBan(world, action) === null,
+  );
 }

@@ -11,13 +11,23 @@ import { useLive, useModel } from '../../state/cluster/live.ts';
 import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
 import { faultsOf } from './fault-list.ts';
 import { useWhyMarks } from '../../state/selection/why-marks.ts';
+import { challengeBan } from '../../state/lesson/referee-store.ts';
 
-const canHeal = (world: World): boolean => mendAll(world).length > 0;
+const canHeal = (world: World): boolean =>
+  mendAll(world).length > 0 && challengeBan(world, { commands: mendAll(world) }) === null;
 
 export function FaultMenu() {
   const live = useLive();
   const isRuleSecret = useScene(isCaseOpen);
-  const faults = useModel((world) => faultsOf(world, isRuleSecret), [isRuleSecret]);
+  const faults = useModel(
+    (world) =>
+      faultsOf(world, isRuleSecret).map((fault) =>
+        challengeBan(world, { commands: fault.mend }) === null
+          ? fault
+          : { ...fault, mend: [], mending: '' },
+      ),
+    [isRuleSecret],
+  );
   const isHealable = useModel(canHeal);
   // Why has moved the picture to the past, where a repair would start another history.
   const isExplaining = useWhyMarks(({ marks }) => marks !== null);

@@ -29,6 +29,7 @@ import { OperatorConsole } from './operator-console.tsx';
 import { hasBusyStores, isOperated } from './operator-lines.ts';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
 import { voiceAt } from '../../state/lesson/scene-voice.ts';
+import { useScreenKind } from '../../components/use-size.ts';
 
 const NAMES = ['ann', 'bob', 'joe', 'max', 'pam', 'tom'];
 
@@ -74,9 +75,17 @@ export function ChallengeTools({ challenge }: { challenge: Challenge }) {
   const { allow } = challenge;
   const own = useScene(({ scene }) => scene !== null && isOwn(scene.id));
   const isBusy = useScene(({ scene }) => scene !== null && hasBusyStores(scene));
+  const { narrow } = useScreenKind();
+  const isSolved = useAttempt(({ winningRecord }) => winningRecord !== null);
+  if (isSolved) return null;
   const typed = isBusy ? allow.filter((verb) => verb !== 'join') : allow;
   return (
-    <div className="challenge-tools" role="toolbar" aria-label={t('What you may do')}>
+    <div
+      className="challenge-tools"
+      data-compact={(isBusy && !narrow) || undefined}
+      role="toolbar"
+      aria-label={t('What you may do')}
+    >
       <ChallengeLine />
       {isOperated({ allow: typed }) && <OperatorConsole allow={allow} />}
       <Button

@@ -16,7 +16,7 @@ import type { Scene } from '../../../scenes/scene-format.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { clock } from '../../../projections/state/format.ts';
 import { Icon } from '../../components/icon.tsx';
-import { Goals } from './challenge-column.tsx';
+import { Goals } from './challenge-goals.tsx';
 import { CloseTools } from '../bars/close-tools.tsx';
 import { sceneNamed } from '../../state/library/known-scenes.ts';
 import { keepScene } from '../../state/library/own-scenes.ts';

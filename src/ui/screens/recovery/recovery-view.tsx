@@ -37,6 +37,7 @@ import { actAll, giveLogged } from '../../actions/tools.ts';
 import { select, setViewer, type ViewerState } from '../../state/selection/viewer-store.ts';
 import { holdupWords, pdRestartsOf, recoveryModel, type RecoveryModel } from './recovery-model.ts';
 import { RecoveryLanes, RecoveryPicture } from './recovery-picture.tsx';
+import { mayAdvise } from '../../../projections/topics/wording/advice.ts';
 
 type Request = NonNullable<ViewerState['recovery']>;
 
@@ -111,7 +112,7 @@ export function RecoveryView({ request }: { readonly request: Request }) {
   };
   const problem = refusal ?? progress?.problem ?? null;
   const isAsking = progress === null || problem !== null;
-  const [restartable] = model.restartable;
+  const [restartable] = mayAdvise('restart') ? model.restartable : [];
   const give = (commands: readonly Command[]): void => {
     close();
     void actAll(session, commands);
@@ -169,7 +170,7 @@ export function RecoveryView({ request }: { readonly request: Request }) {
             {t('Restart {stores}', { stores: nodeNames(model.restartable) })}
           </Big>
         )}
-        {isAsking && pdRestarts.length > 0 && (
+        {isAsking && pdRestarts.length > 0 && mayAdvise('restart') && (
           <Big isPrimary={restartable === undefined} onClick={() => give(pdRestarts)}>
             {t('Restart {node}', { node: 'PD' })}
           </Big>
@@ -179,7 +180,7 @@ export function RecoveryView({ request }: { readonly request: Request }) {
             {offerOf(model)}
           </Big>
         )}
-        {progress?.isFinished === true && progress.joins.length > 0 && (
+        {progress?.isFinished === true && progress.joins.length > 0 && mayAdvise('join') && (
           <Big isPrimary onClick={() => give(progress.joins)}>
             {t('Add {number} {count, plural, one {store} other {stores}}', {
               number: counted(progress.joins.length),
@@ -276,7 +277,7 @@ function someWrites(writes: readonly (readonly [Bytes, Bytes | null])[]): string
 }
 
 function questionOf({ restartable, forecast }: RecoveryModel): string {
-  if (restartable.length === 0) return forecastHeadline(forecast);
+  if (restartable.length === 0 || !mayAdvise('restart')) return forecastHeadline(forecast);
   return restartable.length === 1
     ? t('{stores} still has its disk. Restart it instead.', { stores: nodeNames(restartable) })
     : t('{stores} still have their disks. Restart them instead.', {

@@ -8,19 +8,25 @@ import type { Referee } from '../../../scenes/referee.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import type { Command } from '../../../sim/command.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
+import type { Offered } from '../../../lab/console/forbidden.ts';
+import { limitAdvice } from '../../../projections/topics/wording/advice.ts';
+import type { World } from '../../../projections/state/world.ts';
 
 interface Refereed {
   /** Null: no challenge is open, or its script is still running. */
   readonly attempt: Attempt | null;
+  /** The number of the record after which the picture shows the win. */
+  readonly winningRecord: number | null;
 }
 
-export const useAttempt = create<Refereed>()(() => ({ attempt: null }));
+export const useAttempt = create<Refereed>()(() => ({ attempt: null, winningRecord: null }));
 
 /** The referee of one scene's thread. It keeps its attempt while another screen is shown. */
 export interface Watch {
   readonly attempt: () => Attempt | null;
   /** The referee of the present, or one that has seen only so many records. */
   readonly at: (records: number | null) => Referee | null;
+  readonly whyForbidden: (world: World, offered: Offered) => string | null;
   readonly hasActions: () => boolean;
   readonly stop: () => void;
 }
@@ -35,15 +41,19 @@ export function showReferee(watch: Watch | null): void {
 
 function publish(): void {
   const attempt = shown?.attempt() ?? null;
-  if (attempt !== useAttempt.getState().attempt) useAttempt.setState({ attempt });
+  if (attempt === useAttempt.getState().attempt) return;
+  const referee = attempt && shown?.at(null);
+  limitAdvice(referee?.allowance ?? null);
+  useAttempt.setState({ attempt, winningRecord: referee?.winningRecord ?? null });
 }
 
 /** Watches every history of this session. Returns null for a scene without a challenge. */
 export async function watchChallenge(scene: Scene, session: Session): Promise<Watch | null> {
   if (scene.challenge === null) return null;
-  const [{ Lab }, { refereeIn }] = await Promise.all([
+  const [{ Lab }, { refereeIn }, { whyForbidden }] = await Promise.all([
     import('../../../lab/lab.ts'),
     import('../../../scenes/referee.ts'),
+    import('../../../lab/console/forbidden.ts'),
   ]);
   const newReferee = (records: readonly JournalRecord[]) => {
     const lab = new Lab({ loom: '', build: '' });
@@ -75,6 +85,7 @@ export async function watchChallenge(scene: Scene, session: Session): Promise<Wa
     attempt,
     at: (records) => (records === null ? judged : newReferee(keptBefore(records))).referee,
     hasActions: () => (attempt()?.actions ?? 0) > 0,
+    whyForbidden,
     stop,
   };
 }
@@ -83,7 +94,17 @@ export async function watchChallenge(scene: Scene, session: Session): Promise<Wa
 export const challengeDueAt = (): number | null => shown?.at(null)?.dueAt() ?? null;
 
 /** Why the visitor cannot do this in the open challenge, now or after so many records; null if it is allowed. */
-export function challengeRefusal(command: Command, records: number | null = null): string | null {
+export function challengeRefusal(
+  commands: readonly Command[],
+  records: number | null = null,
+): string | null {
   const referee = shown?.at(records);
-  return referee?.hasBegun === true ? referee.refusal(command) : null;
+  return referee?.hasBegun === true ? referee.refusal(...commands) : null;
 }
+
+/** Why the open challenge never allows what is offered; null if it does, or if none is open. */
+export const challengeBan = (world: World, offered: Offered): string | null =>
+  shown?.whyForbidden(world, offered) ?? null;
+
+export const mayOfferLines = (world: World, lines: readonly string[]): boolean =>
+  lines.every((line) => challengeBan(world, { line }) === null);

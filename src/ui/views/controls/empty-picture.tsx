@@ -2,7 +2,8 @@
 
 import { runLines } from '../../actions/tools.ts';
 import { Button } from '../../components/button.tsx';
-import { useSession } from '../../state/cluster/live.ts';
+import { useLive } from '../../state/cluster/live.ts';
+import { mayOfferLines } from '../../state/lesson/referee-store.ts';
 
 interface Props {
   /** The console lines that the button runs. */
@@ -12,13 +13,15 @@ interface Props {
 }
 
 export function EmptyPicture({ lines, button, children }: Props) {
-  const session = useSession();
+  const { session, source } = useLive();
   return (
     <div className="empty-picture">
       <p>{children}</p>
-      <Button look="primary" icon="send" onClick={() => void runLines(session, lines)}>
-        {button}
-      </Button>
+      {mayOfferLines(source.world, lines) && (
+        <Button look="primary" icon="send" onClick={() => void runLines(session, lines)}>
+          {button}
+        </Button>
+      )}
     </div>
   );
 }

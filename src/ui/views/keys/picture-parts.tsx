@@ -15,8 +15,9 @@ import { bytesOfPrintable, printable } from '../../../base/printable.ts';
 import { lengthInLetters } from '../../../language/text-width.ts';
 import { Button } from '../../components/button.tsx';
 import { GRIP_PATH } from '../../components/icon.tsx';
-import { useSession } from '../../state/cluster/live.ts';
+import { useLive } from '../../state/cluster/live.ts';
 import { runLines } from '../../actions/tools.ts';
+import { mayOfferLines } from '../../state/lesson/referee-store.ts';
 
 export interface PictureProps {
   readonly width: number;
@@ -166,7 +167,8 @@ export const Grip = () => (
 );
 
 export function RunButton({ lines, children }: { lines: readonly string[]; children: string }) {
-  const session = useSession();
+  const { session, source } = useLive();
+  if (!mayOfferLines(source.world, lines)) return null;
   return (
     <Button look="small" onClick={() => void runLines(session, lines)}>
       {children}

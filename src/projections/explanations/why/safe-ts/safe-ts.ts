@@ -56,6 +56,7 @@ import { isLeading } from '../../../topics/cluster/replica-state.ts';
 import { whyStarting } from '../causes/starting.ts';
 import { shiftOf, type Shift } from './read-moment.ts';
 import { isStaleRead } from '../../../topics/transactions/staleness.ts';
+import { mayAdvise } from '../../../topics/wording/advice.ts';
 
 /** A remedy reads at most this many keys of a transaction. */
 const KEYS_NAMED = 8;
@@ -291,7 +292,7 @@ function findingOf(asked: Asked, lag: Lag, statement: string, wanted: Micros | n
   if (deed !== null) claims.push(causedBy(deed.suspect, lag));
   if (because === null) claims.push({ type: 'cannot-tell', isKept: true });
   const remarks = hold?.hold === 'lock' ? lockRemarks(asked, hold.record) : [];
-  if (!asked.world.settings[ENABLE] && !isOn)
+  if (!asked.world.settings[ENABLE] && !isOn && mayAdvise('config'))
     remarks.push(t('Switch it on with: config set resolved-ts.enable true'));
   if (hold !== null && wanted !== null && to - wanted < rounds)
     remarks.unshift(t('A read this recent can miss anyway: {ordinary}.', { ordinary }));

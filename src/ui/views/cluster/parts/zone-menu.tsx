@@ -7,6 +7,7 @@ import { Menu, MenuItem } from '../../../components/menu.tsx';
 import { useLive } from '../../../state/cluster/live.ts';
 import { t } from '../../../../language/translate.ts';
 import { zonePair } from '../../../../projections/topics/cluster/zone-words.ts';
+import { challengeBan } from '../../../state/lesson/referee-store.ts';
 
 interface Ends {
   readonly a: string;
@@ -30,6 +31,7 @@ function Items({ a, b, onlyCuts }: Ends): ReactNode {
   const live = useLive();
   return distanceActions(live.source.world, a, b)
     .filter(({ section }) => !onlyCuts || section === 'cut')
+    .filter((action) => challengeBan(live.source.world, action) === null)
     .map(({ id, icon, label, isOn, run }) => (
       <MenuItem key={id} icon={isOn ? 'check' : icon} onSelect={() => run(live)}>
         {label}

@@ -1,0 +1,82 @@
+// Whether something that Loom would offer, such as a menu's action or a completion, leads to a command that the challenge
+// forbids.
+
+import type { Setup, Wish } from '../../projections/explanations/actions/offer.ts';
+import { offerOf } from '../../projections/explanations/actions/offers.ts';
+import { newestUndo } from '../../projections/fold/undo.ts';
+import type { World } from '../../projections/state/world.ts';
+import { adviceLimit, mayAdvise } from '../../projections/topics/wording/advice.ts';
+import type { Command } from '../../sim/command.ts';
+import { banOf, foulWords } from '../commands/allowance.ts';
+import { whyVerbForbidden } from './advised-verbs.ts';
+import { readLine } from './console.ts';
+import { verbIn } from './line-verb.ts';
+import { namesIn } from './world-names.ts';
+
+/** What an offer would do, as far as that is known before it is taken. */
+export interface Offered {
+  readonly commands?: readonly Command[] | undefined;
+  /** It may be unfinished. */
+  readonly line?: string | undefined;
+  readonly verbs?: readonly string[] | undefined;
+}
+
+/** Why the challenge forbids it. It is null if it may be offered. */
+export function whyForbidden(
+  world: World,
+  { commands = [], line, verbs = [] }: Offered,
+): string | null {
+  const limit = adviceLimit();
+  if (limit === null) return null;
+  const [ban] = [
+    ...commands.flatMap((command) => banOf(limit, command) ?? []),
+    ...verbs
+      .filter((verb) => !mayAdvise(verb))
+      .map((verb) => ({ kind: 'verb-not-allowed', verb }) as const),
+  ];
+  if (ban !== undefined) return foulWords(ban, limit);
+  return line === undefined ? null : whyLineForbidden(world, line);
+}
+
+/** The same for a line that is unfinished or has a mistake. */
+export function whyStartForbidden(line: string): string | null {
+  const start = verbIn(line);
+  if (start === null) return null;
+  const { verb, words } = start;
+  return verb.word === 'try'
+    ? whyStartForbidden(words.join(' '))
+    : whyVerbForbidden(verb.word, words);
+}
+
+function whyLineForbidden(world: World, line: string): string | null {
+  const read = readLine(line, namesIn(world));
+  if (!read.ok) return whyStartForbidden(line);
+  const { action } = read;
+  if (action.type === 'command') return whyForbidden(world, { commands: [action.command] });
+  if (action.type === 'try') return whyWishForbidden(world, action.wish);
+  const undone = action.type === 'undo' ? newestUndo(world) : null;
+  return undone?.why === null ? whyForbidden(world, { commands: undone.back }) : null;
+}
+
+function whyWishForbidden(world: World, wish: Wish): string | null {
+  const offer = offerOf(world, wish);
+  // Without a plan, nothing tells whether its commands would be allowed.
+  if (!offer.ok) return offer.reason;
+  const { commands, clients, setup } = offer;
+  const statuses = clients.map((client) => world.nodes[client]?.status);
+  const verbs = [
+    ...(statuses.includes(undefined) ? ['join'] : []),
+    ...(statuses.includes('down') ? ['restart'] : []),
+    ...(setup === null ? [] : verbsOfSetup(setup)),
+  ];
+  return whyForbidden(world, { commands, verbs });
+}
+
+function verbsOfSetup({ convert, create, locate, space }: Setup): string[] {
+  const writes = space === 'raw' ? ['put'] : ['begin', 'txn-put', 'commit'];
+  return [
+    ...(convert.length > 0 ? ['batch-get', 'read', 'batch-delete'] : []),
+    ...(convert.length + create.length > 0 ? writes : []),
+    ...(locate.length > 0 ? [space === 'raw' ? 'batch-get' : 'read'] : []),
+  ];
+}

@@ -1,0 +1,57 @@
+// A scene's session as its visitor gets it. What a challenge forbids is refused before it runs, so the attempt goes on.
+// `window.lab` has the plain session, where a forbidden command runs and ends the attempt.
+
+import type { SceneSession } from '../../../browser/page/scene-session.ts';
+import type { Session } from '../../../browser/protocol/session-types.ts';
+import { lineRefused } from '../../../lab/verbs/refusals.ts';
+import type { Referee } from '../../../scenes/referee.ts';
+import type { Watch } from '../../state/lesson/referee-store.ts';
+
+interface Refereed {
+  readonly on: SceneSession;
+  readonly referee: Watch | null;
+}
+
+const kind = 'challenge-forbids';
+
+export function refereedSession(thread: Refereed): Session {
+  const { session, limitAdvice } = thread.on;
+  let turn: Promise<unknown> = Promise.resolve();
+  /** Each act waits for the one before it, which may use up the budget. `records` places it in the past. */
+  function judged<T>(records: number | null, act: (referee?: Referee) => Promise<T>): Promise<T> {
+    if (!thread.referee?.attempt()) return act();
+    const acting = turn.then(async () => {
+      const referee = thread.referee?.at(records);
+      if (referee?.hasBegun !== true) return act();
+      try {
+        return (await Promise.all([limitAdvice(referee.allowance), act(referee)]))[1];
+      } finally {
+        await limitAdvice(null);
+      }
+    });
+    turn = acting.catch(() => undefined);
+    return acting;
+  }
+  return {
+    ...session,
+    give: (command, mark) =>
+      judged(null, async (referee) => {
+        const reason = referee?.refusal(command);
+        return reason ? { ok: false, kind, reason } : session.give(command, mark);
+      }),
+    // Only the cluster's thread knows which commands a line will give.
+    run: (line) => judged(null, (referee) => session.run(line, referee?.allowance)),
+    histories: {
+      ...session.histories,
+      actAt: (cut, act) =>
+        judged(cut.records, async (referee) => {
+          const reason = 'command' in act && referee?.refusal(act.command);
+          if (reason) return { answer: lineRefused({ kind, reason }, 0), switched: null };
+          return session.histories.actAt(cut, {
+            ...act,
+            ...(referee && { allowance: referee.allowance }),
+          });
+        }),
+    },
+  };
+}

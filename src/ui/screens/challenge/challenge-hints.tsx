@@ -1,0 +1,35 @@
+// A challenge's hints, which are shown one at a time.
+
+import { t } from '../../../language/translate.ts';
+import { hintsOf, noteHints, useProgress } from '../../state/library/progress.ts';
+
+/** A hint that was read stays read, also in the next attempt and after a reload. */
+export const useHintsRead = (id: string, { length }: readonly unknown[]): number =>
+  useProgress((progress) => Math.min(length, hintsOf(progress, id)));
+
+export function Hints({ id, hints }: { id: string; hints: readonly string[] }) {
+  const read = useHintsRead(id, hints);
+  const next = () => noteHints(id, read + 1);
+  if (hints.length === 0) return null;
+  if (read === 0)
+    return (
+      <button type="button" className="lesson-link" onClick={next}>
+        {t('Show a hint')}
+      </button>
+    );
+  return (
+    <div className="lesson-rule hint" role="status">
+      {hints.slice(0, read).map((hint, i) => (
+        <p key={hint}>
+          <strong>{t('Hint {number} of {total}.', { number: i + 1, total: hints.length })}</strong>{' '}
+          {hint}
+        </p>
+      ))}
+      {read < hints.length && (
+        <button type="button" className="lesson-link" onClick={next}>
+          {t('Next hint')}
+        </button>
+      )}
+    </div>
+  );
+}

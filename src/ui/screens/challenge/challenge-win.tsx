@@ -1,0 +1,76 @@
+// A solved challenge: what was achieved, why it worked, and the way on.
+
+import { useEffect, type ReactNode } from 'react';
+import type { Challenge, Scene } from '../../../scenes/scene-format.ts';
+import { t } from '../../../language/translate.ts';
+import { sceneText } from '../../../scenes/scene-words.ts';
+import { ruleIdOf } from '../../../sim/broken-rules.ts';
+import { Icon } from '../../components/icon.tsx';
+import { useRoute } from '../../navigation/navigate.ts';
+import { backTo } from '../../actions/lesson/scene-player.ts';
+import { noteSolved } from '../../state/library/progress.ts';
+import { useHintsRead } from './challenge-hints.tsx';
+import type { Attempt } from '../../../scenes/attempt.ts';
+import { later } from '../../components/later.ts';
+import { Loading } from '../../components/loading.tsx';
+import { HandInLink } from './hand-in-link.tsx';
+import { OnwardButton } from './onward-button.tsx';
+import { onwardWay } from './onward-way.ts';
+import { WinningMoment } from './winning-moment.tsx';
+
+const NextTask = later(() => import('./next-task.tsx'), 'NextTask');
+
+interface Props {
+  readonly scene: Scene;
+  readonly challenge: Challenge;
+  readonly attempt: Attempt;
+}
+
+export function ChallengeWin({ scene, challenge, attempt }: Props): ReactNode {
+  const { actions, because } = attempt;
+  const screen = useRoute((route) => route.screen);
+  const hints = useHintsRead(scene.id, challenge.hints);
+  const rule = challenge.rules.find((each) => ruleIdOf(each.rule) === attempt.rule);
+  useEffect(() => noteSolved(scene.id, actions), [scene.id, actions]);
+  return (
+    <>
+      <p className="challenge-solved" role="alert">
+        <strong>
+          <Icon name="check" />
+          {t('Solved')}
+        </strong>{' '}
+        <span className="challenge-cost">
+          {t(
+            '{actions, plural, one {# action} other {# actions}}, {hints, plural, =0 {no hints} one {# hint} other {# hints}}',
+            { actions, hints },
+          )}
+        </span>
+      </p>
+      <h2 className="lesson-head">{sceneText(scene, challenge.solved)}</h2>
+      {because !== null && (
+        <p className="challenge-because">
+          <strong>{t('Why it worked.')}</strong> {sceneText(scene, because)}
+        </p>
+      )}
+      {rule !== undefined && (
+        <p className="challenge-because">
+          {t('Rule off: {rule}', { rule: sceneText(scene, rule.text) })}
+        </p>
+      )}
+      <div className="challenge-ways" tabIndex={-1}>
+        {screen === 'task' ? (
+          <Loading isSmall>
+            <NextTask />
+          </Loading>
+        ) : (
+          <OnwardButton {...onwardWay(scene.id, screen)} />
+        )}
+        <button type="button" className="lesson-link" onClick={() => backTo(Infinity)}>
+          {rule === undefined ? t('Try again') : t('Try it with another rule')}
+        </button>
+        <WinningMoment moment={challenge.moment} />
+        {screen !== 'task' && <HandInLink scene={scene} challenge={challenge} />}
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,106 @@
+// Handing in an attempt outside an assignment, solved or not. Few visitors need it, so its form opens from a small link.
+
+import { useEffect, useState, useRef, type ReactNode } from 'react';
+import { revisionOf } from '../../../grading/challenge-revision.ts';
+import { handInQuery, writeHandIn } from '../../../grading/hand-in.ts';
+import { readRecording } from '../../../lab/recording/recording-format.ts';
+import type { Challenge, Scene } from '../../../scenes/scene-format.ts';
+import { carryScene } from '../../../scenes/scene-link.ts';
+import { t } from '../../../language/translate.ts';
+import { Icon } from '../../components/icon.tsx';
+import { saveHandIn } from '../../actions/save-hand-in.ts';
+import { copy } from '../../platform/copy.ts';
+import { addressOf, linksLeadNowhere } from '../../platform/public-address.ts';
+import { useSession } from '../../state/cluster/live.ts';
+import { isOwn } from '../../state/library/own-scenes.ts';
+import { useHintsRead } from './challenge-hints.tsx';
+import { shownThread } from '../../actions/lesson/scene-threads.ts';
+
+interface Props {
+  readonly scene: Scene;
+  readonly challenge: Challenge;
+}
+
+export function HandInLink(props: Props): ReactNode {
+  const [isOpen, setOpen] = useState(false);
+  return (
+    <>
+      <button
+        type="button"
+        className="lesson-link"
+        aria-expanded={isOpen}
+        onClick={() => setOpen(!isOpen)}
+      >
+        {t('Hand in this attempt')}
+      </button>
+      {isOpen && <HandIn {...props} />}
+    </>
+  );
+}
+
+function HandIn({ scene, challenge }: Props) {
+  const hints = useHintsRead(scene.id, challenge.hints);
+  const session = useSession();
+  const [name, setName] = useState('');
+  const [said, setSaid] = useState<string | null>(null);
+  const form = useRef<HTMLDivElement>(null);
+  useEffect(() => void form.current?.scrollIntoView({ block: 'nearest' }), []);
+  const handedIn = { challenge: scene.id, revision: revisionOf(scene), by: name, hints };
+  const copyLink = async () => {
+    // The views' session would link to the moment on the screen, which may come before the win.
+    const made = await (shownThread()?.on.session ?? session).link();
+    if (!made.ok) return setSaid(made.reason);
+    const address = `${addressOf('')}${handInQuery(handedIn)}${made.fragment}${isOwn(scene.id) ? carryScene(scene) : ''}`;
+    const copied = await copy({
+      text: address,
+      title: t('Link to hand in'),
+      link: { save: () => void save() },
+      feedback: 'caller',
+    });
+    return setSaid(
+      copied ? t('Copied. The link has {count} characters.', { count: address.length }) : null,
+    );
+  };
+  const save = async () => {
+    const read = readRecording(await session.exportRecording());
+    if (!read.ok) return setSaid(read.reason);
+    const moment = { recording: read.recording, hash: read.hash ?? '', build: __BUILD_ID__ };
+    const file = `${name.trim() || 'run'}-${scene.id}`.replace(/[^\p{L}\p{N}]+/gu, '-');
+    return setSaid(saveHandIn(writeHandIn({ ...handedIn, moment }), file));
+  };
+  return (
+    <div className="hand-in-form" ref={form}>
+      <label className="result-name">
+        {t('Your name')}
+        <input
+          className="input"
+          value={name}
+          maxLength={60}
+          autoComplete="name"
+          onChange={({ target }) => setName(target.value)}
+        />
+      </label>
+      {linksLeadNowhere() ? (
+        <button type="button" className="big-button" onClick={() => void save()}>
+          <Icon name="download" />
+          <strong>{t('Save a file to hand in')}</strong>
+        </button>
+      ) : (
+        <>
+          <button type="button" className="big-button" onClick={() => void copyLink()}>
+            <Icon name="link" />
+            <strong>{t('Copy the link to hand in')}</strong>
+          </button>
+          <button type="button" className="lesson-link" onClick={() => void save()}>
+            {t('Save a file to hand in')}
+          </button>
+        </>
+      )}
+      {said !== null && (
+        <p className="result-said" role="status">
+          {said}
+        </p>
+      )}
+    </div>
+  );
+}

@@ -1,0 +1,33 @@
+// Where a solved challenge leads outside an assignment.
+
+import { t } from '../../../language/translate.ts';
+import { BUILT_IN } from '../../../lessons/catalogue.ts';
+import { ITEMS, KEEP_UP_CASES, placeOf } from '../../../lessons/road.ts';
+import { sceneText } from '../../../scenes/scene-words.ts';
+import { listOf, wayTo, type Way } from '../../actions/lesson/item-list.ts';
+import type { Route } from '../../navigation/route.ts';
+
+/** A later chapter's challenges need its stops, so a chapter's last one leads back to the road. */
+export function onwardWay(id: string, screen: Route['screen']): Way {
+  const place = placeOf(id);
+  const alike = ITEMS.filter(
+    ({ kind, chapter }) => kind === place?.kind && chapter === place.chapter,
+  );
+  const after = alike[alike.findIndex((item) => item.id === id) + 1];
+  const next = BUILT_IN.find((scene) => scene.id === after?.id);
+  if (next === undefined) {
+    const words = place?.chapter ? t('Back to the course') : t('Choose what to do next');
+    return { ...listOf(place, { screen }), words };
+  }
+  const route = { screen: 'scene', source: next.id } as const;
+  // The cases share their introduction, so a later one opens at its task.
+  if (KEEP_UP_CASES.includes(id) && KEEP_UP_CASES.includes(next.id))
+    return wayTo(t('Next case'), { ...route, place: { step: next.script.length } });
+  const title = sceneText(next, next.title);
+  return wayTo(
+    place?.kind === 'drill'
+      ? t('Next drill: {title}', { title })
+      : t('Next challenge: {title}', { title }),
+    route,
+  );
+}

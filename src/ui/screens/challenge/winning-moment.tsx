@@ -1,0 +1,41 @@
+// After a win, the picture stops at the moment that won. Time has usually run on a little before the page hears of it.
+
+import { useEffect, useSyncExternalStore, type ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import type { Challenge } from '../../../scenes/scene-format.ts';
+import { EMPTY_HAND } from '../../actions/touch.ts';
+import { useLive } from '../../state/cluster/live.ts';
+import { useAttempt } from '../../state/lesson/referee-store.ts';
+import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
+
+export function WinningMoment({ moment }: { readonly moment: Challenge['moment'] }): ReactNode {
+  const { session, source } = useLive();
+  const record = useAttempt(({ winningRecord }) => winningRecord);
+  const figure = moment?.figure;
+  useEffect(() => {
+    if (record === null) return undefined;
+    session.stop();
+    setViewer(EMPTY_HAND);
+    source.lookBack.toRecord(record);
+    // A program or a demo that goes on after the win must be seen.
+    const driven = session.timesDriven();
+    const records = (): void => {
+      if (session.timesDriven() !== driven) source.lookBack.backToNow();
+    };
+    return session.onRecords({ reset: () => undefined, rewind: () => undefined, records });
+  }, [record, session, source]);
+  useEffect(() => {
+    if (figure === undefined) return undefined;
+    setViewer({ view: figure });
+    return () => {
+      if (useViewer.getState().view === figure) setViewer({ view: null });
+    };
+  }, [figure]);
+  const shown = useSyncExternalStore(source.subscribe, () => source.looking?.records);
+  if (record === null || shown === record + 1) return null;
+  return (
+    <button type="button" className="lesson-link" onClick={() => source.lookBack.toRecord(record)}>
+      {t('Show the winning moment')}
+    </button>
+  );
+}
