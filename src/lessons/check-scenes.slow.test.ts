@@ -8,6 +8,8 @@ import { sceneOf } from '../testing/harness/drivers/figure-runs.ts';
 test.each([...SCRIPTED, ...CHALLENGES].map((source) => [source.id, source] as const))(
   '%s passes its check, and a challenge in it can be solved only in a right way',
   async (_, source) => {
-    expect((await checkScene(sceneOf(source))).filter(({ ok }) => !ok)).toEqual([]);
+    expect(
+      (await checkScene(sceneOf(source))).filter(({ ok, isAdvice }) => !ok || isAdvice),
+    ).toEqual([]);
   },
 );

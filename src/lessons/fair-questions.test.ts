@@ -1,32 +1,72 @@
-// The place of an option must not give the answer away.
+// Neither the place of an option, nor its length, note or form, may give the answer away.
 
-import { expect, test } from 'vitest';
-import { PLACES } from '../scenes/guessing.ts';
+import { readFileSync } from 'node:fs';
+import { describe, expect, test } from 'vitest';
+import { mainText, type Text } from '../language/authored.ts';
+import {
+  BY_NOTE,
+  byLength,
+  byPlace,
+  chanceOf,
+  EXTREMES,
+  cluesIn,
+  oddOneOut,
+  PLACES,
+  WIDTHS,
+  type Question,
+  type Strategy,
+} from '../scenes/guessing.ts';
 import { answerKeysOf } from './answer-keys.ts';
 import { LIBRARY } from './library.ts';
 import { MEETINGS, PLANS, type Meeting } from './plans.ts';
 import { CHAPTERS, familyOf, ITEMS, type ItemPlace } from './road.ts';
 
-interface Question {
-  readonly options: readonly { readonly id: string }[];
+type Texts = Readonly<Record<string, Readonly<Record<string, string>>>>;
+
+const { texts: CHINESE } = JSON.parse(
+  readFileSync(`${import.meta.dirname}/../translations/zh.json`, 'utf8'),
+) as { texts: Texts };
+
+interface Asked {
+  readonly step: string;
+  readonly options: readonly { id: string; text: Text; note?: Text | null }[];
   readonly answer: string | null | undefined;
 }
 
-function questionsOf(item: ItemPlace): Question[] {
-  if (item.kind === 'experiment') return [LIBRARY.experiment(item.id)?.ask ?? []].flat();
+function askedIn(item: ItemPlace): Asked[] {
+  if (item.kind === 'experiment')
+    return [LIBRARY.experiment(item.id)?.ask ?? []].flat().map((ask) => ({ ...ask, step: 'ask' }));
   if (familyOf(item) !== 'scene') return [];
   const key = answerKeysOf(item.id).at(-1);
   return (LIBRARY.revisions(item.id).at(-1)?.script ?? []).flatMap(({ id, ask }) =>
-    ask === null ? [] : [{ ...ask, answer: key?.find((each) => each.id === id)?.right }],
+    ask === null ? [] : [{ ...ask, step: id, answer: key?.find((each) => each.id === id)?.right }],
   );
 }
 
+function questionsIn(texts: Texts, item: ItemPlace): Question[] {
+  const shown = (text: Text): string =>
+    texts[`${familyOf(item)}:${item.id}`]?.[mainText(text)] ?? mainText(text);
+  return askedIn(item).map(({ step, options, answer }) => ({
+    step,
+    path: [item.id],
+    options: options.map(({ id, text, note }) => ({
+      text: shown(text),
+      note: shown(note ?? ''),
+      isRight: id === answer,
+    })),
+  }));
+}
+
+const questionsOf = (item: ItemPlace): Question[] => questionsIn({}, item);
+
+const percentOf = (strategy: Strategy, questions: readonly Question[]): number =>
+  questions.reduce((sum, { options }) => sum + 100 * chanceOf(strategy, options), 0) /
+  (questions.length || 1);
+
 /** Each task weighs the same, as in the gradebook. Where a place does not exist, the student takes the last option. */
 function percentAt(place: number, tasks: readonly (readonly Question[])[]): number {
-  const isHit = ({ options, answer }: Question) =>
-    (options[place] ?? options.at(-1))?.id === answer;
-  const shares = tasks.map((questions) => questions.filter(isHit).length / (questions.length || 1));
-  return Math.round((100 * shares.reduce((sum, share) => sum + share)) / tasks.length);
+  const strategy: Strategy = (options) => byPlace(Math.min(place, options.length - 1))(options);
+  return Math.round(tasks.reduce((sum, task) => sum + percentOf(strategy, task), 0) / tasks.length);
 }
 
 function expectAtMost(most: number, tasks: readonly (readonly Question[])[]): void {
@@ -35,6 +75,51 @@ function expectAtMost(most: number, tasks: readonly (readonly Question[])[]): vo
 }
 
 const ASKING = ITEMS.filter((item) => questionsOf(item).length > 0);
+
+/** Options can also stand out by a comma, a number or a denial. */
+const FORMS = [/[,，]/, /\d/, /^(?:No|Neither|Never|不|没)/];
+
+const STRATEGIES = [
+  ...PLACES.map((place) => ({ name: `place ${place}`, strategy: byPlace(place) })),
+  ...EXTREMES.flatMap((extreme) =>
+    WIDTHS.map((width, i) => ({ name: `${extreme} ${i}`, strategy: byLength(extreme, width) })),
+  ),
+  ...BY_NOTE.map((strategy, i) => ({ name: `note ${i}`, strategy })),
+  ...FORMS.map((form) => ({
+    name: `form ${form}`,
+    strategy: oddOneOut(({ text }) => form.test(text)),
+  })),
+];
+
+describe.each<[string, Texts]>([
+  ['English', {}],
+  ['Chinese', CHINESE],
+])('in %s', (_, texts) => {
+  const tasks = ASKING.map((item) => questionsIn(texts, item));
+
+  test('every way of guessing scores within ten points of chance', () => {
+    const chance = percentOf((options) => options, tasks.flat());
+    const gains = STRATEGIES.map(({ name, strategy }) => ({
+      name,
+      points: percentOf(strategy, tasks.flat()) - chance,
+    }));
+    expect(gains.filter(({ points }) => Math.abs(points) > 10)).toEqual([]);
+  });
+
+  test('no built-in gets a warning about its options', () => {
+    expect(tasks.flatMap(cluesIn)).toEqual([]);
+  });
+});
+
+test('“No” is right about as often as “Yes”', () => {
+  const right = ASKING.flatMap(questionsOf).flatMap(({ options }) =>
+    options.filter(({ isRight }) => isRight),
+  );
+  const [yes = 0, no = 0] = [/^Yes\b/, /^No(?:,|$)/].map(
+    (word) => right.filter(({ text }) => word.test(text)).length,
+  );
+  expect(Math.abs(yes - no)).toBeLessThanOrEqual(2);
+});
 
 type Group = readonly [name: string, has: (item: ItemPlace) => boolean];
 

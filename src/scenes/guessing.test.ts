@@ -73,7 +73,7 @@ test.each<[string, Question[], RegExp[]]>([
     cluster: { stores: 1 },
     script: [first, ...questions.map(stepOf)],
   });
-  if (!read.ok) throw new Error(read.reason);
+  if (!read.ok) throw new Error(read.problem.message);
   const findings = await checkScene(read.scene);
   expect(findings.filter(({ ok }) => !ok)).toEqual([]);
   expect(findings.filter(({ isAdvice }) => isAdvice).map(({ says }) => says)).toEqual(

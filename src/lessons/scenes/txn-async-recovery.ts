@@ -74,13 +74,13 @@ export const txnAsyncRecovery = defineScene({
           {
             id: 'undoes',
             text: 'It rolls back',
-            note: 'The primary has no commit record',
+            note: 'The primary is uncommitted',
             why: 'That is right for an ordinary commit. But if all three keys are locked, c1 may already have reported success. So c2 gets the list from [ann](lock:ann) and [checks every key](mark:checks).',
           },
           {
             id: 'commits',
             text: 'It commits bob',
-            note: 'The lock says async commit',
+            note: 'Its lock says async',
             why: 'One lock proves nothing, because another prewrite may have failed. So c2 follows bob’s lock to ann, gets the list, and [checks every key](mark:checks).',
           },
           { id: 'checks', text: 'It checks every key', note: 'The primary lists them' },

@@ -46,7 +46,7 @@ export const txnUnknown = defineScene({
           },
           {
             id: 'failed',
-            text: 'The transfer did not work',
+            text: 'The transfer failed',
             why: 'That would be wrong: ann is committed, and a second transfer would move 30 twice. So c1 reports [“unknown”](mark:unknown).',
           },
           { id: 'undetermined', text: 'The transfer is in doubt' },

@@ -53,7 +53,7 @@ export const writeDone = defineScene({
           { id: 'two', text: 'Once two stores have it' },
           {
             id: 'three',
-            text: 'Once all the stores have it',
+            text: 'Once all three have it',
             why: 'Waiting for all would let one slow store delay every write. Once [a majority](mark:majority) has [joe](entry:{{$joe}}) on disk, S1 calls the entry [committed](mark:committed), and answers c1.',
           },
         ],

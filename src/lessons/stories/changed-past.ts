@@ -90,7 +90,7 @@ export const changedPast: TrueStory = {
             { id: 'dated', text: 'The commit was dated too early' },
             {
               id: 'snapshot',
-              text: 'The read took a newer snapshot',
+              text: 'The read took a new snapshot',
               why: 'Both reads used the same timestamp. S2 dated the commit no later than that, because it did not know about the first read.',
             },
           ],
