@@ -82,12 +82,12 @@ export const storeJoins = defineScene({
       ask: {
         question: 'Who sends the data to S4?',
         options: [
+          { id: 'leader', text: 'The leader of that Region' },
           {
             id: 'pd',
             text: 'PD, which chose the move',
             why: 'PD only knows where the data is. So the leader, [{{$sender}}](store:{{$sender}}), sends [S4](store:s4) a snapshot: a copy of all the Region’s data.',
           },
-          { id: 'leader', text: 'The leader of that Region' },
         ],
         answer: "last('raft/snapshot-restored', e => e.node == 's4') == null ? 'pd' : 'leader'",
         rule: 'PD plans, and the leaders of the Regions carry it out.',
