@@ -24,7 +24,7 @@ const HARMS: Readonly<Record<Chapter['id'], string>> = {
 };
 
 async function expectTrue(page: Page, condition: string): Promise<void> {
-  const answer = await page.evaluate((line) => window.lab.run(line), `expect ${condition}`);
+  const answer = await page.evaluate((it) => window.lab.until(it, { within: '1ms' }), condition);
   expect(answer, JSON.stringify(answer)).toMatchObject({ ok: true });
 }
 
@@ -96,7 +96,7 @@ test('a lesson, a talk and an embed draw both real runs without the opening, and
   page,
 }) => {
   const survivorIn = (name: string) =>
-    page.getByRole('region', { name, exact: true }).locator('.replica-card', { hasText: 'S2' });
+    page.getByRole('region', { name, exact: true }).getByRole('gridcell', { name: 'Store 2' });
   for (const mode of ['', 'present&', 'embed&']) {
     await page.goto(`/?${mode}scene=log-closing&step=9&${FAST}`);
     await outcomesOf(page).first().waitFor();
