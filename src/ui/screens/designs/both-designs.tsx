@@ -83,6 +83,8 @@ function FinalPicture({ scene, world, at }: Ending): ReactNode {
       {size !== null && (
         <div style={{ width: size.width / scale, height: size.height / scale, scale: `${scale}` }}>
           <DetachedPicture
+            // Otherwise it would keep its old size for a frame, and seem to need a still smaller scale.
+            key={scale}
             world={world}
             at={at}
             region={needsColumns(world) ? null : regionShown(world, null)}
