@@ -25,7 +25,7 @@ const HARMS: Readonly<Record<Chapter['id'], string>> = {
 
 async function expectTrue(page: Page, condition: string): Promise<void> {
   const answer = await page.evaluate((it) => window.lab.until(it, { within: '1ms' }), condition);
-  expect(answer, JSON.stringify(answer)).toMatchObject({ ok: true });
+  expect(answer, JSON.stringify(answer)).toMatchObject({ met: true });
 }
 
 /** The middle of the action's thing in the picture, or of its button if it has no thing. */

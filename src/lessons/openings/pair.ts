@@ -1,7 +1,6 @@
 // Builds a chapter's opening and closing from one list of steps, so that both get the same clicks and the same faults.
 
 import { SCENE_FORMAT, type SceneSource, type StepSource } from '../../scenes/scene-format.ts';
-import type { Chapter } from '../road.ts';
 
 type Side = 'opening' | 'closing';
 
@@ -20,7 +19,7 @@ interface Pair extends Pick<SceneSource, 'picture'>, Record<Side, Design> {
   readonly steps: readonly SharedStep[];
 }
 
-export const definePair = (chapter: Chapter['id'], pair: Pair): SceneSource[] =>
+export const definePair = (chapter: string, pair: Pair): SceneSource[] =>
   (['opening', 'closing'] as const).map((side) => {
     const { title, cluster, requests } = pair[side];
     return {
