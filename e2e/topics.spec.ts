@@ -8,7 +8,7 @@ const openStep = (page: Page, scene: string, step: number) =>
   openMoment(page, { scene, place: `step=${step}` });
 
 const MARKED = [
-  ['first-split', 2, 'mark:cut', ['cut before dan']],
+  ['first-split', 2, 'mark:cut', ['cut before dee']],
   ['txn-async', 5, 'mark:checks', ['c2 found the lock', 'c2 found the lock']],
   ['txn-timestamps', 4, 'mark:records', ['commit_ts 6', 'commit_ts 6']],
   ['txn-async-recovery', 7, 'lock:eve', ['no lock']],

@@ -26,7 +26,8 @@ export const firstSplit = defineScene({
     {
       id: 'too-large',
       action: { label: 'Write 30 keys', on: 'client:c1' },
-      do: ['load names 20/s for 1550ms'],
+      // A phone's tiles have room for three letters.
+      do: ['load names 20/s for 1550ms --except cleo,dora,eric,finn'],
       until: "seen('pd/split-ids-given') && ops().every(o => o.ended)",
       within: '10s',
       expect: ['regions().length == 1', "region('r1').keys == 30"],
@@ -72,10 +73,10 @@ export const firstSplit = defineScene({
       do: ['transfer-leader r1001 s2'],
       until: "leader($new) == 's2' && quiet()",
       within: '10s',
-      expect: ["leader(key('cleo').region) == 's2'", "leader(key('dan').region) == 's1'"],
+      expect: ["leader(key('dan').region) == 's2'", "leader(key('dee').region) == 's1'"],
       highlight: ['store:s1', 'store:s2'],
       title: 'Two leaders share the work.',
-      say: '[S2](store:s2) serves the keys before dan, and [S1](store:s1) the rest: two queues instead of one. Normally, TiKV spreads the leaders by itself.',
+      say: '[S2](store:s2) serves the keys before dee, and [S1](store:s1) the rest: two queues instead of one. Normally, TiKV spreads the leaders by itself.',
     },
   ],
 });

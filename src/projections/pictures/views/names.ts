@@ -66,7 +66,9 @@ export const replacesCluster = (name: ViewName | DemoView | null): boolean =>
 
 /** On a phone, a lesson's words make room for such a picture. */
 export const isTall = (name: DemoView | null): boolean =>
-  replacesCluster(name) || (named(name).topic ?? 'stores') !== 'stores';
+  named(name).hasSides === true ||
+  replacesCluster(name) ||
+  (named(name).topic ?? 'stores') !== 'stores';
 
 /** Whether a demo shows this name in Present, and not on the workbench. */
 export const isLarge = (name: DemoView): boolean => named(name).isLarge ?? replacesCluster(name);

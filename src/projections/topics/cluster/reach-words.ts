@@ -7,14 +7,16 @@ import { cutFrom } from './reach.ts';
 import { nameIn } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
 
-/** `cut off`, `no link to S2`, `no link to 3 nodes`; null if none of its links is cut. */
+/** `cut off`, `no link to S2`, `sees 3 stores`, `no link to 3 nodes`; null if none of its links is cut. */
 export function cutWords(world: World, client: NodeId): string | null {
   const lost = cutFrom(world, client);
   const [first] = lost;
   if (first === undefined) return null;
   if (storesOf(world).every((store) => lost.includes(store))) return t('cut off');
   if (lost.length > 1 && lost.every((node) => storesOf(world).includes(node)))
-    return t('no link to {count} stores', { count: lost.length });
+    return t('sees {count, plural, one {# store} other {# stores}}', {
+      count: storesOf(world).length - lost.length,
+    });
   return t('{count, plural, =1 {no link to {node}} other {no link to # nodes}}', {
     count: lost.length,
     node: nameIn(world, first),

@@ -59,7 +59,8 @@ function measuresOf({ width, height, wall, tools }: PictureProps, map: OrderedMa
   const room = height - head - 20 - map.regions.length * (2 * pad + gap);
   const fitting = Math.floor(room / lines);
   const most = narrow ? (tools ? 48 : 36) : tools ? 68 : 44;
-  const pitch = fitting < 20 ? 32 : Math.max(wall ? 20 : 26, Math.min(most, fitting));
+  const pitch =
+    fitting < 20 ? 32 : Math.max(wall ? 20 : narrow && !tools ? 24 : 26, Math.min(most, fitting));
   // A short map stands a little above the middle of the workbench's picture.
   const top =
     tools && !narrow ? Math.max(0, Math.floor((room - Math.max(lines, 3) * pitch) / 3)) : 0;

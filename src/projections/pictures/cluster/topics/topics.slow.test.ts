@@ -63,14 +63,14 @@ test('the first split shows the size and the cut, and who knows of it', async ()
   const after = await pictures({ ...firstSplit, script }, cluster);
   expect(after('too-large').rows).toMatchObject([{ size: { count: 30, limit: 24 } }]);
   const cuts = (step: string) => after(step).tiles.filter(({ isAfterSplit }) => isAfterSplit);
-  expect(['one', 'too-large', 'first-cut'].map(cuts)).toMatchObject([[], [{ key: 'dan' }], []]);
+  expect(['one', 'too-large', 'first-cut'].map(cuts)).toMatchObject([[], [{ key: 'dee' }], []]);
   expect([after('first-cut').cards.length, after('all-cut').cards.length]).toEqual([4, 6]);
   expect(after('all-cut').clients[0]?.steps).toMatchObject([
     { words: 'Region 1: all keys', state: 'running' },
   ]);
   expect(after('read').clients[0]?.steps.map(({ words }) => words)).toEqual([
-    'Region 1001: before dan',
-    'Region 1: from dan on',
+    'Region 1001: before dee',
+    'Region 1: from dee on',
   ]);
 });
 
