@@ -14,6 +14,8 @@ interface Name {
   readonly about?: () => string;
   /** The words that a lesson may point at as `mark:word`. */
   readonly marks?: Readonly<Record<string, () => string>>;
+  /** The places for a try's handles, in a picture that is not a figure. */
+  readonly handles?: readonly string[];
 }
 
 export type TopicName = 'answers' | 'sizes' | 'locks' | 'zones' | 'stores' | 'load';
@@ -30,8 +32,6 @@ export interface Alias extends Name {
   readonly isWhole?: true;
   /** The cluster's picture also shows this. */
   readonly topic?: TopicName;
-  /** The places for a try's handles, in a picture that is not a figure. */
-  readonly handles?: readonly string[];
   /** The figure always shows these parts. */
   readonly parts?: readonly string[];
   /** These keys are drawn as accounts: those that the lesson or the demo gives, or those that transactions use. */
