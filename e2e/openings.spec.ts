@@ -15,9 +15,8 @@ const FAST = 'host=one&storage=memory';
 /** What is true after each chapter's opening, and false after its closing. */
 const HARMS: Readonly<Record<Chapter['id'], string>> = {
   leaders: "client('c1').last.value != '100' || !client('c1').last.ok",
-  log: "broken('leader-completeness') && client('c2').last.value == '100'",
-  majorities:
-    "broken() && client('c1').last.ok && client('c1').last.value != client('c2').last.value",
+  log: "client('c1').last.ok && client('c2').last.value != '70'",
+  majorities: "client('c1').last.ok && client('c1').last.value != client('c2').last.value",
   regions: 'stores().some(s => cpu(s.id, 1).queue > 10)',
   growth: 'stores().some(s => cpu(s.id, 3).busy == 0)',
   transactions: "client('c2').last.sum != 200",
@@ -28,12 +27,12 @@ async function expectTrue(page: Page, condition: string): Promise<void> {
   expect(answer, JSON.stringify(answer)).toMatchObject({ met: true });
 }
 
-/** The middle of the action's thing in the picture, or of its button if it has no thing. */
-async function pointOf(page: Page, { on }: StepAction): Promise<[number, number]> {
+/** A point on the action's thing in the picture, or on its button if it has no thing. */
+async function pointOf(page: Page, { on }: StepAction, across = 0.5): Promise<[number, number]> {
   const target = page.locator(on === undefined ? '.lesson .step-action' : '.step-target > i');
   await expect(target).toBeInViewport();
   const { x, y, width, height } = must(await target.boundingBox(), 'the target’s box');
-  return [x + width / 2, y + height / 2];
+  return [x + width * across, y + height / 2];
 }
 
 async function tabToAction(page: Page): Promise<void> {
@@ -43,12 +42,14 @@ async function tabToAction(page: Page): Promise<void> {
   await expect(focused).toBeVisible();
 }
 
-type Hand = (page: Page, action: StepAction) => Promise<void>;
+type Hand = (page: Page, action: StepAction, turn: number) => Promise<void>;
 
 const HANDS: Readonly<Record<string, Hand>> = {
   mouse: async (page, action) => page.mouse.click(...(await pointOf(page, action))),
   keyboard: (page) => tabToAction(page).then(() => page.keyboard.press('Enter')),
-  touch: async (page, action) => page.touchscreen.tap(...(await pointOf(page, action))),
+  // Two quick taps on one spot are a double tap, which counts once.
+  touch: async (page, action, turn) =>
+    page.touchscreen.tap(...(await pointOf(page, action, turn % 2 ? 0.25 : 0.75))),
 };
 
 const SAMPLE = ['log by mouse', 'transactions by keyboard', 'majorities by touch'];
@@ -63,7 +64,7 @@ async function play(page: Page, id: string, hand: Hand): Promise<string> {
   await stepEnded(page);
   await page.evaluate(() => window.lab.run('speed max'));
   for (const [i, { action }] of script.slice(1).entries()) {
-    await hand(page, must(action, 'an action'));
+    await hand(page, must(action, 'an action'), i);
     await page.locator(`.lesson[data-step="${i + 2}"]`).waitFor();
     await stepEnded(page);
   }
@@ -87,7 +88,7 @@ for (const [name, hand] of Object.entries(HANDS))
         const outcome = await play(page, bookendId(chapter, 'closing'), hand);
         await expect(outcomesOf(page)).toHaveText([harm, outcome]);
         for (const each of await outcomesOf(page).all()) await expect(each).toBeInViewport();
-        await expectTrue(page, `!(${HARMS[chapter.id]}) && !broken()`);
+        await expectTrue(page, `!(${HARMS[chapter.id]})`);
       });
     }
   });

@@ -24,6 +24,7 @@ export function layoutFaults(): Fault[] {
     element.checkVisibility({ visibilityProperty: true }) &&
     // Inside an SVG group that is not displayed, Chromium still calls an element visible.
     element.closest('.unseen, defs, title, g[style*="display: none"]') === null &&
+    !styleOf(element.closest('.lesson-words') ?? element).clipPath.startsWith('inset(50%') &&
     !styleOf(element).clipPath.startsWith('inset(50%') &&
     styleOf(element).opacity !== '0';
   const styleOf = (element: Element) => getComputedStyle(element);
@@ -223,7 +224,7 @@ export function layoutFaults(): Fault[] {
   }
 
   function missingCluster(): string[] {
-    const [stage] = all('.stage');
+    const [stage] = all('.stage, .both-designs');
     if (stage === undefined || !all(PICTURES).some((picture) => stage.contains(picture)))
       return ['There is no picture'];
     const box = seenPart(boxOf(stage), stage.parentElement);

@@ -4,6 +4,10 @@ import { expect, test } from 'vitest';
 import { stretchesOf } from '../scenes/scene-words.ts';
 import { inLanguage } from '../language/authored.ts';
 import { SCRIPTED } from './catalogue.ts';
+import { OPENINGS } from './openings/all.ts';
+
+/** In an opening or a closing, the only ring in the picture is the one to click. */
+const needsNoMark = (id: string): boolean => OPENINGS.some((scene) => scene.id === id);
 
 test('every step has a headline, a highlight, and words that wear its mark', () => {
   const faults = SCRIPTED.flatMap(({ id, script }) =>
@@ -18,7 +22,9 @@ test('every step has a headline, a highlight, and words that wear its mark', () 
         );
         return [
           ...(title === undefined ? [`${id}/${step} has no title`] : []),
-          ...(isWorn ? [] : [`${id}/${step} marks no words with one of its highlights`]),
+          ...(isWorn || needsNoMark(id)
+            ? []
+            : [`${id}/${step} marks no words with one of its highlights`]),
         ];
       }),
   );
