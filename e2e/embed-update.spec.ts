@@ -96,6 +96,8 @@ test('a lesson reloads at its step, stays in its deck, and starts over where it 
   await button(page, /Start over/).click();
   await standsAt(page, 1);
   await page.getByRole('button', { name: 'Next' }).click();
+  await expect(button(page, /Much faster/)).toBeVisible();
+  await page.getByRole('button', { name: 'Next' }).click();
   await standsAt(page, 2);
   expect(site.loads).toBe(2);
 });

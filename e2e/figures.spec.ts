@@ -92,9 +92,9 @@ test('a figure follows the mouse, and Next goes on in the lesson’s own history
 
 test('a stale read is dragged toward now, and tried again behind a cut', async ({ page }) => {
   await page.setViewportSize({ width: 1440, height: 900 });
-  await openAt(page, 'read-nearby', 2);
+  await openLoom(page, `${fast}&scene=read-nearby&step=2`);
   await expect(page.locator('.cluster-picture')).toContainText('S3 asks S1');
-  await openAt(page, 'read-nearby', 6);
+  await openLoom(page, `${fast}&scene=read-nearby&step=6`);
   await expect(page.getByText('checks for a lock, and answers')).toBeVisible();
   await openAt(page, 'read-nearby', 4);
   await expect(page.getByText('old version: 100')).toBeVisible();
