@@ -25,6 +25,11 @@ export const txnTwoKeys = defineScene({
     },
     {
       id: 'two-regions',
+      // Every version counts as a key, so the transfer would split the Regions again.
+      do: [
+        'config set coprocessor.region-max-keys 24',
+        'config set coprocessor.region-split-keys 16',
+      ],
       bind: { $left: "key('ann').region" },
       expect: ["$left != 1 && key('bob').region == 1"],
       highlight: ['region:r{{$left}}', 'region:r1'],
@@ -116,6 +121,7 @@ export const txnTwoKeys = defineScene({
       until: `op(6).ended && lock('bob') == null && ${ALL_APPLIED}`,
       within: '10s',
       expect: [
+        'regions().length == 2',
         "op(6).pairs[0][1] == '70'",
         "seen('client/lock-settled', e => e.node == 'c2' && e.status == 'committed')",
       ],
