@@ -88,7 +88,7 @@ export const partition = defineScene({
             note: 'It came first',
             why: 'Coming first is not enough. [ann = 2](entry:s1/{{$lost}}) reached only two of five stores. [ann = 3](entry:s3/{{$won}}) reached three, so it is committed.',
           },
-          { id: 'three', text: 'ann = 3', note: 'It comes later' },
+          { id: 'three', text: 'ann = 3', note: 'It comes second' },
           {
             id: 'neither',
             text: 'Neither',
