@@ -31,7 +31,9 @@ test('a student’s work outlasts a reload, and counts in the gradebook under th
     await window.lab.run('campaign s2');
     await window.lab.play('max');
   });
-  await page.getByRole('button', { name: 'All tasks' }).click();
+  await page.getByRole('button', { name: 'Next task: The case of the missing write' }).click();
+  await expect(page.locator('.lesson')).toContainText('This looks like an ordinary cluster');
+  await page.getByRole('button', { name: 'Assignment', exact: true }).click();
   await expect(page.getByText('1 of 2 tasks done.')).toBeVisible();
   await page.reload();
   await expect(page.getByRole('button', { name: /^Two leaders at once .* Solved$/ })).toBeVisible();

@@ -224,7 +224,8 @@ test('by keyboard alone, without motion: a lesson, then a challenge', async ({ p
   await page.keyboard.press('2');
   await page.evaluate(() => window.lab.play('max'));
   await expect(page.getByRole('heading', { name: 'Two stores led at once.' })).toBeVisible();
-  await expect(page.getByRole('list', { name: 'Goals' })).toContainText('done');
+  await expect(page.locator('.challenge-solved')).toContainText('Solved');
+  await tabTo(page, /^Next challenge/);
 });
 
 test.describe('on a phone', () => {

@@ -17,9 +17,10 @@ import { limitAdvice } from '../../../projections/topics/wording/advice.ts';
 import { SceneRun } from '../../../scenes/scene-run.ts';
 import { sceneOf } from '../../../testing/harness/drivers/figure-runs.ts';
 import { WorldSource } from '../../state/cluster/world-source.ts';
-import { showReferee, watchChallenge } from '../../state/lesson/referee-store.ts';
+import { showReferee } from '../../state/lesson/referee-store.ts';
 import { allActions } from '../table/table.ts';
 import { refereedSession } from './refereed-session.ts';
+import { watchChallenge } from '../../state/lesson/watch-challenge.ts';
 
 async function opened(id: string) {
   vi.stubGlobal('navigator', {});
@@ -31,7 +32,7 @@ async function opened(id: string) {
   page.hear(port2);
   const on = newSceneSession(page, caller, () => port1.close());
   const source = new WorldSource(page);
-  const referee = must(await watchChallenge(scene, page), 'a referee');
+  const referee = watchChallenge(scene, page);
   showReferee(referee);
   onTestFinished(() => {
     showReferee(null);

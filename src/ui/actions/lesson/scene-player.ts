@@ -18,7 +18,7 @@ import {
   update,
   type Thread,
 } from './scene-threads.ts';
-import { showReferee, watchChallenge } from '../../state/lesson/referee-store.ts';
+import { showReferee } from '../../state/lesson/referee-store.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { actingInPast } from '../act-in-past.ts';
 import { withDeedAsAction } from './deed-as-action.ts';
@@ -71,7 +71,8 @@ export async function playScene(scene: Scene, place: Place): Promise<void> {
   if (now === null) return;
   await inTurn(now, async () => {
     now.referee?.stop();
-    now.referee = await watchChallenge(scene, now.on.session);
+    const code = scene.challenge && (await import('../../state/lesson/watch-challenge.ts'));
+    now.referee = code && code.watchChallenge(scene, now.on.session);
     if (now === shownThread()) showReferee(now.referee);
     // The question comes at once, also where the step before it has answered another.
     now.steppedBack = place.question !== undefined;

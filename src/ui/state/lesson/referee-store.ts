@@ -2,12 +2,9 @@
 // challenge that is handed in is judged by it again.
 
 import { create } from 'zustand';
-import type { Session } from '../../../browser/protocol/session-types.ts';
 import type { Attempt } from '../../../scenes/attempt.ts';
 import type { Referee } from '../../../scenes/referee.ts';
-import type { Scene } from '../../../scenes/scene-format.ts';
 import type { Command } from '../../../sim/command.ts';
-import type { JournalRecord } from '../../../sim/record.ts';
 import type { Offered } from '../../../lab/console/forbidden.ts';
 import { limitAdvice } from '../../../projections/topics/wording/advice.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -36,58 +33,15 @@ let shown: Watch | null = null;
 /** The page shows this referee's attempt from now on. */
 export function showReferee(watch: Watch | null): void {
   shown = watch;
-  publish();
+  publishAttempt();
 }
 
-function publish(): void {
+export function publishAttempt(): void {
   const attempt = shown?.attempt() ?? null;
   if (attempt === useAttempt.getState().attempt) return;
   const referee = attempt && shown?.at(null);
   limitAdvice(referee?.allowance ?? null);
   useAttempt.setState({ attempt, winningRecord: referee?.winningRecord ?? null });
-}
-
-/** Watches every history of this session. Returns null for a scene without a challenge. */
-export async function watchChallenge(scene: Scene, session: Session): Promise<Watch | null> {
-  if (scene.challenge === null) return null;
-  const [{ Lab }, { refereeIn }, { whyForbidden }] = await Promise.all([
-    import('../../../lab/lab.ts'),
-    import('../../../scenes/referee.ts'),
-    import('../../../lab/console/forbidden.ts'),
-  ]);
-  const newReferee = (records: readonly JournalRecord[]) => {
-    const lab = new Lab({ loom: '', build: '' });
-    const its = refereeIn(lab, scene);
-    lab.take(records);
-    return { lab, referee: its };
-  };
-  let judged = newReferee([]);
-  const attempt = (): Attempt | null =>
-    judged.referee?.hasBegun === true ? judged.referee.attempt : null;
-  const begin = (records: readonly JournalRecord[]): void => {
-    judged = newReferee(records);
-  };
-  const keptBefore = (records: number): readonly JournalRecord[] =>
-    session.kept()[0]?.n === 0 ? session.kept().slice(0, records) : [];
-  const stop = session.onRecords({
-    reset: () => {
-      begin([]);
-      publish();
-    },
-    // A challenge changes history only while the page keeps all its records. The next batch shows the attempt.
-    rewind: () => begin(session.kept()),
-    records: (batch) => {
-      judged.lab.take(batch);
-      publish();
-    },
-  });
-  return {
-    attempt,
-    at: (records) => (records === null ? judged : newReferee(keptBefore(records))).referee,
-    hasActions: () => (attempt()?.actions ?? 0) > 0,
-    whyForbidden,
-    stop,
-  };
 }
 
 /** The millisecond at which time alone would win the open challenge; null if it would not. */

@@ -1,0 +1,46 @@
+// Has a referee watch every history of a challenge's session. This code loads only when a challenge opens.
+
+import type { Session } from '../../../browser/protocol/session-types.ts';
+import { whyForbidden } from '../../../lab/console/forbidden.ts';
+import { Lab } from '../../../lab/lab.ts';
+import type { Attempt } from '../../../scenes/attempt.ts';
+import { refereeIn } from '../../../scenes/referee.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+import { publishAttempt, type Watch } from './referee-store.ts';
+
+export function watchChallenge(scene: Scene, session: Session): Watch {
+  const newReferee = (records: readonly JournalRecord[]) => {
+    const lab = new Lab({ loom: '', build: '' });
+    const its = refereeIn(lab, scene);
+    lab.take(records);
+    return { lab, referee: its };
+  };
+  let judged = newReferee([]);
+  const attempt = (): Attempt | null =>
+    judged.referee?.hasBegun === true ? judged.referee.attempt : null;
+  const begin = (records: readonly JournalRecord[]): void => {
+    judged = newReferee(records);
+  };
+  const keptBefore = (records: number): readonly JournalRecord[] =>
+    session.kept()[0]?.n === 0 ? session.kept().slice(0, records) : [];
+  const stop = session.onRecords({
+    reset: () => {
+      begin([]);
+      publishAttempt();
+    },
+    // A challenge changes history only while the page keeps all its records. The next batch shows the attempt.
+    rewind: () => begin(session.kept()),
+    records: (batch) => {
+      judged.lab.take(batch);
+      publishAttempt();
+    },
+  });
+  return {
+    attempt,
+    at: (records) => (records === null ? judged : newReferee(keptBefore(records))).referee,
+    hasActions: () => (attempt()?.actions ?? 0) > 0,
+    whyForbidden,
+    stop,
+  };
+}
