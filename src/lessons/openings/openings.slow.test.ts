@@ -23,7 +23,7 @@ const FAILING_CHECKS: Readonly<Record<string, string>> = {
 };
 
 /** The lines of a transfer and of its reader, which are the design in the last chapter. */
-const REQUEST = /^(c2: )?(put|batch-put|batch-get|begin|commit|move|read)\b/;
+const REQUEST = /^(c2: )?(put|batch-get|begin|commit|move|read)\b/;
 
 async function judged(scene: Scene) {
   const monitor = new InvariantMonitor();

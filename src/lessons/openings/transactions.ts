@@ -16,7 +16,7 @@ export const TRANSACTIONS = definePair('transactions', {
     title: 'Two separate writes',
     cluster: CLUSTER,
     requests: {
-      design: ['batch-put ann 100 bob 100'],
+      design: ['put ann 100', 'put bob 100'],
       halfway: ['put ann 70'],
       read: ['c2: batch-get ann bob'],
     },

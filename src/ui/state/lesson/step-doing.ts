@@ -19,7 +19,9 @@ export function doingOf(state: SceneState, world: World): string | null {
   const from = Math.round((steps.at(-1)?.at ?? 0) * 1000);
   const step = scene?.script[steps.length];
   const hasCommands = (step?.do.length ?? 0) > 0;
-  const given = hasCommands ? world.deeds.list.filter(({ at }) => at >= from) : [];
+  // A lesson about answers plays too fast for a sentence to be read, and its clients say what they do.
+  const isTold = hasCommands && scene?.picture !== 'answers';
+  const given = isTold ? world.deeds.list.filter(({ at }) => at >= from) : [];
   const deed = askedIn(given).findLast(
     ({ command }) => step?.action === undefined || isDeedOf(step, printCommand(command)),
   );

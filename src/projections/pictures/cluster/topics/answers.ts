@@ -43,8 +43,10 @@ function withAnswer(world: World, card: ClientCard): ClientCard {
     isLarge: true,
     // A line to a later leader would suggest that the answer came from there.
     ...(operation.endedAt !== null && operation.to !== null && { asked: operation.to }),
-    // The cut already shows why nothing comes back.
-    waits: card.waits.filter((wait) => canTalk(world, node, wait.node)),
+    // No line says “no answer” before the card does, or across a cut, which says it already.
+    waits: card.waits.filter(
+      (wait) => wait.kind !== 'no-answer' || (isLate && canTalk(world, node, wait.node)),
+    ),
   };
 }
 
