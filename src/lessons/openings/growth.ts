@@ -55,7 +55,8 @@ export const GROWTH = definePair('growth', {
       closing: {
         expect: [
           `${NEW_STORES}.every(s => cpu(s, 1).busy > 0.2)`,
-          'traffic(3).done >= 0.95 * $wanted && stores().every(s => cpu(s.id, 1).queue < 5)',
+          // The picture marks a queue as long from ten requests on.
+          'traffic(3).done >= 0.95 * $wanted && stores().every(s => cpu(s.id, 1).queue < 10)',
         ],
         title: 'All six stores share the work.',
         say: 'PD moved replicas to the new stores, and the work followed. Together, they keep up with {{$wanted}} writes a second.',

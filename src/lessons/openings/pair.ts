@@ -15,7 +15,7 @@ interface Design extends Pick<SceneSource, 'title' | 'cluster'> {
   readonly requests?: Readonly<Record<string, readonly string[]>>;
 }
 
-interface Pair extends Pick<SceneSource, 'picture'>, Record<Side, Design> {
+interface Pair extends Required<Pick<SceneSource, 'picture'>>, Record<Side, Design> {
   readonly steps: readonly SharedStep[];
 }
 

@@ -104,7 +104,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
         <ReplicaTable
           {...drawn}
           look={look}
-          hidesRegion={options.hidesRegion}
+          hidesRegion={options.hidesRegion === true}
           traffic={traffic}
           remarks={remarks}
           costs={costs.stores}

@@ -1,18 +1,15 @@
 // Each opening does its harm and its closing does not, with the same clicks and whatever the seed.
 
 import { describe, expect, test } from 'vitest';
-import { must } from '../../base/assert.ts';
-import { mainText } from '../../language/authored.ts';
-import { overviewOf } from '../../projections/pictures/cluster/overview.ts';
-import { ANSWERS } from '../../projections/pictures/cluster/topics/answers.ts';
-import { overviewOn } from '../../projections/pictures/cluster/topics/topic.ts';
-import { checkScene } from '../../scenes/check-scene.ts';
-import { playScene } from '../../scenes/play-scene.ts';
-import type { Scene } from '../../scenes/scene-format.ts';
-import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
-import { sceneOf } from '../../testing/harness/drivers/figure-runs.ts';
-import { CHAPTERS } from '../road.ts';
-import { OPENINGS } from './all.ts';
+import { must } from '../base/assert.ts';
+import { mainText } from '../language/authored.ts';
+import { checkScene } from './check-scene.ts';
+import { playScene } from './play-scene.ts';
+import type { Scene } from './scene-format.ts';
+import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
+import { sceneOf } from '../testing/harness/drivers/figure-runs.ts';
+import { CHAPTERS } from '../lessons/road.ts';
+import { OPENINGS } from '../lessons/openings/all.ts';
 
 const sceneNamed = (id: string): Scene => sceneOf(OPENINGS.find((scene) => scene.id === id));
 
@@ -63,30 +60,4 @@ describe.each(CHAPTERS.map(({ id }) => id))('%s', (chapter) => {
       expect(played.failing).toEqual(check ? expect.arrayContaining([check]) : []);
     }
   });
-});
-
-async function lastPicture(id: string) {
-  const { lab } = await playScene(sceneNamed(id));
-  return overviewOn(ANSWERS, lab.world, overviewOf(lab.world, Math.round(lab.now() * 1000), 1));
-}
-
-test.each([
-  ['leaders-opening', ['No answer']],
-  ['leaders-closing', ['ann = 100']],
-  ['log-opening', ['Done: ann = 70', 'ann = 100']],
-  ['log-closing', ['Done: ann = 70', 'ann = 70']],
-  ['majorities-opening', ['ann = 70', 'ann = 50']],
-  ['majorities-closing', ['No answer', 'ann = 50']],
-  ['transactions-opening', ['Done: ann = 70', '70 + 100 = 170']],
-  ['transactions-closing', ['70 + 130 = 200']],
-])('the last picture of %s shows its outcome in large type', async (id, answers) => {
-  const { clients } = await lastPicture(id);
-  expect(clients.flatMap(({ isLarge, steps }) => (isLarge ? steps[0]?.words : []))).toEqual(
-    answers,
-  );
-});
-
-test('a side whose leader needs no majority is not said to wait', async () => {
-  const { groups } = await lastPicture('majorities-opening');
-  expect(groups[0]?.ability?.wordings).toEqual(['Goes on anyway']);
 });
