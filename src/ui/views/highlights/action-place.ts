@@ -90,13 +90,25 @@ function wordsIn(stage: Element): Box[] {
   return boxes;
 }
 
+/** Where there is no thing to stand beside, the button takes the lowest spot along an edge that is free of words. */
+export function spotAtEdge(size: Size, stage: Element): Point {
+  const area = grown(boxOf(stage), -GAP);
+  const corner = { x: area.x + area.width - size.width, y: area.y + area.height - size.height };
+  const spots: Point[] = [];
+  for (let { y } = corner; y >= area.y; y -= GAP) spots.push({ x: corner.x, y }, { x: area.x, y });
+  const words = wordsIn(stage);
+  const clearOf = (boxes: readonly Box[]) => new Placer(area, boxes).place([size], () => spots);
+  return clearOf([...words, ...boxesIn(stage, SHAPES)]) ?? clearOf(words) ?? corner;
+}
+
+const boxesIn = (stage: Element, selector: string): Box[] =>
+  [...stage.querySelectorAll(`:is(${selector}):not(.step-target *)`)].map(boxOf);
+
 /** The button prefers empty space, and never covers words or a control. It is null if there is no such spot. */
 export function spotBeside(thing: Box, size: Size, stage: Element): Point | null {
-  const all = (selector: string): Box[] =>
-    [...stage.querySelectorAll(`:is(${selector}):not(.step-target *)`)].map(boxOf);
-  const kept = [...wordsIn(stage), ...all(CONTROLS)];
+  const kept = [...wordsIn(stage), ...boxesIn(stage, CONTROLS)];
   // What surrounds the thing is its background.
-  const shapes = all(SHAPES).filter((box) => !within(thing, box));
+  const shapes = boxesIn(stage, SHAPES).filter((box) => !within(thing, box));
   const sides = beside(grown(thing, GAP / 2, GAP), 'above', 'below', 'right', 'left');
   const near = inside(grown(thing, size.width + GAP, REACH));
   return (

@@ -14,7 +14,7 @@ import { tryShown, useScene } from '../../state/lesson/scene-store.ts';
 import { actionAwaited, type ShownAction } from '../../state/lesson/step-action.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { STILL_PX } from '../cluster/use-drag.ts';
-import { boxOf, isClickOn, ringAround, spotBeside, thingBox } from './action-place.ts';
+import { boxOf, isClickOn, ringAround, spotAtEdge, spotBeside, thingBox } from './action-place.ts';
 
 /** A thing moves without telling anyone, so it is looked for this often. */
 const LOOK_MS = 200;
@@ -36,18 +36,18 @@ interface Places {
   readonly button: Point | null;
 }
 
-/** `isAlone`: the screen has no other button for the action, so this one takes a corner if its thing is not drawn. */
+/** `isAlone`: the screen has no other button for the action, so this one stays even if its thing is not drawn. */
 function Target({ label, icon, on, isAlone }: ShownAction & { readonly isAlone: boolean }) {
   const ref = useRef<HTMLDivElement>(null);
   const [{ ring, button }, setPlaces] = useState<Places>({ ring: null, button: null });
   useLayoutEffect(() => {
     const look = (): void => {
-      const found = placesOf(on, ref.current);
+      const found = placesOf(on, ref.current, isAlone);
       setPlaces((before) => (equalPlain(before, found) ? before : found));
     };
     look();
     return poll(LOOK_MS, look);
-  }, [on, label]);
+  }, [on, label, isAlone]);
   useEffect(() => {
     const stage = ref.current?.closest('.stage');
     return on !== null && stage ? listenToThing(on, stage) : undefined;
@@ -57,8 +57,7 @@ function Target({ label, icon, on, isAlone }: ShownAction & { readonly isAlone: 
       {ring && <i style={{ left: ring.x, top: ring.y, width: ring.width, height: ring.height }} />}
       <button
         type="button"
-        data-place={button ? 'beside' : isAlone ? 'corner' : 'none'}
-        style={button ? { left: button.x, top: button.y } : undefined}
+        style={button ? { left: button.x, top: button.y } : { visibility: 'hidden' }}
         onClick={act}
       >
         <Icon name={icon} />
@@ -69,19 +68,21 @@ function Target({ label, icon, on, isAlone }: ShownAction & { readonly isAlone: 
 }
 
 /** The places are measured from the layer's own corner. */
-function placesOf(on: string | null, layer: HTMLElement | null): Places {
+function placesOf(on: string | null, layer: HTMLElement | null, isAlone: boolean): Places {
   const stage = layer?.closest('.stage');
   const button = layer?.querySelector('button');
   const thing = on !== null && stage ? thingBox(on, stage) : null;
-  if (!layer || !stage || !button || !thing) return { ring: null, button: null };
+  if (!layer || !stage || !button) return { ring: null, button: null };
   const corner = boxOf(layer);
   const local = ({ x, y }: Point): Point => ({
     x: Math.round(x - corner.x),
     y: Math.round(y - corner.y),
   });
-  const ring = ringAround(thing, stage);
-  const spot = spotBeside(thing, { width: button.offsetWidth, height: button.offsetHeight }, stage);
-  return { ring: { ...ring, ...local(ring) }, button: spot && local(spot) };
+  const ring = thing && ringAround(thing, stage);
+  const size = { width: button.offsetWidth, height: button.offsetHeight };
+  const spot =
+    (thing && spotBeside(thing, size, stage)) ?? (isAlone ? spotAtEdge(size, stage) : null);
+  return { ring: ring && { ...ring, ...local(ring) }, button: spot && local(spot) };
 }
 
 /** The second half of a double click would open the thing, or restart the store that the first half has killed. */
