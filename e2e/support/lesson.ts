@@ -22,14 +22,6 @@ export async function stepEnded(within: Page | FrameLocator): Promise<void> {
   if (failure !== null) throw new Error(failure);
 }
 
-/** Clicks an option of the open question. If its step then waits for an action, it does that too. */
-export async function answerWith(within: Page | FrameLocator, option: Locator): Promise<void> {
-  await option.click();
-  // The click has rendered the button by now. One without an answer above it belongs to a later step.
-  const action = within.locator('.lesson:has(.answer:disabled) .step-action');
-  if (await action.isVisible()) await action.click();
-}
-
 /** Presses Next, or the action in its place, once after each step, until the lesson stands and shows `goal`. It gives up any question before that. */
 export async function playUntil(within: Page | FrameLocator, goal: Locator): Promise<void> {
   const lesson = within.locator('.lesson');
