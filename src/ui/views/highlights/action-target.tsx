@@ -47,7 +47,7 @@ function Target({ label, icon, on, isAlone }: ShownAction & { readonly isAlone: 
     };
     look();
     return poll(LOOK_MS, look);
-  }, [on, label, isAlone]);
+  }, [on, isAlone]);
   useEffect(() => {
     const stage = ref.current?.closest('.stage');
     return on !== null && stage ? listenToThing(on, stage) : undefined;
