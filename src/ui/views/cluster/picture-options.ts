@@ -15,7 +15,7 @@ export interface PictureOptions {
   /** It is null for the whole cluster. */
   readonly region: RegionId | null;
   readonly detail?: Detail;
-  readonly topic?: Topic;
+  readonly topic?: Topic | undefined;
   readonly cast?: Cast;
   /** These encoded keys always have tiles, and their rows stay open. */
   readonly keys?: readonly Bytes[];
