@@ -77,6 +77,7 @@ function Design({ side, ending, children }: DesignProps): ReactNode {
 
 function FinalPicture({ scene, world, at }: Ending): ReactNode {
   const [ref, size] = useSize<HTMLDivElement>();
+  const topic = topicOf(scene.picture);
   const scale = useFittingScale(ref, size, scene.id);
   return (
     <div className="design-picture" ref={ref}>
@@ -88,7 +89,7 @@ function FinalPicture({ scene, world, at }: Ending): ReactNode {
             world={world}
             at={at}
             region={needsColumns(world) ? null : regionShown(world, null)}
-            topic={topicOf(scene.picture)}
+            {...(topic && { topic })}
             detail="plain"
             cast="clients"
             hasMessages={false}
