@@ -134,7 +134,7 @@ function Bar({ store, traffic, box }: Props & { readonly traffic: StoreTraffic }
     >
       <i style={{ width: `${serving}%` }} />
       <i style={{ width: `${copying}%` }} />
-      {box.width >= 76 && (
+      {box.width >= 84 && (
         <span data-full={busy >= FULL * 100 || undefined}>{percentWords(busy)}</span>
       )}
     </div>
