@@ -20,7 +20,7 @@ export const clientMap = defineScene({
       until: `${ALL_ENDED} && ${PD_IS_READY}`,
       expect: ["client('c1').cached.length == 0"],
       highlight: ['pd'],
-      title: 'Somebody has to keep track.',
+      title: 'PD keeps track of the Regions.',
       say: 'New stores stay idle unless Regions move to them. A separate service plans those moves: [PD](pd), the placement driver. It keeps a directory of all Regions. Split this one, and watch PD.',
     },
     {

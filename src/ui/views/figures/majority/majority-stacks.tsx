@@ -47,7 +47,7 @@ export function Stacks(props: Props): ReactNode {
           <b className="majority-pair" style={{ gridColumn: `${even} / span 2` }}>
             {column < 90
               ? t('No gain')
-              : t('{even} is no better than {odd}', { even, odd: even - 1 })}
+              : t('{even} is only as good as {odd}', { even, odd: even - 1 })}
           </b>
         )}
         {sizes.map((replicas) => (
