@@ -67,6 +67,7 @@ export const replacesCluster = (name: ViewName | DemoView | null): boolean =>
 /** On a phone, a lesson's words make room for such a picture. */
 export const isTall = (name: DemoView | null): boolean =>
   named(name).hasSides === true ||
+  named(name).pins === 'given' ||
   replacesCluster(name) ||
   (named(name).topic ?? 'stores') !== 'stores';
 

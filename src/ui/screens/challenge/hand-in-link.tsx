@@ -44,7 +44,9 @@ function HandIn({ scene, challenge }: Props) {
   const [name, setName] = useState('');
   const [said, setSaid] = useState<string | null>(null);
   const form = useRef<HTMLDivElement>(null);
-  useEffect(() => void form.current?.scrollIntoView({ block: 'nearest' }), []);
+  useEffect(() => {
+    form.current?.scrollIntoView({ block: 'nearest' });
+  }, []);
   const handedIn = { challenge: scene.id, revision: revisionOf(scene), by: name, hints };
   const copyLink = async () => {
     // The views' session would link to the moment on the screen, which may come before the win.
