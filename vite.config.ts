@@ -3,7 +3,7 @@ import react from '@vitejs/plugin-react';
 import { configDefaults, defineConfig } from 'vitest/config';
 import { ownFilesOnly } from './src/scripts/content-policy.mjs';
 import { embedFiles } from './src/scripts/embed-files.mjs';
-import { firstScreen } from './src/scripts/first-screen.mjs';
+import { compactPage, firstScreen } from './src/scripts/first-screen.mjs';
 import { OPTIMIZE_LATE, root } from './src/scripts/house.mjs';
 import { languages } from './src/scripts/languages.mjs';
 import { licenseList } from './src/scripts/licenses.mjs';
@@ -44,6 +44,7 @@ export default defineConfig(({ isSsrBuild }) => ({
   base: './',
   plugins: [
     react(),
+    compactPage(),
     ownFilesOnly(),
     languages(),
     manualPictures(),

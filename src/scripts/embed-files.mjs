@@ -1,5 +1,5 @@
 // Writes what keeps an embed's download small: a page without the first screen, each built-in lesson by itself, the styles
-// that its code can use, and a Brotli copy of every script that it loads.
+// that its code can use, and a Brotli copy of every script and lesson that it loads.
 // None of them is in `files.json`, so the offline copy and the single file do not grow.
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -38,8 +38,11 @@ export const embedFiles = (build) => ({
       compress(extract('styles', 'css', styles), styles),
       ...scripts.map(({ fileName, code }) => compress(fileName, code)),
     ]);
-    for (const scene of await builtInScenes()) extract(scene.id, 'json', JSON.stringify(scene));
-    await compressing;
+    const lessons = (await builtInScenes()).map((scene) => {
+      const text = JSON.stringify(scene);
+      return compress(extract(scene.id, 'json', text), text);
+    });
+    await Promise.all([compressing, ...lessons]);
   },
 });
 

@@ -18,6 +18,21 @@ export const withoutFirstScreen = (html) =>
     .replace(added.markup, '')
     .replace(added.styles, (css) => css.match(/@font-face\{.*?\}/g)?.join('') ?? '');
 
+/**
+ * Every embed of an article downloads the page again, so its comments and indentation are left out. A minifier would write
+ * syntax that old browsers cannot parse. This runs first, because the content policy has the hashes of the inline scripts.
+ * @returns {import('vite').Plugin}
+ */
+export const compactPage = () => ({
+  name: 'compact-page',
+  apply: 'build',
+  transformIndexHtml: {
+    order: 'pre',
+    handler: (html) =>
+      html.replaceAll(/^ *(?:(?:<!--(?! early screen ).*-->|\/\/ .*)\r?\n)?/gm, ''),
+  },
+});
+
 /** @returns {import('vite').Plugin} */
 export const firstScreen = () => ({
   name: 'first-screen',

@@ -11,6 +11,7 @@ const WORKER = /\/(?:conductor|node)\.worker\.ts$/;
 const EMBED_NEEDS = {
   embed: /\/(?:embed-page\.tsx|(?:soon-code|later-code|scene-session|page\/replays)\.ts)$/,
   figures: /\/ui\/views\/figures\/.*\.tsx$/,
+  map: /\/(?:map-view|key-picture)\.tsx$/,
   keys: /\/ui\/views\/keys\/.*\.tsx$/,
   inside: /\/inside-view\.tsx$/,
   traffic: /\/traffic-parts\.ts$/,

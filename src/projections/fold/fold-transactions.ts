@@ -6,7 +6,7 @@ import type { ClientEvent } from '../../tikv/client/event.ts';
 import { isRaw, type ClientRequest } from '../../tikv/client/request.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import type { RegionTxnEvent, TxnKvRequest, TxnKvResponse } from '../../tikv/txn/message.ts';
-import { conflictKind } from '../topics/transactions/refusal-words.ts';
+import { conflictKind } from '../topics/transactions/conflict-kind.ts';
 import { expiryOf, locksIn } from '../topics/transactions/transaction.ts';
 import {
   KEYS_KEPT,

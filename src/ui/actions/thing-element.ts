@@ -1,6 +1,6 @@
 // Things carry their identity in the document, so one listener serves every view, and the focus can return to a thing.
 
-import { isSameThing, keyThing } from '../state/selection/things.ts';
+import { keyThing } from '../state/selection/things.ts';
 import type { Target } from '../state/selection/viewer-store.ts';
 
 const THINGS =
@@ -28,50 +28,5 @@ export function drawnAt(element: EventTarget | null): [Target, Element] | null {
   return region === undefined ? null : [{ type: 'region', region: Number(region) }, found];
 }
 
-const having = (name: string, value: string | number): string =>
-  `[data-${name}="${CSS.escape(String(value))}"]`;
-
-/** The best match comes first. */
-function selectorsOf(thing: Target): string[] {
-  switch (thing.type) {
-    case 'node':
-      return [having('node', thing.node), having('menu-of', thing.node)];
-    case 'link': {
-      const { from, to, both } = thing;
-      const whole = [having('link', `${from}-${to}`), having('link', `${to}-${from}`)];
-      const way = having('way', `${from}>${to}`);
-      return both ? [...whole, way] : [way, ...whole];
-    }
-    case 'message':
-      return [having('message', thing.id)];
-    // A selector cannot spell a zero byte, so `elementOf` compares the keys.
-    case 'key':
-      return ['[data-key]'];
-    case 'transaction':
-      return [having('txn', thing.startTs)];
-    case 'region':
-      return [`button${having('region', thing.region)}`, having('region', thing.region)];
-  }
-}
-
 /** A view may draw a thing several times, such as a key on every store. This is the element that was used last. */
 export const touched: { current: Element | null } = { current: null };
-
-const isDrawn = (element: Element): boolean => element.getClientRects().length > 0;
-
-export function elementOf(
-  thing: Target,
-  within: Element,
-  preferred?: Element | null,
-): Element | null {
-  const [target, element] = targetOf(preferred ?? null) ?? [];
-  if (element && within.contains(element) && isSameThing(target, thing) && isDrawn(element))
-    return element;
-  for (const selector of selectorsOf(thing)) {
-    const found = [...within.querySelectorAll(selector)].find(
-      (each) => (thing.type !== 'key' || isSameThing(targetOf(each)?.[0], thing)) && isDrawn(each),
-    );
-    if (found !== undefined) return found;
-  }
-  return null;
-}

@@ -7,7 +7,8 @@ import { currentStage, isIdle, stageNames } from './stages.ts';
 import { isTorn, keysEnded, lockedKeys, txnState } from './transaction.ts';
 import type { Transaction } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
-import { conflictKind, refusalClause, type PlainConflict } from './refusal-words.ts';
+import { conflictKind, type PlainConflict } from './conflict-kind.ts';
+import { refusalClause } from './refusal-words.ts';
 import { shown } from '../../state/format.ts';
 import { tsWord, keysWord, txnName } from './txn-words.ts';
 

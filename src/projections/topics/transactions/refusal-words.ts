@@ -3,24 +3,7 @@
 import { t } from '../../../language/translate.ts';
 import type { PessimisticLockNotFoundReason, PlainTxnError } from '../../../tikv/txn/error.ts';
 import { shown } from '../../state/format.ts';
-
-export type PlainConflict = Extract<PlainTxnError, { kind: 'WriteConflict' }>;
-
-/** What a WriteConflict ran into. Only `later-commit` is what its name suggests, and even that may be a Lock record. */
-export function conflictKind({
-  reason,
-  startTs,
-  conflictStartTs,
-  conflictCommitTs,
-}: PlainConflict) {
-  // A rollback record lies at its transaction's start.
-  const isRollback = conflictCommitTs === conflictStartTs;
-  if (reason === 'SelfRolledBack') return 'own-rollback';
-  if (conflictStartTs === startTs) return isRollback ? 'own-rollback' : 'own-commit';
-  if (conflictCommitTs === 0) return reason === 'PessimisticRetry' ? 'release' : 'later-lock';
-  if (isRollback) return 'rollback';
-  return Number(conflictCommitTs) > Number(startTs) ? 'later-commit' : 'commit';
-}
+import { conflictKind } from './conflict-kind.ts';
 
 /** A clause about the refused transaction, with TiKV's name of the error. Null if that name is all there is to say. */
 export function refusalClause(error: PlainTxnError): string | null {

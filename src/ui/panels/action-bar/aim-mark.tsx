@@ -3,7 +3,8 @@
 import { useEffect, useLayoutEffect, useState } from 'react';
 import { equalPlain } from '../../../base/plain.ts';
 import { t } from '../../../language/translate.ts';
-import { elementOf, targetOf } from '../../actions/thing-element.ts';
+import { elementOf } from '../../actions/find-element.ts';
+import { targetOf } from '../../actions/thing-element.ts';
 import { commandsOf } from '../../actions/tool-work.ts';
 import { wantsEnd } from '../../actions/touch.ts';
 import type { Box } from '../../drawing/geometry.ts';

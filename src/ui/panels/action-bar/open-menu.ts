@@ -1,6 +1,7 @@
 // Opens a thing's menu on a right-click, a long press or the menu key.
 
-import { elementOf, targetOf } from '../../actions/thing-element.ts';
+import { elementOf } from '../../actions/find-element.ts';
+import { targetOf } from '../../actions/thing-element.ts';
 import { setViewer, type Opened } from '../../state/selection/viewer-store.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { wallClock, type Cancel } from '../../clock/wall-clock.ts';

@@ -8,7 +8,7 @@ import { isPdGroup, pdMembers } from '../../../projections/topics/cluster/pd-gro
 import { storesOf } from '../../../projections/topics/cluster/questions.ts';
 import { nameIn } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { squareName, squareWords } from '../../../projections/topics/network/link-words.ts';
+import { squareName, squareWords } from '../../../projections/topics/network/square-words.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';

@@ -1,7 +1,8 @@
 // Puts the selection's panel right after its thing in the order of the Tab key, although it is elsewhere in the document.
 
 import { useEffect, type RefObject } from 'react';
-import { elementOf, touched } from '../../actions/thing-element.ts';
+import { elementOf } from '../../actions/find-element.ts';
+import { touched } from '../../actions/thing-element.ts';
 import { watchKeys } from '../../navigation/keys.ts';
 import { thingOf } from '../../state/selection/things.ts';
 import type { Selection } from '../../state/selection/viewer-store.ts';

@@ -10,7 +10,8 @@ import type { World } from '../../../projections/state/world.ts';
 import { playScene } from '../../../scenes/play-scene.ts';
 import type { SceneSource } from '../../../scenes/scene-format.ts';
 import { clientMapOf } from './client-map-model.ts';
-import { clientMapVerdict, mapVerdict } from './key-verdicts.ts';
+import { clientMapVerdict } from './client-map-verdict.ts';
+import { mapVerdict } from './key-verdicts.ts';
 import { layOutMap, newestScan, walkOf } from './map-model.ts';
 import { sceneOf } from '../../../testing/harness/drivers/figure-runs.ts';
 

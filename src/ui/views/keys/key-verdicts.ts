@@ -1,12 +1,10 @@
-// The verdicts of the pictures of keys: one sentence each, from the same model that the picture draws.
+// The verdicts of the map of keys: one sentence each, from the same model that the picture draws.
 
-import { rich, t } from '../../../language/translate.ts';
+import { rich } from '../../../language/translate.ts';
 import { verdict, type Verdict } from '../../../projections/pictures/figures/kit/figure.ts';
 import type { MapRegion, OrderedMap } from '../../../projections/topics/pd/ordered-map.ts';
 import { nodeNames, shown } from '../../../projections/state/format.ts';
-import type { ClientMap } from './client-map-model.ts';
 import type { Walk } from './map-model.ts';
-import { hasBar, type RowsOnDiskModel } from './rows-on-disk-model.ts';
 
 /** A scan asks every Region from that of its Seek to that of its last key, even one that has no key for it. */
 export function regionsAsked({ regions }: OrderedMap, { start, visited }: Walk): MapRegion[] {
@@ -37,37 +35,6 @@ export function mapVerdict(map: OrderedMap, walk: Walk | null): Verdict {
         count: leaders.length,
         stores: nodeNames(leaders),
       },
-    ),
-    'commit',
-  );
-}
-
-export function versionsVerdict({ rows }: RowsOnDiskModel): string {
-  const kept = rows.filter((row) => hasBar(row) && !row.removed);
-  const keys = new Set(kept.map(({ key }) => key)).size;
-  if (keys > 0 && keys === rows.length) return t('Each key has one row.');
-  return t(
-    'The map holds {versions, plural, one {# version} other {# versions}} of {keys, plural, one {# key} other {# keys}}.',
-    { keys, versions: kept.length },
-  );
-}
-
-export function clientMapVerdict({ client, isUp, cache, regions }: ClientMap): Verdict {
-  if (!isUp) return verdict(rich('{client} is down, and its map is gone.', { client }));
-  const wrong = cache.filter(({ state }) => state !== 'same').length;
-  if (wrong > 0)
-    return verdict(
-      rich(
-        '{client}’s map is <strong>wrong about {wrong, plural, one {# Region} other {# Regions}}</strong>.',
-        { client, wrong },
-      ),
-      'lock',
-    );
-  if (cache.length === 0) return verdict(rich('{client} knows no Region yet.', { client }));
-  return verdict(
-    rich(
-      '{client} knows <strong>{all, plural, one {the only Region} other {{known} of # Regions}}</strong>, and its map is right.',
-      { client, known: cache.length, all: regions.length },
     ),
     'commit',
   );

@@ -219,3 +219,13 @@ export function spanOf({ rows, newest }: RowsOnDiskModel, key: Bytes | null): [n
   const first = firstOf(newest - firstOf(bars) > SPAN_MAX && own.length > 0 ? own : bars);
   return [Math.max(1, first - 1), Math.max(newest + 1, first + 8)];
 }
+
+export function versionsVerdict({ rows }: RowsOnDiskModel): string {
+  const kept = rows.filter((row) => hasBar(row) && !row.removed);
+  const keys = new Set(kept.map(({ key }) => key)).size;
+  if (keys > 0 && keys === rows.length) return t('Each key has one row.');
+  return t(
+    'The map holds {versions, plural, one {# version} other {# versions}} of {keys, plural, one {# key} other {# keys}}.',
+    { keys, versions: kept.length },
+  );
+}

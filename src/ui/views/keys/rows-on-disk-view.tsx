@@ -18,6 +18,7 @@ import { RunButton, ScrollingList, useSight, type PictureProps } from './picture
 import { Heading, RowsFrame, rowType, SeekArrows, useSeek } from './sorted-rows.tsx';
 import {
   hasBar,
+  versionsVerdict,
   landingOf,
   newestRead,
   spanOf,
@@ -40,7 +41,6 @@ import {
   type ReadProps,
 } from './time-axis.tsx';
 import { useSaying } from '../../state/selection/view-words.ts';
-import { versionsVerdict } from './key-verdicts.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 
 /** A raw ann that is not a sample would get a twin. */

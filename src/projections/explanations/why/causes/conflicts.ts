@@ -5,7 +5,7 @@ import type { JournalRecord } from '../../../../sim/record.ts';
 import type { PessimisticLockNotFoundReason, PlainTxnError } from '../../../../tikv/txn/error.ts';
 import { during, having, last, type Asked, type RecordOf } from '../../../topics/journal/search.ts';
 import { shown } from '../../../state/format.ts';
-import { conflictKind } from '../../../topics/transactions/refusal-words.ts';
+import { conflictKind } from '../../../topics/transactions/conflict-kind.ts';
 import { tsWord, txnLabel } from '../../../topics/transactions/txn-words.ts';
 import { cause, type Cause } from '../answer/cause.ts';
 import type { Claim } from '../answer/claims.ts';

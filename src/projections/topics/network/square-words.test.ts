@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { own } from '../../state/copy-on-write.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { linkSquares } from './link.ts';
-import { squareName, squareWords } from './link-words.ts';
+import { squareName, squareWords } from './square-words.ts';
 
 test('how busy a link is, in words: one message is one', async () => {
   const lab = await labOf(7);

@@ -1,0 +1,21 @@
+// The kinds of write conflict. They are apart from their words, which the first screen does not need.
+
+import type { PlainTxnError } from '../../../tikv/txn/error.ts';
+
+export type PlainConflict = Extract<PlainTxnError, { kind: 'WriteConflict' }>;
+
+/** What a WriteConflict ran into. Only `later-commit` is what its name suggests, and even that may be a Lock record. */
+export function conflictKind({
+  reason,
+  startTs,
+  conflictStartTs,
+  conflictCommitTs,
+}: PlainConflict) {
+  // A rollback record lies at its transaction's start.
+  const isRollback = conflictCommitTs === conflictStartTs;
+  if (reason === 'SelfRolledBack') return 'own-rollback';
+  if (conflictStartTs === startTs) return isRollback ? 'own-rollback' : 'own-commit';
+  if (conflictCommitTs === 0) return reason === 'PessimisticRetry' ? 'release' : 'later-lock';
+  if (isRollback) return 'rollback';
+  return Number(conflictCommitTs) > Number(startTs) ? 'later-commit' : 'commit';
+}

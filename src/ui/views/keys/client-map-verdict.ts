@@ -1,0 +1,26 @@
+// The verdict of the picture of a client's map: one sentence, from the same model that the picture draws.
+
+import { rich } from '../../../language/translate.ts';
+import { verdict, type Verdict } from '../../../projections/pictures/figures/kit/figure.ts';
+import type { ClientMap } from './client-map-model.ts';
+
+export function clientMapVerdict({ client, isUp, cache, regions }: ClientMap): Verdict {
+  if (!isUp) return verdict(rich('{client} is down, and its map is gone.', { client }));
+  const wrong = cache.filter(({ state }) => state !== 'same').length;
+  if (wrong > 0)
+    return verdict(
+      rich(
+        '{client}’s map is <strong>wrong about {wrong, plural, one {# Region} other {# Regions}}</strong>.',
+        { client, wrong },
+      ),
+      'lock',
+    );
+  if (cache.length === 0) return verdict(rich('{client} knows no Region yet.', { client }));
+  return verdict(
+    rich(
+      '{client} knows <strong>{all, plural, one {the only Region} other {{known} of # Regions}}</strong>, and its map is right.',
+      { client, known: cache.length, all: regions.length },
+    ),
+    'commit',
+  );
+}
