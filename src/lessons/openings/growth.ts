@@ -50,7 +50,7 @@ export const GROWTH = definePair('growth', {
           PILES_UP,
         ],
         title: 'The new stores stay idle.',
-        say: 'You pay for twice the computers, and writes still pile up. A store without data has nothing to do.',
+        say: 'You pay for twice the computers, and the longest queue remains. A store without data has nothing to do.',
       },
       closing: {
         expect: [
@@ -59,7 +59,7 @@ export const GROWTH = definePair('growth', {
           'traffic(3).done >= 0.95 * $wanted && stores().every(s => cpu(s.id, 1).queue < 10)',
         ],
         title: 'All six stores share the work.',
-        say: 'PD moved replicas to the new stores, and the work followed. Together, they keep up with {{$wanted}} writes a second.',
+        say: 'PD moved replicas (the bars) to the new stores, and the work followed. Together, they keep up with {{$wanted}} writes a second.',
       },
     },
   ],

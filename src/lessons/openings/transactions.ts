@@ -70,7 +70,7 @@ export const TRANSACTIONS = definePair('transactions', {
       closing: {
         expect: ["lock('bob').primary == 'ann'"],
         title: 'c1 is dead.',
-        say: 'But bob’s lock points to the primary, ann.',
+        say: 'But bob’s lock names the primary, ann, so bob counts as paid.',
       },
     },
     {

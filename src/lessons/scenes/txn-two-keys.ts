@@ -39,7 +39,7 @@ export const txnTwoKeys = defineScene({
     {
       id: 'locked',
       ask: {
-        question: 'c1 moves 30 from ann to bob. What does it do first?',
+        question: 'c1 moves 30 from ann to bob. What comes after reading both?',
         options: [
           { id: 'locks', text: 'Reserve both keys', note: 'It moves no money yet' },
           {

@@ -31,7 +31,7 @@ export const versionsSeek = defineScene({
     },
     {
       id: 'more',
-      action: { label: 'Write five values', on: 'key:ann' },
+      action: { label: 'Make five withdrawals', on: 'key:ann' },
       do: ['ann 90', 'ann 70', 'bob 80', 'ann 40', 'ann 25'].flatMap((pair) => write(pair)),
       until: SETTLED,
       within: '10s',
@@ -42,7 +42,7 @@ export const versionsSeek = defineScene({
       expect: ["versions('ann').length == 5", '$seen < 8 && $newer > 10'],
       highlight: ['key:ann'],
       title: 'A write never overwrites.',
-      say: 'Each write adds a row, called a version. [ann](key:ann) now has five. A read has a timestamp too.',
+      say: 'Each withdrawal writes a new row, called a version. [ann](key:ann) now has five. A read has a timestamp too.',
     },
     {
       id: 'read',
@@ -79,7 +79,7 @@ export const versionsSeek = defineScene({
       expect: ["versions('bob').find(v => position(v.commitTs) <= 10).value == '80'"],
       highlight: ['mark:bars'],
       title: 'One timestamp, one moment for all keys.',
-      say: 'A read of both keys at [this timestamp](mark:bars) gets 70 and 80, whatever is written later. You can drag “Read at 10” to any other moment.',
+      say: 'Each bar spans [the timestamps](mark:bars) that see its version. At 10, ann is 70, and a read of bob would get 80, whatever is written later. Drag “Read at 10” to another moment.',
     },
     {
       id: 'garbage',

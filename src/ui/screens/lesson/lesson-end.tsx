@@ -30,7 +30,7 @@ function wayOn(place: ItemPlace | null, screen: Route['screen']): Way {
   const next = itemAfter(place);
   if (next !== null) return wayTo(wordsBetween(place, next), { screen: 'scene', source: next.id });
   if (place.kind === 'drill') return { words: t('All drills'), go };
-  return { words: ROAD.includes(place) ? t('Back to the road') : t('Pick the next lesson'), go };
+  return { words: ROAD.includes(place) ? t('Back to the course') : t('Pick the next lesson'), go };
 }
 
 export function SkipLink() {

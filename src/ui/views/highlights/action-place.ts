@@ -58,11 +58,11 @@ export function thingBox(ref: string, stage: Element): Box | null {
   }, first);
 }
 
-/** The ring leaves room for a highlight's mark, unless it would then cross words. */
+/** The ring leaves room for a highlight's mark, unless it would then cross words or leave the picture. */
 export function ringAround(thing: Box, stage: Element): Box {
   const wide = grown(thing, GAP - 1);
   const isCrowded = wordsIn(stage).some((box) => overlaps(box, wide) && !within(box, wide));
-  return isCrowded ? grown(thing, 2) : wide;
+  return isCrowded || !within(wide, boxOf(stage)) ? grown(thing, 2) : wide;
 }
 
 /** A store's cards lie on its frame without being inside it, so the place of the click counts too. */

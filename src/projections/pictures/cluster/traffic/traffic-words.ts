@@ -46,11 +46,11 @@ export function senderWords({ client, status, load, isRunning }: Sender): string
 
 export const costWordings = (cost: number): string[] => [
   t(
-    'Loom assumes that a request costs {cost} ms, and a copy half of that. The shapes carry over to TiKV, but the numbers do not.',
+    'Loom assumes that a request costs {cost} ms, and a copy half of that. The trends carry over to TiKV, but the numbers do not.',
     { cost },
   ),
-  t('The costs are Loom’s assumption: the shapes carry over to TiKV, but the numbers do not.'),
-  t('Costs are assumed. Only shapes carry over to TiKV.'),
+  t('The costs are Loom’s assumption: the trends carry over to TiKV, but the numbers do not.'),
+  t('Costs are assumed. Only trends carry over to TiKV.'),
 ];
 
 export const storeWords = (store: string, traffic: StoreTraffic): string =>
