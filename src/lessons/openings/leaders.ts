@@ -18,7 +18,7 @@ export const LEADERS = definePair('leaders', {
       },
       closing: {
         title: 'Now your bank runs on three stores.',
-        say: 'Each store has a copy of ann, and S1 leads.',
+        say: 'Each store has a copy of ann. At first, S1 leads.',
       },
     },
     {
@@ -41,7 +41,7 @@ export const LEADERS = definePair('leaders', {
       opening: {
         expect: ['!op(2).ended'],
         title: 'Nobody can read ann.',
-        say: 'Three seconds, and no answer. One computer failed, and your whole bank is closed.',
+        say: 'Three seconds, and no answer. One computer failed, and your whole bank is closed. The database TiKV prevents this.',
       },
       closing: {
         bind: { $read: 'op(2).value' },

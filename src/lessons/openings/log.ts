@@ -20,11 +20,11 @@ export const LOG = definePair('log', {
       until: "op(1).ok && leader('r1') == 's1' && quiet()",
       opening: {
         title: 'Why wait for copies?',
-        say: 'S1’s links are slow, so we switched off waiting for followers.',
+        say: 'S1’s links are slow, so we switched off its rule to copy before answering.',
       },
       closing: {
         title: 'This leader waits for a majority.',
-        say: 'S1’s links are just as slow, but nothing is switched off.',
+        say: 'S1’s links are just as slow, but every rule is on.',
       },
     },
     {
@@ -49,8 +49,8 @@ export const LOG = definePair('log', {
       action: { label: 'Kill S1', on: 'store:s1' },
       do: ['kill s1', 'discard all from s1', 'set-timer s2 1200ms s3 1900ms'],
       until: "leader('r1') == 's2' && peer('s3').applied == peer('s2').lastIndex",
-      opening: { title: 'S2 takes over.', say: 'S1’s last messages were lost with it.' },
-      closing: { title: 'S2 takes over.', say: 'S1’s last messages were lost with it.' },
+      opening: { title: 'S2 takes over.', say: 'Anything that S1 was still sending is lost.' },
+      closing: { title: 'S2 takes over.', say: 'Anything that S1 was still sending is lost.' },
     },
     {
       id: 'read',

@@ -32,7 +32,7 @@ export const MAJORITIES = definePair('majorities', {
     },
     {
       id: 'cut',
-      action: { label: 'Cut off S1 and c1', on: 'store:s1' },
+      action: { label: 'Cut S1 and c1 off from the rest', on: 'store:s1' },
       do: ['partition s1,c1|s2,s3,c2,pd1', 'set-timer s2 1200ms s3 1900ms'],
       opening: {
         until: "leaders('r1').length == 2 && peer('s3').applied > peer('s1').applied",

@@ -84,7 +84,7 @@ export const loseTheLeader = defineScene({
           { id: 'yes', text: 'Yes' },
         ],
         answer: "op(2).value == '100' ? 'yes' : 'no'",
-        rule: 'A confirmed write outlives its leader.',
+        rule: 'A finished write outlives its leader.',
       },
       until: 'op(2).ended',
       within: '10s',

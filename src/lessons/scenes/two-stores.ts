@@ -93,7 +93,7 @@ export const twoStores = defineScene({
       title: 'Each copy is called a replica.',
       say: '[S3](store:s3) holds a third replica. A write still needs only two, which leaves [one to spare](mark:spare).',
       try: {
-        say: 'Keep c1 writing with two replicas down. Drag the number of replicas, then click stores to switch them off.',
+        say: 'Keep writes going with two replicas down. Drag the number of replicas, then click stores to switch them off.',
         ...upToFiveStores('ann'),
         goal: {
           when: "region('r1').voters.filter(s => !store(s).up).length == 2 && client('c1').last.ok == true",

@@ -95,7 +95,7 @@ export const writeDone = defineScene({
       highlight: ['entry:{{$joe}}', 'store:s2'],
       show: ['winners'],
       title: 'No, S3 cannot win without joe.',
-      say: 'A store never [votes](mark:votes) for a log that is behind its own. So [S2](store:s2) refused S3, won the election itself, and added its no-op.',
+      say: 'A store never votes for a log that is behind its own, so [S2](store:s2) refused S3 and then won. Even if S1 came back, S3 could not get [the votes](mark:votes) in another election.',
     },
     {
       id: 'repaired',
