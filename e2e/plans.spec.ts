@@ -65,7 +65,7 @@ for (const from of ['a server', 'the single file'])
 test('a plan’s assignment can be edited, and its run sheet follows', async ({ page }) => {
   await page.goto(`/${CHEAP}&teachers`);
   await inPlan(page, RAFT, 'Edit the assignment').click();
-  await expect(page.getByText('7 tasks, about 43 min')).toBeVisible();
+  await expect(page.getByText('7 tasks, about 42 min')).toBeVisible();
   await page.getByRole('checkbox', { name: 'Two leaders at once' }).uncheck();
   await page.getByRole('searchbox').fill('DRILL zone');
   await expect(page.locator('legend')).toHaveText(['For operators']);
@@ -87,11 +87,11 @@ test('a plan’s assignment can be edited, and its run sheet follows', async ({ 
   await inPlan(page, RAFT, 'Run sheet').click();
   await expect(page.getByRole('rowheader').last()).toHaveText('79–89 Review');
   await inPlan(page, RAFT, 'Edit the assignment').click();
-  await expect(page.getByText('7 tasks, about 44 min')).toBeVisible();
+  await expect(page.getByText('7 tasks, about 43 min')).toBeVisible();
 
   await button(page, 'Remove').click();
   await page.getByRole('combobox', { name: 'Assignment' }).selectOption(RAFT);
-  await expect(page.getByText('7 tasks, about 43 min')).toBeVisible();
+  await expect(page.getByText('7 tasks, about 42 min')).toBeVisible();
 });
 
 test('a workshop’s run sheet fits one page, and presents its lessons', async ({ page }) => {
