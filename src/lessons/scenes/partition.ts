@@ -85,10 +85,10 @@ export const partition = defineScene({
           {
             id: 'two',
             text: 'ann = 2',
-            note: 'It came first',
+            note: 'Its leader was S1',
             why: 'Coming first is not enough. [ann = 2](entry:s1/{{$lost}}) reached only two of five stores. [ann = 3](entry:s3/{{$won}}) reached three, so it is committed.',
           },
-          { id: 'three', text: 'ann = 3', note: 'It comes second' },
+          { id: 'three', text: 'ann = 3', note: 'Its leader is S3' },
           {
             id: 'neither',
             text: 'Neither',
