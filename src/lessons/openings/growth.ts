@@ -55,11 +55,12 @@ export const GROWTH = definePair('growth', {
       closing: {
         expect: [
           `${NEW_STORES}.every(s => cpu(s, 1).busy > 0.2)`,
+          `${NEW_STORES}.some(s => store(s).leads.length > 0)`,
           // The picture marks a queue as long from ten requests on.
           'traffic(3).done >= 0.95 * $wanted && stores().every(s => cpu(s.id, 1).queue < 10)',
         ],
         title: 'All six stores share the work.',
-        say: 'PD moved replicas (the bars) to the new stores, and the work followed. Together, they keep up with {{$wanted}} writes a second.',
+        say: 'PD moved replicas and leaders (the dark bars) to the new stores, and the work followed. Together, they keep up with {{$wanted}} writes a second.',
       },
     },
   ],

@@ -124,7 +124,7 @@ export const storeJoins = defineScene({
       ],
       highlight: ['store:s4', 'pd'],
       title: 'Four stores share the work, and keep up.',
-      say: '[PD](pd) went on until [S4](store:s4) had its share of replicas and leaders. Now {{$after}} writes a second get done instead of {{$before}}. In the longest queue, a write waits {{$fast}} ms for its turn, not {{$slow}} ms.',
+      say: '[PD](pd) went on until [S4](store:s4) had its share of replicas and leaders. Now {{$after}} writes a second get done instead of {{$before}}. Even the longest queue adds only {{$fast}} ms to a write’s time, not {{$slow}} ms.',
     },
   ],
 });

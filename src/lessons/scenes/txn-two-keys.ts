@@ -74,7 +74,7 @@ export const txnTwoKeys = defineScene({
           {
             id: 'both',
             text: 'Once both are committed',
-            why: 'Two commits cannot happen at one instant, so one key decides for both: the [primary](mark:primary), here ann. [The lock on bob](lock:bob) only says “ask ann”.',
+            why: 'Two commits cannot happen at one instant, so one key decides for both: the [primary](mark:primary), here ann. [The lock on bob](lock:bob) says “ask ann”.',
           },
         ],
         answer: "lock('bob') == null ? 'both' : 'ann'",
@@ -85,7 +85,7 @@ export const txnTwoKeys = defineScene({
       expect: ["versions('ann').at(0).value == '70'", "versions('bob').at(0).value == '100'"],
       highlight: ['lock:bob', 'mark:primary'],
       title: 'Once ann is committed.',
-      say: 'One key decides for both: the [primary](mark:primary), here ann. Its commit is one log entry, which cannot happen halfway. [The lock on bob](lock:bob) only says “ask ann”. What if c1 dies right now?',
+      say: 'One key decides for both: the [primary](mark:primary), here ann. Its commit is one log entry, which cannot happen halfway. [The lock on bob](lock:bob) says “ask ann”. What if c1 dies right now?',
     },
     {
       id: 'dies',
