@@ -122,7 +122,7 @@ export function NextWinners({ sheet }: { readonly sheet: LogsSheet }) {
       </Label>
       {layout.title !== null && (
         <Label x={x} y={layout.title + 24} size={14} ink="muted">
-          {t('its votes, if every store were up')}
+          {t('the votes, if every store were up')}
         </Label>
       )}
       {!narrow && (
