@@ -327,7 +327,7 @@ test('the slider reaches five replicas, which survive two failures', async ({ pa
   expect(track.x + track.width).toBeGreaterThan((await five.boundingBox())!.x);
   await slider.dragTo(five, { force: true });
   for (const store of ['S5', 'S1']) {
-    await expect(page.locator('.lesson-try')).toContainText('Keep c1 writing');
+    await expect(page.locator('.lesson-try')).toContainText('Keep writes going');
     await page.getByRole('button', { name: `Switch off ${store}` }).click();
   }
   await expect(page.locator('.lesson-try')).toContainText('It takes five replicas');
