@@ -113,6 +113,7 @@ const CHAPTERS: Record<string, number> = {
   mvcc: 2,
   raft: 1,
   kv: 1,
+  rules: 0,
 };
 
 const listedIn = (readme: string, link: RegExp): string[] =>

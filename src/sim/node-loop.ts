@@ -19,7 +19,7 @@ import type {
   TimerRequest,
 } from '../tikv/node/node.ts';
 import { stepOnWrittenRules, type Talk } from '../tikv/node/written-step.ts';
-import { writtenIn } from '../tikv/written-rules.ts';
+import { writtenIn } from '../tikv/rules/written-rules.ts';
 import {
   copyClock,
   instantOf,

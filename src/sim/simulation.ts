@@ -8,7 +8,7 @@ import { interned } from '../base/remember.ts';
 import { microsOf, settingsFrom, type Settings } from '../tikv/config.ts';
 import { lackedBy, NEWEST_EDITION } from '../tikv/editions.ts';
 import { nodeRank, PD_NODE, pdNodes, storeNode, type Micros, type NodeId } from '../tikv/ids.ts';
-import { writtenEntry } from '../tikv/written-rules.ts';
+import { writtenEntry } from '../tikv/rules/written-rules.ts';
 import { newClock, type Clock } from './clock.ts';
 import { STORES_AT_START, type ClusterConfig } from './cluster-config.ts';
 import type { DiskFault } from './disk.ts';

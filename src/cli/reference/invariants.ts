@@ -8,7 +8,7 @@ import { RULE_NAMES } from '../../sim/broken-rules.ts';
 import { allJudges } from '../../sim/judges/invariant-monitor.ts';
 import { FIRST_EDITION, lackedBy, NEWEST_EDITION } from '../../tikv/editions.ts';
 import { code, codes, table, type Parts, type Row } from './markup.ts';
-import { WRITABLE_RULES } from '../../tikv/writable-rules.ts';
+import { WRITABLE_RULES } from '../../tikv/rules/writable-rules.ts';
 
 function ruleRow(rule: string): Row {
   const harmless = HARMLESS_ALONE[rule]?.();

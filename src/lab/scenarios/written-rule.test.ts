@@ -7,8 +7,8 @@ import { RULE_IDS, RULES } from '../../tikv/raft/rules.ts';
 import { ENDLESS_TALK, stepOnWrittenRules } from '../../tikv/node/written-step.ts';
 import type { Node } from '../../tikv/node/node.ts';
 import { rulesWith } from '../../tikv/raft/mutations.ts';
-import { WRITABLE_RULES } from '../../tikv/writable-rules.ts';
-import { writtenEntry } from '../../tikv/written-rules.ts';
+import { WRITABLE_RULES } from '../../tikv/rules/writable-rules.ts';
+import { writtenEntry } from '../../tikv/rules/written-rules.ts';
 
 test('a written rule decides, is explained, survives a restart and a checkpoint, and can be undone', async () => {
   const lab = await labOf();

@@ -61,7 +61,7 @@ import {
 import { own, type Own } from '../state/copy-on-write.ts';
 import { foldTrapMet, foldUndo } from './undo.ts';
 import type { World } from '../state/world.ts';
-import { withWrittenRule } from '../../tikv/written-rules.ts';
+import { withWrittenRule } from '../../tikv/rules/written-rules.ts';
 import { geographyAfter } from '../../sim/cluster-after.ts';
 import { withStore } from '../../sim/geography.ts';
 import {

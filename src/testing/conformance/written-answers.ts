@@ -2,7 +2,7 @@
 
 import { must } from '../../base/assert.ts';
 import { builtInExercises } from '../../exercises/catalog.ts';
-import { writtenEntry } from '../../tikv/written-rules.ts';
+import { writtenEntry } from '../../tikv/rules/written-rules.ts';
 import { RULE_ANSWERS } from '../fixtures/rule-answers.ts';
 
 const which = process.env.LOOM_ANSWER;

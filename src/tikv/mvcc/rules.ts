@@ -3,7 +3,7 @@
 
 import type { Plain } from '../../base/plain.ts';
 import type { Bytes } from '../../base/bytes.ts';
-import { ask, decidedBy, rewrittenByName, writtenIn } from '../written-rules.ts';
+import { ask, decidedBy, rewrittenByName, writtenIn } from '../rules/written-rules.ts';
 import type { Lock } from './lock.ts';
 import { physicalOf, plainTs, TS_MAX } from './timestamp.ts';
 import type { Ts } from './timestamp.ts';

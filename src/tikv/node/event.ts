@@ -7,7 +7,7 @@ import type { RaftEvent } from '../raft/event.ts';
 import type { RaftstoreEvent } from '../raftstore/event.ts';
 import type { ResolvedTsEvent } from '../resolved-ts/event.ts';
 import type { RegionTxnEvent } from '../txn/message.ts';
-import type { RuleAnswer } from '../written-rules.ts';
+import type { RuleAnswer } from '../rules/written-rules.ts';
 
 type NodeEvent =
   /** A rule that you wrote was asked. `said` is its answer to `facts`, and `tikvSays` is the answer of TiKV’s own rule. */

@@ -2,7 +2,7 @@
 // node then stops. A wrong rule can make stores exchange messages forever, so a store that gets nowhere is stopped.
 
 import type { Micros, RegionId } from '../ids.ts';
-import { hearingAnswers, type RuleAnswer } from '../written-rules.ts';
+import { hearingAnswers, type RuleAnswer } from '../rules/written-rules.ts';
 import type { Node, NodeInput, NodeOutput } from './node.ts';
 
 /** Appends that each Region has sent since it last committed an entry, within the period that began at `since`. */

@@ -3,7 +3,7 @@
 
 import { inForce } from '../editions.ts';
 import type { Region } from '../raftstore/region.ts';
-import { rewrittenByName, writtenIn } from '../written-rules.ts';
+import { rewrittenByName, writtenIn } from '../rules/written-rules.ts';
 
 export interface Verdict {
   readonly rule: `pd/${string}`;

@@ -2,7 +2,7 @@
 // is one specific bug. Any rule can also be switched off by its own id, and then permits everything. Decoys (`mut:D1`)
 // look dangerous but are safe.
 
-import { rewrittenByName, writtenIn, type WrittenRules } from '../written-rules.ts';
+import { rewrittenByName, writtenIn, type WrittenRules } from '../rules/written-rules.ts';
 import { RaftError } from './error.ts';
 import {
   isRuleName,

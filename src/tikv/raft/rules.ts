@@ -1,7 +1,7 @@
 // The named decisions that Raft's safety depends on. A rule is a pure function from facts to a verdict with its reason.
 // `holds` always means permission: to grant, accept, commit or send. The caller acts on the verdict.
 
-import type { WrittenRules } from '../written-rules.ts';
+import type { WrittenRules } from '../rules/written-rules.ts';
 
 export type Fact = number | string | boolean;
 

@@ -1,6 +1,6 @@
 // Handles a vote request, and learns from the commit index that it carries.
 
-import { rewritten } from '../written-rules.ts';
+import { rewritten } from '../rules/written-rules.ts';
 import { carryCommit } from './campaign.ts';
 import { maybeCommitAt } from './commit-rule.ts';
 import { newMessage, type Message } from './message.ts';

@@ -3,7 +3,7 @@
 
 import { assert, must } from '../../base/assert.ts';
 import { ruleSays, type Facts, type FlatRule } from '../../base/flat-rule.ts';
-import { ask, decidedBy, rewritten, type WrittenRules } from '../written-rules.ts';
+import { ask, decidedBy, rewritten, type WrittenRules } from '../rules/written-rules.ts';
 import type { Message } from './message.ts';
 import { holdersOf } from './quorum.ts';
 import type { Raft } from './raft.ts';

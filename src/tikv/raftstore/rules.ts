@@ -5,7 +5,7 @@ import { inForce } from '../editions.ts';
 import type { Micros } from '../ids.ts';
 import type { MessageType } from '../raft/message.ts';
 import type { RegionEpoch } from './region.ts';
-import { rewrittenByName, writtenIn } from '../written-rules.ts';
+import { rewrittenByName, writtenIn } from '../rules/written-rules.ts';
 
 export type Fact = number | string | boolean;
 

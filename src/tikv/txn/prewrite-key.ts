@@ -14,7 +14,7 @@ import type { Refusable, TxnError, WriteConflictReason } from './error.ts';
 import type { Mutation, MutationOp, PrewriteRequest } from './request.ts';
 import { amendAllowed, minCommitTsAboveReads, selfRolledBack, writeConflict } from './rules.ts';
 import type { Work } from './work.ts';
-import { writtenIn } from '../written-rules.ts';
+import { writtenIn } from '../rules/written-rules.ts';
 
 /** How the transaction wants to commit; the request falls back to `two-phase` for all keys that follow. */
 export type CommitKind = 'two-phase' | 'async' | 'one-phase';

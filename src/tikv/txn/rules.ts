@@ -10,7 +10,7 @@ import { verdict } from '../mvcc/rules.ts';
 import type { Broken, Verdict } from '../mvcc/rules.ts';
 import { physicalOf, plainTs } from '../mvcc/timestamp.ts';
 import type { Ts } from '../mvcc/timestamp.ts';
-import { rewritten, writtenIn } from '../written-rules.ts';
+import { rewritten, writtenIn } from '../rules/written-rules.ts';
 
 type Rule = Parameters<typeof verdict>[0];
 const unbreakable = (name: string): Rule => ({ name, mutation: '', removed: false });

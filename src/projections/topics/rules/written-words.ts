@@ -2,7 +2,7 @@
 
 import { filledIn } from '../../../base/flat-rule.ts';
 import { t } from '../../../language/translate.ts';
-import type { RuleAnswer } from '../../../tikv/written-rules.ts';
+import type { RuleAnswer } from '../../../tikv/rules/written-rules.ts';
 import type { World } from '../../state/world.ts';
 
 /** The cause of a node's crash, as a noun phrase. */

@@ -1,6 +1,6 @@
 // The decisions that a written expression can take over, each with the facts that the expression may use.
 
-import { NUMBER_OR_NULL, type FactType, type FactTypes } from '../base/flat-rule.ts';
+import { NUMBER_OR_NULL, type FactType, type FactTypes } from '../../base/flat-rule.ts';
 
 const all = (type: FactType, names: readonly string[]): FactTypes =>
   Object.fromEntries(names.map((name) => [name, type]));

@@ -1,7 +1,7 @@
 // Rules that somebody wrote as expressions, which decide in place of TiKV's. They reach a node as entries of its list
 // of rules that are switched off, so every part of the engine that has that list can ask them.
 
-import { assert, must } from '../base/assert.ts';
+import { assert, must } from '../../base/assert.ts';
 import {
   compileRule,
   filledIn,
@@ -10,8 +10,8 @@ import {
   type Facts,
   type FactValue,
   type FlatRule,
-} from '../base/flat-rule.ts';
-import type { Plain } from '../base/plain.ts';
+} from '../../base/flat-rule.ts';
+import type { Plain } from '../../base/plain.ts';
 import { WRITABLE_RULES } from './writable-rules.ts';
 
 /** By the name of the decision. */

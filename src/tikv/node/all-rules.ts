@@ -1,0 +1,21 @@
+// Every rule that a node follows. All lists of names are derived from this one.
+
+import type { AnyRule } from '../rules/rule.ts';
+
+/** A file of rules exports nothing but its declarations and their types. */
+const FILES: readonly Readonly<Record<string, AnyRule>>[] = [
+  // Raft
+  // Stores
+  // Stale reads
+  // Transactions
+  // PD
+  // Clients
+];
+
+/** Hosts list a module's exports in different orders, so each file's rules are sorted by id. */
+export const ALL_RULES: readonly AnyRule[] = FILES.flatMap((file) =>
+  Object.values(file).toSorted((a, b) => (a.id < b.id ? -1 : 1)),
+);
+
+export const ruleById = (id: string): AnyRule | undefined =>
+  ALL_RULES.find((rule) => rule.id === id);

@@ -1,0 +1,68 @@
+// Asks a rule. This is the only place where a switch, an edition or a written rule takes the place of a predicate.
+
+import type { Broken, Procedure, Rule, Verdict } from './rule.ts';
+import { predicateUnder, switchOf } from './switches.ts';
+import { ask, decidedBy, rewrittenByName, writtenIn } from './written-rules.ts';
+
+/** The rule's verdict on these facts. The caller acts on it, and may put it into the journal. */
+export function decide<Facts>(rule: Rule<Facts>, facts: NoInfer<Facts>, broken: Broken): Verdict {
+  const recorded = rule.recorded?.(facts) ?? (facts as Verdict['facts']);
+  const verdict = { rule: rule.id, holds: rule.holds(facts), facts: recorded };
+  if (broken.length === 0) return verdict;
+  return askLearner(rule, facts, overridden(rule, facts, verdict, broken), broken);
+}
+
+/** Whether a node carries out a procedure. */
+export const isOn = (procedure: Procedure, broken: Broken): boolean =>
+  switchOf(procedure, broken) === undefined;
+
+/**
+ * Applies the rule's switch, and an expression that was written under its id. The layers differ in how they mark a
+ * verdict, and in what wins if a rule is both switched off and written. Stored journals depend on these differences.
+ */
+function overridden<Facts>(
+  rule: Rule<Facts>,
+  facts: Facts,
+  verdict: Verdict,
+  broken: Broken,
+): Verdict {
+  const written = writtenIn(broken);
+  const name = switchOf(rule, broken);
+  if (name === undefined) return rewrittenByName(verdict, written);
+  const holds = predicateUnder(rule, name)(facts);
+  switch (rule.id.slice(0, rule.id.indexOf('/'))) {
+    case 'raft':
+      return rewrittenByName(overruled(verdict, holds), written);
+    case 'txn':
+    case 'mvcc': {
+      const first = broken.find((id) => id === rule.id || id === rule.mutation) ?? name;
+      return { ...verdict, holds, facts: { ...verdict.facts, broken: first } };
+    }
+    default:
+      return overruled(rewrittenByName(verdict, written), holds);
+  }
+}
+
+/** Marks the verdict only if the switch changed it. */
+const overruled = (verdict: Verdict, holds: boolean): Verdict =>
+  verdict.holds === holds
+    ? verdict
+    : { ...verdict, holds, facts: { ...verdict.facts, broken: true } };
+
+/** The verdict of the answer to the rule's exercise, or `verdict` itself if none is asked about this decision. */
+function askLearner<Facts>(
+  { exercise }: Rule<Facts>,
+  facts: Facts,
+  verdict: Verdict,
+  broken: Broken,
+): Verdict {
+  if (exercise?.question === undefined) return verdict;
+  const written = writtenIn(broken);
+  const expression = written?.get(exercise.name);
+  if (written === null || expression === undefined) return verdict;
+  const question = exercise.question(facts);
+  if (question === null) return verdict;
+  const said = ask(written, exercise.name, question.facts, question.tikvSays ?? verdict.holds);
+  if (said && question.ignoresYes === true) return verdict;
+  return decidedBy(verdict, expression, question.facts, said);
+}
