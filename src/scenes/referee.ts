@@ -14,7 +14,11 @@ import { withStop, series } from '../projections/state/format.ts';
 import type { World } from '../projections/state/world.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
 import type { Command } from '../sim/command.ts';
-import { allJudges, InvariantMonitor, type Verdict } from '../sim/judges/invariant-monitor.ts';
+import {
+  allJudges,
+  InvariantMonitor,
+  type InvariantStatus,
+} from '../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { durationOf } from '../lab/syntax/read-duration.ts';
 import type { Challenge, Scene } from './scene-format.ts';
@@ -38,7 +42,7 @@ const FRESH = {
 const LONGEST_COUNTDOWN = 600_000;
 
 /** `broken` asks the judges, so only a caller that runs them can offer it. */
-export function brokenFunction(verdicts: () => readonly Verdict[]): VocabularyFunction {
+export function brokenFunction(verdicts: () => readonly InvariantStatus[]): VocabularyFunction {
   const known = allJudges().map(({ name }) => name);
   return {
     usage: "broken('leader-completeness')",
@@ -56,7 +60,7 @@ export function brokenFunction(verdicts: () => readonly Verdict[]): VocabularyFu
 
 /** What goals can ask beside the vocabulary of conditions. */
 export function refereeFunctions(
-  verdicts: () => readonly Verdict[],
+  verdicts: () => readonly InvariantStatus[],
   ruleOff: () => string | null,
 ): Vocabulary['functions'] {
   return {

@@ -18,12 +18,12 @@ import { oddsWords, outcomeWords } from './outcome-words.ts';
 import { firstToAsk, latenessOf, timeoutsAt, type Timeout } from './rivals.ts';
 import type { Survey } from './work/survey.ts';
 
-export type Verdict =
+export type OddsVerdict =
   | { readonly kind: 'step'; readonly step: Step }
   /** With `earlier`, all continuations agreed as with `no-chance`, but the search did not reach the run's beginning. */
   | { readonly kind: 'no-chance' | 'earlier' | 'gradual' };
 
-export function verdictOf(odds: Odds): Verdict {
+export function verdictOf(odds: Odds): OddsVerdict {
   const step = biggestStep(odds);
   if (step !== null) return { kind: 'step', step };
   if (settledPoint(odds) !== odds.points[0]) return { kind: 'gradual' };

@@ -27,7 +27,7 @@ import type { Micros } from '../../tikv/ids.ts';
 import { isPartial, keyPairs, type KeyPair } from './data.ts';
 import type { Asked, Outcome } from './outcome.ts';
 
-export interface Verdict {
+export interface WhatIfVerdict {
   /** What became of the data, and the most important other difference. */
   readonly sentence: string;
   /** The remaining differences, one sentence each. */
@@ -57,7 +57,7 @@ export function verdictOf(
   other: Outcome,
   removed: readonly string[],
   actor: Actor,
-): Verdict {
+): WhatIfVerdict {
   const others = new Map(other.operations.map((asked) => [asked.id, asked]));
   const twins = yours.operations
     .map((asked): Twins => [asked, others.get(asked.id) ?? null])

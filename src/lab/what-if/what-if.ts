@@ -23,7 +23,7 @@ import {
   forkOf,
 } from './change.ts';
 import { operationId, OutcomeReader, type Outcome } from './outcome.ts';
-import { verdictOf, type Verdict } from './verdict.ts';
+import { verdictOf, type WhatIfVerdict } from './verdict.ts';
 import { isSetup, ownPartOf } from '../../sim/mark.ts';
 import { fitConversion, leftOutLines } from './conversion.ts';
 
@@ -38,7 +38,7 @@ export interface WhatIfOptions {
   readonly onRecord?: (side: Side, record: JournalRecord, world: World) => void;
 }
 
-export interface Compared extends ChangeWords, Verdict {
+export interface Compared extends ChangeWords, WhatIfVerdict {
   readonly change: Change;
   /** The instant of the first difference. */
   readonly fork: Micros;

@@ -54,7 +54,7 @@ export interface Bottleneck extends Reading {
 }
 
 /** It is replaced, never changed in place. */
-export interface Verdict {
+export interface LoadVerdict {
   /** The diagnosis on the screen. It stays while newer ones say much the same. */
   readonly held: Bottleneck;
   /** For this many seconds in a row, they have said something else. */

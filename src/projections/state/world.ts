@@ -22,7 +22,7 @@ import type { Timeline, UndoStep } from './timeline.ts';
 import { newTraffic, type Traffic } from './traffic.ts';
 import { microsOf } from '../../tikv/config.ts';
 import { linkTiming, type Geography, type Timing } from '../../sim/geography.ts';
-import type { Verdict } from './bottleneck.ts';
+import type { LoadVerdict } from './bottleneck.ts';
 
 export interface World {
   /** The instant of the newest folded record. The screen may show a later one: selectors take the instant shown. */
@@ -68,7 +68,7 @@ export interface World {
   /** Absent until an outside program has sent a request. */
   readonly program?: ProgramState;
   /** Absent until traffic has run. */
-  readonly verdict?: Verdict;
+  readonly verdict?: LoadVerdict;
   readonly timeline: Timeline;
   readonly traffic: Traffic;
   /** The activity. Programs read this field through `state()`, so it keeps its released name. */

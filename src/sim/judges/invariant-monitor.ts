@@ -103,7 +103,7 @@ export function allJudges(): Judge[] {
   ];
 }
 
-export interface Verdict {
+export interface InvariantStatus {
   readonly id: Judge['id'];
   readonly name: string;
   readonly holds: boolean;
@@ -213,7 +213,7 @@ export class InvariantMonitor {
   }
 
   /** Every judge's word so far, in the order of the catalogue. */
-  verdicts(): Verdict[] {
+  verdicts(): InvariantStatus[] {
     return this.#judges.map((judge) => {
       const { id, name } = judge;
       const violation = this.#violations.get(judge);

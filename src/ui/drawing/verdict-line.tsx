@@ -1,9 +1,9 @@
 // The verdict below a picture: one computed sentence about what is true now.
 
-import type { Verdict } from '../../projections/pictures/figures/kit/figure.ts';
+import type { FigureVerdict } from '../../projections/pictures/figures/kit/figure.ts';
 
 /** Without a verdict the line keeps its room, so that the picture does not jump when a question is answered. */
-export function VerdictLine({ verdict }: { readonly verdict: Verdict | null }) {
+export function VerdictLine({ verdict }: { readonly verdict: FigureVerdict | null }) {
   const strong = verdict?.parts.filter(({ tone }) => tone === 'strong') ?? [];
   return (
     <p className="picture-verdict">

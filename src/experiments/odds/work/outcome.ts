@@ -12,7 +12,7 @@ import { paragraph, t } from '../../../language/translate.ts';
 import { suggestion } from '../../../projections/state/format.ts';
 import { newWorld } from '../../../projections/state/world.ts';
 import { brokenFunction } from '../../../scenes/referee.ts';
-import { allJudges, type Verdict } from '../../../sim/judges/invariant-monitor.ts';
+import { allJudges, type InvariantStatus } from '../../../sim/judges/invariant-monitor.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 
@@ -104,7 +104,10 @@ function readUnbrokenRule(name: string | null): Read<Candidate> {
 }
 
 /** A condition can also ask the judges, as a challenge's goal can. */
-export function conditionVocabulary(seen: Seen, verdicts: () => readonly Verdict[]): Vocabulary {
+export function conditionVocabulary(
+  seen: Seen,
+  verdicts: () => readonly InvariantStatus[],
+): Vocabulary {
   const known = vocabularyOf(seen);
   return { ...known, functions: { ...known.functions, broken: brokenFunction(verdicts) } };
 }

@@ -4,7 +4,7 @@ import { paragraph, t } from '../../../language/translate.ts';
 import type { Load } from '../../../tikv/client/load.ts';
 import { trafficOptions } from '../../../tikv/client/traffic.ts';
 import { SECOND } from '../../../tikv/ids.ts';
-import type { Bottleneck, Limit, Verdict } from '../../state/bottleneck.ts';
+import type { Bottleneck, Limit, LoadVerdict } from '../../state/bottleneck.ts';
 import { capital, counted, duration, nodeName, nodeNames } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
 import { troubleSentence } from '../../topics/status/outage-words.ts';
@@ -33,7 +33,7 @@ export function sendingWords(load: Load): Words {
 }
 
 /** It is null until there is enough to judge. */
-export function diagnosis(world: World, verdict: Verdict, load: Load): Told | null {
+export function diagnosis(world: World, verdict: LoadVerdict, load: Load): Told | null {
   const { held, before } = verdict;
   const { limit, refused, failed } = held;
   const missing = missingStores(world);
@@ -63,7 +63,7 @@ export function diagnosis(world: World, verdict: Verdict, load: Load): Told | nu
 /** A second with less than this share of the wanted requests is a dip. */
 const DIP = 0.85;
 
-function keepingUp(world: World, { held, before }: Verdict, load: Load): Told {
+function keepingUp(world: World, { held, before }: LoadVerdict, load: Load): Told {
   const tell = telling('traffic', 'rest');
   const wanted = Math.round(held.wanted);
   const missing = missingStores(world);
@@ -142,7 +142,7 @@ function roomSentence({ settings }: World, { full }: Bottleneck): string {
     : t('Every store has time to spare.');
 }
 
-function limitWords(world: World, { held, before }: Verdict, load: Load): Words | null {
+function limitWords(world: World, { held, before }: LoadVerdict, load: Load): Words | null {
   const { limit, stores, idle, median } = held;
   const done = about(held.done);
   const kind = world.traffic.demand.rate === load.rate ? kindOf(load) : 'request';

@@ -2,7 +2,7 @@
 
 import { createContext, useContext } from 'react';
 import { createPortal } from 'react-dom';
-import type { Verdict } from '../../../projections/pictures/figures/kit/figure.ts';
+import type { FigureVerdict } from '../../../projections/pictures/figures/kit/figure.ts';
 import { VerdictLine } from '../../drawing/verdict-line.tsx';
 import { unbroken } from '../../drawing/words.ts';
 
@@ -18,10 +18,10 @@ export const VerdictSlot = createContext<VerdictPlace | null>(null);
 export const useHasVerdict = (): boolean => useContext(VerdictSlot) !== null;
 
 /** A sentence without strong parts may be given as it is. */
-export function PictureVerdict({ verdict }: { readonly verdict: Verdict | string }) {
+export function PictureVerdict({ verdict }: { readonly verdict: FigureVerdict | string }) {
   const slot = useContext(VerdictSlot);
   if (slot === null || slot.element === null) return null;
-  const said: Verdict =
+  const said: FigureVerdict =
     typeof verdict === 'string' ? { parts: [{ text: verdict, tone: 'plain' }], hues: [] } : verdict;
   const parts = said.parts.map((part) => ({ ...part, text: unbroken(part.text) }));
   return createPortal(

@@ -1,10 +1,10 @@
 // The verdict of the picture of a client's map: one sentence, from the same model that the picture draws.
 
 import { rich } from '../../../language/translate.ts';
-import { verdict, type Verdict } from '../../../projections/pictures/figures/kit/figure.ts';
+import { verdict, type FigureVerdict } from '../../../projections/pictures/figures/kit/figure.ts';
 import type { ClientMap } from './client-map-model.ts';
 
-export function clientMapVerdict({ client, isUp, cache, regions }: ClientMap): Verdict {
+export function clientMapVerdict({ client, isUp, cache, regions }: ClientMap): FigureVerdict {
   if (!isUp) return verdict(rich('{client} is down, and its map is gone.', { client }));
   const wrong = cache.filter(({ state }) => state !== 'same').length;
   if (wrong > 0)

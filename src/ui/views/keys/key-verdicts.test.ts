@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';
 import { clientMap } from '../../../lessons/scenes/client-map.ts';
 import { oneMap } from '../../../lessons/scenes/one-map.ts';
-import type { Verdict } from '../../../projections/pictures/figures/kit/figure.ts';
+import type { FigureVerdict } from '../../../projections/pictures/figures/kit/figure.ts';
 import { orderedMap } from '../../../projections/topics/pd/ordered-map.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { playScene } from '../../../scenes/play-scene.ts';
@@ -15,10 +15,10 @@ import { mapVerdict } from './key-verdicts.ts';
 import { layOutMap, newestScan, walkOf } from './map-model.ts';
 import { sceneOf } from '../../../testing/harness/drivers/figure-runs.ts';
 
-const textOf = ({ parts }: Verdict): string => parts.map(({ text }) => text).join('');
+const textOf = ({ parts }: FigureVerdict): string => parts.map(({ text }) => text).join('');
 
 /** The verdict after each step of a lesson, by the step's id. */
-async function verdictsOf(source: SceneSource, verdict: (world: World) => Verdict) {
+async function verdictsOf(source: SceneSource, verdict: (world: World) => FigureVerdict) {
   const scene = sceneOf(source);
   const said: Record<string, string> = {};
   let world: World | null = null;
@@ -31,7 +31,7 @@ async function verdictsOf(source: SceneSource, verdict: (world: World) => Verdic
   return said;
 }
 
-function scanVerdict(world: World): Verdict {
+function scanVerdict(world: World): FigureVerdict {
   const map = orderedMap(world);
   const scan = newestScan(world);
   const layout = layOutMap(map, scan, { pitch: 30, pad: 2, gap: 4, least: 60 });

@@ -1,7 +1,7 @@
 // The verdicts of the map of keys: one sentence each, from the same model that the picture draws.
 
 import { rich } from '../../../language/translate.ts';
-import { verdict, type Verdict } from '../../../projections/pictures/figures/kit/figure.ts';
+import { verdict, type FigureVerdict } from '../../../projections/pictures/figures/kit/figure.ts';
 import type { MapRegion, OrderedMap } from '../../../projections/topics/pd/ordered-map.ts';
 import { nodeNames, shown } from '../../../projections/state/format.ts';
 import type { Walk } from './map-model.ts';
@@ -12,7 +12,7 @@ export function regionsAsked({ regions }: OrderedMap, { start, visited }: Walk):
   return regions.slice(placeOf(start.region), placeOf((visited.at(-1) ?? start).region) + 1);
 }
 
-export function mapVerdict(map: OrderedMap, walk: Walk | null): Verdict {
+export function mapVerdict(map: OrderedMap, walk: Walk | null): FigureVerdict {
   if (walk === null)
     return verdict(
       rich(

@@ -2,7 +2,7 @@
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
-import type { Verdict } from '../../figures/kit/figure.ts';
+import type { FigureVerdict } from '../../figures/kit/figure.ts';
 import type { World } from '../../../state/world.ts';
 import type { TopicName } from '../../views/view-row.ts';
 import type { OpenRows } from '../cards.ts';
@@ -14,7 +14,7 @@ export interface Topic {
   /** Without a heading, the picture keeps its usual title. */
   heading?(world: World): { readonly title: string; readonly about: string };
   /** It answers a step's handles, whose outcome the lesson's own words cannot know. */
-  verdict?(world: World): Verdict;
+  verdict?(world: World): FigureVerdict;
   /** These encoded keys always have tiles. */
   keys?(world: World): readonly Bytes[];
   overview?(world: World, usual: Overview): Overview;

@@ -12,7 +12,7 @@ import { txnTwoKeys } from '../../../../lessons/scenes/txn-two-keys.ts';
 import { changedPast } from '../../../../lessons/stories/changed-past.ts';
 import { bankOf } from '../../../topics/bank/bank.ts';
 import { wrongTotal } from '../../../topics/bank/totals.ts';
-import type { Verdict } from '../../figures/kit/figure.ts';
+import type { FigureVerdict } from '../../figures/kit/figure.ts';
 import { LOGS } from '../../figures/logs/logs-figure.ts';
 import { readSteps } from '../../figures/logs/read-words.ts';
 import { openRowsOf } from '../cards.ts';
@@ -25,7 +25,7 @@ import { askOf, partsOf } from '../../../../scenes/scene-picture.ts';
 import { labOf, runAll } from '../../../../testing/harness/drivers/lab-of.ts';
 import { pictures } from '../../../../testing/harness/drivers/figure-runs.ts';
 
-const textOf = ({ parts }: Verdict): string => parts.map(({ text }) => text).join('');
+const textOf = ({ parts }: FigureVerdict): string => parts.map(({ text }) => text).join('');
 
 function cluster({ world }: Lab, { picture }: Scene) {
   const topic = must(topicOf(picture), 'a topic');

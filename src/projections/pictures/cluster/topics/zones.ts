@@ -4,7 +4,7 @@ import { rich, t } from '../../../../language/translate.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 import { canDecide, isAlive, leaderOf } from '../../../topics/cluster/questions.ts';
 import { mapRegions } from '../../../topics/cluster/region-map.ts';
-import { verdict, type Verdict } from '../../figures/kit/figure.ts';
+import { verdict, type FigureVerdict } from '../../figures/kit/figure.ts';
 import { duration, nodeNames } from '../../../state/format.ts';
 import { linkKey, type World } from '../../../state/world.ts';
 import { availabilityOf } from '../../../topics/status/availability.ts';
@@ -33,7 +33,7 @@ export function nearestMajority(world: World): NodeId[] {
   return nearest;
 }
 
-function zonesVerdict(world: World): Verdict {
+function zonesVerdict(world: World): FigureVerdict {
   const [region] = mapRegions(world);
   if (region === undefined) return verdict(rich('There is no Region yet.'));
   const { working, voters, hasMajority } = availabilityOf(world, region);

@@ -4,16 +4,16 @@ import { rich, t, type Part } from '../../../../language/translate.ts';
 import { requestWords } from '../../../topics/clients/request-words.ts';
 import { standingWord } from '../../../topics/raft/replica-words.ts';
 import { duration, nodeName, nodeNames, series, shown } from '../../../state/format.ts';
-import type { Hue, Verdict } from '../kit/figure.ts';
+import type { Hue, FigureVerdict } from '../kit/figure.ts';
 import { dataVerdict } from '../kit/store-data.ts';
 import type { ElectionFacts, Elector } from './election-facts.ts';
 import { ballotsOf, showsDeadlines, showsMajority } from './election-secrets.ts';
 import { decidersOf, outcomeOf } from './election-outcome.ts';
 import { isOpen, TOGETHER, winnersOf, type Round, type Vote } from './vote-rounds.ts';
 
-const said = (parts: Part[], ...hues: Hue[]): Verdict => ({ parts, hues });
+const said = (parts: Part[], ...hues: Hue[]): FigureVerdict => ({ parts, hues });
 
-export function electionVerdict(facts: ElectionFacts): Verdict {
+export function electionVerdict(facts: ElectionFacts): FigureVerdict {
   if (facts.data !== null) return dataVerdict(facts.data);
   const outcome = outcomeOf(facts);
   const stores = 'stores' in outcome ? nodeNames(outcome.stores) : '';

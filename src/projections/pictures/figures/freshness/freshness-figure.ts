@@ -4,7 +4,7 @@ import { paragraph, rich, t } from '../../../../language/translate.ts';
 import { answerWords, endedLine } from '../../../topics/clients/outcome-words.ts';
 import { duration, nodeName, shown, nodeNames } from '../../../state/format.ts';
 import { asSentence, textOfParts } from '../../../topics/wording/line.ts';
-import { verdict, type Figure, type Verdict } from '../kit/figure.ts';
+import { verdict, type Figure, type FigureVerdict } from '../kit/figure.ts';
 import {
   freshnessFacts,
   type ReadKind,
@@ -21,14 +21,14 @@ const timeLine = ({ kind, took }: FreshnessFacts['times'][number]) =>
     { kind, time: duration(took) },
   );
 
-function readVerdict(read: StaleRead, { times }: FreshnessFacts): Verdict {
+function readVerdict(read: StaleRead, { times }: FreshnessFacts): FigureVerdict {
   const { client, request, status, hasAskedPd, lock } = read;
   const time = duration(read.took);
   if (status.kind === 'failed') {
     const line = endedLine(client, { request, outcome: status.outcome, unseen: [] });
     return verdict([{ text: asSentence(textOfParts(line)), tone: 'plain' }]);
   }
-  const afterRefusal = (next: Verdict['parts']): Verdict => ({
+  const afterRefusal = (next: FigureVerdict['parts']): FigureVerdict => ({
     parts:
       read.refusedAt === null
         ? next
@@ -71,7 +71,7 @@ const lagLine = (now: number, { store, safeUntil }: FreshnessFacts['replicas'][n
         time: duration(now - safeUntil),
       });
 
-function verdictOn(facts: FreshnessFacts): Verdict {
+function verdictOn(facts: FreshnessFacts): FigureVerdict {
   const { isOn, now, read, replicas, showsTimes, times } = facts;
   const last = times.at(-1);
   if (showsTimes) return verdict(last ? timeLine(last) : rich('No read has been answered yet.'));

@@ -18,12 +18,12 @@ export type Hue =
   | 'term3';
 
 /** One sentence about what is true now. Its strong parts take the hues in order. */
-export interface Verdict {
+export interface FigureVerdict {
   readonly parts: readonly Part[];
   readonly hues: readonly Hue[];
 }
 
-export const verdict = (parts: Part[], ...hues: Hue[]): Verdict => ({ parts, hues });
+export const verdict = (parts: Part[], ...hues: Hue[]): FigureVerdict => ({ parts, hues });
 
 /** What a lesson or a viewer asks of a figure. */
 export interface FigureAsk {
@@ -48,7 +48,7 @@ export interface Figure<Facts = unknown> {
   readonly handles: Described;
   /** The facts are plain data without sentences, and exist for any run. */
   facts(run: FigureRun, ask: FigureAsk): Facts;
-  verdict(facts: Facts): Verdict;
+  verdict(facts: Facts): FigureVerdict;
   /** Whole sentences for screen readers, handouts and the console. With `isSecret`, none of them answers a question. */
   text(facts: Facts, isSecret: boolean): string[];
   /** The hues that depend on the run, by highlight, such as that of `term:7`. */

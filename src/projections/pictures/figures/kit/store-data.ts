@@ -7,7 +7,7 @@ import { nodeName, nodeNames, series, shown } from '../../../state/format.ts';
 import type { Replica } from '../../../state/raft.ts';
 import type { World } from '../../../state/world.ts';
 import { heldKey } from '../../cluster/replica-keys.ts';
-import type { Verdict } from './figure.ts';
+import type { FigureVerdict } from './figure.ts';
 
 export interface StoreValue {
   readonly store: NodeId;
@@ -44,7 +44,7 @@ export const distinctData = (data: StoreData): string[] => [
   ...new Set(data.stores.map((each) => dataWords(data, each))),
 ];
 
-export function dataVerdict(all: StoreData): Verdict {
+export function dataVerdict(all: StoreData): FigureVerdict {
   const kinds = distinctData(all);
   const [only, other] = all.stores;
   if (only !== undefined && other === undefined)

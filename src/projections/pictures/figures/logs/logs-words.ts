@@ -9,7 +9,7 @@ import {
   nodeNames,
   series,
 } from '../../../state/format.ts';
-import type { Hue, Verdict } from '../kit/figure.ts';
+import type { Hue, FigureVerdict } from '../kit/figure.ts';
 import { dataVerdict } from '../kit/store-data.ts';
 import type { Fate } from './entry-fate.ts';
 import type { Cell, Column } from './logs-columns.ts';
@@ -18,10 +18,10 @@ import { contentLabel, entryName, heardLabel, statusLabel } from './logs-labels.
 import type { Prospect } from './next-winners.ts';
 import { dataText, readText, readVerdict } from './read-words.ts';
 
-const said = (hue: Hue, parts: readonly Part[]): Verdict => ({ parts, hues: [hue] });
+const said = (hue: Hue, parts: readonly Part[]): FigureVerdict => ({ parts, hues: [hue] });
 
 /** A sentence never begins with the entry's name, because a key keeps its small letter. */
-function fateVerdict({ voters, needed }: LogsFacts, { entry, kind, disks }: Fate): Verdict {
+function fateVerdict({ voters, needed }: LogsFacts, { entry, kind, disks }: Fate): FigureVerdict {
   const write = entryName(entry);
   const count = disks.length;
   switch (kind) {
@@ -67,7 +67,7 @@ function fateVerdict({ voters, needed }: LogsFacts, { entry, kind, disks }: Fate
   }
 }
 
-function winnersVerdict(facts: LogsFacts, { entry, kind }: Fate): Verdict | null {
+function winnersVerdict(facts: LogsFacts, { entry, kind }: Fate): FigureVerdict | null {
   const write = entryName(entry);
   const rivals = listed(rivalsIn(facts).map(nodeName), 'or');
   const { leader, prospects } = facts;
@@ -97,7 +97,7 @@ function winnersVerdict(facts: LogsFacts, { entry, kind }: Fate): Verdict | null
 }
 
 /** While every store is down, nothing can commit an entry, so the verdict says what will become of it. */
-function outageVerdict(facts: LogsFacts, { entry, kind, disks }: Fate): Verdict | null {
+function outageVerdict(facts: LogsFacts, { entry, kind, disks }: Fate): FigureVerdict | null {
   const isOpen = kind === 'minority' || kind === 'uncounted';
   const isDark = facts.rows.every(({ status }) => status === 'down');
   if (!isOpen || !isDark || !facts.prospects.some(({ wins, keeps }) => wins && keeps)) return null;
@@ -118,7 +118,7 @@ function outageVerdict(facts: LogsFacts, { entry, kind, disks }: Fate): Verdict 
   );
 }
 
-function snapshotVerdict({ store, last, snapshot }: Row): Verdict {
+function snapshotVerdict({ store, last, snapshot }: Row): FigureVerdict {
   const name = nodeName(store);
   if (snapshot === 'coming')
     return said(
@@ -139,7 +139,7 @@ function snapshotVerdict({ store, last, snapshot }: Row): Verdict {
   );
 }
 
-export function logsVerdict(facts: LogsFacts): Verdict {
+export function logsVerdict(facts: LogsFacts): FigureVerdict {
   const { subject, rows, showsWinners, commit } = facts;
   if (facts.read !== null && rows.length > 0) return readVerdict(facts.read);
   if (subject?.kind === 'lost') return fateVerdict(facts, subject);

@@ -2,12 +2,12 @@
 
 import { rich, t } from '../../../../language/translate.ts';
 import { capital, counted, nodeName, nodeNames, shown } from '../../../state/format.ts';
-import type { Hue, Verdict } from '../kit/figure.ts';
+import type { Hue, FigureVerdict } from '../kit/figure.ts';
 import type { Count } from './majority-count.ts';
 import { shows, type MajorityFacts, type Request } from './majority-facts.ts';
 import { outlinesOf, overlapOf } from './majority-outlines.ts';
 
-const judged = (state: string, judgment: string, hue: Hue): Verdict => ({
+const judged = (state: string, judgment: string, hue: Hue): FigureVerdict => ({
   parts: rich('{state} <strong>{judgment}</strong>', { state, judgment }),
   hues: [hue],
 });
@@ -41,7 +41,7 @@ function upSentence(count: Count, write: Request | null): string {
 }
 
 /** With `isOutlined`, an outline already gives the size of a majority. */
-function marginVerdict(count: Count, write: Request | null, isOutlined: boolean): Verdict {
+function marginVerdict(count: Count, write: Request | null, isOutlined: boolean): FigureVerdict {
   const { spare, sets, voters, working } = count;
   const up = upSentence(count, write);
   const isWhole = working === voters.length;
@@ -71,7 +71,7 @@ function marginVerdict(count: Count, write: Request | null, isOutlined: boolean)
 }
 
 /** Loom knows a store's zone only from its label, and a label can be wrong. */
-function zoneVerdict({ weakZone, voters }: Count): Verdict {
+function zoneVerdict({ weakZone, voters }: Count): FigureVerdict {
   if (weakZone === null)
     return judged(
       t('No zone holds a majority, if the labels are true.'),
@@ -86,7 +86,7 @@ function zoneVerdict({ weakZone, voters }: Count): Verdict {
   return judged(share, t('Losing it stops all writes.'), 'fault');
 }
 
-export function majorityVerdict(facts: MajorityFacts): Verdict {
+export function majorityVerdict(facts: MajorityFacts): FigureVerdict {
   const { count, request, leaders, lists, cards } = facts;
   if (count === null || count.voters.length === 0)
     return { parts: rich('No store has a replica yet.'), hues: [] };

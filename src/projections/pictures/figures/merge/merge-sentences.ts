@@ -3,15 +3,15 @@
 import { rich, t, type Part } from '../../../../language/translate.ts';
 import { requestWords } from '../../../topics/clients/request-words.ts';
 import { duration, listed, nodeName, nodeNames, shown } from '../../../state/format.ts';
-import type { Hue, Verdict } from '../kit/figure.ts';
+import type { Hue, FigureVerdict } from '../kit/figure.ts';
 import type { RegionBox } from './merge-boxes.ts';
 import type { Errand } from './merge-clients.ts';
 import type { MergeFacts } from './merge-facts.ts';
 import type { MergeSubject, SplitSubject } from './merge-subject.ts';
 
-const said = (parts: readonly Part[], ...hues: Hue[]): Verdict => ({ parts, hues });
+const said = (parts: readonly Part[], ...hues: Hue[]): FigureVerdict => ({ parts, hues });
 
-function mergeVerdict(subject: MergeSubject, hasBallots: boolean): Verdict {
+function mergeVerdict(subject: MergeSubject, hasBallots: boolean): FigureVerdict {
   const { source, target, doubts, voters, stores } = subject;
   const late = stores.filter(({ hasMerged }) => !hasMerged).map(({ store }) => store);
   switch (subject.state) {
@@ -61,7 +61,7 @@ function mergeVerdict(subject: MergeSubject, hasBallots: boolean): Verdict {
   }
 }
 
-const splitVerdict = ({ region, key }: SplitSubject): Verdict =>
+const splitVerdict = ({ region, key }: SplitSubject): FigureVerdict =>
   key === null
     ? said(rich('Region {region} is about to split.', { region }))
     : said(rich('Region {region} has split at {key}.', { region, key }));
@@ -69,7 +69,7 @@ const splitVerdict = ({ region, key }: SplitSubject): Verdict =>
 const rejectionsOf = ({ attempts }: Errand): number =>
   attempts.filter(({ answer }) => answer !== 'accepted').length;
 
-function errandVerdict(errand: Errand): Verdict {
+function errandVerdict(errand: Errand): FigureVerdict {
   const { client, outcome, request } = errand;
   if (outcome === null)
     return errand.to === null
@@ -104,7 +104,7 @@ function errandVerdict(errand: Errand): Verdict {
 function sequelOf(
   subject: MergeSubject | SplitSubject,
   errand: Errand | undefined,
-): Verdict | null {
+): FigureVerdict | null {
   if (subject.kind === 'merge' && subject.state === 'merged' && subject.hasRefusedSplit)
     return said(
       rich('It was in the log first, so <strong>the split was refused</strong>.'),
@@ -113,7 +113,7 @@ function sequelOf(
   return errand === undefined ? null : errandVerdict(errand);
 }
 
-export function verdictOn({ subject, errands, breach, boxes, show }: MergeFacts): Verdict {
+export function verdictOn({ subject, errands, breach, boxes, show }: MergeFacts): FigureVerdict {
   if (subject === null)
     return boxes.length === 0
       ? said(rich('There is no Region yet.'))

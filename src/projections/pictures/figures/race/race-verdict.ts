@@ -3,7 +3,7 @@
 import { rich, t, type Part } from '../../../../language/translate.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import { listed, seconds, shown } from '../../../state/format.ts';
-import type { Hue, Verdict } from '../kit/figure.ts';
+import type { Hue, FigureVerdict } from '../kit/figure.ts';
 import {
   finalValues,
   waitsWithoutLock,
@@ -14,9 +14,9 @@ import {
 } from './race-facts.ts';
 import { pairsWords } from './stage-words.ts';
 
-const said = (parts: readonly Part[], ...hues: Hue[]): Verdict => ({ parts, hues });
+const said = (parts: readonly Part[], ...hues: Hue[]): FigureVerdict => ({ parts, hues });
 
-export function raceVerdict({ rounds }: RaceFacts): Verdict {
+export function raceVerdict({ rounds }: RaceFacts): FigureVerdict {
   const newest = rounds.at(-1);
   if (newest === undefined) return said(rich('No transaction has begun yet.'));
   const [checks, locks] = (['optimistic', 'pessimistic'] as const).map((wanted) =>
@@ -25,7 +25,7 @@ export function raceVerdict({ rounds }: RaceFacts): Verdict {
   return (checks && locks && comparison(checks, locks)) ?? roundVerdict(newest);
 }
 
-function comparison(checks: RaceRound, locks: RaceRound): Verdict | null {
+function comparison(checks: RaceRound, locks: RaceRound): FigureVerdict | null {
   if (checks.last === null || locks.last === null) return null;
   const first = checks.outcome.kind;
   const second = locks.outcome.kind;
@@ -73,7 +73,7 @@ function comparison(checks: RaceRound, locks: RaceRound): Verdict | null {
   return null;
 }
 
-function roundVerdict(round: RaceRound): Verdict {
+function roundVerdict(round: RaceRound): FigureVerdict {
   const { outcome } = round;
   const values = pairsWords(finalValues(round));
   const now = values === '' ? '' : t('Now {values}.', { values });
@@ -189,7 +189,7 @@ function afterDeadlock({
   client,
   hasGivenUp,
   rival,
-}: Extract<Outcome, { kind: 'deadlock' }>): Verdict {
+}: Extract<Outcome, { kind: 'deadlock' }>): FigureVerdict {
   if (hasGivenUp)
     return said(
       rich('{client} has given up its locks, so <strong>the deadlock is over</strong>.', {
@@ -210,7 +210,7 @@ function afterDeadlock({
   );
 }
 
-function afterDeath(client: NodeId, fate: Fate, now: string): Verdict {
+function afterDeath(client: NodeId, fate: Fate, now: string): FigureVerdict {
   switch (fate) {
     case 'untouched':
       return said(rich('{client} died before it locked anything. {now}', { client, now }));
@@ -243,7 +243,7 @@ function afterDeath(client: NodeId, fate: Fate, now: string): Verdict {
   }
 }
 
-const afterSilence = (client: NodeId, fate: Fate): Verdict =>
+const afterSilence = (client: NodeId, fate: Fate): FigureVerdict =>
   fate === 'committed' || fate === 'finished'
     ? said(
         rich(

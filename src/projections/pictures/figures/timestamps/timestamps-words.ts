@@ -3,7 +3,7 @@
 import { assertNever } from '../../../../base/assert.ts';
 import { rich, t } from '../../../../language/translate.ts';
 import { commas, duration, nodeName, nodeNames, seconds } from '../../../state/format.ts';
-import type { Verdict } from '../kit/figure.ts';
+import type { FigureVerdict } from '../kit/figure.ts';
 import type { Deed } from './deeds.ts';
 import { findingOf, type Finding } from './finding.ts';
 import { deedWords, instantWords, nameOf, pairWords, spanWords } from './lane-words.ts';
@@ -12,7 +12,7 @@ import { unsolved, type TimestampsFacts } from './timestamps-facts.ts';
 
 const valueRead = ({ pair }: Deed): string => (pair === null ? '' : pairWords(pair));
 
-function readVerdict({ read, rival }: Extract<Finding, { kind: 'read' }>): Verdict {
+function readVerdict({ read, rival }: Extract<Finding, { kind: 'read' }>): FigureVerdict {
   const { client, store, isLocal } = read;
   const pair = valueRead(read);
   if (rival !== null) {
@@ -34,7 +34,7 @@ function readVerdict({ read, rival }: Extract<Finding, { kind: 'read' }>): Verdi
   return { parts, hues: ['commit'] };
 }
 
-function unansweredVerdict(client: string, store: string | null): Verdict {
+function unansweredVerdict(client: string, store: string | null): FigureVerdict {
   const parts =
     store === null
       ? rich('<strong>{client} has no answer yet.</strong>', { client })
@@ -45,7 +45,7 @@ function unansweredVerdict(client: string, store: string | null): Verdict {
   return { parts, hues: ['lock'] };
 }
 
-function leasesVerdict({ holders, left }: Extract<Finding, { kind: 'leases' }>): Verdict {
+function leasesVerdict({ holders, left }: Extract<Finding, { kind: 'leases' }>): FigureVerdict {
   const stores = nodeNames(holders);
   if (holders.length === 0)
     return {
@@ -64,7 +64,7 @@ function leasesVerdict({ holders, left }: Extract<Finding, { kind: 'leases' }>):
   return { parts, hues: ['commit'] };
 }
 
-function noLeaderVerdict(client: string | null): Verdict {
+function noLeaderVerdict(client: string | null): FigureVerdict {
   const parts =
     client === null
       ? rich('PD has no leader, so <strong>nobody gets a timestamp.</strong>')
@@ -72,7 +72,7 @@ function noLeaderVerdict(client: string | null): Verdict {
   return { parts, hues: ['lock'] };
 }
 
-function risingVerdict(newest: number | null): Verdict {
+function risingVerdict(newest: number | null): FigureVerdict {
   if (newest === null) return { parts: rich('PD has given out no timestamp lately.'), hues: [] };
   const parts = rich('The newest timestamp is {newest}, <strong>above all before it.</strong>', {
     newest: commas(newest),
@@ -80,7 +80,7 @@ function risingVerdict(newest: number | null): Verdict {
   return { parts, hues: ['commit'] };
 }
 
-export function timestampsVerdict(facts: TimestampsFacts): Verdict {
+export function timestampsVerdict(facts: TimestampsFacts): FigureVerdict {
   const finding = findingOf(facts);
   switch (finding.kind) {
     case 'read':
