@@ -287,6 +287,7 @@ function followerState(asked: Asked, replica: Replica): Root {
   const refused = newest(asked, 'raft/campaign-refused', isOf(replica));
   if (refused?.event.term === term && refused.at >= (heardAt ?? 0))
     return decided(
+      asked,
       refused,
       t('{store} cannot start an election', { store }),
       refused.event.verdict,
@@ -367,7 +368,7 @@ function candidateState(asked: Asked, replica: Replica): Root {
   );
   if (refusal !== null) {
     const statement = t('{tally}; {voter} refused', { tally, voter: nodeName(refusal.id.node) });
-    return decided(refusal, statement, decisive(refusal.event.verdicts, false));
+    return decided(asked, refusal, statement, decisive(refusal.event.verdicts, false));
   }
   const failed = order?.event.failed.map(storeNode) ?? [];
   const silent = votersWho('coming')
@@ -406,7 +407,7 @@ export function whyVote(asked: Asked, member: Member): Explanation {
   const effect = isGranted
     ? t('{store} voted for {candidate}', { store, candidate })
     : t('{store} did not vote for {candidate}', { store, candidate });
-  const root = explained(decided(record, statement, verdict), () => causes);
+  const root = explained(decided(asked, record, statement, verdict), () => causes);
   const claims = [{ type: 'voted', ...claim }] as const;
   return explain(asked, { question, answer: root, effect, isDecided: true, region, claims });
 }

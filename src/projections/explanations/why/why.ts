@@ -23,13 +23,17 @@ import { whyRegion, whyStore, whyVote } from './store.ts';
 import type { WhySubject } from './answer/subject.ts';
 import { whyTransaction } from './clients/transaction.ts';
 import { whyLink } from './replicas/why-down.ts';
+import type { Decision } from '../../topics/rules/decision.ts';
 
 export interface WhyAnswer {
   readonly brief: Brief;
   /** The roots. One without a record comes from the present state. */
   readonly reasons: readonly {
     readonly sentence: string;
+    /** The rule that is the reason. It is null if that rule was switched off or replaced. */
     readonly rule: string | null;
+    /** The decision that the sentence rests on, even if something else decided in the rule's place. */
+    readonly decision: Decision | null;
     readonly record: RecordId | null;
     readonly at: Micros | null;
     /** The one sentence says this too. */
@@ -75,10 +79,11 @@ export function why(question: Asked, subject: WhySubject): WhyAnswer {
     brief,
     reasons: roots
       .filter(({ sentence }) => sentence !== '')
-      .map(({ sentence, rule = null, record, isInBrief }) => ({
+      .map(({ sentence, decision = null, record, isInBrief }) => ({
         ...(isInBrief && { isInBrief }),
         sentence,
-        rule,
+        rule: decision?.override === null ? decision.rule : null,
+        decision,
         record: record?.id ?? null,
         at: record?.at ?? null,
       })),

@@ -12,6 +12,10 @@ import type { Claim } from './claims.ts';
 import { actWords } from './deed-words.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import type { ElectionLink } from './brief.ts';
+import type { Decision } from '../../../topics/rules/decision.ts';
+import { decisionOf } from '../../../topics/rules/decisions.ts';
+import type { World } from '../../../state/world.ts';
+import { tsWord } from '../../../topics/transactions/txn-words.ts';
 
 export const CHANCE_KINDS = ['split-vote', 'timeout-drawn', 'messages-lost', 'pd-chance'] as const;
 
@@ -71,7 +75,7 @@ export interface Cause<Source extends JournalRecord | null = JournalRecord> {
   readonly sentence: string;
   readonly record: Source;
   /** The rule that blocks or decided. */
-  readonly rule?: string;
+  readonly decision?: Decision;
   readonly act?: Act;
   readonly claims?: readonly Claim[];
   /** The same for a brief: as a clause that says what a root led to. */
@@ -138,6 +142,7 @@ export const isWhole = ({ records }: Asked): boolean => records.wholeFrom === 0;
 
 /** An answer that ends with what a rule found. `statement` has no final period. */
 export function decided(
+  asked: Asked,
   record: JournalRecord,
   statement: string,
   verdict: AnyVerdict | null,
@@ -145,10 +150,21 @@ export function decided(
   if (verdict === null) return answer(record, asSentence(statement));
   const root = answer(
     record,
-    t('{statement}: {finding}.', { statement, finding: verdictWords(verdict) }),
+    t('{statement}: {finding}.', {
+      statement,
+      finding: verdictWords(withPositions(asked.world, verdict)),
+    }),
   );
-  // TiKV's rule did not decide if a written one took its place.
-  return 'written' in verdict.facts ? root : { ...root, rule: verdict.rule };
+  return { ...root, decision: decisionOf(asked, record, verdict) };
+}
+
+/** The same verdict with its timestamps as they are shown everywhere else: by their position. */
+function withPositions(world: World, verdict: AnyVerdict): AnyVerdict {
+  const facts = Object.entries(verdict.facts).map(([name, value]) => [
+    name,
+    /^ts$|Ts$/.test(name) && typeof value === 'number' ? tsWord(world, value) : value,
+  ]);
+  return { ...verdict, facts: Object.fromEntries(facts) };
 }
 
 /** The first verdict with this outcome, or else the last one. */

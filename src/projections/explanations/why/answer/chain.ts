@@ -5,6 +5,7 @@ import type { Micros } from '../../../../tikv/ids.ts';
 import type { Act } from '../../../state/acts.ts';
 import { CHANCE_KINDS, ofKind, type Cause } from './cause.ts';
 import type { Claim } from './claims.ts';
+import type { Decision } from '../../../topics/rules/decision.ts';
 
 /** One line of a chain. It explains the nearest line above it that is less deep. */
 export interface Step {
@@ -14,6 +15,8 @@ export interface Step {
   readonly origin: 'action' | 'chance' | null;
   /** The facts of a step that says who acted, from which `stepInVoice` writes it again. */
   readonly act?: Act;
+  /** The decision of a rule that this step rests on. */
+  readonly decision: Decision | null;
   readonly record: RecordId;
   /** The record's place in the journal. */
   readonly n: number;
@@ -46,10 +49,11 @@ export function chainOf(
   const way = all.filter((each) => each === root || root?.path.includes(each.cause));
   const kept = [...new Set([...way, ...byDepth])].slice(0, STEPS_MAX);
   const told = all.filter((each) => kept.includes(each));
-  const steps = told.map(({ cause: { kind, sentence, record, act }, path }): Step => ({
+  const steps = told.map(({ cause: { kind, sentence, record, act, decision }, path }): Step => ({
     depth: path.length,
     sentence,
     origin: kind === 'action' ? kind : CHANCE_KINDS.some((each) => each === kind) ? 'chance' : null,
+    decision: decision ?? null,
     record: record.id,
     n: record.n,
     at: record.at,

@@ -25,7 +25,6 @@ import {
   type RecordOf,
 } from '../../../topics/journal/search.ts';
 import { storedKey, undoes, type StoredKey } from '../../../pictures/cluster/stored-key.ts';
-import type { AnyVerdict } from '../../../topics/rules/rule-words.ts';
 import type { LostEntry } from '../../../state/clients.ts';
 import { nodeName, shown } from '../../../state/format.ts';
 import { isVersion, type LockRow } from '../../../state/mvcc.ts';
@@ -402,17 +401,7 @@ function blockedRead(asked: Asked, key: Bytes, lock: LockRow): Root[] {
       lockTs: tsWord(world, lockTs),
     },
   );
-  return [decided(blocked, statement, withPositions(world, decisive(verdicts, true)))];
-}
-
-/** The same verdict with its timestamps as they are shown everywhere else: by their position. */
-export function withPositions(world: World, verdict: AnyVerdict | null): AnyVerdict | null {
-  if (verdict === null) return null;
-  const facts = Object.entries(verdict.facts).map(([name, value]) => [
-    name,
-    /^ts$|Ts$/.test(name) && typeof value === 'number' ? tsWord(world, value) : value,
-  ]);
-  return { ...verdict, facts: Object.fromEntries(facts) };
+  return [decided(asked, blocked, statement, decisive(verdicts, true))];
 }
 
 // ---- the entries that changed a key --------------------------------------------------------------------------

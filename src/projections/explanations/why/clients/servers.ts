@@ -52,7 +52,7 @@ export function howRead(asked: Asked, { read, way, claim }: Serving, isPart: boo
       ? ({ rule: 'raftstore/lease-valid', holds: true, facts: {} } as const)
       : way === 'confirmed' &&
         last(asked, 'raft/read-index-confirmed', read, isOurs)?.event.verdict;
-  return claiming(decided(read, statement, verdict || null), claim);
+  return claiming(decided(asked, read, statement, verdict || null), claim);
 }
 
 /** Why a read that may go to any replica passed over one: it could not serve yet, or its client had stopped asking it. */

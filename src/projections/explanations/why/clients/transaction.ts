@@ -11,7 +11,6 @@ import { answer, decided, type Root } from '../answer/cause.ts';
 import { deathOf, transactionJourney, type Journey } from '../waits/delays.ts';
 import { explain, type Explanation } from '../blame/explanation.ts';
 import { journeyCauses } from './failures.ts';
-import { withPositions } from './key.ts';
 import { whyJourney, whyOperation, whyTook } from './operation.ts';
 import { mentions } from '../blame/rule-causes.ts';
 
@@ -102,7 +101,7 @@ function rejection(asked: Asked, { phase, startTs }: Transaction): Root[] {
   );
   if (refused === null || verdict === undefined) return [];
   const statement = t('{store} rejected it', { store: nodeName(refused.id.node) });
-  return [decided(refused, statement, withPositions(asked.world, verdict))];
+  return [decided(asked, refused, statement, verdict)];
 }
 
 /** Its phase, the locks that it holds, and for an attempt of a transfer, the attempt that took its place. */

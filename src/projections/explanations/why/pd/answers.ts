@@ -131,7 +131,7 @@ function ignoredHeartbeat(asked: Asked, region: RegionId): Root | null {
   const store = nodeName(storeNode(leader.storeId));
   const time = clock(refused.at);
   const statement = t('PD ignored a heartbeat from {store} at {time}', { store, time });
-  return decided(refused, statement, verdict);
+  return decided(asked, refused, statement, verdict);
 }
 
 function abandonedOperator(asked: Asked, region: RegionId): Root | null {

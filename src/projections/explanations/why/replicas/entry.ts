@@ -59,6 +59,7 @@ import { silenceWords } from './why-down.ts';
 import { longestWay } from '../../../topics/cluster/zone.ts';
 import { regionAt } from '../../../topics/raft/past-state.ts';
 import { led } from '../answer/claims.ts';
+import { ruleAlone } from '../../../topics/rules/decisions.ts';
 
 export function whyEntry(asked: Asked, entry: Entry): Explanation {
   const { region, index } = entry;
@@ -113,7 +114,10 @@ function entryTopic(asked: Asked, entry: Entry): Topic {
     'Entry {index} is from term {older}, so its own copies did not count in term {term}.',
     { index, older: older ?? 0, term: event.term },
   );
-  const termRule = { ...answer(committed, uncounted), rule: 'raft/commit-current-term' };
+  const termRule = {
+    ...answer(committed, uncounted),
+    decision: ruleAlone(asked, 'raft/commit-current-term'),
+  };
   const claims = [{ type: 'committed', region, index, store: id.node, at }] as const;
   const topic = { ...inLog, roots: older === null ? [root] : [root, termRule], claims, until: at };
   const effect = t(
@@ -200,7 +204,7 @@ function commitState(asked: Asked, wanted: Entry): Root {
     { store, entry, time, term, by, isLast: highest === wanted.index, highest },
   );
   const quorum = verdicts.find(({ rule }) => rule === 'raft/commit-quorum');
-  return decided(committed, statement, quorum ?? decisive(verdicts, true));
+  return decided(asked, committed, statement, quorum ?? decisive(verdicts, true));
 }
 
 function uncommitted(asked: Asked, best: Replica, wanted: Entry): Root {
@@ -211,6 +215,7 @@ function uncommitted(asked: Asked, best: Replica, wanted: Entry): Root {
   const held = best.role === 'leader' ? newest(asked, 'raft/commit-held', isOf(best)) : null;
   if (held !== null && held.at >= best.since && held.event.index >= index)
     return decided(
+      asked,
       held,
       t('{entry} is not committed, although a majority has it', { entry }),
       held.event.verdict,
@@ -229,7 +234,7 @@ function uncommitted(asked: Asked, best: Replica, wanted: Entry): Root {
   const sentence = paragraph([copies, missingWords(world, best, index)]);
   const leader = leaderOf(world, region);
   const claims = leader === null ? [] : [led(leader, world.at)];
-  return { ...answer(null, sentence), rule: 'raft/commit-quorum', claims };
+  return { ...answer(null, sentence), decision: ruleAlone(asked, 'raft/commit-quorum'), claims };
 }
 
 /** What the replica that has an entry still lacks to commit it. */

@@ -1,0 +1,75 @@
+// Finds the switch, edition or written rule that had taken a rule's place at some point in the journal.
+
+import type { Command } from '../../../sim/command.ts';
+import { NEWEST_EDITION } from '../../../tikv/editions.ts';
+import type { AnyRule } from '../../../tikv/rules/rule.ts';
+import { switchOf } from '../../../tikv/rules/switches.ts';
+import { during, type Asked } from '../journal/search.ts';
+import type { Override } from './decision.ts';
+
+/** The commands of one type that came before record `n`, and those that have come since. */
+function commandsAround<Type extends Command['type']>(
+  asked: Asked,
+  type: Type,
+  n: number,
+): Record<'before' | 'since', Extract<Command, { type: Type }>[]> {
+  const { world } = asked;
+  const before: Extract<Command, { type: Type }>[] = [];
+  const since: typeof before = [];
+  for (const given of during(asked, 'command/given', { from: 0, to: world.at })) {
+    const { command } = given.event;
+    if (command.type === type && given.n < world.records)
+      (given.n < n ? before : since).push(command as (typeof before)[number]);
+  }
+  return { before, since };
+}
+
+/** The edition that the cluster ran at record `n`. */
+export const editionAt = (asked: Asked, n: number): number =>
+  commandsAround(asked, 'upgrade', n).before.at(-1)?.edition ?? asked.edition ?? NEWEST_EDITION;
+
+/** The switches at record `n`, oldest first. It works back from the present, because old commands may no longer be kept. */
+function switchesAt(asked: Asked, n: number): string[] {
+  const { before, since } = commandsAround(asked, 'mutate', n);
+  const names = new Set(asked.world.broken);
+  for (const { rule, on } of since.toReversed()) {
+    if (on) names.delete(rule);
+    else names.add(rule);
+  }
+  const order = [...(asked.world.cluster.broken ?? []), ...before.map(({ rule }) => rule)];
+  return [...names].toSorted((a, b) => order.lastIndexOf(a) - order.lastIndexOf(b));
+}
+
+/** The edition or the switch that had turned the rule off at record `n`, or null if it was on. */
+export function switchAt(asked: Asked, rule: AnyRule, n: number): Override | null {
+  if (rule.edition !== undefined) {
+    const edition = editionAt(asked, n);
+    if (edition < rule.edition) return { type: 'edition', edition };
+  }
+  const name = switchOf(rule, switchesAt(asked, n));
+  return name === undefined ? null : { type: 'switch', name };
+}
+
+/** The expression that was written under this name at record `n`, or null if there was none. */
+export function writtenAt(asked: Asked, name: string, n: number): Override | null {
+  const { before, since } = commandsAround(asked, 'write-rule', n);
+  const text = since.some(({ rule }) => rule === name)
+    ? before.findLast(({ rule }) => rule === name)?.text
+    : asked.world.written[name];
+  return typeof text === 'string' ? { type: 'written', name, text } : null;
+}
+
+export const exerciseOf = (rule: AnyRule): string | null =>
+  rule.holds === undefined ? null : (rule.exercise?.name ?? null);
+
+/** In Raft, an expression under the rule's id wins over a switch. In the other layers the switch wins, as in `decide`. */
+export const isSwitchStronger = ({ id }: AnyRule): boolean => !id.startsWith('raft/');
+
+/** What decided in the rule's place at record `n`. The answer to an exercise wins over everything else. */
+export function overrideAt(asked: Asked, rule: AnyRule, n: number): Override | null {
+  const exercise = exerciseOf(rule);
+  const answer = exercise === null ? null : writtenAt(asked, exercise, n);
+  const off = switchAt(asked, rule, n);
+  const written = writtenAt(asked, rule.id, n);
+  return answer ?? (isSwitchStronger(rule) ? (off ?? written) : (written ?? off));
+}
