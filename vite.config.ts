@@ -10,6 +10,7 @@ import { licenseList } from './src/scripts/licenses.mjs';
 import { manualPictures } from './src/scripts/manual-pictures.mjs';
 import { pageFiles } from './src/scripts/page-files.mjs';
 import { pageParts } from './src/scripts/page-parts.mjs';
+import { ruleCode } from './src/scripts/rule-code.mjs';
 import { singleFile } from './src/scripts/single-file.mjs';
 import { engineFingerprint, fingerprint } from './src/scripts/sources.mjs';
 
@@ -48,6 +49,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     ownFilesOnly(),
     languages(),
     manualPictures(),
+    ruleCode(),
     pageParts(),
     firstScreen(),
     singleFile(),

@@ -11,3 +11,10 @@ declare module 'virtual:languages' {
   type Language = import('./language/translate.ts').Language;
   export const loaders: Readonly<Record<string, () => Promise<{ readonly language: Language }>>>;
 }
+
+/** The source text of every rule, by its id; made by scripts/rule-code.mjs. */
+declare module 'virtual:rule-code' {
+  // oxlint-disable-next-line typescript/consistent-type-imports -- An ambient module cannot import by a relative path.
+  type RuleCode = import('./projections/topics/rules/rule-code.ts').RuleCode;
+  export const RULE_CODE: Readonly<Record<string, RuleCode>>;
+}

@@ -83,6 +83,7 @@ const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
       'base',
     ],
     packages: [
+      'virtual:rule-code',
       'react',
       'react-dom',
       'scheduler',

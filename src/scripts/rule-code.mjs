@@ -1,0 +1,179 @@
+// Takes the text of every rule from the files of rules, so that the code on the page cannot drift from the code that runs.
+import { readFileSync } from 'node:fs';
+import { join, posix } from 'node:path';
+import { parseSync } from 'vite';
+import { root } from './house.mjs';
+
+/**
+ * @typedef {{ type: string, start: number, end: number, [field: string]: any }} Node
+ * @typedef {{ path: string, text: string, body: Node[], comments: Node[] }} Source
+ * @typedef {import('../projections/topics/rules/rule-code.ts').RuleCode} RuleCode
+ */
+
+const MODULE = 'virtual:rule-code';
+const LIST = 'src/tikv/node/all-rules.ts';
+
+/** Besides its facts, a predicate may use only these names. */
+const KNOWN_NAMES = ['Math', 'physicalOf', 'TS_MAX'];
+
+/** The syntax that a predicate may use, with the fields that hold its operands. @type {Record<string, string[]>} */
+const OPERANDS = {
+  Literal: [],
+  Identifier: [],
+  UnaryExpression: ['argument'],
+  BinaryExpression: ['left', 'right'],
+  LogicalExpression: ['left', 'right'],
+  ConditionalExpression: ['test', 'consequent', 'alternate'],
+  MemberExpression: ['object', 'property'],
+  CallExpression: ['callee', 'arguments'],
+  ArrayExpression: ['elements'],
+};
+
+/** @param {string} path @param {string} text @returns {Source} */
+function parse(path, text) {
+  const { program, comments, errors } = parseSync(path, text, { preserveParens: false });
+  if (errors[0] !== undefined) throw new Error(`${path}: ${errors[0].message}`);
+  return { path, text, body: program.body, comments };
+}
+
+/** @param {string} path @returns {string} */
+const read = (path) => readFileSync(join(root, path), 'utf8');
+
+/** @param {Source} source @param {Node} node @param {string} problem @returns {Error} */
+const problemAt = ({ path, text }, node, problem) =>
+  new Error(`${path}:${text.slice(0, node.start).split('\n').length}: ${problem}`);
+
+/** The comment right above a node, with one line for each paragraph. @param {Source} source @param {Node} node @returns {string} */
+function commentAbove({ text, comments }, node) {
+  const last = comments.findLast(({ end }) => end <= node.start);
+  if (last?.type !== 'Block' || text.slice(last.end, node.start).trim() !== '') return '';
+  return String(last.value)
+    .replaceAll(/^ *\*/gm, '')
+    .split(/\n\s*\n/)
+    .map((paragraph) => paragraph.replaceAll(/\s+/g, ' ').trim())
+    .join('\n');
+}
+
+/** Throws unless the page can show this part of a predicate. @param {Source} source @param {Node} node @param {string[]} names */
+function checkExpression(source, node, names) {
+  const text = source.text.slice(node.start, node.end);
+  const fields = node.computed === false ? ['object'] : OPERANDS[node.type];
+  if (fields === undefined || (node.type === 'Identifier' && !names.includes(text)))
+    throw problemAt(
+      source,
+      node,
+      `A predicate cannot use \`${text}\`, because the page could not show its value. Pass it in as a fact. This predicate may use literals, operators and: ${names.join(', ')}.`,
+    );
+  for (const operand of fields.flatMap((field) => node[field]))
+    checkExpression(source, operand, names);
+}
+
+/** A predicate's expression on one line, and the facts that it takes. @param {Source} source @param {Node} node */
+function predicateOf(source, node) {
+  /** @type {Node[] | undefined} */
+  const taken = node.params?.length === 0 ? [] : node.params?.[0].properties;
+  const isPlain = taken?.every(({ shorthand, value }) => shorthand && value.type === 'Identifier');
+  if (node.type !== 'ArrowFunctionExpression' || !node.expression || !taken || !isPlain)
+    throw problemAt(
+      source,
+      node,
+      'A predicate must be an inline arrow function that destructures its facts and has one expression as its body, such as `({ term, myTerm }) => term >= myTerm`.',
+    );
+  const facts = taken.map(({ key }) => String(key.name));
+  checkExpression(source, node.body, [...facts, ...KNOWN_NAMES]);
+  const { start, end } = node.body;
+  const text = source.comments
+    .filter((comment) => comment.start > start && comment.end < end)
+    .reduceRight(
+      (rest, comment) => rest.slice(0, comment.start - start) + rest.slice(comment.end - start),
+      source.text.slice(start, end),
+    );
+  return {
+    text: text.replaceAll(/(?<=\()\s+|,?\s+(?=\))/g, '').replaceAll(/\s+/g, ' '),
+    facts,
+  };
+}
+
+/** The fields of a type that is written inline or declared in the same file. @param {Source} source @param {Node | undefined} type @returns {Node[]} */
+function fieldsOf(source, type) {
+  if (type === undefined) return [];
+  if (type.type === 'TSTypeLiteral') return type.members;
+  const name = (type.typeName ?? type.expression)?.name;
+  const declared = source.body
+    .map((statement) => statement.declaration ?? statement)
+    .find(({ id }) => id && id.name === name);
+  /** @type {Node[]} */
+  const parts = type.types ?? declared?.extends ?? [declared?.typeAnnotation];
+  return [...parts.flatMap((part) => fieldsOf(source, part)), ...(declared?.body?.body ?? [])];
+}
+
+/** @param {Node | undefined} object @returns {Record<string, Node>} */
+const propertiesOf = (object) =>
+  Object.fromEntries(
+    (object?.properties ?? []).map((/** @type {Node} */ { key, value }) => [
+      key?.name ?? key?.value,
+      value,
+    ]),
+  );
+
+/** @param {Source} source @param {Node} statement @returns {[string, RuleCode]} */
+function ruleOf(source, statement) {
+  const [{ id: variable, init }] = statement.declaration.declarations;
+  const { id, holds, off, variants } = propertiesOf(init);
+  if (typeof id?.value !== 'string')
+    throw problemAt(
+      source,
+      statement,
+      `\`${variable.name}\` is not a rule. A file of rules exports only types and plain objects such as \`{ id: 'raft/vote-log', … }\`.`,
+    );
+  const factsType = variable.typeAnnotation?.typeAnnotation.typeArguments?.params[0];
+  const code = {
+    file: source.path,
+    name: variable.name,
+    comment: commentAbove(source, statement),
+    facts: fieldsOf(source, factsType).map((field) => ({
+      name: field.key.name,
+      comment: commentAbove(source, field),
+      isTimestamp: /\b(?:Plain)?Ts\b/.test(source.text.slice(field.key.end, field.end)),
+    })),
+    holds: holds === undefined ? null : predicateOf(source, holds),
+    off: off === undefined ? null : predicateOf(source, off),
+    variants: Object.fromEntries(
+      Object.entries(propertiesOf(variants)).map(([name, node]) => [
+        name,
+        predicateOf(source, node),
+      ]),
+    ),
+  };
+  return [id.value, code];
+}
+
+/** The rules of one file, by id. @param {string} path @param {string} text @returns {Record<string, RuleCode>} */
+export function rulesIn(path, text) {
+  const source = parse(path, text);
+  const exported = source.body.filter((each) => each.declaration?.type === 'VariableDeclaration');
+  return Object.fromEntries(exported.map((statement) => ruleOf(source, statement)));
+}
+
+/** @returns {string[]} */
+const ruleFiles = () =>
+  parse(LIST, read(LIST))
+    .body.filter(({ specifiers }) => specifiers?.[0]?.type === 'ImportNamespaceSpecifier')
+    .map(({ source }) => posix.join(posix.dirname(LIST), source.value));
+
+/** The code of every rule, by id. @returns {Record<string, RuleCode>} */
+export const readRuleCode = () =>
+  Object.fromEntries(ruleFiles().flatMap((path) => Object.entries(rulesIn(path, read(path)))));
+
+/** @returns {import('vite').Plugin} */
+export const ruleCode = () => ({
+  name: 'rule-code',
+  resolveId: { filter: { id: new RegExp(`^${MODULE}$`) }, handler: (id) => `\0${id}` },
+  load: {
+    filter: { id: new RegExp(MODULE) },
+    handler() {
+      for (const path of [LIST, ...ruleFiles()]) this.addWatchFile(join(root, path));
+      return `export const RULE_CODE = ${JSON.stringify(readRuleCode())};`;
+    },
+  },
+});
