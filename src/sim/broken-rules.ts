@@ -3,7 +3,7 @@
 import { CORRECTIONS } from '../tikv/editions.ts';
 import { MUTATIONS } from '../tikv/raft/mutations.ts';
 import { RULE_IDS } from '../tikv/raft/rules.ts';
-import { PD_MUTATIONS, PD_RULES } from '../tikv/pd/rules.ts';
+import { PD_MUTATIONS, PD_RULES } from '../tikv/pd/old-lists.ts';
 import { MERGE_RULES } from '../tikv/raftstore/merge-rules.ts';
 import { RECOVERY_RULES } from '../tikv/raftstore/recovery.ts';
 import { STORE_MUTATIONS, STORE_RULES } from '../tikv/raftstore/rules.ts';

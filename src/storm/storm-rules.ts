@@ -3,7 +3,7 @@
 import { t } from '../language/translate.ts';
 import { HARMLESS_ALONE } from '../projections/topics/rules/rule-reasons.ts';
 import { CORRECTIONS, lackedBy } from '../tikv/editions.ts';
-import { PD_GROUP_RULES, PD_MUTATIONS } from '../tikv/pd/rules.ts';
+import { PD_GROUP_RULES, PD_MUTATIONS } from '../tikv/pd/old-lists.ts';
 import { MERGE_RULES } from '../tikv/raftstore/merge-rules.ts';
 import { RECOVERY_RULES } from '../tikv/raftstore/recovery.ts';
 import { STORE_MUTATIONS } from '../tikv/raftstore/rules.ts';

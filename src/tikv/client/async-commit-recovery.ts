@@ -4,10 +4,11 @@
 
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
+import { isOn } from '../rules/decide.ts';
 import type { TxnAnswer } from '../txn/message.ts';
 import { batchesOf, sendBatch, type Batch } from './batches.ts';
 import type { Calls } from './region-request.ts';
-import { trustsCommitRecord } from './rules.ts';
+import { commitRecordDecides } from './rules.ts';
 import { failed, together, type Fate, type Part } from './wait.ts';
 
 type PrimaryLock = NonNullable<Extract<TxnAnswer, { type: 'check-txn-status' }>['lock']>;
@@ -76,7 +77,7 @@ function* checkBatch(
     if (commitTs === 0) tally.rolledBack.push(...keys);
     // Only an unsafe recovery leaves one key committed and another without a lock. An error would keep the rest locked for good.
     const isTorn = tally.isMissing && (commitTs === 0) !== (tally.commitTs === 0);
-    if (isTorn && trustsCommitRecord(calls.broken))
+    if (isTorn && isOn(commitRecordDecides, calls.broken))
       tally.commitTs = Math.max(tally.commitTs, commitTs);
     else countMissing(tally, commitTs);
     return;

@@ -25,6 +25,7 @@ import {
   type RequestContext,
 } from '../raftstore/message.ts';
 import type { Region } from '../raftstore/region.ts';
+import { decide, isOn } from '../rules/decide.ts';
 import type { TxnKvRequest, TxnKvResponse } from '../txn/message.ts';
 import { waitMs } from './backoff.ts';
 import { ClientMemory } from './client-memory.ts';
@@ -35,7 +36,7 @@ import { PdCache, REFRESH_TIMER } from './pd-cache.ts';
 import { leastTimeout } from './pessimistic.ts';
 import { RegionCache, type CachedRegion } from './region-cache.ts';
 import { isRaw, type ClientOutcome, type ClientRequest } from './request.ts';
-import { leavesSilentLeader, triesEveryReplica } from './rules.ts';
+import { leaveSilentLeader, tryEveryReplica } from './rules.ts';
 import { RunningOperation, type SavedOperation } from './running.ts';
 import { Session, type SavedSession } from './session.ts';
 import { HEALTH_TIMER, StoreHealth, type HealthCheck } from './store-health.ts';
@@ -44,8 +45,6 @@ import { type Answer, type Fate, type StoreRequest, type Wait } from './wait.ts'
 
 /** Operations at a time; more fail at once. */
 const OPERATIONS_MAX = 1024;
-/** A store counts as silent after this many raw writes have timed out, with no message from it in between. */
-const SILENT_AFTER = 3;
 
 export type ClientMessage = KvRequest | TxnKvRequest | PdRequest | HealthCheck;
 
@@ -258,7 +257,9 @@ export class Client {
   #tracksHealth(request: ClientRequest): boolean {
     const { settings, broken } = this.#options;
     const isFollowerRead = 'read' in request && request.read?.type === 'replica';
-    return triesEveryReplica(broken.rules) && (settings['resolved-ts.enable'] || isFollowerRead);
+    return (
+      isOn(tryEveryReplica, broken.rules) && (settings['resolved-ts.enable'] || isFollowerRead)
+    );
   }
 
   /** A tombstone store never comes back. */
@@ -332,7 +333,7 @@ export class Client {
   #onWriteTimedOut(store: NodeId): void {
     const count = (this.#timeouts.get(store) ?? 0) + 1;
     this.#timeouts.set(store, count);
-    if (count < SILENT_AFTER || !leavesSilentLeader(this.#options.broken.rules)) return;
+    if (!decide(leaveSilentLeader, { timeouts: count }, this.#options.broken.rules).holds) return;
     for (const regionId of this.#cache.ledBy(store)) {
       this.#cache.remove(regionId);
       this.#emit({ type: 'client/region-invalidated', regionId, reason: 'its leader is silent' });

@@ -6,6 +6,7 @@ import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { encodeKey } from '../mvcc/key.ts';
 import { physicalOf, plainTs, TS_MAX, tsOf, type PlainTs, type Ts } from '../mvcc/timestamp.ts';
+import { isOn } from '../rules/decide.ts';
 import type { PlainTxnError } from '../txn/error.ts';
 import type { TxnAnswer } from '../txn/message.ts';
 import { primaryDecides } from '../txn/rules.ts';
@@ -14,7 +15,7 @@ import { recoverAsyncCommit } from './async-commit-recovery.ts';
 import type { ClientTxnEvent } from './event.ts';
 import { RESOLVE_LOCK_LITE_BELOW } from './limits.ts';
 import type { Calls } from './region-request.ts';
-import { rechecksOutcome } from './rules.ts';
+import { recheckOutcome } from './rules.ts';
 import { failed, inBackground, type Fate, type Part } from './wait.ts';
 
 export const LOCKED = { type: 'refused', error: 'KeyIsLocked' } as const;
@@ -156,7 +157,7 @@ function* rememberedFate(calls: Calls, lock: MetLock): Part<Fate | null> {
   const startTs = lock.lockVersion as number;
   const answer = yield { type: 'recall-fate', startTs };
   const fate = answer.type === 'fate' ? answer.fate : null;
-  if (fate === null || fate.commitTs === null || !rechecksOutcome(calls.broken)) return fate;
+  if (fate === null || fate.commitTs === null || !isOn(recheckOutcome, calls.broken)) return fate;
   const isPushed = lock.lockType !== 'PessimisticLock' && tsOf(lock.minCommitTs) > fate.commitTs;
   if (!isPushed && !calls.patience.hasRetried(obstacleOf(lock))) return fate;
   yield { type: 'forget-fate', startTs };

@@ -6,13 +6,14 @@ import { storeNode } from '../ids.ts';
 import { encodeKey } from '../mvcc/key.ts';
 import { tsOf, type Ts } from '../mvcc/timestamp.ts';
 import type { Peer } from '../raftstore/region.ts';
+import { isOn } from '../rules/decide.ts';
 import type { StoreSafeTsRequest } from '../txn/request.ts';
 import { batchesOf } from './batches.ts';
 import type { CallError } from './failure.ts';
 import type { Calls, Located } from './region-request.ts';
 import { endPass, loadLabels, noteSilence, rankReplicas } from './replica-selector.ts';
 import type { StalePath } from './request.ts';
-import { triesEveryReplica } from './rules.ts';
+import { tryEveryReplica } from './rules.ts';
 import { unanswered } from './selector.ts';
 import { singleChoice } from './single-choice-selector.ts';
 import { recall, together, type Part } from './wait.ts';
@@ -20,7 +21,7 @@ import { recall, together, type Part } from './wait.ts';
 /** The newest timestamp at which the nearest replicas can answer for all keys, or 0 if that is unknown. */
 export function* nearbySafeTs(calls: Calls, keys: readonly Bytes[], path: StalePath): Part<Ts> {
   const known: Ts[] = [];
-  const find = triesEveryReplica(calls.broken) ? askInTurn : askOnce;
+  const find = isOn(tryEveryReplica, calls.broken) ? askInTurn : askOnce;
   function* ask(startKey: Bytes, last: Bytes): Part<void> {
     const request = { type: 'get-store-safe-ts', startKey, endKey: `${last}\0` } as const;
     known.push(yield* find(calls, request, path));

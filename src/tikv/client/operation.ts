@@ -4,6 +4,7 @@
 import { assert, assertNever } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { Broken } from '../mvcc/rules.ts';
+import { isOn } from '../rules/decide.ts';
 import { commit } from './commit.ts';
 import { collectGarbage } from './gc.ts';
 import { move, type Step } from './move.ts';
@@ -19,7 +20,7 @@ import {
   type RawClientRequest,
   type TxnClientRequest,
 } from './request.ts';
-import { keepsReporting, obeysOptionsInTxn } from './rules.ts';
+import { keepReporting, optionsInTransactions } from './rules.ts';
 import { Reader, txnGet, txnGetAll, txnScan } from './snapshot.ts';
 import { staleRead } from './stale-read.ts';
 import { keysOf, newSnapshot, withRows, type HeldLock, type OpenTxn } from './transaction.ts';
@@ -48,7 +49,7 @@ export function operation(
 /** How the request wants its keys to be read; null if it does not say. */
 function chosenPath(request: ClientRequest, broken: Broken): Calls['path'] {
   if (!('read' in request)) return null;
-  const isObeyed = isRaw(request) || request.type === 'read' || obeysOptionsInTxn(broken);
+  const isObeyed = isRaw(request) || request.type === 'read' || isOn(optionsInTransactions, broken);
   return isObeyed ? (request.read ?? null) : null;
 }
 
@@ -149,7 +150,7 @@ function* readNow(
   }
   const start = yield* startReader(calls, at);
   const reading = new Reader(calls, newSnapshot(start.startTs), null).getAll(keys);
-  if (!keepsReporting(calls.broken)) return yield* reading;
+  if (!isOn(keepReporting, calls.broken)) return yield* reading;
   // Most reads end at once, and a report of each would hold garbage collection back until it expires.
   return yield* alongside(reading, reportReader(calls, { ...start, isOld: false }, 'read'));
 }
@@ -174,7 +175,8 @@ function* lock(
 ): Part<(readonly [Bytes, Bytes | null])[]> {
   const { keys, wait: waitMs, onlyIfExists = false } = request;
   if (txn.mode.pessimistic !== true) {
-    if (onlyIfExists && obeysOptionsInTxn(calls.broken)) throw failed({ type: 'not-pessimistic' });
+    if (onlyIfExists && isOn(optionsInTransactions, calls.broken))
+      throw failed({ type: 'not-pessimistic' });
     const locks = withRows(txn.locks, rememberedOnly(keys));
     yield { type: 'note', startTs: txn.startTs, change: { locks } };
     return [];

@@ -3,10 +3,11 @@
 
 import { assert } from '../../base/assert.ts';
 import type { Broken } from '../mvcc/rules.ts';
+import { decide } from '../rules/decide.ts';
 import type { BackoffKind } from './backoff.ts';
 import type { CallError } from './failure.ts';
 import { RETRIES_AT_ONCE } from './limits.ts';
-import { boundsRetries } from './rules.ts';
+import { boundRetries } from './rules.ts';
 import { failed, type Part } from './wait.ts';
 
 export class Patience {
@@ -61,7 +62,8 @@ export class Patience {
   ): Part<void> {
     const count = (this.#retries.get(obstacle) ?? 0) + 1;
     this.#retries.set(obstacle, count);
-    if (count > atOnce && boundsRetries(this.broken)) yield* this.backOff(kind, error);
+    if (decide(boundRetries, { retries: count, maxImmediate: atOnce }, this.broken).holds)
+      yield* this.backOff(kind, error);
   }
 
   hasRetried(obstacle: string): boolean {

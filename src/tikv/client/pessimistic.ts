@@ -6,6 +6,7 @@ import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros } from '../ids.ts';
 import type { Broken } from '../mvcc/rules.ts';
+import { isOn } from '../rules/decide.ts';
 import type { PlainTxnError } from '../txn/error.ts';
 import { keyHash } from '../txn/latch.ts';
 import type { AcquirePessimisticLockRequest } from '../txn/request.ts';
@@ -16,7 +17,7 @@ import { keepAlive } from './keep-alive.ts';
 import { MANAGED_LOCK_TTL, STATEMENT_RETRIES_AT_ONCE } from './limits.ts';
 import { settleLocks, type MetLock } from './lock-resolver.ts';
 import type { Calls } from './region-request.ts';
-import { outwaitsLockWait, releasesUnansweredLocks } from './rules.ts';
+import { outwaitLockWait, releaseUnansweredLocks } from './rules.ts';
 import { keysOf, withRows, type HeldLock, type OpenTxn } from './transaction.ts';
 import {
   clock,
@@ -76,7 +77,7 @@ export function* lockKeys(
     }
   } catch (end) {
     // The statement releases its keys, but that may get lost too, or overtake a request that is still on its way.
-    if (end instanceof Ended && unanswered.size > 0 && releasesUnansweredLocks(calls.broken)) {
+    if (end instanceof Ended && unanswered.size > 0 && isOn(releaseUnansweredLocks, calls.broken)) {
       const strays = {
         keys: [...new Set([...(txn.strays?.keys ?? []), ...unanswered])],
         forUpdateTs,
@@ -101,7 +102,7 @@ export function* releaseStrays(calls: Calls, txn: OpenTxn): Part<void> {
 /** A request that may wait for a lock needs that wait and a round trip, whatever `client.rpc-timeout` says. */
 export function leastTimeout(request: StoreRequest, broken: Broken): Micros {
   const mayWait = request.type === 'acquire-pessimistic-lock' && request.waitTimeoutMs !== null;
-  return mayWait && outwaitsLockWait(broken) ? 2 * WAIT_FOR_LOCK_TIMEOUT : 0;
+  return mayWait && isOn(outwaitLockWait, broken) ? 2 * WAIT_FOR_LOCK_TIMEOUT : 0;
 }
 
 /** The client knows by itself that the key has a value. */

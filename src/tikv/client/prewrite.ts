@@ -11,7 +11,7 @@ import { TTL_REFRESHED_TXN_SIZE } from './limits.ts';
 import { LOCKED, settleLocks, type MetLock } from './lock-resolver.ts';
 import type { Calls, Target } from './region-request.ts';
 import type { CommitPath } from './request.ts';
-import { reportsCertainOutcome } from './rules.ts';
+import { inForce } from '../editions.ts';
 import { keysOf, type KeyMutation } from './transaction.ts';
 import type { Unanswered } from './unanswered.ts';
 import { Ended, failed, together, type Part } from './wait.ts';
@@ -62,7 +62,8 @@ export function* prewriteAll(
   if (!isAgain)
     for (const { regionId, items } of batches)
       txn.txnSizes.set(regionId, (txn.txnSizes.get(regionId) ?? 0) + items.length);
-  if (isAgain && !reportsCertainOutcome(calls.broken)) txn.unanswered.forget(keysOf(mutations));
+  if (isAgain && !inForce('client/certain-outcome', calls.broken))
+    txn.unanswered.forget(keysOf(mutations));
   const checks = batches.filter((batch) => goesFirst(calls, txn, batch));
   for (const group of [checks, batches.filter((batch) => !checks.includes(batch))]) {
     const parts = group.map((batch) => prewriteBatch(calls.fork(), txn, batch, isAgain));
@@ -74,7 +75,7 @@ export function* prewriteAll(
 const goesFirst = (calls: Calls, txn: Committing, { items }: Batch<KeyMutation>): boolean =>
   txn.path === 'async' &&
   items.every(({ op }) => op === 'CheckNotExists') &&
-  reportsCertainOutcome(calls.broken);
+  inForce('client/certain-outcome', calls.broken);
 
 function* fallBack(txn: Committing, to: CommitPath, why: 'several-requests' | 'store'): Part<void> {
   const { startTs, path: from } = txn;

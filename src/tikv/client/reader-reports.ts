@@ -2,9 +2,10 @@
 // (TiDB: pkg/domain/infosync ReportMinStartTS)
 
 import { microsOf } from '../config.ts';
+import { isOn } from '../rules/decide.ts';
 import { REPORT_AGAIN_AFTER, REPORT_READER_EVERY } from './limits.ts';
 import type { Calls } from './region-request.ts';
-import { keepsReporting, withdrawsOwnReport } from './rules.ts';
+import { keepReporting, withdrawOwnReport } from './rules.ts';
 import { clock, failed, isKept, type Part } from './wait.ts';
 
 export interface ReaderStart {
@@ -21,7 +22,7 @@ export function* startReader(calls: Calls, at: number | null): Part<ReaderStart>
   const now = yield* calls.timestamp();
   if (at !== null && at > now) throw failed({ type: 'future-timestamp', at, now });
   const isLate = (yield* clock()) - askedAt >= microsOf(REPORT_READER_EVERY);
-  const isOld = at !== null || (isLate && keepsReporting(calls.broken));
+  const isOld = at !== null || (isLate && isOn(keepReporting, calls.broken));
   return { startTs: at ?? now, reader: now, isOld };
 }
 
@@ -32,11 +33,11 @@ export function* reportReader(
   kind: 'transaction' | 'read',
 ): Part<void> {
   const { broken } = calls;
-  const named = withdrawsOwnReport(broken) && { reader };
+  const named = isOn(withdrawOwnReport, broken) && { reader };
   const call = { type: 'report-min-start-ts', startTs, ...named } as const;
   /** Returns the milliseconds until the next report. */
   function* report(): Part<number> {
-    if (!keepsReporting(broken)) yield* calls.anew().gcState(call);
+    if (!isOn(keepReporting, broken)) yield* calls.anew().gcState(call);
     else {
       const answer = yield { type: 'ask-pd', call, atMostMs: REPORT_READER_EVERY };
       if (answer.type !== 'pd-answer') return REPORT_AGAIN_AFTER;

@@ -7,6 +7,7 @@ import type { Broken } from '../mvcc/rules.ts';
 import { tsOf } from '../mvcc/timestamp.ts';
 import { isRawWrite } from '../raftstore/message.ts';
 import type { Peer, Region } from '../raftstore/region.ts';
+import { isOn } from '../rules/decide.ts';
 import type { BackoffKind } from './backoff.ts';
 import type { CallError, Doubt } from './failure.ts';
 import { LeaderSelector } from './leader-selector.ts';
@@ -18,7 +19,7 @@ import {
   type ReplicaRead,
 } from './replica-selector.ts';
 import type { ReadPath, StalePath } from './request.ts';
-import { triesEveryReplica } from './rules.ts';
+import { tryEveryReplica } from './rules.ts';
 import { pdError, refused, unanswered, type Selector } from './selector.ts';
 import { singleChoiceSelector } from './single-choice-selector.ts';
 import {
@@ -171,7 +172,7 @@ export class Calls {
       return new LeaderSelector(patience, located, { how: { read: path.type } });
     const read = this.replicaRead(path);
     const at = path.type === 'stale' && 'version' in request ? tsOf(request.version) : 0;
-    if (!triesEveryReplica(this.broken))
+    if (!isOn(tryEveryReplica, this.broken))
       return yield* singleChoiceSelector(read, located, at, () => this.timestamp());
     yield* loadLabels(path);
     return new ReplicaSelector(read, located, at);

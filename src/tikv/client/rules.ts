@@ -1,46 +1,107 @@
-// The corrections that clients follow. Each has a name, so that it can be switched off to show what went wrong without it.
+// The rules by which a client retries requests, chooses replicas and cleans up after itself.
 
-import { inForce } from '../editions.ts';
-import type { Broken } from '../mvcc/rules.ts';
+import type { Procedure, Rule } from '../rules/rule.ts';
 
-/** Does a client report an outcome only when none of its unanswered requests can contradict it? */
-export const reportsCertainOutcome = (broken: Broken): boolean =>
-  inForce('client/certain-outcome', broken);
+/**
+ * An operation backs off if it keeps running into an obstacle that it believes it has removed. Only backoffs count
+ * toward its time limit, so without this rule it could retry forever.
+ */
+export const boundRetries: Rule<{
+  /** How many times the operation has run into this obstacle. */
+  retries: number;
+  /** How many retries are allowed without a backoff. */
+  maxImmediate: number;
+}> = {
+  id: 'client/bound-retries',
+  source: null,
+  edition: 5,
+  holds: ({ retries, maxImmediate }) => retries > maxImmediate,
+  off: () => false,
+};
 
-/** Does a transaction, when it ends, release the locks that its unanswered requests may have taken? */
-export const releasesUnansweredLocks = (broken: Broken): boolean =>
-  inForce('client/release-unanswered-locks', broken);
+/**
+ * A client stops treating a store as a leader after three raw writes in a row have timed out there. A raw write is not
+ * retried after a timeout, so a client that only writes would otherwise never discover the new leader.
+ */
+export const leaveSilentLeader: Rule<{
+  /** The number of raw writes that have timed out at the store since its last message. */
+  timeouts: number;
+}> = {
+  id: 'client/leave-silent-leader',
+  source: null,
+  edition: 5,
+  holds: ({ timeouts }) => timeouts >= 3,
+  off: () => false,
+};
 
-/** Is an option of a request inside a transaction obeyed or refused, as it is outside? */
-export const obeysOptionsInTxn = (broken: Broken): boolean =>
-  inForce('client/options-in-transactions', broken);
+/**
+ * A stale read or follower read tries every replica that the client itself can reach. Otherwise the read could fail
+ * during a partition, although a replica on the client's side could have served it.
+ */
+export const tryEveryReplica: Procedure = {
+  id: 'client/try-every-replica',
+  source: 'client-go internal/locate/replica_selector.go isCandidate',
+  edition: 5,
+};
 
-/** Does a client wait for the answer to a lock request for longer than the store may let that request wait? */
-export const outwaitsLockWait = (broken: Broken): boolean =>
-  inForce('client/outwait-lock-wait', broken);
+/**
+ * When a transaction ends, it also releases the keys whose lock requests went unanswered. Those requests may have
+ * succeeded, and their locks would block other writers until they expired.
+ */
+export const releaseUnansweredLocks: Procedure = {
+  id: 'client/release-unanswered-locks',
+  source: null,
+  edition: 2,
+};
 
-/** Is an async commit settled as committed if one of its keys has a commit record, although another has lost its lock? */
-export const trustsCommitRecord = (broken: Broken): boolean =>
-  inForce('client/commit-record-decides', broken);
+/**
+ * Inside a transaction, a client either honors or rejects each option of a request, such as the replica to read from.
+ * Without this rule, it silently ignores some of them.
+ */
+export const optionsInTransactions: Procedure = {
+  id: 'client/options-in-transactions',
+  source: null,
+  edition: 2,
+};
 
-/** Does every reader report to PD for as long as it reads, however many reports fail? */
-export const keepsReporting = (broken: Broken): boolean => inForce('client/keep-reporting', broken);
+/**
+ * The timeout of a lock request is longer than the time for which the store may queue it behind another lock. Otherwise
+ * the client would mistake an ordinary lock wait for a store that has failed.
+ */
+export const outwaitLockWait: Procedure = {
+  id: 'client/outwait-lock-wait',
+  source: null,
+  edition: 2,
+};
 
-/** Does a report name its reader, so that it cannot replace or withdraw that of the client's next transaction? */
-export const withdrawsOwnReport = (broken: Broken): boolean =>
-  inForce('client/withdraw-own-report', broken);
+/**
+ * An async commit counts as committed if one of its keys has a commit record, even if another key has lost its lock.
+ * Only an unsafe recovery can cause this, and treating it as an error would leave the remaining keys locked forever.
+ */
+export const commitRecordDecides: Procedure = {
+  id: 'client/commit-record-decides',
+  source: null,
+  edition: 3,
+};
 
-/** Does a stale or follower read go on to every replica that the client itself can reach? */
-export const triesEveryReplica = (broken: Broken): boolean =>
-  inForce('client/try-every-replica', broken);
+/**
+ * A client asks the primary again if a lock contradicts a commit that the client remembers. An unsafe recovery may have
+ * lost that commit, in which case the client could never resolve the lock from memory.
+ */
+export const recheckOutcome: Procedure = { id: 'client/recheck-outcome', source: null, edition: 5 };
 
-/** Does a client ask the primary again if a lock contradicts the outcome that it remembers? */
-export const rechecksOutcome = (broken: Broken): boolean =>
-  inForce('client/recheck-outcome', broken);
+/**
+ * A reader reports its timestamp to PD for as long as it reads, no matter how many reports fail. If it gave up during
+ * an outage, garbage collection could later delete versions that it still needs.
+ */
+export const keepReporting: Procedure = { id: 'client/keep-reporting', source: null, edition: 4 };
 
-/** Does an operation back off, and finally give up, if the same obstacle keeps coming back? */
-export const boundsRetries = (broken: Broken): boolean => inForce('client/bound-retries', broken);
-
-/** Does a client look for another leader when a store keeps leaving its raw writes unanswered? */
-export const leavesSilentLeader = (broken: Broken): boolean =>
-  inForce('client/leave-silent-leader', broken);
+/**
+ * Each report to PD names the reader that it comes from. Otherwise a late message from a finished transaction could
+ * replace or withdraw the report of the client's next transaction.
+ */
+export const withdrawOwnReport: Procedure = {
+  id: 'client/withdraw-own-report',
+  source: null,
+  edition: 4,
+};

@@ -1,5 +1,10 @@
 // Every rule that a node follows. All lists of names are derived from this one.
 
+import * as client from '../client/rules.ts';
+import * as pdGroup from '../pd/group-rules.ts';
+import * as pdRecovery from '../pd/recovery-rules.ts';
+import * as pd from '../pd/rules.ts';
+import * as storeRecovery from '../raftstore/recovery-rules.ts';
 import type { AnyRule } from '../rules/rule.ts';
 
 /** A file of rules exports nothing but its declarations and their types. */
@@ -9,7 +14,12 @@ const FILES: readonly Readonly<Record<string, AnyRule>>[] = [
   // Stale reads
   // Transactions
   // PD
+  pd,
+  pdGroup,
+  pdRecovery,
+  storeRecovery,
   // Clients
+  client,
 ];
 
 /** Hosts list a module's exports in different orders, so each file's rules are sorted by id. */

@@ -10,7 +10,7 @@ import type { PdClient } from '../pd/pd-client.ts';
 import { adminWords, type AdminRequest } from '../raftstore/admin-command.ts';
 import type { SplitAsk } from '../raftstore/peer-context.ts';
 import type { PeerFsm } from '../raftstore/peer.ts';
-import { removalLease } from '../raftstore/recovery-rules.ts';
+import { removalLeaseOf } from '../raftstore/removal-lease.ts';
 import type { Store } from '../raftstore/store.ts';
 import type { OrderedAdmin } from '../raftstore/store-admin.ts';
 import { minResolvedTs } from '../resolved-ts/locks.ts';
@@ -245,7 +245,7 @@ export class StorePd {
       ...(heldUpBy.length > 0 && { heldUpBy }),
       ...(settings['resolved-ts.enable'] && { minResolvedTs: minResolvedTs(this.#options.store) }),
     });
-    const recent = this.#beats.filter(({ at }) => out.now - at < removalLease(settings));
+    const recent = this.#beats.filter(({ at }) => out.now - at < removalLeaseOf(settings));
     this.#beats = [...recent, { call, at: out.now }];
     this.#setTimer(STORE_HEARTBEAT_TIMER, 'raftstore.pd-store-heartbeat-tick-interval');
   }

@@ -3,6 +3,7 @@
 // (PD: pkg/schedule/checker/{checker_controller,joint_state_checker,split_checker}.go)
 
 import type { StoreId } from '../ids.ts';
+import { isOn } from '../rules/decide.ts';
 import { checkMerge } from './merge-checker.ts';
 import { isJoint } from './operator.ts';
 import type { OperatorStep, PeerAt } from './operator-types.ts';
@@ -92,7 +93,7 @@ function successorOf(view: ClusterView, known: KnownRegion): StoreId | null {
     .filter(({ id, role }) => (role === 'Voter' || role === 'IncomingVoter') && !unwell.has(id))
     .map(({ storeId }) => storeId)
     .filter((store) => !view.isSilent(store))
-    .filter((store) => !isLeaving(store) || livenessByHeartbeat(view.broken))
+    .filter((store) => !isLeaving(store) || isOn(livenessByHeartbeat, view.broken))
     .toSorted(
       (a, b) =>
         view.distrust(known, a) - view.distrust(known, b) ||

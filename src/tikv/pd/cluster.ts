@@ -7,8 +7,9 @@ import { withFields, equalPlain, type Plain } from '../../base/plain.ts';
 import { microsOf, type Settings } from '../config.ts';
 import { putOp, type DiskKey, type DiskOp } from '../disk.ts';
 import type { PeerId, RegionId, StoreId } from '../ids.ts';
-import { buriesWithWholeMap, ignoresFailedStores } from '../raftstore/recovery-rules.ts';
+import { ignoreFailedStores } from '../raftstore/recovery-rules.ts';
 import { partsOutside, type Region } from '../raftstore/region.ts';
+import { decide, isOn } from '../rules/decide.ts';
 import type { ConfigCommand, PdCommand, SchedulerCommand } from './command.ts';
 import { Coordinator } from './coordinator.ts';
 import type { PdEvent } from './event.ts';
@@ -17,6 +18,7 @@ import { isOperatorCommand } from './handler.ts';
 import type { RegionHeartbeat, StoreLabel, StoreStats } from './message.ts';
 import type { PdSink } from './operator-controller.ts';
 import { PdConfig, type StoredPlacement } from './pd-config.ts';
+import { buryWithWholeMap } from './recovery-rules.ts';
 import { syncedLeader } from './region-syncer.ts';
 import { RegionTree, type KnownRegion } from './regions.ts';
 import { livenessByHeartbeat } from './rules.ts';
@@ -212,9 +214,12 @@ export class RaftCluster {
   /** A Region that is missing from the map may have a replica on the store, and a recovery needs the store's reports. */
   #mayBury(store: StoreId): boolean {
     if (this.regions.on(store).length > 0) return false;
-    if (!buriesWithWholeMap(this.#parts.broken.rules)) return true;
     const known = this.regions.all().map(({ region }) => region);
-    return !this.recovery.isRunning && partsOutside(ALL_KEYS, known).length === 0;
+    const facts = {
+      unknownRanges: partsOutside(ALL_KEYS, known).length,
+      isRecovering: this.recovery.isRunning,
+    };
+    return decide(buryWithWholeMap, facts, this.#parts.broken.rules).holds;
   }
 
   // ---- Regions ---------------------------------------------------------------------------------------------
@@ -225,7 +230,7 @@ export class RaftCluster {
     const { sink, broken } = this.#parts;
     // A late heartbeat of a failed store would bring back a Region that a recovery has discarded.
     const isBuried = this.stores.get(leader.storeId)?.membership === 'Removed';
-    if (isBuried && ignoresFailedStores(broken.rules)) return tombstone(leader.storeId);
+    if (isBuried && isOn(ignoreFailedStores, broken.rules)) return tombstone(leader.storeId);
     const learned = this.regions.learn({ region, leader, term }, broken.rules);
     if (learned.type === 'stale') {
       const { verdict } = learned;
@@ -391,7 +396,9 @@ export class RaftCluster {
     if (store === undefined) return this.#unknownStore(id);
     if (store.membership !== 'Removing')
       return `S${id} is ${stateName(store)}: only a store that is being emptied can be kept.`;
-    const liveness = livenessByHeartbeat(this.#parts.broken.rules) ? store.liveness : 'Connected';
+    const liveness = isOn(livenessByHeartbeat, this.#parts.broken.rules)
+      ? store.liveness
+      : 'Connected';
     this.#putStore({ ...store, membership: 'Serving', liveness });
     this.#watchStores();
     return null;

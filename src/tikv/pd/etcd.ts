@@ -12,8 +12,10 @@ import { RaftError } from '../raft/error.ts';
 import type { Message } from '../raft/message.ts';
 import { loadRawNode, newRawNode, type RawNode, type Ready } from '../raft/raw-node.ts';
 import { raftConfigOf } from '../raftstore/raft-config.ts';
+import { decide } from '../rules/decide.ts';
 import { EtcdStorage } from './etcd-storage.ts';
 import type { PdEvent } from './event.ts';
+import { deleteByRevision } from './group-rules.ts';
 import type { KnownLeader, PdRaftMessage } from './message.ts';
 
 const LEADER_KEY = 'leader';
@@ -263,14 +265,16 @@ export function changesOf(
   key: KnownLeader,
   index: number,
 ): readonly DiskOp[] | null {
+  if (request.type === 'txn') return request.revision === key.revision ? request.ops : null;
   if (request.type === 'campaign') {
     const won: KnownLeader = { leader: request.member, revision: index };
     return key.leader === null ? [putOp('meta', LEADER_KEY, won)] : null;
   }
-  if (request.revision !== null && request.revision !== key.revision) return null;
-  return request.type === 'txn'
-    ? request.ops
-    : [{ type: 'delete', store: 'meta', key: LEADER_KEY }];
+  const seenRevision = request.revision;
+  const mayDelete =
+    seenRevision === null ||
+    decide(deleteByRevision, { seenRevision, currentRevision: key.revision }, []).holds;
+  return mayDelete ? [{ type: 'delete', store: 'meta', key: LEADER_KEY }] : null;
 }
 
 /** Raft drops a proposal while it knows no leader. Whoever made it asks again. */

@@ -7,12 +7,13 @@ import { microsOf, type SettingName, type Settings } from '../config.ts';
 import type { DiskImage } from '../disk.ts';
 import { PD_NODE, pdNodes, type Micros, type NodeId } from '../ids.ts';
 import type { Sink } from '../outbox.ts';
+import { decide } from '../rules/decide.ts';
 import type { PdCommand } from './command.ts';
 import { Etcd, type Applied, type EtcdRequest } from './etcd.ts';
 import type { PdEvent, StepDownReason } from './event.ts';
+import { deleteByRevision, leaderLease, tsoStaysCleared, waitOutLease } from './group-rules.ts';
 import type { PdOrder, PdRaftMessage, PdRequest, PdResponse } from './message.ts';
 import { Office } from './office.ts';
-import { follows, type PdGroupRule } from './rules.ts';
 import { LOGICAL_MAX } from './tso.ts';
 
 const TICK_TIMER = 'member-tick';
@@ -80,8 +81,6 @@ export class Member {
     sink.timer(TICK_TIMER, sink.now + tickOf(settings));
   }
 
-  #follows = (rule: PdGroupRule): boolean => follows(rule, this.#options.broken.rules);
-
   // ---- inputs ----------------------------------------------------------------------------------------------
 
   /** Comes before every input, because the member may have been paused for longer than its lease. */
@@ -90,8 +89,11 @@ export class Member {
   }
 
   #leaseEnd = (): Micros => (this.#etcd.confirmedAt ?? -Infinity) + leaseOf(this.#options.settings);
-  #hasLease = (): boolean =>
-    this.#options.sink.now < this.#leaseEnd() || !this.#follows('pd/leader-lease');
+
+  #hasLease(): boolean {
+    const { sink, broken } = this.#options;
+    return decide(leaderLease, { now: sink.now, leaseEnd: this.#leaseEnd() }, broken.rules).holds;
+  }
 
   onRaftMessage(message: PdRaftMessage): void {
     this.#etcd.onMessage(message);
@@ -197,7 +199,7 @@ export class Member {
   }
 
   #seekKey(): void {
-    const { id, sink, settings } = this.#options;
+    const { id, sink, settings, broken } = this.#options;
     const etcd = this.#etcd;
     const { leader, revision } = etcd.key;
     // It knows that it has stopped serving, so nobody has to wait for its lease.
@@ -205,8 +207,9 @@ export class Member {
     if (leader !== null) this.#state.wins = [];
     if (!etcd.isInCharge) return;
     if (leader === null) return this.#campaign();
-    const wait = etcd.electedAt + leaseWaitOf(settings) - sink.now;
-    if (wait <= 0 || !this.#follows('pd/wait-out-lease')) return this.#deleteKey(revision);
+    const times = { now: sink.now, electedAt: etcd.electedAt, leaseWait: leaseWaitOf(settings) };
+    if (decide(waitOutLease, times, broken.rules).holds) return this.#deleteKey(revision);
+    const wait = times.electedAt + times.leaseWait - times.now;
     const awaited = `await/${etcd.term}`;
     if (this.#state.asked !== awaited)
       sink.emit({ type: 'pd/lease-awaited', holder: leader, wait });
@@ -215,7 +218,9 @@ export class Member {
   }
 
   #deleteKey(revision: number): void {
-    const isExact = this.#follows('pd/delete-by-revision');
+    // All members must apply the request in the same way, so the sender settles whether it may delete a newer key.
+    const newerKey = { seenRevision: revision, currentRevision: revision + 1 };
+    const isExact = !decide(deleteByRevision, newerKey, this.#options.broken.rules).holds;
     this.#ask(`delete/${revision}`, { type: 'delete-leader', revision: isExact ? revision : null });
   }
 
@@ -256,18 +261,16 @@ export class Member {
     if (this.#office !== null) this.#stepDown('key-deleted');
     this.#state.wins = [...this.#state.wins, sink.now];
     sink.emit({ type: 'pd/became-leader', term, revision });
-    const readsBound = this.#follows('pd/tso-above-saved-bound');
-    const meta = [...this.#etcd.rows].filter(([name]) => readsBound || name !== 'timestamp');
     this.#office = new Office(sink, this.#options, { term, revision });
-    this.#office.open({ meta });
+    this.#office.open({ meta: [...this.#etcd.rows] }, this.#options.broken.rules);
   }
 
   #stepDown(why: StepDownReason): void {
-    const { sink, wall } = this.#options;
+    const { sink, wall, broken } = this.#options;
     const unanswered = this.#office?.close() ?? [];
     this.#office = null;
     // Without the rule, the background update fills the cleared timestamp with the time of day.
-    const isCleared = this.#follows('pd/tso-stays-cleared');
+    const isCleared = decide(tsoStaysCleared, { physicalMs: 0 }, broken.rules).holds;
     this.#state.leftover = isCleared ? 0 : Math.floor(wall() / 1000) * LOGICAL_MAX;
     sink.timer(LEASE_TIMER, null);
     sink.emit({ type: 'pd/stepped-down', why });

@@ -3,6 +3,7 @@
 
 import type { DiskImage, DiskOp } from '../disk.ts';
 import type { Micros, NodeId } from '../ids.ts';
+import type { Broken } from '../rules/rule.ts';
 import type { EtcdRequest } from './etcd.ts';
 import type { PdRequest } from './message.ts';
 import type { PdSink } from './operator-controller.ts';
@@ -78,8 +79,8 @@ export class Office {
     return this.#state.revision;
   }
 
-  open(disk: DiskImage): void {
-    this.driver.boot(disk);
+  open(disk: DiskImage, broken: Broken): void {
+    this.driver.boot(disk, broken);
     this.#out.emit(this.driver.loaded());
   }
 

@@ -6,6 +6,7 @@ import type { Settings } from '../config.ts';
 import type { Micros, RegionId } from '../ids.ts';
 import { storeNode } from '../ids.ts';
 import type { Sink } from '../outbox.ts';
+import { isOn } from '../rules/decide.ts';
 import type { PdEvent } from './event.ts';
 import type { PdOrder, PdResponse } from './message.ts';
 import {
@@ -89,7 +90,7 @@ export class OperatorController {
   }
 
   get #wantsProgress(): boolean {
-    return stepMakesProgress(this.#parts.broken.rules);
+    return isOn(stepMakesProgress, this.#parts.broken.rules);
   }
 
   /** Starts it, or says why it cannot be. */

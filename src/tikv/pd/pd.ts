@@ -7,8 +7,10 @@ import { microsOf, type SettingName, type Settings } from '../config.ts';
 import { putOp, type DiskImage, type DiskOp } from '../disk.ts';
 import { PD_NODE, type Micros, type NodeId } from '../ids.ts';
 import { LAST_FIXED_ID } from '../raftstore/bootstrap.ts';
-import { leasesRemovals } from '../raftstore/recovery-rules.ts';
+import { removalLease } from '../raftstore/recovery-rules.ts';
 import type { Region } from '../raftstore/region.ts';
+import { isOn } from '../rules/decide.ts';
+import type { Broken } from '../rules/rule.ts';
 import { RaftCluster } from './cluster.ts';
 import type { PdCommand } from './command.ts';
 import type { PdEvent } from './event.ts';
@@ -26,7 +28,7 @@ import {
 import { MinResolvedTs } from './min-resolved-ts.ts';
 import { noteVersion } from './possible-versions.ts';
 import type { PdSink } from './operator-controller.ts';
-import { awaitsReaders } from './rules.ts';
+import { awaitReaders } from './rules.ts';
 import { infoOf } from './stores.ts';
 import { newTsoState, Tso, type TsoState } from './tso.ts';
 
@@ -119,12 +121,13 @@ export class PlacementDriver {
     this.#resolved = new MinResolvedTs(state?.resolved);
   }
 
-  boot(disk: DiskImage): void {
+  /** Loads PD's state. Only a group passes `brokenInGroup`, because a single PD always respects its saved bound. */
+  boot(disk: DiskImage, brokenInGroup: Broken = []): void {
     const rows = new Map(disk.meta ?? []);
     this.#bootstrapped = rows.has('bootstrapped');
     this.#ids.begin((rows.get('alloc-id') as number | undefined) ?? LAST_FIXED_ID + 1);
     const savedBound = (rows.get('timestamp') as number | undefined) ?? 0;
-    this.#saveBound(this.#tso.begin(savedBound, this.#nowMs()));
+    this.#saveBound(this.#tso.begin(savedBound, this.#nowMs(), brokenInGroup));
     this.#sink.timer(TSO_TIMER, this.#sink.now + this.#tsoInterval());
     this.#cluster.start(rows);
     this.#gc.start(rows, this.#sink.now);
@@ -165,7 +168,7 @@ export class PlacementDriver {
 
   onRequest(from: NodeId, request: PdRequest): void {
     const { id, call } = request;
-    if (this.isReady && awaitsReaders(this.#broken.rules)) {
+    if (this.isReady && isOn(awaitReaders, this.#broken.rules)) {
       const gap = microsOf(this.#settings['pd.max-store-disconnect']);
       this.#gc.noteCall(this.#sink.now, microsOf(this.#tsoState.physical), gap);
     }
@@ -240,7 +243,7 @@ export class PlacementDriver {
   }: PdCall & { type: 'store-heartbeat' }): Done {
     const reason = this.#cluster.onStoreHeartbeat(store, stats);
     if (reason !== null)
-      return leasesRemovals(this.#broken.rules)
+      return isOn(removalLease, this.#broken.rules)
         ? now({ type: 'refused', reason, isBuried: true })
         : refused(reason);
     if (minResolvedTs !== undefined) {

@@ -3,7 +3,6 @@
 
 import { must } from '../../base/assert.ts';
 import type { Micros, RegionId, StoreId } from '../ids.ts';
-import { outranksMissedSplit } from '../raftstore/recovery-rules.ts';
 import type { Amendment, RecoveryPlan, Salvage } from '../raftstore/recovery.ts';
 import {
   highestEpoch,
@@ -15,6 +14,7 @@ import {
   type RegionEpoch,
 } from '../raftstore/region.ts';
 import { epochStale } from '../raftstore/rules.ts';
+import { isOn } from '../rules/decide.ts';
 import { remnantsOf, type Remnant } from './recovery-remnants.ts';
 import {
   absentFor,
@@ -28,6 +28,7 @@ import {
   type Survivor,
   type Tombstone,
 } from './recovery-reports.ts';
+import { outrankMissedSplit } from './recovery-rules.ts';
 
 /** How long a recovery may take, unless the command says otherwise. (pd-ctl: 300 s) */
 export const RECOVERY_TIMEOUT: Micros = 60_000_000;
@@ -182,7 +183,7 @@ function newRegion(
 
 function salvagesOf(remnants: readonly Remnant[], planning: Planning): Salvage[] | null {
   const { survivors, versions = {}, broken = [] } = planning;
-  const missed = outranksMissedSplit(broken)
+  const missed = isOn(outrankMissedSplit, broken)
     ? [...survivors.map(({ region }) => region.epoch.version), ...Object.values(versions)]
     : [];
   const salvages: Salvage[] = [];

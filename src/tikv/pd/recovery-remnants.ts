@@ -1,9 +1,9 @@
 // Finds the keys that no surviving Region holds in an unsafe recovery, and the outdated replicas that still have them.
 
 import { areAdjacent } from '../raftstore/merge.ts';
-import { salvagesKeys } from '../raftstore/recovery-rules.ts';
 import { canElect } from '../raftstore/recovery.ts';
 import { partsOutside, regionsOverlap, type Bounds } from '../raftstore/region.ts';
+import { isOn } from '../rules/decide.ts';
 import {
   bestSurvivor,
   isListed,
@@ -13,6 +13,7 @@ import {
   type Reports,
   type Survivor,
 } from './recovery-reports.ts';
+import { salvageKeys } from './recovery-rules.ts';
 
 export const ALL_KEYS: Bounds = { startKey: '', endKey: '' };
 
@@ -39,7 +40,7 @@ export function remnantsOf(reports: Reports): { remnants: Remnant[]; holes: Boun
   const newest = newestRegions(survivors);
   let holes = partsOutside(ALL_KEYS, newest);
   const remnants: Remnant[] = [];
-  if (!salvagesKeys(broken)) return { remnants, holes };
+  if (!isOn(salvageKeys, broken)) return { remnants, holes };
   // A survivor that will lead has the split in its log, so its keys get their Regions.
   const chosen = lostRegions(reports).flatMap(
     (region) => bestSurvivor(region, survivors, broken) ?? [],

@@ -1,14 +1,12 @@
 // Reads the stores' reports for an unsafe recovery: which Regions have lost their majority, and which survivor leads each.
 
 import type { RegionId, StoreId } from '../ids.ts';
-import {
-  cancelsOwnRemoval,
-  countsComingVoters,
-  forcesAboveTerms,
-} from '../raftstore/recovery-rules.ts';
+import { cancelOwnRemoval, countComingVoters } from '../raftstore/recovery-rules.ts';
 import { canElect, type PeerReport } from '../raftstore/recovery.ts';
 import { peerOn, regionsOverlap, type Peer, type Region } from '../raftstore/region.ts';
 import { epochStale } from '../raftstore/rules.ts';
+import { decide, isOn } from '../rules/decide.ts';
+import { forceAboveTerms } from './recovery-rules.ts';
 
 export interface Survivor extends PeerReport {
   readonly store: StoreId;
@@ -54,7 +52,7 @@ export function bestSurvivor(
   };
   return survivors
     .filter((one) => one.region.id === region.id)
-    .filter((one) => isListed(one, region) || !cancelsOwnRemoval(broken))
+    .filter((one) => isListed(one, region) || !isOn(cancelOwnRemoval, broken))
     .toSorted(ahead)[0];
 }
 
@@ -151,7 +149,7 @@ export function absentFor({ region, ahead, store }: Survivor, reports: Reports):
         one.region.id === region.id &&
         peerOn(one.region, storeId)?.id !== id,
     );
-  const replaced = countsComingVoters(reports.broken ?? []) ? awaited.filter(isReplaced) : [];
+  const replaced = isOn(countComingVoters, reports.broken ?? []) ? awaited.filter(isReplaced) : [];
   const ended = [region, ahead ?? region].flatMap((each) => endedPeers(each, reports.tombstones));
   const gone = replaced.concat(ended).map(({ storeId }) => storeId);
   return [...new Set(withoutReplica(region.id, awaited, reports).concat(gone))];
@@ -165,6 +163,6 @@ export function termAbove(chosen: Survivor, { survivors, broken = [] }: Reports)
   const terms = survivors
     .filter((one) => one.region.id === chosen.region.id)
     .map(({ term }) => term);
-  const highest = Math.max(...terms);
-  return highest > chosen.term && forcesAboveTerms(broken) ? highest : null;
+  const facts = { highestTerm: Math.max(...terms), chosenTerm: chosen.term };
+  return decide(forceAboveTerms, facts, broken).holds ? facts.highestTerm : null;
 }

@@ -12,9 +12,11 @@ import {
   type Peer,
   type Region,
 } from '../raftstore/region.ts';
+import { decide } from '../rules/decide.ts';
+import type { Broken, Verdict } from '../rules/rule.ts';
 import { averageOf, newFlow, type Average, type Flow } from './flow.ts';
 import type { DownPeer } from './message.ts';
-import { heartbeatFresh, unlessBroken, type Verdict } from './rules.ts';
+import { heartbeatFresh } from './rules.ts';
 
 /** A Region's leader and state, from a heartbeat. */
 export interface RegionBeat {
@@ -60,11 +62,11 @@ export class RegionTree {
   }
 
   /** Takes a heartbeat, or the first Region. `broken`: rules that are broken on purpose. */
-  learn(beat: RegionBeat, broken: readonly string[] = []): Learned {
+  learn(beat: RegionBeat, broken: Broken = []): Learned {
     const { region, leader, term } = beat;
     const known = this.#regions.get(region.id);
     const others = this.#overlapping(region).filter((other) => other.region.id !== region.id);
-    const verdict = unlessBroken(heartbeatFresh(beat, known, others), broken);
+    const verdict = checkHeartbeat(beat, known, others, broken);
     if (!verdict.holds) return { type: 'stale', verdict };
     const same =
       known !== undefined &&
@@ -178,4 +180,30 @@ export class RegionTree {
   save(): KnownRegion[] {
     return [...this.#regions.values()];
   }
+}
+
+/**
+ * Compares a heartbeat with PD's entry for the same Region. If a later split or merge has given some of its keys to
+ * another Region, the heartbeat is compared with that Region instead.
+ */
+function checkHeartbeat(
+  beat: RegionBeat,
+  same: KnownRegion | undefined,
+  overlapping: readonly KnownRegion[],
+  broken: Broken,
+): Verdict {
+  const { term } = beat;
+  const { id: region, epoch } = beat.region;
+  const { version, confVer } = epoch;
+  const known = overlapping.find((other) => other.region.epoch.version > version) ?? same;
+  const knownFacts =
+    known === undefined
+      ? { knownRegion: null, knownTerm: null, knownVersion: null, knownConfVer: null }
+      : {
+          knownRegion: known.region.id,
+          knownTerm: known.term,
+          knownVersion: known.region.epoch.version,
+          knownConfVer: known.region.epoch.confVer,
+        };
+  return decide(heartbeatFresh, { region, term, version, confVer, ...knownFacts }, broken);
 }

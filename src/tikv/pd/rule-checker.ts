@@ -4,6 +4,7 @@
 // (PD: pkg/schedule/checker/rule_checker.go)
 
 import type { Peer } from '../raftstore/region.ts';
+import { isOn } from '../rules/decide.ts';
 import type { Bar } from './bar.ts';
 import { distinctScore, sharesPlace } from './location.ts';
 import type { TargetPeer } from './operator-builder.ts';
@@ -14,7 +15,7 @@ import { isProposal, presentPeers, propose, transferLeader, type Proposal } from
 import { hasFreeStore, refit, roleFor } from './refit.ts';
 import { isMet, neighborsOf, type RegionFit, type RuleFit } from './region-fit.ts';
 import { isUnwell, type KnownRegion } from './regions.ts';
-import { dropsTombstoneReplicas, refitsReplicas, triesEveryRepair } from './rules.ts';
+import { dropTombstoneReplicas, refitReplicas, tryEveryRepair } from './rules.ts';
 import { isMember, isUp, type KnownStore } from './stores.ts';
 import type { ClusterView } from './view.ts';
 
@@ -149,11 +150,11 @@ class RuleChecker {
     const { broken } = this.#view;
     const { rules } = this.#fit;
     if (rules.length === 0) return;
-    if (triesEveryRepair(broken)) {
+    if (isOn(tryEveryRepair, broken)) {
       for (const fit of rules) yield* this.#repairsOf(fit);
       yield* this.#removalsOfLostOrphans();
     }
-    if (!dropsTombstoneReplicas(broken)) return;
+    if (!isOn(dropTombstoneReplicas, broken)) return;
     for (const peer of this.#known.region.peers) {
       const [, reason] = this.#whyReplaced(peer) ?? [];
       if (reason !== undefined && this.#storeOf(peer)?.membership === 'Removed')
@@ -281,7 +282,7 @@ class RuleChecker {
   refit(): Made {
     const view = this.#view;
     const known = this.#known;
-    if (!refitsReplicas(view.broken)) return null;
+    if (!isOn(refitReplicas, view.broken)) return null;
     for (const fit of this.#fit.rules) {
       const reason = this.#lack(fit);
       if (reason !== null && !hasFreeStore(view, known, fit.rule)) return this.#refit(reason);
@@ -295,7 +296,7 @@ class RuleChecker {
     const demotes = rules.some(
       ({ rule, misfits }) => rule.role === 'learner' && misfits.length > 0,
     );
-    if (!demotes || !refitsReplicas(this.#view.broken)) return null;
+    if (!demotes || !isOn(refitReplicas, this.#view.broken)) return null;
     const silent = rules.flatMap(({ peers }) => peers).filter((peer) => this.#isSilent(peer));
     const [why] = silent.flatMap((peer) => this.#whyReplaced(peer)?.[1] ?? []);
     return why === undefined ? null : this.#refit(why);

@@ -2,39 +2,59 @@
 import { describe, expect, test } from 'vitest';
 import { PdHarness } from '../../testing/harness/drivers/pd-harness.ts';
 import type { Region } from '../raftstore/region.ts';
-import { heartbeatFresh, unlessBroken, type Told } from './rules.ts';
+import type { Broken } from '../rules/rule.ts';
+import { writtenEntry } from '../rules/written-rules.ts';
+import { RegionTree, type Learned, type RegionBeat } from './regions.ts';
 
 const peers = [{ id: 101, storeId: 1, role: 'Voter' }] as const;
-const told = (version: number, confVer: number, term: number, id = 1): Told => ({
+const beatOf = (version: number, confVer: number, term: number, id = 1): RegionBeat => ({
   region: { id, startKey: '', endKey: '', epoch: { confVer, version }, peers },
+  leader: null,
   term,
 });
+
+function learn(beat: RegionBeat, known: readonly RegionBeat[], broken: Broken = []): Learned {
+  const tree = new RegionTree([]);
+  for (const each of known) tree.learn(each);
+  return tree.learn(beat, broken);
+}
 
 describe('a heartbeat is fresh', () => {
   interface Case {
     readonly name: string;
-    readonly beat: Told;
-    readonly known?: Told;
-    readonly others?: readonly Told[];
+    readonly beat: RegionBeat;
+    readonly known?: RegionBeat;
+    readonly others?: readonly RegionBeat[];
     readonly holds: boolean;
   }
 
   test.each<Case>([
-    { name: 'nothing is known', beat: told(1, 1, 1), holds: true },
-    { name: 'it says the same', beat: told(3, 3, 3), known: told(3, 3, 3), holds: true },
-    { name: 'it says more', beat: told(4, 5, 6), known: told(3, 3, 3), holds: true },
-    { name: 'an older term', beat: told(9, 9, 2), known: told(3, 3, 3), holds: false },
-    { name: 'an older version', beat: told(2, 9, 9), known: told(3, 3, 3), holds: false },
-    { name: 'an older conf_ver', beat: told(9, 2, 9), known: told(3, 3, 3), holds: false },
-    { name: 'a newer Region there', beat: told(2, 9, 9), others: [told(3, 1, 1, 7)], holds: false },
-    { name: 'an older Region there', beat: told(3, 1, 1), others: [told(2, 9, 9, 7)], holds: true },
+    { name: 'nothing is known', beat: beatOf(1, 1, 1), holds: true },
+    { name: 'it says the same', beat: beatOf(3, 3, 3), known: beatOf(3, 3, 3), holds: true },
+    { name: 'it says more', beat: beatOf(4, 5, 6), known: beatOf(3, 3, 3), holds: true },
+    { name: 'an older term', beat: beatOf(9, 9, 2), known: beatOf(3, 3, 3), holds: false },
+    { name: 'an older version', beat: beatOf(2, 9, 9), known: beatOf(3, 3, 3), holds: false },
+    { name: 'an older conf_ver', beat: beatOf(9, 2, 9), known: beatOf(3, 3, 3), holds: false },
+    {
+      name: 'a newer Region there',
+      beat: beatOf(2, 9, 9),
+      others: [beatOf(3, 1, 1, 7)],
+      holds: false,
+    },
+    {
+      name: 'an older Region there',
+      beat: beatOf(3, 1, 1),
+      others: [beatOf(2, 9, 9, 7)],
+      holds: true,
+    },
   ])('$name', ({ beat, known, others = [], holds }) => {
-    expect(heartbeatFresh(beat, known, others).holds).toBe(holds);
+    expect(learn(beat, known ? [known] : others).type !== 'stale').toBe(holds);
   });
 
-  test('the verdict names what is newer; a broken rule lets it pass, and says so', () => {
-    const verdict = heartbeatFresh(told(2, 1, 4), told(2, 1, 4), [told(3, 1, 5, 7)]);
-    expect(verdict).toEqual({
+  test('the verdict names what is newer; a broken rule lets it pass', () => {
+    const under = (...broken: string[]): Learned =>
+      learn(beatOf(2, 1, 4), [beatOf(3, 1, 5, 7)], broken);
+    expect(under()).toHaveProperty('verdict', {
       rule: 'pd/heartbeat-fresh',
       holds: false,
       facts: {
@@ -48,9 +68,14 @@ describe('a heartbeat is fresh', () => {
         knownConfVer: 1,
       },
     });
-    for (const name of ['mut:M18', 'pd/heartbeat-fresh'])
-      expect(unlessBroken(verdict, [name])).toMatchObject({ holds: true, facts: { broken: true } });
-    expect(unlessBroken(verdict, ['mut:M15']).holds).toBe(false);
+    for (const name of ['mut:M18', 'pd/heartbeat-fresh']) expect(under(name).type).toBe('new');
+    expect(under('mut:M15').type).toBe('stale');
+  });
+
+  test('the verdict leaves out the facts about a Region that PD does not know', () => {
+    const learned = learn(beatOf(2, 1, 4), [], [writtenEntry('pd/heartbeat-fresh', 'term > 9')]);
+    expect(learned).toHaveProperty('verdict.facts.term', 4);
+    expect(learned).not.toHaveProperty('verdict.facts.knownRegion');
   });
 });
 

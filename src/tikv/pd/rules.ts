@@ -1,117 +1,106 @@
-// The named decisions that PD's routes and repairs depend on.
-// (PD: pkg/core/region.go PreCheckPutRegion, check; pkg/core/store.go IsDisconnected)
+// The rules by which PD keeps its map of the cluster up to date and repairs Regions.
 
-import { inForce } from '../editions.ts';
-import type { Region } from '../raftstore/region.ts';
-import { rewrittenByName, writtenIn } from '../rules/written-rules.ts';
+import { NUMBER_OR_NULL } from '../../base/flat-rule.ts';
+import type { Micros } from '../ids.ts';
+import type { Procedure, Rule } from '../rules/rule.ts';
 
-export interface Verdict {
-  readonly rule: `pd/${string}`;
-  readonly holds: boolean;
-  readonly facts: Readonly<Record<string, number | string | boolean>>;
-}
+/** The id of the Region that a heartbeat describes, its leader's term, and the two parts of its epoch. */
+type Reported = { region: number; term: number; version: number; confVer: number };
 
-/** Which rule of this chapter a mutation breaks. */
-export const PD_MUTATIONS: Readonly<Record<string, Verdict['rule']>> = {
-  'mut:M18': 'pd/heartbeat-fresh',
-};
-
-/** The guards of a PD with several members. A lone PD needs none of them. */
-export const PD_GROUP_RULES = [
-  'pd/leader-lease',
-  'pd/wait-out-lease',
-  'pd/delete-by-revision',
-  'pd/tso-above-saved-bound',
-  'pd/tso-stays-cleared',
-] as const;
-
-export type PdGroupRule = (typeof PD_GROUP_RULES)[number];
-
-/** The rules of this chapter that can be broken by their own names. */
-export const PD_RULES: readonly Verdict['rule'][] = [
-  ...new Set(Object.values(PD_MUTATIONS)),
-  ...PD_GROUP_RULES,
-];
-
-/** Whether a member follows one of the group's rules. */
-export const follows = (rule: PdGroupRule, broken: readonly string[]): boolean =>
-  !broken.includes(rule);
-
-/** The verdict, but if its rule is broken on purpose: then everything is permitted. */
-export function unlessBroken(sound: Verdict, broken: readonly string[]): Verdict {
-  if (broken.length === 0) return sound;
-  const verdict = rewrittenByName(sound, writtenIn(broken));
-  if (verdict.holds) return verdict;
-  const off = broken.some((id) => id === verdict.rule || PD_MUTATIONS[id] === verdict.rule);
-  return off ? { ...verdict, holds: true, facts: { ...verdict.facts, broken: true } } : verdict;
-}
-
-/** What a heartbeat says of a Region, and what is known of one. */
-export interface Told {
-  readonly region: Region;
-  readonly term: number;
-}
-
-/** May a heartbeat take the place of what is known? Of its own Region it has to be as new in the leader's term and in both
- * halves of the epoch; of every other Region over its keys, in `version`. The facts name the first that is newer. */
-export function heartbeatFresh(
-  beat: Told,
-  known: Told | undefined,
-  overlapping: readonly Told[],
-): Verdict {
-  const { version, confVer } = beat.region.epoch;
-  const newer =
-    overlapping.find(({ region }) => region.epoch.version > version) ??
-    (known !== undefined && isNewer(known, beat) ? known : undefined);
-  const against = newer ?? known;
-  return {
-    rule: 'pd/heartbeat-fresh',
-    holds: newer === undefined,
-    facts: {
-      region: beat.region.id,
-      term: beat.term,
-      version,
-      confVer,
-      ...(against === undefined ? {} : knownFacts(against)),
-    },
-  };
-}
-
-const isNewer = (known: Told, beat: Told): boolean =>
-  known.term > beat.term ||
-  known.region.epoch.version > beat.region.epoch.version ||
-  known.region.epoch.confVer > beat.region.epoch.confVer;
-
-const knownFacts = ({ region, term }: Told): Verdict['facts'] => ({
-  knownRegion: region.id,
-  knownTerm: term,
-  knownVersion: region.epoch.version,
-  knownConfVer: region.epoch.confVer,
-});
+/** The same facts about the Region in PD's map that the heartbeat is compared with. They are null if there is none. */
+type Known =
+  | { knownRegion: number; knownTerm: number; knownVersion: number; knownConfVer: number }
+  | { knownRegion: null; knownTerm: null; knownVersion: null; knownConfVer: null };
 
 /**
- * Whether PD tells by its heartbeats if a deleted store is alive, as it does for any other. Without this rule a deleted
- * store is just Offline: never silent enough to count as dead, and never up enough to help.
+ * PD accepts a Region's heartbeat only if it is at least as new as what PD already knows about those keys. Heartbeats
+ * can arrive late, and a deposed leader keeps sending them for a while. If PD believed them, it would send clients to
+ * an old leader, or to a Region that has since been split.
  */
-export const livenessByHeartbeat = (broken: readonly string[]): boolean =>
-  inForce('pd/liveness-by-heartbeat', broken);
+export const heartbeatFresh: Rule<Reported & Known> = {
+  id: 'pd/heartbeat-fresh',
+  source: 'pd pkg/core/region.go check',
+  holds: ({ term, version, confVer, knownRegion, knownTerm, knownVersion, knownConfVer }) =>
+    knownRegion === null ||
+    (version >= knownVersion && confVer >= knownConfVer && term >= knownTerm),
+  off: () => true,
+  mutation: 'mut:M18',
+  writable: {
+    region: 'number',
+    term: 'number',
+    version: 'number',
+    confVer: 'number',
+    knownRegion: NUMBER_OR_NULL,
+    knownTerm: NUMBER_OR_NULL,
+    knownVersion: NUMBER_OR_NULL,
+    knownConfVer: NUMBER_OR_NULL,
+  },
+  recorded: (facts) => {
+    const { region, term, version, confVer } = facts;
+    return facts.knownRegion === null ? { region, term, version, confVer } : facts;
+  },
+};
 
-/** Whether PD gives up an operator whose step cannot succeed. Without this rule it repeats the order until the timeout. */
-export const stepMakesProgress = (broken: readonly string[]): boolean =>
-  inForce('pd/step-makes-progress', broken);
+/**
+ * PD declares a store down, and starts to replace its replicas, once the store has been silent for
+ * `pd.max-store-down-time`. PD cannot tell a dead store from one that is restarting. It waits because copying all of a
+ * store's data is expensive, and most outages are short.
+ */
+export const storeDown: Rule<{
+  /** The time since the store's last heartbeat. */
+  silentFor: Micros;
+  maxDownTime: Micros;
+}> = {
+  id: 'pd/store-down',
+  source: 'pd pkg/schedule/checker/rule_checker.go isStoreDownTimeHitMaxDownTime',
+  holds: ({ silentFor, maxDownTime }) => silentFor >= maxDownTime,
+};
 
-/** Whether PD plans all replicas of a Region together when no free store can repair a rule. Without this rule it waits for one. */
-export const refitsReplicas = (broken: readonly string[]): boolean =>
-  inForce('pd/refit-replicas', broken);
+/**
+ * PD uses heartbeats to determine whether a store is alive, even after the store has been deleted. Otherwise all
+ * deleted stores would look the same, and PD could neither avoid a dead one nor rely on a running one.
+ */
+export const livenessByHeartbeat: Procedure = {
+  id: 'pd/liveness-by-heartbeat',
+  source: 'pd pkg/core/store.go IsDisconnected',
+  edition: 2,
+};
 
-/** Whether PD goes on to a Region's other repairs when the first one is impossible. Without this rule it waits for that one. */
-export const triesEveryRepair = (broken: readonly string[]): boolean =>
-  inForce('pd/try-every-repair', broken);
+/**
+ * PD cancels an operator whose current step cannot succeed or has stalled, and plans again. A Region has only one
+ * operator at a time, so a stuck one would block all of its repairs until the timeout.
+ */
+export const stepMakesProgress: Procedure = {
+  id: 'pd/step-makes-progress',
+  source: 'pd pkg/schedule/operator/operator_controller.go checkStaleOperator',
+  edition: 2,
+};
 
-/** Whether PD removes a replica on a tombstone store even if no store can take its place. */
-export const dropsTombstoneReplicas = (broken: readonly string[]): boolean =>
-  inForce('pd/drop-tombstone-replicas', broken);
+/**
+ * When no free store can satisfy a placement rule, PD plans all of the Region's replicas together and lets them change
+ * roles. Otherwise it would wait for a new store, although the existing ones could satisfy every rule.
+ */
+export const refitReplicas: Procedure = { id: 'pd/refit-replicas', source: null, edition: 2 };
 
-/** Whether PD holds the safe point after any outage, and not only after a restart, until the readers have had time to report. */
-export const awaitsReaders = (broken: readonly string[]): boolean =>
-  inForce('pd/await-readers', broken);
+/**
+ * When one repair of a Region is impossible, PD goes on to the others that the Region needs. Otherwise a single replica
+ * with nowhere to go would hold up all the rest.
+ */
+export const tryEveryRepair: Procedure = { id: 'pd/try-every-repair', source: null, edition: 3 };
+
+/**
+ * PD removes a replica on a tombstone store even if no other store can take its place. A tombstone store never comes
+ * back, so the Region gains nothing by keeping it as a member.
+ */
+export const dropTombstoneReplicas: Procedure = {
+  id: 'pd/drop-tombstone-replicas',
+  source: null,
+  edition: 3,
+};
+
+/**
+ * After any outage, and not only after a restart, PD holds the safe point back until readers have had time to report.
+ * Their reports may have expired while PD was unreachable, and garbage collection would then delete versions that they
+ * still need.
+ */
+export const awaitReaders: Procedure = { id: 'pd/await-readers', source: null, edition: 4 };

@@ -6,7 +6,9 @@ import { countWhile } from '../../base/sorted.ts';
 import type { Plain } from '../../base/plain.ts';
 import type { Micros, StoreId } from '../ids.ts';
 import { storeNode } from '../ids.ts';
+import { decide } from '../rules/decide.ts';
 import type { StoreInfo, StoreLabel, StoreState, StoreStats } from './message.ts';
+import { storeDown } from './rules.ts';
 
 /** Removing: it was deleted and is being emptied. Removed: it is empty and never comes back. (metapb.NodeState) */
 type Membership = 'Serving' | 'Removing' | 'Removed';
@@ -119,11 +121,10 @@ export class StoreList {
   /** Updates the liveness of every store by the clock. Returns those for which pd-ctl now shows another state. */
   judge(now: Micros): KnownStore[] {
     const changed: KnownStore[] = [];
-    const { disconnect, down } = this.#patience();
+    const { disconnect } = this.#patience();
     for (const store of this.#stores) {
-      const silent = now - store.heardAt;
-      if (silent < disconnect) continue;
-      const liveness = silent >= down ? 'Down' : 'Disconnected';
+      if (now - store.heardAt < disconnect) continue;
+      const liveness = this.isDown(store, now) ? 'Down' : 'Disconnected';
       if (liveness === store.liveness) continue;
       const next: KnownStore = { ...store, liveness };
       this.set(next);
@@ -154,7 +155,8 @@ export class StoreList {
 
   /** Silent for as long as PD has patience, whether or not it is being emptied too. */
   isDown(store: KnownStore, now: Micros): boolean {
-    return this.silence(store, now) >= this.#patience().down;
+    const facts = { silentFor: this.silence(store, now), maxDownTime: this.#patience().down };
+    return decide(storeDown, facts, []).holds;
   }
 
   /** By number. */

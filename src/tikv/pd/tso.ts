@@ -3,6 +3,9 @@
 // earlier timestamp, whatever its clock says. (PD: pkg/tso/tso.go)
 
 import { assert } from '../../base/assert.ts';
+import { decide } from '../rules/decide.ts';
+import type { Broken } from '../rules/rule.ts';
+import { tsoAboveSavedBound, tsoStaysCleared } from './group-rules.ts';
 
 /** Timestamps in one millisecond. */
 export const LOGICAL_MAX = 2 ** 18;
@@ -30,9 +33,6 @@ export type TsoGrant =
   | { readonly type: 'wait' }
   | { readonly type: 'refused'; readonly reason: string };
 
-/** Rule `pd/tso-below-bound`: may this timestamp be handed out? */
-export const belowBound = (physical: number, bound: number): boolean => physical < bound;
-
 export class Tso {
   readonly #state: TsoState;
   readonly #windowMs: number;
@@ -43,9 +43,10 @@ export class Tso {
   }
 
   /** After a start: the bound that must be on disk before anything is given. (syncTimestamp) */
-  begin(saved: number, nowMs: number): number {
-    const next = nowMs - saved < GUARD_MS ? saved + GUARD_MS : nowMs;
-    return this.#save(next);
+  begin(savedBoundMs: number, clockMs: number, broken: Broken = []): number {
+    const usesClock = decide(tsoAboveSavedBound, { clockMs, savedBoundMs }, broken).holds;
+    // The physical part starts at 1 or later, because 0 marks a cleared timestamp.
+    return this.#save(usesClock ? Math.max(clockMs, 1) : savedBoundMs + GUARD_MS);
   }
 
   #save(physical: number): number {
@@ -72,7 +73,7 @@ export class Tso {
   /** Moves the physical part towards the clock. Returns a bound that has to be saved first; null: none. */
   update(nowMs: number): number | null {
     const { physical, logical, bound, saving } = this.#state;
-    if (physical === 0 || saving !== null) return null;
+    if (decide(tsoStaysCleared, { physicalMs: physical }, []).holds || saving !== null) return null;
     const behind = nowMs - physical > GUARD_MS;
     const crowded = logical > LOGICAL_MAX / 2;
     if (!behind && !crowded) return null;
@@ -93,7 +94,7 @@ export class Tso {
         ? { type: 'wait' }
         : { type: 'refused', reason: 'timestamps of this millisecond are used up' };
     state.logical += count;
-    assert(belowBound(state.physical, state.bound), 'a timestamp at or above the saved bound');
+    assert(state.physical < state.bound, 'a timestamp at or above the saved bound');
     return { type: 'given', timestamp: state.physical * LOGICAL_MAX + state.logical };
   }
 

@@ -5,28 +5,24 @@
 import { clonePlain } from '../../base/plain.ts';
 import type { Settings } from '../config.ts';
 import { parseNodeId, type Micros, type NodeId, type RegionId, type StoreId } from '../ids.ts';
+import { outrankTombstones, removalLease } from '../raftstore/recovery-rules.ts';
 import {
   canElect,
   type RecoveryOrder,
   type StoreReport,
   type Stranded,
 } from '../raftstore/recovery.ts';
-import {
-  forgetsUnheldRegions,
-  keepsLastCopy,
-  leasesRemovals,
-  outranksForgotten,
-  outranksTombstones,
-  removalLease,
-} from '../raftstore/recovery-rules.ts';
 import { partsOutside, peerOn, sameEpoch } from '../raftstore/region.ts';
+import { removalLeaseOf } from '../raftstore/removal-lease.ts';
 import { epochStale } from '../raftstore/rules.ts';
+import { isOn } from '../rules/decide.ts';
 import type { RecoveryCommand } from './command.ts';
 import type { PdSink } from './operator-controller.ts';
 import { beyondMemory, noteVersion, type PossibleVersions } from './possible-versions.ts';
 import { nextStage, type Planned } from './recovery-plan.ts';
 import { ALL_KEYS } from './recovery-remnants.ts';
 import type { Survivor, Tombstone } from './recovery-reports.ts';
+import { forgetUnheldRegions, keepLastCopy, outrankForgotten } from './recovery-rules.ts';
 import type { KnownRegion } from './regions.ts';
 import { isUp, type KnownStore } from './stores.ts';
 
@@ -87,7 +83,7 @@ export class UnsafeRecovery {
    */
   mayNeedReplica(node: NodeId, regionId: RegionId): boolean {
     const asker = parseNodeId(node);
-    if (asker?.kind !== 'store' || !keepsLastCopy(this.#parts.broken.rules)) return false;
+    if (asker?.kind !== 'store' || !isOn(keepLastCopy, this.#parts.broken.rules)) return false;
     const known = this.#parts.regions().find(({ region }) => region.id === regionId);
     if (known === undefined || peerOn(known.region, asker.number)?.role === 'Voter') return false;
     return this.isRunning || !canElect(known.region, this.#silentStores());
@@ -96,9 +92,9 @@ export class UnsafeRecovery {
   /** An outdated replica may hold the last copy of these keys. */
   strandedFor(store: StoreId): Stranded[] {
     const { broken, settings } = this.#parts;
-    const isLeased = leasesRemovals(broken.rules);
-    const silent = this.#silentStores(isLeased ? removalLease(settings) : Infinity);
-    if (silent.length === 0 || !keepsLastCopy(broken.rules)) return [];
+    const isLeased = isOn(removalLease, broken.rules);
+    const silent = this.#silentStores(isLeased ? removalLeaseOf(settings) : Infinity);
+    if (silent.length === 0 || !isOn(keepLastCopy, broken.rules)) return [];
     if (isLeased && this.isRunning) return [ALL_KEYS];
     const regions = this.#parts.regions().map(({ region }) => region);
     const lost = regions
@@ -192,7 +188,7 @@ export class UnsafeRecovery {
     const next = nextStage({
       survivors,
       tombstones,
-      versions: outranksTombstones(broken.rules) ? this.#possibleVersions(survivors) : {},
+      versions: isOn(outrankTombstones, broken.rules) ? this.#possibleVersions(survivors) : {},
       stores,
       failed,
       newId,
@@ -204,7 +200,7 @@ export class UnsafeRecovery {
 
   #possibleVersions(survivors: readonly Survivor[]): PossibleVersions {
     const { versions, forgottenIds } = this;
-    if (forgottenIds === 0 || !outranksForgotten(this.#parts.broken.rules)) return versions;
+    if (forgottenIds === 0 || !isOn(outrankForgotten, this.#parts.broken.rules)) return versions;
     const regions = [...survivors, ...this.#parts.regions()].map(({ region }) => region);
     return beyondMemory(versions, regions, forgottenIds);
   }
@@ -220,7 +216,7 @@ export class UnsafeRecovery {
       );
     // The stores that a Region lists may be alive, but have an older replica of it, or none.
     const isUnheld = ({ region: { id, epoch } }: KnownRegion): boolean =>
-      forgetsUnheldRegions(this.#parts.broken.rules) &&
+      isOn(forgetUnheldRegions, this.#parts.broken.rules) &&
       !survivors.some(({ region }) => region.id === id && !epochStale(region.epoch, epoch));
     const lost = this.#parts
       .regions()

@@ -4,6 +4,7 @@
 import type { Rng } from '../../base/rng.ts';
 import type { Settings } from '../config.ts';
 import type { Micros, PeerId, RegionId, StoreId } from '../ids.ts';
+import { isOn } from '../rules/decide.ts';
 import type { Bar } from './bar.ts';
 import { Influence, isJoint } from './operator.ts';
 import type { Operator, OperatorKind } from './operator-types.ts';
@@ -16,7 +17,7 @@ import {
   type RegionFit,
 } from './region-fit.ts';
 import type { KnownRegion, RegionTree } from './regions.ts';
-import { livenessByHeartbeat, refitsReplicas, stepMakesProgress } from './rules.ts';
+import { livenessByHeartbeat, refitReplicas, stepMakesProgress } from './rules.ts';
 import type { Setbacks } from './setbacks.ts';
 import type { StoreLimits } from './store-limit.ts';
 import { isMember, type KnownStore, type StoreList } from './stores.ts';
@@ -164,7 +165,9 @@ export class ClusterView {
   isSilent(id: StoreId): boolean {
     const store = this.stores.get(id);
     if (store === undefined) return true;
-    return store.liveness !== 'Connected' && (isMember(store) || livenessByHeartbeat(this.broken));
+    return (
+      store.liveness !== 'Connected' && (isMember(store) || isOn(livenessByHeartbeat, this.broken))
+    );
   }
 
   /**
@@ -185,7 +188,7 @@ export class ClusterView {
 
   /** An operator would only take a slot: no leader would hear its orders. */
   isOutOfReach(known: KnownRegion): boolean {
-    return stepMakesProgress(this.broken) && isUnheard(known, this);
+    return isOn(stepMakesProgress, this.broken) && isUnheard(known, this);
   }
 
   /** The name of the operator that was stuck here again and again, while PD waits to try it once more; else null. */
@@ -215,7 +218,7 @@ export class ClusterView {
     const { id } = known.region;
     const fit =
       this.#fits.get(id) ??
-      fitRegion(known, this.rulesOf(known), this.#fitPlace, refitsReplicas(this.broken));
+      fitRegion(known, this.rulesOf(known), this.#fitPlace, isOn(refitReplicas, this.broken));
     this.#fits.set(id, fit);
     return fit;
   }

@@ -6,6 +6,7 @@ import { microsOf, type Settings } from '../config.ts';
 import type { Micros, StoreId } from '../ids.ts';
 import { campaignByForce, commitByForce, leadByForce, restoreByForce } from '../raft/force.ts';
 import { becomeFollower, hasPendingConf } from '../raft/raft.ts';
+import { decide, isOn } from '../rules/decide.ts';
 import type { PeerChange } from './admin-command.ts';
 import { cancellationOf, changesIn, removes } from './canceled-removal.ts';
 import { regionAfter } from './change-peer.ts';
@@ -15,6 +16,7 @@ import { spanning } from './merge.ts';
 import type { PeerSink } from './peer-context.ts';
 import { confStateOf, isJoint } from './peer-storage.ts';
 import type { PeerFsm } from './peer.ts';
+import { cancelOwnRemoval, countComingVoters, forceFromApplied } from './recovery-rules.ts';
 import {
   canElect,
   recoversThroughLog,
@@ -24,7 +26,6 @@ import {
   type PeerReport,
   type RecoveryEvent,
 } from './recovery.ts';
-import { cancelsOwnRemoval, countsComingVoters, forcesFromApplied } from './recovery-rules.ts';
 import { peerById, type Region } from './region.ts';
 import { collectData, encodeSnapshotData } from './snapshot-data.ts';
 
@@ -89,7 +90,7 @@ export function lacksMajority(
 /** Its Region after the membership changes that it has not applied. Null if there are none. */
 function regionAhead(peer: PeerFsm, { broken }: ForceParts): Region | null {
   // Survivors that edit their own lists take no notice of their logs.
-  if (!countsComingVoters(broken.rules) || !recoversThroughLog(broken.rules)) return null;
+  if (!isOn(countComingVoters, broken.rules) || !recoversThroughLog(broken.rules)) return null;
   let { region } = peer;
   for (const changes of unapplied(peer).map(changesIn)) {
     const next = changes === null ? region : regionAfter(region, changes);
@@ -112,8 +113,8 @@ function seekVotes(peer: PeerFsm, force: Force, parts: ForceParts): void {
     if (!peer.settled || peer.installing || raft.log.unstable.snapshot !== null) return;
     if (peer.applied < raft.log.committed && peer.merge.held === null) return;
     peer.wake('request');
-    if (peer.applied > raft.log.lastIndex() && forcesFromApplied(broken.rules))
-      return replaceLog(peer, parts);
+    const indexes = { applied: peer.applied, lastIndex: raft.log.lastIndex() };
+    if (decide(forceFromApplied, indexes, broken.rules).holds) return replaceLog(peer, parts);
     campaignByForce(raft, force.above);
     force.asked = { term: raft.term, at: sink.now };
     peer.handleReady();
@@ -135,7 +136,7 @@ function seekVotes(peer: PeerFsm, force: Force, parts: ForceParts): void {
   });
   leadByForce(raft);
   const removal = unapplied(peer).find((entry) => removes(entry, peer.peerId));
-  if (removal !== undefined && cancelsOwnRemoval(broken.rules)) {
+  if (removal !== undefined && isOn(cancelOwnRemoval, broken.rules)) {
     peer.raw.propose(cancellationOf(removal.index), '');
     force.cancellation = raft.log.lastIndex();
   }

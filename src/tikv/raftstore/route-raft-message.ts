@@ -4,10 +4,11 @@
 
 import type { PeerId, RegionId, StoreId } from '../ids.ts';
 import { newMessage, type Snapshot } from '../raft/message.ts';
+import { isOn } from '../rules/decide.ts';
 import { RAFT_INIT_LOG_INDEX, RAFT_INIT_LOG_TERM, unknownRegion } from './bootstrap.ts';
 import type { RegionLocalState } from './engines.ts';
 import type { RaftMessage } from './message.ts';
-import { distrustsNews, outranksTombstones } from './recovery-rules.ts';
+import { distrustLostNews, outrankTombstones } from './recovery-rules.ts';
 import { peerById, peerOn, regionsOverlap, type Region, type RegionEpoch } from './region.ts';
 import { createsPeer, epochStale, snapshotAcceptable, type Verdict } from './rules.ts';
 import { decodeSnapshotData } from './snapshot-data.ts';
@@ -35,7 +36,7 @@ const isMergeUndone = (
   merged: RegionEpoch,
   source: RegionEpoch,
   broken: readonly string[],
-): boolean => epochStale(merged, source) && outranksTombstones(broken);
+): boolean => epochStale(merged, source) && isOn(outrankTombstones, broken);
 
 /** For a peer that is here. */
 export function wayToPeer(
@@ -60,7 +61,7 @@ export function wayToPeer(
   if (toPeer.id < peer) return DROP;
   if (toPeer.id === peer) return TAKE;
   // The asker has the newer peer's id only from a tombstone. That peer may belong to a history whose stores are lost.
-  const isHearsay = envelope.extra === 'check-stale-peer' && distrustsNews(broken);
+  const isHearsay = envelope.extra === 'check-stale-peer' && isOn(distrustLostNews, broken);
   return isHearsay ? DROP : { type: 'destroy', why: 'replaced' };
 }
 

@@ -4,6 +4,7 @@
 
 import { clonePlain } from '../../base/plain.ts';
 import type { Micros, RegionId, StoreId } from '../ids.ts';
+import { isOn } from '../rules/decide.ts';
 import { INITIAL_APPLY_STATE } from './bootstrap.ts';
 import {
   awaitedBy,
@@ -19,11 +20,10 @@ import {
 import { covers } from './merge.ts';
 import type { PeerFsm } from './peer.ts';
 import {
-  distrustsNews,
-  ignoresFailedStores,
-  leasesRemovals,
-  namesHoldup,
-  outranksTombstones,
+  distrustLostNews,
+  ignoreFailedStores,
+  nameHoldup,
+  outrankTombstones,
   removalLease,
 } from './recovery-rules.ts';
 import {
@@ -36,6 +36,7 @@ import {
   type Stranded,
 } from './recovery.ts';
 import { regionsOverlap, sameEpoch, type Bounds, type Region } from './region.ts';
+import { removalLeaseOf } from './removal-lease.ts';
 import { writeSalvage } from './salvage.ts';
 import { stageClear } from './stale-data.ts';
 
@@ -112,7 +113,9 @@ export class StoreRecovery {
   get sparesReplicas(): boolean {
     const { activeAt } = this.#state;
     const { sink, broken } = this.#parts;
-    return activeAt !== null && sink.now < activeAt + QUIET_AFTER && distrustsNews(broken.rules);
+    return (
+      activeAt !== null && sink.now < activeAt + QUIET_AFTER && isOn(distrustLostNews, broken.rules)
+    );
   }
 
   /** The same holds for a replica of keys that have no majority, because a recovery may begin at any moment. */
@@ -130,16 +133,16 @@ export class StoreRecovery {
    */
   keeps(peer: PeerFsm | undefined): boolean {
     const { sink, settings, broken } = this.#parts;
-    if (peer?.storage.initialized !== true || !leasesRemovals(broken.rules)) return false;
+    if (peer?.storage.initialized !== true || !isOn(removalLease, broken.rules)) return false;
     // A deletion that waited for the disk could happen long after PD's answer has run out.
     if (peer.installing || !peer.settled) return true;
     const age = sink.now - (this.#state.vouchedAt ?? -Infinity);
-    return age < 0 || age >= removalLease(settings) || this.spares(peer.region);
+    return age < 0 || age >= removalLeaseOf(settings) || this.spares(peer.region);
   }
 
   /** `askedAt` is null if the answer is late, or a newer one has overtaken it. */
   onStranded(stranded: readonly Stranded[], askedAt: Micros | null): void {
-    if (askedAt === null && leasesRemovals(this.#parts.broken.rules)) return;
+    if (askedAt === null && isOn(removalLease, this.#parts.broken.rules)) return;
     this.#state.stranded = stranded;
     this.#state.vouchedAt = askedAt;
   }
@@ -148,7 +151,7 @@ export class StoreRecovery {
   get heldUpBy(): StoreId[] {
     const { order, orderedAt } = this.#state;
     const { sink, broken } = this.#parts;
-    if (order === null || sink.now < orderedAt + USUAL_WAIT || !namesHoldup(broken.rules))
+    if (order === null || sink.now < orderedAt + USUAL_WAIT || !isOn(nameHoldup, broken.rules))
       return [];
     const stores = this.#forced().flatMap((peer) =>
       peer.force === null ? [] : awaitedBy(peer, peer.force, this.#parts),
@@ -165,13 +168,13 @@ export class StoreRecovery {
     state.order = order;
     state.activeAt = now;
     state.targets = null;
-    if (ignoresFailedStores(broken.rules)) {
+    if (isOn(ignoreFailedStores, broken.rules)) {
       engines.giveUp(order.failed);
       state.failed = engines.failedStores;
     }
     for (const peer of this.#store.peers.values()) {
       // The merge may not survive. If it does, the target on this store or PD's plan ends the source.
-      if (distrustsNews(broken.rules)) peer.merge.mergedInto = null;
+      if (isOn(distrustLostNews, broken.rules)) peer.merge.mergedInto = null;
       peer.readProgress.forgetPending();
       if (peer.force !== null) peer.force.orderedAt = now;
       const [, removed = []] = order.removed?.find(([id]) => id === peer.regionId) ?? [];
@@ -283,7 +286,7 @@ export class StoreRecovery {
     const tombstones = engines
       .regionIds()
       .filter((id) => !this.#store.peers.has(id) && engines.regionState(id) !== null);
-    const buried = outranksTombstones(broken.rules)
+    const buried = isOn(outrankTombstones, broken.rules)
       ? engines
           .regionIds()
           .filter((id) => engines.regionState(id)?.state === 'Tombstone')

@@ -3,13 +3,12 @@
 
 import { microsOf } from '../../../tikv/config.ts';
 import { PD_NODE, storeNode, type NodeId, type RegionId, type StoreId } from '../../../tikv/ids.ts';
-import {
-  keepsLastCopy,
-  leasesRemovals,
-  removalLease,
-} from '../../../tikv/raftstore/recovery-rules.ts';
+import { keepLastCopy } from '../../../tikv/pd/recovery-rules.ts';
+import { removalLease } from '../../../tikv/raftstore/recovery-rules.ts';
 import { canElect } from '../../../tikv/raftstore/recovery.ts';
 import { peerById, regionsOverlap, type Region } from '../../../tikv/raftstore/region.ts';
+import { removalLeaseOf } from '../../../tikv/raftstore/removal-lease.ts';
+import { isOn } from '../../../tikv/rules/decide.ts';
 import type { Replica } from '../../state/raft.ts';
 import { isRecovering } from '../../state/recovery.ts';
 import type { World } from '../../state/world.ts';
@@ -92,10 +91,11 @@ function hasLeaseEnded(
 ): boolean {
   const { pd, nodes, settings, broken, at } = world;
   const leader = nodes[pd.group.last ?? PD_NODE];
-  if (leader === undefined || !leasesRemovals(broken) || !keepsLastCopy(broken)) return false;
+  if (leader === undefined || !isOn(removalLease, broken) || !isOn(keepLastCopy, broken))
+    return false;
   const disconnect = microsOf(settings['pd.max-store-disconnect']);
   // A PD that has just started shows every store as Disconnected, without having waited.
-  const hasWaited = at - Math.max(leader.bootedAt, pd.group.since) >= removalLease(settings);
+  const hasWaited = at - Math.max(leader.bootedAt, pd.group.since) >= removalLeaseOf(settings);
   const isGivenUp = (id: StoreId): boolean => {
     const state = pd.stores[id]?.state;
     const isLongDead = at - (nodes[storeNode(id)]?.since ?? 0) >= disconnect;

@@ -212,6 +212,12 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
         'PD makes a deleted store a tombstone only while it knows a Region for every key, and no unsafe recovery is running.',
       ),
   },
+  'pd/store-down': {
+    rule: () =>
+      t(
+        'PD replaces a store’s replicas only after the store has been silent for pd.max-store-down-time, because most outages are short.',
+      ),
+  },
   'pd/liveness-by-heartbeat': {
     rule: () =>
       t('PD tells whether a store is alive by its heartbeats, even after the store was deleted.'),
