@@ -2,6 +2,7 @@
 
 import { paragraph, t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
+import type { World } from '../projections/state/world.ts';
 import type { Handle, HandleValue, Scene, Try } from './scene-format.ts';
 import { withMove, type Move } from './scene-try.ts';
 import type { Finding } from './scene-warnings.ts';
@@ -53,25 +54,45 @@ async function checkHandle(
 }
 
 /** Handles have too many combinations to play them all, so a goal that these runs miss may still be achievable. */
-const RUNS_MAX = 300;
+const RUNS_MAX = 600;
 
-/** Searches breadth first, so the moves that it reports are the fewest. */
+/** The nodes' statuses without their names, so that killing S2 and killing S3 give the same situation. */
+const situationOf = ({ nodes }: World): string =>
+  Object.values(nodes)
+    .map(({ status }) => status)
+    .toSorted()
+    .join();
+
+/**
+ * Two breadth-first searches take turns. One tries everything, which gets only about two moves far if each store has a
+ * handle. The other goes deeper, because it continues only from situations that are new.
+ */
 async function checkGoal({ step, tried, player }: Checked): Promise<Finding> {
   const choices = tried.handles.flatMap(({ name, values }) =>
     values.map((value) => ({ name, value })),
   );
-  // A map's iterator also visits the entries that are added meanwhile, which makes it a queue without duplicates.
-  const queue = new Map<string, readonly Move[]>([['[]', []]]);
-  for (const moves of queue.values()) {
-    const { meetsGoal, refused } = (await player.play(moves)).tried;
+  const played = new Set<string>();
+  const situations = new Set<string>();
+  const broad: Move[][] = [[]];
+  const deep: Move[][] = [];
+  while (played.size < RUNS_MAX) {
+    const moves = (played.size % 2 === 1 ? deep.shift() : undefined) ?? broad.shift();
+    if (moves === undefined) break;
+    const key = JSON.stringify(moves);
+    if (played.has(key)) continue;
+    played.add(key);
+    const { meetsGoal, refused, run } = (await player.play(moves)).tried;
     if (meetsGoal) return goalMet(step, moves);
     if (refused !== null) continue;
-    for (const longer of choices.map((move) => withMove(tried, moves, move)))
-      if (queue.size < RUNS_MAX) queue.set(JSON.stringify(longer), longer);
+    const situation = situationOf(run.world);
+    const longer = choices.map((move) => withMove(tried, moves, move));
+    broad.push(...longer);
+    if (!situations.has(situation)) deep.push(...longer);
+    situations.add(situation);
   }
   const says = t(
     'step {step}: none of {runs} runs achieved the try’s goal. Make sure that its handles can make `when` true',
-    { step, runs: queue.size },
+    { step, runs: played.size },
   );
   return { ok: true, isAdvice: true, says };
 }
