@@ -61,3 +61,12 @@ describe.each(CHAPTERS.map(({ id }) => id))('%s', (chapter) => {
     }
   });
 });
+
+test('restarting S1 does not bring back the write that the log’s opening loses', async () => {
+  const { lab } = await playScene(sceneNamed('log-opening'));
+  for (const line of ['restart s1', 'transfer-leader r1 s1', 'c2: get ann']) {
+    await lab.run(line);
+    await lab.run('wait 5s');
+  }
+  expect(lab.evaluate("[leader('r1'), op(4).value]")).toMatchObject({ value: ['s1', '100'] });
+});

@@ -61,7 +61,7 @@ export const LOG = definePair('log', {
       opening: {
         expect: ["op(2).ok && $read == '100'"],
         title: 'The confirmed write is gone.',
-        say: 'You were promised 70, but ann is {{$read}} again.',
+        say: 'ann is {{$read}} again. Restarting S1 cannot help: S2’s log would overwrite the 70.',
       },
       closing: {
         expect: ["op(2).ok && $read == '70'"],
