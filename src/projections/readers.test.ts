@@ -14,7 +14,7 @@ import { storyOf } from './explanations/story/story.ts';
 import { statusPhrase } from './topics/status/status-words.ts';
 import { narrate } from './explanations/narrator/narrate.ts';
 import { ruleWords } from './topics/rules/rule-words.ts';
-import { RULE_IDS } from '../tikv/raft/rules.ts';
+import { RULE_IDS } from '../tikv/raft/old-lists.ts';
 
 function read(fixture: HandJournal): { world: World; list: EventList } {
   const world = newWorld();

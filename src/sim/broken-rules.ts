@@ -1,8 +1,7 @@
 // The rules that can be switched off, and the names that people may use for them: `M03`, `mut:M03`, `raft/vote-log`.
 
 import { CORRECTIONS } from '../tikv/editions.ts';
-import { MUTATIONS } from '../tikv/raft/mutations.ts';
-import { RULE_IDS } from '../tikv/raft/rules.ts';
+import { RAFT_MUTATIONS, RULE_IDS } from '../tikv/raft/old-lists.ts';
 import { PD_MUTATIONS, PD_RULES } from '../tikv/pd/old-lists.ts';
 import { MERGE_RULES } from '../tikv/raftstore/merge-rules.ts';
 import { RECOVERY_RULES } from '../tikv/raftstore/recovery.ts';
@@ -11,7 +10,7 @@ import { SAFE_TS_RULES } from '../tikv/raftstore/safe-ts-rules.ts';
 import { TXN_MUTATIONS } from '../tikv/txn/rules.ts';
 
 const KNOWN: ReadonlySet<string> = new Set([
-  ...Object.keys(MUTATIONS),
+  ...RAFT_MUTATIONS,
   ...Object.keys(STORE_MUTATIONS),
   ...Object.keys(PD_MUTATIONS),
   ...Object.keys(TXN_MUTATIONS),

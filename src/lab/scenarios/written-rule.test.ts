@@ -3,11 +3,10 @@ import { standingFaults } from '../../sim/standing-faults.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { replayProblem, withSaves } from '../../storm/run/replays.ts';
 import { culpritOf } from '../../projections/topics/rules/written-words.ts';
-import { RULE_IDS, RULES } from '../../tikv/raft/rules.ts';
+import { ALL_RULES } from '../../tikv/node/all-rules.ts';
 import { ENDLESS_TALK, stepOnWrittenRules } from '../../tikv/node/written-step.ts';
 import type { Node } from '../../tikv/node/node.ts';
-import { rulesWith } from '../../tikv/raft/mutations.ts';
-import { WRITABLE_RULES } from '../../tikv/rules/writable-rules.ts';
+import { decide } from '../../tikv/rules/decide.ts';
 import { writtenEntry } from '../../tikv/rules/written-rules.ts';
 
 test('a written rule decides, is explained, survives a restart and a checkpoint, and can be undone', async () => {
@@ -91,11 +90,11 @@ test('a store stops after thousands of appends without a commit', () => {
 });
 
 test('each named rule of Raft that can be written replaces its own function', () => {
-  for (const id of RULE_IDS.filter((each) => WRITABLE_RULES.has(each))) {
-    const rules = rulesWith([writtenEntry(id, 'false')]);
-    const changed = Object.entries(rules).filter(
-      ([name, rule]) => typeof rule === 'function' && rule !== RULES[name as keyof typeof RULES],
-    );
-    expect(changed.map(([, rule]) => rule({}))).toMatchObject([{ rule: id, holds: false }]);
+  for (const rule of ALL_RULES) {
+    if (!rule.id.startsWith('raft/') || rule.holds === undefined || !rule.writable) continue;
+    for (const holds of [true, false]) {
+      const broken = [writtenEntry(rule.id, String(holds))];
+      expect(decide(rule, {} as never, broken)).toMatchObject({ rule: rule.id, holds });
+    }
   }
 });

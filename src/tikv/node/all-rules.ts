@@ -4,12 +4,22 @@ import * as client from '../client/rules.ts';
 import * as pdGroup from '../pd/group-rules.ts';
 import * as pdRecovery from '../pd/recovery-rules.ts';
 import * as pd from '../pd/rules.ts';
+import * as raftElection from '../raft/election-rules.ts';
+import * as raftMembership from '../raft/membership-rules.ts';
+import * as raftPersistence from '../raft/persistence-rules.ts';
+import * as raftRead from '../raft/read-rules.ts';
+import * as raftReplication from '../raft/replication-rules.ts';
 import * as storeRecovery from '../raftstore/recovery-rules.ts';
 import type { AnyRule } from '../rules/rule.ts';
 
 /** A file of rules exports nothing but its declarations and their types. */
 const FILES: readonly Readonly<Record<string, AnyRule>>[] = [
   // Raft
+  raftElection,
+  raftReplication,
+  raftPersistence,
+  raftRead,
+  raftMembership,
   // Stores
   // Stale reads
   // Transactions

@@ -1,5 +1,10 @@
 // Starts an election and counts the votes.
 
+import { NONE } from '../../base/lists.ts';
+import { decide } from '../rules/decide.ts';
+import type { Verdict } from '../rules/rule.ts';
+import { campaignVoter, voteCountOnce } from './election-rules.ts';
+import { campaignPendingConf } from './membership-rules.ts';
 import { newMessage, type Draft, type Message } from './message.ts';
 import { openTerm } from './propose.ts';
 import {
@@ -10,7 +15,6 @@ import {
   type Raft,
 } from './raft.ts';
 import { bcastAppend } from './replicate.ts';
-import type { Verdict } from './rules.ts';
 import { send } from './send.ts';
 
 /** The context of a vote request that a leader has asked for: voters look at it in spite of the leader. */
@@ -21,11 +25,11 @@ type Campaign = 'pre-election' | 'election' | 'transfer';
 /** Starts an election, unless this peer leads already or may not. */
 export function hup(raft: Raft, transfer: boolean): void {
   if (raft.role === 'Leader') return;
-  const voter = raft.rules.campaignVoter({ promotable: raft.promotable });
+  const voter = decide(campaignVoter, { promotable: raft.promotable }, raft.broken);
   if (!voter.holds) return refuse(raft, voter);
   const { applied, committed } = raft.log;
   const pending = firstUnappliedConfChange(raft);
-  const settled = raft.rules.campaignPendingConf({ pending, applied, committed });
+  const settled = decide(campaignPendingConf, { pending, applied, committed }, raft.broken);
   if (!settled.holds) return refuse(raft, settled);
   if (transfer) campaign(raft, 'transfer');
   else campaign(raft, raft.preVote ? 'pre-election' : 'election');
@@ -75,8 +79,9 @@ export function carryCommit({ log }: Raft, message: Draft<Message>): void {
 export function poll(raft: Raft, from: number, granted: boolean): 'Won' | 'Lost' | 'Pending' {
   const { tracker } = raft;
   const counted = tracker.votes.has(from);
-  const verdict = raft.rules.voteCountOnce({ from, counted });
-  if (!counted) tracker.recordVote(from, granted);
+  const verdict = decide(voteCountOnce, { from, counted }, raft.broken);
+  // A switch or a written rule can make a duplicate count, but cannot discard a first response.
+  if (decide(voteCountOnce, { from, counted }, NONE).holds) tracker.recordVote(from, granted);
   else if (verdict.holds && granted) tracker.surplusGrants++;
   if (raft.trace) {
     const { term } = raft;

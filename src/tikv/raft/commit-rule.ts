@@ -2,73 +2,61 @@
 // terms are committed by the ones that follow them.                     (Raft paper, figure 8; TiKV: raft-rs raft_log.rs)
 
 import { NONE } from '../../base/lists.ts';
+import { decide } from '../rules/decide.ts';
+import type { Verdict } from '../rules/rule.ts';
+import { switchOf } from '../rules/switches.ts';
 import type { CommitBasis } from './event.ts';
 import type { Raft } from './raft.ts';
 import { holdersOf } from './quorum.ts';
-import type { Verdict } from './rules.ts';
+import { commitCurrentTerm, commitQuorum } from './replication-rules.ts';
 import { entryToCommit, isWritten } from './written.ts';
 
-const NO_VERDICTS: readonly Verdict[] = NONE;
-
-/** True if the commit index moved. */
+/**
+ * Commits as much of the leader's log as the rules allow, and returns true if the commit index advanced. It runs
+ * whenever a follower or the leader's own disk acknowledges new entries.
+ */
 export function maybeCommit(raft: Raft): boolean {
   if (isWritten(raft, 'commit')) return commitAsWritten(raft);
-  const { log, tracker, rules } = raft;
-  const index = indexToCommit(raft);
+  const { log, tracker } = raft;
+  const index = replicatedIndex(raft, log.committed, tracker.indexOf(raft.id));
   if (index <= log.committed || index > log.lastIndex()) return false;
-  const own = rules.commitCurrentTerm({ index, entryTerm: log.term(index), term: raft.term });
-  if (!own.holds) {
-    if (raft.trace)
-      raft.tell({ type: 'raft/commit-held', region: raft.region, index, verdict: own });
-    return false;
-  }
-  const verdicts = raft.trace ? [quorumVerdict(raft, index), own] : NO_VERDICTS;
-  commitTo(raft, index, 'quorum', verdicts);
-  const self = tracker.get(raft.id);
-  if (self !== undefined) self.sawCommitted(index);
-  return true;
-}
-
-function commitAsWritten(raft: Raft): boolean {
-  const { log, tracker, rules, term } = raft;
-  const ownTerm = (index: number) =>
-    rules.commitCurrentTerm({ index, entryTerm: log.term(index), term });
-  const entry = entryToCommit(raft);
-  if (entry === null) {
-    const index = tracker.committedIndex();
-    const verdict = ownTerm(index);
-    if (raft.trace && index > log.committed && !verdict.holds)
-      raft.tell({ type: 'raft/commit-held', region: raft.region, index, verdict });
-    return false;
-  }
-  const { index, explain } = entry;
-  commitTo(raft, index, 'quorum', [explain(quorumVerdict(raft, index)), explain(ownTerm(index))]);
+  const ownTerm = ownTermVerdict(raft, index);
+  if (!ownTerm.holds) return holdBack(raft, index, ownTerm);
+  commitTo(raft, index, 'quorum', raft.trace ? [quorumVerdict(raft, index), ownTerm] : NONE);
   tracker.get(raft.id)?.sawCommitted(index);
   return true;
 }
 
-function indexToCommit(raft: Raft): number {
-  switch (raft.rules.ways.commitBy) {
-    case 'majority':
-      return raft.tracker.committedIndex();
-    case 'half':
-      return raft.tracker.halfCommittedIndex();
-    case 'leader-alone':
-      return Math.max(raft.tracker.committedIndex(), raft.tracker.indexOf(raft.id));
-  }
+/**
+ * Returns the highest index that enough voters have on disk, searching only above `floor`. The number of copies changes
+ * only where some peer's log ends, so no other index needs to be tried.
+ */
+function replicatedIndex(raft: Raft, floor: number, leaderIndex: number): number {
+  const { tracker } = raft;
+  let index = floor;
+  for (const { matched } of tracker.peers)
+    if (matched > index && isReplicated(raft, matched, matched <= leaderIndex)) index = matched;
+  // Group commit also waits until the entry has reached two groups of peers.
+  return tracker.groupCommit ? Math.min(index, tracker.committedIndex()) : index;
 }
 
-function quorumVerdict(raft: Raft, index: number): Verdict {
-  const { incoming } = raft.tracker.members;
-  return raft.rules.commitQuorum({
-    index,
-    quorumIndex:
-      raft.rules.ways.commitBy === 'half'
-        ? raft.tracker.halfCommittedIndex()
-        : raft.tracker.committedIndex(),
-    holders: holdersOf(incoming, raft.tracker, index),
-    voters: incoming.length,
-  });
+/** Counts the copies of an entry. In a joint configuration, the old and the new voters must each have enough. */
+function isReplicated({ tracker, broken }: Raft, index: number, leaderHasIt: boolean): boolean {
+  for (const voters of tracker.voterSets) {
+    let holders = 0;
+    for (const { matched } of voters) if (matched >= index) holders++;
+    if (!decide(commitQuorum, { holders, voters: voters.length, leaderHasIt }, broken).holds)
+      return false;
+  }
+  return tracker.voterSets.length > 0;
+}
+
+const ownTermVerdict = ({ log, term, broken }: Raft, index: number): Verdict =>
+  decide(commitCurrentTerm, { index, entryTerm: log.term(index), term }, broken);
+
+function holdBack(raft: Raft, index: number, verdict: Verdict): false {
+  if (raft.trace) raft.tell({ type: 'raft/commit-held', region: raft.region, index, verdict });
+  return false;
 }
 
 /** Moves the commit index forward, never back. */
@@ -76,7 +64,7 @@ export function commitTo(
   raft: Raft,
   index: number,
   by: CommitBasis,
-  verdicts: readonly Verdict[] = NO_VERDICTS,
+  verdicts: readonly Verdict[] = NONE,
 ): void {
   const { log } = raft;
   if (index <= log.committed) return;
@@ -100,5 +88,48 @@ export function maybeCommitAt(
   const { log } = raft;
   if (at.index <= log.committed || !log.matches(at.index, at.term)) return false;
   commitTo(raft, at.index, at.by);
+  return true;
+}
+
+/** The journal marks a commit as broken only if the rule is switched off entirely, and not under its safe variant. */
+const WITHOUT_VARIANTS: typeof commitQuorum = { ...commitQuorum, variants: {} };
+
+/**
+ * Summarizes the search for a commit index as one verdict for the journal. In a joint configuration, it gives the counts
+ * of the new voters.
+ */
+function quorumVerdict(raft: Raft, index: number): Verdict {
+  const { tracker, broken } = raft;
+  const { incoming } = tracker.members;
+  // Under a broken rule, the leader may have committed more than a quorum has.
+  const quorumIndex = broken.length === 0 ? index : replicatedIndex(raft, 0, 0);
+  const holders = holdersOf(incoming, tracker, index);
+  const facts = { index, quorumIndex, holders, voters: incoming.length };
+  const isOverruled = index > quorumIndex && switchOf(WITHOUT_VARIANTS, broken) !== undefined;
+  return {
+    rule: commitQuorum.id,
+    holds: true,
+    facts: isOverruled ? { ...facts, broken: true } : facts,
+  };
+}
+
+/** Takes the place of `maybeCommit` when a learner has written the rule of the `commit` exercise. */
+function commitAsWritten(raft: Raft): boolean {
+  const { log, tracker } = raft;
+  const entry = entryToCommit(raft);
+  if (entry === null) {
+    const index = tracker.committedIndex();
+    const ownTerm = ownTermVerdict(raft, index);
+    if (index > log.committed && !ownTerm.holds) holdBack(raft, index, ownTerm);
+    return false;
+  }
+  const { index, explain } = entry;
+  commitTo(
+    raft,
+    index,
+    'quorum',
+    [quorumVerdict(raft, index), ownTermVerdict(raft, index)].map(explain),
+  );
+  tracker.get(raft.id)?.sawCommitted(index);
   return true;
 }

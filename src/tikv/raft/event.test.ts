@@ -1,10 +1,10 @@
 // Events tell and change nothing.
 
+import { ruleById } from '../node/all-rules.ts';
 import { expect, test } from 'vitest';
 import { hashPlain, newHash } from '../../base/hash.ts';
 import { type Bench, cluster, led } from '../../testing/harness/drivers/raft-network.ts';
 import type { RaftEvent } from './event.ts';
-import { isRuleName } from './rules.ts';
 
 const play = (trace: boolean): Bench => {
   const bench = cluster(3, { trace, checkQuorum: true, preVote: true });
@@ -37,7 +37,7 @@ test('they are plain, and their verdicts name rules', () => {
     for (const event of events) {
       const verdicts =
         'verdicts' in event ? event.verdicts : 'verdict' in event ? [event.verdict] : [];
-      for (const { rule } of verdicts) expect(isRuleName(rule)).toBe(true);
+      for (const { rule } of verdicts) expect(ruleById(rule)).toBeDefined();
     }
   }
 });

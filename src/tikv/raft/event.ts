@@ -2,11 +2,9 @@
 // Events change nothing: a peer that collects none behaves the same.
 
 import type { Bytes } from '../../base/bytes.ts';
+import type { Verdict } from '../rules/rule.ts';
 import type { ConfState, MessageType } from './message.ts';
 import type { ProgressState } from './progress.ts';
-import type { Verdict } from './rules.ts';
-
-export type { Verdict } from './rules.ts';
 
 export interface LoggedEntry {
   readonly index: number;

@@ -1,65 +1,102 @@
 // What any peer does with a leader's append, heartbeat or snapshot.
 
+import { NONE } from '../../base/lists.ts';
+import { decide, isOn } from '../rules/decide.ts';
+import type { Verdict } from '../rules/rule.ts';
 import { commitTo } from './commit-rule.ts';
 import { membershipOf } from './configuration.ts';
+import { snapshotMember } from './membership-rules.ts';
 import { newMessage, type Draft, type Message, type Snapshot } from './message.ts';
 import { postConfChange } from './membership.ts';
 import { becomeFollower, type Raft } from './raft.ts';
+import {
+  answerHeartbeatAtOnce,
+  appendCommitBound,
+  appendMatch,
+  appendTruncate,
+  snapshotNewer,
+} from './replication-rules.ts';
 import { send } from './send.ts';
 import { cutAfter, writeEntries } from './write-log.ts';
-import { appendOrKeep, entriesFit, isWritten } from './written.ts';
+import { appendOrKeep, assertNoHole, isWritten } from './written.ts';
 
+/**
+ * Adds the leader's entries to the log if they continue it, and responds either way. The response stays in the outbox
+ * until the entries are on disk (see ready.ts).
+ */
 export function handleAppend(raft: Raft, message: Message): void {
   if (raft.pendingRequestSnapshot !== 0) return sendRequestSnapshot(raft);
   const { log } = raft;
+  const { index, logTerm } = message;
   const answer = newMessage('MsgAppendResponse', message.from);
-  // Under a broken rule an append of an older term gets this far, and is answered in that term.
-  if (message.term < raft.term) answer.term = message.term;
-  if (message.index < log.committed) {
+  if (index >= log.committed) {
+    const facts = { index, logTerm, myTerm: log.term(index), lastIndex: log.lastIndex() };
+    const match = decide(appendMatch, facts, raft.broken);
+    if (match.holds) answer.index = acceptAppend(raft, message);
+    else rejectAppend(raft, message, answer, match);
+  } else {
+    // Committed entries are known to match, so the leader can continue after them.
     answer.index = log.committed;
-  } else if (!tryAppend(raft, message, answer)) {
-    answer.reject = true;
   }
+  // An append from an older term gets here only under a broken rule. The response then uses the sender's term.
+  if (message.term < raft.term) answer.term = message.term;
   answer.commit = log.committed;
   send(raft, answer);
 }
 
-function tryAppend(raft: Raft, message: Message, answer: Draft<Message>): boolean {
-  const { log, rules } = raft;
-  const { index, logTerm, entries } = message;
-  const lastIndex = log.lastIndex();
-  const sound = rules.appendMatch({ index, logTerm, myTerm: log.term(index), lastIndex });
-  const match = isWritten(raft, 'fit') ? entriesFit(raft, message, sound) : sound;
-  if (!match.holds) {
-    const hint = log.findConflictByTerm(Math.min(index, lastIndex), logTerm);
-    answer.index = index;
-    answer.rejectHint = hint.index;
-    answer.logTerm = hint.term;
-    if (raft.trace) {
-      raft.tell({
-        type: 'raft/append-rejected',
-        region: raft.region,
-        leader: message.from,
-        index,
-        hint: hint.index,
-        hintTerm: hint.term,
-        verdict: match,
-      });
-    }
-    return false;
-  }
-  const lastNew = index + entries.length;
-  const conflict = log.findConflict(entries);
-  const known = conflict - index - 1;
+/** Stores the entries and advances the commit index. Returns the index up to which the log now matches the leader's. */
+function acceptAppend(raft: Raft, message: Message): number {
+  if (isWritten(raft, 'fit')) assertNoHole(raft, message);
   if (isWritten(raft, 'truncate')) appendOrKeep(raft, message);
-  else if (conflict !== 0) writeEntries(raft, known === 0 ? entries : entries.slice(known));
-  else if (lastNew < lastIndex && rules.appendTruncate({ conflict, lastNew, lastIndex }).holds)
-    cutAfter(raft, lastNew);
-  const bound = rules.appendCommitBound({ commit: message.commit, lastNew });
+  else mergeEntries(raft, message);
+  const lastNew = message.index + message.entries.length;
+  const bound = decide(appendCommitBound, { commit: message.commit, lastNew }, raft.broken);
   const commit = bound.holds ? message.commit : lastNew;
-  commitTo(raft, Math.min(commit, log.lastIndex()), 'leader');
-  answer.index = lastNew;
-  return true;
+  commitTo(raft, Math.min(commit, raft.log.lastIndex()), 'leader');
+  return lastNew;
+}
+
+/** Writes the entries that the log lacks. They usually just extend it, but they may replace an old leader's entries. */
+function mergeEntries(raft: Raft, { index, entries }: Message): void {
+  const lastIndex = raft.log.lastIndex();
+  if (index === lastIndex) return writeEntries(raft, entries);
+  const lastNew = index + entries.length;
+  const conflict = raft.log.findConflict(entries);
+  const facts = { conflict, lastNew, lastIndex };
+  if (conflict > lastIndex || decide(appendTruncate, facts, NONE).holds) {
+    writeEntries(
+      raft,
+      entries.filter((entry) => entry.index >= conflict),
+    );
+  } else if (lastNew < lastIndex && decide(appendTruncate, facts, raft.broken).holds) {
+    // Only a switch or a written rule deletes entries that do not conflict.
+    cutAfter(raft, lastNew);
+  }
+}
+
+/** Fills in a rejection. Its hint tells the leader the last index at which the two logs might still match. */
+function rejectAppend(
+  raft: Raft,
+  { from, index, logTerm }: Message,
+  answer: Draft<Message>,
+  verdict: Verdict,
+): void {
+  const hint = raft.log.findConflictByTerm(Math.min(index, raft.log.lastIndex()), logTerm);
+  answer.index = index;
+  answer.rejectHint = hint.index;
+  answer.logTerm = hint.term;
+  answer.reject = true;
+  if (raft.trace) {
+    raft.tell({
+      type: 'raft/append-rejected',
+      region: raft.region,
+      leader: from,
+      index,
+      hint: hint.index,
+      hintTerm: hint.term,
+      verdict,
+    });
+  }
 }
 
 export function handleHeartbeat(raft: Raft, message: Message): void {
@@ -68,7 +105,7 @@ export function handleHeartbeat(raft: Raft, message: Message): void {
   const answer = newMessage('MsgHeartbeatResponse', message.from);
   if (message.context !== undefined) answer.context = message.context;
   answer.commit = raft.log.committed;
-  if (raft.rules.ways.heartbeatAnswer === 'now') return send(raft, answer);
+  if (isOn(answerHeartbeatAtOnce, raft.broken)) return send(raft, answer);
   const held = raft.heldAnswer;
   raft.heldAnswer = answer;
   if (held !== null && held.to === message.from) send(raft, { ...held });
@@ -105,16 +142,17 @@ type Ignored = 'older' | 'not-member' | 'not-follower' | 'log-has-it';
 
 /** Takes the snapshot's place in the log and its configuration; or says why not. */
 export function restore(raft: Raft, snapshot: Snapshot): Ignored | null {
-  const { log, rules } = raft;
+  const { log } = raft;
   const { index, term, confState } = snapshot.metadata;
-  if (!rules.snapshotNewer({ index, committed: log.committed }).holds) return 'older';
+  if (!decide(snapshotNewer, { index, committed: log.committed }, raft.broken).holds)
+    return 'older';
   if (raft.role !== 'Follower') {
     becomeFollower(raft, raft.term + 1, 0);
     return 'not-follower';
   }
   const { voters, learners, votersOutgoing } = confState;
   const member = [voters, learners, votersOutgoing].some((ids) => ids.includes(raft.id));
-  if (!rules.snapshotMember({ member }).holds) return 'not-member';
+  if (!decide(snapshotMember, { member }, raft.broken).holds) return 'not-member';
   // Taking a snapshot of what the log has would give up acknowledged entries, unless it is the one that was asked for.
   const asked = raft.pendingRequestSnapshot;
   if ((asked === 0 || index < asked) && log.matches(index, term)) {

@@ -1,8 +1,10 @@
 // A conf change takes effect when it is applied, on each peer by itself.
 
+import { decide } from '../rules/decide.ts';
 import { enterJoint, leaveJoint, simpleChange, type Change } from './configuration.ts';
 import { asV2, entersJoint, leavesJoint, type ConfChange } from './conf-change.ts';
 import { maybeCommit } from './commit-rule.ts';
+import { confOneVoter } from './membership-rules.ts';
 import type { ConfState } from './message.ts';
 import { abortTransfer, type Raft } from './raft.ts';
 import { confirmReads } from './reads.ts';
@@ -19,7 +21,7 @@ function nextMembership(raft: Raft, change: ConfChange): Change {
   if (leavesJoint(v2)) return leaveJoint(members);
   const joint = entersJoint(v2);
   const { length: changes } = v2.changes;
-  const atOnce = raft.rules.confOneVoter({ changes, joint: joint !== null });
+  const atOnce = decide(confOneVoter, { changes, joint: joint !== null }, raft.broken);
   if (joint === null) return simpleChange(members, v2.changes);
   return atOnce.holds
     ? simpleChange(members, v2.changes, true)

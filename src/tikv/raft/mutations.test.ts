@@ -1,5 +1,8 @@
 // Each rule is needed: a scenario that is harmless while it holds and not while it is broken. And judges notice.
 
+import { decide } from '../rules/decide.ts';
+import type { AnyRule } from '../rules/rule.ts';
+import { switchesOf } from '../rules/switches.ts';
 import { describe, expect, test } from 'vitest';
 import { AssertionFailed } from '../../base/assert.ts';
 import {
@@ -13,8 +16,19 @@ import {
   type BenchOptions,
 } from '../../testing/harness/drivers/raft-network.ts';
 import { encodeConfChange } from './conf-change.ts';
-import { MUTATIONS, rulesWith } from './mutations.ts';
-import { RULE_IDS, RULES, type RuleId } from './rules.ts';
+import * as election from './election-rules.ts';
+import * as membership from './membership-rules.ts';
+import * as persistence from './persistence-rules.ts';
+import * as read from './read-rules.ts';
+import * as replication from './replication-rules.ts';
+
+const RULES = Object.values<AnyRule>({
+  ...election,
+  ...replication,
+  ...persistence,
+  ...read,
+  ...membership,
+}).filter((rule) => rule.holds !== undefined);
 
 /** True if harm is done while the rules in `broken` are off. A panic counts as harm. */
 type Scenario = (options: BenchOptions) => boolean;
@@ -25,7 +39,7 @@ const granted = (node: BenchNode, fields: object): boolean =>
 const accepted = (node: BenchNode, fields: object): boolean =>
   node.step(message('MsgAppend', fields)).some((m) => m.reject !== true);
 
-const BY_RULE: Record<RuleId, Scenario> = {
+const BY_RULE: Record<string, Scenario> = {
   'raft/vote-stickiness': (o) => {
     const bench = led(3, { ...o, checkQuorum: true });
     bench.campaign(3);
@@ -229,44 +243,45 @@ function harms(scenario: Scenario, broken: readonly string[]): boolean {
 }
 
 describe('each rule is needed', () => {
-  test.each(RULE_IDS)('%s', (rule) => {
-    const scenario = BY_RULE[rule];
+  test.each(RULES.filter(({ off }) => off !== undefined).map(({ id }) => id))('%s', (rule) => {
+    const scenario = BY_RULE[rule]!;
     expect(harms(scenario, []), 'while it holds').toBe(false);
     expect(harms(scenario, [rule]), 'while it is broken').toBe(true);
   });
 });
 
 describe('each mutation breaks what it says', () => {
-  const real = Object.entries(MUTATIONS).filter(([, { breaks }]) => breaks.length > 0);
-
-  test.each(real.map(([id, { breaks }]) => [id, breaks[0]] as const))(
-    '%s breaks %s',
-    (id, rule) => {
-      const scenario = BY_MUTATION[id] ?? BY_RULE[rule as RuleId];
-      expect(harms(scenario, [])).toBe(false);
-      expect(harms(scenario, [id])).toBe(true);
-    },
+  const real = RULES.flatMap((rule) =>
+    switchesOf(rule)
+      .filter((name) => name.startsWith('mut:M'))
+      .map((name) => [name, rule.id] as const),
   );
+
+  test.each(real)('%s breaks %s', (id, rule) => {
+    const scenario = BY_MUTATION[id] ?? BY_RULE[rule]!;
+    expect(harms(scenario, [])).toBe(false);
+    expect(harms(scenario, [id])).toBe(true);
+  });
 
   test('a broken rule says so in its verdict, and gives the same facts', () => {
     const facts = { term: 1, index: 1, myTerm: 2, myIndex: 5 };
-    expect(RULES.voteLog(facts)).toEqual({ rule: 'raft/vote-log', holds: false, facts });
-    expect(rulesWith(['mut:M01']).voteLog(facts)).toEqual({
+    expect(decide(election.voteLog, facts, [])).toEqual({
+      rule: 'raft/vote-log',
+      holds: false,
+      facts,
+    });
+    expect(decide(election.voteLog, facts, ['mut:M01'])).toEqual({
       rule: 'raft/vote-log',
       holds: true,
       facts: { ...facts, broken: true },
     });
   });
 
-  test('what belongs to other chapters is passed over; a rule that does not exist is refused', () => {
-    expect(rulesWith(['mut:M19', 'mvcc/visible'])).toBe(RULES);
-    expect(outcome(() => rulesWith(['raft/no-such-rule']))).toBe('ConfigInvalid');
-  });
-
-  test('two can be broken at once', () => {
-    const rules = rulesWith(['mut:M01', 'mut:D3']);
-    expect(rules.ways).toEqual({ ...RULES.ways, timeout: 'equal' });
-    expect(rules.voteLog({ term: 0, index: 0, myTerm: 9, myIndex: 9 }).holds).toBe(true);
+  test('two can be broken at once, beside those of other chapters', () => {
+    const broken = ['mut:M01', 'mut:M19', 'mut:D3'];
+    const node = new BenchNode(1, { broken, log: [1], term: 1, random: (n) => n - 1 });
+    expect(node.raw.status().randomizedElectionTimeout).toBe(10);
+    expect(granted(node, { term: 2 })).toBe(true);
   });
 });
 

@@ -1,14 +1,17 @@
 // A leader takes proposals into its log.
 
+import { decide } from '../rules/decide.ts';
+import type { Verdict } from '../rules/rule.ts';
 import { asV2, decodeConfChange, leavesJoint } from './conf-change.ts';
 import { maybeCommit } from './commit-rule.ts';
 import { entryAt, isConfChange, payloadSize, type Entry } from './entry.ts';
 import { RaftError } from './error.ts';
 import type { ProposalDropReason } from './event.ts';
+import { confChangeJoint, confChangePending } from './membership-rules.ts';
 import type { Message } from './message.ts';
+import { leaderCountsPersisted } from './persistence-rules.ts';
 import type { Raft } from './raft.ts';
 import { bcastAppend } from './replicate.ts';
-import type { Verdict } from './rules.ts';
 import { writeEntries } from './write-log.ts';
 
 /** Throws ProposalDropped. */
@@ -39,9 +42,13 @@ function admitConfChange(raft: Raft, entry: Entry, index: number): Entry {
   // An empty change that names a way to enter could not be applied by anybody.
   const leaving = joint ? leavesJoint(change) : change.changes.length === 0;
   const applied = raft.log.applied;
-  const pending = raft.rules.confChangePending({ pending: raft.pendingConfIndex, applied });
+  const pending = decide(
+    confChangePending,
+    { pending: raft.pendingConfIndex, applied },
+    raft.broken,
+  );
   if (!pending.holds) return refuseConfChange(raft, index, pending);
-  const fits = raft.rules.confChangeJoint({ joint, leaving });
+  const fits = decide(confChangeJoint, { joint, leaving }, raft.broken);
   if (!fits.holds) return refuseConfChange(raft, index, fits);
   raft.pendingConfIndex = index;
   return entry;
@@ -77,7 +84,7 @@ export function appendEntries(raft: Raft, entries: readonly Entry[]): boolean {
     entries.map((entry, i) => entryAt(entry, term, first + i)),
   );
   const index = log.lastIndex();
-  const counts = raft.rules.leaderCountsPersisted({ index, persisted: log.persisted });
+  const counts = decide(leaderCountsPersisted, { index, persisted: log.persisted }, raft.broken);
   if (counts.holds) {
     raft.tracker.mustGet(raft.id).accept(index);
     maybeCommit(raft);

@@ -1,6 +1,10 @@
 // What a majority has agreed on, in one set of voters or in two at once.        (TiKV: raft-rs quorum/majority.rs, joint.rs)
 // A decision of a joint configuration is a decision of both halves; an empty half agrees with everything.
 
+import { NONE } from '../../base/lists.ts';
+import { decide } from '../rules/decide.ts';
+import { voteMajority } from './election-rules.ts';
+
 export type VoteResult = 'Won' | 'Lost' | 'Pending';
 
 /** How far each voter's log is known to reach, and to which group it belongs (0: none). */
@@ -11,37 +15,6 @@ export interface Acked {
 
 export const majorityOf = (voters: number): number => Math.floor(voters / 2) + 1;
 
-/** One voter, by how far its log is known to reach. */
-export interface Reached {
-  readonly matched: number;
-}
-
-/** The greatest index that at least `needed` of the voters have reached. Infinity if there is no voter. */
-export function indexReachedBy(voters: readonly Reached[], needed: number): number {
-  if (voters.length === 0) return Infinity;
-  let best = 0;
-  // Voters are few: counting for each beats sorting, and allocates nothing.
-  for (let i = 0; i < voters.length; i++) {
-    const { matched } = voters[i] as Reached;
-    if (matched <= best) continue;
-    let holders = 0;
-    for (let j = 0; j < voters.length; j++)
-      if ((voters[j] as Reached).matched >= matched) holders++;
-    if (holders >= needed) best = matched;
-  }
-  return best;
-}
-
-/** The greatest index that a majority of both halves has reached. */
-export function indexReachedByBoth(
-  incoming: readonly Reached[],
-  outgoing: readonly Reached[],
-): number {
-  const first = indexReachedBy(incoming, majorityOf(incoming.length));
-  if (outgoing.length === 0) return first;
-  return Math.min(first, indexReachedBy(outgoing, majorityOf(outgoing.length)));
-}
-
 /** How many of the voters have reached `index`. */
 export function holdersOf(voters: readonly number[], acked: Acked, index: number): number {
   let holders = 0;
@@ -49,13 +22,18 @@ export function holdersOf(voters: readonly number[], acked: Acked, index: number
   return holders;
 }
 
+/** Returns the highest index that a majority has reached, or Infinity if there are no voters. */
+function majorityIndex(voters: readonly number[], acked: Acked): number {
+  const descending = voters.map((id) => acked.indexOf(id)).toSorted((a, b) => b - a);
+  return descending[majorityOf(voters.length) - 1] ?? Infinity;
+}
+
 export function jointCommitted(
   incoming: readonly number[],
   outgoing: readonly number[],
   acked: Acked,
 ): number {
-  const reached = (id: number): Reached => ({ matched: acked.indexOf(id) });
-  return indexReachedByBoth(incoming.map(reached), outgoing.map(reached));
+  return Math.min(majorityIndex(incoming, acked), majorityIndex(outgoing, acked));
 }
 
 /**
@@ -100,9 +78,10 @@ function majorityVote(
     if (vote === undefined) missing++;
     else if (vote) granted++;
   }
-  const needed = majorityOf(voters.length);
-  if (granted >= needed) return 'Won';
-  return granted + missing >= needed ? 'Pending' : 'Lost';
+  const winsWith = (count: number): boolean =>
+    decide(voteMajority, { votes: count, voters: voters.length }, NONE).holds;
+  if (winsWith(granted)) return 'Won';
+  return winsWith(granted + missing) ? 'Pending' : 'Lost';
 }
 
 export interface Halves {
@@ -126,7 +105,8 @@ export function isQuorum({ incoming, outgoing }: Halves, has: (id: number) => bo
   return isMajority(incoming, has) && isMajority(outgoing, has);
 }
 
-function isMajority(voters: readonly number[], has: (id: number) => boolean): boolean {
+/** Returns true if `has` is true for more than half of the voters, or if there are no voters. */
+export function isMajority(voters: readonly number[], has: (id: number) => boolean): boolean {
   if (voters.length === 0) return true;
   let count = 0;
   for (const voter of voters) if (has(voter)) count++;

@@ -4,22 +4,25 @@
 
 import { assert } from '../../base/assert.ts';
 import { newList, NONE, pushed } from '../../base/lists.ts';
+import { isOn } from '../rules/decide.ts';
+import type { Broken } from '../rules/rule.ts';
+import { preVoteFirst, randomizeTimeout } from './election-rules.ts';
 import type { RaftEvent } from './event.ts';
 import type { Config, ReadOnlyOption, Settings } from './config.ts';
 import { settingsOf } from './config.ts';
 import { membershipOf } from './configuration.ts';
 import type { HardState, Message, ReadState, SoftState, StateRole } from './message.ts';
-import { rulesWith } from './mutations.ts';
 import { RaftLog } from './raft-log.ts';
 import { ReadOnly } from './read-only.ts';
-import type { Rules } from './rules.ts';
+import { probeFromLogEnd } from './replication-rules.ts';
 import type { Storage } from './storage.ts';
 import { Tracker } from './tracker.ts';
 
 export class Raft {
   readonly id: number;
   readonly settings: Settings;
-  rules: Rules;
+  /** The rules that are switched off or replaced on this peer. */
+  broken: Broken;
   readonly region: number;
   readonly trace: boolean;
   readonly log: RaftLog;
@@ -66,11 +69,11 @@ export class Raft {
     const settings = settingsOf(config);
     this.id = settings.id;
     this.settings = settings;
-    this.rules = rulesWith(settings.broken);
+    this.broken = settings.broken;
     this.region = settings.region;
     this.trace = settings.trace;
     this.checkQuorum = settings.checkQuorum;
-    this.preVote = settings.preVote && this.rules.ways.preVote === 'as-configured';
+    this.preVote = settings.preVote && isOn(preVoteFirst, this.broken);
     this.skipBcastCommit = settings.skipBcastCommit;
     this.batchAppend = settings.batchAppend;
     this.priority = settings.priority;
@@ -112,10 +115,6 @@ export const hardState = (raft: Raft): HardState => ({
   commit: raft.log.committed,
 });
 
-/** The leader has committed an entry of its term, so it knows all that was ever committed. */
-export const hasCommittedOwnTerm = (raft: Raft): boolean =>
-  raft.log.term(raft.log.committed) === raft.term;
-
 export const hasPendingConf = (raft: Raft): boolean => raft.pendingConfIndex > raft.log.applied;
 
 // ---- the election timer ------------------------------------------------------------------------------------
@@ -133,7 +132,7 @@ export function setElectionTimeout(raft: Raft, ticks: number): void {
 function rollElectionTimeout(raft: Raft): void {
   const { minElectionTick: min, maxElectionTick: max, random } = raft.settings;
   const drawn = min + random(max - min);
-  raft.randomizedElectionTimeout = raft.rules.ways.timeout === 'equal' ? min : drawn;
+  raft.randomizedElectionTimeout = isOn(randomizeTimeout, raft.broken) ? drawn : min;
 }
 
 function tellTimeout(raft: Raft): void {
@@ -231,7 +230,7 @@ export function becomeLeader(raft: Raft): void {
   // There may be a conf change among the inherited entries; it is cheaper to wait for all of them than to look.
   raft.pendingConfIndex = lastIndex;
   raft.tracker.mustGet(raft.id).becomeReplicate();
-  if (raft.rules.ways.firstNext === 'random') {
+  if (!isOn(probeFromLogEnd, raft.broken)) {
     for (const peer of raft.tracker.peers)
       if (peer.id !== raft.id) peer.nextIdx = 1 + raft.settings.random(lastIndex + 1);
   }

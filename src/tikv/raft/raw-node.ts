@@ -4,6 +4,8 @@
 import { newList, NONE } from '../../base/lists.ts';
 import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
+import { decide } from '../rules/decide.ts';
+import type { Broken } from '../rules/rule.ts';
 import { commitApply, onPersistEntries, onPersistSnapshot } from './commit.ts';
 import { maybeCommit } from './commit-rule.ts';
 import { encodeConfChange, entryTypeOf, type ConfChange } from './conf-change.ts';
@@ -21,7 +23,7 @@ import {
   type Message,
   type MessageType,
 } from './message.ts';
-import { rulesWith } from './mutations.ts';
+import { mustSync } from './persistence-rules.ts';
 import { hardState, newRaft, setElectionTimeout, softState, type Raft } from './raft.ts';
 import {
   hardStateToStore,
@@ -196,6 +198,11 @@ export class RawNode {
     const messages = takeMessages(raft, this.#promises());
     const { readStates } = raft;
     if (readStates.length > 0) raft.readStates = newList();
+    const changes = {
+      hardState: hs.term !== told.hs.term || hs.vote !== told.hs.vote,
+      entries: entries.length,
+      snapshot: snapshot !== null,
+    };
     const isSame = raft.role === told.ss.raftState && raft.leaderId === told.ss.leaderId;
     return {
       number: record.number,
@@ -205,11 +212,7 @@ export class RawNode {
       readStates: readStates.length > 0 ? readStates : NONE,
       entries: entries.length > 0 ? entries : NONE,
       committedEntries: takeCommitted(raft, told),
-      mustSync: raft.rules.mustSync({
-        hardState: hs.term !== told.hs.term || hs.vote !== told.hs.vote,
-        entries: entries.length,
-        snapshot: snapshot !== null,
-      }).holds,
+      mustSync: decide(mustSync, changes, raft.broken).holds,
       messages: messages.atOnce,
       persistedMessages: messages.persisted,
     };
@@ -345,8 +348,8 @@ export class RawNode {
   }
 
   /** From now on these rules are broken, and no others. */
-  breakRules(broken: readonly string[]): void {
-    this.raft.rules = rulesWith(broken);
+  breakRules(broken: Broken): void {
+    this.raft.broken = broken;
   }
 
   /** For tests and lessons; until the next reset of the timer. */

@@ -1,11 +1,15 @@
 // Linearizable reads without a log entry: the leader notes its commit index, confirms that it still leads, and answers.
 
 import type { Bytes } from '../../base/bytes.ts';
+import { NONE } from '../../base/lists.ts';
+import { decide } from '../rules/decide.ts';
+import type { Verdict } from '../rules/rule.ts';
 import { newMessage, type Message } from './message.ts';
-import { hasCommittedOwnTerm, type Raft } from './raft.ts';
+import { isMajority } from './quorum.ts';
+import type { Raft } from './raft.ts';
 import { readContext } from './read-only.ts';
+import { readIndexOwnTerm, readIndexQuorum } from './read-rules.ts';
 import { bcastHeartbeatWith } from './replicate.ts';
-import type { Verdict } from './rules.ts';
 import { send } from './send.ts';
 import { couldAnswerRead, isWritten, mayAnswerRead } from './written.ts';
 
@@ -14,24 +18,20 @@ export const readsEarly = (raft: Raft): boolean => isWritten(raft, 'read') && co
 
 /** A MsgReadIndex at the leader. */
 export function readIndexAsLeader(raft: Raft, request: Message): void {
-  const { log, rules, term } = raft;
+  const { log } = raft;
   const { committed } = log;
   const ctx = readContext(request);
   const from = request.from || raft.id;
-  if (!hasCommittedOwnTerm(raft) && !readsEarly(raft)) {
-    const committedTerm = log.term(committed);
-    const own = rules.readIndexOwnTerm({ term, committed, committedTerm });
-    if (!own.holds) {
-      if (raft.trace)
-        raft.tell({
-          type: 'raft/read-index-dropped',
-          region: raft.region,
-          from,
-          ctx,
-          reason: 'own-term',
-        });
-      return;
-    }
+  if (!knowsCommitIndex(raft)) {
+    if (raft.trace)
+      raft.tell({
+        type: 'raft/read-index-dropped',
+        region: raft.region,
+        from,
+        ctx,
+        reason: 'own-term',
+      });
+    return;
   }
   if (raft.trace)
     raft.tell({
@@ -45,25 +45,46 @@ export function readIndexAsLeader(raft: Raft, request: Message): void {
   // A lease is only worth something while a quorum check ends it in time.
   const byLease = raft.readOnlyOption === 'LeaseBased' && raft.checkQuorum;
   const by = alone ? 'alone' : byLease ? 'lease' : 'acks';
-  const quorum = alone || byLease;
-  const sound = rules.readIndexQuorum({ acks: 1, quorum, voters: votersOf(raft), by });
+  const { incoming } = raft.tracker.members;
+  const facts = {
+    by,
+    acks: 1,
+    voterAcks: incoming.includes(raft.id) ? 1 : 0,
+    voters: incoming.length,
+    awaitsOldVoters: raft.tracker.isJoint(),
+  } as const;
+  const verdict = decide(readIndexQuorum, facts, raft.broken);
   const isAsked = isWritten(raft, 'read') && by !== 'lease';
-  const confirmed = isAsked ? mayAnswerRead(raft, new Set([raft.id]), sound) : sound;
+  const confirmed = isAsked ? mayAnswerRead(raft, new Set([raft.id]), verdict) : verdict;
   if (confirmed.holds) return answer(raft, { request, index: committed }, confirmed);
   bcastHeartbeatWith(raft, raft.readOnly.add(request, committed, raft.id));
 }
 
-const votersOf = (raft: Raft): number => raft.tracker.members.incoming.length;
+/** Returns true if the leader may assume that its commit index covers every write acknowledged so far. */
+function knowsCommitIndex(raft: Raft): boolean {
+  const { log, term } = raft;
+  const facts = { term, committed: log.committed, committedTerm: log.term(log.committed) };
+  if (decide(readIndexOwnTerm, facts, NONE).holds) return true;
+  // A switch or a written rule is consulted only about a read that Raft would drop.
+  return readsEarly(raft) || decide(readIndexOwnTerm, facts, raft.broken).holds;
+}
 
 /** `from` has confirmed this leader since the read was asked that has this token. */
 export function confirmReads(raft: Raft, from: number, token: Bytes): void {
   const acks = raft.readOnly.acknowledge(from, token);
   if (acks === null) return;
-  const quorum = raft.tracker.hasQuorum((id) => acks.has(id));
-  const facts = { acks: acks.size, quorum, voters: votersOf(raft), by: 'acks' };
-  const sound = raft.rules.readIndexQuorum(facts);
+  const { incoming, outgoing } = raft.tracker.members;
+  const hasConfirmed = (id: number): boolean => acks.has(id);
+  const facts = {
+    by: 'acks',
+    acks: acks.size,
+    voterAcks: incoming.filter(hasConfirmed).length,
+    voters: incoming.length,
+    awaitsOldVoters: !isMajority(outgoing, hasConfirmed),
+  } as const;
+  const verdict = decide(readIndexQuorum, facts, raft.broken);
   const isAsked = isWritten(raft, 'read');
-  const confirmed = isAsked ? mayAnswerRead(raft, acks, sound) : sound;
+  const confirmed = isAsked ? mayAnswerRead(raft, acks, verdict) : verdict;
   if (!confirmed.holds) return;
   for (const read of raft.readOnly.advance(token)) {
     // The rule was asked about today's commit index, so a read that arrived before the term's first commit gets that.

@@ -7,6 +7,7 @@
 //   5 advance                          and handle the LightReady in the same way
 
 import { NONE, pushed } from '../../base/lists.ts';
+import { decide } from '../rules/decide.ts';
 import type { Entry } from './entry.ts';
 import {
   equalHardState,
@@ -16,6 +17,7 @@ import {
   type Snapshot,
   type SoftState,
 } from './message.ts';
+import { persistBeforeSend, persistTerm, persistVote } from './persistence-rules.ts';
 import { release } from './propose.ts';
 import type { Raft } from './raft.ts';
 
@@ -67,10 +69,11 @@ export function hardStateToStore(raft: Raft, stored: HardState): HardState {
   if (term === stored.term && vote === stored.vote)
     return commit === stored.commit ? stored : { term, vote, commit };
   const keepsTerm =
-    term === stored.term || raft.rules.persistTerm({ term, stored: stored.term }).holds;
+    term === stored.term || decide(persistTerm, { term, stored: stored.term }, raft.broken).holds;
   if (!keepsTerm) return withCommit(stored, commit);
   const before = term === stored.term ? stored.vote : 0;
-  const keepsVote = vote === before || raft.rules.persistVote({ vote, stored: before }).holds;
+  const keepsVote =
+    vote === before || decide(persistVote, { vote, stored: before }, raft.broken).holds;
   const next = { term, vote: keepsVote ? vote : before, commit };
   return equalHardState(next, stored) ? stored : next;
 }
@@ -93,7 +96,7 @@ export function takeMessages(
   raft: Raft,
   hardStateChanged: boolean,
 ): { atOnce: readonly Message[]; persisted: readonly Message[] } {
-  const { msgs, rules } = raft;
+  const { msgs } = raft;
   if (msgs.length === 0) return NO_MESSAGES;
   raft.msgs = NONE;
   const leader = raft.role === 'Leader';
@@ -101,8 +104,8 @@ export function takeMessages(
   let persisted: readonly Message[] = NONE;
   for (let i = 0; i < msgs.length; i++) {
     const each = msgs[i]!;
-    if (rules.persistBeforeSend({ message: each.msgType, leader, hardStateChanged }).holds)
-      atOnce = pushed(atOnce, each);
+    const facts = { message: each.msgType, leader, hardStateChanged };
+    if (decide(persistBeforeSend, facts, raft.broken).holds) atOnce = pushed(atOnce, each);
     else persisted = pushed(persisted, each);
   }
   return { atOnce, persisted };

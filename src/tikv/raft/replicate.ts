@@ -2,11 +2,13 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { assert } from '../../base/assert.ts';
+import { decide } from '../rules/decide.ts';
 import type { Entry } from './entry.ts';
 import { StorageError } from './error.ts';
 import { newMessage, type Message, type Snapshot } from './message.ts';
 import type { Progress } from './progress.ts';
 import type { Raft } from './raft.ts';
+import { heartbeatCommitBound } from './replication-rules.ts';
 import { send } from './send.ts';
 
 /** Sends what comes next, or an empty append that tells the commit index. */
@@ -101,7 +103,7 @@ function sendHeartbeat(raft: Raft, peer: Progress, token: Bytes | null): void {
   const message = newMessage('MsgHeartbeat', peer.id);
   const { committed } = raft.log;
   const { matched } = peer;
-  const bound = raft.rules.heartbeatCommitBound({ committed, matched });
+  const bound = decide(heartbeatCommitBound, { committed, matched }, raft.broken);
   message.commit = bound.holds ? committed : matched;
   if (token !== null) message.context = token;
   send(raft, message);

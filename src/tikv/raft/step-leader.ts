@@ -1,7 +1,9 @@
 // What a leader does with a message that has passed the term gate.
 
+import { decide } from '../rules/decide.ts';
 import { shouldBcastCommit } from './commit.ts';
 import { maybeCommit } from './commit-rule.ts';
+import { checkQuorum, transferCaughtUp } from './election-rules.ts';
 import { newMessage, type Message } from './message.ts';
 import type { Progress } from './progress.ts';
 import { proposeAsLeader } from './propose.ts';
@@ -15,8 +17,7 @@ export function stepLeader(raft: Raft, message: Message): void {
     case 'MsgBeat':
       return bcastHeartbeat(raft);
     case 'MsgCheckQuorum':
-      if (!raft.tracker.quorumRecentlyActive(raft.id)) becomeFollower(raft, raft.term, 0);
-      return;
+      return stepDownIfCutOff(raft);
     case 'MsgPropose':
       return proposeAsLeader(raft, message);
     case 'MsgReadIndex':
@@ -91,6 +92,17 @@ function handleHeartbeatResponse(raft: Raft, message: Message, peer: Progress): 
   if (message.context !== undefined) confirmReads(raft, peer.id, message.context);
 }
 
+/** Runs once per election timeout, and checks that a quorum has responded since the previous time. */
+function stepDownIfCutOff(raft: Raft): void {
+  const { tracker } = raft;
+  const hasQuorum = tracker.voterSets.every((voters) => {
+    const active = voters.filter((peer) => peer.id === raft.id || peer.recentActive).length;
+    return decide(checkQuorum, { active, voters: voters.length }, raft.broken).holds;
+  });
+  for (const peer of tracker.peers) peer.recentActive = peer.id === raft.id;
+  if (!hasQuorum) becomeFollower(raft, raft.term, 0);
+}
+
 function handleSnapStatus(raft: Raft, message: Message, peer: Progress): void {
   if (peer.state !== 'Snapshot') return;
   const failed = message.reject === true;
@@ -118,10 +130,8 @@ function transferLeader(raft: Raft, to: number): void {
   // It has one election time-out to succeed.
   restartElectionTimer(raft);
   raft.leadTransferee = to;
-  const verdict = raft.rules.transferCaughtUp({
-    matched: peer.matched,
-    lastIndex: raft.log.lastIndex(),
-  });
+  const lastIndex = raft.log.lastIndex();
+  const verdict = decide(transferCaughtUp, { matched: peer.matched, lastIndex }, raft.broken);
   if (raft.trace) raft.tell({ type: 'raft/transfer-started', region: raft.region, to, verdict });
   if (verdict.holds) sendTimeoutNow(raft, to);
   else sendAppend(raft, peer);
@@ -138,7 +148,7 @@ function ignoreTransfer(
 /** Lets the transferee campaign as soon as it has everything. */
 function handOver(raft: Raft, peer: Progress): void {
   const lastIndex = raft.log.lastIndex();
-  if (raft.rules.transferCaughtUp({ matched: peer.matched, lastIndex }).holds)
+  if (decide(transferCaughtUp, { matched: peer.matched, lastIndex }, raft.broken).holds)
     sendTimeoutNow(raft, peer.id);
 }
 

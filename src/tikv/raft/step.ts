@@ -4,27 +4,23 @@
 //                            higher  step down, unless it is a pre-vote, or a vote while a leader is near
 //                            lower   ignore, but tell a stale leader or pre-candidate the newer term
 
+import { NONE } from '../../base/lists.ts';
+import { decide } from '../rules/decide.ts';
 import { CAMPAIGN_TRANSFER, hup } from './campaign.ts';
+import { higherTerm, voteStickiness } from './election-rules.ts';
 import { newMessage, type Message } from './message.ts';
 import { becomeFollower, type Raft } from './raft.ts';
+import { appendTerm } from './replication-rules.ts';
 import { send } from './send.ts';
 import { stepCandidate } from './step-candidate.ts';
 import { stepFollower } from './step-follower.ts';
 import { stepLeader } from './step-leader.ts';
 import { handleVoteRequest } from './vote.ts';
-import { acceptsSender, isWritten } from './written.ts';
+import { isWritten, overrideTermCheck } from './written.ts';
 
 /** Throws RaftError where a proposal is dropped. */
 export function step(raft: Raft, message: Message): void {
-  const { term } = message;
-  if (raft.rules.written !== null && message.msgType === 'MsgAppend' && isWritten(raft, 'accept')) {
-    const isAccepted = acceptsSender(raft, message);
-    if (isAccepted && term < raft.term) return stepFollower(raft, message);
-    if (!isAccepted && term >= raft.term) return;
-  }
-  if (term > raft.term) {
-    if (!enterTerm(raft, message)) return;
-  } else if (term < raft.term && term !== 0 && !passStale(raft, message)) return;
+  if (!checkTerm(raft, message)) return;
   switch (message.msgType) {
     case 'MsgHup':
       return hup(raft, false);
@@ -43,6 +39,22 @@ export function step(raft: Raft, message: Message): void {
     case 'Leader':
       return stepLeader(raft, message);
   }
+}
+
+/** Compares the message's term with the peer's own. Returns true if the peer should go on to handle the message. */
+function checkTerm(raft: Raft, message: Message): boolean {
+  const isAppend = message.msgType === 'MsgAppend';
+  if (isAppend && isWritten(raft, 'accept')) {
+    const accepted = overrideTermCheck(raft, message);
+    if (accepted !== null) return accepted;
+  }
+  // Proposals, reads and messages from the peer to itself have no term.
+  if (message.term === 0) return true;
+  const terms = { messageTerm: message.term, term: raft.term };
+  if (message.term !== raft.term && decide(higherTerm, terms, raft.broken).holds)
+    return enterTerm(raft, message);
+  const isCurrent = isAppend ? decide(appendTerm, terms, NONE).holds : message.term === raft.term;
+  return isCurrent || handleStale(raft, message);
 }
 
 /** A message of a higher term. False if it is to be passed over. */
@@ -71,13 +83,14 @@ function enterTerm(raft: Raft, message: Message): boolean {
 
 /** While a leader is near, an election would only disturb. */
 function isSticky(raft: Raft, message: Message): boolean {
-  const verdict = raft.rules.voteStickiness({
+  const facts = {
     checkQuorum: raft.checkQuorum,
     leader: raft.leaderId,
     electionElapsed: raft.electionElapsed,
     electionTick: raft.settings.electionTick,
     transfer: message.context === CAMPAIGN_TRANSFER,
-  });
+  };
+  const verdict = decide(voteStickiness, facts, raft.broken);
   if (!verdict.holds && raft.trace) {
     raft.tell({
       type: 'raft/vote-ignored',
@@ -92,12 +105,12 @@ function isSticky(raft: Raft, message: Message): boolean {
 }
 
 /** A message of a lower term. True only if a broken rule lets it in. */
-function passStale(raft: Raft, message: Message): boolean {
+function handleStale(raft: Raft, message: Message): boolean {
   const { msgType } = message;
   let answered = false;
   if (msgType === 'MsgAppend' || msgType === 'MsgHeartbeat') {
     const { term: messageTerm } = message;
-    const taken = raft.rules.appendTerm({ messageTerm, term: raft.term });
+    const taken = decide(appendTerm, { messageTerm, term: raft.term }, raft.broken);
     if (taken.holds && msgType === 'MsgAppend' && raft.role === 'Follower') return true;
     // Without this answer, a peer whose term ran ahead could never rejoin, and a stale leader would never find out.
     answered = raft.checkQuorum || raft.preVote;

@@ -1,5 +1,7 @@
 // Ticks: election timeouts for followers and candidates, and heartbeats and quorum checks for leaders.
 
+import { decide } from '../rules/decide.ts';
+import { electionTimeout } from './election-rules.ts';
 import { newMessage } from './message.ts';
 import { abortTransfer, restartElectionTimer, type Raft } from './raft.ts';
 import { step } from './step.ts';
@@ -27,7 +29,9 @@ export function countTicks(raft: Raft, count: number): void {
 
 function tickElection(raft: Raft): boolean {
   raft.electionElapsed++;
-  if (raft.electionElapsed < raft.randomizedElectionTimeout || !raft.promotable) return false;
+  const { electionElapsed, randomizedElectionTimeout, broken } = raft;
+  const timedOut = decide(electionTimeout, { electionElapsed, randomizedElectionTimeout }, broken);
+  if (!timedOut.holds || !raft.promotable) return false;
   restartElectionTimer(raft);
   step(raft, newMessage('MsgHup', raft.id));
   return true;

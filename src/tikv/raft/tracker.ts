@@ -14,12 +14,10 @@ import {
 import type { ConfState } from './message.ts';
 import { Progress } from './progress.ts';
 import {
-  indexReachedBy,
-  indexReachedByBoth,
   isQuorum,
+  jointCommitted,
   jointGroupCommitted,
   jointVote,
-  majorityOf,
   type Acked,
   type VoteResult,
 } from './quorum.ts';
@@ -33,9 +31,8 @@ export class Tracker implements Acked {
   /** Grants counted twice: only if the rule against it is broken. */
   surplusGrants = 0;
   readonly window: number;
-  /** The voters of both halves, as `members` names them. */
-  #incoming: readonly Progress[] = [];
-  #outgoing: readonly Progress[] = [];
+  /** The progress of the voters. There is one set, or two in a joint configuration. */
+  voterSets: readonly (readonly Progress[])[] = [];
 
   constructor(window: number) {
     this.window = window;
@@ -111,8 +108,9 @@ export class Tracker implements Acked {
 
   #track(ids: readonly number[], progressOf: (id: number) => Progress): void {
     this.peers = ids.map(progressOf);
-    this.#incoming = this.members.incoming.map((id) => this.mustGet(id));
-    this.#outgoing = this.members.outgoing.map((id) => this.mustGet(id));
+    this.voterSets = [this.members.incoming, this.members.outgoing]
+      .filter((voters) => voters.length > 0)
+      .map((voters) => voters.map((id) => this.mustGet(id)));
   }
 
   resetVotes(): void {
@@ -136,24 +134,9 @@ export class Tracker implements Acked {
 
   /** The index that a quorum has reached. */
   committedIndex(): number {
-    if (!this.groupCommit) return indexReachedByBoth(this.#incoming, this.#outgoing);
     const { incoming, outgoing } = this.members;
-    return jointGroupCommitted(incoming, outgoing, this);
-  }
-
-  /** The same with half of an even number of voters: safe while the voters stay the same. */
-  halfCommittedIndex(): number {
-    const reached = (voters: readonly Progress[]) => {
-      const count = voters.length;
-      return indexReachedBy(voters, count % 2 === 0 ? count / 2 : majorityOf(count));
-    };
-    return Math.min(reached(this.#incoming), reached(this.#outgoing));
-  }
-
-  /** Whether a quorum was heard from since this was last asked. `self` always counts. */
-  quorumRecentlyActive(self: number): boolean {
-    const active = this.hasQuorum((id) => id === self || this.get(id)?.recentActive === true);
-    for (const peer of this.peers) peer.recentActive = peer.id === self;
-    return active;
+    return this.groupCommit
+      ? jointGroupCommitted(incoming, outgoing, this)
+      : jointCommitted(incoming, outgoing, this);
   }
 }

@@ -1,17 +1,17 @@
 // Handles a vote request, and learns from the commit index that it carries.
 
-import { rewritten } from '../rules/written-rules.ts';
+import { decide } from '../rules/decide.ts';
+import type { Verdict } from '../rules/rule.ts';
 import { carryCommit } from './campaign.ts';
 import { maybeCommitAt } from './commit-rule.ts';
+import { voteLog, voteOnce, votePriority } from './election-rules.ts';
 import { newMessage, type Message } from './message.ts';
 import { becomeFollower, restartElectionTimer, type Raft } from './raft.ts';
-import type { Verdict } from './rules.ts';
 import { send } from './send.ts';
-import { isWritten, voteAgain } from './written.ts';
 
 export function handleVoteRequest(raft: Raft, message: Message): void {
   const pre = message.msgType === 'MsgRequestPreVote';
-  const verdicts = judge(raft, message, pre);
+  const verdicts = askVoteRules(raft, message, pre);
   const granted = verdicts.every(({ holds }) => holds);
   if (raft.trace) {
     const { from: candidate, term } = message;
@@ -35,27 +35,23 @@ export function handleVoteRequest(raft: Raft, message: Message): void {
   }
 }
 
-function judge(raft: Raft, message: Message, pre: boolean): Verdict[] {
-  const { rules, log } = raft;
+function askVoteRules(raft: Raft, message: Message, pre: boolean): Verdict[] {
+  const { log, broken } = raft;
+  const { index, priority = 0 } = message;
   const myIndex = log.lastIndex();
-  const once = rules.voteOnce({
+  const request = {
     candidate: message.from,
     vote: raft.vote,
     leader: raft.leaderId,
     pre,
     term: raft.term,
     messageTerm: message.term,
-  });
-  const ends = { term: message.logTerm, index: message.index, myTerm: log.lastTerm(), myIndex };
+    longerLog: index > myIndex,
+  };
   return [
-    isWritten(raft, 'vote-again') ? voteAgain(raft, message, once) : once,
-    rewritten(rules.voteLog(ends), rules.written, 'vote', ends),
-    rules.votePriority({
-      priority: message.priority ?? 0,
-      mine: raft.priority,
-      index: message.index,
-      myIndex,
-    }),
+    decide(voteOnce, request, broken),
+    decide(voteLog, { term: message.logTerm, index, myTerm: log.lastTerm(), myIndex }, broken),
+    decide(votePriority, { priority, mine: raft.priority, index, myIndex }, broken),
   ];
 }
 

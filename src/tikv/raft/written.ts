@@ -3,44 +3,33 @@
 
 import { assert, must } from '../../base/assert.ts';
 import { ruleSays, type Facts, type FlatRule } from '../../base/flat-rule.ts';
-import { ask, decidedBy, rewritten, type WrittenRules } from '../rules/written-rules.ts';
+import type { Verdict } from '../rules/rule.ts';
+import { ask, decidedBy, writtenIn, type WrittenRules } from '../rules/written-rules.ts';
 import type { Message } from './message.ts';
 import { holdersOf } from './quorum.ts';
 import type { Raft } from './raft.ts';
-import type { Verdict } from './rules.ts';
 import { cutAfter, writeEntries } from './write-log.ts';
 
-export const isWritten = ({ rules: { written } }: Raft, rule: string): boolean =>
-  written !== null && written.has(rule);
+export const isWritten = ({ broken }: Raft, exercise: string): boolean =>
+  writtenIn(broken)?.has(exercise) === true;
 
-const writtenOf = (raft: Raft): WrittenRules => must(raft.rules.written, 'written rules');
+const writtenOf = (raft: Raft): WrittenRules => must(writtenIn(raft.broken), 'written rules');
 const ruleOf = (raft: Raft, rule: string): FlatRule => must(writtenOf(raft).get(rule), rule);
 
-/** Raft's further checks stay: a pre-vote for a later term is free, and a peer that follows a leader has no vote left. */
-export function voteAgain(raft: Raft, message: Message, sound: Verdict): Verdict {
-  const isLater = message.msgType === 'MsgRequestPreVote' && message.term > raft.term;
-  if (isLater || (raft.vote === 0 && raft.leaderId !== 0)) return sound;
-  return rewritten(sound, raft.rules.written, 'vote-again', {
-    candidate: message.from,
-    votedFor: raft.vote === 0 ? null : raft.vote,
-    longerLog: message.index > raft.log.lastIndex(),
-  });
+/**
+ * Asks the `accept` rule about an append, before the append can raise the peer's term. Returns its answer if that differs
+ * from Raft's, and otherwise null. Only a follower can be made to accept an older leader's entries.
+ */
+export function overrideTermCheck(raft: Raft, { term }: Message): boolean | null {
+  const tikvSays = term >= raft.term;
+  if (!tikvSays && raft.role !== 'Follower') return null;
+  const said = ask(writtenOf(raft), 'accept', { senderTerm: term, myTerm: raft.term }, tikvSays);
+  return said === tikvSays ? null : said;
 }
 
-/** Asked before the append can raise the peer's term. Only a follower can take an older leader's entries. */
-export function acceptsSender(raft: Raft, { term }: Message): boolean {
-  if (term < raft.term && raft.role !== 'Follower') return false;
-  const facts = { senderTerm: term, myTerm: raft.term };
-  return ask(writtenOf(raft), 'accept', facts, term >= raft.term);
-}
-
-export function entriesFit(raft: Raft, { index, logTerm }: Message, sound: Verdict): Verdict {
-  const myLastIndex = raft.log.lastIndex();
-  const myTermThere = index > myLastIndex ? null : raft.log.term(index);
-  const facts = { prevIndex: index, prevTerm: logTerm, myLastIndex, myTermThere };
-  const verdict = rewritten(sound, raft.rules.written, 'fit', facts);
-  assert(!verdict.holds || index <= myLastIndex, 'the new entries would leave a hole in its log');
-  return verdict;
+/** Stops the store with a clear message if the `fit` rule accepted entries that start beyond the end of the log. */
+export function assertNoHole({ log }: Raft, { index }: Message): void {
+  assert(index <= log.lastIndex(), 'the new entries would leave a hole in its log');
 }
 
 /** After a yes, the log ends with the message's entries. After a no, it keeps what it has and gains what is new. */
@@ -92,12 +81,15 @@ export function entryToCommit(
       { facts: { entryTerm, myTerm }, isOwnTerm: entryTerm === myTerm },
     );
     if (holds)
-      return { index, explain: (sound) => decidedBy(sound, ruleOf(raft, 'commit'), facts, true) };
+      return {
+        index,
+        explain: (verdict) => decidedBy(verdict, ruleOf(raft, 'commit'), facts, true),
+      };
   }
   return null;
 }
 
-export function mayAnswerRead(raft: Raft, acks: ReadonlySet<number>, sound: Verdict): Verdict {
+export function mayAnswerRead(raft: Raft, acks: ReadonlySet<number>, verdict: Verdict): Verdict {
   const committedTerm = raft.log.term(raft.log.committed);
   const { holds, facts } = askBothHalves(
     raft,
@@ -105,7 +97,7 @@ export function mayAnswerRead(raft: Raft, acks: ReadonlySet<number>, sound: Verd
     (voters) => voters.filter((id) => acks.has(id)).length,
     { facts: { committedTerm, myTerm: raft.term }, isOwnTerm: committedTerm === raft.term },
   );
-  return decidedBy(sound, ruleOf(raft, 'read'), facts, holds);
+  return decidedBy(verdict, ruleOf(raft, 'read'), facts, holds);
 }
 
 /** Whether any number of acks would satisfy the rule now. If none would, a new leader turns the read away, as in Raft. */

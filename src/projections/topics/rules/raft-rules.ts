@@ -1,7 +1,7 @@
 // Raft's rules in words.
 
 import { t } from '../../../language/translate.ts';
-import type { Verdict } from '../../../tikv/raft/event.ts';
+import type { Verdict } from '../../../tikv/rules/rule.ts';
 import type { RuleWords } from './rule-entry.ts';
 
 export const RAFT_RULES: Readonly<Record<Verdict['rule'], RuleWords>> = {
