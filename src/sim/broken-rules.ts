@@ -7,7 +7,7 @@ import { MERGE_RULES } from '../tikv/raftstore/merge-rules.ts';
 import { RECOVERY_RULES } from '../tikv/raftstore/recovery.ts';
 import { STORE_MUTATIONS, STORE_RULES } from '../tikv/raftstore/rules.ts';
 import { SAFE_TS_RULES } from '../tikv/raftstore/safe-ts-rules.ts';
-import { TXN_MUTATIONS } from '../tikv/txn/rules.ts';
+import { TXN_MUTATIONS } from '../tikv/txn/old-lists.ts';
 
 const KNOWN: ReadonlySet<string> = new Set([
   ...RAFT_MUTATIONS,

@@ -8,7 +8,7 @@ import { MERGE_RULES } from '../tikv/raftstore/merge-rules.ts';
 import { RECOVERY_RULES } from '../tikv/raftstore/recovery.ts';
 import { STORE_MUTATIONS } from '../tikv/raftstore/rules.ts';
 import type { SafeTsRule } from '../tikv/raftstore/safe-ts-rules.ts';
-import { TXN_MUTATIONS } from '../tikv/txn/rules.ts';
+import { TXN_MUTATIONS } from '../tikv/txn/old-lists.ts';
 import { runLostMajority } from './lost-majority/lost-majority.ts';
 import type { Twist } from './lost-majority/twists.ts';
 import { STORES_IN_TURN, type Profile } from './profiles/profiles.ts';

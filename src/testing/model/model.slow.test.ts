@@ -1,6 +1,6 @@
 // The model check's share of the tests: small runs to the end, each mutation found, write skew counted.
 import { describe, expect, test } from 'vitest';
-import { TXN_MUTATIONS } from '../../tikv/txn/rules.ts';
+import { ALL_RULES } from '../../tikv/node/all-rules.ts';
 import { MUTATED, SMALL } from './plan.ts';
 import { search } from './search.ts';
 
@@ -22,7 +22,9 @@ describe('a rule that is removed is missed, and only then', () => {
   });
 
   test('each mutation of the list breaks a rule that exists', () => {
-    expect(MUTATED.map(([mutation]) => mutation)).toEqual(Object.keys(TXN_MUTATIONS));
+    const rules = ALL_RULES.filter(({ id }) => /^(txn|mvcc)\//.test(id));
+    const declared = rules.flatMap(({ mutation }) => mutation ?? []).toSorted();
+    expect(MUTATED.map(([mutation]) => mutation)).toEqual(declared);
   });
 });
 

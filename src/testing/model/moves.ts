@@ -1,13 +1,14 @@
 // The steps that could come next. A client follows its plan, a client that meets a lock resolves it as the protocol
 // allows, and one client's messages arrive in any order.
 
+import { decide } from '../../tikv/rules/decide.ts';
 import {
   commitTsAfterPrewrite,
   primaryDecides,
   primaryFirst,
   resolvedBeforeGc,
   safePointBehindReaders,
-} from '../../tikv/txn/rules.ts';
+} from '../../tikv/txn/protocol-rules.ts';
 import { lettersOf } from './plan.ts';
 import type { Profile, TxnPlan } from './plan.ts';
 import { locksUpTo } from './settle.ts';
@@ -85,15 +86,15 @@ function planMoves(
   if (plan.kind === 'one-phase' && missing !== '') return [move('prewrite', plan.writes)];
   for (const key of lettersOf(missing)) moves.push(move('prewrite', key));
   const keys = plan.writes.length;
-  const progress = { startTs: client.startTs, prewritten: keys - missing.length, keys };
-  if (client.commitTs === 0 && commitTsAfterPrewrite(progress, broken).holds) {
+  const progress = { prewritten: keys - missing.length, keys };
+  if (client.commitTs === 0 && decide(commitTsAfterPrewrite, progress, broken).holds) {
     moves.push(move('fetch-commit-ts'));
   }
   if (client.commitTs === 0 || missing !== '') return moves;
   const primary = plan.writes.slice(0, 1);
   const primaryCommitted = client.committed.includes(primary) || plan.kind === 'async';
   for (const key of lettersOf(without(plan.writes, client.committed))) {
-    if (primaryFirst([key], { primary, primaryCommitted }, broken).holds) {
+    if (decide(primaryFirst, { keys: [key], primary, primaryCommitted }, broken).holds) {
       moves.push(move('commit', key));
     }
   }
@@ -108,7 +109,8 @@ function settlingMoves(
   if (met.decided !== null) return lettersOf(met.toResolve).map((key) => move('resolve', key));
   const moves = [move('check'), move('check-expired')];
   if (met.secondaries !== null) moves.push(move('check-secondaries'));
-  if (primaryDecides(met, false, profile.broken ?? []).holds) moves.push(move('decide-alone'));
+  if (decide(primaryDecides, { decided: false }, profile.broken ?? []).holds)
+    moves.push(move('decide-alone'));
   return moves;
 }
 
@@ -122,7 +124,8 @@ const activeSince = (state: State): number | null => {
 /** The latest safe point that the rule allows; 0: none. */
 export function safePointOf(state: State, broken: readonly string[]): number {
   const oldest = activeSince(state);
-  if (oldest === null || safePointBehindReaders(state.tso, oldest, broken).holds) return state.tso;
+  const facts = { safePoint: state.tso, oldestReader: oldest };
+  if (oldest === null || decide(safePointBehindReaders, facts, broken).holds) return state.tso;
   return oldest - 1;
 }
 
@@ -135,7 +138,7 @@ function collectorMoves(state: State, profile: Profile): Move[] {
   if (state.gc.done) return [];
   const left = locksUpTo(state, profile, state.gc.safePoint).length;
   const moves = left > 0 ? [move('settle-lock')] : [];
-  if (resolvedBeforeGc(left, state.gc.safePoint, broken).holds) moves.push(move('collect'));
+  if (decide(resolvedBeforeGc, { locksLeft: left }, broken).holds) moves.push(move('collect'));
   return moves;
 }
 

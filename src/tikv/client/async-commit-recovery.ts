@@ -4,8 +4,9 @@
 
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
-import { isOn } from '../rules/decide.ts';
+import { decide, isOn } from '../rules/decide.ts';
 import type { TxnAnswer } from '../txn/message.ts';
+import { asyncAllLocked } from '../txn/protocol-rules.ts';
 import { batchesOf, sendBatch, type Batch } from './batches.ts';
 import type { Calls } from './region-request.ts';
 import { commitRecordDecides } from './rules.ts';
@@ -72,7 +73,8 @@ function* checkBatch(
   assert(response.type === 'check-secondary-locks', 'a check of secondaries is answered as one');
   const { locks } = response;
   tally.keys.push(...keys);
-  if (locks.length < keys.length) {
+  const facts = { lockedKeys: locks.length, checkedKeys: keys.length };
+  if (!decide(asyncAllLocked, facts, calls.broken).holds) {
     const commitTs = response.commitTs as number;
     if (commitTs === 0) tally.rolledBack.push(...keys);
     // Only an unsafe recovery leaves one key committed and another without a lock. An error would keep the rest locked for good.

@@ -7,7 +7,7 @@ import type { Rng } from '../../base/rng.ts';
 import type { Plain } from '../../base/plain.ts';
 import { microsOf, type Settings } from '../config.ts';
 import { storeNode, type Micros, type NodeId, type StoreId } from '../ids.ts';
-import type { Broken } from '../mvcc/rules.ts';
+import type { Broken } from '../rules/rule.ts';
 import type { Sink } from '../outbox.ts';
 import {
   ROUTINE_CALL,

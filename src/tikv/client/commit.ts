@@ -6,6 +6,7 @@ import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { encodeKey } from '../mvcc/key.ts';
 import { composeTs, physicalOf } from '../mvcc/timestamp.ts';
+import { decide } from '../rules/decide.ts';
 import { batchesOf, forAllKeys, sendBatch, type Batch } from './batches.ts';
 import { keepAlive } from './keep-alive.ts';
 import {
@@ -18,7 +19,7 @@ import { releaseStrays } from './pessimistic.ts';
 import { prewriteAll, sizeOfAll, type Committing } from './prewrite.ts';
 import type { Calls } from './region-request.ts';
 import type { CommitPath } from './request.ts';
-import { commitTsAfterPrewrite, primaryFirst } from '../txn/rules.ts';
+import { commitTsAfterPrewrite, primaryFirst } from '../txn/protocol-rules.ts';
 import { keysOf, mutationsOf, type KeyMutation, type OpenTxn } from './transaction.ts';
 import { Unanswered } from './unanswered.ts';
 import { Ended, failed, inBackground, quietly, type Part } from './wait.ts';
@@ -42,8 +43,8 @@ export function* commit(calls: Calls, open: OpenTxn): Part<Committed> {
   const keys = keysOf(mutations);
   const event = { type: 'client/txn-prewriting', startTs, primary, keys, path } as const;
   yield { type: 'tell', event };
-  const progress = { startTs, prewritten: 0, keys: keys.length };
-  const isEarly = path === '2pc' && commitTsAfterPrewrite(progress, calls.broken).holds;
+  const progress = { prewritten: 0, keys: keys.length };
+  const isEarly = path === '2pc' && decide(commitTsAfterPrewrite, progress, calls.broken).holds;
   const earlyTs = isEarly ? yield* calls.anew().timestamp() : null;
   try {
     return yield* carryOut(watched(calls, txn), txn, earlyTs);
@@ -177,7 +178,11 @@ function* commitInTwoPhases(
     if (keys.length > 0) yield* inBackground(commitRest(calls.anew(), txn, { keys, commitTs }));
   };
   const firstTs = earlyTs ?? (yield* calls.anew().timestamp());
-  const mayGoAhead = primaryFirst(keys, { primary, primaryCommitted: false }, calls.broken).holds;
+  const mayGoAhead = decide(
+    primaryFirst,
+    { keys, primary, primaryCommitted: false },
+    calls.broken,
+  ).holds;
   if (mayGoAhead) yield* follow(firstTs);
   const { commitTs, left } = yield* commitPrimary(calls, txn, { batch, firstTs });
   if (!mayGoAhead) yield* follow(commitTs);

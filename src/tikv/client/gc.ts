@@ -6,7 +6,8 @@ import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { decodeKey, encodeKey, TXN_RANGE } from '../mvcc/key.ts';
 import { composeTs } from '../mvcc/timestamp.ts';
-import { resolvedBeforeGc, safePointBehindReaders } from '../txn/rules.ts';
+import { decide } from '../rules/decide.ts';
+import { resolvedBeforeGc, safePointBehindReaders } from '../txn/protocol-rules.ts';
 import { GC_LIFE_TIME, SAFE_POINT_GOOD_FOR } from './limits.ts';
 import { LOCKED, settleForGc } from './lock-resolver.ts';
 import type { Calls } from './region-request.ts';
@@ -25,11 +26,13 @@ export function* collectGarbage(
     type: 'advance-txn-safe-point',
     target: Math.min(target, now),
     // An explicit safe point is used as given. Otherwise it stays behind the open readers, which PD knows.
-    behindReaders: wanted === null && !safePointBehindReaders(target, 0, calls.broken).holds,
+    behindReaders:
+      wanted === null &&
+      !decide(safePointBehindReaders, { safePoint: target, oldestReader: 0 }, calls.broken).holds,
   });
   const safePoint = granted.txnSafePoint;
   // Before anybody has looked, there may be one.
-  if (!resolvedBeforeGc(1, safePoint, calls.broken).holds)
+  if (!decide(resolvedBeforeGc, { locksLeft: 1 }, calls.broken).holds)
     yield* everyRegion((region) => settleRegion(calls.anew(), region, safePoint));
   // Reads that began without knowing of it have ended by then, or will ask, even if both clocks drift by a tenth.
   const { goodFor } = (yield* recall()).heard;

@@ -6,10 +6,10 @@ import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { encodeKey } from '../mvcc/key.ts';
 import { physicalOf, plainTs, TS_MAX, tsOf, type PlainTs, type Ts } from '../mvcc/timestamp.ts';
-import { isOn } from '../rules/decide.ts';
+import { decide, isOn } from '../rules/decide.ts';
 import type { PlainTxnError } from '../txn/error.ts';
 import type { TxnAnswer } from '../txn/message.ts';
-import { primaryDecides } from '../txn/rules.ts';
+import { primaryDecides } from '../txn/protocol-rules.ts';
 import { forAllKeys } from './batches.ts';
 import { recoverAsyncCommit } from './async-commit-recovery.ts';
 import type { ClientTxnEvent } from './event.ts';
@@ -122,8 +122,11 @@ function* statusOf(calls: Calls, lock: MetLock, asking: Asking): Part<Status> {
   if (known !== null) return { type: 'over', fate: known, keys: [lock.key] };
   const { key, primary, lockTtl } = lock;
   const hasRunOut = physicalOf(lockTs) + (lockTtl as number) <= physicalOf(asking.now);
-  const asked = { key, primary, startTs: lockTs };
-  if (hasRunOut && key !== primary && primaryDecides(asked, false, calls.broken).holds)
+  if (
+    hasRunOut &&
+    key !== primary &&
+    decide(primaryDecides, { decided: false }, calls.broken).holds
+  )
     return yield* over({ startTs: lockTs, commitTs: null }, [key]);
   const checked = yield* checkTxnStatus(calls, lock, asking);
   if (!('lockTtl' in checked)) return checked;

@@ -3,7 +3,7 @@
 
 import { assert, assertNever } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
-import type { Broken } from '../mvcc/rules.ts';
+import type { Broken } from '../rules/rule.ts';
 import { isOn } from '../rules/decide.ts';
 import { commit } from './commit.ts';
 import { collectGarbage } from './gc.ts';

@@ -2,7 +2,7 @@
 // (client-go: config/retry/backoff.go Backoffer)
 
 import { assert } from '../../base/assert.ts';
-import type { Broken } from '../mvcc/rules.ts';
+import type { Broken } from '../rules/rule.ts';
 import { decide } from '../rules/decide.ts';
 import type { BackoffKind } from './backoff.ts';
 import type { CallError } from './failure.ts';

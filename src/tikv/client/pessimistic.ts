@@ -5,7 +5,7 @@
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros } from '../ids.ts';
-import type { Broken } from '../mvcc/rules.ts';
+import type { Broken } from '../rules/rule.ts';
 import { isOn } from '../rules/decide.ts';
 import type { PlainTxnError } from '../txn/error.ts';
 import { keyHash } from '../txn/latch.ts';

@@ -4,14 +4,15 @@
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { RegionId } from '../ids.ts';
+import { decide } from '../rules/decide.ts';
 import type { PlainTxnError } from '../txn/error.ts';
+import { certainOutcome } from '../txn/protocol-rules.ts';
 import type { PrewriteRequest } from '../txn/request.ts';
 import { batchesOf, sendBatch, type Batch } from './batches.ts';
 import { TTL_REFRESHED_TXN_SIZE } from './limits.ts';
 import { LOCKED, settleLocks, type MetLock } from './lock-resolver.ts';
 import type { Calls, Target } from './region-request.ts';
 import type { CommitPath } from './request.ts';
-import { inForce } from '../editions.ts';
 import { keysOf, type KeyMutation } from './transaction.ts';
 import type { Unanswered } from './unanswered.ts';
 import { Ended, failed, together, type Part } from './wait.ts';
@@ -62,8 +63,7 @@ export function* prewriteAll(
   if (!isAgain)
     for (const { regionId, items } of batches)
       txn.txnSizes.set(regionId, (txn.txnSizes.get(regionId) ?? 0) + items.length);
-  if (isAgain && !inForce('client/certain-outcome', calls.broken))
-    txn.unanswered.forget(keysOf(mutations));
+  if (isAgain) reviewDoubts(calls, txn, keysOf(mutations));
   const checks = batches.filter((batch) => goesFirst(calls, txn, batch));
   for (const group of [checks, batches.filter((batch) => !checks.includes(batch))]) {
     const parts = group.map((batch) => prewriteBatch(calls.fork(), txn, batch, isAgain));
@@ -72,10 +72,17 @@ export function* prewriteAll(
 }
 
 /** An async commit is decided by its locks alone, so a request that only checks keys has to pass before they are written. */
-const goesFirst = (calls: Calls, txn: Committing, { items }: Batch<KeyMutation>): boolean =>
-  txn.path === 'async' &&
-  items.every(({ op }) => op === 'CheckNotExists') &&
-  inForce('client/certain-outcome', calls.broken);
+function goesFirst(calls: Calls, txn: Committing, { items }: Batch<KeyMutation>): boolean {
+  const hasPendingCheck = txn.path === 'async' && items.every(({ op }) => op === 'CheckNotExists');
+  return !decide(certainOutcome, { hasPendingCheck }, calls.broken).holds;
+}
+
+/** When keys are regrouped after a split, the client may forget its earlier attempts only if none can have committed. */
+function reviewDoubts(calls: Calls, { unanswered }: Committing, keys: readonly Bytes[]): void {
+  const hasUnansweredPrewrite = unanswered.hasPrewriteOf(keys);
+  if (decide(certainOutcome, { hasUnansweredPrewrite }, calls.broken).holds)
+    unanswered.forget(keys);
+}
 
 function* fallBack(txn: Committing, to: CommitPath, why: 'several-requests' | 'store'): Part<void> {
   const { startTs, path: from } = txn;

@@ -3,7 +3,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { storeNode, type RegionId, type StoreId } from '../ids.ts';
-import type { Broken } from '../mvcc/rules.ts';
+import type { Broken } from '../rules/rule.ts';
 import { tsOf } from '../mvcc/timestamp.ts';
 import { isRawWrite } from '../raftstore/message.ts';
 import type { Peer, Region } from '../raftstore/region.ts';

@@ -1,7 +1,7 @@
 // An operation under way: its parts, what each of them waits for, and all answers so far, from which it is built again.
 
 import type { Plain } from '../../base/plain.ts';
-import type { Broken } from '../mvcc/rules.ts';
+import type { Broken } from '../rules/rule.ts';
 import { Fibers, type Asked } from './fibers.ts';
 import { operation } from './operation.ts';
 import type { ClientOutcome, ClientRequest } from './request.ts';

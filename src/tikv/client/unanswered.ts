@@ -45,7 +45,12 @@ export class Unanswered {
     this.#abandoned ??= keys;
   }
 
-  /** The mistake that `client/certain-outcome` corrects. */
+  /** Returns whether an async or one-phase prewrite of any of these keys went unanswered. */
+  hasPrewriteOf(keys: readonly Bytes[]): boolean {
+    return this.#onePhase !== null || keys.some((key) => this.#async.has(key));
+  }
+
+  /** Forgets the unanswered prewrites of these keys. */
   forget(keys: readonly Bytes[]): void {
     this.#onePhase = null;
     for (const key of keys) this.#async.delete(key);

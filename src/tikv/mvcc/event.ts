@@ -2,7 +2,7 @@
 // found. Timestamps are plain: 2^64 − 1 is written "max". Region, store and time are the host's to add.
 
 import type { Bytes } from '../../base/bytes.ts';
-import type { Verdict } from './rules.ts';
+import type { Verdict } from '../rules/rule.ts';
 import type { PlainTs } from './timestamp.ts';
 
 export type MvccEvent =

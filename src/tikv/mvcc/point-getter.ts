@@ -2,11 +2,12 @@
 // answer. If one could, the read reports the lock instead. (TiKV: src/storage/mvcc/reader/point_getter.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
-import { gcFencePassed, lockBlocksRead } from './rules.ts';
-import type { Broken, ReadRequest, Verdict } from './rules.ts';
+import { decide } from '../rules/decide.ts';
+import type { Broken, Verdict } from '../rules/rule.ts';
 import type { Lock } from './lock.ts';
-import type { MvccReader } from './reader.ts';
-import type { Ts } from './timestamp.ts';
+import { checkGcFence, type MvccReader } from './reader.ts';
+import { lockBlocksRead, type LockCheckFacts } from './rules.ts';
+import { TS_MAX, type Ts } from './timestamp.ts';
 
 /** `SI`: a snapshot; `RC`: whatever is committed, locks are not looked at. */
 export type IsolationLevel = 'SI' | 'RC';
@@ -43,14 +44,7 @@ export function readKey(
   const { key, lock } = at;
   const verdicts: Verdict[] = [];
   if (lock !== null && options.isolation === 'SI') {
-    const request: ReadRequest = {
-      key,
-      ts: options.ts,
-      bypassLocks: options.bypassLocks,
-      isReplicaRead: options.isReplicaRead,
-      maxTs: options.maxTs,
-    };
-    const blocked = lockBlocksRead(lock, request, options.broken);
+    const blocked = decide(lockBlocksRead, lockCheckFacts(key, lock, options), options.broken);
     verdicts.push(blocked);
     if (blocked.holds) {
       if (!options.accessLocks.includes(lock.startTs)) return { type: 'locked', lock, verdicts };
@@ -67,9 +61,9 @@ function readVersions(
   key: Bytes,
   { ts, verdicts }: { ts: Ts; verdicts: Verdict[] },
 ): ReadResult {
-  for (const { commitTs, write } of reader.writes(key, ts)) {
+  for (const { commitTs, write } of reader.visibleWrites(key, ts)) {
     if (write.gcFence !== null) {
-      const passed = gcFencePassed(write, ts);
+      const passed = checkGcFence(write, ts);
       verdicts.push(passed);
       if (!passed.holds) break;
     }
@@ -79,4 +73,27 @@ function readVersions(
     return { type: 'found', value, commitTs, startTs: write.startTs, verdicts };
   }
   return { type: 'none', verdicts };
+}
+
+/** Gathers the facts that `lockBlocksRead` needs about a lock and the read that meets it. */
+export function lockCheckFacts(
+  key: Bytes,
+  lock: Lock,
+  read: Pick<ReadOptions, 'ts'> & Partial<ReadOptions>,
+): LockCheckFacts {
+  const isResolved = read.bypassLocks?.includes(lock.startTs) ?? false;
+  // A two-phase transaction has not committed while its primary is locked, so the old value is still the latest.
+  const readsLatest = read.ts === TS_MAX && read.isReplicaRead !== true;
+  const isTwoPhasePrimary = lock.primary === key && !lock.useAsyncCommit && !lock.useOnePc;
+  return {
+    key,
+    readTs: read.ts,
+    lockTs: lock.startTs,
+    lockType: lock.type,
+    minCommitTs: lock.minCommitTs,
+    isBypassed: isResolved || (readsLatest && isTwoPhasePrimary),
+    isResolved,
+    ttl: lock.ttl,
+    maxTs: read.maxTs ?? 0,
+  };
 }

@@ -4,11 +4,13 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { KvSnapshot } from '../kv/engine.ts';
+import { decide } from '../rules/decide.ts';
+import type { Verdict } from '../rules/rule.ts';
 import { DamagedRecord } from './codec.ts';
 import { appendTs, encodeKey, isVersionOf, tsOfKey } from './key.ts';
 import { decodeLock } from './lock.ts';
 import type { Lock } from './lock.ts';
-import { gcFencePassed } from './rules.ts';
+import { gcFencePassed, versionVisible } from './rules.ts';
 import { TS_MAX } from './timestamp.ts';
 import type { Ts } from './timestamp.ts';
 import { decodeWrite } from './write.ts';
@@ -31,6 +33,9 @@ export interface OverlappedWrite {
   readonly write: Write;
   readonly gcFence: Ts;
 }
+
+/** After stepping over this many versions of one key, a reader seeks past the rest, because that is cheaper. */
+export const SEEK_BOUND = 8;
 
 export class MvccReader {
   readonly snapshot: KvSnapshot;
@@ -76,10 +81,23 @@ export class MvccReader {
     }
   }
 
+  /** Yields the key's records that a read at `readTs` can see, newest first. */
+  *visibleWrites(key: Bytes, readTs: Ts): Generator<WriteAt> {
+    const encoded = encodeKey(key);
+    let skipped = 0;
+    for (const [at, record] of this.snapshot.range('write', appendTs(encoded, TS_MAX))) {
+      if (!isVersionOf(at, encoded)) return;
+      const commitTs = tsOfKey(at, 'write');
+      if (decide(versionVisible, { commitTs, readTs }, []).holds)
+        yield { commitTs, write: decodeWrite(record, at) };
+      else if (++skipped === SEEK_BOUND) return yield* this.writes(key, readTs);
+    }
+  }
+
   /** The Put that is visible at `ts`; null if the key does not exist there. Locks are not looked at. */
   getWrite(key: Bytes, ts: Ts, fenceTs: Ts = ts): WriteAt | null {
-    for (const found of this.writes(key, ts)) {
-      if (!gcFencePassed(found.write, fenceTs).holds) return null;
+    for (const found of this.visibleWrites(key, ts)) {
+      if (!checkGcFence(found.write, fenceTs).holds) return null;
       if (found.write.type === 'Delete') return null;
       if (found.write.type === 'Put') return found;
     }
@@ -130,3 +148,7 @@ export class MvccReader {
     return found;
   }
 }
+
+/** Checks that the record's GC fence, if it has one, allows a read at `readTs` to use it. */
+export const checkGcFence = ({ gcFence, startTs }: Write, readTs: Ts): Verdict =>
+  decide(gcFencePassed, { gcFence, readTs, startTs }, []);

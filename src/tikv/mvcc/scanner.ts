@@ -8,7 +8,7 @@ import { afterVersions, decodeKey, truncateTs } from './key.ts';
 import { decodeLock } from './lock.ts';
 import { readKey } from './point-getter.ts';
 import type { ReadOptions, ReadResult } from './point-getter.ts';
-import type { MvccReader } from './reader.ts';
+import { SEEK_BOUND, type MvccReader } from './reader.ts';
 
 /** Engine keys without timestamp, `from` ≤ key < `to` (null: no end). */
 export interface KeyRange {
@@ -20,9 +20,6 @@ export interface Scanned {
   readonly key: Bytes;
   readonly result: ReadResult;
 }
-
-/** After so many versions of one key the cursor jumps instead of stepping. */
-const SEEK_BOUND = 8;
 
 /** A place in a column family that moves one way. */
 class Cursor {

@@ -11,6 +11,9 @@ import * as raftRead from '../raft/read-rules.ts';
 import * as raftReplication from '../raft/replication-rules.ts';
 import * as storeRecovery from '../raftstore/recovery-rules.ts';
 import type { AnyRule } from '../rules/rule.ts';
+import * as mvcc from '../mvcc/rules.ts';
+import * as txnProtocol from '../txn/protocol-rules.ts';
+import * as txn from '../txn/rules.ts';
 
 /** A file of rules exports nothing but its declarations and their types. */
 const FILES: readonly Readonly<Record<string, AnyRule>>[] = [
@@ -23,6 +26,9 @@ const FILES: readonly Readonly<Record<string, AnyRule>>[] = [
   // Stores
   // Stale reads
   // Transactions
+  mvcc,
+  txn,
+  txnProtocol,
   // PD
   pd,
   pdGroup,

@@ -4,6 +4,8 @@
 import type { Plain } from '../../base/plain.ts';
 import { putOp, type DiskKey, type DiskOp } from '../disk.ts';
 import type { Micros, NodeId } from '../ids.ts';
+import { decide } from '../rules/decide.ts';
+import { safePointBehindReaders } from '../txn/protocol-rules.ts';
 import type { PdAnswer, PdCall } from './message.ts';
 
 /** A reader that has not reported for so long is gone. */
@@ -81,7 +83,10 @@ export class GcState {
   #behindReaders(target: number, now: Micros): number {
     if (now - this.#startedAt < READER_GOOD_FOR) return 0;
     const alive = [...this.#readers.values()].filter(([, at]) => now - at < READER_GOOD_FOR);
-    return Math.min(target, ...alive.map(([startTs]) => startTs - 1));
+    const oldestReader = alive.length === 0 ? null : Math.min(...alive.map(([startTs]) => startTs));
+    // The client has already applied any switch or written rule, when it set `behindReaders`.
+    const isBehind = decide(safePointBehindReaders, { safePoint: target, oldestReader }, []).holds;
+    return isBehind ? target : (oldestReader ?? 0) - 1;
   }
 
   save() {

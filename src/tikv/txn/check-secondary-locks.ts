@@ -9,8 +9,7 @@ import type { OverlappedWrite } from '../mvcc/reader.ts';
 import { plainTs } from '../mvcc/timestamp.ts';
 import type { Ts } from '../mvcc/timestamp.ts';
 import type { CheckSecondaryLocksRequest } from './request.ts';
-import { makeRollback } from './rollback-lock.ts';
-import { rollbackLeavesMark } from './rules.ts';
+import { makeRollback, needsRollbackRecord, overlappedWriteOf } from './rollback-lock.ts';
 import type { Done, Work } from './work.ts';
 
 type Status = 'Locked' | 'Committed' | 'RolledBack';
@@ -27,9 +26,9 @@ export function checkSecondaryLocks(work: Work, request: CheckSecondaryLocksRequ
       locks.push(lockInfoOf(key, lock));
       continue;
     }
-    const settled = settle(work, key, lock);
-    status = settled.status;
-    commitTs = settled.commitTs;
+    const outcome = outcomeOfKey(work, key, lock);
+    status = outcome.status;
+    commitTs = outcome.commitTs;
     break;
   }
   return {
@@ -53,29 +52,28 @@ export function checkSecondaryLocks(work: Work, request: CheckSecondaryLocksRequ
 }
 
 /** The key is not prewritten: find the outcome, or make it. */
-function settle(work: Work, key: Bytes, lock: Lock | null): { status: Status; commitTs: Ts } {
+function outcomeOfKey(work: Work, key: Bytes, lock: Lock | null): { status: Status; commitTs: Ts } {
   const { reader, txn } = work;
   const isOwn = lock !== null && lock.startTs === txn.startTs;
   if (isOwn) txn.unlock(key, lock, 0);
   const record = reader.getTxnCommitRecord(key, txn.startTs);
+  if (needsRollbackRecord(work, key, record)) {
+    const mismatch = isOwn ? null : lock;
+    writeProtectedRollback(work, key, { mismatch, overlapped: overlappedWriteOf(record) });
+  }
   if (record.type === 'single-record' && record.write.type !== 'Rollback') {
     return { status: 'Committed', commitTs: record.commitTs };
-  }
-  if (record.type === 'none') {
-    const mismatch = isOwn ? null : lock;
-    closeKey(work, key, { mismatch, overlapped: record.overlappedWrite });
   }
   return { status: 'RolledBack', commitTs: 0 };
 }
 
 /** A protected rollback, so that no late lock or prewrite finds the key open. */
-function closeKey(
+function writeProtectedRollback(
   work: Work,
   key: Bytes,
   at: { readonly mismatch: Lock | null; readonly overlapped: OverlappedWrite | null },
 ): void {
   const { reader, txn } = work;
-  if (!work.judge(rollbackLeavesMark(key, txn.startTs, work.broken))) return;
   if (at.mismatch !== null) txn.markRollbackOnMismatchingLock(key, at.mismatch, true);
   const write = makeRollback(txn.startTs, true, at.overlapped);
   if (write === null) return;

@@ -93,7 +93,7 @@ function checkLockExists(
       return granted(outcomeOf(record));
     }
   }
-  if (work.judge(lockExpired(lock, key, currentTs))) {
+  if (work.decide(lockExpired, { key, lockTs: lock.startTs, ttl: lock.ttl, currentTs })) {
     if (request.resolvingPessimisticLock && isPessimisticLock) {
       txn.unlock(key, lock, 0);
       return granted({ status: 'PessimisticRollBack' });
@@ -102,7 +102,7 @@ function checkLockExists(
     return granted({ status: 'TtlExpire' });
   }
   let pushed = lock;
-  if (work.judge(pushMinCommitTs(lock, key, callerStartTs))) {
+  if (work.decide(pushMinCommitTs, { key, callerStartTs, minCommitTs: lock.minCommitTs })) {
     pushed = { ...lock, minCommitTs: Math.max(nextTs(callerStartTs), currentTs) };
     if (isPessimisticLock && work.reader.isInMemory(key)) txn.putPessimisticLock(key, pushed);
     else txn.putLock(key, pushed);

@@ -4,8 +4,10 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Ts } from '../mvcc/timestamp.ts';
+import { decide } from '../rules/decide.ts';
 import type { Deadlock, WaitForEntry } from './error.ts';
 import { keyHash } from './latch.ts';
+import { deadlock } from './rules.ts';
 
 /** `waiter` waits for the lock of `holder` on `key`, and said so at `at`. */
 export interface WaitEdge {
@@ -32,7 +34,7 @@ export function detect(
   now: number,
 ): Deadlock | null {
   forget(detector, ({ at }) => at + detector.ttl <= now);
-  const path = pathFrom(detector, wait.holder, wait.waiter);
+  const path = findCycle(detector, wait.holder, wait.waiter);
   if (path !== null) return deadlockOf(wait, path);
   const known = detector.edges.find(
     ({ waiter, holder, key }) =>
@@ -66,15 +68,16 @@ function forget(detector: DeadlockDetector, matches: (edge: WaitEdge) => boolean
 }
 
 /** The edges that lead from one transaction to another; null if none do. Depth first, in the order of arrival. */
-function pathFrom(detector: DeadlockDetector, from: Ts, to: Ts): WaitEdge[] | null {
-  if (from === to) return [];
-  const reachedBy = new Map<Ts, WaitEdge | null>([[from, null]]);
-  const stack = [from];
+function findCycle(detector: DeadlockDetector, holder: Ts, waiter: Ts): WaitEdge[] | null {
+  const closesCycle = (waitsFor: Ts): boolean => decide(deadlock, { waiter, waitsFor }, []).holds;
+  if (closesCycle(holder)) return [];
+  const reachedBy = new Map<Ts, WaitEdge | null>([[holder, null]]);
+  const stack = [holder];
   for (let at = stack.pop(); at !== undefined; at = stack.pop()) {
     for (const edge of detector.edges) {
       if (edge.waiter !== at || reachedBy.has(edge.holder)) continue;
       reachedBy.set(edge.holder, edge);
-      if (edge.holder === to) return pathTo(reachedBy, to);
+      if (closesCycle(edge.holder)) return pathTo(reachedBy, edge.holder);
       stack.push(edge.holder);
     }
   }

@@ -2,7 +2,7 @@
 // versions are reported when the batch is applied, by `eventsOfBatch` in mvcc.
 
 import type { Bytes } from '../../base/bytes.ts';
-import type { Verdict } from '../mvcc/rules.ts';
+import type { Verdict } from '../rules/rule.ts';
 import type { PlainTs } from '../mvcc/timestamp.ts';
 import type { PlainTxnError, WaitForEntry } from './error.ts';
 

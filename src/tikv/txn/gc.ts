@@ -2,7 +2,6 @@
 // Invariant: for every such read the answer is the same before and after. A Delete goes only when everything older is
 // gone, else the older would come back. (TiKV: src/storage/txn/actions/gc.rs)
 
-import { assertNever } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { encodeKey } from '../mvcc/key.ts';
 import type { WriteAt } from '../mvcc/reader.ts';
@@ -11,6 +10,7 @@ import { plainTs } from '../mvcc/timestamp.ts';
 import type { Ts } from '../mvcc/timestamp.ts';
 import { clip } from './locks-in-range.ts';
 import type { GcRequest } from './request.ts';
+import { gcRemovesVersion } from './rules.ts';
 import type { Done, Work } from './work.ts';
 
 /** Bytes that one command may change; TiKV's MAX_TXN_WRITE_SIZE. */
@@ -58,11 +58,9 @@ function rest(request: GcRequest, stoppedAt: Bytes): GcRequest {
   return { ...request, keys: request.keys.slice(request.keys.indexOf(stoppedAt)) };
 }
 
-/** `rewind`: newer than the safe point; `remove-idempotent`: locks and rollbacks go; `remove-all`: everything goes. */
-type State = 'rewind' | 'remove-idempotent' | 'remove-all';
-
+/** Removes a key's obsolete records, from the newest to the oldest. It stops early if the batch is full. */
 function collectKey(work: Work, key: Bytes, safePoint: Ts) {
-  let state: State = 'rewind';
+  let isSuperseded = false;
   let found = 0;
   let deleted = 0;
   let latestDelete: WriteAt | null = null;
@@ -75,28 +73,16 @@ function collectKey(work: Work, key: Bytes, safePoint: Ts) {
   for (const at of work.reader.writes(key)) {
     if (work.txn.size >= SIZE_MAX && deleted > 0) return { found, deleted, completed: false };
     found++;
-    if (state === 'rewind' && at.commitTs <= safePoint) state = 'remove-idempotent';
-    if (state === 'rewind') continue;
-    if (state === 'remove-all') {
-      remove(at);
-      continue;
+    const { commitTs } = at;
+    const writeType = at.write.type;
+    const facts = { commitTs, safePoint, isSuperseded, writeType };
+    if (work.decide(gcRemovesVersion, facts, { isJournaled: false })) {
+      // This Delete hides the older values, so it must stay until all of them are gone.
+      if (writeType === 'Delete' && !isSuperseded) latestDelete = at;
+      else remove(at);
     }
-    const { type } = at.write;
-    switch (type) {
-      case 'Put':
-        state = 'remove-all';
-        break;
-      case 'Delete':
-        state = 'remove-all';
-        latestDelete = at;
-        break;
-      case 'Lock':
-      case 'Rollback':
-        remove(at);
-        break;
-      default:
-        assertNever(type);
-    }
+    if (commitTs <= safePoint && (writeType === 'Put' || writeType === 'Delete'))
+      isSuperseded = true;
   }
   if (latestDelete !== null) remove(latestDelete);
   return { found, deleted, completed: true };

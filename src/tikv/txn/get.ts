@@ -4,7 +4,7 @@
 import type { Bytes } from '../../base/bytes.ts';
 import type { MvccEvent } from '../mvcc/event.ts';
 import { lockInfoOf } from '../mvcc/lock.ts';
-import { readKey } from '../mvcc/point-getter.ts';
+import { lockCheckFacts, readKey } from '../mvcc/point-getter.ts';
 import type { ReadOptions, ReadResult } from '../mvcc/point-getter.ts';
 import { lockBlocksRead } from '../mvcc/rules.ts';
 import { plainTs, tsOf } from '../mvcc/timestamp.ts';
@@ -81,8 +81,8 @@ export function memoryLockRefusal(
   for (const key of keys) {
     const lock = lockTable.get(key);
     if (lock === undefined) continue;
-    const { ts, bypassLocks, maxTs } = options;
-    if (work.judge(lockBlocksRead(lock, { key, ts, bypassLocks, maxTs }, options.broken))) {
+    const { ts, bypassLocks, maxTs = 0 } = options;
+    if (work.decide(lockBlocksRead, lockCheckFacts(key, lock, { ts, bypassLocks, maxTs }))) {
       return { kind: 'KeyIsLocked', ...lockInfoOf(key, lock) };
     }
   }

@@ -5,8 +5,7 @@
 import type { Bytes } from '../../base/bytes.ts';
 import { lockInfoOf, newLock } from '../mvcc/lock.ts';
 import type { Lock } from '../mvcc/lock.ts';
-import type { WriteAt } from '../mvcc/reader.ts';
-import { gcFencePassed } from '../mvcc/rules.ts';
+import { checkGcFence, type WriteAt } from '../mvcc/reader.ts';
 import { prevTs, TS_MAX } from '../mvcc/timestamp.ts';
 import type { Ts } from '../mvcc/timestamp.ts';
 import { existenceRefused } from './check-data-constraint.ts';
@@ -14,8 +13,8 @@ import { granted, refused } from './error.ts';
 import type { Refusable, TxnError } from './error.ts';
 import type { AcquirePessimisticLockRequest } from './request.ts';
 import type { PessimisticLockResult } from './response.ts';
-import { selfRolledBack, writeConflict } from './rules.ts';
 import type { Work } from './work.ts';
+import { isOwnRollback, isWriteConflict } from './write-checks.ts';
 
 interface LockKey {
   readonly request: AcquirePessimisticLockRequest;
@@ -83,7 +82,7 @@ function lockFreeKey(work: Work, at: LockKey): Refusable<PessimisticLockResult> 
   let isForced = false;
   let read: Read = NOTHING;
   if (newest !== null) {
-    const isNewer = work.judge(writeConflict(newest, { key, ts: forUpdateTs }, work.broken));
+    const isNewer = isWriteConflict(work, key, newest, forUpdateTs);
     isForced = isNewer && request.wakeUpMode === 'ForceLock';
     if (isNewer && !isForced) return refused(conflict(request, key, newest));
     if (wasRolledBack(work, at, newest)) {
@@ -111,7 +110,7 @@ function wasRolledBack(work: Work, { request, key }: LockKey, newest: WriteAt): 
   const { startTs } = request;
   if (newest.commitTs < startTs) return false;
   const at = newest.commitTs === startTs ? newest : work.reader.seekWrite(key, startTs);
-  return at !== null && work.judge(selfRolledBack(at, key, startTs));
+  return at !== null && isOwnRollback(work, key, at);
 }
 
 interface Read {
@@ -130,7 +129,7 @@ function readNewest(
   const { startTs } = work.txn;
   const { write, commitTs } = newest;
   let found: WriteAt | null = null;
-  if (write.type === 'Put') found = gcFencePassed(write, startTs).holds ? newest : null;
+  if (write.type === 'Put') found = checkGcFence(write, startTs).holds ? newest : null;
   else if (write.type !== 'Delete') found = work.reader.getWrite(key, prevTs(commitTs), startTs);
   if (found === null) return NOTHING;
   return { exists: true, value: wanted.value ? work.reader.loadValue(key, found.write) : null };

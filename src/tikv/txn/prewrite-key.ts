@@ -8,16 +8,15 @@ import type { Lock, LockType } from '../mvcc/lock.ts';
 import type { WriteAt } from '../mvcc/reader.ts';
 import { nextTs, TS_MAX } from '../mvcc/timestamp.ts';
 import type { Ts } from '../mvcc/timestamp.ts';
+import { writtenIn } from '../rules/written-rules.ts';
 import { existenceRefused } from './check-data-constraint.ts';
 import { granted, refused } from './error.ts';
 import type { Refusable, TxnError, WriteConflictReason } from './error.ts';
+import { CONFLICT } from './exercise-questions.ts';
 import type { Mutation, MutationOp, PrewriteRequest } from './request.ts';
-import { amendAllowed, minCommitTsAboveReads, selfRolledBack, writeConflict } from './rules.ts';
+import { amendAllowed, minCommitTsAboveReads, type CommitKind } from './rules.ts';
 import type { Work } from './work.ts';
-import { writtenIn } from '../rules/written-rules.ts';
-
-/** How the transaction wants to commit; the request falls back to `two-phase` for all keys that follow. */
-export type CommitKind = 'two-phase' | 'async' | 'one-phase';
+import { isOwnRollback, isWriteConflict } from './write-checks.ts';
 
 export interface PrewriteKey {
   readonly request: PrewriteRequest;
@@ -106,7 +105,7 @@ function amend(work: Work, at: PrewriteKey): Refusable<LockStatus> {
   const { startTs } = at.request;
   const { key } = at.mutation;
   const newest = work.reader.seekWrite(key, TS_MAX);
-  if (!work.judge(amendAllowed(newest, key, startTs))) {
+  if (!work.decide(amendAllowed, { key, startTs, newestCommitTs: newest?.commitTs ?? null })) {
     const reason = 'LockMissingAmendFail';
     return refused({ kind: 'PessimisticLockNotFound', startTs, key, reason });
   }
@@ -126,16 +125,16 @@ function checkForNewerVersion(work: Work, at: PrewriteKey): Refusable<WriteAt | 
   const { startTs, forUpdateTs } = request;
   const { key } = mutation;
   for (const found of work.reader.writes(key)) {
-    if (found.commitTs === startTs && work.judge(selfRolledBack(found, key, startTs))) {
+    if (isOwnRollback(work, key, found, { isJournaled: found.commitTs === startTs })) {
       return refused(conflict(at, found, 'SelfRolledBack'));
     }
     if (!isPessimistic(request) || mutation.pessimisticAction === 'DoConstraintCheck') {
       const reason = isPessimistic(request) ? 'LazyUniquenessCheck' : 'Optimistic';
-      if (work.judge(writeConflict(found, { key, ts: startTs }, work.broken))) {
+      if (isWriteConflict(work, key, found, startTs)) {
         return refused(conflict(at, found, reason));
       }
       const hidden = commitUnderRollback(work, key, found);
-      if (hidden !== null && work.judge(writeConflict(hidden, { key, ts: startTs }, work.broken))) {
+      if (hidden !== null && isWriteConflict(work, key, hidden, startTs)) {
         return refused(conflict(at, hidden, reason));
       }
     }
@@ -154,7 +153,7 @@ function checkForNewerVersion(work: Work, at: PrewriteKey): Refusable<WriteAt | 
 
 /** A written rule is asked about the newest commit, even if a rollback record lies above it. TiKV need not look. */
 function commitUnderRollback(work: Work, key: Bytes, newest: WriteAt): WriteAt | null {
-  if (newest.write.type !== 'Rollback' || writtenIn(work.broken)?.has('conflict') !== true)
+  if (newest.write.type !== 'Rollback' || writtenIn(work.broken)?.has(CONFLICT.name) !== true)
     return null;
   for (const found of work.reader.writes(key)) if (found.write.type !== 'Rollback') return found;
   return null;
@@ -224,37 +223,53 @@ function writeLock(work: Work, at: PrewriteKey, status: LockStatus): Refusable<T
     txnSize: request.txnSize,
     minCommitTs: Math.max(request.minCommitTs, held?.minCommitTs ?? 0),
   });
-  if (at.commitKind === 'two-phase' && at.secondaries === null) {
-    txn.putLock(key, lock);
+  const minCommitTs = minCommitTsOf(work, at, lock);
+  if (at.commitKind === 'two-phase') {
+    txn.putLock(key, { ...lock, minCommitTs });
     return granted(0);
   }
-  const computed = computeMinCommitTs(work, at, lock);
-  if (!computed.ok) {
+  return writeCommittingLock(work, at, { lock, minCommitTs, wasLocked: held !== null });
+}
+
+/** Returns the earliest timestamp at which the lock may be committed. */
+function minCommitTsOf(work: Work, { request, commitKind }: PrewriteKey, lock: Lock): Ts {
+  const { startTs, forUpdateTs } = request;
+  const { maxTs } = work;
+  const storeChoosesTs = commitKind !== 'two-phase';
+  const facts = { maxTs, startTs, commitKind };
+  const isAboveReads = work.decide(minCommitTsAboveReads, facts, { isJournaled: storeChoosesTs });
+  return Math.max(
+    lock.minCommitTs,
+    isAboveReads ? nextTs(maxTs) : 0,
+    storeChoosesTs ? nextTs(Math.max(startTs, forUpdateTs)) : 0,
+  );
+}
+
+/**
+ * Writes the lock of an async or one-phase commit. Its timestamp is already chosen, so the lock is also published in
+ * memory, where it blocks later reads until Raft has applied the write.
+ */
+function writeCommittingLock(
+  { txn }: Work,
+  at: PrewriteKey,
+  { lock, minCommitTs, wasLocked }: { lock: Lock; minCommitTs: Ts; wasLocked: boolean },
+): Refusable<Ts> {
+  const { startTs, maxCommitTs } = at.request;
+  const { key } = at.mutation;
+  if (maxCommitTs !== 0 && minCommitTs > maxCommitTs) {
+    // The caller falls back to a two-phase commit, which needs an ordinary lock.
     txn.putLock(key, lock);
-    return computed;
+    return refused({ kind: 'CommitTsTooLarge', startTs, minCommitTs, maxCommitTs });
   }
   const published: Lock = {
     ...lock,
-    minCommitTs: computed.value,
+    minCommitTs,
     useAsyncCommit: at.secondaries !== null,
     useOnePc: at.secondaries === null,
     secondaries: at.secondaries ?? [],
   };
   txn.publish(key, published);
-  if (at.commitKind === 'one-phase') txn.putLockForOnePc(key, published, held !== null);
+  if (at.commitKind === 'one-phase') txn.putLockForOnePc(key, published, wasLocked);
   else txn.putLock(key, published);
-  return computed;
-}
-
-/** It must be above every read that this store has answered, so that none of those answers becomes wrong. */
-function computeMinCommitTs(work: Work, at: PrewriteKey, lock: Lock): Refusable<Ts> {
-  const { startTs, forUpdateTs, maxCommitTs } = at.request;
-  const isAbove = work.judge(minCommitTsAboveReads(work.maxTs, startTs, work.broken));
-  const reads = isAbove ? work.maxTs : 0;
-  const least = nextTs(Math.max(reads, startTs, forUpdateTs));
-  const minCommitTs = Math.max(lock.minCommitTs, least);
-  if (maxCommitTs !== 0 && minCommitTs > maxCommitTs) {
-    return refused({ kind: 'CommitTsTooLarge', startTs, minCommitTs, maxCommitTs });
-  }
   return granted(minCommitTs);
 }

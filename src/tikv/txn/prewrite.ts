@@ -10,9 +10,8 @@ import type { LockType } from '../mvcc/lock.ts';
 import { plainOf } from './error.ts';
 import type { TxnError } from './error.ts';
 import { prewriteKey } from './prewrite-key.ts';
-import type { CommitKind } from './prewrite-key.ts';
 import type { PrewriteRequest } from './request.ts';
-import { waitsForMaxTs } from './rules.ts';
+import { maxTsSynced, type CommitKind } from './rules.ts';
 import type { Done, Work } from './work.ts';
 
 interface Progress {
@@ -24,13 +23,15 @@ interface Progress {
 }
 
 export function prewrite(work: Work, request: PrewriteRequest): Done {
-  const isComputed = request.useAsyncCommit || request.tryOnePc;
-  if (isComputed && !work.context.isMaxTsSynced && waitsForMaxTs(work.context.broken)) {
+  const { tryOnePc, useAsyncCommit } = request;
+  const commitKind = tryOnePc ? 'one-phase' : useAsyncCommit ? 'async' : 'two-phase';
+  const { isMaxTsSynced } = work.context;
+  if (!work.decide(maxTsSynced, { isMaxTsSynced, commitKind }, { isJournaled: false })) {
     return reject(work, request, [{ kind: 'MaxTimestampNotSynced', startTs: request.startTs }]);
   }
   const progress: Progress = {
-    commitKind: request.tryOnePc ? 'one-phase' : request.useAsyncCommit ? 'async' : 'two-phase',
-    secondaries: request.useAsyncCommit ? request.secondaries : null,
+    commitKind,
+    secondaries: useAsyncCommit ? request.secondaries : null,
     minCommitTs: 0,
     locked: [],
     assertion: null,

@@ -3,8 +3,11 @@
 // max_ts and answers with the locks in the way. (TiKV: src/server/raftkv/mod.rs ReplicaReadLockChecker)
 
 import type { Bytes } from '../../base/bytes.ts';
-import { lockBlocksRead, type Broken } from '../mvcc/rules.ts';
+import { lockCheckFacts } from '../mvcc/point-getter.ts';
+import { lockBlocksRead } from '../mvcc/rules.ts';
 import { tsOf, type PlainTs } from '../mvcc/timestamp.ts';
+import { decide } from '../rules/decide.ts';
+import type { Broken } from '../rules/rule.ts';
 import {
   loadConcurrencyManager,
   raisedMaxTs,
@@ -48,7 +51,7 @@ export function answerLockCheck(leader: ConcurrencyManager, asked: Bytes, broken
     ([key, lock]) =>
       key >= check.from &&
       (check.to === null || key < check.to) &&
-      lockBlocksRead(lock, { key, ts, isReplicaRead: true }, broken).holds,
+      decide(lockBlocksRead, lockCheckFacts(key, lock, { ts, isReplicaRead: true }), broken).holds,
   );
   const { locks } = saveConcurrencyManager({ maxTs: 0, lockTable: new Map(inTheWay) });
   return JSON.stringify({ ...check, locks } satisfies LockCheck);

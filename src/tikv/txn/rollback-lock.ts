@@ -45,21 +45,29 @@ export function rollbackLock(
     return txn.unlock(key, lock, 0);
   }
   if (lock.type === 'Put' && lock.shortValue === null) txn.deleteValue(key, lock.startTs);
-  const isProtected = work.judge(rollbackProtected(lock, key));
+  const isProtected = work.decide(rollbackProtected, {
+    key,
+    primary: lock.primary,
+    startTs: lock.startTs,
+  });
   const write = makeRollback(startTs, isProtected, record.overlappedWrite);
   if (write !== null) txn.putWrite(key, startTs, write);
   if (collapse) txn.collapsePrevRollback(reader, key);
   txn.unlock(key, lock, 0);
 }
 
-export type MissingLockStatus =
+type RecordedOutcome =
   | { readonly status: 'Committed'; readonly commitTs: Ts }
-  | { readonly status: 'RolledBack' | 'LockNotExist' | 'LockNotExistDoNothing' };
+  | { readonly status: 'RolledBack' };
+
+export type MissingLockStatus =
+  | RecordedOutcome
+  | { readonly status: 'LockNotExist' | 'LockNotExistDoNothing' };
 
 /** What a record says of its transaction; nothing changes it any more. */
 export function outcomeOf(
   record: Exclude<TxnCommitRecord, { readonly type: 'none' }>,
-): MissingLockStatus {
+): RecordedOutcome {
   if (record.type === 'overlapped-rollback' || record.write.type === 'Rollback') {
     return { status: 'RolledBack' };
   }
@@ -79,20 +87,32 @@ export function missingLock(
   const { key, mismatch } = at;
   const { startTs } = txn;
   const record = reader.getTxnCommitRecord(key, startTs);
-  if (record.type !== 'none') return granted(outcomeOf(record));
-  if (how.action === 'return-error') return refused({ kind: 'TxnNotFound', startTs, key });
-  if (how.resolvingPessimisticLock) return granted({ status: 'LockNotExistDoNothing' });
-  const isProtected = how.action === 'protected-rollback';
-  if (work.judge(rollbackLeavesMark(key, startTs, work.broken))) {
+  if (record.type === 'none') {
+    if (how.action === 'return-error') return refused({ kind: 'TxnNotFound', startTs, key });
+    if (how.resolvingPessimisticLock) return granted({ status: 'LockNotExistDoNothing' });
+  }
+  if (needsRollbackRecord(work, key, record)) {
+    const isProtected = how.action === 'protected-rollback';
+    const overlapped = overlappedWriteOf(record);
     if (!isProtected) txn.collapsePrevRollback(reader, key);
-    if (mismatch !== null && record.overlappedWrite === null) {
+    if (mismatch !== null && overlapped === null) {
       txn.markRollbackOnMismatchingLock(key, mismatch, isProtected);
     }
-    const write = makeRollback(startTs, isProtected, record.overlappedWrite);
+    const write = makeRollback(startTs, isProtected, overlapped);
     if (write !== null) txn.putWrite(key, startTs, write);
   }
-  return granted({ status: 'LockNotExist' });
+  return granted(record.type === 'none' ? { status: 'LockNotExist' } : outcomeOf(record));
 }
+
+/** Returns whether a key without the transaction's lock needs a rollback record to keep out a delayed prewrite. */
+export function needsRollbackRecord(work: Work, key: Bytes, record: TxnCommitRecord): boolean {
+  const outcome = record.type === 'none' ? null : outcomeOf(record).status;
+  const facts = { key, startTs: work.txn.startTs, outcome };
+  return work.decide(rollbackLeavesMark, facts, { isJournaled: outcome === null });
+}
+
+export const overlappedWriteOf = (record: TxnCommitRecord): OverlappedWrite | null =>
+  record.type === 'none' ? record.overlappedWrite : null;
 
 /** Rolls the transaction back on one key, if it is not committed. `currentTs` 0: whatever the time to live. */
 export function cleanupKey(
@@ -103,7 +123,8 @@ export function cleanupKey(
   const { startTs } = work.txn;
   const lock = work.reader.loadLock(key);
   if (lock !== null && lock.startTs === startTs) {
-    if (how.currentTs !== 0 && !work.judge(lockExpired(lock, key, how.currentTs))) {
+    const facts = { key, lockTs: lock.startTs, ttl: lock.ttl, currentTs: how.currentTs };
+    if (how.currentTs !== 0 && !work.decide(lockExpired, facts)) {
       return refused({ kind: 'KeyIsLocked', ...lockInfoOf(key, lock) });
     }
     rollbackLock(work, { key, lock }, !how.protect);

@@ -1,256 +1,235 @@
-// The named rules for writes. Each is a pure function from facts to a verdict that can be shown. The last group belongs
-// to the protocol, which no single store can see, so clients and the collector check those. Invariant: a mutation
-// switches off exactly one of them. (TiKV: src/storage/txn/actions/*.rs; Percolator, OSDI 2010)
+// The rules that a store follows when it prewrites, commits or rolls back a key, and when it removes old versions.
+// The rules that span several stores are in protocol-rules.ts.
 
 import type { Bytes } from '../../base/bytes.ts';
-import { inForce } from '../editions.ts';
-import type { Lock } from '../mvcc/lock.ts';
-import type { WriteAt } from '../mvcc/reader.ts';
-import { verdict } from '../mvcc/rules.ts';
-import type { Broken, Verdict } from '../mvcc/rules.ts';
-import { physicalOf, plainTs } from '../mvcc/timestamp.ts';
-import type { Ts } from '../mvcc/timestamp.ts';
-import { rewritten, writtenIn } from '../rules/written-rules.ts';
+import { plainFacts } from '../mvcc/recorded-facts.ts';
+import { physicalOf, TS_MAX, type Ts } from '../mvcc/timestamp.ts';
+import type { WriteType } from '../mvcc/write.ts';
+import type { Rule } from '../rules/rule.ts';
+import { COMMIT_KEY, CONFLICT } from './exercise-questions.ts';
+import { recordedMaxTs, recordedOwnRollback, recordedRollbackMark } from './recorded-facts.ts';
 
-type Rule = Parameters<typeof verdict>[0];
-const unbreakable = (name: string): Rule => ({ name, mutation: '', removed: false });
-
-/** Did another transaction commit (or roll back) here after this one took its snapshot? */
-const WRITE_CONFLICT: Rule = { name: 'txn/write-conflict', mutation: 'mut:M19', removed: false };
-export function writeConflict(
-  newest: WriteAt,
-  at: { readonly key: Bytes; readonly ts: Ts },
-  broken: Broken,
-): Verdict {
-  const sound = verdict(WRITE_CONFLICT, broken, {
-    holds: newest.commitTs > at.ts,
-    facts: {
-      key: at.key,
-      ts: plainTs(at.ts),
-      conflictStartTs: plainTs(newest.write.startTs),
-      conflictCommitTs: plainTs(newest.commitTs),
-      conflictType: newest.write.type,
-    },
-  });
-  const written = writtenIn(broken);
-  if (written === null) return sound;
-  // A written rule is asked about others' commits. Rollbacks, and the ties of async commit, stay with TiKV.
-  const facts = { myStart: at.ts, theirStart: newest.write.startTs, theirCommit: newest.commitTs };
-  const isTie = at.ts === facts.theirStart || at.ts === facts.theirCommit;
-  if (isTie || newest.write.type === 'Rollback') return sound;
-  return rewritten(sound, written, 'conflict', facts);
-}
-
-/** Was this very transaction rolled back on this key before? */
-const SELF_ROLLED_BACK = unbreakable('txn/self-rolled-back');
-export function selfRolledBack(found: WriteAt, key: Bytes, startTs: Ts): Verdict {
-  const { commitTs, write } = found;
-  return verdict(SELF_ROLLED_BACK, [], {
-    holds: commitTs === startTs && (write.type === 'Rollback' || write.hasOverlappedRollback),
-    facts: { key, startTs: plainTs(startTs), foundTs: plainTs(commitTs), foundType: write.type },
-  });
-}
-
-/** May others clean this lock up? Strictly later than the last millisecond of its time to live. */
-const LOCK_EXPIRED = unbreakable('txn/lock-expired');
-export function lockExpired(lock: Lock, key: Bytes, currentTs: Ts): Verdict {
-  return verdict(LOCK_EXPIRED, [], {
-    holds: physicalOf(lock.startTs) + lock.ttl < physicalOf(currentTs),
-    facts: {
-      key,
-      lockTs: plainTs(lock.startTs),
-      ttl: plainTs(lock.ttl),
-      currentTs: plainTs(currentTs),
-    },
-  });
-}
-
-/** Does the transaction still hold its lock, so that the commit applies to what was prewritten? */
-const OWN_LOCK_STANDS: Rule = { name: 'txn/own-lock-stands', mutation: 'mut:M25', removed: true };
-export function ownLockStands(
-  lock: Lock | null,
-  at: { readonly key: Bytes; readonly startTs: Ts },
-  broken: Broken,
-): Verdict {
-  const sound = verdict(OWN_LOCK_STANDS, broken, {
-    holds: lock?.startTs === at.startTs,
-    facts: {
-      key: at.key,
-      startTs: plainTs(at.startTs),
-      lockTs: lock === null ? null : plainTs(lock.startTs),
-    },
-  });
-  const facts = { lockStart: lock?.startTs ?? null, myStart: at.startTs };
-  return rewritten(sound, writtenIn(broken), 'commit-key', facts);
-}
-
-/** Does a refused commit say that the key has no record of the transaction? Only a rollback record proves a failure. */
-export const tellsMissingRecord = (broken: Broken): boolean =>
-  inForce('client/certain-outcome', broken);
-
-/** Is this commit_ts so early that it would contradict a read that was already answered? */
-const COMMIT_TS_EXPIRED = unbreakable('txn/commit-ts-expired');
-export function commitTsExpired(lock: Lock, key: Bytes, commitTs: Ts): Verdict {
-  return verdict(COMMIT_TS_EXPIRED, [], {
-    holds: commitTs < lock.minCommitTs,
-    facts: { key, commitTs: plainTs(commitTs), minCommitTs: plainTs(lock.minCommitTs) },
-  });
-}
-
-/** Must this rollback record be kept? A primary's must, because it decides its transaction. */
-const ROLLBACK_PROTECTED = unbreakable('txn/rollback-protected');
-export function rollbackProtected(lock: Lock, key: Bytes): Verdict {
-  return verdict(ROLLBACK_PROTECTED, [], {
-    holds: lock.primary === key,
-    facts: { key, primary: lock.primary, startTs: plainTs(lock.startTs) },
-  });
-}
-
-/** Does the rollback of a key without a lock leave a record, which a late prewrite will meet? */
-const ROLLBACK_LEAVES_MARK: Rule = {
-  name: 'txn/rollback-leaves-mark',
-  mutation: 'mut:M26',
-  removed: false,
+export type WriteConflictFacts = {
+  key: Bytes;
+  /** The timestamp at which the writer read: its start_ts, or its for_update_ts if it takes a pessimistic lock. */
+  ts: Ts;
+  conflictStartTs: Ts;
+  /** The commit timestamp of the key's newest record. */
+  conflictCommitTs: Ts;
+  conflictType: WriteType;
 };
-export function rollbackLeavesMark(key: Bytes, startTs: Ts, broken: Broken): Verdict {
-  return verdict(ROLLBACK_LEAVES_MARK, broken, {
-    holds: true,
-    facts: { key, startTs: plainTs(startTs) },
-  });
-}
-
-/** Should a caller that is later than the lock's min_commit_ts push it up, so that it can pass the lock? */
-const PUSH_MIN_COMMIT_TS = unbreakable('txn/push-min-commit-ts');
-export function pushMinCommitTs(lock: Lock, key: Bytes, callerStartTs: Ts): Verdict {
-  return verdict(PUSH_MIN_COMMIT_TS, [], {
-    holds:
-      lock.minCommitTs !== 0 && Number.isFinite(callerStartTs) && callerStartTs >= lock.minCommitTs,
-    facts: {
-      key,
-      callerStartTs: plainTs(callerStartTs),
-      minCommitTs: plainTs(lock.minCommitTs),
-    },
-  });
-}
-
-/** Is a computed commit_ts kept above every timestamp that was ever read on this store? */
-const ABOVE_READS: Rule = {
-  name: 'txn/min-commit-ts-above-reads',
-  mutation: 'mut:M27',
-  removed: false,
-};
-export function minCommitTsAboveReads(maxTs: Ts, startTs: Ts, broken: Broken): Verdict {
-  return verdict(ABOVE_READS, broken, {
-    holds: true,
-    facts: { maxTs: plainTs(maxTs), startTs: plainTs(startTs) },
-  });
-}
-
-/** Does a new leader compute no commit_ts until PD has told it how far the old leader's reads may have gone? */
-export const waitsForMaxTs = (broken: Broken): boolean => !broken.includes('txn/max-ts-synced');
-
-/** Lost in memory, but nobody can have changed the key since: may the prewrite go on as if it were locked? */
-const AMEND_ALLOWED = unbreakable('txn/amend-allowed');
-export function amendAllowed(newest: WriteAt | null, key: Bytes, startTs: Ts): Verdict {
-  return verdict(AMEND_ALLOWED, [], {
-    holds: newest === null || newest.commitTs < startTs,
-    facts: {
-      key,
-      startTs: plainTs(startTs),
-      newestCommitTs: newest === null ? null : plainTs(newest.commitTs),
-    },
-  });
-}
-
-/** May a commit be sent for these keys? The primary alone and first; others when it is committed. */
-const PRIMARY_FIRST: Rule = { name: 'txn/primary-first', mutation: 'mut:M21', removed: true };
-export function primaryFirst(
-  keys: readonly Bytes[],
-  at: { readonly primary: Bytes; readonly primaryCommitted: boolean },
-  broken: Broken,
-): Verdict {
-  const isPrimary = keys.length === 1 && keys[0] === at.primary;
-  return verdict(PRIMARY_FIRST, broken, {
-    holds: at.primaryCommitted || isPrimary,
-    facts: { keys: [...keys], primary: at.primary, primaryCommitted: at.primaryCommitted },
-  });
-}
-
-/** Was this commit_ts fetched after every key was prewritten? */
-const COMMIT_TS_AFTER_PREWRITE: Rule = {
-  name: 'txn/commit-ts-after-prewrite',
-  mutation: 'mut:M22',
-  removed: true,
-};
-export function commitTsAfterPrewrite(
-  at: { readonly startTs: Ts; readonly prewritten: number; readonly keys: number },
-  broken: Broken,
-): Verdict {
-  return verdict(COMMIT_TS_AFTER_PREWRITE, broken, {
-    holds: at.prewritten === at.keys,
-    facts: { startTs: plainTs(at.startTs), prewritten: at.prewritten, keys: at.keys },
-  });
-}
-
-/** May a lock be resolved now? A secondary's fate is never decided but by its primary. */
-const PRIMARY_DECIDES: Rule = { name: 'txn/primary-decides', mutation: 'mut:M23', removed: true };
-export function primaryDecides(
-  lock: { readonly key: Bytes; readonly primary: Bytes; readonly startTs: Ts },
-  decided: boolean,
-  broken: Broken,
-): Verdict {
-  return verdict(PRIMARY_DECIDES, broken, {
-    holds: decided,
-    facts: { key: lock.key, primary: lock.primary, startTs: plainTs(lock.startTs), decided },
-  });
-}
-
-/** May versions be collected at this safe point? Not before every lock up to it is resolved. */
-const RESOLVED_BEFORE_GC: Rule = {
-  name: 'txn/resolved-before-gc',
-  mutation: 'mut:M24',
-  removed: true,
-};
-export function resolvedBeforeGc(locksLeft: number, safePoint: Ts, broken: Broken): Verdict {
-  return verdict(RESOLVED_BEFORE_GC, broken, {
-    holds: locksLeft === 0,
-    facts: { locksLeft, safePoint: plainTs(safePoint) },
-  });
-}
 
 /**
- * Does the safe point stay below every transaction that is still active? Strictly: locks up to the safe point are
- * settled and their rollbacks collected, and a transaction that began there could come back.
+ * A write conflicts if another transaction committed on the same key after the writer took its snapshot. The writer
+ * never saw that change and would silently overwrite it, so the first transaction to commit wins.
  */
-const BEHIND_READERS: Rule = {
-  name: 'txn/safe-point-behind-readers',
-  mutation: 'mut:M28',
-  removed: true,
+export const writeConflict: Rule<WriteConflictFacts> = {
+  id: 'txn/write-conflict',
+  paper: 'Percolator §2.2',
+  source: 'tikv src/storage/txn/actions/prewrite.rs check_for_newer_version',
+  holds: ({ conflictCommitTs, ts }) => conflictCommitTs > ts,
+  off: () => false,
+  mutation: 'mut:M19',
+  exercise: CONFLICT,
+  recorded: plainFacts,
 };
-export function safePointBehindReaders(
-  safePoint: Ts,
-  oldestReader: Ts | null,
-  broken: Broken,
-): Verdict {
-  return verdict(BEHIND_READERS, broken, {
-    holds: oldestReader === null || safePoint < oldestReader,
-    facts: {
-      safePoint: plainTs(safePoint),
-      oldestReader: oldestReader === null ? null : plainTs(oldestReader),
-    },
-  });
-}
 
-/** Which rule of this chapter a mutation breaks. */
-export const TXN_MUTATIONS: Readonly<Record<string, string>> = {
-  'mut:M19': 'txn/write-conflict',
-  'mut:M20': 'mvcc/lock-blocks-read',
-  'mut:M21': 'txn/primary-first',
-  'mut:M22': 'txn/commit-ts-after-prewrite',
-  'mut:M23': 'txn/primary-decides',
-  'mut:M24': 'txn/resolved-before-gc',
-  'mut:M25': 'txn/own-lock-stands',
-  'mut:M26': 'txn/rollback-leaves-mark',
-  'mut:M27': 'txn/min-commit-ts-above-reads',
-  'mut:M28': 'txn/safe-point-behind-readers',
+export type OwnLockFacts = {
+  key: Bytes;
+  /** The start timestamp of the transaction that wants to commit. */
+  startTs: Ts;
+  /** The start timestamp in the key's lock, or null if the key is not locked. */
+  lockTs: Ts | null;
+};
+
+/**
+ * A transaction may commit a key only while it still holds the key's lock. If the lock is gone, another client may have
+ * rolled the transaction back, and it must not be committed as well.
+ */
+export const ownLockStands: Rule<OwnLockFacts> = {
+  id: 'txn/own-lock-stands',
+  paper: 'Percolator §2.2',
+  source: 'tikv src/storage/txn/actions/commit.rs commit',
+  holds: ({ lockTs, startTs }) => lockTs === startTs,
+  off: () => true,
+  mutation: 'mut:M25',
+  exercise: COMMIT_KEY,
+  recorded: plainFacts,
+};
+
+/**
+ * A lock expires when its time to live has passed, and other clients may then roll its transaction back. Otherwise a
+ * client that crashed while committing would block its keys forever.
+ */
+export const lockExpired: Rule<{
+  key: Bytes;
+  /** The start timestamp of the transaction that holds the lock. */
+  lockTs: Ts;
+  /** The lock's time to live, in milliseconds. */
+  ttl: number;
+  /** A fresh timestamp, which the caller got from PD. */
+  currentTs: Ts;
+}> = {
+  id: 'txn/lock-expired',
+  source: 'tikv src/storage/txn/actions/check_txn_status.rs check_txn_status_lock_exists',
+  holds: ({ lockTs, ttl, currentTs }) => physicalOf(lockTs) + ttl < physicalOf(currentTs),
+  recorded: plainFacts,
+};
+
+/**
+ * A reader that meets a running transaction raises the primary lock's min_commit_ts above its own timestamp. The
+ * transaction can then commit only after the reader's snapshot, so the reader takes the old value without waiting.
+ */
+export const pushMinCommitTs: Rule<{
+  key: Bytes;
+  /** The reader's timestamp. Nothing can be pushed above `TS_MAX`. */
+  callerStartTs: Ts;
+  /** The earliest timestamp at which the lock may be committed, or 0 if its client does not support pushing. */
+  minCommitTs: Ts;
+}> = {
+  id: 'txn/push-min-commit-ts',
+  source: 'tikv src/storage/txn/actions/check_txn_status.rs check_txn_status_lock_exists',
+  holds: ({ callerStartTs, minCommitTs }) =>
+    callerStartTs >= minCommitTs && minCommitTs !== 0 && callerStartTs !== TS_MAX,
+  recorded: plainFacts,
+};
+
+/**
+ * A commit timestamp below the lock's min_commit_ts is too old, and the client must get a new one. A reader may already
+ * have read past the lock, and such an early commit would change that reader's snapshot.
+ */
+export const commitTsExpired: Rule<{ key: Bytes; commitTs: Ts; minCommitTs: Ts }> = {
+  id: 'txn/commit-ts-expired',
+  source: 'tikv src/storage/txn/actions/commit.rs commit',
+  holds: ({ commitTs, minCommitTs }) => commitTs < minCommitTs,
+  recorded: plainFacts,
+};
+
+/**
+ * A rollback that finds no lock still writes a record, unless the key already records the transaction's outcome. The
+ * prewrite may only be delayed. Without the record it would succeed, and a rolled-back transaction could commit.
+ */
+export const rollbackLeavesMark: Rule<{
+  key: Bytes;
+  startTs: Ts;
+  /** What the key's records say about the transaction, or null if they do not mention it. */
+  outcome: 'Committed' | 'RolledBack' | null;
+}> = {
+  id: 'txn/rollback-leaves-mark',
+  source: 'tikv src/storage/txn/actions/check_txn_status.rs check_txn_status_missing_lock',
+  holds: ({ outcome }) => outcome !== 'Committed' && outcome !== 'RolledBack',
+  off: () => false,
+  mutation: 'mut:M26',
+  recorded: recordedRollbackMark,
+};
+
+/**
+ * A transaction was rolled back on a key if the key has a rollback record at its start timestamp. It may not lock that
+ * key again, because other clients already rely on its failure.
+ */
+export const selfRolledBack: Rule<{
+  key: Bytes;
+  startTs: Ts;
+  /** The timestamp and type of the record that was found. */
+  foundTs: Ts;
+  foundType: WriteType;
+  /** The record is another transaction's commit, which also stands for a rollback at the same timestamp. */
+  hasOverlappedRollback: boolean;
+}> = {
+  id: 'txn/self-rolled-back',
+  source: 'tikv src/storage/txn/actions/prewrite.rs check_for_newer_version',
+  holds: ({ foundTs, startTs, foundType, hasOverlappedRollback }) =>
+    foundTs === startTs && (foundType === 'Rollback' || hasOverlappedRollback),
+  recorded: recordedOwnRollback,
+};
+
+/**
+ * The rollback record of a primary key is protected, because it holds the outcome of the whole transaction. Other
+ * rollback records may be replaced by the key's next rollback to save space.
+ */
+export const rollbackProtected: Rule<{ key: Bytes; primary: Bytes; startTs: Ts }> = {
+  id: 'txn/rollback-protected',
+  source: 'tikv src/storage/txn/actions/check_txn_status.rs rollback_lock',
+  holds: ({ key, primary }) => key === primary,
+  recorded: plainFacts,
+};
+
+export type CommitKind = 'two-phase' | 'async' | 'one-phase';
+
+/**
+ * In an async or one-phase commit, the stores choose the commit timestamp. A store must then raise min_commit_ts above
+ * max_ts, the latest timestamp at which it has served a read, or the commit would change what that read should have
+ * returned. A two-phase commit is safe without this, because it gets a fresh timestamp from PD after locking its keys.
+ */
+export const minCommitTsAboveReads: Rule<{ maxTs: Ts; startTs: Ts; commitKind: CommitKind }> = {
+  id: 'txn/min-commit-ts-above-reads',
+  source: 'tikv src/storage/txn/actions/prewrite.rs async_commit_timestamps',
+  holds: ({ commitKind }) => commitKind === 'async' || commitKind === 'one-phase',
+  off: () => false,
+  mutation: 'mut:M27',
+  recorded: recordedMaxTs,
+};
+
+/**
+ * A new leader accepts only two-phase prewrites until it has raised its max_ts to a fresh timestamp from PD. It does not
+ * know which reads the previous leader served, so a commit timestamp that it chose could fall below one of them.
+ */
+export const maxTsSynced: Rule<{
+  /** PD has sent a timestamp since this peer became the leader, or since its Region last merged. */
+  isMaxTsSynced: boolean;
+  commitKind: CommitKind;
+}> = {
+  id: 'txn/max-ts-synced',
+  source: 'tikv src/storage/txn/commands/prewrite.rs check_max_ts_synced',
+  holds: ({ isMaxTsSynced, commitKind }) => isMaxTsSynced || commitKind === 'two-phase',
+  off: () => true,
+};
+
+/**
+ * A pessimistic lock that is kept in memory is lost if the leader crashes. The prewrite may continue without it if
+ * nobody has written the key since the transaction began, because the lock would then have made no difference.
+ */
+export const amendAllowed: Rule<{
+  key: Bytes;
+  startTs: Ts;
+  /** The timestamp of the key's newest record, or null if it has none. */
+  newestCommitTs: Ts | null;
+}> = {
+  id: 'txn/amend-allowed',
+  source: 'tikv src/storage/txn/actions/prewrite.rs amend_pessimistic_lock',
+  holds: ({ newestCommitTs, startTs }) => newestCommitTs === null || newestCommitTs < startTs,
+  recorded: plainFacts,
+};
+
+/**
+ * When a transaction starts to wait for a lock, the detector follows the chain of waits from the lock's holder. If the
+ * chain leads back to the waiter, none of these transactions could ever continue, so the new wait is refused.
+ */
+export const deadlock: Rule<{
+  /** The transaction that wants to wait. */
+  waiter: Ts;
+  /** A transaction that it would wait for, either directly or through others. */
+  waitsFor: Ts;
+}> = {
+  id: 'txn/deadlock',
+  source: 'tikv src/server/lock_manager/deadlock.rs do_detect',
+  holds: ({ waitsFor, waiter }) => waitsFor === waiter,
+};
+
+/**
+ * Garbage collection removes a record at or before the safe point, unless it holds the value that the key had at the
+ * safe point. Nobody may read at an earlier timestamp, so no read can notice that the other records are gone.
+ */
+export const gcRemovesVersion: Rule<{
+  commitTs: Ts;
+  safePoint: Ts;
+  /** The key has a newer Put or Delete that is also at or before the safe point. */
+  isSuperseded: boolean;
+  /** Only a Put holds a value. */
+  writeType: WriteType;
+}> = {
+  id: 'txn/gc-removes-version',
+  source: 'tikv src/storage/txn/actions/gc.rs step',
+  holds: ({ commitTs, safePoint, isSuperseded, writeType }) =>
+    commitTs <= safePoint && (isSuperseded || writeType !== 'Put'),
 };

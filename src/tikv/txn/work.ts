@@ -7,11 +7,12 @@ import type { KvSnapshot, WriteBatch } from '../kv/engine.ts';
 import type { MvccEvent } from '../mvcc/event.ts';
 import type { Lock } from '../mvcc/lock.ts';
 import { MvccReader } from '../mvcc/reader.ts';
-import type { Broken, Verdict } from '../mvcc/rules.ts';
 import type { KeyRange } from '../mvcc/scanner.ts';
 import type { Ts } from '../mvcc/timestamp.ts';
 import { MvccTxn } from '../mvcc/txn.ts';
 import type { KeyLock, ReleasedLock } from '../mvcc/txn.ts';
+import { decide } from '../rules/decide.ts';
+import type { Broken, Rule, Verdict } from '../rules/rule.ts';
 import { raisedMaxTs } from './concurrency.ts';
 import type { ConcurrencyManager } from './concurrency.ts';
 import type { TxnEvent } from './event.ts';
@@ -85,9 +86,10 @@ export class Work {
     this.#maxTs = raisedMaxTs(this.#maxTs, ts);
   }
 
-  /** Asks a rule, and remembers what it said. */
-  judge(verdict: Verdict): boolean {
-    this.verdicts.push(verdict);
+  /** Returns whether the rule holds. The verdict goes into the command's event, unless `isJournaled` is false. */
+  decide<Facts>(rule: Rule<Facts>, facts: NoInfer<Facts>, { isJournaled = true } = {}): boolean {
+    const verdict = decide(rule, facts, this.broken);
+    if (isJournaled) this.verdicts.push(verdict);
     return verdict.holds;
   }
 }

@@ -5,12 +5,14 @@ import type { Bytes } from '../../../base/bytes.ts';
 import { KvEngine, type KvOp } from '../../../tikv/kv/engine.ts';
 import { appendTs, encodeKey } from '../../../tikv/mvcc/key.ts';
 import { encodeLock, newLock, type Lock } from '../../../tikv/mvcc/lock.ts';
-import { readKey, type ReadResult } from '../../../tikv/mvcc/point-getter.ts';
+import { lockCheckFacts, readKey, type ReadResult } from '../../../tikv/mvcc/point-getter.ts';
 import { MvccReader } from '../../../tikv/mvcc/reader.ts';
-import { lockBlocksRead, type Broken, type Verdict } from '../../../tikv/mvcc/rules.ts';
+import { lockBlocksRead } from '../../../tikv/mvcc/rules.ts';
 import { tsOf } from '../../../tikv/mvcc/timestamp.ts';
 import { encodeWrite, newRollback, newWrite, type WriteType } from '../../../tikv/mvcc/write.ts';
-import { primaryDecides } from '../../../tikv/txn/rules.ts';
+import { decide } from '../../../tikv/rules/decide.ts';
+import type { Broken, Verdict } from '../../../tikv/rules/rule.ts';
+import { primaryDecides } from '../../../tikv/txn/protocol-rules.ts';
 import { regionOfKey, versionsOfKey } from './key-home.ts';
 import { expiryOf, txnOf } from './transaction.ts';
 import type { KeyVersions, LockRow, WriteRow } from '../../state/mvcc.ts';
@@ -67,7 +69,7 @@ export function commitOfLock(world: World, { startTs, primary }: LockRow): numbe
 
 /** False while the rule is off by which only the primary decides what becomes of a lock. */
 export const asksPrimary = ({ broken }: World): boolean =>
-  !primaryDecides({ key: '', primary: '', startTs: 0 }, false, broken).holds;
+  !decide(primaryDecides, { decided: false }, broken).holds;
 
 /** Without that rule, a client that reads all keys rolls back an expired lock at once, unless it met the primary's first. */
 export function skipsPrimary(world: World, key: Bytes, lock: LockRow): boolean {
@@ -155,7 +157,8 @@ export function readAt(
     broken,
   };
   const result = readKey(reader, { key, lock }, options);
-  return { result, lock: lock === null ? null : lockBlocksRead(lock, { key, ts }, broken) };
+  if (lock === null) return { result, lock: null };
+  return { result, lock: decide(lockBlocksRead, lockCheckFacts(key, lock, { ts }), broken) };
 }
 
 function opsOf({ key, lock, writes, values }: KeyVersions): KvOp[] {

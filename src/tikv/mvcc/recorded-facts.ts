@@ -1,0 +1,31 @@
+// Converts the facts of the read rules to the form that the journal stores. Journals are hashed, so it cannot change.
+
+import type { Plain } from '../../base/plain.ts';
+import type { Verdict } from '../rules/rule.ts';
+import type { LockCheckFacts } from './rules.ts';
+import { plainTs, TS_MAX } from './timestamp.ts';
+
+/** Copies the facts, and replaces `TS_MAX` with "max", because the journal holds only finite numbers. */
+export function plainFacts(facts: Verdict['facts']): Verdict['facts'] {
+  const plain: Record<string, Plain> = { ...facts };
+  for (const name in plain) if (plain[name] === TS_MAX) plain[name] = 'max';
+  return plain;
+}
+
+/** The journal adds `passed`, which is the first reason why the read may ignore the lock, or null if there is none. */
+export const recordedLockCheck = (facts: LockCheckFacts): Verdict['facts'] => ({
+  key: facts.key,
+  readTs: plainTs(facts.readTs),
+  lockTs: plainTs(facts.lockTs),
+  lockType: facts.lockType,
+  minCommitTs: plainTs(facts.minCommitTs),
+  passed: facts.lockTs > facts.readTs ? 'later-transaction' : whyHarmless(facts),
+});
+
+/** Returns why the lock cannot affect the read even if its transaction began first, or null if it can. */
+export function whyHarmless(facts: LockCheckFacts): string | null {
+  if (facts.lockType === 'Lock' || facts.lockType === 'Pessimistic') return 'changes-no-data';
+  if (facts.minCommitTs > facts.readTs) return 'commits-later';
+  if (!facts.isBypassed) return null;
+  return facts.isResolved ? 'resolved' : 'latest-of-primary';
+}

@@ -1,0 +1,13 @@
+// The journal stores only some facts of these rules. Journals are hashed, so the selection cannot change.
+
+import { plainFacts } from '../mvcc/recorded-facts.ts';
+import type { Verdict } from '../rules/rule.ts';
+
+type Facts = Verdict['facts'];
+
+export const recordedOwnRollback = ({ hasOverlappedRollback: _, ...facts }: Facts): Facts =>
+  plainFacts(facts);
+
+export const recordedRollbackMark = ({ outcome: _, ...facts }: Facts): Facts => plainFacts(facts);
+
+export const recordedMaxTs = ({ commitKind: _, ...facts }: Facts): Facts => plainFacts(facts);
