@@ -3,10 +3,13 @@
 import { CORRECTIONS } from '../tikv/editions.ts';
 import { RAFT_MUTATIONS, RULE_IDS } from '../tikv/raft/old-lists.ts';
 import { PD_MUTATIONS, PD_RULES } from '../tikv/pd/old-lists.ts';
-import { MERGE_RULES } from '../tikv/raftstore/merge-rules.ts';
-import { RECOVERY_RULES } from '../tikv/raftstore/recovery.ts';
-import { STORE_MUTATIONS, STORE_RULES } from '../tikv/raftstore/rules.ts';
-import { SAFE_TS_RULES } from '../tikv/raftstore/safe-ts-rules.ts';
+import {
+  MERGE_RULES,
+  RECOVERY_RULES,
+  SAFE_TS_RULES,
+  STORE_MUTATIONS,
+  STORE_RULES,
+} from '../tikv/raftstore/old-lists.ts';
 import { TXN_MUTATIONS } from '../tikv/txn/old-lists.ts';
 
 const KNOWN: ReadonlySet<string> = new Set([

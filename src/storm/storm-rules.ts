@@ -4,10 +4,12 @@ import { t } from '../language/translate.ts';
 import { HARMLESS_ALONE } from '../projections/topics/rules/rule-reasons.ts';
 import { CORRECTIONS, lackedBy } from '../tikv/editions.ts';
 import { PD_GROUP_RULES, PD_MUTATIONS } from '../tikv/pd/old-lists.ts';
-import { MERGE_RULES } from '../tikv/raftstore/merge-rules.ts';
-import { RECOVERY_RULES } from '../tikv/raftstore/recovery.ts';
-import { STORE_MUTATIONS } from '../tikv/raftstore/rules.ts';
-import type { SafeTsRule } from '../tikv/raftstore/safe-ts-rules.ts';
+import {
+  MERGE_RULES,
+  RECOVERY_RULES,
+  STORE_MUTATIONS,
+  type SafeTsRule,
+} from '../tikv/raftstore/old-lists.ts';
 import { TXN_MUTATIONS } from '../tikv/txn/old-lists.ts';
 import { runLostMajority } from './lost-majority/lost-majority.ts';
 import type { Twist } from './lost-majority/twists.ts';

@@ -1,7 +1,7 @@
+import { SAFE_TS_RULES, type SafeTsRule } from '../../tikv/raftstore/old-lists.ts';
 import { expect, test } from 'vitest';
 import { labAfter, problemsOf, type ScriptStep } from '../../testing/harness/drivers/lab-after.ts';
 import { getAt, OutsideProgram } from '../../testing/harness/drivers/outside-program.ts';
-import { SAFE_TS_RULES, type SafeTsRule } from '../../tikv/raftstore/safe-ts-rules.ts';
 import { InvariantMonitor } from './invariant-monitor.ts';
 
 const SETTINGS = {

@@ -10,6 +10,15 @@ import * as raftPersistence from '../raft/persistence-rules.ts';
 import * as raftRead from '../raft/read-rules.ts';
 import * as raftReplication from '../raft/replication-rules.ts';
 import * as storeRecovery from '../raftstore/recovery-rules.ts';
+import * as storeAdmin from '../raftstore/admin-rules.ts';
+import * as fullDisks from '../raftstore/disk-rules.ts';
+import * as forcedLeaders from '../raftstore/forced-leader-rules.ts';
+import * as peerLifecycle from '../raftstore/lifecycle-rules.ts';
+import * as merges from '../raftstore/merge-rules.ts';
+import * as storeReads from '../raftstore/read-rules.ts';
+import * as store from '../raftstore/rules.ts';
+import * as safeTs from '../raftstore/safe-ts-rules.ts';
+import * as resolvedTs from '../resolved-ts/rules.ts';
 import type { AnyRule } from '../rules/rule.ts';
 import * as mvcc from '../mvcc/rules.ts';
 import * as txnProtocol from '../txn/protocol-rules.ts';
@@ -24,7 +33,16 @@ const FILES: readonly Readonly<Record<string, AnyRule>>[] = [
   raftRead,
   raftMembership,
   // Stores
+  store,
+  storeReads,
+  storeAdmin,
+  peerLifecycle,
+  merges,
+  fullDisks,
+  forcedLeaders,
   // Stale reads
+  resolvedTs,
+  safeTs,
   // Transactions
   mvcc,
   txn,

@@ -5,6 +5,7 @@ import { must } from '../../base/assert.ts';
 import type { Micros, RegionId, StoreId } from '../ids.ts';
 import type { Amendment, RecoveryPlan, Salvage } from '../raftstore/recovery.ts';
 import {
+  epochStale,
   highestEpoch,
   peerOn,
   regionsOverlap,
@@ -13,7 +14,6 @@ import {
   type Region,
   type RegionEpoch,
 } from '../raftstore/region.ts';
-import { epochStale } from '../raftstore/rules.ts';
 import { isOn } from '../rules/decide.ts';
 import { remnantsOf, type Remnant } from './recovery-remnants.ts';
 import {

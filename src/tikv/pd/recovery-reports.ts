@@ -3,8 +3,7 @@
 import type { RegionId, StoreId } from '../ids.ts';
 import { cancelOwnRemoval, countComingVoters } from '../raftstore/recovery-rules.ts';
 import { canElect, type PeerReport } from '../raftstore/recovery.ts';
-import { peerOn, regionsOverlap, type Peer, type Region } from '../raftstore/region.ts';
-import { epochStale } from '../raftstore/rules.ts';
+import { epochStale, peerOn, regionsOverlap, type Peer, type Region } from '../raftstore/region.ts';
 import { decide, isOn } from '../rules/decide.ts';
 import { forceAboveTerms } from './recovery-rules.ts';
 

@@ -12,9 +12,8 @@ import {
   type StoreReport,
   type Stranded,
 } from '../raftstore/recovery.ts';
-import { partsOutside, peerOn, sameEpoch } from '../raftstore/region.ts';
+import { epochStale, partsOutside, peerOn, sameEpoch } from '../raftstore/region.ts';
 import { removalLeaseOf } from '../raftstore/removal-lease.ts';
-import { epochStale } from '../raftstore/rules.ts';
 import { isOn } from '../rules/decide.ts';
 import type { RecoveryCommand } from './command.ts';
 import type { PdSink } from './operator-controller.ts';

@@ -2,11 +2,13 @@
 // needs to correct its cache. (TiKV: fsm/peer.rs pre_propose_raft_command, collect_sibling_region)
 
 import type { Bytes } from '../../base/bytes.ts';
+import { NONE } from '../../base/lists.ts';
 import type { RegionId, StoreId } from '../ids.ts';
+import { decide } from '../rules/decide.ts';
 import type { RegionError, RequestContext } from './message.ts';
 import type { PeerFsm } from './peer.ts';
 import type { Region } from './region.ts';
-import { epochCurrent, termRecent, unlessBroken } from './rules.ts';
+import { epochCurrent, keyInRegion, leaderOnly, termRecent } from './rules.ts';
 
 export type Admission =
   | { readonly ok: true; readonly peer: PeerFsm }
@@ -33,7 +35,10 @@ export function admit(context: RequestContext, here: Here, isStaleRead: boolean)
   if (peer === undefined) return no({ type: 'RegionNotFound', regionId });
   if (context.peer.id !== peer.peerId)
     return no({ type: 'MismatchPeerId', requested: context.peer.id, actual: peer.peerId });
-  if (!peer.isLeader && context.read !== 'replica' && !isStaleRead) {
+  const { broken } = here;
+  const { isLeader, term, region } = peer;
+  const isReplicaRead = context.read === 'replica';
+  if (!decide(leaderOnly, { isLeader, isReplicaRead, isStaleRead }, broken).holds) {
     peer.disturb();
     return no({ type: 'NotLeader', regionId, leader: peer.leader });
   }
@@ -41,15 +46,18 @@ export function admit(context: RequestContext, here: Here, isStaleRead: boolean)
   if (!peer.storage.initialized) return no({ type: 'RegionNotInitialized', regionId });
   if (peer.installing && !isStaleRead)
     return no({ type: 'ServerIsBusy', reason: 'a snapshot is being installed', backoffMs: 0 });
-  if (!termRecent(context.term, peer.term).holds) return no({ type: 'StaleCommand' });
-  const current = epochCurrent(context.regionEpoch, peer.region.epoch);
-  if (unlessBroken(current, here.broken).holds)
-    return peer.merge.isFrozen && !isStaleRead
-      ? no({ type: 'ProposalInMergingMode', regionId })
-      : { ok: true, peer };
-  const currentRegions = withSiblings(peer.region, context.regionEpoch.version, here);
-  return no({ type: 'EpochNotMatch', currentRegions });
+  if (!decide(termRecent, { known: context.term, term }, broken).holds)
+    return no({ type: 'StaleCommand' });
+  const { version } = context.regionEpoch;
+  if (!decide(epochCurrent, { version, currentVersion: region.epoch.version }, broken).holds)
+    return no({ type: 'EpochNotMatch', currentRegions: withSiblings(region, version, here) });
+  if (peer.merge.isFrozen && !isStaleRead) return no({ type: 'ProposalInMergingMode', regionId });
+  return { ok: true, peer };
 }
+
+/** Returns whether a request to this Region may use the encoded key. This is checked when the key is read or written. */
+export const admitsKey = ({ startKey, endKey }: Region, key: Bytes): boolean =>
+  decide(keyInRegion, { key, startKey, endKey }, NONE).holds;
 
 /** Regions that one refusal carries besides its own. */
 const SIBLINGS_MAX = 10;

@@ -11,7 +11,10 @@ import type { Bytes } from '../../base/bytes.ts';
 import type { PeerId, RegionId, StoreId } from '../ids.ts';
 import type { Sink } from '../outbox.ts';
 import { entryDigest, type Entry } from '../raft/entry.ts';
+import { decide, wasOverruled } from '../rules/decide.ts';
 import type { AdminCommand, PeerChange } from './admin-command.ts';
+import { confVerCurrent } from './admin-rules.ts';
+import { admitsKey } from './admission.ts';
 import { applyMerge, type MergeExec } from './apply-merge.ts';
 import { INITIAL_APPLY_STATE, UNINITIALIZED_APPLY_STATE } from './bootstrap.ts';
 import { isCanceled } from './canceled-removal.ts';
@@ -22,15 +25,8 @@ import type { Engines, RaftApplyState } from './engines.ts';
 import type { DescribedEntry, RaftstoreEvent } from './event.ts';
 import { isMergeCommand, type CommitMerge, type MergeCommand } from './merge.ts';
 import type { RegionError } from './message.ts';
-import {
-  highestEpoch,
-  peerOn,
-  regionHolds,
-  sameEpoch,
-  type Region,
-  type RegionEpoch,
-} from './region.ts';
-import { confVerCurrent, epochCurrent, unlessBroken } from './rules.ts';
+import { highestEpoch, peerOn, sameEpoch, type Region, type RegionEpoch } from './region.ts';
+import { epochCurrent } from './rules.ts';
 import { regionsAfterSplit } from './split.ts';
 
 /** What a Region's data weigh, and a fingerprint that depends on nothing but the data. */
@@ -237,26 +233,33 @@ export class Applier {
     return result;
   }
 
-  /** The epoch is looked at again: it may have changed since the proposal. A refused entry changes nothing. */
   #execute(entry: Entry): ApplyResult {
-    const region = this.#engines.region(this.#regionId);
     const { epoch, ops, admin } = commandOf(entry);
-    if (admin?.type === 'compact-log') return this.#compact(admin.compactIndex, admin.compactTerm);
-    if (admin?.type === 'compute-hash' || admin?.type === 'verify-hash') return this.#hash(admin);
-    if (admin?.type === 'batch-split') return this.#split(epoch, admin);
-    if (admin !== undefined && isMergeCommand(admin)) return this.#merge(epoch, admin);
-    if (admin !== undefined) return this.#changePeers(epoch, admin);
-    const current = unlessBroken(epochCurrent(epoch, region.epoch), this.#broken.rules);
-    if (!current.holds) return { error: { type: 'EpochNotMatch', currentRegions: [region] } };
-    // Without the epoch check, the range is not checked either.
-    for (const op of current.facts['broken'] === true ? [] : ops) {
-      const key = op.type === 'delete-range' ? op.from : op.key;
-      if (!regionHolds(region, key) || (op.type === 'delete-range' && endsBeyond(op, region)))
-        return { error: { type: 'KeyNotInRegion', key, region } };
-    }
+    return admin === undefined ? this.#executeWrite(epoch, ops) : this.#executeAdmin(epoch, admin);
+  }
+
+  /**
+   * Applies a batch of writes, either completely or not at all. The epoch is checked again here, because an earlier entry
+   * may have split or merged the Region since the batch was proposed.
+   */
+  #executeWrite({ version }: RegionEpoch, ops: WriteBatch): ApplyResult {
+    const region = this.#engines.region(this.#regionId);
+    const currentVersion = region.epoch.version;
+    const verdict = decide(epochCurrent, { version, currentVersion }, this.#broken.rules);
+    if (!verdict.holds) return { error: { type: 'EpochNotMatch', currentRegions: [region] } };
+    // Switching the epoch rule off also skips the range check, which would otherwise hide the damage.
+    const key = wasOverruled(verdict) ? null : firstKeyOutside(region, ops);
+    if (key !== null) return { error: { type: 'KeyNotInRegion', key, region } };
     for (let i = 0; i < ops.length; i++) this.#change(ops[i]!);
     this.#observer.onApplied(this.#regionId, ops);
     return DONE;
+  }
+
+  #executeAdmin(epoch: RegionEpoch, admin: AdminCommand): ApplyResult {
+    if (admin.type === 'compact-log') return this.#compact(admin.compactIndex, admin.compactTerm);
+    if (admin.type === 'compute-hash' || admin.type === 'verify-hash') return this.#hash(admin);
+    if (admin.type === 'batch-split') return this.#split(epoch, admin);
+    return isMergeCommand(admin) ? this.#merge(epoch, admin) : this.#changePeers(epoch, admin);
   }
 
   /** A replica that has restarted since ComputeHash has nothing to compare. */
@@ -304,8 +307,9 @@ export class Applier {
   ): ApplyResult {
     const regionId = this.#regionId;
     const region = this.#engines.region(regionId);
+    const facts = { confVer: epoch.confVer, currentConfVer: region.epoch.confVer };
     const counts =
-      confVerCurrent(epoch, region.epoch).holds &&
+      decide(confVerCurrent, facts, this.#broken.rules).holds &&
       !isCanceled(this.#engines.log(regionId), this.#state.appliedIndex);
     const changed = counts ? regionAfter(region, changes) : '';
     if (typeof changed === 'string')
@@ -331,9 +335,9 @@ export class Applier {
   ): ApplyResult {
     const regionId = this.#regionId;
     const region = this.#engines.region(regionId);
-    const current =
-      epochCurrent(epoch, region.epoch).holds && confVerCurrent(epoch, region.epoch).holds;
-    const regions = current ? regionsAfterSplit(region, requests, rightDerive) : '';
+    const regions = sameEpoch(epoch, region.epoch)
+      ? regionsAfterSplit(region, requests, rightDerive)
+      : '';
     if (typeof regions === 'string')
       return { error: { type: 'EpochNotMatch', currentRegions: [region] } };
     const skipped = regions.filter((each) => this.#hasOther(each)).map(({ id }) => id);
@@ -380,6 +384,15 @@ export class Applier {
     count(this.#stats, op, old, op.type === 'put' ? op.value : undefined);
     this.#engines.stage(op);
   }
+}
+
+function firstKeyOutside(region: Region, ops: WriteBatch): Bytes | null {
+  for (const op of ops) {
+    const key = op.type === 'delete-range' ? op.from : op.key;
+    if (!admitsKey(region, key) || (op.type === 'delete-range' && endsBeyond(op, region)))
+      return key;
+  }
+  return null;
 }
 
 const endsBeyond = ({ to }: { readonly to: Bytes | null }, { endKey }: Region): boolean =>

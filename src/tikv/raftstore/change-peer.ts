@@ -2,15 +2,17 @@
 // is simple; two or more enter a joint configuration, in which both the old and the new voters have to agree until
 // another command leaves it. (TiKV: util.rs check_conf_change, peer.rs check_conf_change, fsm/apply.rs exec_change_peer_v2)
 
+import { NONE } from '../../base/lists.ts';
 import type { StoreId } from '../ids.ts';
 import { enterJoint, leaveJoint, simpleChange, type Membership } from '../raft/configuration.ts';
 import { RaftError } from '../raft/error.ts';
 import { jointCommitted } from '../raft/quorum.ts';
 import type { Tracker } from '../raft/tracker.ts';
+import { decide } from '../rules/decide.ts';
 import { confChangeOf, type PeerChange, type WantedChange } from './admin-command.ts';
+import { changeKeepsLog, changeKeepsQuorum } from './admin-rules.ts';
 import { isJoint } from './peer-storage.ts';
 import { peerById, peerOn, type Peer, type PeerRole, type Region } from './region.ts';
-import { changeKeepsLog, changeKeepsQuorum } from './rules.ts';
 
 /** How many ids of new peers these changes need. */
 export const newPeers = (region: Region, wanted: readonly WantedChange[]): number =>
@@ -150,7 +152,8 @@ function silenceProblem(
       else normal += 1;
     } else if (type !== 'AddNode' && votes && !isSilent(known)) normal -= 1;
   }
-  const { rule, holds } = changeKeepsQuorum({ answersNow, normal, silent: silent.length });
+  const facts = { answersNow, normal, silent: silent.length };
+  const { rule, holds } = decide(changeKeepsQuorum, facts, NONE);
   if (holds) return null;
   const stores = silent.map(({ storeId }) => `S${storeId}`).join(' and ');
   const does = silent.length === 1 ? 'does' : 'do';
@@ -161,7 +164,7 @@ function silenceProblem(
 function logProblem(tracker: Tracker, next: Membership, firstIndex: number): string | null {
   if (tracker.members.incoming.length === 1 && !tracker.isJoint()) return null;
   const majorityHas = jointCommitted(next.incoming, next.outgoing, tracker);
-  const { rule, holds } = changeKeepsLog({ majorityHas, firstIndex });
+  const { rule, holds } = decide(changeKeepsLog, { majorityHas, firstIndex }, NONE);
   return holds
     ? null
     : `a majority of the voters after this change is known to have the log only up to entry ${majorityHas}, but the log begins at ${firstIndex}: wait until they have caught up (rule ${rule})`;

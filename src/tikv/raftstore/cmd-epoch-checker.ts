@@ -83,10 +83,10 @@ export class CmdEpochChecker {
     );
   }
 
-  /** Such a command at or below this committed index is not applied yet. */
-  commits(type: AdminCommand['type'], committed: number, term: number): boolean {
-    if (this.#proposed.length === 0 || term !== this.#term) return false;
-    return this.#proposed.some((each) => each.type === type && each.index <= committed);
+  /** Returns the index of the first such command that was proposed in this term and is not applied yet, or null. */
+  pendingIndex(type: AdminCommand['type'], term: number): number | null {
+    if (this.#proposed.length === 0 || term !== this.#term) return null;
+    return this.#proposed.find((each) => each.type === type)?.index ?? null;
   }
 
   /** Everything up to `index` is applied: those who waited for it. */

@@ -7,10 +7,11 @@
 
 import type { PeerId, StoreId } from '../ids.ts';
 import type { RawNode } from '../raft/raw-node.ts';
+import { decide, isOn } from '../rules/decide.ts';
+import { forceFeedsSurvivors, reportFullDisk, roomAmongAnswering } from './disk-rules.ts';
 import type { RaftMessage, RegionError, Usage } from './message.ts';
 import type { Force } from './recovery.ts';
 import type { Peer, Region } from './region.ts';
-import { forceFeedsSurvivors, roomAmongAnswering, reportsFullDisk } from './rules.ts';
 
 /** What a proposal may still be written on. */
 export type DiskFullOpt = 'NotAllowedOnFull' | 'AllowedOnAlmostFull';
@@ -54,7 +55,8 @@ export class DiskUsage {
 
   /** The usage that shows in this store's heartbeats to PD. */
   get reported(): Usage {
-    return reportsFullDisk(this.#broken.rules) ? this.usage : 'Normal';
+    const { usage } = this;
+    return decide(reportFullDisk, { usage }, this.#broken.rules).holds ? usage : 'Normal';
   }
 
   /** Every Raft message says how the disk of its sender is. */
@@ -71,7 +73,8 @@ export class DiskUsage {
   takesEntries(store: StoreId, group: Group): boolean {
     if (this.#others.size === 0 || !this.#others.has(store)) return true;
     // Even a learner may be needed, because the forced leader's log may promote it.
-    if (group.force !== null && forceFeedsSurvivors(this.#broken.rules)) return true;
+    const isForcedLeader = group.force !== null;
+    if (decide(forceFeedsSurvivors, { isForcedLeader }, this.#broken.rules).holds) return true;
     return this.#isShort(group) && this.#potentialQuorum(group).some((p) => p.storeId === store);
   }
 
@@ -97,7 +100,7 @@ export class DiskUsage {
   /** The peers that a leader can count on. If those that answer are not a majority, room is not what the Region lacks. */
   #counted(group: Group): readonly Peer[] {
     const { peers } = group.region;
-    if (!roomAmongAnswering(this.#broken.rules)) return peers;
+    if (!isOn(roomAmongAnswering, this.#broken.rules)) return peers;
     const { unanswering } = group;
     const answering = peers.filter((peer) => !unanswering.includes(peer) && !isDown(group, peer));
     return isQuorum(group, answering) ? answering : peers;

@@ -3,12 +3,12 @@
 import type { Bytes } from '../../base/bytes.ts';
 import type { FixedText, Micros, PeerId, RegionId, StoreId } from '../ids.ts';
 import type { LoggedEntry } from '../raft/event.ts';
+import type { Verdict } from '../rules/rule.ts';
 import type { ConsistencyEvent } from './consistency.ts';
 import type { KeySpace } from './key-space.ts';
 import type { RegionError } from './message.ts';
 import type { RecoveryEvent } from './recovery.ts';
 import type { Region } from './region.ts';
-import type { Verdict } from './rules.ts';
 import type { StaleState } from './stale-state.ts';
 
 /**

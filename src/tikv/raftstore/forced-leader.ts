@@ -7,11 +7,13 @@ import type { Micros, StoreId } from '../ids.ts';
 import { campaignByForce, commitByForce, leadByForce, restoreByForce } from '../raft/force.ts';
 import { becomeFollower, hasPendingConf } from '../raft/raft.ts';
 import { decide, isOn } from '../rules/decide.ts';
+import type { Broken } from '../rules/rule.ts';
 import type { PeerChange } from './admin-command.ts';
 import { cancellationOf, changesIn, removes } from './canceled-removal.ts';
 import { regionAfter } from './change-peer.ts';
 import { commandOf } from './command.ts';
 import type { Engines } from './engines.ts';
+import { forceNeedsSurvivors, recoverThroughLog } from './forced-leader-rules.ts';
 import { spanning } from './merge.ts';
 import type { PeerSink } from './peer-context.ts';
 import { confStateOf, isJoint } from './peer-storage.ts';
@@ -19,14 +21,12 @@ import type { PeerFsm } from './peer.ts';
 import { cancelOwnRemoval, countComingVoters, forceFromApplied } from './recovery-rules.ts';
 import {
   canElect,
-  recoversThroughLog,
-  survivorsOf,
   type Amendment,
   type Force,
   type PeerReport,
   type RecoveryEvent,
 } from './recovery.ts';
-import { peerById, type Region } from './region.ts';
+import { peerById, type Peer, type Region } from './region.ts';
 import { collectData, encodeSnapshotData } from './snapshot-data.ts';
 
 /** A forced leader that PD has forgotten steps down after this long. (TiKV: peer-stale-state-check-interval, 5 min) */
@@ -55,6 +55,17 @@ export function driveForce(peer: PeerFsm, force: Force, parts: ForceParts): void
   peer.wake('request');
   commitByForce(raft, needed(peer, force, parts), force.cancellation);
   peer.handleReady();
+}
+
+/** Returns the other voters that a forced leader needs, both for its election and for every entry that it commits. */
+function survivorsOf(
+  { region, peerId }: PeerFsm,
+  failed: readonly StoreId[],
+  broken: Broken,
+): number[] {
+  const isNeeded = ({ role, storeId }: Peer): boolean =>
+    decide(forceNeedsSurvivors, { role, hasFailed: failed.includes(storeId) }, broken).holds;
+  return region.peers.filter((peer) => peer.id !== peerId && isNeeded(peer)).map(({ id }) => id);
 }
 
 /** The peers that must have an entry before it is committed. A learner too must have a cancellation before it applies the removal. */
@@ -90,7 +101,7 @@ export function lacksMajority(
 /** Its Region after the membership changes that it has not applied. Null if there are none. */
 function regionAhead(peer: PeerFsm, { broken }: ForceParts): Region | null {
   // Survivors that edit their own lists take no notice of their logs.
-  if (!isOn(countComingVoters, broken.rules) || !recoversThroughLog(broken.rules)) return null;
+  if (!isOn(countComingVoters, broken.rules) || !isOn(recoverThroughLog, broken.rules)) return null;
   let { region } = peer;
   for (const changes of unapplied(peer).map(changesIn)) {
     const next = changes === null ? region : regionAfter(region, changes);

@@ -1,9 +1,10 @@
 // Replicas that nobody will ever tell of their removal, because their Region no longer exists. They find out when they
 // ask PD after a long time without a leader. pd/leftovers.ts has PD's side.
 
+import { decide, isOn } from '../rules/decide.ts';
+import { dropLeftovers, dropUnusedPeers } from './lifecycle-rules.ts';
 import type { PeerFsm } from './peer.ts';
 import { peerById, type Region } from './region.ts';
-import { dropsLeftovers, dropsUnusedPeers } from './rules.ts';
 
 /** PD's answer may be late, so the peer must still be without a leader, and have no change on its way to the disk. */
 const isAbandoned = (peer: PeerFsm): boolean =>
@@ -15,7 +16,7 @@ const isAbandoned = (peer: PeerFsm): boolean =>
 
 /** Whether a replica with data may go once PD names the Regions that hold its keys. */
 export const mayBeLeftover = (peer: PeerFsm, broken: readonly string[]): boolean =>
-  dropsLeftovers(broken) && peer.storage.initialized && isAbandoned(peer);
+  isOn(dropLeftovers, broken) && peer.storage.initialized && isAbandoned(peer);
 
 /** Whether a peer holds nothing but a vote that is on the disk, and is not in PD's description, if there is one. */
 export function isUnused(
@@ -23,7 +24,9 @@ export function isUnused(
   described: Region | null,
   broken: readonly string[],
 ): boolean {
-  if (!dropsUnusedPeers(broken) || peer.storage.initialized || !isAbandoned(peer)) return false;
+  if (!isAbandoned(peer)) return false;
+  const { initialized } = peer.storage;
   const isListed = described !== null && peerById(described, peer.peerId) !== undefined;
-  return !isListed && peer.lastWrite === undefined;
+  const isWriting = peer.lastWrite !== undefined;
+  return decide(dropUnusedPeers, { initialized, isListed, isWriting }, broken).holds;
 }

@@ -1,44 +1,95 @@
-// The named decisions that the safety of a merge depends on. Each can be switched off by its name.
-// (TiKV: raftstore/src/store/peer.rs, fsm/peer.rs, fsm/apply.rs)
+// The rules of a merge, in which a source Region hands its keys over to an adjacent target Region.
 
-import { unlessBroken, type Verdict } from './rules.ts';
-
-export const MERGE_RULES = [
-  'raftstore/merge-freezes-source',
-  'raftstore/merge-suspects-lease',
-  'raftstore/merge-catches-up',
-  'raftstore/merge-rollback-quorum',
-  'raftstore/merge-syncs-max-ts',
-] as const;
-
-type Broken = readonly string[];
-
-const permits = (
-  rule: (typeof MERGE_RULES)[number],
-  holds: boolean,
-  facts: Verdict['facts'],
-  broken: Broken,
-): boolean => unlessBroken({ rule, holds, facts }, broken).holds;
-
-/** May the Region serve? CommitMerge carries its log only up to PrepareMerge, so a later write could be lost. */
-export const servesRequests = (merging: boolean, broken: Broken): boolean =>
-  permits('raftstore/merge-freezes-source', !merging, { merging }, broken);
+import type { Rule } from '../rules/rule.ts';
 
 /**
- * May the leader trust its lease? Once PrepareMerge is committed, other stores can finish the merge and take writes
- * through the target, however long this store needs to apply it. (peer.rs on_leader_commit_idx_changed)
+ * The source stops serving requests once it has applied PrepareMerge. CommitMerge carries the source's log only up to
+ * that entry, so a later write could be lost.
  */
-export const trustsLease = (prepareCommitted: boolean, broken: Broken): boolean =>
-  permits('raftstore/merge-suspects-lease', !prepareCommitted, { prepareCommitted }, broken);
+export const mergeFreezesSource: Rule<Pick<PrepareFacts, 'prepareApplied'>> = {
+  id: 'raftstore/merge-freezes-source',
+  source: 'tikv components/raftstore/src/store/peer.rs propose_normal',
+  holds: ({ prepareApplied }) => prepareApplied,
+  off: () => false,
+};
 
-/** May the target take the keys over on this store? Only once the source has applied its last write here. */
-export const sourceCaughtUp = (applied: number, commit: number, broken: Broken): boolean =>
-  permits('raftstore/merge-catches-up', applied >= commit, { applied, commit }, broken);
+/**
+ * The source's leader stops trusting its lease as soon as PrepareMerge is committed. From then on, other stores can
+ * finish the merge and accept writes through the target, no matter how long this store takes to apply the entry.
+ */
+export const mergeSuspectsLease: Rule<PrepareFacts> = {
+  id: 'raftstore/merge-suspects-lease',
+  source: 'tikv components/raftstore/src/store/peer.rs on_leader_commit_idx_changed',
+  holds: ({ committed, prepareIndex, prepareApplied }) =>
+    committed >= prepareIndex || prepareApplied,
+  off: () => false,
+};
 
-/** May the leader propose RollbackMerge? One store alone may have skipped the merge by a snapshot of the target. */
-export const mayRollBack = (majority: boolean, broken: Broken): boolean =>
-  permits('raftstore/merge-rollback-quorum', majority, { majority }, broken);
+export interface PrepareFacts {
+  /** The source's commit index. After a power loss, it can be behind the applied index. */
+  committed: number;
+  /** The index of PrepareMerge in the source's log. */
+  prepareIndex: number;
+  /** Whether the source has applied PrepareMerge and has not rolled it back. */
+  prepareApplied: boolean;
+}
 
-/** May a leader go on with the `max_ts` that it has? Another store may have served later reads of the merged keys. */
-export const keepsMaxTs = (merged: boolean, broken: Broken): boolean =>
-  permits('raftstore/merge-syncs-max-ts', !merged, { merged }, broken);
+/**
+ * A merge can go ahead only while the target has not moved past the epoch that PrepareMerge names. After a split or a
+ * membership change, the target may no longer be adjacent or on the same stores, so the source asks for a rollback.
+ */
+export const mergeTargetUnchanged: Rule<{
+  /** The epoch of the target's replica on this store. */
+  version: number;
+  confVer: number;
+  /** The target's epoch when the merge began. */
+  expectedVersion: number;
+  expectedConfVer: number;
+}> = {
+  id: 'raftstore/merge-target-unchanged',
+  source: 'tikv components/raftstore/src/store/fsm/peer.rs validate_merge_peer',
+  holds: ({ version, confVer, expectedVersion, expectedConfVer }) =>
+    version <= expectedVersion && confVer <= expectedConfVer,
+};
+
+/**
+ * The target applies CommitMerge only after the source on the same store has applied PrepareMerge. A merge copies no
+ * data, so any write that the source had not applied would be missing from this store for good.
+ */
+export const mergeCatchesUp: Rule<{
+  /** The last index that the source has applied on this store. */
+  applied: number;
+  /** The index of PrepareMerge in the source's log. */
+  commit: number;
+}> = {
+  id: 'raftstore/merge-catches-up',
+  source: 'tikv components/raftstore/src/store/fsm/apply.rs exec_commit_merge',
+  holds: ({ applied, commit }) => applied >= commit,
+  off: () => true,
+};
+
+/**
+ * The source's leader proposes RollbackMerge only after a majority has seen the target change. One store is not enough,
+ * because its replica of the target may have skipped a successful merge by installing a snapshot.
+ */
+export const mergeRollbackQuorum: Rule<{
+  /** The number of voters that have asked for a rollback. */
+  requests: number;
+  voters: number;
+}> = {
+  id: 'raftstore/merge-rollback-quorum',
+  source: 'tikv components/raftstore/src/store/fsm/peer.rs on_check_merge',
+  holds: ({ requests, voters }) => requests > voters / 2,
+  off: () => true,
+};
+
+/**
+ * After a merge, the target's leader gets a fresh timestamp from PD to raise its `max_ts`. The source's leader may have
+ * served later reads on another store, and an async commit must get a timestamp above all of them.
+ */
+export const mergeSyncsMaxTs: Rule<{ leadsTarget: boolean }> = {
+  id: 'raftstore/merge-syncs-max-ts',
+  source: 'tikv components/raftstore/src/store/fsm/peer.rs on_ready_commit_merge',
+  holds: ({ leadsTarget }) => leadsTarget,
+  off: () => false,
+};

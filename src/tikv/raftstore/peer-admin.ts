@@ -2,11 +2,13 @@
 // membership changes.
 // (TiKV: raftstore/src/store/fsm/peer.rs on_raft_gc_log_tick, peer.rs pre_transfer_leader, check_conf_change)
 
+import { NONE } from '../../base/lists.ts';
 import { microsOf, type Settings } from '../config.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, PeerId, RegionId, StoreId } from '../ids.ts';
 import { newMessage, type Message } from '../raft/message.ts';
 import type { RawNode } from '../raft/raw-node.ts';
+import { decide } from '../rules/decide.ts';
 import {
   adminWords,
   type AdminCommand,
@@ -14,6 +16,7 @@ import {
   type WantedChange,
   type WantedSplit,
 } from './admin-command.ts';
+import { confVerCurrent, splitSize, transferReady, type TransferFacts } from './admin-rules.ts';
 import type { DataStats } from './apply.ts';
 import { changeProblem, changesOf } from './change-peer.ts';
 import { epochNeeds, type CmdEpochChecker } from './cmd-epoch-checker.ts';
@@ -24,8 +27,7 @@ import type { PeerHeartbeats } from './peer-heartbeats.ts';
 import type { PeerSink, SplitAsk } from './peer-context.ts';
 import type { PeerStorage } from './peer-storage.ts';
 import type { Force } from './recovery.ts';
-import { peerOn, type Peer, type Region, type RegionEpoch } from './region.ts';
-import { confVerCurrent, epochCurrent, transferReady } from './rules.ts';
+import { peerOn, sameEpoch, type Peer, type Region, type RegionEpoch } from './region.ts';
 import { checkSplit, halfKey, splitLimits } from './split-check.ts';
 import { validSplitKeys, type NewRegionIds } from './split.ts';
 
@@ -208,9 +210,10 @@ export class PeerAdmin {
   }
 
   /** PD's changes name the peers; they hold for the epoch of which PD speaks. Null, or why not. */
-  changePeersAt(changes: readonly PeerChange[], epoch: RegionEpoch): string | null {
-    if (!confVerCurrent(epoch, this.#peer.region.epoch).holds)
-      return `the Region is in conf_ver ${this.#peer.region.epoch.confVer}, not ${epoch.confVer}`;
+  changePeersAt(changes: readonly PeerChange[], { confVer }: RegionEpoch): string | null {
+    const currentConfVer = this.#peer.region.epoch.confVer;
+    if (!decide(confVerCurrent, { confVer, currentConfVer }, NONE).holds)
+      return `the Region is in conf_ver ${currentConfVer}, not ${confVer}`;
     return this.#checkChanges(changes);
   }
 
@@ -245,7 +248,8 @@ export class PeerAdmin {
     const limits = splitLimits(this.#settings);
     const { bytes: size, versions: count } = stats;
     if (!isLeader || installing || isSplitting || this.#peer.merge.isFrozen) return;
-    if (size < limits.maxSize && count < limits.maxKeys) return;
+    const { maxSize, maxKeys } = limits;
+    if (!decide(splitSize, { size, maxSize, count, maxKeys }, NONE).holds) return;
     // A split would make the snapshot useless; but one that takes so long may need a smaller Region.
     if (storage.isMakingSnapshot && this.#skippedSplits < SPLIT_SKIPS_MAX) {
       this.#skippedSplits += 1;
@@ -298,9 +302,7 @@ export class PeerAdmin {
   split({ region: asked, keys }: SplitAsk, ids: readonly NewRegionIds[]): string | null {
     const { region, appliedOwnTerm } = this.#peer;
     if (!appliedOwnTerm) return 'the leader has applied no entry of its own term yet';
-    const { epoch } = asked;
-    if (!epochCurrent(epoch, region.epoch).holds || !confVerCurrent(epoch, region.epoch).holds)
-      return 'the Region has changed in the meantime';
+    if (!sameEpoch(asked.epoch, region.epoch)) return 'the Region has changed in the meantime';
     const rightDerive = this.#settings['raftstore.right-derive-when-split'];
     const requests = ids.map(({ regionId, peerIds }, i) => ({
       splitKey: keys[i] as Bytes,
@@ -335,16 +337,16 @@ export class PeerAdmin {
     if (!peer.isLeader) return this.#answerTransfer(message);
     const { raft } = peer.raw;
     const snapshots = raft.tracker.peers.filter(({ state }) => state === 'Snapshot').length;
-    const verdict = transferReady({
+    const facts = {
       voter: raft.tracker.isVoter(message.from),
       snapshots,
       pendingConf: raft.pendingConfIndex,
       index: message.index,
       lastIndex: raft.log.lastIndex(),
       maxLag: this.#settings['raftstore.leader-transfer-max-log-lag'],
-    });
-    if (verdict.holds) peer.raw.transferLeader(message.from);
-    else this.#refuseTransfer(transferWords(verdict.facts));
+    };
+    if (decide(transferReady, facts, NONE).holds) peer.raw.transferLeader(message.from);
+    else this.#refuseTransfer(transferWords(facts));
     peer.handleReady();
   }
 
@@ -379,10 +381,10 @@ export class PeerAdmin {
   }
 }
 
-function transferWords(facts: Readonly<Record<string, number | string | boolean>>): string {
-  if (facts['voter'] === false) return 'it does not vote';
-  if (facts['snapshots'] !== 0) return 'a snapshot is under way';
-  if (Number(facts['pendingConf']) > Number(facts['index']))
-    return `it has not applied the membership change in entry ${facts['pendingConf']}`;
-  return `it has applied only entry ${facts['index']} of ${facts['lastIndex']}`;
+function transferWords({ voter, snapshots, pendingConf, index, lastIndex }: TransferFacts): string {
+  if (!voter) return 'it does not vote';
+  if (snapshots !== 0) return 'a snapshot is under way';
+  if (pendingConf > index)
+    return `it has not applied the membership change in entry ${pendingConf}`;
+  return `it has applied only entry ${index} of ${lastIndex}`;
 }

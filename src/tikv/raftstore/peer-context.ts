@@ -2,6 +2,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { RaftEvent } from '../raft/event.ts';
+import type { Verdict } from '../rules/rule.ts';
 import type { DiskUsage } from './disk-usage.ts';
 import type { Settings } from '../config.ts';
 import type { PeerId, RegionId, StoreId } from '../ids.ts';
@@ -15,7 +16,6 @@ import type { RaftstoreEvent } from './event.ts';
 import type { CommitMerge } from './merge.ts';
 import type { RaftMessage, RegionError, SnapshotMessage } from './message.ts';
 import type { Peer, Region } from './region.ts';
-import type { Verdict } from './rules.ts';
 
 /** `snapshot/REGION/PEER`: a snapshot for that peer is ready. */
 export const SNAPSHOT_TIMER = 'snapshot/';

@@ -9,14 +9,21 @@ import { isConfChange, payloadSize, type Entry } from '../raft/entry.ts';
 import { newMessage } from '../raft/message.ts';
 import { becomeFollower } from '../raft/raft.ts';
 import { writeEntries } from '../raft/write-log.ts';
+import { decide } from '../rules/decide.ts';
 import { commandOf } from './command.ts';
+import {
+  mergeFreezesSource,
+  mergeRollbackQuorum,
+  mergeSuspectsLease,
+  type PrepareFacts,
+} from './merge-rules.ts';
 import type { RaftMessage } from './message.ts';
-import { mayRollBack, servesRequests, trustsLease } from './merge-rules.ts';
 import { areAdjacent, areOnSameStores, type CommitMerge, type MergeState } from './merge.ts';
 import type { AdministeredPeer } from './peer-admin.ts';
 import type { PeerOptions } from './peer-context.ts';
 import { isJoint } from './peer-storage.ts';
 import type { Region } from './region.ts';
+import { enoughVotersAgree } from './voter-sets.ts';
 
 type Saved = ReturnType<PeerMerge['save']>;
 
@@ -52,19 +59,22 @@ export class PeerMerge {
 
   /** It rejects reads, writes and every admin command but RollbackMerge. */
   get isFrozen(): boolean {
-    return this.state !== null && !servesRequests(true, this.#options.broken.rules);
+    const prepareApplied = this.state !== null;
+    return decide(mergeFreezesSource, { prepareApplied }, this.#options.broken.rules).holds;
   }
 
-  /** A leader's PrepareMerge is committed, and no rollback is applied. (is_merging) */
-  get isPrepared(): boolean {
+  /** The progress of the PrepareMerge that this peer has proposed or applied, or null if there is none. */
+  get preparation(): PrepareFacts | null {
+    const { state } = this;
     const { epochChecker, raw, term } = this.#peer;
-    return (
-      this.state !== null || epochChecker.commits('prepare-merge', raw.raft.log.committed, term)
-    );
+    const prepareIndex = state?.commit ?? epochChecker.pendingIndex('prepare-merge', term);
+    if (prepareIndex === null) return null;
+    return { committed: raw.raft.log.committed, prepareIndex, prepareApplied: state !== null };
   }
 
   get distrustsLease(): boolean {
-    return this.isPrepared && !trustsLease(true, this.#options.broken.rules);
+    const facts = this.preparation;
+    return facts !== null && decide(mergeSuspectsLease, facts, this.#options.broken.rules).holds;
   }
 
   get isUnderWay(): boolean {
@@ -191,9 +201,13 @@ export class PeerMerge {
 
   #rollBack(commit: number): void {
     const { raw, appliedOwnTerm, admin } = this.#peer;
-    const majority = raw.raft.tracker.hasQuorum((id) => this.#wantRollback.includes(id));
-    if (appliedOwnTerm && mayRollBack(majority, this.#options.broken.rules))
-      admin.propose({ type: 'rollback-merge', commit });
+    const { broken } = this.#options;
+    const isAgreed = enoughVotersAgree(
+      raw.raft.tracker.members,
+      (id) => this.#wantRollback.includes(id),
+      (requests, voters) => decide(mergeRollbackQuorum, { requests, voters }, broken.rules).holds,
+    );
+    if (appliedOwnTerm && isAgreed) admin.propose({ type: 'rollback-merge', commit });
   }
 
   /** A new merge begins: what peers wanted of an earlier one no longer counts. */

@@ -9,6 +9,7 @@ import type { Micros, RegionId, StoreId } from '../ids.ts';
 import { newMessage, type Message, type ReadState } from '../raft/message.ts';
 import type { RawNode } from '../raft/raw-node.ts';
 import { readsEarly } from '../raft/reads.ts';
+import { decide } from '../rules/decide.ts';
 import type { ApplyObserver } from './apply.ts';
 import type { DiskUsage } from './disk-usage.ts';
 import { Lease } from './lease.ts';
@@ -16,8 +17,9 @@ import type { RegionError } from './message.ts';
 import type { PeerResult, PeerSink } from './peer-context.ts';
 import type { PeerStorage } from './peer-storage.ts';
 import { lockCheckIn, ReadIndexQueue, roundOf, type PendingRead } from './read-queue.ts';
+import { leaseValid, readOwnTerm } from './read-rules.ts';
 import type { Region } from './region.ts';
-import { epochCurrent, leaseValid, readOwnTerm, unlessBroken } from './rules.ts';
+import { epochCurrent } from './rules.ts';
 
 /** How a read may be answered. `lease`: from the lease if that is valid, else by a read index. */
 export type ReadMode = 'lease' | 'read-index' | 'replica';
@@ -139,13 +141,13 @@ export class PeerReads {
     const { term, storage } = this.#peer;
     const lease = this.#lease.inspect(sink.now);
     const appliedTerm = storage.applyState.commitTerm;
-    return unlessBroken(leaseValid({ lease, appliedTerm, term }), broken.rules).holds;
+    return decide(leaseValid, { lease, appliedTerm, term }, broken.rules).holds;
   }
 
   #knowsCommitted(): boolean {
     const { storage, term } = this.#peer;
-    const own = readOwnTerm(storage.term(storage.hardState.commit), term);
-    return unlessBroken(own, this.#options.broken.rules).holds;
+    const committedTerm = storage.term(storage.hardState.commit);
+    return decide(readOwnTerm, { committedTerm, term }, this.#options.broken.rules).holds;
   }
 
   #begin(tag: number, path: PendingRead['path'], version: number, lockCheck: Bytes = ''): void {
@@ -197,8 +199,8 @@ export class PeerReads {
     for (const read of this.#queue.takeServable(applied)) {
       const { tag, readIndex, term, path, version } = read;
       if (tag === 0) continue;
-      const current = epochCurrent({ version, confVer: 0 }, region.epoch);
-      if (unlessBroken(current, broken.rules).holds)
+      const currentVersion = region.epoch.version;
+      if (decide(epochCurrent, { version, currentVersion }, broken.rules).holds)
         results.push({
           type: 'readable',
           tag,

@@ -198,8 +198,8 @@ export abstract class PeerState {
 
   /** A split is committed and not applied. The new Regions may soon have leaders elsewhere. (is_splitting) */
   get isSplitting(): boolean {
-    const { committed } = this.raw.raft.log;
-    return this.isLeader && this.epochChecker.commits('batch-split', committed, this.term);
+    const index = this.epochChecker.pendingIndex('batch-split', this.term);
+    return index !== null && this.isLeader && index <= this.raw.raft.log.committed;
   }
 
   /** The peer that leads, as far as this one knows. */

@@ -2,12 +2,14 @@
 // notified later when it is durable. (TiKV: raftstore/src/store/peer_storage.rs, entry_storage.rs)
 
 import { assert, must } from '../../base/assert.ts';
+import { NONE } from '../../base/lists.ts';
 import { ascending } from '../../base/sorted.ts';
 import type { Micros, PeerId, RegionId } from '../ids.ts';
 import { limitSize, type Entry } from '../raft/entry.ts';
 import { StorageError } from '../raft/error.ts';
 import type { ConfState, HardState, Snapshot } from '../raft/message.ts';
 import type { RaftState, Storage } from '../raft/storage.ts';
+import { decide } from '../rules/decide.ts';
 import {
   INITIAL_RAFT_STATE,
   UNINITIALIZED_APPLY_STATE,
@@ -15,9 +17,9 @@ import {
   unknownRegion,
 } from './bootstrap.ts';
 import type { Engines, RaftApplyState, RaftLocalState, RegionRows } from './engines.ts';
+import { snapshotValid } from './lifecycle-rules.ts';
 import type { MergeState } from './merge.ts';
 import type { PeerRole, Region } from './region.ts';
-import { snapshotValid } from './rules.ts';
 
 /** A snapshot is made when Raft has asked for it and its receiver has room, and handed out when Raft asks again. */
 type SnapshotState =
@@ -125,14 +127,14 @@ export class PeerStorage implements Storage {
       this.#snapshot = { type: 'none' };
       const { index } = state.snapshot.metadata;
       const { truncatedState } = this.applyState;
-      const valid = snapshotValid({
+      const facts = {
         index,
         requestIndex,
         truncated: truncatedState.index,
         confVer: state.confVer,
         regionConfVer: this.region.epoch.confVer,
-      });
-      if (valid.holds) return state.snapshot;
+      };
+      if (decide(snapshotValid, facts, NONE).holds) return state.snapshot;
     }
     const { type } = this.#snapshot;
     const isNew = type === 'none' || (type === 'wanted' && this.wantedBy !== to);

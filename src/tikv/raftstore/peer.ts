@@ -13,6 +13,7 @@ import { RaftError } from '../raft/error.ts';
 import { becomeFollower } from '../raft/raft.ts';
 import { isOfALeader, type Snapshot, type SoftState } from '../raft/message.ts';
 import type { Ready } from '../raft/ready.ts';
+import { decide } from '../rules/decide.ts';
 import { covers } from './merge.ts';
 import type { RaftMessage, RegionError } from './message.ts';
 import { confStateOf } from './peer-storage.ts';
@@ -215,7 +216,8 @@ export class PeerFsm extends PeerState {
     let latest: number | null = null;
     while (this.unpersisted.length > 0) {
       const done = this.unpersisted[0] as Unpersisted;
-      if (!persistedBeforeSend(done.write, write).holds) break;
+      const facts = { promised: done.write, durable: write };
+      if (!decide(persistedBeforeSend, facts, this.options.broken.rules).holds) break;
       this.unpersisted.shift();
       if (done.told !== null) this.options.sink.emit(done.told);
       this.post(done.envelopes);

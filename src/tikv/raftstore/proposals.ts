@@ -4,6 +4,7 @@
 
 import { newList, NONE, pushed } from '../../base/lists.ts';
 import type { Micros } from '../ids.ts';
+import { decide } from '../rules/decide.ts';
 import { proposalAlive } from './rules.ts';
 
 export interface Proposal {
@@ -60,7 +61,9 @@ export class ProposalQueue {
         this.#proposals.shift();
         return { own: first, stale };
       }
-      if (proposalAlive(first, entry).holds) break;
+      const { index, term } = first;
+      const facts = { index, term, committedIndex: entry.index, committedTerm: entry.term };
+      if (decide(proposalAlive, facts, NONE).holds) break;
       this.#proposals.shift();
       stale = pushed(stale, first);
     }

@@ -3,8 +3,11 @@
 // of their writes goes through the latches. (TiKV: src/storage/mod.rs raw_*, src/storage/txn/commands/compare_and_swap.rs)
 
 import { assert, must } from '../../base/assert.ts';
+import { NONE } from '../../base/lists.ts';
 import type { NodeId } from '../ids.ts';
 import type { Sink } from '../outbox.ts';
+import { decide } from '../rules/decide.ts';
+import { admitsKey } from './admission.ts';
 import type { RaftstoreEvent } from './event.ts';
 import { Latches } from './latches.ts';
 import {
@@ -21,7 +24,6 @@ import {
 import type { PeerResult } from './peer-context.ts';
 import { encodeRawKey } from './raw-codec.ts';
 import { answerRead, keysRead, rawValue, spanOf, writesOf } from './raw-data.ts';
-import { regionHolds } from './region.ts';
 import { writeInTermOfRead } from './rules.ts';
 import type { Store } from './store.ts';
 
@@ -109,7 +111,7 @@ export class RawCommands {
     });
     const region = must(this.#store.region(context.regionId), 'the Region of a confirmed read');
     assert(!isBlindWrite(request), 'a blind write reads nothing');
-    const key = keysRead(request).find((each) => !regionHolds(region, encodeRawKey(each)));
+    const key = keysRead(request).find((each) => !admitsKey(region, encodeRawKey(each)));
     if (key !== undefined)
       return this.#finish(tag, refused({ type: 'KeyNotInRegion', key, region }));
     if (request.type === 'raw-cas') return this.#compare(tag, request, result.term);
@@ -123,7 +125,7 @@ export class RawCommands {
       return this.#finish(tag, done({ type: 'raw-cas', succeeded: false, previous }));
     const admission = this.#store.admit(this.#command(tag).context);
     if (!admission.ok) return this.#finish(tag, admission);
-    if (!writeInTermOfRead(readTerm, admission.peer.term).holds)
+    if (!decide(writeInTermOfRead, { readTerm, term: admission.peer.term }, NONE).holds)
       return this.#finish(tag, refused({ type: 'StaleCommand' }));
     this.#write(tag, request);
   }

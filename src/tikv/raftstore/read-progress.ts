@@ -3,9 +3,15 @@
 
 import { NONE } from '../../base/lists.ts';
 import type { RegionId } from '../ids.ts';
+import { decide, isOn } from '../rules/decide.ts';
 import type { SafeTsCause } from './event.ts';
 import type { PeerOptions } from './peer-context.ts';
-import { obeys } from './safe-ts-rules.ts';
+import {
+  forgetLostIndexes,
+  mergeTakesMinimum,
+  pauseForSnapshot,
+  waitForIndex,
+} from './safe-ts-rules.ts';
 
 /** A leader's promise: a replica that has applied `index` has every commit at or below `ts`. (kvrpcpb: ReadState) */
 export interface ResolvedState {
@@ -66,35 +72,42 @@ export class ReadProgress {
   }
 
   #advance(): void {
-    const waits = obeys('resolved-ts/wait-for-index', this.#options.broken);
+    const { rules } = this.#options.broken;
+    const { applied } = this.#replica;
     const from = this.safeTs;
     for (const { index, ts } of this.#pending)
-      if (!waits || index <= this.#replica.applied) this.#ts = Math.max(this.#ts, ts);
+      if (decide(waitForIndex, { applied, index }, rules).holds) this.#ts = Math.max(this.#ts, ts);
     this.#pending = this.#pending.filter(({ ts }) => ts > this.#ts);
     this.#report(from, 'resolved');
   }
 
-  /** At `index`, the Region gains keys that are complete only up to `safeTs`. */
-  grow(index: number, safeTs: number): void {
-    if (!obeys('resolved-ts/merge-takes-minimum', this.#options.broken)) return;
+  /** Records that at `index` the Region gained keys whose commits are complete only up to `sourceSafeTs`. */
+  grow(index: number, sourceSafeTs: number): void {
+    const { rules } = this.#options.broken;
     const from = this.safeTs;
-    this.#floor = index;
-    this.#pending = this.#pending.filter((state) => state.index >= index);
-    this.#ts = Math.min(this.#ts, safeTs);
+    if (decide(mergeTakesMinimum, { sourceSafeTs, targetSafeTs: this.#ts }, rules).holds)
+      this.#ts = sourceSafeTs;
+    // A timestamp that was resolved before the merge must not raise the safe-ts again.
+    if (isOn(mergeTakesMinimum, rules)) {
+      this.#floor = index;
+      this.#pending = this.#pending.filter((state) => state.index >= index);
+    }
     this.#report(from, 'merge');
   }
 
   /** While a snapshot is being installed, the applied index is ahead of the data. */
   setInstalling(isInstalling: boolean): void {
     const from = this.safeTs;
-    this.#isPaused = isInstalling && obeys('resolved-ts/pause-for-snapshot', this.#options.broken);
+    this.#isPaused = decide(pauseForSnapshot, { isInstalling }, this.#options.broken.rules).holds;
     this.#report(from, 'snapshot');
     this.onApplied();
   }
 
   /** An unsafe recovery may put other entries at the indexes that the waiting promises name. */
   forgetPending(): void {
-    if (obeys('resolved-ts/forget-lost-indexes', this.#options.broken)) this.#pending = NONE;
+    const waitingTimestamps = this.#pending.length;
+    if (decide(forgetLostIndexes, { waitingTimestamps }, this.#options.broken.rules).holds)
+      this.#pending = NONE;
   }
 
   #report(from: number, why: SafeTsCause): void {

@@ -6,7 +6,8 @@ import type { Bytes } from '../../base/bytes.ts';
 import { mapped, newList, NONE, pushed } from '../../base/lists.ts';
 import type { ReadState } from '../raft/message.ts';
 import type { Micros } from '../ids.ts';
-import { readApplied } from './rules.ts';
+import { decide } from '../rules/decide.ts';
+import { readApplied } from './read-rules.ts';
 
 /** Bytes of a round's id. */
 const ID_SIZE = 12;
@@ -83,7 +84,9 @@ export class ReadIndexQueue {
 
   /** Takes out the reads that may be answered now. */
   takeServable(applied: number): readonly ConfirmedRead[] {
-    return this.#takeConfirmed((readIndex) => readApplied(applied, readIndex).holds);
+    return this.#takeConfirmed(
+      (readIndex) => decide(readApplied, { applied, readIndex }, NONE).holds,
+    );
   }
 
   /** Takes out the reads whose index is this one, or beyond it. */

@@ -89,30 +89,6 @@ export function canElect({ peers }: Region, failed: readonly StoreId[]): boolean
   return isMajority('IncomingVoter') && isMajority('DemotingVoter');
 }
 
-/** The guards of recovery. Each can be switched off by its name. */
-export const RECOVERY_RULES = [
-  'raftstore/force-needs-survivors',
-  'raftstore/recover-through-log',
-] as const;
-
-/** The voters that a forced leader must hear from: for its election, and for every entry that it commits. */
-export function survivorsOf(
-  { region, peerId }: { readonly region: Region; readonly peerId: number },
-  failed: readonly StoreId[],
-  broken: readonly string[],
-): number[] {
-  if (broken.includes('raftstore/force-needs-survivors')) return [];
-  return region.peers
-    .filter(
-      ({ id, role, storeId }) => id !== peerId && role !== 'Learner' && !failed.includes(storeId),
-    )
-    .map(({ id }) => id);
-}
-
-/** Whether failed members leave by a log entry. Otherwise each survivor edits its own list, as tikv-ctl once did. */
-export const recoversThroughLog = (broken: readonly string[]): boolean =>
-  !broken.includes('raftstore/recover-through-log');
-
 export type RecoveryEvent =
   /** A surviving replica made itself the leader without a majority. Whatever its log lacks is lost. */
   | {

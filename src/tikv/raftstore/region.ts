@@ -30,6 +30,10 @@ export interface Region {
 export const sameEpoch = (a: RegionEpoch, b: RegionEpoch): boolean =>
   a.version === b.version && a.confVer === b.confVer;
 
+/** Returns whether either counter of `epoch` is behind that of `than`. (TiKV: util.rs is_epoch_stale) */
+export const epochStale = (epoch: RegionEpoch, than: RegionEpoch): boolean =>
+  epoch.version < than.version || epoch.confVer < than.confVer;
+
 /** The greater of each half. */
 export const highestEpoch = (a: RegionEpoch, b: RegionEpoch): RegionEpoch => ({
   confVer: Math.max(a.confVer, b.confVer),

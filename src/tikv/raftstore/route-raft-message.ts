@@ -4,13 +4,21 @@
 
 import type { PeerId, RegionId, StoreId } from '../ids.ts';
 import { newMessage, type Snapshot } from '../raft/message.ts';
-import { isOn } from '../rules/decide.ts';
+import { decide, isOn } from '../rules/decide.ts';
+import type { Verdict } from '../rules/rule.ts';
 import { RAFT_INIT_LOG_INDEX, RAFT_INIT_LOG_TERM, unknownRegion } from './bootstrap.ts';
 import type { RegionLocalState } from './engines.ts';
+import { createsPeer, type SnapshotFacts } from './lifecycle-rules.ts';
 import type { RaftMessage } from './message.ts';
 import { distrustLostNews, outrankTombstones } from './recovery-rules.ts';
-import { peerById, peerOn, regionsOverlap, type Region, type RegionEpoch } from './region.ts';
-import { createsPeer, epochStale, snapshotAcceptable, type Verdict } from './rules.ts';
+import {
+  epochStale,
+  peerById,
+  peerOn,
+  regionsOverlap,
+  type Region,
+  type RegionEpoch,
+} from './region.ts';
 import { decodeSnapshotData } from './snapshot-data.ts';
 
 export type WayIn =
@@ -95,7 +103,8 @@ export function wayToNobody(
   const { startKey = '', endKey = '' } = envelope;
   const range = { ...unknownRegion(envelope.regionId), startKey, endKey };
   const overlaps = here.regions.filter((region) => regionsOverlap(region, range)).length;
-  const verdict = createsPeer({ message: message.msgType, commit: message.commit, overlaps });
+  const facts = { message: message.msgType, commit: message.commit, overlaps };
+  const verdict = decide(createsPeer, facts, broken);
   if (verdict.holds) return { type: 'create', verdict };
   return overlaps > 0 ? notYet : DROP;
 }
@@ -143,20 +152,20 @@ function answerTo({ regionId, fromPeer, toPeer }: RaftMessage, region: Region): 
 }
 
 /** May this peer take the snapshot, beside the other Regions of its store? (fsm/peer.rs check_snapshot) */
-export function snapshotVerdict(
+export function snapshotFacts(
   snapshot: Snapshot,
   peer: { readonly regionId: RegionId; readonly peerId: PeerId; readonly region: Region },
   regions: readonly Region[],
   sourcesUnder: (snapshot: Region) => readonly { readonly regionId: RegionId }[] = () => [],
-): Verdict {
+): SnapshotFacts {
   const { region } = decodeSnapshotData(snapshot.data);
   const replaced = [peer, ...sourcesUnder(region)].map(({ regionId }) => regionId);
   const others = regions.filter(({ id }) => !replaced.includes(id));
-  return snapshotAcceptable({
+  return {
     member: region.peers.some(({ id }) => id === peer.peerId),
     stale: epochStale(region.epoch, peer.region.epoch),
     overlaps: others.filter((other) => regionsOverlap(other, region)).length,
-  });
+  };
 }
 
 /** A store that does not know the Region makes a peer of such a message. (util.rs is_initial_msg) */

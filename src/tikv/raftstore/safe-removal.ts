@@ -3,18 +3,15 @@
 // When one of two voters is removed, the other needs its vote until it knows that the change is committed. A power loss
 // can make it forget that, or come before it hears it.
 
-import { inForce } from '../editions.ts';
 import { decodeConfChange } from '../raft/conf-change.ts';
 import type { Message } from '../raft/message.ts';
 import { hasPendingConf, type Raft } from '../raft/raft.ts';
 import { maybeCommitByVote } from '../raft/vote.ts';
+import { isOn } from '../rules/decide.ts';
+import { safeRemoval } from './lifecycle-rules.ts';
 import type { RaftMessage } from './message.ts';
-import type { Region } from './region.ts';
-import { epochStale } from './rules.ts';
+import { epochStale, type Region } from './region.ts';
 import type { StaleCheck } from './stale-state.ts';
-
-const removesSafely = (broken: readonly string[]): boolean =>
-  inForce('raftstore/safe-removal', broken);
 
 /** Null unless the Region has exactly two voters, and `me` is one of them. */
 function onlyOtherVoter({ peers }: Region, me: number): number | null {
@@ -33,7 +30,7 @@ export function revealsRemovalEarly(
   const { log } = raft;
   if (!hasPendingConf(raft) || commit <= log.applied) return false;
   const other = onlyOtherVoter(region, sender);
-  if (other === null || !removesSafely(broken)) return false;
+  if (other === null || !isOn(safeRemoval, broken)) return false;
   const from = Math.max(log.applied + 1, log.firstIndex());
   const entries = from > commit ? [] : (log.slice(from, commit + 1) ?? []);
   return entries
@@ -53,7 +50,7 @@ export function learnRemoval(
   { raft, region }: { readonly raft: Raft; readonly region: Region },
   broken: readonly string[],
 ): boolean {
-  if (regionEpoch.confVer <= region.epoch.confVer || !removesSafely(broken)) return false;
+  if (regionEpoch.confVer <= region.epoch.confVer || !isOn(safeRemoval, broken)) return false;
   if (onlyOtherVoter(region, toPeer.id) !== fromPeer.id) return false;
   const { log } = raft;
   const commit = log.findConfChange(log.applied + 1, log.lastIndex() + 1);
@@ -70,5 +67,5 @@ export function isForgotten(
 ): boolean {
   if (epochStale(described.epoch, peer.region.epoch)) return false;
   if (described.peers.some(({ id }) => id === peer.peerId)) return false;
-  return !(peer.stale.mayPredate(described) && removesSafely(broken));
+  return !(peer.stale.mayPredate(described) && isOn(safeRemoval, broken));
 }

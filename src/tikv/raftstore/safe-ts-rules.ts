@@ -1,23 +1,67 @@
-// The named guards of stale reads. Together they keep one promise: a replica has every commit at or below its safe-ts,
-// now and later. Each can be switched off by its name.
+// The rules that every replica follows for stale reads. Together with the leader's rules in resolved-ts/rules.ts, they
+// guarantee that a replica has every commit at or below its safe-ts.
 
-export const SAFE_TS_RULES = [
-  // A leader follows these when it resolves a timestamp.
-  'resolved-ts/raise-max-ts',
-  'resolved-ts/count-memory-locks',
-  'resolved-ts/confirm-leader',
-  'resolved-ts/scan-before-resolving',
-  'resolved-ts/stop-at-locks',
-  'resolved-ts/freeze-source',
-  // Every replica follows these.
-  'resolved-ts/wait-for-index',
-  'resolved-ts/merge-takes-minimum',
-  'resolved-ts/pause-for-snapshot',
-  'resolved-ts/forget-lost-indexes',
-  'resolved-ts/read-within-safe-ts',
-] as const;
+import type { Rule } from '../rules/rule.ts';
 
-export type SafeTsRule = (typeof SAFE_TS_RULES)[number];
+/**
+ * A replica answers a stale read from its own data only at or below its safe-ts. Above that timestamp, there may be
+ * commits that have not reached the replica yet.
+ */
+export const readWithinSafeTs: Rule<{
+  readTs: number;
+  /** The replica's safe-ts, or 0 if it has none. */
+  safeTs: number;
+}> = {
+  id: 'resolved-ts/read-within-safe-ts',
+  source: 'tikv components/raftstore/src/store/worker/read.rs check_stale_read_safe',
+  holds: ({ readTs, safeTs }) => safeTs > 0 && readTs <= safeTs,
+  off: () => true,
+};
 
-export const obeys = (rule: SafeTsRule, broken: { readonly rules: readonly string[] }): boolean =>
-  !broken.rules.includes(rule);
+/**
+ * A resolved timestamp becomes a replica's safe-ts only after the replica has applied the index that came with it. The
+ * timestamp travels outside the Raft log, so it can arrive before the commits that it covers.
+ */
+export const waitForIndex: Rule<{
+  applied: number;
+  /** The leader's applied index when it resolved the timestamp. */
+  index: number;
+}> = {
+  id: 'resolved-ts/wait-for-index',
+  source: 'tikv components/raftstore/src/store/util.rs update_applied',
+  holds: ({ applied, index }) => applied >= index,
+  off: () => true,
+};
+
+/**
+ * After a merge, the target lowers its safe-ts to the source's, because its new keys are complete only up to that
+ * timestamp. It also ignores timestamps that were resolved before the merge, which cover only its old keys.
+ */
+export const mergeTakesMinimum: Rule<{ sourceSafeTs: number; targetSafeTs: number }> = {
+  id: 'resolved-ts/merge-takes-minimum',
+  source: 'tikv components/raftstore/src/store/util.rs merge_safe_ts',
+  holds: ({ sourceSafeTs, targetSafeTs }) => sourceSafeTs < targetSafeTs,
+  off: () => false,
+};
+
+/**
+ * A replica serves no stale reads while it installs a snapshot. Its applied index jumps ahead before its data is
+ * replaced, so its safe-ts could cover commits that are not there yet.
+ */
+export const pauseForSnapshot: Rule<{ isInstalling: boolean }> = {
+  id: 'resolved-ts/pause-for-snapshot',
+  source: 'tikv components/raftstore/src/store/peer.rs handle_raft_ready_append',
+  holds: ({ isInstalling }) => isInstalling,
+  off: () => false,
+};
+
+/**
+ * During an unsafe recovery, a replica discards the resolved timestamps that are still waiting for their entries. Those
+ * entries may be lost, and applying different ones at the same indexes would prove nothing.
+ */
+export const forgetLostIndexes: Rule<{ waitingTimestamps: number }> = {
+  id: 'resolved-ts/forget-lost-indexes',
+  source: null,
+  holds: ({ waitingTimestamps }) => waitingTimestamps > 0,
+  off: () => false,
+};

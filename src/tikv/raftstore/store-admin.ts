@@ -6,8 +6,7 @@ import type { AdminRequest, PeerChange, WantedSplit } from './admin-command.ts';
 import { newPeers } from './change-peer.ts';
 import type { PeerFsm } from './peer.ts';
 import type { PeerSink, SplitAsk } from './peer-context.ts';
-import { peerOn, type Region, type RegionEpoch } from './region.ts';
-import { epochStale } from './rules.ts';
+import { epochStale, peerOn, type Region, type RegionEpoch } from './region.ts';
 import type { NewRegionIds } from './split.ts';
 import type { StoreMerges } from './store-merges.ts';
 

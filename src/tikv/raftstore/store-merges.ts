@@ -6,14 +6,14 @@
 import { drain, newList } from '../../base/lists.ts';
 import { microsOf, type Settings } from '../config.ts';
 import type { RegionId, StoreId } from '../ids.ts';
+import { decide } from '../rules/decide.ts';
 import { commandOf } from './command.ts';
 import type { Engines, RegionLocalState } from './engines.ts';
-import { keepsMaxTs, sourceCaughtUp } from './merge-rules.ts';
+import { mergeCatchesUp, mergeSyncsMaxTs, mergeTargetUnchanged } from './merge-rules.ts';
 import type { CommitMerge, MergeState } from './merge.ts';
 import type { MergeDesk, PeerSink } from './peer-context.ts';
 import type { PeerFsm } from './peer.ts';
 import { peerOn, regionsOverlap, sameEpoch, type Region } from './region.ts';
-import { epochStale } from './rules.ts';
 import type { Burials } from './tombstones.ts';
 
 /** It runs only while a merge is under way on the store. */
@@ -127,10 +127,19 @@ export class StoreMerges implements MergeDesk {
     const wanted = peerOn(expected, storeId)?.id ?? 0;
     const peer = this.#store.peers.get(expected.id);
     if (peer !== undefined)
-      return peer.peerId > wanted || epochStale(expected.epoch, peer.region.epoch);
-    const buried = engines.regionState(expected.id)?.region;
-    if (buried === undefined) return false;
-    return epochStale(expected.epoch, buried.epoch) || (peerOn(buried, storeId)?.id ?? 0) >= wanted;
+      return peer.peerId > wanted || !this.#isUnchanged(peer.region, expected);
+    const tombstone = engines.regionState(expected.id)?.region;
+    if (tombstone === undefined) return false;
+    return (
+      !this.#isUnchanged(tombstone, expected) || (peerOn(tombstone, storeId)?.id ?? 0) >= wanted
+    );
+  }
+
+  #isUnchanged(target: Region, expected: Region): boolean {
+    const { version, confVer } = target.epoch;
+    const { version: expectedVersion, confVer: expectedConfVer } = expected.epoch;
+    const facts = { version, confVer, expectedVersion, expectedConfVer };
+    return decide(mergeTargetUnchanged, facts, this.#parts.broken.rules).holds;
   }
 
   /** A tombstone of the source says that the merge is committed. */
@@ -194,7 +203,8 @@ export class StoreMerges implements MergeDesk {
     const peer = this.#store.peers.get(source.id);
     if (peer === undefined || !peer.storage.initialized || !peer.settled || peer.installing)
       return false;
-    return sourceCaughtUp(peer.applied, commit, this.#parts.broken.rules);
+    return decide(mergeCatchesUp, { applied: peer.applied, commit }, this.#parts.broken.rules)
+      .holds;
   }
 
   stop(source: RegionId): number {
@@ -213,7 +223,8 @@ export class StoreMerges implements MergeDesk {
       sink.emit({ type: 'raftstore/peer-destroyed', region, peer: me.id, reason: 'merged' });
       this.#store.burials.bury(region, me, broken.rules);
     }
-    if (!keepsMaxTs(true, broken.rules)) this.#grown.push(target);
+    const leadsTarget = this.#store.peers.get(target)?.isLeader === true;
+    if (decide(mergeSyncsMaxTs, { leadsTarget }, broken.rules).holds) this.#grown.push(target);
   }
 
   takeGrown(): readonly RegionId[] {

@@ -4,8 +4,9 @@
 
 import { clonePlain } from '../../base/plain.ts';
 import type { Micros, RegionId, StoreId } from '../ids.ts';
-import { isOn } from '../rules/decide.ts';
+import { decide, isOn } from '../rules/decide.ts';
 import { INITIAL_APPLY_STATE } from './bootstrap.ts';
+import { recoverThroughLog } from './forced-leader-rules.ts';
 import {
   awaitedBy,
   demoteFailed,
@@ -28,7 +29,6 @@ import {
 } from './recovery-rules.ts';
 import {
   canElect,
-  recoversThroughLog,
   type RecoveryEvent,
   type RecoveryOrder,
   type Salvage,
@@ -179,10 +179,12 @@ export class StoreRecovery {
       if (peer.force !== null) peer.force.orderedAt = now;
       const [, removed = []] = order.removed?.find(([id]) => id === peer.regionId) ?? [];
       const failed = [...order.failed, ...removed];
-      if (!peer.storage.initialized || !lacksMajority(peer, failed, this.#parts)) continue;
-      peer.wake('doubt');
-      if (order.force?.includes(peer.regionId) !== true || peer.force !== null) continue;
-      if (!recoversThroughLog(broken.rules)) continue;
+      if (!peer.storage.initialized) continue;
+      const hasMajority = !lacksMajority(peer, failed, this.#parts);
+      if (!hasMajority) peer.wake('doubt');
+      if (peer.force !== null) continue;
+      const isChosen = order.force?.includes(peer.regionId) === true;
+      if (!decide(recoverThroughLog, { hasMajority, isChosen }, broken.rules).holds) continue;
       const [, above = 0] = order.terms?.find(([id]) => id === peer.regionId) ?? [];
       peer.force = {
         failed,
@@ -311,7 +313,11 @@ export class StoreRecovery {
     failed,
   }: RecoveryOrder): boolean {
     if (!salvage.every((each) => this.#salvage(each))) return false;
-    if (force !== undefined && !recoversThroughLog(this.#parts.broken.rules) && !this.#edit(failed))
+    if (
+      force !== undefined &&
+      !isOn(recoverThroughLog, this.#parts.broken.rules) &&
+      !this.#edit(failed)
+    )
       return false;
     const left = this.#forced().filter((peer) => {
       if (peer.force === null) return false;

@@ -17,9 +17,12 @@ import {
 } from '../ids.ts';
 import { CFS, type KvSnapshot, type WriteBatch } from '../kv/engine.ts';
 import { isReplication } from '../raft/message.ts';
+import { decide } from '../rules/decide.ts';
 import { admit, isKnown, type Admission } from './admission.ts';
 import type { ApplyObserver } from './apply.ts';
 import { isUnused, mayBeLeftover } from './leftovers.ts';
+import { snapshotAcceptable } from './lifecycle-rules.ts';
+import { voteAfterStart } from './read-rules.ts';
 import { isForgotten } from './safe-removal.ts';
 import { Burials } from './tombstones.ts';
 import type { DiskFullOpt, DiskUsage } from './disk-usage.ts';
@@ -40,7 +43,6 @@ import { raftConfigOf } from './raft-config.ts';
 import { recoverSnapshot } from './peer-storage.ts';
 import { proposeWrite, type Proposed } from './propose-write.ts';
 import { regionsOverlap, sameEpoch, type Bounds, type Region } from './region.ts';
-import { snapshotAcceptable, unlessBroken, voteAfterStart } from './rules.ts';
 import { SnapshotStreams } from './snapshot-streams.ts';
 import { clearStaleData } from './stale-data.ts';
 import { StoreAdmin } from './store-admin.ts';
@@ -51,7 +53,7 @@ import { StoreSplits } from './store-splits.ts';
 import {
   goneMessage,
   membersMessage,
-  snapshotVerdict,
+  snapshotFacts,
   tellsOfRemoval,
   wayToNobody,
   wayToPeer,
@@ -268,7 +270,7 @@ export class Store {
             engines.regionState(regionId),
             {
               storeId,
-              regions: this.#neighbours(),
+              regions: this.#wouldAcceptOverlap() ? [] : this.#regions(),
             },
             broken.rules,
           )
@@ -314,10 +316,13 @@ export class Store {
     return [...this.#peers.values()].map(({ claimed }) => claimed).filter(isKnown);
   }
 
-  /** If overlapping snapshots are accepted, overlapping peers are created too. */
-  #neighbours(): Region[] {
-    const overlapping = snapshotAcceptable({ member: true, stale: false, overlaps: 1 });
-    return unlessBroken(overlapping, this.#options.broken.rules).holds ? [] : this.#regions();
+  /**
+   * Returns whether this store would accept a snapshot whose only flaw is that it overlaps another Region. If so, it also
+   * creates overlapping peers, because such a snapshot would otherwise have no peer to go to.
+   */
+  #wouldAcceptOverlap(): boolean {
+    const onlyOverlaps = { member: true, stale: false, overlaps: 1 };
+    return decide(snapshotAcceptable, onlyOverlaps, this.#options.broken.rules).holds;
   }
 
   #take(peer: PeerFsm, envelope: RaftMessage): void {
@@ -329,21 +334,21 @@ export class Store {
   #takeChecked(peer: PeerFsm, envelope: RaftMessage): void {
     const { settings, sink, broken } = this.#options;
     const { message } = envelope;
-    const voteTaken = voteAfterStart({
-      message: message.msgType,
-      now: sink.now,
-      startedAt: this.#startedAt,
-      electionTimeout: settings['raftstore.raft-election-timeout-ticks'] * this.#tick,
-    });
-    if (!unlessBroken(voteTaken, broken.rules).holds) return;
+    const waited = sink.now - this.#startedAt;
+    const electionTimeout = settings['raftstore.raft-election-timeout-ticks'] * this.#tick;
+    const arrival = { message: message.msgType, waited, electionTimeout };
+    if (!decide(voteAfterStart, arrival, broken.rules).holds) return;
     if (message.snapshot !== undefined) {
       const { regionId: region } = peer;
-      const verdict = snapshotVerdict(message.snapshot, peer, this.#regions(), (coming) =>
+      const facts = snapshotFacts(message.snapshot, peer, this.#regions(), (coming) =>
         this.merges.sourcesUnder(peer.region, coming),
       );
       const { index } = message.snapshot.metadata;
-      if (!unlessBroken(verdict, broken.rules).holds)
+      if (!decide(snapshotAcceptable, facts, broken.rules).holds) {
+        // Stored journals have TiKV's own verdict here, even if a written rule refused the snapshot.
+        const verdict = decide(snapshotAcceptable, facts, NONE);
         return sink.emit({ type: 'raftstore/snapshot-refused', region, index, verdict });
+      }
     }
     peer.step(envelope);
   }

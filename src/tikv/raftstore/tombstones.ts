@@ -2,10 +2,11 @@
 // loss between the two is repaired at the next start. (TiKV: peer.rs destroy, peer_storage.rs clear_meta)
 
 import type { RegionId } from '../ids.ts';
+import { decide } from '../rules/decide.ts';
 import { unknownRegion } from './bootstrap.ts';
 import type { Engines } from './engines.ts';
+import { tombstoneKeepsId } from './lifecycle-rules.ts';
 import type { Peer, Region } from './region.ts';
-import { tombstoneKeepsId } from './rules.ts';
 import { stageClear } from './stale-data.ts';
 
 export type SavedBurials = readonly (readonly [RegionId, number])[];
@@ -29,11 +30,11 @@ export class Burials {
   bury(regionId: RegionId, me: Peer, broken: readonly string[]): void {
     const kept = this.#engines.regionState(regionId);
     const region = kept?.region ?? unknownRegion(regionId);
-    if (this.#engines.applyState(regionId) !== null) return this.#write(region, true);
-    if (!tombstoneKeepsId(broken)) return this.#write(unknownRegion(regionId), false);
-    // One that never learned its Region leaves its id, so that it does not come back.
+    const initialized = this.#engines.applyState(regionId) !== null;
+    if (!decide(tombstoneKeepsId, { initialized }, broken).holds)
+      return this.#write(initialized ? region : unknownRegion(regionId), initialized);
     const others = region.peers.filter(({ storeId }) => storeId !== me.storeId);
-    this.#write({ ...region, peers: [...others, me] }, false);
+    this.#write({ ...region, peers: [...others, me] }, initialized);
   }
 
   #write(region: Region, withData: boolean): void {

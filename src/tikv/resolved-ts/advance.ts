@@ -8,12 +8,21 @@ import { storeNode, type StoreId } from '../ids.ts';
 import type { Sink } from '../outbox.ts';
 import type { PeerFsm } from '../raftstore/peer.ts';
 import { peerById, peerOn, sameEpoch } from '../raftstore/region.ts';
-import { obeys } from '../raftstore/safe-ts-rules.ts';
 import type { Store } from '../raftstore/store.ts';
-import { raisedMaxTs, type ConcurrencyManager } from '../txn/concurrency.ts';
+import { enoughVotersAgree } from '../raftstore/voter-sets.ts';
+import { decide } from '../rules/decide.ts';
+import type { ConcurrencyManager } from '../txn/concurrency.ts';
 import type { OldestLock, ResolvedTsEvent, Stall } from './event.ts';
 import { older, oldestMemoryLock, oldestStoredLock } from './locks.ts';
 import type { CheckLeaderMessage, LeaderInfo } from './message.ts';
+import {
+  confirmLeader,
+  countMemoryLocks,
+  freezeSource,
+  raiseMaxTs,
+  scanBeforeResolving,
+  stopAtLocks,
+} from './rules.ts';
 
 export const ADVANCE_TIMER = 'advance-ts';
 
@@ -64,11 +73,13 @@ export class AdvanceTsWorker {
     if (!settings['resolved-ts.enable'] || ts === this.#round?.ts) return;
     this.#endRound();
     // An async commit either has its lock in memory by now, or will compute its commit timestamp from this max_ts.
-    if (obeys('resolved-ts/raise-max-ts', broken))
-      concurrency.maxTs = raisedMaxTs(concurrency.maxTs, ts);
-    const memoryLock = obeys('resolved-ts/count-memory-locks', broken)
-      ? oldestMemoryLock(concurrency.lockTable)
-      : null;
+    if (decide(raiseMaxTs, { roundTs: ts, maxTs: concurrency.maxTs }, broken.rules).holds)
+      concurrency.maxTs = ts;
+    const memoryLock = this.#limitingLock(
+      countMemoryLocks,
+      oldestMemoryLock(concurrency.lockTable),
+      ts,
+    );
     const leaders = store.leaders();
     this.#askFollowers(leaders, ts);
     const open = leaders.map((peer) => ({ info: infoOf(peer), confirmedBy: [storeId] }));
@@ -127,28 +138,40 @@ export class AdvanceTsWorker {
   #stallOf(peer: PeerFsm): Stall | null {
     const { broken } = this.#options;
     if (peer.force !== null) return { type: 'recovering' };
-    // A new leader may not have applied the prewrites that its predecessor acknowledged.
-    if (!peer.appliedOwnTerm && obeys('resolved-ts/scan-before-resolving', broken))
+    const { isLeader, term, storage, merge } = peer;
+    const appliedTerm = storage.applyState.commitTerm;
+    if (!decide(scanBeforeResolving, { isLeader, appliedTerm, term }, broken.rules).holds)
       return { type: 'new-leader' };
-    // The target may already take writes for these keys.
-    return peer.merge.isPrepared && obeys('resolved-ts/freeze-source', broken)
-      ? { type: 'merging' }
-      : null;
+    const { preparation } = merge;
+    const isFrozen = preparation !== null && decide(freezeSource, preparation, broken.rules).holds;
+    return isFrozen ? { type: 'merging' } : null;
   }
 
   /** A majority that follows this leader after PD gave the timestamp proves that no successor has written below it. */
   #isConfirmed({ raw, region }: PeerFsm, stores: readonly StoreId[]): boolean {
-    if (!obeys('resolved-ts/confirm-leader', this.#options.broken)) return true;
-    return raw.raft.tracker.hasQuorum((id) => stores.includes(peerById(region, id)?.storeId ?? 0));
+    const { rules } = this.#options.broken;
+    return enoughVotersAgree(
+      raw.raft.tracker.members,
+      (id) => stores.includes(peerById(region, id)?.storeId ?? 0),
+      (confirmations, voters) => decide(confirmLeader, { confirmations, voters }, rules).holds,
+    );
+  }
+
+  /** Returns the lock if it keeps the resolved timestamp below `roundTs`, and null otherwise. */
+  #limitingLock(
+    rule: typeof stopAtLocks,
+    lock: OldestLock | null,
+    roundTs: number,
+  ): OldestLock | null {
+    if (lock === null) return null;
+    const { rules } = this.#options.broken;
+    return decide(rule, { lockTs: lock.startTs, roundTs }, rules).holds ? lock : null;
   }
 
   #resolve({ region, applied: index, readProgress }: PeerFsm, round: Round): void {
-    const { sink, store, broken } = this.#options;
-    const stored = obeys('resolved-ts/stop-at-locks', broken)
-      ? oldestStoredLock(store.data, region)
-      : null;
-    const oldest = older(stored, round.memoryLock);
-    const lock = oldest !== null && oldest.startTs < round.ts ? oldest : null;
+    const { sink, store } = this.#options;
+    const stored = this.#limitingLock(stopAtLocks, oldestStoredLock(store.data, region), round.ts);
+    const lock = older(stored, round.memoryLock);
     // A transaction that began below the safe-ts may prewrite late, but then it commits above it.
     const ts = Math.max(readProgress.safeTs, lock?.startTs ?? round.ts);
     sink.emit({ type: 'resolved-ts/resolved', region: region.id, index, ts, lock });

@@ -1,6 +1,6 @@
 // Asks a rule. This is the only place where a switch, an edition or a written rule takes the place of a predicate.
 
-import type { Broken, Procedure, Rule, Verdict } from './rule.ts';
+import type { AnyRule, Broken, Rule, Verdict } from './rule.ts';
 import { predicateUnder, switchOf } from './switches.ts';
 import { ask, decidedBy, rewrittenByName, writtenIn } from './written-rules.ts';
 
@@ -12,9 +12,12 @@ export function decide<Facts>(rule: Rule<Facts>, facts: NoInfer<Facts>, broken: 
   return askLearner(rule, facts, overridden(rule, facts, verdict, broken), broken);
 }
 
-/** Whether a node carries out a procedure. */
-export const isOn = (procedure: Procedure, broken: Broken): boolean =>
-  switchOf(procedure, broken) === undefined;
+/** Whether a node carries out a procedure, or the further steps that belong to a rule. */
+export const isOn = (rule: AnyRule, broken: Broken): boolean =>
+  switchOf(rule, broken) === undefined;
+
+/** Whether a switch reversed this verdict of a store's rule. */
+export const wasOverruled = ({ facts }: Verdict): boolean => facts['broken'] === true;
 
 /**
  * Applies the rule's switch, and an expression that was written under its id. The layers differ in how they mark a

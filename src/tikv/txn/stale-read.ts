@@ -6,8 +6,9 @@ import { boundOf, upperBoundOf } from '../raftstore/key-space.ts';
 import type { RequestContext } from '../raftstore/message.ts';
 import type { Admission } from '../raftstore/admission.ts';
 import { regionsOverlap } from '../raftstore/region.ts';
-import { obeys } from '../raftstore/safe-ts-rules.ts';
+import { readWithinSafeTs } from '../raftstore/safe-ts-rules.ts';
 import type { Store } from '../raftstore/store.ts';
+import { decide } from '../rules/decide.ts';
 import type { StoreSafeTsRequest } from './request.ts';
 
 /**
@@ -24,8 +25,8 @@ export function admitStaleRead(
   if (!admission.ok) return admission;
   const { regionId, readProgress, reads, isLeader } = admission.peer;
   const { safeTs } = readProgress;
-  if (safeTs > 0 && tsOf(version) <= safeTs) return admission;
-  if (!obeys('resolved-ts/read-within-safe-ts', broken)) return admission;
+  const readTs = tsOf(version);
+  if (decide(readWithinSafeTs, { readTs, safeTs }, broken.rules).holds) return admission;
   if (isLeader && !context.isUnchecked && reads.mayReadLocally()) return null;
   return { ok: false, error: { type: 'DataIsNotReady', regionId, safeTs } };
 }

@@ -11,13 +11,14 @@ import { encodeKey } from '../mvcc/key.ts';
 import { tsOf } from '../mvcc/timestamp.ts';
 import type { Sink } from '../outbox.ts';
 import { RAFT_INIT_LOG_TERM } from '../raftstore/bootstrap.ts';
-import type { Admission } from '../raftstore/admission.ts';
+import { admitsKey, type Admission } from '../raftstore/admission.ts';
 import type { RaftstoreEvent } from '../raftstore/event.ts';
 import type { RegionError, RequestContext } from '../raftstore/message.ts';
 import type { PeerResult } from '../raftstore/peer-context.ts';
 import { regionHolds, type Region } from '../raftstore/region.ts';
 import { writeInTermOfRead } from '../raftstore/rules.ts';
 import type { Store } from '../raftstore/store.ts';
+import { decide } from '../rules/decide.ts';
 import {
   loadConcurrencyManager,
   newConcurrencyManager,
@@ -330,7 +331,7 @@ export class TxnStorage {
     const { regionId } = context;
     const region = must(this.#store.region(regionId), 'the Region of a confirmed read');
     const { request } = commandOf(this.#scheduler, task);
-    const outside = keysAskedFor(request).find((key) => !regionHolds(region, encodeKey(key)));
+    const outside = keysAskedFor(request).find((key) => !admitsKey(region, encodeKey(key)));
     if (outside !== undefined)
       return this.#giveUp(pending, { type: 'KeyNotInRegion', key: outside, region });
     const { readIndex, path } = read;
@@ -372,7 +373,9 @@ export class TxnStorage {
     const { client, call, context } = this.#owner(pending.cookie);
     const admission = this.#store.admit(context);
     if (!admission.ok) return this.#writeFailed(pending, admission.error);
-    if (!writeInTermOfRead(readTerm, admission.peer.term).holds)
+    if (
+      !decide(writeInTermOfRead, { readTerm, term: admission.peer.term }, this.#broken.rules).holds
+    )
       return this.#writeFailed(pending, { type: 'StaleCommand' });
     const tag = this.#store.nextTag();
     this.#pending.set(tag, pending);

@@ -3,7 +3,7 @@
 import { paragraph, t } from '../../../language/translate.ts';
 import { ruleIdOf } from '../../../sim/broken-rules.ts';
 import { PD_MUTATIONS } from '../../../tikv/pd/old-lists.ts';
-import { STORE_MUTATIONS } from '../../../tikv/raftstore/rules.ts';
+import { STORE_MUTATIONS } from '../../../tikv/raftstore/old-lists.ts';
 import { TXN_MUTATIONS } from '../../../tikv/txn/old-lists.ts';
 import { HARMLESS_ALONE } from './rule-reasons.ts';
 import { ruleWords } from './rule-words.ts';

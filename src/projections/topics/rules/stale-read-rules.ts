@@ -1,7 +1,7 @@
 // The rules of stale reads, in words.
 
 import { t } from '../../../language/translate.ts';
-import type { SafeTsRule } from '../../../tikv/raftstore/safe-ts-rules.ts';
+import type { SafeTsRule } from '../../../tikv/raftstore/old-lists.ts';
 import type { RuleWords } from './rule-entry.ts';
 
 export const STALE_READ_RULES: Readonly<Record<SafeTsRule, RuleWords>> = {

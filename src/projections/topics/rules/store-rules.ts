@@ -4,6 +4,22 @@ import { t } from '../../../language/translate.ts';
 import type { RuleWords } from './rule-entry.ts';
 
 export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
+  'raftstore/leader-only': {
+    rule: () =>
+      t('Only a Region’s leader accepts requests, except for replica reads and stale reads.'),
+  },
+  'raftstore/key-in-region': {
+    rule: () => t('A Region reads and writes only the keys in its own range.'),
+  },
+  'raftstore/split-size': {
+    rule: () => t('A leader splits its Region once it has too many bytes or too many keys.'),
+  },
+  'raftstore/merge-target-unchanged': {
+    rule: () =>
+      t(
+        'A merge goes ahead only if the target’s range and members have not changed since it began.',
+      ),
+  },
   'raftstore/epoch-current': {
     rule: () =>
       t('A store executes a command only if the Region still has the range that the client knows.'),

@@ -1,0 +1,38 @@
+// The rules for stores whose disks are full or almost full.
+
+import type { Procedure, Rule } from '../rules/rule.ts';
+import type { Usage } from './message.ts';
+
+/**
+ * When a leader looks for a majority with free disk space, it counts only the replicas that respond. Otherwise it would
+ * rely on a dead store, and hold back entries from the almost full store that it really needs.
+ */
+export const roomAmongAnswering: Procedure = {
+  id: 'raftstore/room-among-answering',
+  source: null,
+  edition: 3,
+};
+
+/**
+ * A forced leader sends entries even to stores that are low on space. It commits an entry only when every surviving
+ * voter has it, so skipping one of them would stall the recovery.
+ */
+export const forceFeedsSurvivors: Rule<{ isForcedLeader: boolean }> = {
+  id: 'raftstore/force-feeds-survivors',
+  source: null,
+  edition: 3,
+  holds: ({ isForcedLeader }) => isForcedLeader,
+  off: () => false,
+};
+
+/**
+ * A store whose disk is full or almost full reports correspondingly little free space to PD. Otherwise PD would keep
+ * placing new replicas on it.
+ */
+export const reportFullDisk: Rule<{ usage: Usage }> = {
+  id: 'raftstore/report-full-disk',
+  source: 'tikv components/raftstore/src/store/worker/pd.rs handle_store_heartbeat',
+  edition: 5,
+  holds: ({ usage }) => usage !== 'Normal',
+  off: () => false,
+};

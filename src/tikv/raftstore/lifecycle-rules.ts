@@ -1,0 +1,114 @@
+// The rules for creating a peer, filling it with a snapshot, and destroying it.
+
+import type { MessageType } from '../raft/message.ts';
+import type { Procedure, Rule } from '../rules/rule.ts';
+
+/**
+ * A store creates a peer for an unknown Region only when it gets a vote request or a leader's first heartbeat. The Region
+ * must not overlap one that the store already has, because a split of that Region may be about to create the same peer.
+ */
+export const createsPeer: Rule<{
+  message: MessageType;
+  /** The commit index in the message. A leader sends 0 to a peer that has acknowledged nothing yet. */
+  commit: number;
+  /** The number of Regions on this store that share keys with the new one. */
+  overlaps: number;
+}> = {
+  id: 'raftstore/creates-peer',
+  source: 'tikv components/raftstore/src/store/fsm/store.rs maybe_create_peer',
+  holds: ({ message, commit, overlaps }) =>
+    overlaps === 0 &&
+    (message === 'MsgRequestVote' ||
+      message === 'MsgRequestPreVote' ||
+      (message === 'MsgHeartbeat' && commit === 0)),
+};
+
+/**
+ * A leader sends a snapshot that it built earlier only if that snapshot is still useful. The receiver must be able to
+ * continue from it with the leader's log, and must find the current members in it.
+ */
+export const snapshotValid: Rule<{
+  /** The last index that the snapshot includes. */
+  index: number;
+  /** The lowest index that the receiver asked for, or 0 if it did not ask. */
+  requestIndex: number;
+  /** The last index that the leader has removed from its log. */
+  truncated: number;
+  confVer: number;
+  regionConfVer: number;
+}> = {
+  id: 'raftstore/snapshot-valid',
+  source: 'tikv components/raftstore/src/store/peer_storage.rs validate_snap',
+  holds: ({ index, requestIndex, truncated, confVer, regionConfVer }) =>
+    index >= truncated && index >= requestIndex && confVer >= regionConfVer,
+};
+
+/**
+ * A store accepts a snapshot only if it lists the receiving peer, is not outdated, and overlaps no other Region on the
+ * store. A snapshot replaces all data in its range, so an overlapping one would overwrite another Region's keys.
+ */
+export const snapshotAcceptable: Rule<SnapshotFacts> = {
+  id: 'raftstore/snapshot-acceptable',
+  source: 'tikv components/raftstore/src/store/fsm/peer.rs check_snapshot',
+  holds: ({ member, stale, overlaps }) => member && !stale && overlaps === 0,
+  off: () => true,
+  mutation: 'mut:M16',
+  writable: { member: 'boolean', stale: 'boolean', overlaps: 'number' },
+};
+
+export interface SnapshotFacts {
+  /** Whether the snapshot lists the receiver as a member of the Region. */
+  member: boolean;
+  /** Whether the snapshot's epoch is older than the receiver's. */
+  stale: boolean;
+  /** The number of other Regions on this store that share keys with the snapshot. */
+  overlaps: number;
+}
+
+/**
+ * A peer that is destroyed before its first snapshot adds its own id to its tombstone. It has no list of members to
+ * leave behind, so without the id a late message could create the removed peer again.
+ */
+export const tombstoneKeepsId: Rule<{
+  /** Whether the peer has received its Region's data and members. */
+  initialized: boolean;
+}> = {
+  id: 'raftstore/tombstone-keeps-id',
+  source: 'tikv components/raftstore/src/store/peer_storage.rs clear_meta_in_kv_and_raft',
+  holds: ({ initialized }) => !initialized,
+  off: () => false,
+};
+
+/**
+ * A peer is destroyed only when its Region can go on without it. If one of two voters disappears before the other has
+ * stored its removal, the other can never win an election again. The steps are in safe-removal.ts.
+ */
+export const safeRemoval: Procedure = { id: 'raftstore/safe-removal', source: null, edition: 2 };
+
+/**
+ * If PD no longer knows a replica's Region, the store asks which Regions hold those keys now, and destroys the replica
+ * if all of them are newer. No leader is left to remove it, so it would otherwise stay forever.
+ */
+export const dropLeftovers: Procedure = {
+  id: 'raftstore/drop-leftovers',
+  source: null,
+  edition: 3,
+};
+
+/**
+ * After a long time without a leader, a store drops an empty peer that PD does not list. A late message can create such
+ * a peer, and nothing else would ever remove it.
+ */
+export const dropUnusedPeers: Rule<{
+  initialized: boolean;
+  /** Whether PD lists the peer as a member of the Region. */
+  isListed: boolean;
+  /** Whether the peer's term or vote is still on its way to the disk. */
+  isWriting: boolean;
+}> = {
+  id: 'raftstore/drop-unused-peers',
+  source: null,
+  edition: 3,
+  holds: ({ initialized, isListed, isWriting }) => !initialized && !isListed && !isWriting,
+  off: () => false,
+};
