@@ -1,5 +1,5 @@
-// How long a client waits before it tries again, by what went wrong. An operation owns its counts: the n-th wait of a
-// kind is the base doubled n times, up to the cap. (client-go: config/retry/config.go, backoff.go)
+// How long a client waits before a retry. Each kind of error has its own base delay, which doubles up to a cap each
+// time that the operation meets that kind again. (client-go: config/retry/config.go, backoff.go)
 
 import { between, type Rng } from '../../base/rng.ts';
 
@@ -21,7 +21,7 @@ export type BackoffKind =
 interface Kind {
   readonly baseMs: number;
   readonly capMs: number;
-  /** Half of the wait is drawn, so that clients that fail together do not come back together. */
+  /** If true, half of the delay is random, so that clients that fail together do not all retry together. */
   readonly equalJitter: boolean;
 }
 
@@ -34,16 +34,19 @@ export const BACKOFF: Readonly<Record<BackoffKind, Kind>> = {
   serverBusy: { baseMs: 400, capMs: 2000, equalJitter: true },
   tikvDiskFull: { baseMs: 100, capMs: 1000, equalJitter: false },
   regionNotInitialized: { baseMs: 20, capMs: 200, equalJitter: false },
-  /** A writer waits for another transaction's lock. A reader waits for a shorter time. */
+  /** Writers use `txnLock` to wait for another transaction's lock, and readers use the shorter `txnLockFast`. */
   txnLock: { baseMs: 50, capMs: 600, equalJitter: true },
   txnLockFast: { baseMs: 20, capMs: 600, equalJitter: true },
   txnNotFound: { baseMs: 20, capMs: 200, equalJitter: false },
-  /** The whole transaction begins again. (TiDB: pkg/kv/txn.go BackOff) */
+  /** This delay comes before a transaction or a statement starts over. (TiDB: pkg/kv/txn.go BackOff) */
   txnRestart: { baseMs: 20, capMs: 400, equalJitter: true },
   maxTsNotSynced: { baseMs: 20, capMs: 200, equalJitter: false },
 };
 
-/** Milliseconds of the wait number `attempt` (from 0) of a kind. Draws once, whatever the kind. */
+/**
+ * Returns the delay in milliseconds for an attempt, counted from 0. It draws one random number even for a kind without
+ * jitter.
+ */
 export function waitMs(kind: BackoffKind, attempt: number, rng: Rng): number {
   const { baseMs, capMs, equalJitter } = BACKOFF[kind];
   let wait = baseMs;

@@ -1,5 +1,6 @@
-// A client. It runs operations concurrently, and carries out what each yields: a Region lookup, a call to a store, or a
-// wait. (client-go: internal/locate, internal/client; rawkv/rawkv.go)
+// A client of the cluster. Each operation is a generator (see operation.ts) that yields whatever it needs next, such as
+// a Region lookup, a call to a store or a backoff. The client does that work and resumes the generator with the answer,
+// so many operations can run at once. (client-go: internal/locate, internal/client; rawkv/rawkv.go)
 
 import { assertNever } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -43,13 +44,13 @@ import { HEALTH_TIMER, StoreHealth, type HealthCheck } from './store-health.ts';
 import type { OpenTxn } from './transaction.ts';
 import { type Answer, type Fate, type StoreRequest, type Wait } from './wait.ts';
 
-/** Operations at a time; more fail at once. */
+/** The maximum number of concurrent operations. Any more fail immediately. */
 const OPERATIONS_MAX = 1024;
 
 export type ClientMessage = KvRequest | TxnKvRequest | PdRequest | HealthCheck;
 
 export interface ClientSink extends Sink<ClientMessage, ClientEvent> {
-  /** The client loses its power here: nothing that it still does in this step leaves it. */
+  /** Cuts the client's power in the middle of a step. Anything that it sends later in that step is discarded. */
   cutPower(): void;
 }
 
@@ -59,7 +60,7 @@ export interface ClientOptions {
   readonly rng: Rng;
   readonly labels?: readonly StoreLabel[];
   readonly firstCall: number;
-  /** Rules that are broken on purpose, now. */
+  /** The rules that are currently switched off. */
   readonly broken: { readonly rules: Broken };
 }
 
@@ -77,7 +78,9 @@ interface Saved {
   readonly trap: CommitStep | null;
 }
 
-/** One part of an operation, which asks for something. */
+/**
+ * Identifies the part of an operation that is waiting for an answer. An operation can have several concurrent parts.
+ */
 interface Asker {
   readonly running: RunningOperation;
   readonly part: number;
@@ -100,7 +103,7 @@ export class Client {
   /** The client prefers the replicas on stores that share these labels. */
   labels: readonly StoreLabel[];
   #nextCall: number;
-  /** The step of its next commit at which it is killed; null: at none. */
+  /** The commit step at which the client is to be killed, or null if no such trap is set. */
   #trap: CommitStep | null;
 
   constructor(options: ClientOptions, saved?: Plain) {
@@ -121,8 +124,9 @@ export class Client {
       this.#running.set(kept.op, new RunningOperation(kept, kept));
   }
 
-  // ---- inputs ----------------------------------------------------------------------------------------------
+  // ---- starting an operation ------------------------------------------------------------------------------
 
+  /** Starts an operation, or queues it if it must wait for an earlier operation of the session. */
   request(op: number, asked: ClientRequest): void {
     const { sink } = this.#options;
     const request = this.#session.meant({ op, request: asked });
@@ -132,216 +136,38 @@ export class Client {
     if (!this.#session.waits({ op, request })) this.#begin(op, request);
   }
 
-  refresh(): void {
-    this.#pdCache.refresh(this.#options.settings);
-  }
-
-  #askRoutinely(call: PdCall): number {
-    const id = ROUTINE_CALL + this.#nextCall++;
-    this.#pd.send(id, call);
-    return id;
-  }
-
-  setTrap(step: CommitStep | null): void {
-    this.#trap = step;
-    this.#emit({ type: 'client/trap-set', step });
-    for (const running of this.#running.values()) {
-      const held = [...running.held.keys()];
-      running.held.clear();
-      for (const part of held) this.#feed({ running, part }, { type: 'done' });
-    }
-  }
-
-  /** Null: the answer never comes, or only once the trap is another one. */
-  #reach({ running, part }: Asker, wait: Extract<Wait, { type: 'reach' }>): Answer | null {
-    const { step, startTs, follows = false } = wait;
-    if (this.#trap !== step) return { type: 'done' };
-    const isEarly = follows || (step === 'before-secondary-commit' && !running.isReported);
-    if (isEarly) running.held.set(part, wait);
-    else {
-      this.#emit({ type: 'client/trap-met', op: running.op, startTs, step });
-      this.#options.sink.cutPower();
-    }
-    return null;
-  }
-
-  get isFree(): boolean {
-    return this.#session.isFree;
-  }
-
-  /** An operation of a load. A raw one stays outside any transaction that is open. */
-  work(op: number, request: ClientRequest): void {
-    if (!isRaw(request)) return this.request(op, request);
-    this.#options.sink.emit({ type: 'client/op-started', op, request });
-    if (this.#running.size >= OPERATIONS_MAX)
-      return this.#refuse(op, request, { type: 'too-many-operations', limit: OPERATIONS_MAX });
-    this.#run(op, request, null);
-  }
-
-  #run(op: number, request: ClientRequest, txn: OpenTxn | null): void {
-    const patience = this.#options.settings['client.max-backoff'];
-    const broken = this.#options.broken.rules;
-    const running = new RunningOperation({ op, request, txn, patience, broken });
-    this.#running.set(op, running);
-    this.#goOn(running);
-  }
-
-  /** The requests of the operations under way that have this number or a larger one. */
-  underWay(from: number): ClientRequest[] {
-    const requests: ClientRequest[] = [];
-    for (const { op, request } of this.#running.values()) if (op >= from) requests.push(request);
-    return requests;
-  }
-
-  cachedRegion(key: Bytes): Region | null {
-    return this.#cache.locate(key)?.region ?? null;
-  }
-
-  #refuse(op: number, request: ClientRequest, why: Failure): void {
-    this.#emit({ type: 'client/op-ended', op, request, outcome: { status: 'failed', why } });
-  }
-
   #begin(op: number, request: ClientRequest): void {
     const refusal = this.#session.begin({ op, request }, this.#options.sink.now);
     if (refusal !== null) return this.#refuse(op, request, refusal);
     this.#run(op, request, this.#session.txnOf({ op, request }));
   }
 
-  onKvResponse(response: KvResponse | TxnKvResponse): void {
-    const { result } = response;
-    this.#endCall(
-      response.id,
-      result.ok
-        ? { type: 'response', response: result.response }
-        : { type: 'region-error', error: result.error },
-    );
+  #run(op: number, request: ClientRequest, txn: OpenTxn | null): void {
+    const maxBackoffMs = this.#options.settings['client.max-backoff'];
+    const broken = this.#options.broken.rules;
+    const running = new RunningOperation({ op, request, txn, maxBackoffMs, broken });
+    this.#running.set(op, running);
+    this.#advance(running);
   }
 
-  /** Any message from a store shows that it can be reached. */
-  onHeardFrom(node: NodeId): void {
-    this.#timeouts.delete(node);
-    for (const store of this.#health.unreachable)
-      if (storeNode(store) === node) this.#health.onAnswer(store);
-  }
-
-  onPdResponse(from: NodeId, response: PdResponse): void {
-    this.#pdCache.learn(response);
-    if (!this.#pd.onResponse(from, response)) this.#endCall(response.id, response.answer);
-  }
-
-  onPdUnreachable(to: NodeId, call: number): void {
-    if (!this.#pd.onUnreachable(to, call)) this.onSendFailed(call);
-  }
-
-  /** The call could not be delivered. */
-  onSendFailed(call: number): void {
-    this.#endCall(call, { type: 'unreachable' });
-  }
-
-  onTimer(name: string): void {
-    if (this.#pd.onTimer(name)) return;
-    if (name === REFRESH_TIMER) return this.refresh();
-    const [kind, ...numbers] = name.split('/');
-    const [number = 0, part = 0] = numbers.map(Number);
-    if (kind === 'call') this.#endCall(number, { type: 'timed-out' });
-    if (kind === HEALTH_TIMER) this.#checkHealth(number);
-    if (kind !== 'sleep') return;
-    const running = this.#running.get(number);
-    const ms = running?.sleeps.get(part);
-    if (running === undefined || ms === undefined) return;
-    running.sleeps.delete(part);
-    this.#feed({ running, part }, { type: 'waited', ms });
-  }
-
-  /** Only stale and follower reads can avoid a store, so a client that makes neither needs no health checks. */
-  #tracksHealth(request: ClientRequest): boolean {
-    const { settings, broken } = this.#options;
-    const isFollowerRead = 'read' in request && request.read?.type === 'replica';
-    return (
-      isOn(tryEveryReplica, broken.rules) && (settings['resolved-ts.enable'] || isFollowerRead)
-    );
-  }
-
-  /** A tombstone store never comes back. */
-  #checkHealth(store: StoreId): void {
-    const known = this.#pdCache.heard.stores.find(({ id }) => id === store);
-    if (known?.state !== 'Tombstone') this.#health.check(store);
-  }
-
-  /** Answers the part that waits for this call, if there still is one. */
-  #endCall(call: number, answer: Answer | PdAnswer): void {
-    for (const running of this.#running.values())
-      for (const part of running.calls.keys()) {
-        if (running.calls.get(part) !== call) continue;
-        running.calls.delete(part);
-        this.#options.sink.timer(callTimer(call), null);
-        return this.#feed({ running, part }, this.#learn(answer));
-      }
-  }
-
-  // ---- operations ------------------------------------------------------------------------------------------
-
-  #feed({ running, part }: Asker, answer: Answer): void {
-    running.feed(part, answer);
-    this.#goOn(running);
-  }
-
-  /** Does what the parts ask for, until all of them wait. */
-  #goOn(running: RunningOperation): void {
+  /** Runs an operation until it ends, or until all of its parts are waiting for a message or a timer. */
+  #advance(running: RunningOperation): void {
     const { op } = running;
     for (;;) {
-      this.#forget(running);
+      this.#clearCanceled(running);
       if (running.outcome !== null && !running.isReported) this.#report(running, running.outcome);
       const asked = running.take();
       if (asked === null) break;
-      const answer = this.#do({ running, part: asked.fiber }, asked.wait);
+      const answer = this.#carryOut({ running, part: asked.fiber }, asked.wait);
       if (answer !== null) running.feed(asked.fiber, answer);
     }
     if (running.isOver) this.#running.delete(op);
   }
 
-  /** Parts that were called off wait for nothing any more. */
-  #forget(running: RunningOperation): void {
-    const { sink } = this.#options;
-    for (const part of running.takeDropped()) {
-      const call = running.calls.get(part);
-      if (running.calls.delete(part)) sink.timer(callTimer(call ?? 0), null);
-      if (running.sleeps.delete(part)) sink.timer(sleepTimer({ running, part }), null);
-      running.held.delete(part);
-    }
-  }
-
-  /** Reports the outcome, and starts the next operation that waits in the session. */
-  #report(running: RunningOperation, outcome: ClientOutcome): void {
-    const { op, request } = running;
-    running.isReported = true;
-    const { sink } = this.#options;
-    const changed = this.#session.end(op, outcome, sink.now);
-    if (changed !== null) sink.emit(changed);
-    sink.emit({ type: 'client/op-ended', op, request, outcome });
-    if (outcome.status === 'undetermined' && outcome.why.type === 'timed-out' && isRaw(request))
-      this.#onWriteTimedOut(outcome.why.node);
-    for (const [part, wait] of running.held) this.#reach({ running, part }, wait);
-    for (let next = this.#session.next(); next !== null; next = this.#session.next())
-      this.#begin(next.op, next.request);
-  }
-
   /**
-   * Other requests find a new leader as they retry, but a raw write ends at its timeout. So the client forgets the Regions
-   * that a silent store leads. (client-go: replica_selector.go invalidateReplicaStore, after a failed health check)
+   * Carries out what an operation has yielded. Returns the answer, or null if a message or a timer will bring it later.
    */
-  #onWriteTimedOut(store: NodeId): void {
-    const count = (this.#timeouts.get(store) ?? 0) + 1;
-    this.#timeouts.set(store, count);
-    if (!decide(leaveSilentLeader, { timeouts: count }, this.#options.broken.rules).holds) return;
-    for (const regionId of this.#cache.ledBy(store)) {
-      this.#cache.remove(regionId);
-      this.#emit({ type: 'client/region-invalidated', regionId, reason: 'its leader is silent' });
-    }
-  }
-
-  /** Null: the answer comes later. */
-  #do(asker: Asker, wait: Wait): Answer | null {
+  #carryOut(asker: Asker, wait: Wait): Answer | null {
     const done = { type: 'done' } as const;
     const { now } = this.#options.sink;
     switch (wait.type) {
@@ -415,14 +241,9 @@ export class Client {
     }
   }
 
-  #emit(event: ClientEvent): void {
-    this.#options.sink.emit(event);
-  }
+  // ---- sending requests -----------------------------------------------------------------------------------
 
-  #insert(cached: CachedRegion): void {
-    if (this.#cache.insert(cached)) this.#emit({ type: 'client/region-cached', ...cached });
-  }
-
+  /** Finds a key's Region in the cache. PD is asked only on a miss or a reload, so most requests never involve it. */
   #locate(asker: Asker, wait: Extract<Wait, { type: 'locate' }>): Answer | null {
     const cached = this.#cache.locate(wait.key);
     if (cached !== null && !wait.reloads)
@@ -430,29 +251,12 @@ export class Client {
     return this.#callPd(asker, { type: 'get-region', key: wait.key });
   }
 
-  #callPd(asker: Asker, call: PdCall, atMostMs = Infinity): null {
-    const timeoutMs = Math.min(atMostMs, this.#options.settings['client.rpc-timeout']);
-    this.#pd.send(this.#beginCall(asker, microsOf(timeoutMs)), call);
-    return null;
-  }
-
-  /** An answer as operations know it. */
-  #learn(answer: Answer | PdAnswer): Answer {
-    if (answer.type === 'tso') return { type: 'timestamp', timestamp: answer.timestamp };
-    if (answer.type === 'gc-state') return { type: 'pd-answer', answer };
-    if (answer.type === 'get-all-stores') return { type: 'done' };
-    if (answer.type !== 'get-region') return answer as Answer;
-    const { region, leader } = answer;
-    if (region === null) return { type: 'refused', reason: 'it knows no Region for the key' };
-    this.#insert({ region, leader });
-    return { type: 'located', region, leader, cached: false };
-  }
-
+  /** Sends a request to one replica. It carries the Region's epoch, so that the store can detect an outdated route. */
   #callStore(asker: Asker, wait: Extract<Wait, { type: 'call' }>): null {
     const { running } = asker;
     const { region, peer, request, attempt, cached } = wait;
     const { settings, broken } = this.#options;
-    // Every request of a transaction reads before it writes.
+    // Transactional writes may use the lease too, because the store reads before it writes.
     const usesLease = settings['client.lease-reads'] && !isRawWrite(request);
     const to = storeNode(peer.storeId);
     const context: RequestContext = {
@@ -471,12 +275,113 @@ export class Client {
     return null;
   }
 
+  #callPd(asker: Asker, call: PdCall, atMostMs = Infinity): null {
+    const timeoutMs = Math.min(atMostMs, this.#options.settings['client.rpc-timeout']);
+    this.#pd.send(this.#beginCall(asker, microsOf(timeoutMs)), call);
+    return null;
+  }
+
   #beginCall({ running, part }: Asker, timeout: Micros): number {
     const { sink } = this.#options;
     const call = this.#nextCall++;
     running.calls.set(part, call);
     sink.timer(callTimer(call), sink.now + timeout);
     return call;
+  }
+
+  // ---- receiving responses --------------------------------------------------------------------------------
+
+  /** Passes a store's response to the operation that is waiting for it. */
+  onKvResponse(response: KvResponse | TxnKvResponse): void {
+    const { result } = response;
+    this.#endCall(
+      response.id,
+      result.ok
+        ? { type: 'response', response: result.response }
+        : { type: 'region-error', error: result.error },
+    );
+  }
+
+  onPdResponse(from: NodeId, response: PdResponse): void {
+    this.#pdCache.learn(response);
+    if (!this.#pd.onResponse(from, response)) this.#endCall(response.id, response.answer);
+  }
+
+  /** Resumes the part that is waiting for this call. An answer that arrives after the timeout is ignored. */
+  #endCall(call: number, answer: Answer | PdAnswer): void {
+    for (const running of this.#running.values())
+      for (const part of running.calls.keys()) {
+        if (running.calls.get(part) !== call) continue;
+        running.calls.delete(part);
+        this.#options.sink.timer(callTimer(call), null);
+        return this.#resume({ running, part }, this.#toAnswer(answer));
+      }
+  }
+
+  /** Converts an answer from PD into the form that operations expect, and caches the Region if it contains one. */
+  #toAnswer(answer: Answer | PdAnswer): Answer {
+    if (answer.type === 'tso') return { type: 'timestamp', timestamp: answer.timestamp };
+    if (answer.type === 'gc-state') return { type: 'pd-answer', answer };
+    if (answer.type === 'get-all-stores') return { type: 'done' };
+    if (answer.type !== 'get-region') return answer as Answer;
+    const { region, leader } = answer;
+    if (region === null) return { type: 'refused', reason: 'it knows no Region for the key' };
+    this.#insert({ region, leader });
+    return { type: 'located', region, leader, cached: false };
+  }
+
+  #insert(cached: CachedRegion): void {
+    if (this.#cache.insert(cached)) this.#emit({ type: 'client/region-cached', ...cached });
+  }
+
+  #resume({ running, part }: Asker, answer: Answer): void {
+    running.feed(part, answer);
+    this.#advance(running);
+  }
+
+  /** Reports the outcome, and starts the next operation that waits in the session. */
+  #report(running: RunningOperation, outcome: ClientOutcome): void {
+    const { op, request } = running;
+    running.isReported = true;
+    const { sink } = this.#options;
+    const changed = this.#session.end(op, outcome, sink.now);
+    if (changed !== null) sink.emit(changed);
+    sink.emit({ type: 'client/op-ended', op, request, outcome });
+    if (outcome.status === 'undetermined' && outcome.why.type === 'timed-out' && isRaw(request))
+      this.#onWriteTimedOut(outcome.why.node);
+    for (const [part, wait] of running.held) this.#reach({ running, part }, wait);
+    for (let next = this.#session.next(); next !== null; next = this.#session.next())
+      this.#begin(next.op, next.request);
+  }
+
+  #emit(event: ClientEvent): void {
+    this.#options.sink.emit(event);
+  }
+
+  // ---- failures and retries -------------------------------------------------------------------------------
+
+  onTimer(name: string): void {
+    if (this.#pd.onTimer(name)) return;
+    if (name === REFRESH_TIMER) return this.refresh();
+    const [kind, ...numbers] = name.split('/');
+    const [number = 0, part = 0] = numbers.map(Number);
+    if (kind === 'call') this.#endCall(number, { type: 'timed-out' });
+    if (kind === HEALTH_TIMER) this.#checkHealth(number);
+    if (kind !== 'sleep') return;
+    const running = this.#running.get(number);
+    const ms = running?.sleeps.get(part);
+    if (running === undefined || ms === undefined) return;
+    running.sleeps.delete(part);
+    this.#resume({ running, part }, { type: 'waited', ms });
+  }
+
+  /** Handles a call that could not be delivered, and therefore was not executed. */
+  onSendFailed(call: number): void {
+    this.#endCall(call, { type: 'unreachable' });
+  }
+
+  onPdUnreachable(to: NodeId, call: number): void {
+    if (!this.#pd.onUnreachable(to, call)) this.onSendFailed(call);
   }
 
   #backOff(asker: Asker, wait: Extract<Wait, { type: 'back-off' }>): null {
@@ -492,6 +397,121 @@ export class Client {
     const { sink } = this.#options;
     asker.running.sleeps.set(asker.part, ms);
     sink.timer(sleepTimer(asker), sink.now + microsOf(ms));
+    return null;
+  }
+
+  #refuse(op: number, request: ClientRequest, why: Failure): void {
+    this.#emit({ type: 'client/op-ended', op, request, outcome: { status: 'failed', why } });
+  }
+
+  /** Clears the calls and timers of parts that have been canceled. */
+  #clearCanceled(running: RunningOperation): void {
+    const { sink } = this.#options;
+    for (const part of running.takeDropped()) {
+      const call = running.calls.get(part);
+      if (running.calls.delete(part)) sink.timer(callTimer(call ?? 0), null);
+      if (running.sleeps.delete(part)) sink.timer(sleepTimer({ running, part }), null);
+      running.held.delete(part);
+    }
+  }
+
+  /**
+   * Forgets the Regions that a store leads if raw writes keep timing out there, so that the next write asks PD for the
+   * leader. (client-go calls invalidateReplicaStore after a failed health check.)
+   */
+  #onWriteTimedOut(store: NodeId): void {
+    const count = (this.#timeouts.get(store) ?? 0) + 1;
+    this.#timeouts.set(store, count);
+    if (!decide(leaveSilentLeader, { timeouts: count }, this.#options.broken.rules).holds) return;
+    for (const regionId of this.#cache.ledBy(store)) {
+      this.#cache.remove(regionId);
+      this.#emit({ type: 'client/region-invalidated', regionId, reason: 'its leader is silent' });
+    }
+  }
+
+  /** Any message from a store shows that it can be reached. */
+  onHeardFrom(node: NodeId): void {
+    this.#timeouts.delete(node);
+    for (const store of this.#health.unreachable)
+      if (storeNode(store) === node) this.#health.onAnswer(store);
+  }
+
+  /** Only stale and follower reads can avoid a store, so a client that makes neither needs no health checks. */
+  #tracksHealth(request: ClientRequest): boolean {
+    const { settings, broken } = this.#options;
+    const isFollowerRead = 'read' in request && request.read?.type === 'replica';
+    return (
+      isOn(tryEveryReplica, broken.rules) && (settings['resolved-ts.enable'] || isFollowerRead)
+    );
+  }
+
+  /** Probes an unreachable store, unless it is a tombstone and so will never come back. */
+  #checkHealth(store: StoreId): void {
+    const known = this.#pdCache.heard.stores.find(({ id }) => id === store);
+    if (known?.state !== 'Tombstone') this.#health.check(store);
+  }
+
+  // ---- background work ------------------------------------------------------------------------------------
+
+  refresh(): void {
+    this.#pdCache.refresh(this.#options.settings);
+  }
+
+  #askRoutinely(call: PdCall): number {
+    const id = ROUTINE_CALL + this.#nextCall++;
+    this.#pd.send(id, call);
+    return id;
+  }
+
+  /** Starts an operation for a generated workload. A raw operation stays outside any open transaction. */
+  work(op: number, request: ClientRequest): void {
+    if (!isRaw(request)) return this.request(op, request);
+    this.#options.sink.emit({ type: 'client/op-started', op, request });
+    if (this.#running.size >= OPERATIONS_MAX)
+      return this.#refuse(op, request, { type: 'too-many-operations', limit: OPERATIONS_MAX });
+    this.#run(op, request, null);
+  }
+
+  get isFree(): boolean {
+    return this.#session.isFree;
+  }
+
+  /** Returns the requests of all running operations whose number is at least `from`. */
+  underWay(from: number): ClientRequest[] {
+    const requests: ClientRequest[] = [];
+    for (const { op, request } of this.#running.values()) if (op >= from) requests.push(request);
+    return requests;
+  }
+
+  cachedRegion(key: Bytes): Region | null {
+    return this.#cache.locate(key)?.region ?? null;
+  }
+
+  // ---- traps and checkpoints ------------------------------------------------------------------------------
+
+  setTrap(step: CommitStep | null): void {
+    this.#trap = step;
+    this.#emit({ type: 'client/trap-set', step });
+    for (const running of this.#running.values()) {
+      const held = [...running.held.keys()];
+      running.held.clear();
+      for (const part of held) this.#resume({ running, part }, { type: 'done' });
+    }
+  }
+
+  /**
+   * Lets a commit pass a step, unless the trap is set there. In that case it returns null, and either kills the client
+   * or holds this part back until the rest of the commit has caught up.
+   */
+  #reach({ running, part }: Asker, wait: Extract<Wait, { type: 'reach' }>): Answer | null {
+    const { step, startTs, follows = false } = wait;
+    if (this.#trap !== step) return { type: 'done' };
+    const isEarly = follows || (step === 'before-secondary-commit' && !running.isReported);
+    if (isEarly) running.held.set(part, wait);
+    else {
+      this.#emit({ type: 'client/trap-met', op: running.op, startTs, step });
+      this.#options.sink.cutPower();
+    }
     return null;
   }
 

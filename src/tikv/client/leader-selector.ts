@@ -1,5 +1,6 @@
-// Finds the leader for a request that only it can serve. It asks the cached leader, follows hints, and otherwise asks
-// one replica after another. (client-go: internal/locate/replica_selector.go nextForReplicaReadLeader)
+// Finds the replica for a request that only the leader can serve. It starts with the cached leader, follows the hints
+// in NotLeader errors, and otherwise tries one replica after another. (client-go: internal/locate/replica_selector.go
+// nextForReplicaReadLeader)
 
 import { must } from '../../base/assert.ts';
 import type { RegionError } from '../raftstore/message.ts';
@@ -10,12 +11,12 @@ import type { CachedRegion } from './region-cache.ts';
 import { isBehind, refused, TRANSIENT, type Choice, type Selector } from './selector.ts';
 import { failed, type Part, type ReadContext } from './wait.ts';
 
-/** A replica that is asked this often in vain is given up. (client-go: maxReplicaAttempt) */
+/** The selector gives up after this many attempts at one replica. (client-go: maxReplicaAttempt) */
 const REPLICA_ATTEMPTS_MAX = 10;
 
 interface Options {
   readonly how?: ReadContext;
-  /** A replica that is asked once beforehand, and not as the leader. Only `singleChoiceSelector` has one. */
+  /** A replica to try once before the leader. Only `singleChoiceSelector` sets this. */
   readonly first?: Peer | null;
 }
 
@@ -25,7 +26,7 @@ export class LeaderSelector implements Selector {
   readonly #how: ReadContext;
   readonly #givenUp = new Set<number>();
   readonly #attempts = new Map<number, number>();
-  /** It is null until PD or a store has named one. */
+  /** The presumed leader, or null until PD or a store has named one. */
   leader: Peer | null;
   #target: Peer | null;
   #asked: Peer | null = null;
@@ -40,20 +41,12 @@ export class LeaderSelector implements Selector {
     this.#first = options.first ?? null;
   }
 
-  get #last(): Peer {
-    return must(this.#asked, 'the replica that was asked');
-  }
-
-  get wasFirst(): boolean {
-    return this.#asked !== null && this.#asked === this.#first;
-  }
-
   *next(): Part<Choice | null> {
     const peer = this.pick();
     return peer === null ? yield* this.onExhausted() : { peer, how: this.#how };
   }
 
-  /** Null means that all replicas were asked in vain. */
+  /** Returns the replica for the next attempt, or null if there is none left to try. */
   pick(): Peer | null {
     if (this.wasFirst) this.#first = null;
     const peer = this.#first ?? this.#target;
@@ -64,11 +57,7 @@ export class LeaderSelector implements Selector {
     return attempts > REPLICA_ATTEMPTS_MAX ? null : peer;
   }
 
-  *onExhausted(): Part<null> {
-    yield { type: 'invalidate', regionId: this.#region.id, reason: 'no replica leads' };
-    return null;
-  }
-
+  /** Caches the replica that served the request as the leader, so that the next request goes straight to it. */
   *onResponse(): Part<void> {
     if (this.leader?.id !== this.#last.id)
       yield { type: 'set-leader', regionId: this.#region.id, leader: this.#last };
@@ -79,6 +68,7 @@ export class LeaderSelector implements Selector {
     yield* this.#patience.backOff('tikvRPC', error);
   }
 
+  /** Reacts to a store's refusal. Returns true to try again, or false if the Region must first be looked up again. */
   *onRegionError(error: RegionError): Part<boolean> {
     switch (error.type) {
       case 'NotLeader':
@@ -106,6 +96,10 @@ export class LeaderSelector implements Selector {
     }
   }
 
+  /**
+   * Goes straight to the leader that the store names. If it names none, an election may be under way, so the client
+   * backs off.
+   */
   *#onNotLeader(leader: Peer | null): Part<boolean> {
     const peer = leader && peerById(this.#region, leader.id);
     // The leader is a peer that the cache does not know, so the cache is out of date.
@@ -121,6 +115,9 @@ export class LeaderSelector implements Selector {
     return true;
   }
 
+  /**
+   * Replaces the cached Region with the store's newer ones. If it is the store that is behind, the client waits for it.
+   */
   *#onEpochNotMatch(current: readonly Region[]): Part<boolean> {
     if (isBehind(current, this.#region)) {
       yield* this.#patience.backOff('regionMiss', refused('EpochNotMatch'));
@@ -137,6 +134,19 @@ export class LeaderSelector implements Selector {
     yield { type: 'invalidate', regionId: this.#region.id, reason };
     yield* this.#patience.backOff('regionMiss', refused(reason));
     return false;
+  }
+
+  get #last(): Peer {
+    return must(this.#asked, 'the replica that was asked');
+  }
+
+  get wasFirst(): boolean {
+    return this.#asked !== null && this.#asked === this.#first;
+  }
+
+  *onExhausted(): Part<null> {
+    yield { type: 'invalidate', regionId: this.#region.id, reason: 'no replica leads' };
+    return null;
   }
 
   #giveUp(): void {

@@ -50,14 +50,17 @@ function* askInTurn(parent: Calls, request: StoreSafeTsRequest, path: StalePath)
       } else if (answer > 0) return answer;
       else answered.push(peer.id);
     }
-    // No replica has a safe-ts yet, as after a split. The leader has to serve the read, so an old one gains nothing.
+    // No replica has a safe-ts yet, which happens after a split. The leader must serve the read, so it may as well use
+    // a recent timestamp.
     if (answered.some((id) => id === located.leader?.id)) return (yield* recall()).heard.timestamp;
     if (answered.length > 0) return 0;
     if (yield* endPass(read, located.region, failure)) located = yield* calls.locate(key);
   }
 }
 
-/** The mistake that `client/try-every-replica` corrects. */
+/**
+ * Asks a single replica, and gives up if it does not answer. This runs only while `client/try-every-replica` is off.
+ */
 function* askOnce(calls: Calls, request: StoreSafeTsRequest, path: StalePath): Part<Ts> {
   const located = yield* calls.locate(encodeKey(request.startKey));
   const peer = (yield* singleChoice(path, located)) ?? located.leader;

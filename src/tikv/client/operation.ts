@@ -34,7 +34,7 @@ import {
   type Part,
 } from './wait.ts';
 
-/** `txn` is the open transaction of an operation that belongs to one. */
+/** Creates the generator that carries out a request. `txn` is the open transaction, if the request belongs to one. */
 export function operation(
   request: ClientRequest,
   maxBackoffMs: number,
@@ -46,7 +46,7 @@ export function operation(
   return outcomeOf(run(calls, request, txn));
 }
 
-/** How the request wants its keys to be read; null if it does not say. */
+/** Returns the read path that the request asks for, such as a follower read, or null for the default. */
 function chosenPath(request: ClientRequest, broken: Broken): Calls['path'] {
   if (!('read' in request)) return null;
   const isObeyed = isRaw(request) || request.type === 'read' || isOn(optionsInTransactions, broken);
@@ -91,7 +91,10 @@ function* runTransactional(
   return yield* runInTxn(calls, request, txn);
 }
 
-/** The steps of an operation that is a whole transaction. Each runs and is reported as a separate request. */
+/**
+ * Returns a function that runs one step of a whole transaction, such as a `move`. The session treats each step as a
+ * separate request.
+ */
 function stepOf(calls: Calls): Step {
   let txn: OpenTxn | null = null;
   return function* (request) {
@@ -104,6 +107,7 @@ function stepOf(calls: Calls): Step {
   };
 }
 
+/** Runs one statement of an open transaction. Writes are only buffered, and reach the stores at commit. */
 function* runInTxn(
   calls: Calls,
   request: Exclude<TxnClientRequest, { type: 'begin' }>,
@@ -133,11 +137,11 @@ function* runInTxn(
   }
 }
 
-/** A read that names its path goes to a store, even if the transaction has read the key before. */
+/** Hides the transaction's cached values from a read with an explicit path, so that the read really goes to a store. */
 const forPath = ({ path }: Calls, txn: OpenTxn): OpenTxn =>
   path === null ? txn : { ...txn, snapshot: { ...txn.snapshot, values: [] } };
 
-/** Outside any transaction. The newest value of one key needs no timestamp. */
+/** Reads keys outside a transaction. Reading the newest value of a single key needs no timestamp from PD. */
 function* readNow(
   calls: Calls,
   keys: readonly Bytes[],
@@ -151,19 +155,20 @@ function* readNow(
   const start = yield* startReader(calls, at);
   const reading = new Reader(calls, newSnapshot(start.startTs), null).getAll(keys);
   if (!isOn(keepReporting, calls.broken)) return yield* reading;
-  // Most reads end at once, and a report of each would hold garbage collection back until it expires.
+  // The first report is delayed, because most reads finish quickly and each report holds up garbage collection until it
+  // expires.
   return yield* alongside(reading, reportReader(calls, { ...start, isOld: false }, 'read'));
 }
 
 /**
- * The key must not exist. A pessimistic transaction locks it to find out, and an optimistic one finds out at its
- * commit.
+ * Checks that an inserted key does not exist. A pessimistic transaction locks the key to find out now, while an
+ * optimistic one finds out when it commits.
  */
 function* insert(calls: Calls, txn: OpenTxn, key: Bytes): Part<void> {
   const own = txn.writes.find((write) => write.key === key);
   if (own !== undefined && own.value !== null) throw exists(key);
   if (txn.mode.pessimistic !== true) return;
-  // What the transaction has deleted itself is gone.
+  // If the transaction has deleted the key itself, it does not matter whether the store still has it.
   const statement = { keys: [key], waitMs: null, onlyIfExists: false, isInsert: own === undefined };
   yield* lockKeys(calls, txn, statement);
 }
@@ -191,11 +196,11 @@ function* lock(
 const rememberedOnly = (keys: readonly Bytes[]): HeldLock[] =>
   [...new Set(keys)].map((key) => ({ key, value: null }));
 
-/** No store knows an optimistic transaction that was not committed. */
+/** Releases a transaction's locks. An optimistic transaction has none, because it writes nothing before it commits. */
 function* rollBack(calls: Calls, txn: OpenTxn): Part<void> {
   const { startTs, forUpdateTs, locks, mode } = txn;
   yield* releaseStrays(calls.anew(), txn);
   if (mode.pessimistic !== true || locks.length === 0) return;
-  // Locks that cannot be released expire.
+  // A failure is harmless here, because the locks will expire anyway.
   yield* quietly(releaseLocks(calls, keysOf(locks), { startTs, forUpdateTs }));
 }

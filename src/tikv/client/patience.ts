@@ -1,5 +1,5 @@
-// How long an operation has waited, and how much longer it may. Every retry passes here, so every retry loop ends.
-// (client-go: config/retry/backoff.go Backoffer)
+// Tracks how long an operation has spent backing off, and fails it when that reaches the limit. Every retry goes
+// through here, so no retry loop can run forever. (client-go: config/retry/backoff.go Backoffer)
 
 import { assert } from '../../base/assert.ts';
 import type { Broken } from '../rules/rule.ts';
@@ -12,7 +12,7 @@ import { failed, type Part } from './wait.ts';
 
 export class Patience {
   readonly maxMs: number;
-  /** Rules that are broken on purpose. */
+  /** The rules that are switched off for this operation. */
   readonly broken: Broken;
   waitedMs = 0;
   #waits = new Map<BackoffKind, number>();
@@ -35,6 +35,7 @@ export class Patience {
     return this.waitedMs >= this.maxMs;
   }
 
+  /** Waits before a retry, or fails the operation with `error` if its time is used up. */
   *backOff(kind: BackoffKind, error: CallError, atMostMs?: number): Part<void> {
     if (this.isSpent) throw failed({ type: 'gave-up', waitedMs: this.waitedMs, last: error });
     const attempt = this.#waits.get(kind) ?? 0;
@@ -45,14 +46,14 @@ export class Patience {
     this.waitedMs += answer.ms;
   }
 
-  /** A backoff that never gives up, so that the remaining replicas get their turn however little patience is left. */
+  /** Backs off if there is time left, but never fails, so that the remaining replicas are still tried. */
   *pause(kind: BackoffKind, error: CallError): Part<void> {
     if (!this.isSpent) yield* this.backOff(kind, error);
   }
 
   /**
-   * Counts a retry that should need no wait, because its obstacle has just been dealt with. If the same obstacle
-   * comes back more than `atOnce` times, that was a mistake, and the operation backs off.
+   * Counts a retry that should need no backoff, because its cause has just been dealt with. If the same obstacle comes
+   * back more than `atOnce` times, the operation backs off after all.
    */
   *retry(
     obstacle: string,

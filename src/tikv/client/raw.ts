@@ -1,5 +1,5 @@
-// Commands on raw keys. A write whose answer is lost is never sent again, because nobody knows whether it happened.
-// (client-go: rawkv/rawkv.go)
+// Operations on raw keys, which bypass transactions. A write whose response is lost is never sent again: it may have
+// been applied, and a second copy could overwrite a later write. (client-go: rawkv/rawkv.go)
 
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -12,6 +12,7 @@ import type { Calls } from './region-request.ts';
 import type { ClientResult, RawClientRequest } from './request.ts';
 import type { Part } from './wait.ts';
 
+/** Runs a raw operation. Region boundaries are encoded keys, so a key is encoded before its Region is looked up. */
 export function* runRaw(calls: Calls, request: RawClientRequest): Part<ClientResult> {
   switch (request.type) {
     case 'get': {
@@ -77,7 +78,7 @@ function* scanPart(
   return region;
 }
 
-/** Region by Region, in the order of keys. */
+/** Scans a range in key order, one Region at a time. */
 function* scan(calls: Calls, request: Scan): Part<RawPair[]> {
   const pairs: RawPair[] = [];
   for (let startKey = request.from; ;) {
@@ -90,7 +91,7 @@ function* scan(calls: Calls, request: Scan): Part<RawPair[]> {
   }
 }
 
-/** The same from the end of the range. */
+/** Scans a range backward, starting with its last Region. */
 function* scanBack(calls: Calls, request: Scan): Part<RawPair[]> {
   const pairs: RawPair[] = [];
   for (let startKey = request.to; ;) {

@@ -1,5 +1,5 @@
-// A reader tells PD at which timestamp it still reads, so that garbage collection stays behind it.
-// (TiDB: pkg/domain/infosync ReportMinStartTS)
+// A reader regularly reports its timestamp to PD, so that garbage collection keeps the versions that it needs. (TiDB:
+// pkg/domain/infosync ReportMinStartTS)
 
 import { microsOf } from '../config.ts';
 import { isOn } from '../rules/decide.ts';
@@ -10,13 +10,13 @@ import { clock, failed, isKept, type Part } from './wait.ts';
 
 export interface ReaderStart {
   readonly startTs: number;
-  /** The timestamp at which it began. Two readers of the past may share `startTs`, but never this. */
+  /** The timestamp at which the reader began, which serves as its id. Two historical reads may share a `startTs`. */
   readonly reader: number;
-  /** `startTs` is not fresh, so the first report cannot wait. */
+  /** True if `startTs` is already old, in which case the first report must be sent immediately. */
   readonly isOld: boolean;
 }
 
-/** Gets a reader's timestamp, which is the present one unless `at` names a moment in the past. */
+/** Chooses a reader's start timestamp. It is a fresh one from PD, unless `at` names a moment in the past. */
 export function* startReader(calls: Calls, at: number | null): Part<ReaderStart> {
   const askedAt = yield* clock();
   const now = yield* calls.timestamp();
@@ -26,7 +26,7 @@ export function* startReader(calls: Calls, at: number | null): Part<ReaderStart>
   return { startTs: at ?? now, reader: now, isOld };
 }
 
-/** Reports a transaction until it ends. A single read is reported until its operation ends this part. */
+/** Keeps reporting a transaction until it ends. For a single read, the reports go on until the caller cancels them. */
 export function* reportReader(
   calls: Calls,
   { startTs, reader, isOld }: ReaderStart,
@@ -35,7 +35,7 @@ export function* reportReader(
   const { broken } = calls;
   const named = isOn(withdrawOwnReport, broken) && { reader };
   const call = { type: 'report-min-start-ts', startTs, ...named } as const;
-  /** Returns the milliseconds until the next report. */
+  /** Sends one report, and returns the milliseconds to wait before the next. */
   function* report(): Part<number> {
     if (!isOn(keepReporting, broken)) yield* calls.anew().gcState(call);
     else {

@@ -1,5 +1,6 @@
-// What a client remembers of Regions and their leaders. It may be wrong at any time: stores check every request, and
-// their refusals correct it. (client-go: internal/locate/region_cache.go; entries do not age here)
+// A client's cache of Regions and their leaders. It is safe for an entry to be out of date, because stores check every
+// request and their errors correct the cache. Unlike in client-go, entries never expire. (client-go:
+// internal/locate/region_cache.go)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { storeNode, type NodeId, type RegionId } from '../ids.ts';
@@ -7,7 +8,7 @@ import { regionHolds, regionsOverlap, type Peer, type Region } from '../raftstor
 
 export interface CachedRegion {
   readonly region: Region;
-  /** Null: nobody has said yet. */
+  /** The Region's leader, or null if neither PD nor a store has named one yet. */
   readonly leader: Peer | null;
 }
 
@@ -18,13 +19,13 @@ export class RegionCache {
     this.#regions = new Map(regions.map((cached) => [cached.region.id, cached]));
   }
 
-  /** The Region that holds an encoded key; null: ask PD. */
+  /** Returns the cached Region that contains an encoded key, or null if the client has to ask PD. */
   locate(key: Bytes): CachedRegion | null {
     for (const cached of this.#regions.values()) if (regionHolds(cached.region, key)) return cached;
     return null;
   }
 
-  /** Adds a Region and evicts those that it overlaps. False if a newer one is cached. */
+  /** Adds a Region and evicts those that it overlaps. If one of them is newer, it changes nothing and returns false. */
   insert(cached: CachedRegion): boolean {
     const { region } = cached;
     const others = [...this.#regions.values()].filter((other) =>
@@ -53,7 +54,7 @@ export class RegionCache {
       .map(({ region }) => region.id);
   }
 
-  /** True if it was here. */
+  /** Removes a Region, and returns whether it was cached. */
   remove(regionId: RegionId): boolean {
     return this.#regions.delete(regionId);
   }

@@ -47,51 +47,35 @@ export interface Target {
 
 export type Located = Extract<Answer, { type: 'located' }>;
 
-/** The calls of one operation, or of a part that runs beside others, and its patience. */
+/** Makes and retries the calls of one operation, or of one of its concurrent parts. */
 export class Calls {
   readonly patience: Patience;
   #attempts = 0;
-  /** Nobody knows whether an earlier call was executed. */
+  /** True once an attempt has ended without showing whether it was executed. */
   isRetry = false;
-  /** Hears of each such call. Forks inherit it, so that regrouping keys cannot lose a doubt. */
+  /**
+   * Called for each attempt whose outcome is unknown. Forks inherit it, so that it still applies after keys are
+   * regrouped by Region.
+   */
   onUnanswered: (request: StoreRequest, doubt: Doubt) => void = () => undefined;
-  /** How the operation wants its keys to be read, if it says. */
+  /** The read path that the operation asked for, or null for the default. */
   path: ReadPath | StalePath | null = null;
   readonly #atLeader = new Set<RegionId>();
   #silent = new Set<StoreId>();
-  /** Would the call, if it was executed, decide a transaction for good? Then nothing may follow a store's own doubt. */
+  /**
+   * Returns whether the call would commit a transaction. Such a call is not retried after a store has reported an
+   * undetermined result.
+   */
   decides: () => boolean = () => false;
 
   constructor(patience: Patience) {
     this.patience = patience;
   }
 
-  get broken(): Broken {
-    return this.patience.broken;
-  }
-
-  /** The same patience from the beginning, for the next phase. */
-  anew(): Calls {
-    return new Calls(new Patience(this.patience.maxMs, this.broken));
-  }
-
-  /** For a part that runs beside others: what is left of the patience, each its own. */
-  fork(): Calls {
-    const calls = new Calls(this.patience.copy());
-    calls.#silent = this.#silent;
-    calls.isRetry = this.isRetry;
-    calls.path = this.path;
-    calls.onUnanswered = this.onUnanswered;
-    return calls;
-  }
-
-  /** For what has to be done on the way: it costs the same patience, but its answers say nothing of these calls. */
-  aside(): Calls {
-    return new Calls(this.patience);
-  }
-
-  /** Sends a request to the leader of the (encoded) key's Region until it is answered. A raw write whose answer does
-   * not come ends the operation; all else may be asked twice, and is. */
+  /**
+   * Sends a request to the Region that contains an encoded key, and retries until a store answers it. If the route
+   * turns out to be outdated, the Region is looked up again.
+   */
   *send(key: Bytes, request: StoreRequest | ((target: Target) => StoreRequest)): Part<Answered> {
     const make = typeof request === 'function' ? request : () => request;
     for (;;) {
@@ -110,25 +94,10 @@ export class Calls {
     }
   }
 
-  /** A fresh timestamp of PD. */
-  *timestamp(): Part<number> {
-    for (;;) {
-      const answer = yield { type: 'timestamp' };
-      if (answer.type === 'timestamp') return answer.timestamp;
-      yield* this.backOff('pdRPC', pdError(answer));
-    }
-  }
-
-  /** Asks PD about garbage collection. */
-  *gcState(call: Extract<Wait, { type: 'ask-pd' }>['call']): Part<GcState> {
-    for (;;) {
-      const answer = yield { type: 'ask-pd', call };
-      if (answer.type === 'pd-answer') return answer.answer;
-      yield* this.backOff('pdRPC', pdError(answer));
-    }
-  }
-
-  /** Null means that the Region is not what the client thought, and has to be located again. */
+  /**
+   * Tries the replicas that a selector chooses until one serves the request. Returns null if the Region has to be
+   * looked up again.
+   */
   *ask(located: Located, make: (target: Target) => StoreRequest): Part<Answered | null> {
     const { region, cached } = located;
     const { waitedMs } = this.patience;
@@ -158,11 +127,13 @@ export class Calls {
         if (!(yield* selector.onRegionError(answer.error))) break;
       } else yield* selector.onSendFailure(unanswered(answer, storeNode(peer.storeId)));
     }
+    // A refusal that caused no backoff still counts as a retry, or an outdated route could be tried forever.
     if (refusal !== null && this.patience.waitedMs === waitedMs)
       yield* this.patience.retry(`region/${region.id}`, 'regionMiss', refusal);
     return null;
   }
 
+  /** Chooses how replicas are selected. Everything goes to the leader, except for stale reads and follower reads. */
   *#selectorFor(located: Located, make: (target: Target) => StoreRequest): Part<Selector> {
     const { path, patience } = this;
     const request = path && make({ region: located.region, isRetry: this.isRetry });
@@ -178,10 +149,10 @@ export class Calls {
     return new ReplicaSelector(read, located, at);
   }
 
-  replicaRead(path: ReplicaPath): ReplicaRead {
-    return { path, patience: this.patience, silent: this.#silent, atLeader: this.#atLeader };
-  }
-
+  /**
+   * Records that an attempt may have been executed. Most requests can safely be repeated, but a raw write cannot, so it
+   * ends with an undetermined outcome.
+   */
   #noteDoubt(request: StoreRequest, doubt: Doubt | null): void {
     if (doubt === null) return;
     this.isRetry = true;
@@ -190,12 +161,61 @@ export class Calls {
       throw new Ended({ status: 'undetermined', why: doubt });
   }
 
+  /** Gets a fresh timestamp from PD, backing off and retrying while PD is unavailable. */
+  *timestamp(): Part<number> {
+    for (;;) {
+      const answer = yield { type: 'timestamp' };
+      if (answer.type === 'timestamp') return answer.timestamp;
+      yield* this.backOff('pdRPC', pdError(answer));
+    }
+  }
+
+  /** Asks PD about garbage collection. */
+  *gcState(call: Extract<Wait, { type: 'ask-pd' }>['call']): Part<GcState> {
+    for (;;) {
+      const answer = yield { type: 'ask-pd', call };
+      if (answer.type === 'pd-answer') return answer.answer;
+      yield* this.backOff('pdRPC', pdError(answer));
+    }
+  }
+
   backOff(kind: BackoffKind, error: CallError, atMostMs?: number): Part<void> {
     return this.patience.backOff(kind, error, atMostMs);
   }
+
+  get broken(): Broken {
+    return this.patience.broken;
+  }
+
+  /** Returns a new instance with a full backoff budget, for the next phase of the operation. */
+  anew(): Calls {
+    return new Calls(new Patience(this.patience.maxMs, this.broken));
+  }
+
+  /** Returns an instance for a concurrent part, which gets its own copy of the remaining backoff budget. */
+  fork(): Calls {
+    const calls = new Calls(this.patience.copy());
+    calls.#silent = this.#silent;
+    calls.isRetry = this.isRetry;
+    calls.path = this.path;
+    calls.onUnanswered = this.onUnanswered;
+    return calls;
+  }
+
+  /**
+   * Returns an instance for a side task, such as resolving a lock. It shares the backoff budget, but its unanswered
+   * calls do not put this operation's outcome in doubt.
+   */
+  aside(): Calls {
+    return new Calls(this.patience);
+  }
+
+  replicaRead(path: ReplicaPath): ReplicaRead {
+    return { path, patience: this.patience, silent: this.#silent, atLeader: this.#atLeader };
+  }
 }
 
-/** Null if the answer says that the request was not executed. */
+/** Returns why it is unknown whether a failed request was executed, or null if it certainly was not. */
 function doubtOf(answer: Answer, { storeId }: Peer): Doubt | null {
   const node = storeNode(storeId);
   if (answer.type === 'timed-out') return { type: 'timed-out', node };

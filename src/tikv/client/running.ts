@@ -1,4 +1,5 @@
-// An operation under way: its parts, what each of them waits for, and all answers so far, from which it is built again.
+// The state of a running operation. Generators cannot be saved in a checkpoint, so it records every answer that its
+// parts receive, and is restored by replaying those answers.
 
 import type { Plain } from '../../base/plain.ts';
 import type { Broken } from '../rules/rule.ts';
@@ -8,20 +9,20 @@ import type { ClientOutcome, ClientRequest } from './request.ts';
 import type { OpenTxn } from './transaction.ts';
 import type { Answer, Wait } from './wait.ts';
 
-interface Begun {
+interface OperationStart {
   readonly op: number;
   readonly request: ClientRequest;
   readonly txn: OpenTxn | null;
-  /** Milliseconds. */
-  readonly patience: number;
-  /** Rules that are broken on purpose, from its beginning to its end. */
+  /** The total time that the operation may spend backing off. */
+  readonly maxBackoffMs: number;
+  /** The rules that were switched off when the operation began. Later changes do not affect it. */
   readonly broken: Broken;
 }
 
 type Reach = Extract<Wait, { type: 'reach' }>;
 type ByPart<T> = readonly (readonly [part: number, T])[];
 
-export interface SavedOperation extends Begun {
+export interface SavedOperation extends OperationStart {
   readonly answers: ByPart<Answer>;
   readonly calls: ByPart<number>;
   readonly sleeps: ByPart<number>;
@@ -30,38 +31,38 @@ export interface SavedOperation extends Begun {
 }
 
 export class RunningOperation {
-  readonly #begun: Begun;
+  readonly #start: OperationStart;
   readonly #parts: Fibers;
   readonly #answers: (readonly [number, Answer])[] = [];
-  /** By part, the call whose answer it waits for. */
+  /** Maps each part that is waiting for a response to the id of its call. */
   readonly calls: Map<number, number>;
-  /** By part, the milliseconds that it sleeps. */
+  /** Maps each sleeping part to the length of its sleep in milliseconds. */
   readonly sleeps: Map<number, number>;
-  /** Parts that wait at a step where the client is to be killed. */
+  /** The parts that are held at the commit step where the client is to be killed. */
   readonly held: Map<number, Reach>;
-  /** The caller has its outcome. Any remaining work is cleanup in the background. */
+  /** True once the caller has been given the outcome. Any remaining work is cleanup in the background. */
   isReported = false;
 
-  constructor(begun: Begun, saved?: SavedOperation) {
-    this.#begun = begun;
-    this.#parts = new Fibers(operation(begun.request, begun.patience, begun.txn, begun.broken));
+  constructor(start: OperationStart, saved?: SavedOperation) {
+    this.#start = start;
+    this.#parts = new Fibers(operation(start.request, start.maxBackoffMs, start.txn, start.broken));
     for (const [part, answer] of saved?.answers ?? []) this.feed(part, answer);
     this.calls = new Map(saved?.calls);
     this.sleeps = new Map(saved?.sleeps);
     this.held = new Map(saved?.held);
     if (saved === undefined) return;
     this.isReported = saved.isReported;
-    // All of that was asked before it was saved.
+    // The replay yields requests that were already carried out before the checkpoint, so they are discarded.
     while (this.#parts.take() !== null);
     this.#parts.takeDropped();
   }
 
   get op(): number {
-    return this.#begun.op;
+    return this.#start.op;
   }
 
   get request(): ClientRequest {
-    return this.#begun.request;
+    return this.#start.request;
   }
 
   get outcome(): ClientOutcome | null {
@@ -87,7 +88,7 @@ export class RunningOperation {
 
   save(): SavedOperation & Plain {
     const saved: SavedOperation = {
-      ...this.#begun,
+      ...this.#start,
       answers: [...this.#answers],
       calls: [...this.calls],
       sleeps: [...this.sleeps],

@@ -1,4 +1,4 @@
-// A client as a node: routes each input to the right method.
+// Wraps a client as a node of the simulation, and routes each input to the method that handles it.
 
 import type { Rng } from '../../base/rng.ts';
 import { clonePlain, type Plain } from '../../base/plain.ts';
@@ -10,6 +10,7 @@ import { parseNodeId, type Micros, type NodeId } from '../ids.ts';
 import { Outbox } from '../outbox.ts';
 import type { StoreLabel } from '../pd/message.ts';
 import { firstCall } from './call-ids.ts';
+import type { NodeCommand } from './command.ts';
 import type { TikvEvent } from './event.ts';
 import type { Message } from './message.ts';
 import type { Node, NodeInput, NodeOutput } from './node.ts';
@@ -27,10 +28,10 @@ export interface ClientNodeOptions {
   readonly incarnation: number;
   readonly settings: Settings;
   readonly rng: Rng;
-  /** The random stream of the client's workloads. */
+  /** The random number generator for the client's workloads. */
   readonly loadRng: Rng;
   readonly labels: readonly StoreLabel[];
-  /** Rules that are broken on purpose. */
+  /** The rules that are switched off. */
   readonly broken: readonly string[];
 }
 
@@ -76,28 +77,17 @@ export class ClientNode implements Node {
     this.#out.now = state.now;
   }
 
+  /** Handles one input, and returns the messages, timers and events that result from it. */
   step(input: NodeInput): NodeOutput {
     this.#out.now = input.now;
-    this.#take(input);
+    this.#dispatch(input);
     return this.#out.take();
   }
 
-  #take(input: NodeInput): void {
+  #dispatch(input: NodeInput): void {
     switch (input.type) {
       case 'command':
-        if (input.command.type === 'request')
-          this.#client.request(input.command.op, input.command.request);
-        if (input.command.type === 'outside')
-          this.#relay.pass(input.command.op, input.command.request);
-        if (input.command.type === 'load') this.#load.start(input.command.load);
-        if (input.command.type === 'load-stop') this.#load.stop('stopped');
-        if (input.command.type === 'kill-at') this.#client.setTrap(input.command.step);
-        if (input.command.type === 'break-rules') this.#broken.rules = input.command.rules;
-        if (input.command.type === 'set-labels') this.#client.labels = input.command.labels;
-        if (input.command.type !== 'configure') return;
-        Object.assign(this.#settings, { [input.command.name]: input.command.value });
-        if (input.command.name === 'resolved-ts.enable') this.#client.refresh();
-        return;
+        return this.#onCommand(input.command);
       case 'message':
         return this.#onMessage(input.from, input.message);
       case 'send-failed':
@@ -105,12 +95,25 @@ export class ClientNode implements Node {
       case 'timer':
         if (this.#relay.onTimer(input.name)) return;
         return input.name === LOAD_TIMER ? this.#load.onTimer() : this.#client.onTimer(input.name);
-      // A client keeps nothing: what it had under way when its power went is gone.
+      // A client has no disk, so there is nothing to recover when it boots.
       case 'boot':
         return this.#client.refresh();
       case 'persisted':
         return;
     }
+  }
+
+  #onCommand(command: NodeCommand): void {
+    if (command.type === 'request') this.#client.request(command.op, command.request);
+    if (command.type === 'outside') this.#relay.pass(command.op, command.request);
+    if (command.type === 'load') this.#load.start(command.load);
+    if (command.type === 'load-stop') this.#load.stop('stopped');
+    if (command.type === 'kill-at') this.#client.setTrap(command.step);
+    if (command.type === 'break-rules') this.#broken.rules = command.rules;
+    if (command.type === 'set-labels') this.#client.labels = command.labels;
+    if (command.type !== 'configure') return;
+    Object.assign(this.#settings, { [command.name]: command.value });
+    if (command.name === 'resolved-ts.enable') this.#client.refresh();
   }
 
   #onMessage(from: NodeId, message: Message): void {

@@ -1,4 +1,5 @@
-// PD as a node: routes each input to the right method. (PD: server/server.go)
+// Wraps a single PD as a node of the simulation, and routes each input to the method that handles it. (PD:
+// server/server.go)
 
 import { clonePlain, type Plain } from '../../base/plain.ts';
 import type { Settings } from '../config.ts';
@@ -21,7 +22,7 @@ export interface PdNodeOptions {
   readonly id: NodeId;
   readonly settings: Settings;
   readonly rng: Rng;
-  /** Rules that are broken on purpose. */
+  /** The rules that are switched off. */
   readonly broken: readonly string[];
 }
 
@@ -62,7 +63,7 @@ export class PdNode implements Node {
       case 'command':
         this.#onCommand(input.command);
         break;
-      // An answer that cannot be delivered is asked for again, and so is an order.
+      // A failed send needs no handling, because callers retry their requests and PD repeats its orders.
       case 'send-failed':
         break;
     }

@@ -15,7 +15,7 @@ import { livenessByHeartbeat } from './rules.ts';
 import { isUp } from './stores.ts';
 import type { ClusterView } from './view.ts';
 
-/** What the Region needs most; null: nothing, or nothing that can be done now. */
+/** Returns the operator that the Region needs most, or null if it needs none or none is possible now. */
 export function checkRegion(view: ClusterView, known: KnownRegion): Proposal | null {
   if (known.leader === null || view.operators.has(known.region.id)) return null;
   if (view.isOutOfReach(known)) return null;
@@ -55,8 +55,8 @@ function splitAt(
 }
 
 /**
- * PD must ask for the leaving of what it, or a person, has entered. A leader that loses its vote hands over first, to
- * a voter that answers; null: there is none now.
+ * Plans the exit from a joint configuration, which a Region never leaves by itself. A leader that is about to lose its
+ * vote must first transfer its leadership, so this returns null if no voter can take over.
  */
 function leaveJoint(view: ClusterView, known: KnownRegion): Proposal | null {
   const { region, leader } = known;
@@ -84,13 +84,16 @@ function leaveJoint(view: ClusterView, known: KnownRegion): Proposal | null {
   };
 }
 
-/** A store that is being emptied may lead for the moment: nothing else can be repaired before the Region leaves. */
+/**
+ * Chooses the voter that takes over from a demoted leader. Even a store that is being removed will do, because no other
+ * repair is possible until the Region leaves the joint configuration.
+ */
 function successorOf(view: ClusterView, known: KnownRegion): StoreId | null {
   const { region, pending, down } = known;
-  const unwell = new Set([...pending, ...down.map(({ peer }) => peer)].map(({ id }) => id));
+  const unhealthy = new Set([...pending, ...down.map(({ peer }) => peer)].map(({ id }) => id));
   const isLeaving = (store: StoreId) => !isUp(view.stores.get(store));
   const [best] = region.peers
-    .filter(({ id, role }) => (role === 'Voter' || role === 'IncomingVoter') && !unwell.has(id))
+    .filter(({ id, role }) => (role === 'Voter' || role === 'IncomingVoter') && !unhealthy.has(id))
     .map(({ storeId }) => storeId)
     .filter((store) => !view.isSilent(store))
     .filter((store) => !isLeaving(store) || isOn(livenessByHeartbeat, view.broken))

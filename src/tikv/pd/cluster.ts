@@ -1,6 +1,6 @@
-// The cluster as PD knows it: stores and Regions from their heartbeats, the wanted number and placement of replicas,
-// and the coordinator that acts on them. Whatever must survive a restart is on PD's disk.
-// (PD: server/cluster/cluster.go)
+// The cluster as PD knows it: the stores and Regions that heartbeats report, the desired number and placement of
+// replicas, and the coordinator that acts on them. Anything that must survive a restart is written to PD's disk. (PD:
+// server/cluster/cluster.go)
 
 import type { Rng } from '../../base/rng.ts';
 import { withFields, equalPlain, type Plain } from '../../base/plain.ts';
@@ -48,10 +48,10 @@ export interface ClusterParts {
   readonly sink: PdSink;
   readonly settings: Settings;
   readonly rng: Rng;
-  /** Rules that are broken on purpose, now. */
+  /** The rules that are currently switched off. */
   readonly broken: { readonly rules: readonly string[] };
   readonly newPeerId: () => PeerId | null;
-  /** To PD's disk. */
+  /** Writes to PD's disk. */
   readonly write: (ops: readonly DiskOp[]) => void;
 }
 
@@ -85,7 +85,7 @@ export class RaftCluster {
         broken,
         stores: () => this.stores.all(),
         regions: () => this.regions.all(),
-        bury: (store) => this.#putStore({ ...store, membership: 'Removed' }),
+        makeTombstone: (store) => this.#putStore({ ...store, membership: 'Removed' }),
         forget: (ids) => this.#forget(ids),
         newId: newPeerId,
       },
@@ -99,14 +99,14 @@ export class RaftCluster {
 
   #storeList(stores: readonly KnownStore[]): StoreList {
     const { settings } = this.#parts;
-    const patience = () => ({
+    const timeouts = () => ({
       disconnect: microsOf(settings['pd.max-store-disconnect']),
       down: microsOf(settings['pd.max-store-down-time']),
     });
-    return new StoreList(patience, stores);
+    return new StoreList(timeouts, stores);
   }
 
-  /** What the disk says. */
+  /** Loads the stores, Regions and configuration from disk, and starts scheduling. */
   start(rows: ReadonlyMap<DiskKey, Plain>): void {
     const { sink, settings } = this.#parts;
     const stores: KnownStore[] = [];
@@ -130,7 +130,7 @@ export class RaftCluster {
     this.#watchStores();
   }
 
-  /** What a new leader of a group has found in the rows. */
+  /** Returns the event in which a group's new leader reports the state that it has loaded. */
   loaded(): PdEvent {
     const { placement, limits } = this.#config;
     return {
@@ -141,7 +141,7 @@ export class RaftCluster {
     };
   }
 
-  /** The first Region: PD keeps as many replicas as it begins with, unless fewer are asked for. */
+  /** Registers the first Region. Its number of replicas becomes PD's target, unless the settings ask for fewer. */
   bootstrap(region: Region): DiskOp[] {
     this.regions.learn({ region, leader: null, term: 0 });
     const { settings } = this.#parts;
@@ -154,14 +154,14 @@ export class RaftCluster {
 
   // ---- stores ----------------------------------------------------------------------------------------------
 
-  /** Why the store cannot be taken in; null if it is. */
+  /** Registers a store. Returns the reason if the store is refused, and null otherwise. */
   putStore(id: StoreId, labels: readonly StoreLabel[]): string | null {
     const known = this.stores.get(id);
     if (known?.membership === 'Removed') return tombstone(id);
-    this.#hear(id, null);
+    this.#onHeardFrom(id, null);
     const store = this.stores.get(id);
     if (store === undefined) return null;
-    // Labels that a person gave PD hold over those that the store has brought before.
+    // A store that registers without labels keeps the ones that PD already has for it.
     const labelled = { ...store, labels: labels.length === 0 ? store.labels : labels };
     if (known === undefined || !equalPlain(rowOf(known), rowOf(labelled))) this.#putStore(labelled);
     this.coordinator.hurry();
@@ -180,14 +180,14 @@ export class RaftCluster {
     const known = this.stores.get(id);
     if (known === undefined) return `store ${id} is not registered`;
     if (known.membership === 'Removed') return tombstone(id);
-    this.#hear(id, stats);
+    this.#onHeardFrom(id, stats);
     if (!equalPlain(known.stats, stats))
       this.#parts.sink.emit({ type: 'pd/store-measured', store: id, stats });
     if (this.coordinator.judgeSlowness()) this.#parts.write([this.#configRow()]);
     return null;
   }
 
-  #hear(id: StoreId, stats: StoreStats | null): void {
+  #onHeardFrom(id: StoreId, stats: StoreStats | null): void {
     const changed = this.stores.heard(id, this.#parts.sink.now, stats);
     if (changed !== null) {
       this.#parts.sink.emit({ type: 'pd/store-changed', store: infoOf(changed) });
@@ -196,23 +196,22 @@ export class RaftCluster {
     this.#watchStores();
   }
 
-  /** Looks at the clock, and sets it for the next look. */
+  /** Updates the liveness of all stores, and sets a timer for the next moment at which it could change. */
   #watchStores(): void {
     const { sink } = this.#parts;
-    for (const store of this.stores.judge(sink.now))
+    for (const store of this.stores.updateLiveness(sink.now))
       sink.emit({ type: 'pd/store-changed', store: infoOf(store) });
-    sink.timer(STORES_TIMER, this.stores.nextJudgement(sink.now));
+    sink.timer(STORES_TIMER, this.stores.nextLivenessChange(sink.now));
   }
 
-  /** Stores that went and hold nothing any more are buried. (PD: checkStores, BuryStore) */
-  #bury(): void {
+  /** Turns deleted stores into tombstones once they hold no replicas. (PD: checkStores, BuryStore) */
+  #tombstoneEmptyStores(): void {
     for (const store of this.stores.all())
-      if (store.membership === 'Removing' && this.#mayBury(store.id))
+      if (store.membership === 'Removing' && this.#mayBecomeTombstone(store.id))
         this.#putStore({ ...store, membership: 'Removed' });
   }
 
-  /** A Region that is missing from the map may have a replica on the store, and a recovery needs the store's reports. */
-  #mayBury(store: StoreId): boolean {
+  #mayBecomeTombstone(store: StoreId): boolean {
     if (this.regions.on(store).length > 0) return false;
     const known = this.regions.all().map(({ region }) => region);
     const facts = {
@@ -224,13 +223,16 @@ export class RaftCluster {
 
   // ---- Regions ---------------------------------------------------------------------------------------------
 
-  /** Why the heartbeat is refused; null if it is taken. */
+  /**
+   * Updates PD's map from a Region's heartbeat, and lets the coordinator act on it. Returns the reason if the heartbeat
+   * is refused, and null otherwise.
+   */
   onRegionHeartbeat(beat: RegionHeartbeat): string | null {
     const { region, leader, term } = beat;
     const { sink, broken } = this.#parts;
     // A late heartbeat of a failed store would bring back a Region that a recovery has discarded.
-    const isBuried = this.stores.get(leader.storeId)?.membership === 'Removed';
-    if (isBuried && isOn(ignoreFailedStores, broken.rules)) return tombstone(leader.storeId);
+    const isTombstone = this.stores.get(leader.storeId)?.membership === 'Removed';
+    if (isTombstone && isOn(ignoreFailedStores, broken.rules)) return tombstone(leader.storeId);
     const learned = this.regions.learn({ region, leader, term }, broken.rules);
     if (learned.type === 'stale') {
       const { verdict } = learned;
@@ -247,7 +249,7 @@ export class RaftCluster {
     this.#measure(beat);
     const known = this.regions.byId(region.id);
     if (known !== null) this.coordinator.onHeartbeat(known);
-    this.#bury();
+    this.#tombstoneEmptyStores();
     return null;
   }
 
@@ -271,7 +273,7 @@ export class RaftCluster {
     sink.emit({ type: 'pd/region-measured', regionId: beat.region.id, flow: shown });
   }
 
-  /** Why ids are refused; null if the Region may be split as its leader describes it. */
+  /** Returns the reason why the Region may not be split now, or null if it may. */
   splitProblem({ id, epoch }: Region): string | null {
     if (this.recovery.isRunning) return 'an unsafe recovery is running';
     const known = this.regions.byId(id);
@@ -280,7 +282,7 @@ export class RaftCluster {
     return epoch.version < version || epoch.confVer < confVer ? `Region ${id} is stale` : null;
   }
 
-  // ---- what people ask -------------------------------------------------------------------------------------
+  // ---- commands --------------------------------------------------------------------------------------------
 
   setMaxReplicas(count: number): void {
     this.#config.setMaxReplicas(count);
@@ -299,7 +301,7 @@ export class RaftCluster {
     return putOp('meta', 'config', config);
   }
 
-  /** Carries it out, or tells why not. */
+  /** Carries out a command, or emits an event that says why it was refused. */
   command(command: PdCommand): void {
     const reason = this.#carryOut(command);
     if (reason !== null) this.#parts.sink.emit({ type: 'pd/command-refused', command, reason });
@@ -317,7 +319,7 @@ export class RaftCluster {
         return this.coordinator.operators.cancel(command.region, 'you canceled it')
           ? null
           : `Region ${command.region} has no operator.`;
-      // A group's leader carries this out before it gets here.
+      // In a group, the leader handles this command itself, so only a single PD gets here.
       case 'transfer-pd-leader':
         return 'PD has only one member, so no other can lead. Start a cluster with: pds 3';
       case 'remove-failed-stores':
@@ -367,8 +369,8 @@ export class RaftCluster {
   }
 
   /**
-   * PD deletes a store only if enough remain for every replica, including one that may lead. Silent stores count,
-   * because PD has not given them up. (PD: checkReplicaBeforeOfflineStore)
+   * Starts to remove a store, provided that enough stores remain for all replicas and at least one of them may lead.
+   * Silent stores count too, because they may come back. (PD: checkReplicaBeforeOfflineStore)
    */
   #deleteStore(id: StoreId): string | null {
     const store = this.stores.get(id);
@@ -386,7 +388,7 @@ export class RaftCluster {
     if (others.every((each) => schedulers.isFor('evict-leader-scheduler', each.id)))
       return `S${id} cannot be removed: evict-leader-scheduler runs for every other store, so none could lead. Stop it first: scheduler remove evict-leader-scheduler`;
     this.#putStore({ ...store, membership: 'Removing' });
-    this.#bury();
+    this.#tombstoneEmptyStores();
     this.coordinator.hurry();
     return null;
   }
@@ -421,7 +423,7 @@ export class RaftCluster {
     return null;
   }
 
-  /** False: this is another part's timer. */
+  /** Handles a timer. Returns false if the timer belongs to another component. */
   onTimer(name: string): boolean {
     if (name === RECOVERY_TIMER) this.recovery.onTimeout();
     else if (name === STORES_TIMER) this.#watchStores();
@@ -443,7 +445,7 @@ export class RaftCluster {
 const tombstone = (id: StoreId): string =>
   `store ${id} is a tombstone, and its number cannot be used again`;
 
-/** A reason as a sentence of its own. */
+/** Turns a reason into a sentence, with a capital letter and a period. */
 const sentence = (reason: string): string => {
   const text = reason.slice(0, 1).toUpperCase() + reason.slice(1);
   return /[.?]$/.test(text) ? text : `${text}.`;

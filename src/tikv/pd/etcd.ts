@@ -1,5 +1,6 @@
-// The replicated rows of a PD group, as one member runs them: the same Raft core as a Region's, and a state machine with
-// three requests. PD embeds etcd for this. (etcd: server/etcdserver/{raft,apply}.go; PD: pkg/election/leadership.go)
+// One member's copy of the state that a PD group replicates. It uses the same Raft core as a Region, with a state
+// machine that has three kinds of request. The real PD embeds etcd for this. (etcd: server/etcdserver/{raft,apply}.go;
+// PD: pkg/election/leadership.go)
 
 import type { Plain } from '../../base/plain.ts';
 import type { Rng } from '../../base/rng.ts';
@@ -19,15 +20,17 @@ import { deleteByRevision } from './group-rules.ts';
 import type { KnownLeader, PdRaftMessage } from './message.ts';
 
 const LEADER_KEY = 'leader';
-/** Messages that wait for one write. Raft sends again what is dropped beyond that. */
+/** At most this many messages wait for one write. The rest are dropped, which is safe because Raft retries. */
 const HELD_MAX = 64;
 
 export type EtcdRequest =
-  /** Writes the leader's key, unless there is one. `at` is the member's own time. */
+  /** Creates the leader key, unless it already exists. `at` is the time of the proposal on the member's own clock. */
   | { readonly type: 'campaign'; readonly member: NodeId; readonly at: Micros }
-  /** Deletes the key if it still has this revision. Null: whichever it has. */
+  /** Deletes the leader key if it still has this revision. A null revision deletes it unconditionally. */
   | { readonly type: 'delete-leader'; readonly revision: number | null }
-  /** The leader's writes up to number `write`. They count only while its key stands. */
+  /**
+   * Carries the leader's writes up to number `write`. They take effect only if the leader key still has this revision.
+   */
   | {
       readonly type: 'txn';
       readonly revision: number;
@@ -42,7 +45,7 @@ export interface Applied {
   readonly term: number;
 }
 
-/** A synced write under way, the last Ready that it completes, and the promises that wait for it. */
+/** A write that is being synced, with the last Ready that it covers and the messages that are waiting for it. */
 export interface Unsynced {
   readonly write: number;
   readonly since: Micros;
@@ -69,7 +72,10 @@ export class Etcd {
   #unsynced: Unsynced[];
   /** When this member last won a Raft election. */
   electedAt: Micros;
-  /** A majority has followed this member at this time or later, in its present term. */
+  /**
+   * The latest time at which a majority is known to have followed this member in its current term. The lease runs from
+   * here.
+   */
   confirmedAt: Micros | null;
 
   constructor(options: EtcdOptions, disk: DiskImage, saved?: Omit<SavedEtcd, 'disk'>) {
@@ -77,7 +83,7 @@ export class Etcd {
     this.#sink = sink;
     this.#members = pdNodes(settings['pd.members']);
     this.#storage = new EtcdStorage(disk, this.#members.length);
-    // The switches for a Region's Raft are for stores: PD's Raft always follows every rule.
+    // Switching off a Raft rule affects only the stores. PD's own Raft always follows every rule.
     const config = {
       ...raftConfigOf(settings, rng, []),
       id: numberOf(id),
@@ -86,9 +92,9 @@ export class Etcd {
       preVote: true,
       checkQuorum: true,
       skipBcastCommit: false,
-      // etcd has no setting for the longest timeout.
+      // In etcd, the longest election timeout is always twice the shortest.
       maxElectionTick: 2 * settings['raftstore.raft-election-timeout-ticks'],
-      // The rounds that renew the lease are the heartbeats.
+      // Renewing the lease already sends heartbeats, so Raft's own can be as rare as possible.
       heartbeatTick: settings['raftstore.raft-election-timeout-ticks'] - 1,
     };
     this.#node =
@@ -104,7 +110,7 @@ export class Etcd {
     return this.#storage.rows;
   }
 
-  /** The leader's key, as far as this member has applied. */
+  /** The leader key, according to the entries that this member has applied. */
   get key(): KnownLeader {
     return (this.rows.get(LEADER_KEY) as unknown as KnownLeader | undefined) ?? NO_LEADER;
   }
@@ -117,13 +123,16 @@ export class Etcd {
     return this.#node.raft.role === 'Leader';
   }
 
-  /** It leads Raft, is not handing over, and has applied all that earlier leaders committed. */
+  /**
+   * Whether this member is the Raft leader, has applied everything from earlier terms, and is not transferring its
+   * leadership.
+   */
   get isInCharge(): boolean {
     const isCurrent = this.#storage.term(this.#storage.applied) === this.term;
     return this.isLeader && isCurrent && this.#node.raft.leadTransferee === 0;
   }
 
-  /** Since when the oldest synced write is under way; null: none is. */
+  /** The time at which the oldest unfinished sync began, or null if none is in progress. */
   get writingSince(): Micros | null {
     return this.#unsynced[0]?.since ?? null;
   }
@@ -146,12 +155,12 @@ export class Etcd {
     unlessRefused(() => this.#node.step(message));
   }
 
-  /** A follower forwards it. It may be lost. */
+  /** Proposes a request, which a follower forwards to the leader. The proposal may be lost without notice. */
   propose(request: EtcdRequest): void {
     unlessRefused(() => this.#node.propose('', JSON.stringify(request)));
   }
 
-  /** The other member that has most of the log, preferring those that answer. */
+  /** Chooses the other member with the most complete log. In a tie, it prefers one that has responded recently. */
   successor(): NodeId {
     const { id, tracker } = this.#node.raft;
     const next = (peer: number) => (peer - id + this.#members.length) % this.#members.length;
@@ -178,7 +187,9 @@ export class Etcd {
     this.#unsynced = this.#unsynced.filter((each) => each.write > write);
   }
 
-  /** Writes, sends and applies what Raft has ready. Null: there was nothing. */
+  /**
+   * Writes, sends and applies what Raft has ready. Returns the requests that took effect, or null if nothing was ready.
+   */
   handleReady(): Applied[] | null {
     const node = this.#node;
     if (!node.hasReady()) return null;
@@ -226,7 +237,7 @@ export class Etcd {
     return mustSync ? write : null;
   }
 
-  /** Votes and acknowledgments leave once everything before them is durable. */
+  /** Holds back votes and acknowledgments until all earlier writes are durable. */
   #hold({ number, persistedMessages }: Ready): void {
     const last = this.#unsynced.at(-1);
     if (last === undefined) {
@@ -259,7 +270,7 @@ export class Etcd {
 
 const NO_LEADER: KnownLeader = { leader: null, revision: 0 };
 
-/** What a request does to the rows. Null: its condition does not hold. */
+/** Returns the changes that a request makes to the state, or null if its condition is not met. */
 export function changesOf(
   request: EtcdRequest,
   key: KnownLeader,
@@ -277,7 +288,7 @@ export function changesOf(
   return mayDelete ? [{ type: 'delete', store: 'meta', key: LEADER_KEY }] : null;
 }
 
-/** Raft drops a proposal while it knows no leader. Whoever made it asks again. */
+/** Runs a Raft step and ignores a refusal, such as a proposal dropped for lack of a leader. The sender will retry. */
 function unlessRefused(step: () => void): void {
   try {
     step();

@@ -1,4 +1,4 @@
-// What happens at the placement driver.
+// The events that the placement driver writes to the journal.
 
 import type { FixedText, Micros, NodeId, RegionId, StoreId } from '../ids.ts';
 import type { StateRole } from '../raft/message.ts';
@@ -11,7 +11,9 @@ import type { Placement } from './placement-rules.ts';
 import type { RecoveryStage, StorePlan } from './recovery-plan.ts';
 import type { StoreLimit } from './store-limit.ts';
 
-/** What PD reckons of a Region from its heartbeats. Sizes are bytes, rates bytes or keys in a second. */
+/**
+ * PD's estimates of a Region's size and load, based on its heartbeats. Sizes are in bytes, and rates are per second.
+ */
 export interface RegionFlow {
   readonly approximateSize: number;
   readonly approximateKeys: number;
@@ -19,10 +21,10 @@ export interface RegionFlow {
   readonly writtenKeysRate: number;
   readonly readBytesRate: number;
   readonly readKeysRate: number;
-  /** Stores whose peers lack a part of the log, and stores whose peers do not answer. */
+  /** `pending` lists the stores whose peers are lagging, and `down` those whose peers do not respond. */
   readonly pending: readonly StoreId[];
   readonly down: readonly StoreId[];
-  /** Its flow has been large for several heartbeats. */
+  /** True if the Region's load has been high for several heartbeats. */
   readonly hot: boolean;
 }
 
@@ -165,7 +167,7 @@ export type PdEvent =
   /** PD issued timestamps. */
   | {
       readonly type: 'pd/tso-given';
-      /** It is for resolved-ts, and not for an operation. */
+      /** Set if the timestamp was requested for resolved-ts rather than for an operation. */
       readonly isRoutine?: true;
       readonly to: NodeId;
       readonly timestamp: number;

@@ -1,6 +1,6 @@
-// One member of a PD group. The members elect a Raft leader, and only that one may write the leader's key. Whoever has
-// the key serves, for as long as a majority renews its lease. A successor first waits until that lease has surely ended,
-// so no two members ever serve at once. (PD: server/server.go leaderLoop, pkg/member, pkg/election/lease.go)
+// One member of a PD group. The members elect a Raft leader, which then writes its name into the leader key. The holder
+// of that key serves requests for as long as a majority renews its lease. A successor first waits for that lease to
+// end, so two members never serve at once. (PD: server/server.go leaderLoop, pkg/member, pkg/election/lease.go)
 
 import type { Rng } from '../../base/rng.ts';
 import { microsOf, type SettingName, type Settings } from '../config.ts';
@@ -13,12 +13,12 @@ import { Etcd, type Applied, type EtcdRequest } from './etcd.ts';
 import type { PdEvent, StepDownReason } from './event.ts';
 import { deleteByRevision, leaderLease, tsoStaysCleared, waitOutLease } from './group-rules.ts';
 import type { PdOrder, PdRaftMessage, PdRequest, PdResponse } from './message.ts';
-import { Office } from './office.ts';
+import { Leadership } from './leadership.ts';
 import { LOGICAL_MAX } from './tso.ts';
 
 const TICK_TIMER = 'member-tick';
 const LEASE_TIMER = 'member-lease';
-/** A member that has won this often in a row within this time lets another one lead. (PD: the same) */
+/** As in PD, a member that wins this many campaigns in a row within `CAMPAIGNS_WITHIN` lets another member lead. */
 const CAMPAIGNS_MAX = 3;
 const CAMPAIGNS_WITHIN: Micros = 300_000_000;
 
@@ -26,7 +26,10 @@ const CAMPAIGNS_WITHIN: Micros = 300_000_000;
 export const leaseOf = (settings: Settings): Micros =>
   Math.max(microsOf(settings['pd.lease']), electionTimeout(settings));
 
-/** The holder's clock may lose a tenth while the successor's gains a tenth, and 1.1 / 0.9 is below 5 / 4. */
+/**
+ * How long a successor waits for the old lease to end. The extra quarter allows the old leader's clock to run 10% slow
+ * while the successor's runs 10% fast.
+ */
 const leaseWaitOf = (settings: Settings): Micros => Math.ceil((leaseOf(settings) * 5) / 4);
 
 const tickOf = (settings: Settings): Micros =>
@@ -37,24 +40,24 @@ const electionTimeout = (settings: Settings): Micros =>
 
 export interface MemberOptions {
   readonly id: NodeId;
-  /** Its clock is monotonic: it may drift, but setting the time of day does not move it. */
+  /** The sink's clock is monotonic. It may drift, but setting the time of day does not move it. */
   readonly sink: Sink<PdResponse | PdOrder | PdRaftMessage, PdEvent>;
-  /** The time of day. */
+  /** Returns the time of day, on which timestamps are based. */
   readonly wall: () => Micros;
   readonly settings: Settings;
   readonly rng: Rng;
-  /** Rules that are broken on purpose, now. */
+  /** The rules that are currently switched off. */
   readonly broken: { readonly rules: readonly string[] };
 }
 
 interface MemberState {
   ticks: number;
-  /** What it last asked of the group. It asks for the same again only after an election timeout. */
+  /** Identifies the member's latest proposal, so that it is not repeated before an election timeout has passed. */
   asked: string;
   askedAt: Micros;
-  /** When it won the key, since another member last had it. */
+  /** The times at which this member has won the leader key since another member last held it. */
   wins: readonly Micros[];
-  /** The timestamp that it holds outside a leadership; 0: it is cleared. */
+  /** The timestamp that the member holds after stepping down. It is 0 as long as `pd/tso-stays-cleared` is on. */
   leftover: number;
 }
 
@@ -64,16 +67,18 @@ export class Member {
   readonly #options: MemberOptions;
   readonly #etcd: Etcd;
   readonly #state: MemberState;
-  #office: Office | null;
+  #leadership: Leadership | null;
 
   constructor(options: MemberOptions, disk: DiskImage, saved?: Saved) {
     this.#options = options;
     this.#etcd = new Etcd(options, disk, saved?.etcd);
     this.#state = { ticks: 0, asked: '', askedAt: 0, wins: [], leftover: 0, ...saved?.state };
-    this.#office = saved?.office ? new Office(options.sink, options, saved.office) : null;
+    this.#leadership = saved?.leadership
+      ? new Leadership(options.sink, options, saved.leadership)
+      : null;
   }
 
-  /** The first member of a new group does not wait for an election timeout. */
+  /** Starts the member. The first member of a new group campaigns at once, without waiting for an election timeout. */
   start(): void {
     const { id, sink, settings } = this.#options;
     sink.emit({ type: 'pd/member-changed', role: 'Follower', term: this.#etcd.term });
@@ -83,9 +88,9 @@ export class Member {
 
   // ---- inputs ----------------------------------------------------------------------------------------------
 
-  /** Comes before every input, because the member may have been paused for longer than its lease. */
+  /** Steps down if the lease has ended. This runs before every input, because the member may have been paused. */
   checkLease(): void {
-    if (this.#office !== null && !this.#hasLease()) this.#stepDown('lease-expired');
+    if (this.#leadership !== null && !this.#hasLease()) this.#stepDown('lease-expired');
   }
 
   #leaseEnd = (): Micros => (this.#etcd.confirmedAt ?? -Infinity) + leaseOf(this.#options.settings);
@@ -105,24 +110,32 @@ export class Member {
 
   onRequest(from: NodeId, request: PdRequest): void {
     const { id, call } = request;
-    const office = this.#office;
-    if (call.type === 'get-members') this.#tellLeader({ to: from, id }, call.type);
-    else if (call.type === 'tso' && office?.driver.isReady === false && this.#state.leftover > 0)
+    const leadership = this.#leadership;
+    if (call.type === 'get-members') this.#answerWithLeader({ to: from, id }, call.type);
+    else if (
+      call.type === 'tso' &&
+      leadership?.driver.isReady === false &&
+      this.#state.leftover > 0
+    )
       this.#giveLeftover({ to: from, id }, call.count);
-    else if (office?.onRequest(from, request) !== true) this.#tellLeader({ to: from, id });
+    else if (leadership?.onRequest(from, request) !== true)
+      this.#answerWithLeader({ to: from, id });
   }
 
-  #tellLeader(
+  #answerWithLeader(
     { to, id }: { readonly to: NodeId; readonly id: number },
     type: 'get-members' | 'not-leader' = 'not-leader',
   ): void {
     const { key } = this.#etcd;
-    const isStale = key.leader === this.#options.id && this.#office === null;
+    const isStale = key.leader === this.#options.id && this.#leadership === null;
     const answer = isStale ? { type, leader: null, revision: 0 } : { type, ...key };
     this.#options.sink.send(to, { type: 'pd-response', id, answer });
   }
 
-  /** Only without the rule `pd/tso-stays-cleared`: the member takes what it holds for a timestamp that it has loaded. */
+  /**
+   * Hands out timestamps from a value left over from an earlier leadership. This is the bug that `pd/tso-stays-cleared`
+   * prevents.
+   */
   #giveLeftover({ to, id }: { readonly to: NodeId; readonly id: number }, count: number): void {
     const { sink } = this.#options;
     const timestamp = (this.#state.leftover += count);
@@ -132,7 +145,7 @@ export class Member {
 
   onTimer(name: string): void {
     if (name === TICK_TIMER) this.#tick();
-    else if (name !== LEASE_TIMER) this.#office?.driver.onTimer(name);
+    else if (name !== LEASE_TIMER) this.#leadership?.driver.onTimer(name);
   }
 
   #tick(): void {
@@ -142,14 +155,14 @@ export class Member {
     const third = Math.ceil(settings['raftstore.raft-election-timeout-ticks'] / 3);
     const every = Math.min(settings['raftstore.raft-heartbeat-ticks'], third);
     if (++this.#state.ticks % every === 0) etcd.keepAlive();
-    for (const call of this.#office?.takeOverdue() ?? []) this.#tellLeader(call);
+    for (const call of this.#leadership?.takeOverdue() ?? []) this.#answerWithLeader(call);
     const isStalled = sink.now - (etcd.writingSince ?? sink.now) > 2 * leaseOf(settings);
     if (isStalled && etcd.isLeader) this.#handOver(etcd.successor(), 'slow-disk');
     sink.timer(TICK_TIMER, sink.now + tickOf(settings));
   }
 
   configured(name: SettingName): void {
-    this.#office?.driver.configured(name);
+    this.#leadership?.driver.configured(name);
   }
 
   command(command: PdCommand): void {
@@ -159,9 +172,9 @@ export class Member {
 
   #carryOut(command: PdCommand): string | null {
     const { id, settings } = this.#options;
-    if (this.#office === null) return 'PD has no leader. Try again in a few seconds.';
+    if (this.#leadership === null) return 'PD has no leader. Try again in a few seconds.';
     if (command.type !== 'transfer-pd-leader') {
-      this.#office.driver.command(command);
+      this.#leadership.driver.command(command);
       return null;
     }
     const member = command.member ?? this.#etcd.successor();
@@ -173,36 +186,37 @@ export class Member {
 
   // ---- leadership ------------------------------------------------------------------------------------------
 
-  /** After each input: does all that has become possible. */
+  /** Runs after every input. It updates the leadership and processes Raft's output until nothing is left to do. */
   settle(): void {
     const { sink } = this.#options;
     for (;;) {
-      this.#decide();
+      this.#updateLeadership();
       const applied = this.#etcd.handleReady();
       if (applied === null) break;
       for (const each of applied) this.#onApplied(each);
     }
-    if (this.#office !== null && this.#leaseEnd() > sink.now)
+    if (this.#leadership !== null && this.#leaseEnd() > sink.now)
       sink.timer(LEASE_TIMER, this.#leaseEnd());
   }
 
-  #decide(): void {
+  #updateLeadership(): void {
     const etcd = this.#etcd;
-    const office = this.#office;
-    if (office !== null && (!etcd.isLeader || etcd.term !== office.term))
+    const leadership = this.#leadership;
+    if (leadership !== null && (!etcd.isLeader || etcd.term !== leadership.term))
       this.#stepDown('lost-raft');
-    else if (office !== null && etcd.key.revision !== office.revision)
+    else if (leadership !== null && etcd.key.revision !== leadership.revision)
       this.#stepDown('key-deleted');
-    if (this.#office === null) return this.#seekKey();
-    const proposal = this.#office.takeProposal();
+    if (this.#leadership === null) return this.#seekKey();
+    const proposal = this.#leadership.takeProposal();
     if (proposal !== null) etcd.propose(proposal);
   }
 
+  /** Takes the next step toward the leader key: waits out the old lease, deletes the old key, or campaigns. */
   #seekKey(): void {
     const { id, sink, settings, broken } = this.#options;
     const etcd = this.#etcd;
     const { leader, revision } = etcd.key;
-    // It knows that it has stopped serving, so nobody has to wait for its lease.
+    // The key is this member's own, and the member has stopped serving, so there is no lease to wait for.
     if (leader === id) return this.#deleteKey(revision);
     if (leader !== null) this.#state.wins = [];
     if (!etcd.isInCharge) return;
@@ -221,7 +235,10 @@ export class Member {
     // All members must apply the request in the same way, so the sender settles whether it may delete a newer key.
     const newerKey = { seenRevision: revision, currentRevision: revision + 1 };
     const isExact = !decide(deleteByRevision, newerKey, this.#options.broken.rules).holds;
-    this.#ask(`delete/${revision}`, { type: 'delete-leader', revision: isExact ? revision : null });
+    this.#propose(`delete/${revision}`, {
+      type: 'delete-leader',
+      revision: isExact ? revision : null,
+    });
   }
 
   #campaign(): void {
@@ -229,14 +246,14 @@ export class Member {
     const state = this.#state;
     state.wins = state.wins.filter((at) => sink.now - at < CAMPAIGNS_WITHIN);
     if (state.wins.length < CAMPAIGNS_MAX)
-      return this.#ask('campaign', { type: 'campaign', member: id, at: sink.now });
+      return this.#propose('campaign', { type: 'campaign', member: id, at: sink.now });
     const to = this.#etcd.successor();
     state.wins = [];
     sink.emit({ type: 'pd/campaign-yielded', to });
     this.#etcd.transferTo(to);
   }
 
-  #ask(what: string, request: EtcdRequest): void {
+  #propose(what: string, request: EtcdRequest): void {
     const { sink, settings } = this.#options;
     const state = this.#state;
     const asked = `${what}/${this.#etcd.term}`;
@@ -247,47 +264,54 @@ export class Member {
 
   #onApplied({ request, index, term }: Applied): void {
     const etcd = this.#etcd;
-    if (request.type === 'txn' && request.revision === this.#office?.revision)
-      this.#office.onCommitted(request.write);
+    if (request.type === 'txn' && request.revision === this.#leadership?.revision)
+      this.#leadership.onCommitted(request.write);
     if (request.type !== 'campaign' || request.member !== this.#options.id) return;
     if (!etcd.isInCharge || term !== etcd.term || etcd.key.revision !== index) return;
-    // A majority has stored the entry, and so has followed this member since it was proposed.
+    // A majority stored the entry after it was proposed, so the lease can start at the time of the proposal.
     etcd.confirm(request.at);
-    if (this.#hasLease()) this.#takeOffice(term, index);
+    if (this.#hasLease()) this.#becomeLeader(term, index);
   }
 
-  #takeOffice(term: number, revision: number): void {
+  #becomeLeader(term: number, revision: number): void {
     const { sink } = this.#options;
-    if (this.#office !== null) this.#stepDown('key-deleted');
+    if (this.#leadership !== null) this.#stepDown('key-deleted');
     this.#state.wins = [...this.#state.wins, sink.now];
     sink.emit({ type: 'pd/became-leader', term, revision });
-    this.#office = new Office(sink, this.#options, { term, revision });
-    this.#office.open({ meta: [...this.#etcd.rows] }, this.#options.broken.rules);
+    this.#leadership = new Leadership(sink, this.#options, { term, revision });
+    this.#leadership.open({ meta: [...this.#etcd.rows] }, this.#options.broken.rules);
   }
 
   #stepDown(why: StepDownReason): void {
     const { sink, wall, broken } = this.#options;
-    const unanswered = this.#office?.close() ?? [];
-    this.#office = null;
+    const unanswered = this.#leadership?.close() ?? [];
+    this.#leadership = null;
     // Without the rule, the background update fills the cleared timestamp with the time of day.
     const isCleared = decide(tsoStaysCleared, { physicalMs: 0 }, broken.rules).holds;
     this.#state.leftover = isCleared ? 0 : Math.floor(wall() / 1000) * LOGICAL_MAX;
     sink.timer(LEASE_TIMER, null);
     sink.emit({ type: 'pd/stepped-down', why });
-    for (const call of unanswered) this.#tellLeader(call);
+    for (const call of unanswered) this.#answerWithLeader(call);
   }
 
-  /** The key is deleted first, because Raft takes no proposal during a transfer. (PD: ResignEtcdLeader) */
+  /**
+   * Resigns in favor of another member. The key is deleted first, because Raft accepts no proposals during a leader
+   * transfer. (PD: ResignEtcdLeader)
+   */
   #handOver(to: NodeId, why: StepDownReason): void {
-    const office = this.#office;
-    if (office !== null) {
+    const leadership = this.#leadership;
+    if (leadership !== null) {
       this.#stepDown(why);
-      this.#deleteKey(office.revision);
+      this.#deleteKey(leadership.revision);
     }
     this.#etcd.transferTo(to);
   }
 
   save() {
-    return { etcd: this.#etcd.save(), state: this.#state, office: this.#office?.save() ?? null };
+    return {
+      etcd: this.#etcd.save(),
+      state: this.#state,
+      leadership: this.#leadership?.save() ?? null,
+    };
   }
 }

@@ -1,6 +1,6 @@
-// Runs operators, at most one per Region. Each is advanced on every heartbeat and periodically in between. It ends with
-// success, a heartbeat that does not fit, a stuck step, a more urgent operator, or a timeout.
-// (PD: pkg/schedule/operator/operator_controller.go)
+// Runs operators, at most one per Region. An operator advances on each of its Region's heartbeats, and periodically in
+// between. It ends when it succeeds, gets stuck or times out, when the Region changes unexpectedly, or when a more
+// urgent operator replaces it. (PD: pkg/schedule/operator/operator_controller.go)
 
 import type { Settings } from '../config.ts';
 import type { Micros, RegionId } from '../ids.ts';
@@ -31,10 +31,10 @@ import { generatingTime, isCopying, patienceOf, stuckReason, targetOfStep } from
 
 export type PdSink = Sink<PdResponse | PdOrder, PdEvent>;
 
-/** An order that nothing has come of is said again after this long. (PD: 2 s to 5 s) */
+/** An order that has had no effect is sent again after this long. The real PD waits 2 to 5 seconds. */
 const PUSH_AFTER = 500_000;
 
-/** Bytes of a Region that counts little against the limit of a store. (PD: 20 MiB of 256) */
+/** A Region with fewer bytes than this counts less against a store's limit. In the real PD, the threshold is 20 MiB. */
 const SMALL_REGION = 160;
 
 const PRIORITIES = ['low', 'medium', 'high', 'urgent'] as const;
@@ -43,7 +43,7 @@ export interface ControllerParts {
   readonly onMerge: (step: MergeStep) => void;
   readonly sink: PdSink;
   readonly settings: Settings;
-  /** Rules that are switched off now. */
+  /** The rules that are currently switched off. */
   readonly broken: { readonly rules: readonly string[] };
   readonly regions: () => RegionTree;
   readonly stores: () => StoreList;
@@ -54,10 +54,13 @@ export type SavedOperators = ReturnType<OperatorController['save']>;
 
 type Ending = Extract<PdEvent, { type: 'pd/operator-ended' }>['status'];
 
-/** How long a step has shown no progress. It adds up PD's own looks, so a jump of the clock or a pause of PD does not count. */
+/**
+ * How long a step has made no progress. PD adds up the intervals of its own checks, so that clock jumps and pauses do
+ * not count.
+ */
 export interface Wait {
   readonly length: Micros;
-  /** Its length when the Region's last heartbeat came. */
+  /** The value of `length` when the Region's last heartbeat arrived. */
   readonly heardAt: Micros;
 }
 
@@ -66,7 +69,7 @@ const NO_WAIT: Wait = { length: 0, heardAt: 0 };
 export class OperatorController {
   readonly #parts: ControllerParts;
   readonly #operators: Map<RegionId, Operator>;
-  /** When each was last said to the leader. */
+  /** When each operator's order was last sent to the Region's leader. */
   readonly #sent: Map<RegionId, Micros>;
   readonly #waits: Map<RegionId, Wait>;
   readonly #setbacks: Map<RegionId, Setback>;
@@ -93,7 +96,7 @@ export class OperatorController {
     return isOn(stepMakesProgress, this.#parts.broken.rules);
   }
 
-  /** Starts it, or says why it cannot be. */
+  /** Starts an operator, or a pair of them for a merge. Returns the reason if that is not possible. */
   add(proposal: Proposal): string | null {
     const merge = mergeStepOf(proposal);
     if (merge === null) return this.#start(proposal);
@@ -105,7 +108,7 @@ export class OperatorController {
     return problem;
   }
 
-  /** Why the Region's present operator does not make way; null if it does, or there is none. */
+  /** Returns a refusal if the Region already has an operator that is at least as urgent, and null otherwise. */
   #blocker(proposal: Proposal): string | null {
     const old = this.#operators.get(proposal.regionId);
     const level = (of: Pick<OperatorPlan, 'priority'>) => PRIORITIES.indexOf(of.priority);
@@ -138,8 +141,8 @@ export class OperatorController {
   }
 
   /**
-   * Which store has had as many replicas in the last minute as a person lets it; null: none, and this one counts now. What
-   * is urgent does not wait. (PD: ExceedStoreLimit)
+   * Charges the operator to the rate limits of its stores, or returns a refusal if one of them has reached its limit.
+   * Urgent operators are never refused. (PD: ExceedStoreLimit)
    */
   #exceeded({ steps, priority }: Proposal, { flow }: KnownRegion): string | null {
     const { now } = this.#parts.sink;
@@ -153,14 +156,14 @@ export class OperatorController {
     return null;
   }
 
-  /** A person takes it away. */
+  /** Cancels the Region's operator. Returns false if it has none. */
   cancel(regionId: RegionId, why: string): boolean {
     const operator = this.#operators.get(regionId);
     if (operator !== undefined) this.#end(operator, 'CANCELED', why);
     return operator !== undefined;
   }
 
-  /** What the Region's newest description means for its operator, and the next order to its leader. */
+  /** Advances the Region's operator past its finished steps, and sends the order for the next step to the leader. */
   dispatch(known: KnownRegion, from: 'heartbeat' | 'push' | 'create'): void {
     const operator = this.#advance(known);
     if (operator === null) return;
@@ -221,13 +224,13 @@ export class OperatorController {
     return operator;
   }
 
-  /** Between heartbeats, `passed` after the last call: repeats unanswered orders, and ends what takes too long. */
+  /** Runs periodically to repeat orders and cancel stuck operators. `passed` is the time since the previous call. */
   push(passed: Micros): void {
     const { sink, regions } = this.#parts;
     for (const [id, { forgottenAt }] of this.#setbacks)
       if (forgottenAt <= sink.now || !this.#wantsProgress) this.#setbacks.delete(id);
     for (const operator of [...this.#operators.values()]) {
-      // The other half of its merge has ended it.
+      // The operator may have ended earlier in this loop, together with the other half of its merge.
       if (!this.#operators.has(operator.regionId)) continue;
       const known = regions().byId(operator.regionId);
       if (known === null) this.#end(operator, 'CANCELED', 'the Region is gone');
@@ -237,7 +240,10 @@ export class OperatorController {
     }
   }
 
-  /** Adds to the wait for the step under way, and cancels the operator once PD's patience has run out. */
+  /**
+   * Adds `passed` to the time spent on the current step. If that is now too long, cancels the operator and returns
+   * true.
+   */
   #givesUp(operator: Operator, known: KnownRegion, passed: Micros): boolean {
     const { regionId, desc } = operator;
     const { settings, sink } = this.#parts;
@@ -302,7 +308,9 @@ export class OperatorController {
   }
 }
 
-/** Another change of the members happened meanwhile. (PD: checkStaleOperator) */
+/**
+ * Returns a reason to cancel the operator if something else has changed the Region's members. (PD: checkStaleOperator)
+ */
 function staleness(operator: Operator, { region }: KnownRegion): string | null {
   const changes = region.epoch.confVer - operator.regionEpoch.confVer;
   return changes > confVerChanged(operator, region)

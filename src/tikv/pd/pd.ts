@@ -1,6 +1,6 @@
-// The placement driver. It accepts the first Region once, answers questions about stores and Regions, and allocates ids
-// and timestamps. Whatever it promises is on its disk before it answers. In a group, the leader runs it, and
-// its disk is the group's log (member.ts). (PD: server/grpc_service.go)
+// The placement driver. It hands out timestamps and ids, and tells clients which Region holds a key. An answer that
+// depends on a write is sent only once that write is durable. In a group, only the leader runs a driver, and its writes
+// go through the group's Raft log (see leadership.ts). (PD: server/grpc_service.go)
 
 import { newRng, type Rng } from '../../base/rng.ts';
 import { microsOf, type SettingName, type Settings } from '../config.ts';
@@ -33,15 +33,15 @@ import { infoOf } from './stores.ts';
 import { newTsoState, Tso, type TsoState } from './tso.ts';
 
 const TSO_TIMER = 'tso-update';
-/** Calls that wait for the disk or for a timestamp; more are refused. */
+/** The limit for each queue of calls that wait for the disk or for a timestamp. Any more calls are refused. */
 const WAITING_MAX = 4096;
 const CROWDED = 'too many calls wait';
-/** New Regions that one split may ask ids for. */
+/** The maximum number of new Regions in one split. */
 const SPLIT_MAX = 64;
-/** Regions in one answer to a scan. (PD: 1024) */
+/** The maximum number of Regions that one scan returns. */
 const SCAN_MAX = 1024;
 
-/** An answer that waits for a write. */
+/** A response that is held back until a write is durable. */
 export interface Waiting {
   readonly write: number;
   readonly to: NodeId;
@@ -57,20 +57,20 @@ export interface WaitingTso {
 
 type Saved = ReturnType<PlacementDriver['save']>;
 
-/** What a call comes to. `write`: the write that has to be durable before the answer goes; 0: none. */
-interface Done {
-  /** Null: nobody waits for one. */
+/** The result of a call. `write` is the write that must be durable before PD answers, or 0 if it can answer at once. */
+interface CallResult {
+  /** The answer, or null if the caller does not expect one. */
   readonly answer: PdAnswer | null;
   readonly write: number;
 }
 
-const now = (answer: PdAnswer | null): Done => ({ answer, write: 0 });
-const refused = (reason: string): Done => now({ type: 'refused', reason });
+const now = (answer: PdAnswer | null): CallResult => ({ answer, write: 0 });
+const refused = (reason: string): CallResult => now({ type: 'refused', reason });
 
 export interface PdOptions {
   readonly settings: Settings;
   readonly rng?: Rng;
-  /** Rules that are broken on purpose, now. */
+  /** The rules that are currently switched off. */
   readonly broken?: { readonly rules: readonly string[] };
   /** The time of day, for timestamps. The default is the sink's clock. */
   readonly wall?: () => Micros;
@@ -89,9 +89,9 @@ export class PlacementDriver {
   readonly #gc: GcState;
   readonly #resolved: MinResolvedTs;
   #bootstrapped: boolean;
-  /** The write of a bound; 0: none is under way. */
+  /** The number of the write that is saving a timestamp bound, or 0 if none is in progress. */
   #tsoWrite: number;
-  /** The newest write; 0: all is durable. */
+  /** The number of the latest write, or 0 if all writes are durable. */
   #lastWrite: number;
   #waiting: Waiting[];
   #waitingTso: WaitingTso[];
@@ -121,57 +121,14 @@ export class PlacementDriver {
     this.#resolved = new MinResolvedTs(state?.resolved);
   }
 
-  /** Loads PD's state. Only a group passes `brokenInGroup`, because a single PD always respects its saved bound. */
-  boot(disk: DiskImage, brokenInGroup: Broken = []): void {
-    const rows = new Map(disk.meta ?? []);
-    this.#bootstrapped = rows.has('bootstrapped');
-    this.#ids.begin((rows.get('alloc-id') as number | undefined) ?? LAST_FIXED_ID + 1);
-    const savedBound = (rows.get('timestamp') as number | undefined) ?? 0;
-    this.#saveBound(this.#tso.begin(savedBound, this.#nowMs(), brokenInGroup));
-    this.#sink.timer(TSO_TIMER, this.#sink.now + this.#tsoInterval());
-    this.#cluster.start(rows);
-    this.#gc.start(rows, this.#sink.now);
-    if (this.#bootstrapped) this.#ids.prepare();
-  }
+  // ---- timestamps and routes ------------------------------------------------------------------------------
 
-  #nowMs = (): number => Math.floor(this.#wall() / 1000);
-  #tsoInterval = (): Micros => microsOf(this.#settings['pd.tso-update-physical-interval']);
-
-  /** A setting has been changed; the parts read most of them each time they need them. */
-  configured(name: SettingName): void {
-    if (name === 'replication.max-replicas')
-      this.#cluster.setMaxReplicas(this.#settings['replication.max-replicas']);
-  }
-
-  command(command: PdCommand): void {
-    this.#cluster.command(command);
-  }
-
-  loaded(): PdEvent {
-    return this.#cluster.loaded();
-  }
-
-  /** Whether the first bound for timestamps is saved. */
-  get isReady(): boolean {
-    return this.#tsoState.bound > 0;
-  }
-
-  /** The calls that still wait for an answer. */
-  unanswered(): { readonly to: NodeId; readonly id: number }[] {
-    return [
-      ...this.#waiting.map(({ to, response }) => ({ to, id: response.id })),
-      ...this.#waitingTso,
-    ];
-  }
-
-  // ---- calls -----------------------------------------------------------------------------------------------
-
+  /**
+   * Handles a call from a client or a store. If the answer depends on a write, it is held until that write is durable.
+   */
   onRequest(from: NodeId, request: PdRequest): void {
     const { id, call } = request;
-    if (this.isReady && isOn(awaitReaders, this.#broken.rules)) {
-      const gap = microsOf(this.#settings['pd.max-store-disconnect']);
-      this.#gc.noteCall(this.#sink.now, microsOf(this.#tsoState.physical), gap);
-    }
+    this.#detectOutage();
     if (call.type === 'tso')
       return this.#giveTimestamps({ to: from, id, count: call.count, tries: 0 });
     const { answer, write } = this.#execute(from, call);
@@ -182,8 +139,31 @@ export class PlacementDriver {
     else this.#sink.send(from, { ...response, answer: { type: 'refused', reason: CROWDED } });
   }
 
-  #execute(from: NodeId, call: Exclude<PdCall, { type: 'tso' }>): Done {
+  /** Answers a request for timestamps from memory, or queues it if the oracle has none available yet. */
+  #giveTimestamps(call: WaitingTso): void {
+    const grant = this.#tso.give(call.count, call.tries);
+    const { to, id, count } = call;
+    if (grant.type === 'given') {
+      const { timestamp } = grant;
+      const given = { type: 'pd/tso-given', to, timestamp, count } as const;
+      this.#sink.emit(isRoutineCall(id) ? { ...given, isRoutine: true } : given);
+      this.#sink.send(to, { type: 'pd-response', id, answer: { type: 'tso', timestamp, count } });
+    } else if (grant.type === 'wait' && this.#waitingTso.length < WAITING_MAX) {
+      this.#waitingTso.push({ ...call, tries: call.tries + 1 });
+    } else {
+      const reason = grant.type === 'refused' ? grant.reason : CROWDED;
+      this.#sink.send(to, { type: 'pd-response', id, answer: { type: 'refused', reason } });
+    }
+  }
+
+  #execute(from: NodeId, call: Exclude<PdCall, { type: 'tso' }>): CallResult {
     switch (call.type) {
+      case 'get-region':
+        return now(this.#answerRegion(from, call));
+      case 'get-region-by-id':
+        return this.#cluster.recovery.mayNeedReplica(from, call.regionId)
+          ? refused('an unsafe recovery may need this replica')
+          : now(this.#answerRegion(from, call));
       case 'bootstrap':
         return this.#bootstrap(call.store, call.region);
       case 'is-bootstrapped':
@@ -194,12 +174,6 @@ export class PlacementDriver {
         return this.#putStore(call);
       case 'get-all-stores':
         return now({ type: call.type, stores: this.#cluster.stores.all().map(infoOf) });
-      case 'get-region':
-      case 'get-region-by-id':
-        return call.type === 'get-region-by-id' &&
-          this.#cluster.recovery.mayNeedReplica(from, call.regionId)
-          ? refused('an unsafe recovery may need this replica')
-          : now(this.#answerRegion(from, call));
       case 'check-leftover':
         return now(this.#checkLeftover(call));
       case 'scan-regions':
@@ -217,7 +191,7 @@ export class PlacementDriver {
       }
       case 'store-heartbeat':
         return this.#storeHeartbeat(call);
-      // PD has nothing to say to a heartbeat unless it wants something: then it sends an order.
+      // An accepted heartbeat gets no response. If PD wants to change the Region, it sends a separate order.
       case 'region-heartbeat': {
         const reason = this.#cluster.onRegionHeartbeat(call);
         return reason === null ? now(null) : refused(reason);
@@ -233,6 +207,28 @@ export class PlacementDriver {
     }
   }
 
+  /** Looks up a Region and its leader. The answer is only as fresh as the last heartbeat, so stores check it again. */
+  #answerRegion(
+    from: NodeId,
+    call: PdCall & { type: 'get-region' | 'get-region-by-id' },
+  ): PdAnswer {
+    const { regions } = this.#cluster;
+    const known =
+      call.type === 'get-region' ? regions.byKey(call.key) : regions.byId(call.regionId);
+    const region = known?.region ?? null;
+    const leader = known?.leader ?? null;
+    this.#sink.emit({ type: 'pd/region-answered', to: from, region, leader });
+    return { type: call.type, region, leader };
+  }
+
+  #scanRegions({ startKey, endKey, limit }: PdCall & { type: 'scan-regions' }): PdAnswer {
+    const found = this.#cluster.regions.scan(startKey, endKey, Math.min(limit, SCAN_MAX));
+    const regions = found.map(({ region, leader }) => ({ region, leader }));
+    return { type: 'scan-regions', regions };
+  }
+
+  // ---- other calls ----------------------------------------------------------------------------------------
+
   #storeHeartbeat({
     type,
     store,
@@ -240,7 +236,7 @@ export class PlacementDriver {
     report,
     heldUpBy,
     minResolvedTs,
-  }: PdCall & { type: 'store-heartbeat' }): Done {
+  }: PdCall & { type: 'store-heartbeat' }): CallResult {
     const reason = this.#cluster.onStoreHeartbeat(store, stats);
     if (reason !== null)
       return isOn(removalLease, this.#broken.rules)
@@ -259,13 +255,14 @@ export class PlacementDriver {
       ...(stranded.length > 0 && { stranded }),
     };
     const recovery = this.#cluster.recovery.onHeartbeat(store, report, heldUpBy);
-    // No store may act on a plan while a power loss could still bring the failed stores back.
+    // The plan waits until the failed stores' tombstones are durable. Otherwise PD could forget them in a power loss
+    // after a store had acted on the plan.
     return recovery === null
       ? now(answer)
       : { answer: { ...answer, recovery }, write: this.#lastWrite };
   }
 
-  #bootstrap(store: number, region: Region): Done {
+  #bootstrap(store: number, region: Region): CallResult {
     const alreadyBootstrapped = this.#bootstrapped;
     if (!alreadyBootstrapped) {
       this.#bootstrapped = true;
@@ -273,31 +270,21 @@ export class PlacementDriver {
       this.#ids.prepare();
       this.#sink.emit({ type: 'pd/bootstrapped', region, by: store });
     }
-    // A second offer waits for the first one's write too: nobody goes on from what a power loss may take back.
+    // A second caller also waits for the write, because a power loss could still undo the bootstrap.
     return { answer: { type: 'bootstrap', alreadyBootstrapped }, write: this.#lastWrite };
   }
 
-  #putStore({ store, labels }: PdCall & { type: 'put-store' }): Done {
+  #putStore({ store, labels }: PdCall & { type: 'put-store' }): CallResult {
     if (!this.#bootstrapped) return refused(NOT_BOOTSTRAPPED);
     const reason = this.#cluster.putStore(store, labels);
     if (reason !== null) return refused(reason);
     return { answer: { type: 'put-store' }, write: this.#lastWrite };
   }
 
-  #answerRegion(
-    from: NodeId,
-    call: PdCall & { type: 'get-region' | 'get-region-by-id' },
-  ): PdAnswer {
-    const { regions } = this.#cluster;
-    const known =
-      call.type === 'get-region' ? regions.byKey(call.key) : regions.byId(call.regionId);
-    const region = known?.region ?? null;
-    const leader = known?.leader ?? null;
-    this.#sink.emit({ type: 'pd/region-answered', to: from, region, leader });
-    return { type: call.type, region, leader };
-  }
-
-  /** A recovery plans with the replicas that the stores have reported, so none may go while it runs. */
+  /**
+   * Tells a store whether it may delete a leftover replica. During a recovery it may not, because the plan relies on
+   * the replicas that the stores have reported.
+   */
   #checkLeftover(call: PdCall & { type: 'check-leftover' }): PdAnswer {
     const { regions, stores, recovery } = this.#cluster;
     const place = { regions, stores, now: this.#sink.now, settings: this.#settings };
@@ -305,13 +292,7 @@ export class PlacementDriver {
     return { type: call.type, region: call.region, successors };
   }
 
-  #scanRegions({ startKey, endKey, limit }: PdCall & { type: 'scan-regions' }): PdAnswer {
-    const found = this.#cluster.regions.scan(startKey, endKey, Math.min(limit, SCAN_MAX));
-    const regions = found.map(({ region, leader }) => ({ region, leader }));
-    return { type: 'scan-regions', regions };
-  }
-
-  #askBatchSplit(region: Region, count: number): Done {
+  #askBatchSplit(region: Region, count: number): CallResult {
     if (!Number.isSafeInteger(count) || count < 1 || count > SPLIT_MAX)
       return refused(`a split makes 1 to ${SPLIT_MAX} Regions, not ${count}`);
     const problem = this.#cluster.splitProblem(region);
@@ -328,7 +309,7 @@ export class PlacementDriver {
 
   #advanceSafePoint(
     call: Extract<PdCall, { type: 'advance-txn-safe-point' | 'advance-gc-safe-point' }>,
-  ): Done {
+  ): CallResult {
     const ops = this.#gc.advance(call, this.#sink.now);
     const { answer } = this.#gc;
     if (ops.length > 0) {
@@ -339,38 +320,15 @@ export class PlacementDriver {
     return { answer, write: this.#lastWrite };
   }
 
-  // ---- timestamps ------------------------------------------------------------------------------------------
-
-  #giveTimestamps(call: WaitingTso): void {
-    const grant = this.#tso.give(call.count, call.tries);
-    if (grant.type === 'wait' && this.#waitingTso.length < WAITING_MAX) {
-      this.#waitingTso.push({ ...call, tries: call.tries + 1 });
-      return;
-    }
-    const { to, id, count } = call;
-    if (grant.type === 'given') {
-      const { timestamp } = grant;
-      const given = { type: 'pd/tso-given', to, timestamp, count } as const;
-      this.#sink.emit(isRoutineCall(id) ? { ...given, isRoutine: true } : given);
-      this.#sink.send(to, { type: 'pd-response', id, answer: { type: 'tso', timestamp, count } });
-    } else {
-      const reason = grant.type === 'refused' ? grant.reason : CROWDED;
-      this.#sink.send(to, { type: 'pd-response', id, answer: { type: 'refused', reason } });
+  /** Records the time of each call, because a long gap between calls means that readers could not report either. */
+  #detectOutage(): void {
+    if (this.isReady && isOn(awaitReaders, this.#broken.rules)) {
+      const gap = microsOf(this.#settings['pd.max-store-disconnect']);
+      this.#gc.noteCall(this.#sink.now, microsOf(this.#tsoState.physical), gap);
     }
   }
 
-  #retryTimestamps(): void {
-    const calls = this.#waitingTso;
-    this.#waitingTso = [];
-    for (const call of calls) this.#giveTimestamps(call);
-  }
-
-  #saveBound(bound: number): void {
-    this.#tsoWrite = this.#write([putOp('meta', 'timestamp', bound)]);
-    this.#sink.emit({ type: 'pd/tso-bound-saved', boundMs: bound });
-  }
-
-  // ---- clock and disk --------------------------------------------------------------------------------------
+  // ---- clock and disk -------------------------------------------------------------------------------------
 
   onTimer(name: string): void {
     if (name !== TSO_TIMER) {
@@ -383,12 +341,26 @@ export class PlacementDriver {
     this.#sink.timer(TSO_TIMER, this.#sink.now + this.#tsoInterval());
   }
 
+  #nowMs = (): number => Math.floor(this.#wall() / 1000);
+  #tsoInterval = (): Micros => microsOf(this.#settings['pd.tso-update-physical-interval']);
+
+  #saveBound(bound: number): void {
+    this.#tsoWrite = this.#write([putOp('meta', 'timestamp', bound)]);
+    this.#sink.emit({ type: 'pd/tso-bound-saved', boundMs: bound });
+  }
+
+  #retryTimestamps(): void {
+    const calls = this.#waitingTso;
+    this.#waitingTso = [];
+    for (const call of calls) this.#giveTimestamps(call);
+  }
+
   #write(ops: readonly DiskOp[]): number {
     this.#lastWrite = this.#sink.write('kv', true, ops);
     return this.#lastWrite;
   }
 
-  /** This write is durable, and all before it. */
+  /** Called when all writes up to `n` are durable. Sends the responses that were waiting for them. */
   onPersisted(n: number): void {
     if (n >= this.#lastWrite) {
       this.#lastWrite = 0;
@@ -402,6 +374,48 @@ export class PlacementDriver {
     const ready = this.#waiting.filter(({ write }) => write <= n);
     this.#waiting = this.#waiting.filter(({ write }) => write > n);
     for (const { to, response } of ready) this.#sink.send(to, response);
+  }
+
+  // ---- startup and administration -------------------------------------------------------------------------
+
+  /** Loads PD's state. Only a group passes `brokenInGroup`, because a single PD always respects its saved bound. */
+  boot(disk: DiskImage, brokenInGroup: Broken = []): void {
+    const rows = new Map(disk.meta ?? []);
+    this.#bootstrapped = rows.has('bootstrapped');
+    this.#ids.begin((rows.get('alloc-id') as number | undefined) ?? LAST_FIXED_ID + 1);
+    const savedBound = (rows.get('timestamp') as number | undefined) ?? 0;
+    this.#saveBound(this.#tso.begin(savedBound, this.#nowMs(), brokenInGroup));
+    this.#sink.timer(TSO_TIMER, this.#sink.now + this.#tsoInterval());
+    this.#cluster.start(rows);
+    this.#gc.start(rows, this.#sink.now);
+    if (this.#bootstrapped) this.#ids.prepare();
+  }
+
+  /** Reacts to a changed setting. Most settings need no action, because they are read each time they are used. */
+  configured(name: SettingName): void {
+    if (name === 'replication.max-replicas')
+      this.#cluster.setMaxReplicas(this.#settings['replication.max-replicas']);
+  }
+
+  command(command: PdCommand): void {
+    this.#cluster.command(command);
+  }
+
+  loaded(): PdEvent {
+    return this.#cluster.loaded();
+  }
+
+  /** Whether PD has saved its first bound, and so can hand out timestamps. */
+  get isReady(): boolean {
+    return this.#tsoState.bound > 0;
+  }
+
+  /** Returns the calls that are still waiting for an answer. */
+  unanswered(): { readonly to: NodeId; readonly id: number }[] {
+    return [
+      ...this.#waiting.map(({ to, response }) => ({ to, id: response.id })),
+      ...this.#waitingTso,
+    ];
   }
 
   save() {

@@ -46,7 +46,7 @@ test('store:U10 the survivor with the newest last term leads, then the one that 
   expect(bestSurvivor(region, [survivor(1, { region }), survivor(2, { region })])?.store).toBe(2);
 });
 
-test('store:U11 a Region that a newer one overlaps is buried, and one with a CommitMerge is forced first', () => {
+test('store:U11 a Region that a newer one overlaps is destroyed, and one with a CommitMerge is forced first', () => {
   const old = part(1, '', '', 8);
   const left = part(2, '', 'x', 10);
   const right = part(3, 'x', '', 6);

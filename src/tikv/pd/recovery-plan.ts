@@ -56,18 +56,18 @@ export interface Planning extends Reports {
 
 export interface Planned {
   readonly stage: RecoveryStage;
-  /** One for each store that reported, or none if the recovery is finished. */
+  /** There is one plan for each store that reported, and none once the recovery is finished. */
   readonly plans: readonly StorePlan[];
 }
 
-/** The first stage that still has something to do, or the reason why there is no way on. */
+/** Returns the first stage that still has work to do, or the reason why the recovery cannot continue. */
 export function nextStage(planning: Planning): Planned | string {
   const { survivors, stores, broken } = planning;
   const stage = (name: RecoveryStage, planOf: (store: StoreId) => RecoveryPlan): Planned => ({
     stage: name,
     plans: stores.map((store) => ({ store, ...planOf(store) })),
   });
-  // This comes first, because a forced leader's snapshot would replace an outdated replica's data.
+  // Salvaging comes first, because a forced leader's snapshot would overwrite an outdated replica's data.
   const { remnants, holes } = remnantsOf(planning);
   const stuck = remnants.filter(({ mayCatchUp }) => !mayCatchUp);
   const salvaged = salvagesOf(stuck, planning);
@@ -99,7 +99,7 @@ export function nextStage(planning: Planning): Planned | string {
   const chosen = lost
     .filter(({ id }) => !forced.some(({ region }) => region.id === id))
     .flatMap((region) => bestSurvivor(region, survivors, broken) ?? []);
-  // A merge that its target will commit must not be rolled back by its source.
+  // Merge targets go first, so that a source cannot roll back a merge that its target is going to commit.
   const merging = chosen.filter(({ hasCommitMerge }) => hasCommitMerge);
   if (merging.length > 0) return stage('ForceLeaderForCommitMerge', forcing(merging));
   if (chosen.length > 0) return stage('ForceLeader', forcing(chosen));
@@ -135,7 +135,9 @@ export function nextStage(planning: Planning): Planned | string {
 const idsOn = (store: StoreId, survivors: readonly Survivor[]): RegionId[] =>
   survivors.filter((one) => one.store === store).map(({ region }) => region.id);
 
-/** The Region's epoch, raised above every later one that a tombstone has for it or for its keys. */
+/**
+ * Returns the Region's epoch, raised above any later epoch in a tombstone of this Region or of one that overlaps it.
+ */
 function epochAbove(region: Region, tombstones: readonly Tombstone[]): RegionEpoch {
   let { epoch } = region;
   for (const other of tombstones.flatMap((each) => each.region ?? [])) {
@@ -151,7 +153,10 @@ function epochAbove(region: Region, tombstones: readonly Tombstone[]): RegionEpo
   return epoch;
 }
 
-/** Null if the lost history has left nothing in the Region's way. */
+/**
+ * Returns the changes to the Region's epoch and members that the lost history makes necessary, or null if there are
+ * none.
+ */
 function amendmentOf(region: Region, { tombstones, versions = {} }: Planning): Amendment | null {
   let floor = epochAbove(region, tombstones);
   // Clients may have cached a lost version. If a later split used it again, stores would accept it for other keys.
@@ -166,7 +171,7 @@ function amendmentOf(region: Region, { tombstones, versions = {} }: Planning): A
 
 const NO_IDS = 'PD has no ids left on its disk';
 
-/** A Region with one voter. Null if PD has no ids left. */
+/** Creates a Region with a single voter. Returns null if PD has no ids left. */
 function newRegion(
   range: Bounds,
   storeId: StoreId,

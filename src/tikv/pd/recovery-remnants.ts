@@ -20,28 +20,36 @@ export const ALL_KEYS: Bounds = { startKey: '', endKey: '' };
 const without = (holes: readonly Bounds[], taken: Bounds): Bounds[] =>
   holes.flatMap((hole) => partsOutside(hole, [taken]));
 
-/** The two ranges must overlap. */
+/** Returns the keys that two overlapping ranges have in common. */
 const intersection = (a: Bounds, b: Bounds): Bounds => ({
   startKey: a.startKey > b.startKey ? a.startKey : b.startKey,
   endKey: b.endKey === '' || (a.endKey !== '' && a.endKey < b.endKey) ? a.endKey : b.endKey,
 });
 
-/** Keys that no newest Region holds, and the outdated replica that has the newest data for them. */
+/**
+ * Key ranges that no up-to-date Region covers, together with the outdated replica that has the newest data for them.
+ */
 export interface Remnant {
   readonly holder: Survivor;
   readonly ranges: readonly Bounds[];
-  /** Its Region has a majority, which may still bring it the split that it missed, or a forced leader will merge it. */
+  /**
+   * True if the replica may still catch up, either because its Region has a majority that can send it the missed split,
+   * or because a forced leader will merge it.
+   */
   readonly mayCatchUp: boolean;
 }
 
-/** What outdated replicas hold of the keys between the newest Regions, and the keys that nobody holds. */
+/**
+ * Divides the gaps between the newest Regions into remnants, which an outdated replica holds, and holes, which no
+ * replica holds.
+ */
 export function remnantsOf(reports: Reports): { remnants: Remnant[]; holes: Bounds[] } {
   const { survivors, failed, broken = [] } = reports;
   const newest = newestRegions(survivors);
   let holes = partsOutside(ALL_KEYS, newest);
   const remnants: Remnant[] = [];
   if (!isOn(salvageKeys, broken)) return { remnants, holes };
-  // A survivor that will lead has the split in its log, so its keys get their Regions.
+  // A chosen survivor has the split in its log, and will create the missing Regions itself when it applies that entry.
   const chosen = lostRegions(reports).flatMap(
     (region) => bestSurvivor(region, survivors, broken) ?? [],
   );

@@ -11,7 +11,7 @@ export interface Survivor extends PeerReport {
   readonly store: StoreId;
 }
 
-/** The newest description of each key range that a survivor knows, in key order. (buildUpFromReports) */
+/** Returns the newest Region that any survivor knows for each key range, in key order. (PD: buildUpFromReports) */
 export function newestRegions(survivors: readonly Survivor[]): Region[] {
   const newestFirst = survivors
     .map(({ region }) => region)
@@ -23,13 +23,13 @@ export function newestRegions(survivors: readonly Survivor[]): Region[] {
   return kept.toSorted((a, b) => (a.startKey < b.startKey ? -1 : 1));
 }
 
-/** Whether this description of the survivor's Region still names its peer. */
+/** Returns whether the survivor is still a member of the Region according to `described`. */
 export const isListed = ({ region, store }: Survivor, described: Region): boolean =>
   peerOn(described, store)?.id === peerOn(region, store)?.id;
 
 /**
- * The survivor with the most complete log. Among equals, a voter comes before a learner. A replica whose removal another
- * survivor has applied is out, because that can no longer be canceled. (selectLeader)
+ * Chooses the survivor with the most complete log, preferring a voter to a learner in a tie. A replica is not eligible
+ * if another survivor has applied its removal, because the removal can no longer be canceled. (PD: selectLeader)
  */
 export function bestSurvivor(
   region: Region,
@@ -60,14 +60,16 @@ export interface Tombstone {
   readonly store: StoreId;
   /** The Region as the tombstone describes it, if the store has reported that. */
   readonly region?: Region | undefined;
-  /** The store has created an empty peer since. The tombstone still refuses older ones. */
+  /**
+   * True if the store has since created a new, empty peer of the Region. The tombstone still applies to older peers.
+   */
   readonly hasSuccessor?: boolean;
 }
 
 /**
- * The stores that this description still counts on, although their replicas were removed. They can never vote. A
- * tombstone counts whatever its epoch, because a replica that is told of its removal leaves the last epoch that it knew.
- * Only if the store has an empty peer again must the tombstone show that this is not the listed one.
+ * Returns the stores that the Region still lists although their replicas were removed, and so can never vote. The
+ * tombstone's epoch usually does not matter, because a removed replica only records the last epoch that it knew. But if
+ * the store has created a new peer since, the tombstone must show that the listed peer is the removed one.
  */
 const removedFrom = (region: Region, tombstones: readonly Tombstone[]): StoreId[] =>
   tombstones
@@ -78,7 +80,7 @@ const removedFrom = (region: Region, tombstones: readonly Tombstone[]): StoreId[
 export interface Reports {
   readonly survivors: readonly Survivor[];
   readonly tombstones: readonly Tombstone[];
-  /** The stores that reported. */
+  /** The stores that have sent a report. */
   readonly stores: readonly StoreId[];
   readonly failed: readonly StoreId[];
   /** The rules that are switched off. */
@@ -88,10 +90,11 @@ export interface Reports {
 export const isLost = (region: Region, { failed, tombstones }: Reports): boolean =>
   !canElect(region, [...failed, ...removedFrom(region, tombstones)]);
 
-/** The newest Regions that need a forced leader. */
+/** Returns the Regions that need a forced leader, because they have lost their majority or are about to. */
 export function lostRegions(reports: Reports): Region[] {
   const { survivors, broken } = reports;
-  // A forced leader can restart before it has applied the demotion that a learner has, and then still needs a failed voter.
+  // A forced leader may restart before it applies the demotion of the failed voters. It then still lacks a majority,
+  // even if a learner has applied the demotion and reports a healthy Region.
   const isStranded = ({ id }: Region): boolean => {
     const voters = survivors.filter(
       ({ region, store }) => region.id === id && peerOn(region, store)?.role !== 'Learner',
@@ -107,7 +110,10 @@ export function lostRegions(reports: Reports): Region[] {
   );
 }
 
-/** The running stores that have no replica for these peers. One that missed the Region's split still holds the old parent. */
+/**
+ * Returns the running stores that should have one of these peers but do not, for example because they missed the split
+ * that created the Region.
+ */
 export function withoutReplica(
   id: RegionId,
   peers: readonly Peer[],
@@ -119,7 +125,10 @@ export function withoutReplica(
     .filter((store) => !survivors.some((one) => one.store === store && one.region.id === id));
 }
 
-/** The members that a tombstone has outlived: it has a later epoch, or names that peer or a newer one. */
+/**
+ * Returns the members that a tombstone shows to be destroyed. Such a tombstone has a later epoch, or names the same
+ * peer or a newer one.
+ */
 export function endedPeers(region: Region, tombstones: readonly Tombstone[]): Peer[] {
   return region.peers.filter(({ id, storeId }) =>
     tombstones.some(
@@ -135,12 +144,13 @@ const votersOf = ({ peers }: Region): Peer[] => peers.filter(({ role }) => role 
 
 /** The running stores that a forced leader must not wait for, because they cannot answer it. */
 export function absentFor({ region, ahead, store }: Survivor, reports: Reports): StoreId[] {
-  // One that cancels its own removal waits for learners too.
+  // A leader that cancels its own removal waits for the learners too.
   const isLeaving = ahead !== undefined && peerOn(ahead, store) === undefined;
   const awaited = (isLeaving ? region.peers : votersOf(region)).concat(
     ahead ? votersOf(ahead) : [],
   );
-  // A store may hold another peer than the listed one. An older one would be replaced by an empty one, which may never get data.
+  // A store may hold a different peer from the listed one. Contacting it would replace an older peer with an empty one,
+  // which might never receive any data.
   const isReplaced = ({ id, storeId }: Peer): boolean =>
     reports.survivors.some(
       (one) =>
@@ -155,8 +165,8 @@ export function absentFor({ region, ahead, store }: Survivor, reports: Reports):
 }
 
 /**
- * The highest term among the survivors of this one's Region, or null if it has that term itself. Without pre-vote, a voter
- * raises its term with every hopeless campaign, and a learner never hears of it.
+ * Returns the highest term among the Region's survivors, or null if the chosen one already has it. Terms can differ
+ * widely without pre-vote, because every failed campaign raises a voter's term and learners never hear of it.
  */
 export function termAbove(chosen: Survivor, { survivors, broken = [] }: Reports): number | null {
   const terms = survivors

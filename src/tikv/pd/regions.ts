@@ -1,5 +1,5 @@
-// What PD knows of Regions: the newest description of each, who leads it, and its load. Descriptions are on disk; the
-// rest only in memory, because heartbeats bring it. (PD: pkg/core/region.go, region_tree.go)
+// PD's map of Regions, with the newest description, the leader and the load of each. Clients get their routes from this
+// map, and the leaders' heartbeats keep it up to date. (PD: pkg/core/region.go, region_tree.go)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { equalPlain } from '../../base/plain.ts';
@@ -21,7 +21,7 @@ import { heartbeatFresh } from './rules.ts';
 /** A Region's leader and state, from a heartbeat. */
 export interface RegionBeat {
   readonly region: Region;
-  /** Null: no heartbeat has come since PD began. */
+  /** The Region's leader, or null if PD has not learned of one since it started. */
   readonly leader: Peer | null;
   readonly term: number;
 }
@@ -32,23 +32,26 @@ export interface KnownRegion extends RegionBeat {
   readonly flow: Flow;
 }
 
-/** The replica lacks a part of the log, or does not answer its leader. */
+/** Returns whether the replica is lagging behind its leader or has stopped responding. */
 export const isUnwell = ({ pending, down }: KnownRegion, { id }: Peer): boolean =>
   pending.some((peer) => peer.id === id) || down.some(({ peer }) => peer.id === id);
 
 export type Learned =
-  /** Older than what is known: dropped. */
+  /** The heartbeat was dropped, because PD knows something newer. */
   | { readonly type: 'stale'; readonly verdict: Verdict }
   | { readonly type: 'same' }
   | { readonly type: 'new'; readonly save: boolean; readonly replaced: readonly RegionId[] };
 
 export class RegionTree {
   readonly #regions: Map<RegionId, KnownRegion>;
-  /** By the first key. */
+  /** Maps each Region's start key to its id. */
   readonly #byKey: SortedMap<RegionId>;
-  /** What all Regions take in a second: every heartbeat asks for the average. */
-  readonly #taken = { written: 0, read: 0 };
-  /** All of them in key order; null: one has changed since. */
+  /**
+   * The bytes per second written to and read from all Regions. Every heartbeat needs the average, so PD keeps running
+   * totals.
+   */
+  readonly #totalRates = { written: 0, read: 0 };
+  /** Caches the result of `all`. Any change to a Region resets it to null. */
   #sorted: readonly KnownRegion[] | null = null;
 
   constructor(regions: readonly KnownRegion[]) {
@@ -61,7 +64,7 @@ export class RegionTree {
     return this.#regions.size;
   }
 
-  /** Takes a heartbeat, or the first Region. `broken`: rules that are broken on purpose. */
+  /** Records what a heartbeat reports, unless it is stale. The Region replaces any others that overlap it. */
   learn(beat: RegionBeat, broken: Broken = []): Learned {
     const { region, leader, term } = beat;
     const known = this.#regions.get(region.id);
@@ -85,16 +88,16 @@ export class RegionTree {
     return { type: 'new', save, replaced };
   }
 
-  /** Every description that comes or goes passes here. */
+  /** Updates the totals and drops the cached order. It must be called whenever an entry is added or removed. */
   #count({ rates }: Flow, times: 1 | -1): void {
     this.#sorted = null;
-    this.#taken.written += times * rates.writtenBytes;
-    this.#taken.read += times * rates.readBytes;
+    this.#totalRates.written += times * rates.writtenBytes;
+    this.#totalRates.read += times * rates.readBytes;
   }
 
-  /** What a Region takes on average. */
+  /** Returns the average load of a Region. */
   average(): Average {
-    return averageOf(this.#taken, this.size);
+    return averageOf(this.#totalRates, this.size);
   }
 
   forget(regionId: RegionId): void {
@@ -121,14 +124,14 @@ export class RegionTree {
     return found;
   }
 
-  /** What a heartbeat says besides its description. */
-  measure(regionId: RegionId, said: Pick<KnownRegion, 'pending' | 'down' | 'flow'>): void {
+  /** Records the load and the unhealthy replicas that a heartbeat reports. */
+  measure(regionId: RegionId, reported: Pick<KnownRegion, 'pending' | 'down' | 'flow'>): void {
     const known = this.#regions.get(regionId);
     if (known === undefined) return;
     this.#count(known.flow, -1);
-    this.#count(said.flow, 1);
+    this.#count(reported.flow, 1);
     const { region, leader, term } = known;
-    const { pending, down, flow } = said;
+    const { pending, down, flow } = reported;
     this.#regions.set(regionId, { region, leader, term, pending, down, flow });
   }
 
@@ -136,7 +139,7 @@ export class RegionTree {
     return this.#regions.get(regionId) ?? null;
   }
 
-  /** The Region that holds an encoded key. */
+  /** Returns the Region that contains an encoded key, or null if PD knows none. */
   byKey(key: Bytes): KnownRegion | null {
     for (const [, id] of this.#byKey.reverseRange('', `${key}\0`)) {
       const known = this.#regions.get(id);
@@ -145,13 +148,16 @@ export class RegionTree {
     return null;
   }
 
-  /** The last Region that begins below an encoded key. */
+  /** Returns the last Region that starts before an encoded key. */
   before(key: Bytes): KnownRegion | null {
     if (key !== '') for (const [, id] of this.#byKey.reverseRange('', key)) return this.byId(id);
     return null;
   }
 
-  /** In key order, from the one that holds `startKey` (or follows it) up to `endKey` (empty: no end). */
+  /**
+   * Returns up to `limit` Regions that overlap a range, in key order. An empty `endKey` means that the range has no
+   * end.
+   */
   scan(startKey: Bytes, endKey: Bytes, limit: number): KnownRegion[] {
     if (startKey === '' && endKey === '') return this.all().slice(0, limit);
     const first = this.byKey(startKey);
@@ -164,7 +170,7 @@ export class RegionTree {
     return found.slice(0, limit);
   }
 
-  /** In key order. */
+  /** Returns all Regions in key order. */
   all(): readonly KnownRegion[] {
     return (this.#sorted ??= this.#byKey
       .values()
@@ -172,7 +178,7 @@ export class RegionTree {
       .filter((known) => known !== undefined));
   }
 
-  /** Those that have a peer on a store. */
+  /** Returns the Regions that have a peer on the given store. */
   on(store: StoreId): KnownRegion[] {
     return this.all().filter(({ region }) => peerOn(region, store) !== undefined);
   }

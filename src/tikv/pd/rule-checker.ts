@@ -1,7 +1,6 @@
-// Checks a Region's replicas against its placement rules. Orphans come first. Then, for each rule: too few replicas,
-// replicas on dead stores or on stores that are being removed, wrong roles, and poor isolation.
-// If none of that is possible, it tries the repairs that the impossible ones came before.
-// (PD: pkg/schedule/checker/rule_checker.go)
+// Checks a Region's replicas against its placement rules. It first removes orphans, which are replicas that no rule
+// needs. Then it checks each rule for missing replicas, replicas on dead or deleted stores, wrong roles and poor
+// isolation. If the most urgent repair is impossible, it tries the others. (PD: pkg/schedule/checker/rule_checker.go)
 
 import type { Peer } from '../raftstore/region.ts';
 import { isOn } from '../rules/decide.ts';
@@ -23,51 +22,52 @@ export function checkRules(view: ClusterView, known: KnownRegion): Proposal | nu
   if (view.isPlainlyWell(known)) return null;
   const fit = view.fitOf(known);
   if (fit.rules.length === 0) return null;
-  const wish = new RuleChecker(view, known, fit);
-  const orphan = wish.removeOrphan();
+  const checker = new RuleChecker(view, known, fit);
+  const orphan = checker.removeOrphan();
   if (isProposal(orphan)) return orphan;
-  const unblocked = wish.refitBeforeDemotion();
+  const unblocked = checker.refitBeforeDemotion();
   if (isProposal(unblocked)) return unblocked;
   for (const rule of fit.rules) {
-    const made = wish.mend(rule);
-    if (isProposal(made)) return made;
+    const repair = checker.repair(rule);
+    if (isProposal(repair)) return repair;
   }
-  const refitted = wish.refit();
+  const refitted = checker.refit();
   if (isProposal(refitted)) return refitted;
   const other = otherRepair(view, known);
   if (other !== null) return other;
-  // PD spreads each rule's replicas at once. One that lacks a replica could then lose the only store for it again and again.
+  // Unlike the real PD, Loom improves isolation last. Otherwise these moves could keep taking the only store on which
+  // another rule can place its missing replica.
   for (const rule of fit.rules) {
-    const made = wish.spread(rule);
-    if (isProposal(made)) return made;
+    const repair = checker.spread(rule);
+    if (isProposal(repair)) return repair;
   }
   return null;
 }
 
-/** The first possible repair that PD has not paused, for a Region whose most urgent repair cannot be made now. */
+/** Returns the first repair that is possible and not paused. It is used when the most urgent repair cannot be repair. */
 export function otherRepair(view: ClusterView, known: KnownRegion): Proposal | null {
   const paused = view.pausedOn(known);
-  for (const made of new RuleChecker(view, known, view.fitOf(known)).everyRepair())
-    if (isProposal(made) && made.desc !== paused) return made;
+  for (const repair of new RuleChecker(view, known, view.fitOf(known)).everyRepair())
+    if (isProposal(repair) && repair.desc !== paused) return repair;
   return null;
 }
 
-/** The leader does not hear from the replica, and PD has waited long enough for its store. */
+/** A replica is dead if its leader no longer hears from it and PD has declared its store down. */
 export function isDead(view: ClusterView, { down }: KnownRegion, { id, storeId }: Peer): boolean {
   const store = view.stores.get(storeId);
   const isDown = down.some(({ peer }) => peer.id === id);
   return isDown && store !== undefined && view.stores.isDown(store, view.now);
 }
 
-/** Why the rule checker cannot make this replica the leader. */
+/** Returns the reason why the rule checker cannot make this replica the leader, or null if it can. */
 export function barToLeadingByRule(view: ClusterView, known: KnownRegion, peer: Peer): Bar | null {
   if (peer.role === 'Learner') return 'learner';
   if (!rulesLetLead(view, known, peer.storeId)) return 'labels';
   return barToLeaders(view, peer.storeId) ?? (isUnwell(known, peer) ? 'unwell' : null);
 }
 
-/** A repair that cannot be made is null, or a text that says why. */
-type Made = Proposal | string | null;
+/** The result of planning a repair. If the repair is impossible, this is null or a string with the reason. */
+type Repair = Proposal | string | null;
 
 class RuleChecker {
   readonly #view: ClusterView;
@@ -84,41 +84,45 @@ class RuleChecker {
   #isDown = ({ id }: Peer): boolean => this.#known.down.some(({ peer }) => peer.id === id);
   #isPending = ({ id }: Peer): boolean => this.#known.pending.some((peer) => peer.id === id);
   #isSilent = ({ storeId }: Peer): boolean => this.#view.isSilent(storeId);
-  #isWell = (peer: Peer): boolean =>
+  #isHealthy = (peer: Peer): boolean =>
     !this.#isSilent(peer) && !this.#isDown(peer) && !this.#isPending(peer);
 
   // ---- replicas that no rule wants ---------------------------------------------------------------------------
 
-  /** They go once the others are complete and well; before that, a good one may take the place of a dead one. */
-  removeOrphan(): Made {
+  /**
+   * Removes an orphan once all required replicas are present and healthy. Until then, a healthy orphan may replace a
+   * dead replica.
+   */
+  removeOrphan(): Repair {
     const { orphans, rules } = this.#fit;
     const [first] = orphans;
     if (first === undefined || !this.#view.settings['schedule.enable-remove-extra-replica'])
       return null;
-    const sick = rules.every(isMet)
-      ? rules.flatMap(({ peers }) => peers).find((peer) => !this.#isWell(peer))
+    const unhealthy = rules.every(isMet)
+      ? rules.flatMap(({ peers }) => peers).find((peer) => !this.#isHealthy(peer))
       : null;
-    // A dead one first: as long as it votes, TiKV may refuse to remove another. (PD: in the order of the fit)
-    if (sick === undefined)
+    // An unhealthy orphan goes first, because TiKV may refuse to remove another voter while that one counts toward the
+    // quorum.
+    if (unhealthy === undefined)
       return this.#remove(
-        orphans.find((peer) => !this.#isWell(peer)) ?? first,
+        orphans.find((peer) => !this.#isHealthy(peer)) ?? first,
         'remove-orphan-peer',
       );
-    if (sick !== null && this.#isSilent(sick))
-      for (const peer of orphans.filter(this.#isWell)) {
-        const made = this.#takePlace(sick, peer, ['down', this.#silence(sick)]);
-        if (isProposal(made)) return made;
+    if (unhealthy !== null && this.#isSilent(unhealthy))
+      for (const peer of orphans.filter(this.#isHealthy)) {
+        const repair = this.#takePlace(unhealthy, peer, ['down', this.#silence(unhealthy)]);
+        if (isProposal(repair)) return repair;
       }
     if (orphans.length < 2) return null;
-    const unwell = orphans.find((peer) => this.#isDown(peer) || this.#isPending(peer));
-    if (unwell !== undefined) return this.#remove(unwell, 'remove-unhealthy-orphan-peer');
+    const lagging = orphans.find((peer) => this.#isDown(peer) || this.#isPending(peer));
+    if (lagging !== undefined) return this.#remove(lagging, 'remove-unhealthy-orphan-peer');
     const wanted = rules.reduce((sum, { rule }) => sum + rule.count, 0);
     if (this.#known.region.peers.length <= wanted) return null;
     const silent = orphans.find((peer) => this.#isSilent(peer));
     return this.#remove(silent ?? (orphans[1] as Peer), 'remove-orphan-peer');
   }
 
-  #remove({ storeId }: Peer, desc: string, reason: OperatorReason = this.#tooMany()): Made {
+  #remove({ storeId }: Peer, desc: string, reason: OperatorReason = this.#tooMany()): Repair {
     const peers = presentPeers(this.#known.region).filter((peer) => peer.storeId !== storeId);
     return this.#propose(peers, desc, reason);
   }
@@ -128,25 +132,28 @@ class RuleChecker {
     return { type: 'too-many', have: this.#known.region.peers.length, want };
   }
 
-  #takePlace(sick: Peer, orphan: Peer, why: readonly [string, OperatorReason]): Made {
+  #takePlace(unhealthy: Peer, orphan: Peer, why: readonly [string, OperatorReason]): Repair {
     const store = this.#storeOf(orphan);
-    if (store === undefined || this.#view.barToReplacing(this.#known, sick.storeId, store) !== null)
+    if (
+      store === undefined ||
+      this.#view.barToReplacing(this.#known, unhealthy.storeId, store) !== null
+    )
       return null;
-    return this.#swap(sick, orphan, why);
+    return this.#swap(unhealthy, orphan, why);
   }
 
-  #swap(sick: Peer, orphan: Peer, [word, reason]: readonly [string, OperatorReason]): Made {
-    const role = sick.role === 'Learner' ? ('Learner' as const) : ('Voter' as const);
+  #swap(unhealthy: Peer, orphan: Peer, [word, reason]: readonly [string, OperatorReason]): Repair {
+    const role = unhealthy.role === 'Learner' ? ('Learner' as const) : ('Voter' as const);
     const peers = presentPeers(this.#known.region)
-      .filter(({ storeId }) => storeId !== sick.storeId)
+      .filter(({ storeId }) => storeId !== unhealthy.storeId)
       .map((peer) => (peer.storeId === orphan.storeId ? { ...peer, role } : peer));
     return this.#propose(peers, `replace-${word}-peer-with-orphan-peer`, reason);
   }
 
   // ---- when the most urgent repair is impossible -------------------------------------------------------------
 
-  /** Each repair that the Region needs, whether or not an earlier one is possible. */
-  *everyRepair(): Generator<Made> {
+  /** Yields every repair that the Region needs, whether or not the earlier ones are possible. */
+  *everyRepair(): Generator<Repair> {
     const { broken } = this.#view;
     const { rules } = this.#fit;
     if (rules.length === 0) return;
@@ -162,9 +169,9 @@ class RuleChecker {
     }
   }
 
-  *#repairsOf(fit: RuleFit): Generator<Made> {
+  *#repairsOf(fit: RuleFit): Generator<Repair> {
     const { settings } = this.#view;
-    const isFit = (peer: Peer) => this.#isWell(peer) && isUp(this.#storeOf(peer));
+    const isFit = (peer: Peer) => this.#isHealthy(peer) && isUp(this.#storeOf(peer));
     if (fit.peers.length < fit.rule.count && settings['schedule.enable-make-up-replica'])
       yield this.#add(fit);
     for (const peer of fit.peers) {
@@ -173,7 +180,7 @@ class RuleChecker {
       const spares = this.#fit.orphans.filter(isFit);
       for (const orphan of spares) yield this.#takePlace(peer, orphan, why);
       yield this.#replace(fit, peer, why);
-      // Without a free store, a spare that is closer to the others is still better than a lost replica.
+      // If no store is free, a poorly isolated orphan is still better than a lost replica.
       if (hasFreeStore(this.#view, this.#known, fit.rule)) continue;
       for (const orphan of spares)
         if (this.#mayServe(fit, orphan, peer)) yield this.#swap(peer, orphan, why);
@@ -183,7 +190,7 @@ class RuleChecker {
       if (peer.role !== 'Learner' || isFit(peer)) yield this.#fixRole(fit, peer);
   }
 
-  /** Whether the rule and the isolation level allow the orphan's store in place of that of `lost`. */
+  /** Returns whether the rule and the isolation level allow the orphan to replace `lost`. */
   #mayServe(fit: RuleFit, orphan: Peer, lost: Peer): boolean {
     const { locationLabels, isolationLevel } = this.#view.placement;
     const store = this.#storeOf(orphan);
@@ -191,8 +198,11 @@ class RuleChecker {
     return !sharesPlace(locationLabels, isolationLevel, this.#storesOf(fit, lost.storeId), store);
   }
 
-  /** `removeOrphan` keeps a spare while another replica is unwell, but one on a dead or deleted store is no use as a spare. */
-  *#removalsOfLostOrphans(): Generator<Made> {
+  /**
+   * Removes orphans on dead or deleted stores. `removeOrphan` keeps them as spares while another replica is unhealthy,
+   * but they could never replace it.
+   */
+  *#removalsOfLostOrphans(): Generator<Repair> {
     const { orphans, rules } = this.#fit;
     if (!this.#view.settings['schedule.enable-remove-extra-replica']) return;
     for (const peer of orphans) {
@@ -205,7 +215,7 @@ class RuleChecker {
 
   // ---- one rule ----------------------------------------------------------------------------------------------
 
-  mend(fit: RuleFit): Made {
+  repair(fit: RuleFit): Repair {
     const { settings } = this.#view;
     if (fit.peers.length < fit.rule.count)
       return settings['schedule.enable-make-up-replica'] ? this.#add(fit) : null;
@@ -214,13 +224,13 @@ class RuleChecker {
       if (why !== null) return this.#replace(fit, peer, why);
     }
     for (const peer of fit.misfits) {
-      const made = this.#fixRole(fit, peer);
-      if (made !== null) return made;
+      const repair = this.#fixRole(fit, peer);
+      if (repair !== null) return repair;
     }
     return null;
   }
 
-  /** The word for the operator's name, and the reason. Null if the replica may stay. */
+  /** Returns why the replica must be replaced, together with a word for the operator's name, or null if it may stay. */
   #whyReplaced(peer: Peer): readonly [string, OperatorReason] | null {
     const { settings } = this.#view;
     const store = this.#storeOf(peer);
@@ -247,7 +257,7 @@ class RuleChecker {
     return { type: 'too-few', have, want };
   }
 
-  #add(fit: RuleFit): Made {
+  #add(fit: RuleFit): Repair {
     const { region } = this.#known;
     const reason = this.#tooFew();
     const store = storeToAdd(this.#view, this.#known, this.#storesOf(fit), fit);
@@ -256,19 +266,19 @@ class RuleChecker {
     return this.#propose([...presentPeers(region), peer], 'add-rule-peer', reason);
   }
 
-  /** The only stores that this rule allows may serve another one, which does not need them. */
-  #makeRoom({ rule }: RuleFit, reason: OperatorReason): Made {
+  /** Frees a store for this rule by moving away a replica that belongs to another rule and can go elsewhere. */
+  #makeRoom({ rule }: RuleFit, reason: OperatorReason): Repair {
     for (const other of this.#fit.rules)
       for (const peer of other.rule === rule || !isMet(other) ? [] : other.peers) {
         const store = this.#storeOf(peer);
         if (store === undefined || !meetsLabels(store.labels, rule.constraints)) continue;
-        const made = this.#replace(other, peer, ['swap-fit', reason]);
-        if (isProposal(made)) return made;
+        const repair = this.#replace(other, peer, ['swap-fit', reason]);
+        if (isProposal(repair)) return repair;
       }
     return null;
   }
 
-  #replace(fit: RuleFit, peer: Peer, [word, reason]: readonly [string, OperatorReason]): Made {
+  #replace(fit: RuleFit, peer: Peer, [word, reason]: readonly [string, OperatorReason]): Repair {
     const { region, leader } = this.#known;
     const store = storeToAdd(this.#view, this.#known, this.#storesOf(fit, peer.storeId), fit);
     if (store === null) return null;
@@ -278,8 +288,8 @@ class RuleChecker {
     return this.#propose(peers, `replace-rule-${word}-${leads}peer`, reason);
   }
 
-  /** A rule needs another store and no free one will do, so all replicas are planned together. */
-  refit(): Made {
+  /** Plans all replicas together if a rule needs another store and no free store qualifies. */
+  refit(): Repair {
     const view = this.#view;
     const known = this.#known;
     if (!isOn(refitReplicas, view.broken)) return null;
@@ -291,7 +301,7 @@ class RuleChecker {
   }
 
   /** The leader may refuse to demote a voter while another one is dead, so both changes are planned together. */
-  refitBeforeDemotion(): Made {
+  refitBeforeDemotion(): Repair {
     const { rules } = this.#fit;
     const demotes = rules.some(
       ({ rule, misfits }) => rule.role === 'learner' && misfits.length > 0,
@@ -302,7 +312,7 @@ class RuleChecker {
     return why === undefined ? null : this.#refit(why);
   }
 
-  #refit(reason: OperatorReason): Made {
+  #refit(reason: OperatorReason): Repair {
     const peers = refit(this.#view, this.#known);
     return peers === null ? null : this.#propose(peers, 'refit-rule-peers', reason);
   }
@@ -318,7 +328,7 @@ class RuleChecker {
     return urgent.map((peer) => this.#whyReplaced(peer)).find((why) => why !== null)?.[1] ?? null;
   }
 
-  #fixRole({ rule: { role } }: RuleFit, peer: Peer): Made {
+  #fixRole({ rule: { role } }: RuleFit, peer: Peer): Repair {
     const { region, leader } = this.#known;
     const { storeId: store } = peer;
     if (peer.role === 'Learner') {
@@ -333,26 +343,26 @@ class RuleChecker {
     const target = (role === 'leader' ? [peer] : region.peers).find(
       (each) => barToLeadingByRule(this.#view, this.#known, each) === null,
     );
-    // The present leader may lead as another rule's replica, once that one has its own.
+    // The current leader may turn out to be the first eligible replica, in which case there is nothing to transfer.
     return target === undefined || target.id === leader.id
       ? 'no other store could lead'
       : transferLeader(this.#view, this.#known, [target.storeId], what);
   }
 
-  #withRole(peer: Peer, role: 'Voter' | 'Learner', desc: string, reason: OperatorReason): Made {
+  #withRole(peer: Peer, role: 'Voter' | 'Learner', desc: string, reason: OperatorReason): Repair {
     const peers = presentPeers(this.#known.region).map((each) =>
       each.storeId === peer.storeId ? { ...each, role } : each,
     );
     return this.#propose(peers, desc, reason);
   }
 
-  /** Moves the replica that is nearest to the others farther away. */
-  spread(fit: RuleFit): Made {
+  /** Moves the least isolated replica to a store that is farther from the others. */
+  spread(fit: RuleFit): Repair {
     const { placement, settings } = this.#view;
     const { locationLabels: labels } = placement;
     if (labels.length === 0 || !settings['schedule.enable-location-replacement']) return null;
     const stores = this.#storesOf(fit);
-    // No store is any farther from stores without labels than another.
+    // Without labels, all stores are equally far apart.
     if (stores.every((store) => store.labels.length === 0)) return null;
     if (!isMet(fit) || !stores.every(isMember) || !this.#view.isHealthy(this.#known)) return null;
     const old = storeToRemove(this.#view, stores);

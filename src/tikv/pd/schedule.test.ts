@@ -214,7 +214,7 @@ describe('balance', () => {
 });
 
 describe('stores that go', () => {
-  test('store:X3 are emptied, and buried once they hold nothing; nothing is lost on the way', () => {
+  test('store:X3 are emptied, and become tombstones once they hold nothing; nothing is lost on the way', () => {
     begin(4);
     cut(5);
     pd.pass(20_000);

@@ -1,5 +1,5 @@
-// What PD knows of stores: their labels, their load, and two facts that do not depend on each other. Membership is what
-// people have decided about a store; liveness is what its heartbeats show. (PD: pkg/core/store.go)
+// PD's list of stores, with their labels, load, membership and liveness. The last two are independent: membership is
+// what an administrator has decided about a store, and liveness is what its heartbeats show. (PD: pkg/core/store.go)
 
 import { newList } from '../../base/lists.ts';
 import { countWhile } from '../../base/sorted.ts';
@@ -10,7 +10,7 @@ import { decide } from '../rules/decide.ts';
 import type { StoreInfo, StoreLabel, StoreState, StoreStats } from './message.ts';
 import { storeDown } from './rules.ts';
 
-/** Removing: it was deleted and is being emptied. Removed: it is empty and never comes back. (metapb.NodeState) */
+/** A deleted store is `Removing` while PD moves its replicas away, and then `Removed` for good. (metapb.NodeState) */
 type Membership = 'Serving' | 'Removing' | 'Removed';
 type Liveness = 'Connected' | 'Disconnected' | 'Down';
 
@@ -18,20 +18,24 @@ export interface KnownStore {
   readonly id: StoreId;
   readonly membership: Membership;
   readonly liveness: Liveness;
-  /** On PD's own clock. After PD starts, the time of that start. */
+  /**
+   * When PD last heard from the store, by its own clock. Until the first heartbeat, this is the time at which PD
+   * started.
+   */
   readonly heardAt: Micros;
-  /** Null: it has not spoken since PD began. */
+  /** The store's latest statistics, or null if it has sent none since PD started. */
   readonly stats: StoreStats | null;
   readonly labels: readonly StoreLabel[];
 }
 
-/** As stored on PD's disk. */
+/** A store's record on PD's disk. */
 interface StoredStore {
   readonly id: StoreId;
   readonly state: 'Up' | 'Offline' | 'Tombstone';
   readonly labels: readonly StoreLabel[];
 }
 
+/** How long a store must be silent before PD shows it as Disconnected, and as Down. */
 export interface Patience {
   readonly disconnect: Micros;
   readonly down: Micros;
@@ -40,7 +44,10 @@ export interface Patience {
 const STORED = { Serving: 'Up', Removing: 'Offline', Removed: 'Tombstone' } as const;
 const MEMBERSHIPS = { Up: 'Serving', Offline: 'Removing', Tombstone: 'Removed' } as const;
 
-/** pd-ctl's one word for both facts. It hides the liveness of a deleted store, so show it but decide nothing by it. */
+/**
+ * Returns the state that pd-ctl shows, which combines membership and liveness. Use it only for display, because it does
+ * not say whether a deleted store is alive.
+ */
 export const stateName = ({ membership, liveness }: KnownStore): StoreState =>
   membership === 'Serving' && liveness !== 'Connected' ? liveness : STORED[membership];
 
@@ -51,14 +58,14 @@ export const infoOf = (store: KnownStore): StoreInfo => ({
   labels: store.labels,
 });
 
-/** Nobody has deleted it. It may be dead. */
+/** A store is a member until it is deleted, even if it is down. */
 export const isMember = ({ membership }: KnownStore): boolean => membership === 'Serving';
 
-/** A member whose heartbeats arrive. Only such a store is given replicas and leaders. */
+/** A store is up if it is a member and its heartbeats arrive. PD moves replicas and leaders only to such stores. */
 export const isUp = (store: KnownStore | undefined): boolean =>
   store !== undefined && isMember(store) && store.liveness === 'Connected';
 
-/** A store that is this full gets nothing more. (PD: low-space-ratio 0.8) */
+/** PD places no more replicas on a store whose disk is this full. (PD: low-space-ratio 0.8) */
 const LOW_SPACE_PERCENT = 80;
 
 export function hasSpace({ stats }: Pick<KnownStore, 'stats'>): boolean {
@@ -73,7 +80,7 @@ export const rowOf = ({ id, membership, labels }: KnownStore): StoredStore => ({
   labels,
 });
 
-/** A store as PD finds it on its disk. (Older disks hold the number alone.) */
+/** Reads a store's record from disk. Older releases saved only the store's id. */
 export function storeFromRow(row: Plain, now: Micros): KnownStore {
   const { id, state, labels }: StoredStore =
     typeof row === 'number'
@@ -84,12 +91,12 @@ export function storeFromRow(row: Plain, now: Micros): KnownStore {
 }
 
 export class StoreList {
-  /** By number. */
+  /** The stores, sorted by id. */
   readonly #stores = newList<KnownStore>();
-  readonly #patience: () => Patience;
+  readonly #timeouts: () => Patience;
 
-  constructor(patience: () => Patience, stores: readonly KnownStore[]) {
-    this.#patience = patience;
+  constructor(timeouts: () => Patience, stores: readonly KnownStore[]) {
+    this.#timeouts = timeouts;
     for (const store of stores) this.set(store);
   }
 
@@ -103,7 +110,7 @@ export class StoreList {
     else this.#stores.splice(place, 0, store);
   }
 
-  /** Notes a new store, or a heartbeat. Returns the store if pd-ctl now shows another state for it. */
+  /** Records a registration or a heartbeat. Returns the store if its displayed state has changed. */
   heard(id: StoreId, now: Micros, stats: StoreStats | null): KnownStore | null {
     const known = this.get(id);
     const store: KnownStore = {
@@ -118,10 +125,10 @@ export class StoreList {
     return known !== undefined && stateName(known) === stateName(store) ? null : store;
   }
 
-  /** Updates the liveness of every store by the clock. Returns those for which pd-ctl now shows another state. */
-  judge(now: Micros): KnownStore[] {
+  /** Marks silent stores as Disconnected or Down. Returns the stores whose displayed state has changed. */
+  updateLiveness(now: Micros): KnownStore[] {
     const changed: KnownStore[] = [];
-    const { disconnect } = this.#patience();
+    const { disconnect } = this.#timeouts();
     for (const store of this.#stores) {
       if (now - store.heardAt < disconnect) continue;
       const liveness = this.isDown(store, now) ? 'Down' : 'Disconnected';
@@ -134,15 +141,15 @@ export class StoreList {
   }
 
   /**
-   * When the state of a member changes next if it stays silent; null: never. A deleted store needs no timer, because every
-   * heartbeat of another store has it judged.
+   * Returns the next time at which a member's state will change if it stays silent, or null if there is none. Deleted
+   * stores need no timer, because they are checked on every heartbeat of another store.
    */
-  nextJudgement(now: Micros): Micros | null {
+  nextLivenessChange(now: Micros): Micros | null {
     let next: Micros | null = null;
-    const { disconnect, down } = this.#patience();
+    const { disconnect, down } = this.#timeouts();
     for (const store of this.#stores)
-      for (const patience of isMember(store) ? [disconnect, down] : []) {
-        const at = store.heardAt + patience;
+      for (const timeout of isMember(store) ? [disconnect, down] : []) {
+        const at = store.heardAt + timeout;
         if (at > now && (next === null || at < next)) next = at;
       }
     return next;
@@ -153,13 +160,13 @@ export class StoreList {
     return Math.max(0, now - heardAt);
   }
 
-  /** Silent for as long as PD has patience, whether or not it is being emptied too. */
+  /** Returns whether the store has been silent long enough to count as down, whether or not it has been deleted. */
   isDown(store: KnownStore, now: Micros): boolean {
-    const facts = { silentFor: this.silence(store, now), maxDownTime: this.#patience().down };
+    const facts = { silentFor: this.silence(store, now), maxDownTime: this.#timeouts().down };
     return decide(storeDown, facts, []).holds;
   }
 
-  /** By number. */
+  /** Returns all stores, sorted by id. */
   all(): KnownStore[] {
     return this.#stores.slice();
   }

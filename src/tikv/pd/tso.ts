@@ -1,35 +1,39 @@
-// The timestamp oracle. A timestamp is physical milliseconds · 2^18 + a counter. PD saves a bound ahead of its clock,
-// and never hands out a timestamp at or above the bound on disk. After a restart it therefore begins above every
-// earlier timestamp, whatever its clock says. (PD: pkg/tso/tso.go)
+// The timestamp oracle. A timestamp is a physical time in milliseconds, multiplied by 2^18, plus a logical counter.
+// Saving every timestamp would be too slow, so PD saves a bound ahead of its clock, and hands out timestamps below that
+// bound from memory. After a restart it begins above the bound, and therefore above every earlier timestamp, whatever
+// its clock says. (PD: pkg/tso/tso.go)
 
 import { assert } from '../../base/assert.ts';
 import { decide } from '../rules/decide.ts';
 import type { Broken } from '../rules/rule.ts';
 import { tsoAboveSavedBound, tsoStaysCleared } from './group-rules.ts';
 
-/** Timestamps in one millisecond. */
+/** The number of timestamps that fit into one millisecond. */
 export const LOGICAL_MAX = 2 ** 18;
-/** The clock moves on only if it is more than this ahead, and the bound is saved again when it comes this close. */
+/**
+ * The physical part follows the clock once it lags by more than this margin. A new bound is saved when the physical
+ * part would come within the same margin of the old one.
+ */
 const GUARD_MS = 1;
-/** A call for more timestamps than a millisecond has waits this many updates. */
+/** A request that finds the current millisecond used up is retried this many times before it is refused. */
 const TRIES_MAX = 10;
 
 export interface TsoState {
   physical: number;
-  /** How many of this millisecond are given. */
+  /** The number of timestamps handed out in the current millisecond. */
   logical: number;
-  /** On disk; 0 before the first one is. */
+  /** The bound that is on disk, or 0 until the first one has been saved. */
   bound: number;
-  /** On its way to the disk: the bound, and the physical part that it allows. */
+  /** The bound that is being written, and the physical part that takes effect once the write is durable. */
   saving: { readonly bound: number; readonly physical: number } | null;
 }
 
 export const newTsoState = (): TsoState => ({ physical: 0, logical: 0, bound: 0, saving: null });
 
 export type TsoGrant =
-  /** The last timestamp of the batch. */
+  /** The request succeeded, and `timestamp` is the last one of the batch. */
   | { readonly type: 'given'; readonly timestamp: number }
-  /** This millisecond is used up, or PD does not serve yet: after the next update. */
+  /** The request must wait for the next update, because this millisecond is used up or PD is still starting. */
   | { readonly type: 'wait' }
   | { readonly type: 'refused'; readonly reason: string };
 
@@ -42,48 +46,7 @@ export class Tso {
     this.#windowMs = windowMs;
   }
 
-  /** After a start: the bound that must be on disk before anything is given. (syncTimestamp) */
-  begin(savedBoundMs: number, clockMs: number, broken: Broken = []): number {
-    const usesClock = decide(tsoAboveSavedBound, { clockMs, savedBoundMs }, broken).holds;
-    // The physical part starts at 1 or later, because 0 marks a cleared timestamp.
-    return this.#save(usesClock ? Math.max(clockMs, 1) : savedBoundMs + GUARD_MS);
-  }
-
-  #save(physical: number): number {
-    const bound = physical + this.#windowMs;
-    this.#state.saving = { bound, physical };
-    return bound;
-  }
-
-  /** The bound is on disk: time may go on. */
-  saved(): void {
-    const { saving } = this.#state;
-    assert(saving !== null, 'no bound was on its way');
-    this.#state.bound = saving.bound;
-    this.#state.saving = null;
-    this.#raise(saving.physical);
-  }
-
-  #raise(physical: number): void {
-    if (physical <= this.#state.physical) return;
-    this.#state.physical = physical;
-    this.#state.logical = 0;
-  }
-
-  /** Moves the physical part towards the clock. Returns a bound that has to be saved first; null: none. */
-  update(nowMs: number): number | null {
-    const { physical, logical, bound, saving } = this.#state;
-    if (decide(tsoStaysCleared, { physicalMs: physical }, []).holds || saving !== null) return null;
-    const behind = nowMs - physical > GUARD_MS;
-    const crowded = logical > LOGICAL_MAX / 2;
-    if (!behind && !crowded) return null;
-    const next = behind ? nowMs : physical + 1;
-    if (bound - next <= GUARD_MS) return this.#save(next);
-    this.#raise(next);
-    return null;
-  }
-
-  /** `tries` counts how often the same call has waited. */
+  /** Hands out `count` consecutive timestamps. `tries` is the number of times that this request has already waited. */
   give(count: number, tries: number): TsoGrant {
     const state = this.#state;
     if (!Number.isSafeInteger(count) || count < 1 || count >= LOGICAL_MAX)
@@ -98,7 +61,48 @@ export class Tso {
     return { type: 'given', timestamp: state.physical * LOGICAL_MAX + state.logical };
   }
 
-  /** One millisecond on, if the bound on disk allows it. */
+  /** Moves the physical part toward the clock. If that needs a higher bound, returns the bound to save first. */
+  update(nowMs: number): number | null {
+    const { physical, logical, bound, saving } = this.#state;
+    if (decide(tsoStaysCleared, { physicalMs: physical }, []).holds || saving !== null) return null;
+    const behind = nowMs - physical > GUARD_MS;
+    const crowded = logical > LOGICAL_MAX / 2;
+    if (!behind && !crowded) return null;
+    const next = behind ? nowMs : physical + 1;
+    if (bound - next <= GUARD_MS) return this.#save(next);
+    this.#raise(next);
+    return null;
+  }
+
+  /** Called when the new bound is durable, which allows the physical part to advance. */
+  saved(): void {
+    const { saving } = this.#state;
+    assert(saving !== null, 'no bound was on its way');
+    this.#state.bound = saving.bound;
+    this.#state.saving = null;
+    this.#raise(saving.physical);
+  }
+
+  /** Chooses where timestamps resume after a start. Returns the bound that must be saved before any are handed out. */
+  begin(savedBoundMs: number, clockMs: number, broken: Broken = []): number {
+    const usesClock = decide(tsoAboveSavedBound, { clockMs, savedBoundMs }, broken).holds;
+    // The physical part starts at 1 or later, because 0 marks a cleared timestamp.
+    return this.#save(usesClock ? Math.max(clockMs, 1) : savedBoundMs + GUARD_MS);
+  }
+
+  #save(physical: number): number {
+    const bound = physical + this.#windowMs;
+    this.#state.saving = { bound, physical };
+    return bound;
+  }
+
+  #raise(physical: number): void {
+    if (physical <= this.#state.physical) return;
+    this.#state.physical = physical;
+    this.#state.logical = 0;
+  }
+
+  /** Advances the physical part by one millisecond. Returns false if the saved bound does not allow that. */
   #raiseWithoutSaving(): boolean {
     const next = this.#state.physical + 1;
     if (this.#state.bound - next <= GUARD_MS) return false;

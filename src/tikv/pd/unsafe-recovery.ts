@@ -1,6 +1,6 @@
-// Online unsafe recovery: PD buries the failed stores, and leads the others through stages. Each stage is a plan in the
-// answer to a store's heartbeat, and a report in a later heartbeat. As in PD, a restart forgets the recovery.
-// (PD: pkg/unsaferecovery/unsafe_recovery_controller.go)
+// Online unsafe recovery. PD turns the failed stores into tombstones, and leads the others through a series of stages.
+// In each stage, a store gets a plan in the response to a heartbeat, and reports back in a later heartbeat. As in the
+// real PD, a recovery does not survive a restart. (PD: pkg/unsaferecovery/unsafe_recovery_controller.go)
 
 import { clonePlain } from '../../base/plain.ts';
 import type { Settings } from '../config.ts';
@@ -27,7 +27,7 @@ import { isUp, type KnownStore } from './stores.ts';
 
 export const RECOVERY_TIMER = 'unsafe-recovery';
 /** A plan that gets no report is sent again after this long. (PD: 60 s) */
-const PLAN_PATIENCE: Micros = 5_000_000;
+const RESEND_PLAN_AFTER: Micros = 5_000_000;
 
 interface RecoveryParts {
   readonly sink: PdSink;
@@ -35,7 +35,7 @@ interface RecoveryParts {
   readonly broken: { readonly rules: readonly string[] };
   readonly stores: () => readonly KnownStore[];
   readonly regions: () => readonly KnownRegion[];
-  readonly bury: (store: KnownStore) => void;
+  readonly makeTombstone: (store: KnownStore) => void;
   readonly forget: (regions: readonly RegionId[]) => void;
   readonly newId: () => number | null;
 }
@@ -46,7 +46,7 @@ export interface Running extends Planned {
   /** When each store was last sent its plan. */
   readonly sentAt: Record<StoreId, Micros>;
   readonly reports: Record<StoreId, StoreReport>;
-  /** Whom each store's forced leaders waited for, as of its last heartbeat. */
+  /** For each store, the other stores that its forced leaders were waiting for at its last heartbeat. */
   readonly heldUpBy: Record<StoreId, readonly StoreId[]>;
   readonly error: string | null;
 }
@@ -59,7 +59,10 @@ export interface SavedPdRecovery {
 
 export class UnsafeRecovery {
   readonly versions: PossibleVersions;
-  /** At most this many ids were given out before PD last started. It is 0 while `versions` covers the cluster's whole life. */
+  /**
+   * An upper bound on the number of ids allocated before PD last started. It is 0 if PD has never restarted, in which
+   * case `versions` is complete.
+   */
   forgottenIds: number;
   readonly #parts: RecoveryParts;
   #running: Running | null;
@@ -71,14 +74,14 @@ export class UnsafeRecovery {
     this.forgottenIds = saved?.forgottenIds ?? 0;
   }
 
-  /** Meanwhile PD schedules nothing and allows no split. */
+  /** While a recovery is running, PD schedules nothing and allows no splits. */
   get isRunning(): boolean {
     return this.#running !== null;
   }
 
   /**
-   * Whether PD must not tell this node's replica that it was removed. While the Region has no majority, that replica may
-   * hold the last copy. During a recovery, the forecast has already counted on it.
+   * Returns whether a recovery may need this node's replica, in which case PD must not tell it that it was removed. It
+   * may be the last copy of a Region without a majority, or a running recovery may already rely on it.
    */
   mayNeedReplica(node: NodeId, regionId: RegionId): boolean {
     const asker = parseNodeId(node);
@@ -88,7 +91,10 @@ export class UnsafeRecovery {
     return this.isRunning || !canElect(known.region, this.#silentStores());
   }
 
-  /** An outdated replica may hold the last copy of these keys. */
+  /**
+   * Returns the key ranges that may lack a majority. The store must keep even outdated replicas of them, which could be
+   * the last copies.
+   */
   strandedFor(store: StoreId): Stranded[] {
     const { broken, settings } = this.#parts;
     const isLeased = isOn(removalLease, broken.rules);
@@ -105,19 +111,19 @@ export class UnsafeRecovery {
     return [...lost, ...unknown.map((keys): Stranded => ({ ...keys, isUnknown: true }))];
   }
 
-  /** The stores that are buried or disconnected, and those that PD has not heard for `patience`. */
-  #silentStores(patience: Micros = Infinity): StoreId[] {
+  /** Returns the stores that are tombstones, are disconnected, or have been silent for at least `maxSilence`. */
+  #silentStores(maxSilence: Micros = Infinity): StoreId[] {
     const { now } = this.#parts.sink;
     return this.#parts
       .stores()
       .filter(
         ({ membership, liveness, heardAt }) =>
-          membership === 'Removed' || liveness !== 'Connected' || now - heardAt >= patience,
+          membership === 'Removed' || liveness !== 'Connected' || now - heardAt >= maxSilence,
       )
       .map(({ id }) => id);
   }
 
-  /** Null, or why not. */
+  /** Starts or aborts a recovery. Returns the reason if the command is refused, and null otherwise. */
   command(command: RecoveryCommand): string | null {
     if (command.type === 'abort-recovery') {
       if (this.#running === null) return 'No unsafe recovery is running.';
@@ -137,9 +143,9 @@ export class UnsafeRecovery {
     const members = known.filter(({ membership }) => membership !== 'Removed');
     const alive = members.filter(({ id }) => !failed.includes(id));
     if (alive.length === 0) return 'No store would be left. Add one first, with join.';
-    for (const store of members) if (failed.includes(store.id)) this.#parts.bury(store);
+    for (const store of members) if (failed.includes(store.id)) this.#parts.makeTombstone(store);
     this.#parts.sink.timer(RECOVERY_TIMER, this.#parts.sink.now + timeout);
-    // Stores that an earlier recovery buried are gone too.
+    // Stores that were already tombstones count as failed too.
     const gone = known.filter((store) => !alive.includes(store)).map(({ id }) => id);
     this.#enter(
       { stage: 'CollectReport', plans: alive.map(({ id }) => ({ store: id })) },
@@ -166,7 +172,7 @@ export class UnsafeRecovery {
     const planned = running?.plans.find((each) => each.store === store);
     if (running === null || planned === undefined || store in running.reports) return null;
     const { now } = this.#parts.sink;
-    if (now - (running.sentAt[store] ?? -PLAN_PATIENCE) < PLAN_PATIENCE) return null;
+    if (now - (running.sentAt[store] ?? -RESEND_PLAN_AFTER) < RESEND_PLAN_AFTER) return null;
     running.sentAt[store] = now;
     const { store: _store, ...plan } = planned;
     return { ...plan, step: running.step, failed: running.failed };
@@ -204,7 +210,10 @@ export class UnsafeRecovery {
     return beyondMemory(versions, regions, forgottenIds);
   }
 
-  /** What only the failed stores knew would make PD refuse the survivors' heartbeats as stale. (ResetRegionCache) */
+  /**
+   * Forgets the Region states that only the failed stores had reached. They would make PD reject the survivors'
+   * heartbeats as stale. (PD: ResetRegionCache)
+   */
   #forgetLost(survivors: readonly Survivor[], failed: readonly StoreId[]): void {
     const isKnown = ({ region, term }: KnownRegion): boolean =>
       survivors.some(
@@ -234,7 +243,10 @@ export class UnsafeRecovery {
     else this.#enter({ stage: 'Failed', plans: [] }, running.failed, running.error);
   }
 
-  /** The stores that have not reported. One that is up and waits for others is not to blame, but they are. */
+  /**
+   * Returns the stores that are holding up the recovery. These are the ones that have not reported, except that a
+   * running store that is waiting for others is replaced by those others.
+   */
   #holdups({ plans, reports, heldUpBy }: Running): StoreId[] {
     const silent = this.#silentStores();
     const stores = plans.map(({ store }) => store);
@@ -247,10 +259,10 @@ export class UnsafeRecovery {
     return stores.filter((store) => blamed.includes(store));
   }
 
-  /** Forced leaders would block their Regions, so they are told to step down first. */
+  /** Abandons the recovery. Forced leaders must step down first, or they would keep their Regions blocked. */
   #fail(error: string): void {
     const { plans = [], failed = [] } = this.#running ?? {};
-    this.#parts.sink.timer(RECOVERY_TIMER, this.#parts.sink.now + 2 * PLAN_PATIENCE);
+    this.#parts.sink.timer(RECOVERY_TIMER, this.#parts.sink.now + 2 * RESEND_PLAN_AFTER);
     this.#enter(
       { stage: 'ExitForceLeader', plans: plans.map(({ store }) => ({ store })) },
       failed,
@@ -261,7 +273,7 @@ export class UnsafeRecovery {
   #enter({ stage, plans }: Planned, failed: readonly StoreId[], error: string | null): void {
     const { sink } = this.#parts;
     sink.emit({ type: 'pd/recovery-stage', stage, failed, plans, error });
-    // The clock keeps the steps of different recoveries apart, even across a restart of PD.
+    // Step numbers come from the clock, so that two recoveries do not share one, even if PD restarts in between.
     const step = Math.max(sink.now, (this.#running?.step ?? 0) + 1);
     const isOver = stage === 'Finished' || stage === 'Failed';
     this.#running = isOver
@@ -280,11 +292,11 @@ export class UnsafeRecovery {
 }
 
 function tombstonesIn(store: StoreId, report: StoreReport | undefined): Tombstone[] {
-  const { tombstones = [], buried = [] } = report ?? {};
-  return [...new Set([...tombstones, ...buried.map(({ id }) => id)])].map((id) => ({
+  const { tombstones = [], buried: regions = [] } = report ?? {};
+  return [...new Set([...tombstones, ...regions.map(({ id }) => id)])].map((id) => ({
     id,
     store,
-    region: buried.find((each) => each.id === id),
+    region: regions.find((each) => each.id === id),
     hasSuccessor: !tombstones.includes(id),
   }));
 }

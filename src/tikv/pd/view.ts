@@ -38,7 +38,7 @@ export interface ViewParts {
   readonly limits: StoreLimits;
   readonly setbacks: Setbacks;
   readonly splitAt: (region: RegionId) => Micros;
-  /** Rules that are switched off. */
+  /** The rules that are switched off. */
   readonly broken: readonly string[];
 }
 
@@ -61,11 +61,11 @@ export class ClusterView {
   readonly placement: Placement;
   readonly rng: Rng;
   readonly newPeerId: () => PeerId | null;
-  /** Its leaders have to go. */
+  /** Whether a scheduler is moving all leaders off the store. */
   readonly isEvicted: (store: StoreId) => boolean;
-  /** Evicted because of its slow score. */
+  /** Whether the store's leaders are being evicted because of its slow score. */
   readonly isSlow: (store: StoreId) => boolean;
-  /** It keeps what it leads. */
+  /** Whether grant-leader-scheduler keeps leaders on the store. */
   readonly isGranted: (store: StoreId) => boolean;
   readonly limits: StoreLimits;
   readonly broken: readonly string[];
@@ -114,7 +114,7 @@ export class ClusterView {
     }
   }
 
-  /** Counted at the first question: most looks of the patrol ask none. */
+  /** Returns a store's totals. They are computed on first use, because most rounds never need them. */
   #on(store: StoreId): OnStore {
     if (!this.#isCounted) {
       this.#isCounted = true;
@@ -143,17 +143,20 @@ export class ClusterView {
   ledBy = (store: StoreId): readonly KnownRegion[] => this.#on(store).led;
   pendingOn = (store: StoreId): number => this.#on(store).pending;
 
-  /** Leaders, once everything under way is done. */
+  /** Returns the number of leaders that the store will have once all running operators have finished. */
   leaderScore(store: StoreId): number {
     return this.#on(store).leaders + this.#influence.leaders(store);
   }
 
-  /** Bytes, once everything under way is done. (PD weighs them with the room that is left.) */
+  /**
+   * Returns the bytes that the store will hold once all running operators have finished. The real PD also considers
+   * free space.
+   */
   regionScore(store: StoreId): number {
     return this.#on(store).bytes + this.#influence.bytes(store);
   }
 
-  /** A person has labeled it so that PD only repairs it. (PD: ScheduleDisabled) */
+  /** Whether the Region has a label that limits PD to repairing it. (PD: ScheduleDisabled) */
   isPinned = ({ region }: KnownRegion): boolean => isPinned(this.placement, region);
 
   isHot({ flow }: KnownRegion): boolean {
@@ -161,7 +164,7 @@ export class ClusterView {
     return flow.hotWrites >= hits || flow.hotReads >= hits;
   }
 
-  /** Its heartbeats do not arrive, whether or not it is a member. (PD: IsDisconnected) */
+  /** Returns whether the store's heartbeats have stopped, even if the store has been deleted. (PD: IsDisconnected) */
   isSilent(id: StoreId): boolean {
     const store = this.stores.get(id);
     if (store === undefined) return true;
@@ -171,8 +174,8 @@ export class ClusterView {
   }
 
   /**
-   * Whether the limit of a kind allows one more operator. An operator's first kind says which limit it counts against. Those
-   * of a Region that was stuck a moment ago do not count, or a few such Regions would keep all others waiting.
+   * Returns whether one more operator of this kind may run. Each operator counts against the limit of its first kind.
+   * Operators of recently stuck Regions do not count, because a few of them could keep all other Regions waiting.
    */
   hasSlot(kind: LimitedKind): boolean {
     let count = 0;
@@ -181,23 +184,35 @@ export class ClusterView {
     return count < this.settings[`schedule.${kind}-schedule-limit`];
   }
 
-  /** Above 0 if an operator of this Region was stuck on the store; the more recently, the higher. */
+  /**
+   * Returns 0 unless an operator of this Region got stuck on the store. The more recently that happened, the higher the
+   * result.
+   */
   distrust({ region }: KnownRegion, store: StoreId): number {
     return (this.#setbacks.get(region.id)?.stores.indexOf(store) ?? -1) + 1;
   }
 
-  /** An operator would only take a slot: no leader would hear its orders. */
+  /**
+   * Returns whether PD has lost contact with the Region's leader. An operator would then occupy a slot without making
+   * progress.
+   */
   isOutOfReach(known: KnownRegion): boolean {
     return isOn(stepMakesProgress, this.broken) && isUnheard(known, this);
   }
 
-  /** The name of the operator that was stuck here again and again, while PD waits to try it once more; else null. */
+  /**
+   * Returns the name of the operator that PD has paused for this Region because it kept getting stuck, or null if there
+   * is none.
+   */
   pausedOn({ region }: KnownRegion): string | null {
     const setback = this.#setbacks.get(region.id);
     return setback !== undefined && setback.pausedUntil > this.now ? setback.desc : null;
   }
 
-  /** It has a leader and a plain configuration, and nothing is under way. */
+  /**
+   * Returns whether the Region can take a new operator. It must have a leader, no joint configuration and no running
+   * operator.
+   */
   isFree(known: KnownRegion): boolean {
     const { region, leader } = known;
     if (leader === null || isJoint(region) || this.operators.has(region.id)) return false;
@@ -205,7 +220,10 @@ export class ClusterView {
     return this.pausedOn(known) === null && !this.isOutOfReach(known);
   }
 
-  /** All replicas answer, and none lacks a part of the log. (PD: filter.IsRegionHealthy) */
+  /**
+   * Returns whether the Region can take an operator, and none of its replicas is down or lagging. (PD:
+   * filter.IsRegionHealthy)
+   */
   isHealthy(known: KnownRegion): boolean {
     return this.isFree(known) && known.pending.length === 0 && known.down.length === 0;
   }
@@ -228,11 +246,14 @@ export class ClusterView {
     return { store: (id) => this.stores.get(id), locationLabels };
   }
 
-  /** Its replicas are as the rules want them. (PD: filter.IsRegionReplicated) */
+  /** Whether the Region's replicas satisfy its placement rules. (PD: filter.IsRegionReplicated) */
   isReplicated = (known: KnownRegion): boolean =>
     this.isPlainlyWell(known) || isSatisfied(this.fitOf(known));
 
-  /** Without rules or labels, the right number of living voters needs no search for a fit. Nearly every look ends here. */
+  /**
+   * This is the fast path for the common case. Without placement rules or labels, a Region only needs the right number
+   * of live voters.
+   */
   isPlainlyWell({ region, down }: KnownRegion): boolean {
     const { rules, maxReplicas } = this.placement;
     if (rules.length > 0 || down.length > 0 || region.peers.length !== maxReplicas) return false;
@@ -242,7 +263,10 @@ export class ClusterView {
     });
   }
 
-  /** Why the rules keep a replica, or the leadership, from going from one store to another. */
+  /**
+   * Returns the reason why the placement rules forbid moving a replica or the leadership between two stores, or null if
+   * they allow it.
+   */
   barToReplacing = (known: KnownRegion, from: StoreId, to: KnownStore): Bar | null =>
     barToReplacing(this.fitOf(known), from, to, this.#fitPlace);
 }

@@ -1,5 +1,6 @@
-// One leadership of a PD group: a placement driver that was booted from the group's rows, and whose writes become
-// proposals. Nothing of it outlives the leadership. (PD: server/server.go campaignLeader)
+// The period during which one member leads a PD group. The member boots a placement driver from the replicated state,
+// turns the driver's writes into Raft proposals, and discards the driver when it steps down. (PD: server/server.go
+// campaignLeader)
 
 import type { DiskImage, DiskOp } from '../disk.ts';
 import type { Micros, NodeId } from '../ids.ts';
@@ -10,9 +11,9 @@ import type { PdSink } from './operator-controller.ts';
 import { PlacementDriver, type PdOptions } from './pd.ts';
 import { syncOps } from './region-syncer.ts';
 
-/** How long a call for timestamps waits for the first bound. (PD: 10 tries, 50 ms apart) */
+/** How long a timestamp request may wait for a new leader to save its first bound. PD tries 10 times, 50 ms apart. */
 const EARLY_WAIT: Micros = 500_000;
-/** Calls that wait for it; more are turned away. */
+/** At most this many requests wait for the first bound. Any more are rejected. */
 const EARLY_MAX = 1024;
 
 export interface EarlyCall {
@@ -21,33 +22,33 @@ export interface EarlyCall {
   readonly at: Micros;
 }
 
-export interface OfficeState {
-  /** The Raft term in which it began, and the revision of its key. */
+export interface LeadershipState {
+  /** The Raft term in which the leadership began, and the revision of its leader key. */
   readonly term: number;
   readonly revision: number;
-  /** The driver's writes so far. */
+  /** The number of writes that the driver has made. */
   written: number;
-  /** The names of the driver's timers. */
+  /** The names of the driver's timers, which must be canceled when the leadership ends. */
   timers: readonly string[];
   early: readonly EarlyCall[];
 }
 
-export class Office {
+export class Leadership {
   readonly driver: PlacementDriver;
   readonly #out: PdSink;
-  readonly #state: OfficeState;
-  /** The writes of this step. They make one proposal, so that the group has all of them or none. */
+  readonly #state: LeadershipState;
+  /** The writes made during the current step. They go into one proposal, so that they are committed atomically. */
   #ops: DiskOp[] = [];
 
   constructor(
     out: PdSink,
     options: PdOptions,
-    from: Pick<OfficeState, 'term' | 'revision'> & {
+    from: Pick<LeadershipState, 'term' | 'revision'> & {
       readonly driver?: ReturnType<PlacementDriver['save']>;
     },
   ) {
     const { driver, ...known } = from;
-    const state: OfficeState = { written: 0, timers: [], early: [], ...known };
+    const state: LeadershipState = { written: 0, timers: [], early: [], ...known };
     this.#out = out;
     this.#state = state;
     const sink: PdSink = {
@@ -84,7 +85,9 @@ export class Office {
     this.#out.emit(this.driver.loaded());
   }
 
-  /** False: too many calls wait. */
+  /**
+   * Passes a request to the driver, or queues it until timestamps are available. Returns false if the queue is full.
+   */
   onRequest(from: NodeId, request: PdRequest): boolean {
     const state = this.#state;
     if (request.call.type !== 'tso' || this.driver.isReady) this.driver.onRequest(from, request);
@@ -93,14 +96,14 @@ export class Office {
     return true;
   }
 
-  /** The group has committed the driver's writes up to this one. */
+  /** Tells the driver that the group has committed all of its writes up to and including this one. */
   onCommitted(write: number): void {
     this.driver.onPersisted(write);
     if (!this.driver.isReady) return;
     for (const { to, request } of this.#takeEarly(Infinity)) this.driver.onRequest(to, request);
   }
 
-  /** The calls for timestamps that have waited too long. */
+  /** Removes and returns the timestamp requests that have waited too long. */
   takeOverdue(): { readonly to: NodeId; readonly id: number }[] {
     return this.#takeEarly(this.#out.now - EARLY_WAIT).map(callOf);
   }
