@@ -22,6 +22,7 @@ import './views/logs/logs.css';
 import './panels/events/event-log.css';
 import './drawing/waterfall.css';
 import './panels/why/why-panel.css';
+import './panels/rules/rule-panel.css';
 import './views/cluster/bank.css';
 import './views/controls/picture-controls.css';
 import './views/versions/versions.css';

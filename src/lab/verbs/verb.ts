@@ -61,8 +61,18 @@ export type HistoryRequest =
   | { readonly type: 'open' | 'delete'; readonly number: number }
   | { readonly type: 'name'; readonly number: number; readonly name: string };
 
-/** What `what-if` changes. `index` counts from 0. People count commands from 1. */
-export type Change =
+/** What `what-if` changes. */
+export type Change = CommandChange | RuleChange;
+
+/** Every node runs without this rule from this time on. */
+export interface RuleChange {
+  readonly type: 'rule-off';
+  readonly rule: string;
+  readonly at: Micros;
+}
+
+/** `index` counts from 0, although people count commands from 1. */
+export type CommandChange =
   | Extract<Edit, { type: 'remove' | 'move' }>
   /** For `kill c1 at STEP`, whose moment is a step of a commit and not a time. */
   | { readonly type: 'step'; readonly index: number; readonly step: CommitStep };

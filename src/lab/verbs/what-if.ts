@@ -1,15 +1,21 @@
-// The console line that asks what would have happened with one command changed. It is not recorded.
+// The console line that asks what would have happened with one command changed, or with a rule off. It is not recorded.
 
 import { t } from '../../language/translate.ts';
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
 import type { Args } from '../syntax/line-args.ts';
 import type { Change, Verb } from './verb.ts';
+import { ruleNamed } from './raft-looks.ts';
 
 const indexOf = (args: Args): number => args.count('command-number', 999_999) - 1;
 
 function readChange(args: Args): Change {
   if (args.has('without', t('leave a command out')))
     return { type: 'remove', index: indexOf(args) };
+  if (args.has('mutate', t('switch a rule off'))) {
+    const rule = ruleNamed(args);
+    args.oneOf(['at'], 'at-and-time');
+    return { type: 'rule-off', rule, at: args.duration() };
+  }
   const index = indexOf(args);
   args.oneOf(['at'], 'at-and-time');
   return /^[a-z]/i.test(args.peek() ?? '')
@@ -18,10 +24,11 @@ function readChange(args: Args): Change {
 }
 
 export const WHAT_IF: Verb = {
-  usage: 'what-if | what-if without NUMBER | what-if NUMBER at DURATION | what-if NUMBER at STEP',
+  usage:
+    'what-if | what-if without NUMBER | what-if NUMBER at DURATION | what-if NUMBER at STEP | what-if mutate RULE at DURATION',
   what: () =>
     t(
-      'Compares this run with one in which a command is left out, or given at another time or commit step. Alone, it lists the commands with their numbers. The cluster does not change.',
+      'Compares this run with one in which a command is left out, or given at another time or commit step, or in which a rule is switched off. Alone, it lists the commands with their numbers. The cluster does not change.',
     ),
   example: 'what-if without 1',
   before: ['kill s1', 'wait 2s'],

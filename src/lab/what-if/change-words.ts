@@ -8,7 +8,7 @@ import { actorName, OWN_VOICE, type Voice } from '../../projections/topics/wordi
 import type { Recording, TimedCommand } from '../../sim/recording.ts';
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
 import { printCommand } from '../commands/print-command.ts';
-import type { Change } from '../verbs/verb.ts';
+import type { Change, CommandChange } from '../verbs/verb.ts';
 import { type RecordedAction, changedCommand, stepOf } from './change.ts';
 
 export interface ChangeWords {
@@ -23,6 +23,15 @@ export interface ChangeWords {
 }
 
 export function changeWords(recording: Recording, change: Change, voice = OWN_VOICE): ChangeWords {
+  if (change.type === 'rule-off') {
+    const name = brokenName(change.rule);
+    return {
+      question: t('What if the rule {name} were off?', { name }),
+      name: t('Without the rule'),
+      firstDifference: t('the rule is switched off'),
+      noun: t('the change'),
+    };
+  }
   const timed = changedCommand(recording, change);
   const { command } = timed;
   const { noun, firstDifference, without, moved } = deedOf(timed, voice);
@@ -42,7 +51,7 @@ export function changeWords(recording: Recording, change: Change, voice = OWN_VO
 /** `two steps earlier`, `at the same time`. */
 function whenWords(
   { at, command }: TimedCommand,
-  change: Exclude<Change, { type: 'remove' }>,
+  change: Exclude<CommandChange, { type: 'remove' }>,
 ): string {
   if (change.type === 'move') {
     if (change.at === at) return t('at the same time');

@@ -1,16 +1,18 @@
-// One change to one action of a recording: which changes are possible, and what each does to the recording.
+// One change to a recording: which changes are possible, and what each does to the recording.
 
 import { must } from '../../base/assert.ts';
 import { t } from '../../language/translate.ts';
 import { clock } from '../../projections/state/format.ts';
 import type { Command } from '../../sim/command.ts';
-import { rebase, type Rebased, type RebaseOptions } from '../../sim/rebase.ts';
+import { rebase, type Edit, type Rebased, type RebaseOptions } from '../../sim/rebase.ts';
 import { askedIn, type Recording, type TimedCommand } from '../../sim/recording.ts';
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { printCommand } from '../commands/print-command.ts';
-import type { Change } from '../verbs/verb.ts';
+import type { Change, CommandChange, RuleChange } from '../verbs/verb.ts';
 import { actionAround, isSetup, ownPartOf } from '../../sim/mark.ts';
+import { brokenName } from '../../projections/topics/rules/mutation-words.ts';
+import { ruleIdOf } from '../../sim/broken-rules.ts';
 
 export interface RecordedAction extends TimedCommand {
   /** The action goes by the first command that the visitor asked for. */
@@ -37,8 +39,12 @@ export const actionLine = ({ asked }: RecordedAction): string =>
 
 export const changedCommand = (
   recording: Recording,
-  { index }: Pick<Change, 'index'>,
+  { index }: Pick<CommandChange, 'index'>,
 ): RecordedAction => must(actionAt(recording, index), `command ${index + 1}`);
+
+/** The indexes of the recorded commands that the change is about. */
+export const changedPart = ({ commands }: Recording, change: Change): number[] =>
+  change.type === 'rule-off' ? [] : ownPartOf(commands, change.index);
 
 /** The stretch around `at` into which the action cannot move. Nothing interrupts a setup, and no action comes before its own. */
 export function closedAround(
@@ -59,8 +65,30 @@ export function closedAround(
 export const stepOf = (command: Command): CommitStep | null =>
   command.type === 'kill-at' ? command.step : null;
 
+export const switchOffCommand = ({ rule }: RuleChange): Command => ({
+  type: 'mutate',
+  rule,
+  on: true,
+});
+
+function ruleChangeProblem({ commands, end }: Recording, { rule, at }: RuleChange): string | null {
+  const name = brokenName(rule);
+  if (ruleIdOf(rule) !== rule) return t('{name} is not a rule that can be switched off.', { name });
+  if (at > (end?.at ?? 0))
+    return t('This run ends at {end} s. Choose an earlier time, or let more time pass first.', {
+      end: clock(end?.at ?? 0),
+    });
+  const switches = commands.flatMap(({ at: given, command }) =>
+    given <= at && command.type === 'mutate' && command.rule === rule ? command.on : [],
+  );
+  return switches.at(-1) === true
+    ? t('{name} is already switched off at {time} s.', { name, time: clock(at) })
+    : null;
+}
+
 /** Why the change cannot be made; null if it can. */
 export function changeProblem(recording: Recording, change: Change): string | null {
+  if (change.type === 'rule-off') return ruleChangeProblem(recording, change);
   const { commands, end } = recording;
   const number = change.index + 1;
   const timed = commands[change.index];
@@ -114,17 +142,21 @@ export async function runChanged(
   replaced: Replaced,
   { run = rebase, ...options }: RebaseOptions & { readonly run?: typeof rebase | undefined },
 ): Promise<Rebased> {
-  const own = ownPartOf(recording.commands, change.index);
+  const own = changedPart(recording, change);
   const kept = commandsWith(recording, replaced).filter(
     ({ index }) => change.type !== 'remove' || !own.includes(index),
   );
   const commands = kept.map(({ index, ...timed }) =>
-    index === change.index && change.type === 'step' && timed.command.type === 'kill-at'
+    change.type === 'step' && index === change.index && timed.command.type === 'kill-at'
       ? { ...timed, command: { ...timed.command, step: change.step } }
       : timed,
   );
   const index = kept.findIndex((each) => own.includes(each.index));
-  const edit = change.type === 'move' && index >= 0 ? { ...change, index } : null;
+  const moved = change.type === 'move' && index >= 0 ? { ...change, index } : null;
+  const edit: Edit | null =
+    change.type === 'rule-off'
+      ? { type: 'add', command: switchOffCommand(change), at: forkOf(recording, change) }
+      : moved;
   const originOf = (place: number | null): number | null => kept[place ?? -1]?.index ?? null;
   const rebased = await run({ ...recording, commands }, edit, {
     ...options,
@@ -136,6 +168,11 @@ export async function runChanged(
 
 /** The instant before which both histories are the same. */
 export function forkOf(recording: Recording, change: Change): Micros {
+  if (change.type === 'rule-off') {
+    // Nothing may interrupt a setup, so the rule goes off before it, or after it if the run begins with it.
+    const setup = closedAround(recording, recording.commands.length, change.at);
+    return setup === null ? change.at : setup.from > 0 ? setup.from - 1 : setup.to;
+  }
   const { at } = changedCommand(recording, change);
   return change.type === 'move' ? Math.min(at, change.at) : at;
 }

@@ -16,6 +16,8 @@ import type { Change } from '../verbs/verb.ts';
 import { changeWords, type ChangeWords } from './change-words.ts';
 import {
   changedCommand,
+  changedPart,
+  switchOffCommand,
   changeProblem,
   numberedCommands,
   actionLine,
@@ -24,8 +26,9 @@ import {
 } from './change.ts';
 import { operationId, OutcomeReader, type Outcome } from './outcome.ts';
 import { verdictOf, type WhatIfVerdict } from './verdict.ts';
-import { isSetup, ownPartOf } from '../../sim/mark.ts';
+import { isSetup } from '../../sim/mark.ts';
 import { fitConversion, leftOutLines } from './conversion.ts';
+import { printCommand } from '../commands/print-command.ts';
 
 export type Side = 'yours' | 'other';
 
@@ -55,12 +58,10 @@ export async function whatIf(
   change: Change,
   { voice = OWN_VOICE, onProgress, onRecord }: WhatIfOptions = {},
 ): Promise<WhatIf> {
-  const changed = changedCommand(recording, change);
-  const part = ownPartOf(recording.commands, change.index).flatMap(
-    (i) => recording.commands[i] ?? [],
-  );
+  const changed = change.type === 'rule-off' ? null : changedCommand(recording, change);
+  const part = changedPart(recording, change).flatMap((i) => recording.commands[i] ?? []);
   const fork = forkOf(recording, change);
-  const end = recording.end?.at ?? changed.at;
+  const end = recording.end?.at ?? changed?.at ?? fork;
   /** A request that was moved is still the same operation. */
   const movedIds = (at: Micros, command: Command): string => {
     const id = operationId(at, command);
@@ -70,7 +71,7 @@ export async function whatIf(
   };
   const { replaced, leftOut } = await fitConversion(recording, {
     isFree: (index) => (recording.commands[index]?.at ?? 0) >= fork,
-    moved: changed.index,
+    ...(changed && { moved: changed.index }),
     run: (fitted, options) => runChanged(recording, change, fitted, options),
     onProgress: () => onProgress?.(0),
   });
@@ -97,7 +98,7 @@ export async function whatIf(
       !givesAway(command, voice) && !isSetup(recording.commands[index ?? -1] ?? {}),
   );
   // A write that took the other kind has other operations, so only its data is compared.
-  const isTurned = replaced.has(changed.index) && !leftOut.has(changed.index);
+  const isTurned = changed !== null && replaced.has(changed.index) && !leftOut.has(changed.index);
   const removed =
     change.type === 'remove' || isTurned
       ? part.map(({ at, command }) => operationId(at, command))
@@ -114,25 +115,32 @@ export async function whatIf(
   };
 }
 
-/** The answer of the console and the command line. */
-export function whatIfLines(recording: Recording, compared: Compared): string[] {
-  const { change, question, fork, firstDifference, dropped, sentence, more } = compared;
+function headingOf(recording: Recording, { change, fork }: Compared): string {
+  if (change.type === 'rule-off')
+    return t('With one more command at {time} s ({line})', {
+      time: clock(fork),
+      line: printCommand(switchOffCommand(change)),
+    });
   const action = changedCommand(recording, change);
   const number = change.index + 1;
   const time = clock(action.at);
   const line = actionLine(action);
-  const heading =
-    change.type === 'remove'
-      ? t('Without command {number} at {time} s ({line})', { number, time, line })
-      : t('With command {number} at {time} s ({line}) moved to {target}', {
-          number,
-          time,
-          line,
-          target: change.type === 'move' ? `${clock(change.at)} s` : change.step,
-        });
+  return change.type === 'remove'
+    ? t('Without command {number} at {time} s ({line})', { number, time, line })
+    : t('With command {number} at {time} s ({line}) moved to {target}', {
+        number,
+        time,
+        line,
+        target: change.type === 'move' ? `${clock(change.at)} s` : change.step,
+      });
+}
+
+/** The answer of the console and the command line. */
+export function whatIfLines(recording: Recording, compared: Compared): string[] {
+  const { question, fork, firstDifference, dropped, sentence, more } = compared;
   return [
     question,
-    heading,
+    headingOf(recording, compared),
     t('First difference at {time} s: {firstDifference}', { time: clock(fork), firstDifference }),
     ...dropped.map((refusal) => t('Left out: {refusal}', { refusal })),
     sentence,

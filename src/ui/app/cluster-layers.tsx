@@ -74,8 +74,8 @@ export function ClusterLayers(): ReactNode {
         </Loading>
       )}
       {whatIf !== undefined && isSettled && (
-        <Loading key={whatIf} onClose={() => closeLayer('whatIf')}>
-          <WhatIfView number={whatIf} />
+        <Loading key={JSON.stringify(whatIf)} onClose={() => closeLayer('whatIf')}>
+          <WhatIfView subject={whatIf} />
         </Loading>
       )}
       <Loading failed={tellInNotice}>{hasTrace && <TraceLayer />}</Loading>

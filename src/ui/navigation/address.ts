@@ -125,6 +125,8 @@ function layersOf(query: URLSearchParams, screen: Route): Layers & Modes {
   const name = /^txn-(.{1,80})$/.exec(query.get('trace') ?? '')?.[1];
   const txn = name === undefined ? undefined : ({ type: 'transaction', name } as const);
   const trace = op === undefined ? txn : ({ type: 'operation', op } as const);
+  const [, rule, at] = /^([\w/-]{1,80})@(\d{1,15})$/.exec(query.get('what-if') ?? '') ?? [];
+  const whatIf = rule === undefined ? number('what-if', /^(\d{1,15})$/) : { rule, at: Number(at) };
   const tools = kind === 'scene' || kind === 'editor' ? isOn('tools') : undefined;
   return {
     trace: tracedIn({ ...screen, tools, trace }),
@@ -132,7 +134,7 @@ function layersOf(query: URLSearchParams, screen: Route): Layers & Modes {
     tools,
     why: kind === 'cluster' ? number('why', /^op-(\d{1,15})$/) : undefined,
     whyStep: kind === 'cluster' && query.has('why') ? number('step', /^([1-9])$/) : undefined,
-    whatIf: kind === 'page' ? undefined : number('what-if', /^(\d{1,15})$/),
+    whatIf: kind === 'page' ? undefined : whatIf,
     // An address leaves out the page's `.md`.
     help: query.get('help')?.replace(/^([\w-]+)(?=#|$)/, '$1.md'),
   };
@@ -206,6 +208,7 @@ const toPairs = (parameters: Parameters): string[] =>
 export function print(route: Route, search = ''): string {
   const { parameters = {}, pairs = [], link = '' } = written(route);
   const traced = tracedIn(route);
+  const { whatIf } = route;
   const all = [
     ...toPairs(parameters),
     ...pairs,
@@ -215,7 +218,7 @@ export function print(route: Route, search = ''): string {
       trace: traced && (traced.type === 'operation' ? `op-${traced.op}` : `txn-${traced.name}`),
       why: route.why === undefined ? undefined : `op-${route.why}`,
       step: route.why === undefined ? undefined : route.whyStep,
-      'what-if': route.whatIf,
+      'what-if': typeof whatIf === 'object' ? `${whatIf.rule}@${whatIf.at}` : whatIf,
       help: route.help?.replace(/\.md(?=#|$)/, ''),
     }),
     ...pairsOf(search).filter((pair) => !ROUTE_PARAMETERS.has(nameOf(pair))),

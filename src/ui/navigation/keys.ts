@@ -3,6 +3,7 @@
 /** These scopes get a key before the element that has the focus, and a key that they take never reaches it. */
 const BEFORE_FOCUS = [
   'palette',
+  'rule',
   'deck',
   'talk',
   'answers',

@@ -84,8 +84,8 @@ export interface Layers {
   readonly help?: string | undefined;
   /** The number of an operation. */
   readonly why?: number | undefined;
-  /** The number of a command, from 1. It is 0 for a run without commands. */
-  readonly whatIf?: number | undefined;
+  /** The number of a command, from 1, or a rule to switch off at a time in microseconds. It is 0 for a run without commands. */
+  readonly whatIf?: number | { readonly rule: string; readonly at: number } | undefined;
 }
 
 /** Other ways to draw the same screen. */

@@ -3,19 +3,25 @@
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
-import { useShownRule, type ShownRule } from '../../state/selection/shown-rule.ts';
+import type { ShownRule } from '../../state/selection/shown-rule.ts';
+import { showRule } from '../../actions/show-rule.ts';
+import { useLive } from '../../state/cluster/live.ts';
+import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
 
 interface Props extends ShownRule {
   readonly look?: string;
 }
 
-export function ShowRule({ decision, sentence, look = 'text' }: Props): ReactNode {
+export function ShowRule({ look = 'text', ...shown }: Props): ReactNode {
+  const live = useLive();
+  // In a true story, even the place of this button could point to the rule that the reader has to find.
+  if (useScene(isCaseOpen)) return null;
   return (
     <Button
       look={look}
       className="show-rule"
-      aria-description={sentence}
-      onClick={() => useShownRule.setState({ shown: { decision, sentence } })}
+      aria-description={shown.sentence}
+      onClick={({ currentTarget }) => showRule(live, shown, currentTarget)}
     >
       {t('Show the rule')}
     </Button>

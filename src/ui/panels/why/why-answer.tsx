@@ -1,15 +1,18 @@
 // The whole answer to “why”: the reasons, then the chain behind them. Each step of the chain leads to its moment.
 
-import type { CSSProperties } from 'react';
+import type { CSSProperties, ReactNode } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
 import { clock } from '../../../projections/state/format.ts';
 import { stepInVoice } from '../../../projections/explanations/why/answer/deed-words.ts';
 import { isRepeat, reasonSentence } from '../../../projections/explanations/why/answer/brief.ts';
 import type { Step } from '../../../projections/explanations/why/answer/chain.ts';
 import type { WhyAnswer } from '../../../projections/explanations/why/why.ts';
-import { reasonedRule } from '../../../projections/topics/rules/rule-words.ts';
+import { ShowRule } from '../rules/show-rule.tsx';
+import { mainRule } from './main-rule.ts';
+import { sourceWords } from '../../../projections/topics/rules/source-words.ts';
+import { ruleById } from '../../../tikv/node/all-rules.ts';
 import { useLive, useLooking } from '../../state/cluster/live.ts';
-import { useScene } from '../../state/lesson/scene-store.ts';
+import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
 import { voiceAt, voiceOfAct } from '../../state/lesson/scene-voice.ts';
 
 /** A narrow panel has no room to indent a long chain further. */
@@ -24,17 +27,29 @@ export function WhyAnswerView({ answer }: { readonly answer: WhyAnswer }) {
   return (
     <>
       <p className="why-lead">{sentence}</p>
+      <MainRule answer={answer} />
       <WhyDetails answer={answer} />
       {answer.brief.remarks.length > 0 && <p>{paragraph(answer.brief.remarks)}</p>}
     </>
   );
 }
 
-/** The reasons that go below the one sentence. If the first says the same, only its rule is left. */
+/** The way to the rule that the answer rests on most, with its source. */
+export function MainRule({ answer }: { readonly answer: WhyAnswer }): ReactNode {
+  const main = mainRule(answer);
+  const rule = main && ruleById(main.decision.rule);
+  const isSecret = useScene(isCaseOpen);
+  if (!main || !rule || isSecret) return null;
+  return (
+    <p className="why-rule">
+      <ShowRule {...main} isAboutDecision /> <span>{sourceWords(rule)}</span>
+    </p>
+  );
+}
+
+/** The reasons that go below the one sentence, without a first one that says the same. */
 export const reasonsBelow = ({ brief, reasons }: WhyAnswer): WhyAnswer['reasons'] =>
-  reasons
-    .map((reason, i) => (i === 0 && isRepeat(brief, reason) ? { ...reason, sentence: '' } : reason))
-    .filter(({ sentence, rule }) => sentence !== '' || rule !== null);
+  reasons.filter((reason, i) => i > 0 || !isRepeat(brief, reason));
 
 export function WhyDetails({ answer }: { readonly answer: WhyAnswer }) {
   const { session, source } = useLive();
@@ -48,9 +63,12 @@ export function WhyDetails({ answer }: { readonly answer: WhyAnswer }) {
   const { chain } = answer;
   return (
     <div className="why">
-      {details.map(({ sentence, rule }) => (
+      {details.map(({ sentence, decision }) => (
         <p key={sentence} className="why-reason">
-          {sentence} {rule !== null && <span>{reasonedRule(rule)}</span>}
+          {sentence}{' '}
+          {decision !== null && (
+            <ShowRule decision={decision} sentence={sentence} isAboutDecision />
+          )}
         </p>
       ))}
       {chain.length > 0 && (
@@ -70,6 +88,13 @@ export function WhyDetails({ answer }: { readonly answer: WhyAnswer }) {
                 <time>{clock(step.at)}</time>
                 <span>{stepInVoice(step, voiceOfAct(scene, step))}</span>
               </button>
+              {step.decision !== null && (
+                <ShowRule
+                  decision={step.decision}
+                  sentence={stepInVoice(step, voiceOfAct(scene, step))}
+                  isAboutDecision
+                />
+              )}
             </li>
           ))}
         </ol>

@@ -11,7 +11,7 @@ import {
 import { actorName } from '../../../projections/topics/wording/voice.ts';
 import { openWhatIf } from '../../actions/open-what-if.ts';
 import { closeWhy, showWhyStep, showElection } from '../../actions/open-why.ts';
-import { reasonsBelow, WhyDetails } from './why-answer.tsx';
+import { MainRule, reasonsBelow, WhyDetails } from './why-answer.tsx';
 import { CloseButton } from '../../components/close-button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { WholeLines } from '../../components/whole-lines.tsx';
@@ -65,6 +65,7 @@ function Answer({ open: { about, answer } }: { readonly open: OpenWhy }) {
             />
           )}
         </BriefLead>
+        <MainRule answer={answer} />
         {brief.steps.length > 0 && <Steps brief={brief} />}
         {reasonsBelow(answer).length + answer.chain.length > 0 && (
           <details className="why-fold" onToggle={showUnfolded}>

@@ -104,6 +104,7 @@ export function useAttempt(exercise: Exercise, given: string | null): Attempt {
       noteWork(name, {
         tries: workOn(name).tries + 1,
         tested: { text, verdict: verdict.kind },
+        rule: exercise.rule,
         ...(verdict.kind === 'right' && { solved: text }),
       });
       show({ type: 'done', ...tested });

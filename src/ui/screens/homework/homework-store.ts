@@ -36,6 +36,7 @@ import {
 import { showNotice } from '../../platform/notices.ts';
 import { askToPersist } from '../../platform/persistence.ts';
 import { findApi, Lms } from './lms.ts';
+import { noteAssignment } from '../../state/library/unsolved-rules.ts';
 
 interface Homework {
   readonly assignment: Assignment | null;
@@ -112,6 +113,7 @@ export function loadHomework(body: string): Done {
   if (!read.ok) return read;
   const { assignment } = read;
   useHomework.setState({ assignment, body, sheet: null });
+  noteAssignment(assignment);
   if (isPackaged()) joinPlatform(assignment);
   const before = joined.use.getState().entries.find(({ name }) => name === assignment.id);
   if (lms === null) signAs(before?.value.by ?? '');

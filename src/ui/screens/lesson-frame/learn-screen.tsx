@@ -32,6 +32,8 @@ import { useLearnTime } from '../../actions/lesson/learn-time.ts';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
 import { leaveOut, Loading } from '../../components/loading.tsx';
 import { castOf } from '../../../projections/pictures/cluster/cast.ts';
+import { useIsRuleShown } from '../../state/selection/shown-rule.ts';
+import { RuleCover } from '../../panels/rules/rule-cover.tsx';
 
 const BrokenChip = later(() => import('../challenge/challenge-tools.tsx'), 'BrokenChip');
 const ChallengeColumn = later(() => import('../challenge/challenge-column.tsx'), 'ChallengeColumn');
@@ -57,6 +59,12 @@ const ProgramPicture = soon(() => import('../lesson/scene-picture.tsx'), 'Progra
 const SceneMarks = soon(() => import('../../views/highlights/scene-marks.tsx'), 'SceneMarks');
 const ScenePicture = soon(() => import('../lesson/scene-picture.tsx'), 'ScenePicture');
 
+const RULE = (
+  <div className="learn-events learn-rule">
+    <RuleCover />
+  </div>
+);
+
 export function LearnScreen() {
   const isProgram = useScene(
     ({ scene }) => scene?.challenge === null && named(scene.picture).view === 'calls',
@@ -69,13 +77,15 @@ function ProgramLesson() {
   useLearnTime(useScene((state) => state.phase === 'running' && !state.touched));
   const { phone, narrow, low, threeColumns } = useScreenKind();
   const timeline = useViewer((viewer) => viewer.timelineOpen);
-  const events = useViewer((viewer) => viewer.panelOpen);
+  const isRule = useIsRuleShown();
+  const events = useViewer((viewer) => viewer.panelOpen) || isRule;
   const sharesColumn = events && !threeColumns;
   return (
     <div
       className={`learn ${phone ? 'learn-phone' : ''}`}
       data-timeline={timeline || undefined}
       data-events={events ? (sharesColumn ? 'left' : 'right') : undefined}
+      data-rule={isRule || undefined}
       data-tight={phone || narrow || low || sharesColumn || undefined}
       data-low={low || undefined}
     >
@@ -90,6 +100,7 @@ function ProgramLesson() {
           <ProgramPicture parts={<Parts />} />
         </Loading>
       </main>
+      {isRule && RULE}
       {events && (
         <Loading withScreen area={phone ? 'words' : 'events'}>
           <Events />
@@ -107,7 +118,8 @@ function ClusterScreen() {
   useLearnTime(scene !== null && running);
   const { phone, narrow, low, lowPanel, threeColumns } = useScreenKind();
   const timeline = useViewer((viewer) => viewer.timelineOpen);
-  const events = useViewer((viewer) => viewer.panelOpen);
+  const isRule = useIsRuleShown();
+  const events = useViewer((viewer) => viewer.panelOpen) || isRule;
   const challenge = useOpenChallenge();
   const world = useScene((state) => state.world !== null);
   const picture = useScene(pictureShown);
@@ -120,6 +132,7 @@ function ClusterScreen() {
       className={`learn ${phone ? 'learn-phone' : ''} ${scene === null ? 'learn-plain' : ''}`}
       data-timeline={timeline || undefined}
       data-events={events ? (sharesColumn ? 'left' : 'right') : undefined}
+      data-rule={isRule || undefined}
       data-tight={tight || undefined}
       data-low={low || undefined}
     >
@@ -158,6 +171,7 @@ function ClusterScreen() {
           </Loading>
         )}
       </main>
+      {isRule && RULE}
       {events && (
         <Loading withScreen area={phone ? 'words' : 'events'}>
           <Events />

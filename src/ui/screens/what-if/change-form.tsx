@@ -1,7 +1,7 @@
 // Chooses the command, and whether it is left out, earlier or later.
 
 import { memo, useMemo } from 'react';
-import type { Change } from '../../../lab/verbs/verb.ts';
+import type { CommandChange } from '../../../lab/verbs/verb.ts';
 import {
   actionLine,
   actionsIn,
@@ -20,8 +20,8 @@ import { nudged } from './choose-change.ts';
 
 interface Props {
   readonly recording: Recording;
-  readonly change: Change;
-  readonly onChange: (change: Change) => void;
+  readonly change: CommandChange;
+  readonly onChange: (change: CommandChange) => void;
 }
 
 /** How many commands before and after the chosen one the list offers. A program can give thousands. */

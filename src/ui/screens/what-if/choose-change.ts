@@ -1,6 +1,6 @@
 // What "a moment earlier" means for a command.
 
-import type { Change } from '../../../lab/verbs/verb.ts';
+import type { CommandChange } from '../../../lab/verbs/verb.ts';
 import { closedAround, changedCommand, stepOf } from '../../../lab/what-if/change.ts';
 import type { Recording } from '../../../sim/recording.ts';
 import { COMMIT_STEPS } from '../../../tikv/client/commit-step.ts';
@@ -10,7 +10,11 @@ import type { Micros } from '../../../tikv/ids.ts';
 const MOMENT: Micros = 50_000;
 
 /** The change that gives the command one moment earlier or later than `change` does; null if there is no room. */
-export function nudged(recording: Recording, change: Change, by: 1 | -1): Change | null {
+export function nudged(
+  recording: Recording,
+  change: CommandChange,
+  by: 1 | -1,
+): CommandChange | null {
   const { index } = change;
   const { at: given, command } = changedCommand(recording, change);
   const planned = stepOf(command);

@@ -43,7 +43,11 @@ export const changeInScene = (
   recording: Recording,
   change: Change,
 ): ChangeWords =>
-  changeWords(recording, change, voiceAt(scene, changedCommand(recording, change).at));
+  changeWords(
+    recording,
+    change,
+    voiceAt(scene, (change.type === 'rule-off' ? change : changedCommand(recording, change)).at),
+  );
 
 export const worldAt = ({ frames }: Filmed, at: Micros): World =>
   must(frames[Math.max(0, countWhile(frames, (frame) => frame.at <= at) - 1)], 'a frame').world;

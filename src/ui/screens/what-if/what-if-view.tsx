@@ -39,6 +39,7 @@ import {
   worldAt,
 } from './what-if-model.ts';
 import { showAnswer } from '../../state/selection/viewer-store.ts';
+import type { Layers } from '../../navigation/route.ts';
 
 const close = (): void => closeLayer('whatIf');
 
@@ -46,8 +47,24 @@ const LONGER: Micros = 5_000_000;
 /** Of a long run, the bands first show only this much after the change. */
 const ZOOMED: Micros = 15_000_000;
 
-/** `number` counts the run's commands from 1. */
-export function WhatIfView({ number }: { number: number }) {
+type Subject = NonNullable<Layers['whatIf']>;
+
+const firstChange = (subject: Subject): Change =>
+  typeof subject === 'number'
+    ? { type: 'remove', index: subject - 1 }
+    : { type: 'rule-off', ...subject };
+
+/** An address may name a command or a time that this run does not have. */
+function openingProblem(recording: Recording, subject: Subject): string | null {
+  const problem = changeProblem(recording, firstChange(subject));
+  if (typeof subject !== 'number') return problem;
+  const isUnknown = subject === 0 ? actionsIn(recording).length > 0 : problem !== null;
+  return isUnknown
+    ? t('This run has no command {number}, so What if cannot open.', { number: subject })
+    : null;
+}
+
+export function WhatIfView({ subject }: { subject: Subject }) {
   const session = useSession();
   const [read, setRead] = useState<ReturnType<typeof readRecording> | null>(null);
   useEffect(() => {
@@ -56,20 +73,12 @@ export function WhatIfView({ number }: { number: number }) {
     void session.exportRecording().then((text) => setRead(readRecording(text)));
     return () => void (playing && session.play());
   }, [session]);
-  const isUnknown =
-    read?.ok === true &&
-    (number === 0
-      ? actionsIn(read.recording).length > 0
-      : changeProblem(read.recording, { type: 'remove', index: number - 1 }) !== null);
+  const problem = read?.ok === true ? openingProblem(read.recording, subject) : null;
   useEffect(() => {
-    if (isUnknown)
-      refuseLayer(
-        'whatIf',
-        t('This run has no command {number}, so What if cannot open.', { number }),
-      );
-  }, [isUnknown, number]);
-  if (read === null || isUnknown) return null;
-  if (read.ok && number > 0) return <Comparison given={read.recording} pointed={number - 1} />;
+    if (problem !== null) refuseLayer('whatIf', problem);
+  }, [problem]);
+  if (read === null || problem !== null) return null;
+  if (read.ok && subject !== 0) return <Comparison given={read.recording} subject={subject} />;
   const about = read.ok
     ? t('There is nothing to change yet. Kill a store or write a key, and then ask again.')
     : read.reason;
@@ -87,12 +96,12 @@ export function WhatIfView({ number }: { number: number }) {
   );
 }
 
-function Comparison({ given, pointed }: { given: Recording; pointed: number }) {
+function Comparison({ given, subject }: { given: Recording; subject: Subject }) {
   const [recording, setRecording] = useState(given);
   const ownTitle = useAskedWhatIf(({ asked }) =>
-    asked?.number === pointed + 1 && isCurrent(asked.visit) ? asked.question : null,
+    asked?.number === subject && isCurrent(asked.visit) ? asked.question : null,
   );
-  const [change, setChange] = useState<Change>({ type: 'remove', index: pointed });
+  const [change, setChange] = useState(firstChange(subject));
   const [shown, setShown] = useState<Side | 'both'>('other');
   const [isZoomed, setZoomed] = useState(true);
   const [chosen, setChosen] = useState<NodeId | null>(null);
@@ -112,7 +121,7 @@ function Comparison({ given, pointed }: { given: Recording; pointed: number }) {
   const { at, playing, go } = usePlayhead(fork, until);
   const { question, noun } = changeInScene(scene, recording, change);
   const back = isOwnRun(scene) ? t('Back to your run') : t('Back to the lesson’s run');
-  const isAsOpened = change.type === 'remove' && change.index === pointed;
+  const isAsOpened = change.type === 'remove' && change.index + 1 === subject;
   const title = isAsOpened ? (ownTitle ?? question) : question;
   useEffect(
     () =>
@@ -158,7 +167,13 @@ function Comparison({ given, pointed }: { given: Recording; pointed: number }) {
         {result !== null && <Details result={result} />}
       </div>
       <div className="what-if-tools">
-        <ChangeForm recording={recording} change={change} onChange={setChange} />
+        {change.type === 'rule-off' ? (
+          <p className="what-if-form">
+            {t('The rule is off on every node from {time} on.', { time: seconds(fork) })}
+          </p>
+        ) : (
+          <ChangeForm recording={recording} change={change} onChange={setChange} />
+        )}
         <div className="what-if-more">
           {result !== null && (
             <Keep result={result} isStale={progress !== null} at={at} chosen={chosen} />

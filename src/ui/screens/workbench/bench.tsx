@@ -26,6 +26,7 @@ import { Drawer } from './drawer.tsx';
 import { usePanelMemory } from './panel-memory.ts';
 import { Side } from './side.tsx';
 import { Loading } from '../../components/loading.tsx';
+import { useIsRuleShown } from '../../state/selection/shown-rule.ts';
 
 /** The cursor carries the tool in hand. */
 const cursorStyle = (tool: Tool) =>
@@ -40,8 +41,9 @@ function useSideState(phone: boolean): 'palette' | 'open' | 'closed' {
   );
   const isCovered = useCoveringSelection() !== null;
   const isTapping = useGesture((gesture) => gesture.isTapping);
+  const isRule = useIsRuleShown();
   if (isTyping) return 'palette';
-  return isOpen || (isCovered && !isTapping) ? 'open' : 'closed';
+  return isOpen || isRule || (isCovered && !isTapping) ? 'open' : 'closed';
 }
 
 export function Bench({ palette }: { readonly palette: ReactNode }) {

@@ -22,6 +22,8 @@ import { useRoute } from '../../navigation/navigate.ts';
 import { tracedIn } from '../../navigation/route.ts';
 import { useView } from '../../state/view/use-view.ts';
 import { Loading } from '../../components/loading.tsx';
+import { useIsRuleShown } from '../../state/selection/shown-rule.ts';
+import { RuleCover } from '../../panels/rules/rule-cover.tsx';
 
 const ProgramColumn = later(() => import('./program-column.tsx'), 'ProgramColumn');
 
@@ -44,6 +46,7 @@ export function Side({ isOpen }: { readonly isOpen: boolean }) {
   const isInScene = useInScene();
   const beneath = usePanels(({ side }) => side);
   const job = useCoveringSelection() === null ? beneath : 'selection';
+  const isRule = useIsRuleShown();
   const view = useView();
   const isTrace = useRoute(tracedIn) !== undefined || (view === 'trace' && !isInScene);
   if (!isOpen)
@@ -58,7 +61,8 @@ export function Side({ isOpen }: { readonly isOpen: boolean }) {
   // A trace's panel is Why's brief, and is laid out as Why is.
   const look = isLesson ? 'lesson' : isTrace && job === 'now' ? 'why' : job;
   return (
-    <aside className="bench-side" aria-label={t('Side panel')} data-job={look}>
+    <aside className="bench-side" aria-label={t('Side panel')} data-job={isRule ? 'rule' : look}>
+      {isRule && <RuleCover />}
       <div className="bench-side-job">
         <Loading withScreen shows={job}>
           <SidePanel now={isTrace ? TRACE : usual} />

@@ -22,6 +22,8 @@ export interface RuleWork {
   readonly tested: { readonly text: string; readonly verdict: string } | null;
   /** The last text that was judged right. */
   readonly solved: string | null;
+  /** The rule that a tested answer replaced. An assignment's own exercises are not stored, so only this remembers it. */
+  readonly rule?: string;
 }
 
 const NO_WORK: RuleWork = { text: '', tries: 0, hints: 0, tested: null, solved: null };
@@ -47,6 +49,7 @@ function readWork(stored: string, name: string): ItemRead<RuleWork> {
     hints: countOf(data['hints']),
     tested: text === null || verdict === null ? null : { text, verdict },
     solved: textOf(data['solved']),
+    ...(typeof data['rule'] === 'string' && { rule: data['rule'] }),
   };
   return { ok: true, value };
 }

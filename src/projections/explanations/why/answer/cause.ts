@@ -159,7 +159,7 @@ export function decided(
 }
 
 /** The same verdict with its timestamps as they are shown everywhere else: by their position. */
-function withPositions(world: World, verdict: AnyVerdict): AnyVerdict {
+export function withPositions(world: World, verdict: AnyVerdict): AnyVerdict {
   const facts = Object.entries(verdict.facts).map(([name, value]) => [
     name,
     /^ts$|Ts$/.test(name) && typeof value === 'number' ? tsWord(world, value) : value,

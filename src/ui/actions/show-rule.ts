@@ -1,0 +1,56 @@
+// Opens a rule's code over the side panel, and closes it when the reader turns to something else.
+
+import { inNextTask } from '../clock/timers.ts';
+import { FIELDS, isInside, listenToKeys } from '../navigation/keys.ts';
+import { routeNow, useNavigation } from '../navigation/navigate.ts';
+import type { Live } from '../state/cluster/live.ts';
+import { useScene } from '../state/lesson/scene-store.ts';
+import { closePalette, usePalette } from '../state/selection/palette-store.ts';
+import { usePanels } from '../state/selection/panels.ts';
+import { closeRule, useShownRule, type ShownRule } from '../state/selection/shown-rule.ts';
+import { useViewer } from '../state/selection/viewer-store.ts';
+import { useWhy } from '../state/selection/why-store.ts';
+
+interface Store<State> {
+  subscribe(listener: (now: State, before: State) => void): () => void;
+}
+
+/** Closes the rule when one of these fields changes, until the returned function is called. */
+const closeOnChange = <State>(store: Store<State>, ...fields: (keyof State)[]): (() => void) =>
+  store.subscribe((now, before) => {
+    if (fields.some((field) => now[field] !== before[field])) closeRule();
+  });
+
+export function showRule({ source }: Live, shown: ShownRule, opener: HTMLElement): void {
+  closePalette();
+  useShownRule.setState({ shown, opener });
+  const { history } = source;
+  const stops = [
+    closeOnChange(useNavigation, 'visit'),
+    closeOnChange(useScene, 'live', 'steps', 'asking', 'world'),
+    closeOnChange(usePanels, 'side', 'isSideHidden', 'isSheetOpen'),
+    closeOnChange(useViewer, 'selection', 'panelOpen'),
+    closeOnChange(useWhy, 'open'),
+    closeOnChange(usePalette, 'opened'),
+    source.subscribeStage(() => {
+      if (source.history !== history) closeRule();
+    }),
+    listenToKeys('rule', (event) => (isEscapeFor(event) ? leaveRule : null)),
+    useShownRule.subscribe(() => {
+      for (const stop of stops) stop();
+    }),
+  ];
+}
+
+/** Esc first closes a dialog or a menu, or puts away the tool in hand. */
+function isEscapeFor(event: KeyboardEvent): boolean {
+  const isCovered = routeNow().whatIf !== undefined || isInside(event, `${FIELDS},[role="menu"]`);
+  return event.key === 'Escape' && !isCovered && useViewer.getState().tool === null;
+}
+
+/** Returns to what the rule covered. Its button can take the focus only after it is visible again. */
+export function leaveRule(): void {
+  const { opener } = useShownRule.getState();
+  closeRule();
+  inNextTask(() => opener?.focus());
+}

@@ -1,0 +1,26 @@
+// Groups the pieces of an expression, so that a narrow panel breaks its line at the weakest operator first.
+
+import type { Piece } from '../../../projections/topics/rules/rule-code.ts';
+
+export type Clause = Piece | Clause[];
+
+/** The operators after which a line may break, weakest first. */
+const BREAKS = [/^[?:,]\s*$/, /^(?:\|\||\?\?)/, /^&&/, /^(?:[<>=]|!=)/, /^[-+*/%]\s/];
+
+/** How tightly each piece binds to the next one. Operators inside parentheses bind more tightly than any outside. */
+function strengthsOf(pieces: readonly Piece[]): number[] {
+  let depth = 0;
+  return pieces.slice(0, -1).map(({ text }) => {
+    depth += text === '(' ? 1 : text === ')' ? -1 : 0;
+    const rank = BREAKS.findIndex((operator) => operator.test(text));
+    return rank < 0 ? Infinity : depth * BREAKS.length + rank;
+  });
+}
+
+export function clausesOf(pieces: readonly Piece[]): Clause[] {
+  const strengths = strengthsOf(pieces);
+  const weakest = Math.min(...strengths);
+  if (weakest === Infinity) return [...pieces];
+  const starts = [0, ...strengths.flatMap((strength, i) => (strength === weakest ? i + 1 : []))];
+  return starts.map((start, i) => clausesOf(pieces.slice(start, starts[i + 1])));
+}

@@ -1,0 +1,64 @@
+// The two ways to try a rule out: run the cluster again without it, or write it yourself.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import type { AnyRule } from '../../../tikv/rules/rule.ts';
+import { switchesOf } from '../../../tikv/rules/switches.ts';
+import { compileRule } from '../../../base/flat-rule.ts';
+import { Button } from '../../components/button.tsx';
+import { isPackaged, navigate, openLayer, useRoute } from '../../navigation/navigate.ts';
+import { kindOf, type Route } from '../../navigation/route.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { isAssigned } from '../../state/library/unsolved-rules.ts';
+import { openPalette } from '../../state/selection/palette-store.ts';
+import type { RuleModel } from './rule-model.ts';
+
+interface Props {
+  readonly rule: AnyRule;
+  readonly model: RuleModel;
+}
+
+export function RuleExperiments({ rule, model }: Props): ReactNode {
+  const route = useRoute((now) => now);
+  const isChallenge = useScene(({ scene }) => scene !== null && scene.challenge !== null);
+  // A challenge decides which rules may change, and a talk has no room for other tools.
+  if (isChallenge || route.present === true) return null;
+  const canSwitchOff = model.change === null && switchesOf(rule).includes(rule.id);
+  // Without a recorded decision, the rule is off for the whole run.
+  const at = Math.max(0, (model.decidedAt ?? 0) - 1);
+  const write = wayToWrite({ rule, model }, route);
+  return (
+    <div className="rule-experiments">
+      {canSwitchOff && (
+        <Button
+          look="text"
+          aria-haspopup="dialog"
+          onClick={() => openLayer('whatIf', { rule: rule.id, at })}
+        >
+          {t('What if this rule were off?')}
+        </Button>
+      )}
+      {write !== null && (
+        <Button look="text" onClick={write}>
+          {t('Write it yourself')}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+/** Opens the rule's exercise, or else its console line. It is null if this screen leads to neither. */
+function wayToWrite({ rule, model }: Props, route: Route): (() => void) | null {
+  if (rule.holds === undefined) return null;
+  const name = rule.exercise?.name;
+  if (route.screen === 'task' && name !== undefined && isAssigned(name))
+    return () => navigate({ screen: 'task', body: route.body, task: `rule:${name}` });
+  if (isPackaged() || (kindOf(route) !== 'cluster' && route.screen !== 'scene')) return null;
+  if (name !== undefined) return () => navigate({ screen: 'rule', name });
+  if (rule.writable === undefined) return null;
+  // The palette takes the panel's place, so the line starts with the code that was shown, if a written rule can say that.
+  const text = model.ran?.pieces.map((piece) => piece.text).join('') ?? '';
+  const start = compileRule(text, rule.writable).ok ? `{${text}}` : '{';
+  // Untranslated: this is a console line.
+  return () => openPalette(`rule ${rule.id} ${start}`);
+}

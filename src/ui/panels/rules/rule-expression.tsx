@@ -1,0 +1,42 @@
+// A rule's expression, with each value under its name and the result at the end.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import type { ShownCode } from '../../../projections/topics/rules/rule-code.ts';
+import { clausesOf, type Clause } from './clauses.ts';
+
+export function RuleExpression({ code }: { readonly code: ShownCode }): ReactNode {
+  const { pieces, result } = code;
+  return (
+    <div className="rule-expression" role="img" aria-label={spoken(code)}>
+      <code translate="no">{drawn(clausesOf(pieces), 0)}</code>
+      {result !== null && <code className="rule-result">→ {String(result)}</code>}
+    </div>
+  );
+}
+
+/** A screen reader gets the whole expression first, because values in the middle of it would be hard to follow. */
+function spoken({ pieces, result }: ShownCode): string {
+  const expression = pieces.map(({ text }) => text).join('');
+  if (result === null) return expression;
+  const values = pieces.flatMap(({ text, value }) => (value === null ? [] : `${text} = ${value}`));
+  return [expression, ...new Set(values), t('Result: {result}', { result: String(result) })].join(
+    '; ',
+  );
+}
+
+function drawn(clause: Clause, key: number): ReactNode {
+  if (Array.isArray(clause))
+    return (
+      <span key={key} className="rule-clause">
+        {clause.map(drawn)}
+      </span>
+    );
+  if (clause.value === null) return <span key={key}>{clause.text}</span>;
+  return (
+    <span key={key} className="rule-operand">
+      {clause.text}
+      <b>{clause.value}</b>
+    </span>
+  );
+}

@@ -1,0 +1,107 @@
+// A rule in the side panel: what happened, the line of code that decided it with its values, and why the rule exists.
+
+import { useEffect, useMemo, useRef, type ReactNode } from 'react';
+import { RULE_CODE } from 'virtual:rule-code';
+import { must } from '../../../base/assert.ts';
+import { t } from '../../../language/translate.ts';
+import type { RuleCode } from '../../../projections/topics/rules/rule-code.ts';
+import { sourceWords } from '../../../projections/topics/rules/source-words.ts';
+import { ruleById } from '../../../tikv/node/all-rules.ts';
+import type { AnyRule } from '../../../tikv/rules/rule.ts';
+import { leaveRule } from '../../actions/show-rule.ts';
+import { askedAt } from '../../actions/why-answer.ts';
+import { Icon } from '../../components/icon.tsx';
+import { WholeLines } from '../../components/whole-lines.tsx';
+import { unbroken } from '../../drawing/words.ts';
+import { useLive } from '../../state/cluster/live.ts';
+import { useShownRule, type ShownRule } from '../../state/selection/shown-rule.ts';
+import { RuleExperiments } from './rule-experiments.tsx';
+import { RuleExpression } from './rule-expression.tsx';
+import { ruleModel, type Meaning } from './rule-model.ts';
+
+export function RulePanel(): ReactNode {
+  const shown = useShownRule((state) => state.shown);
+  return shown && <OpenRule {...shown} />;
+}
+
+function OpenRule({ decision, sentence, isAboutDecision = false }: ShownRule): ReactNode {
+  const live = useLive();
+  const rule = must(ruleById(decision.rule), `the rule ${decision.rule}`);
+  const model = useMemo(() => {
+    const code = must(RULE_CODE[decision.rule], `the code of ${decision.rule}`);
+    return ruleModel(askedAt(live, live.source.live, live.source.liveAt()), code, decision);
+  }, [live, decision]);
+  const { change, ran, usual, note, finding, words, meanings, declared } = model;
+  const heading = useRef<HTMLHeadingElement>(null);
+  useEffect(() => heading.current?.focus({ preventScroll: true }), [decision]);
+  return (
+    <>
+      <p className="job-back rule-top">
+        <button type="button" aria-keyshortcuts="Escape" onClick={leaveRule}>
+          <Icon name="left" />
+          {t('Back')}
+        </button>
+        <span>{sourceWords(rule)}</span>
+      </p>
+      <WholeLines className="rule-body">
+        <h2 ref={heading} tabIndex={-1}>
+          {unbroken(sentence)}
+        </h2>
+        {change !== null && <p className="rule-change">{change}</p>}
+        {ran !== null && <RuleExpression code={ran} />}
+        {finding !== null && !isAboutDecision && <p>{unbroken(finding)}</p>}
+        {note !== null && <p className="rule-aside">{note}</p>}
+        {usual !== null && (
+          <div className="rule-usual">
+            <p className="rule-aside">{t('Normally, this decides:')}</p>
+            <RuleExpression code={usual} />
+          </div>
+        )}
+        <RuleExperiments rule={rule} model={model} />
+        {words !== null && <p className="rule-reason">{words}</p>}
+        {meanings.length > 0 && <Meanings meanings={meanings} />}
+        {declared !== null && <Declaration rule={rule} code={declared} />}
+      </WholeLines>
+    </>
+  );
+}
+
+/** A comment puts names between backticks. */
+const withCode = (comment: string): ReactNode =>
+  comment.split('`').map((part, i) => (i % 2 === 0 ? part : <code key={i}>{part}</code>));
+
+function Meanings({ meanings }: { readonly meanings: readonly Meaning[] }): ReactNode {
+  return (
+    <dl className="rule-meanings">
+      {meanings.map(({ name, about }) => (
+        <div key={name}>
+          <dt>
+            <code>{name}</code>
+          </dt>
+          <dd>{withCode(about)}</dd>
+        </div>
+      ))}
+    </dl>
+  );
+}
+
+function Declaration({
+  rule,
+  code,
+}: {
+  readonly rule: AnyRule;
+  readonly code: RuleCode;
+}): ReactNode {
+  return (
+    <details className="why-fold rule-declaration">
+      <summary>
+        <Icon name="right" />
+        {t('In the source code')}
+      </summary>
+      <p lang="en">{withCode(code.comment)}</p>
+      <p>
+        <code>{[rule.id, `${code.file} ${code.name}`, rule.source].join('\n')}</code>
+      </p>
+    </details>
+  );
+}
