@@ -34,17 +34,20 @@ export function maybeCommit(raft: Raft): boolean {
 function replicatedIndex(raft: Raft, floor: number, leaderIndex: number): number {
   const { tracker } = raft;
   let index = floor;
-  for (const { matched } of tracker.peers)
+  for (let i = 0; i < tracker.peers.length; i++) {
+ const { matched } = tracker.peers[i]!;
     if (matched > index && isReplicated(raft, matched, matched <= leaderIndex)) index = matched;
+}
   // Group commit also waits until the entry has reached two groups of peers.
   return tracker.groupCommit ? Math.min(index, tracker.committedIndex()) : index;
 }
 
 /** Counts the copies of an entry. In a joint configuration, the old and the new voters must each have enough. */
 function isReplicated({ tracker, broken }: Raft, index: number, leaderHasIt: boolean): boolean {
-  for (const voters of tracker.voterSets) {
+  for (let set = 0; set < tracker.voterSets.length; set++) {
+ const voters = tracker.voterSets[set]!;
     let holders = 0;
-    for (const { matched } of voters) if (matched >= index) holders++;
+    for (let i = 0; i < voters.length; i++) if (voters[i]!.matched >= index) holders++;
     if (!decide(commitQuorum, { holders, voters: voters.length, leaderHasIt }, broken).holds)
       return false;
   }

@@ -52,7 +52,7 @@ function acceptAppend(raft: Raft, message: Message): number {
   const lastNew = message.index + message.entries.length;
   const bound = decide(appendCommitBound, { commit: message.commit, lastNew }, raft.broken);
   const commit = bound.holds ? message.commit : lastNew;
-  commitTo(raft, Math.min(commit, raft.log.lastIndex()), 'leader');
+  if (commit > raft.log.committed) commitTo(raft, Math.min(commit, raft.log.lastIndex()), 'leader');
   return lastNew;
 }
 

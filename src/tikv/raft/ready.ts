@@ -96,17 +96,22 @@ export function takeMessages(
   raft: Raft,
   hardStateChanged: boolean,
 ): { atOnce: readonly Message[]; persisted: readonly Message[] } {
-  const { msgs } = raft;
+  const { msgs, broken } = raft;
   if (msgs.length === 0) return NO_MESSAGES;
   raft.msgs = NONE;
   const leader = raft.role === 'Leader';
   let atOnce: readonly Message[] = NONE;
   let persisted: readonly Message[] = NONE;
+  let maySend = false;
   for (let i = 0; i < msgs.length; i++) {
-    const each = msgs[i]!;
-    const facts = { message: each.msgType, leader, hardStateChanged };
-    if (decide(persistBeforeSend, facts, raft.broken).holds) atOnce = pushed(atOnce, each);
-    else persisted = pushed(persisted, each);
+    const message = msgs[i]!;
+    // Messages of the same type share a verdict, but the journal expects a written rule to be asked about each one.
+    if (i === 0 || message.msgType !== msgs[i - 1]!.msgType || broken.length > 0) {
+      const facts = { message: message.msgType, leader, hardStateChanged };
+      maySend = decide(persistBeforeSend, facts, broken).holds;
+    }
+    if (maySend) atOnce = pushed(atOnce, message);
+    else persisted = pushed(persisted, message);
   }
   return { atOnce, persisted };
 }

@@ -4,7 +4,6 @@
 //                            higher  step down, unless it is a pre-vote, or a vote while a leader is near
 //                            lower   ignore, but tell a stale leader or pre-candidate the newer term
 
-import { NONE } from '../../base/lists.ts';
 import { decide } from '../rules/decide.ts';
 import { CAMPAIGN_TRANSFER, hup } from './campaign.ts';
 import { higherTerm, voteStickiness } from './election-rules.ts';
@@ -43,18 +42,14 @@ export function step(raft: Raft, message: Message): void {
 
 /** Compares the message's term with the peer's own. Returns true if the peer should go on to handle the message. */
 function checkTerm(raft: Raft, message: Message): boolean {
-  const isAppend = message.msgType === 'MsgAppend';
-  if (isAppend && isWritten(raft, 'accept')) {
+  if (isWritten(raft, 'accept') && message.msgType === 'MsgAppend') {
     const accepted = overrideTermCheck(raft, message);
     if (accepted !== null) return accepted;
   }
   // Proposals, reads and messages from the peer to itself have no term.
-  if (message.term === 0) return true;
-  const terms = { messageTerm: message.term, term: raft.term };
-  if (message.term !== raft.term && decide(higherTerm, terms, raft.broken).holds)
-    return enterTerm(raft, message);
-  const isCurrent = isAppend ? decide(appendTerm, terms, NONE).holds : message.term === raft.term;
-  return isCurrent || handleStale(raft, message);
+  if (message.term === raft.term || message.term === 0) return true;
+  const higher = decide(higherTerm, { messageTerm: message.term, term: raft.term }, raft.broken);
+  return higher.holds ? enterTerm(raft, message) : handleStale(raft, message);
 }
 
 /** A message of a higher term. False if it is to be passed over. */

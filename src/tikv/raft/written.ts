@@ -11,7 +11,7 @@ import type { Raft } from './raft.ts';
 import { cutAfter, writeEntries } from './write-log.ts';
 
 export const isWritten = ({ broken }: Raft, exercise: string): boolean =>
-  writtenIn(broken)?.has(exercise) === true;
+  broken.length > 0 && writtenIn(broken)?.has(exercise) === true;
 
 const writtenOf = (raft: Raft): WrittenRules => must(writtenIn(raft.broken), 'written rules');
 const ruleOf = (raft: Raft, rule: string): FlatRule => must(writtenOf(raft).get(rule), rule);
