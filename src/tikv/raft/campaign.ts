@@ -17,12 +17,12 @@ import {
 import { bcastAppend } from './replicate.ts';
 import { send } from './send.ts';
 
-/** The context of a vote request that a leader has asked for: voters look at it in spite of the leader. */
+/** Marks a vote request as part of a leadership transfer, so that voters consider it even though they have a leader. */
 export const CAMPAIGN_TRANSFER = 'CampaignTransfer';
 
 type Campaign = 'pre-election' | 'election' | 'transfer';
 
-/** Starts an election, unless this peer leads already or may not. */
+/** Starts an election, unless this peer is already the leader or a rule forbids it. */
 export function hup(raft: Raft, transfer: boolean): void {
   if (raft.role === 'Leader') return;
   const voter = decide(campaignVoter, { promotable: raft.promotable }, raft.broken);
@@ -40,7 +40,10 @@ function refuse(raft: Raft, verdict: Verdict): void {
     raft.tell({ type: 'raft/campaign-refused', region: raft.region, term: raft.term, verdict });
 }
 
-/** 0 if there is none. A snapshot that is not stored yet also prevents a campaign. */
+/**
+ * Returns the index of the first committed membership change that is not applied yet, or 0 if there is none. A
+ * snapshot that is not stored yet counts as one, because it may change the members too.
+ */
 function firstUnappliedConfChange({ log }: Raft): number {
   if (log.applied >= log.committed) return 0;
   const { snapshot } = log.unstable;
@@ -68,14 +71,14 @@ export function campaign(raft: Raft, kind: Campaign): void {
   }
 }
 
-/** Vote messages also say what their sender knows to be committed. */
+/** Adds the sender's commit index to a vote message, so that peers can learn of commits even without a leader. */
 export function carryCommit({ log }: Raft, message: Draft<Message>): void {
   message.commit = log.committed;
   const term = log.term(log.committed);
   if (term > 0) message.commitTerm = term;
 }
 
-/** Counts one answer and does what the count asks for. */
+/** Counts one voter's response. If that decides the election, the candidate either wins or becomes a follower again. */
 export function poll(raft: Raft, from: number, granted: boolean): 'Won' | 'Lost' | 'Pending' {
   const { tracker } = raft;
   const counted = tracker.votes.has(from);

@@ -1,5 +1,5 @@
-// The commit rule: an entry is committed when a quorum has it AND it is of the leader's own term. Entries of earlier
-// terms are committed by the ones that follow them.                     (Raft paper, figure 8; TiKV: raft-rs raft_log.rs)
+// Advances the commit index. A leader commits an entry when a quorum has it and it is from the leader's own term,
+// which also commits all entries before it. (Raft §5.4.2; TiKV: raft-rs raft_log.rs)
 
 import { NONE } from '../../base/lists.ts';
 import { decide } from '../rules/decide.ts';
@@ -35,9 +35,9 @@ function replicatedIndex(raft: Raft, floor: number, leaderIndex: number): number
   const { tracker } = raft;
   let index = floor;
   for (let i = 0; i < tracker.peers.length; i++) {
- const { matched } = tracker.peers[i]!;
+    const { matched } = tracker.peers[i]!;
     if (matched > index && isReplicated(raft, matched, matched <= leaderIndex)) index = matched;
-}
+  }
   // Group commit also waits until the entry has reached two groups of peers.
   return tracker.groupCommit ? Math.min(index, tracker.committedIndex()) : index;
 }
@@ -45,7 +45,7 @@ function replicatedIndex(raft: Raft, floor: number, leaderIndex: number): number
 /** Counts the copies of an entry. In a joint configuration, the old and the new voters must each have enough. */
 function isReplicated({ tracker, broken }: Raft, index: number, leaderHasIt: boolean): boolean {
   for (let set = 0; set < tracker.voterSets.length; set++) {
- const voters = tracker.voterSets[set]!;
+    const voters = tracker.voterSets[set]!;
     let holders = 0;
     for (let i = 0; i < voters.length; i++) if (voters[i]!.matched >= index) holders++;
     if (!decide(commitQuorum, { holders, voters: voters.length, leaderHasIt }, broken).holds)
@@ -62,7 +62,7 @@ function holdBack(raft: Raft, index: number, verdict: Verdict): false {
   return false;
 }
 
-/** Moves the commit index forward, never back. */
+/** Raises the commit index to `index`. A lower index is ignored, because a commit is never undone. */
 export function commitTo(
   raft: Raft,
   index: number,
@@ -83,7 +83,10 @@ export function commitTo(
     });
 }
 
-/** Another peer says that (index, term) is committed. True if the log has that entry and did not know. */
+/**
+ * Commits an entry that another peer reports as committed, if this log has it. Returns true if the commit index
+ * advanced.
+ */
 export function maybeCommitAt(
   raft: Raft,
   at: { index: number; term: number; by: CommitBasis },

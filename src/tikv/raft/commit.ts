@@ -1,4 +1,4 @@
-// How the commit index moves, and what follows when entries are persisted or applied.
+// Reacts when the host reports that entries have reached the disk or have been applied.
 
 import { appendEntries } from './propose.ts';
 import { bcastAppend } from './replicate.ts';
@@ -8,7 +8,7 @@ import { maybeCommit } from './commit-rule.ts';
 export const shouldBcastCommit = (raft: Raft): boolean =>
   !raft.skipBcastCommit || hasPendingConf(raft);
 
-/** The disk holds the entries up to here. Only now does a leader count itself. */
+/** Records that the log is on disk up to `index`. A leader now counts its own copy, which may complete a majority. */
 export function onPersistEntries(raft: Raft, index: number, term: number): void {
   if (!raft.log.persistedTo(index, term)) return;
   if (raft.trace) raft.tell({ type: 'raft/persisted', region: raft.region, index, term });
@@ -23,14 +23,17 @@ export function onPersistSnapshot(raft: Raft, index: number): void {
   raft.tell({ type: 'raft/persisted', region: raft.region, index, term: raft.log.term(index) });
 }
 
-/** The host has applied everything up to here. A joint configuration that leaves by itself does so now. */
+/**
+ * Records that the host has applied the log up to `applied`. If this entered a joint configuration that ends
+ * automatically, the leader proposes to leave it.
+ */
 export function commitApply(raft: Raft, applied: number): void {
   const { log, pendingConfIndex } = raft;
   const before = log.applied;
   log.appliedTo(applied);
   if (!raft.tracker.members.autoLeave || raft.role !== 'Leader') return;
   if (before > pendingConfIndex || applied < pendingConfIndex) return;
-  // Empty data is never refused for its size.
+  // This append cannot fail, because the size limit does not apply to empty entries.
   appendEntries(raft, [{ entryType: 'EntryConfChangeV2', term: 0, index: 0, data: '' }]);
   raft.pendingConfIndex = log.lastIndex();
   bcastAppend(raft);

@@ -1,5 +1,5 @@
-// What has happened inside one peer, as plain data.
-// Events change nothing: a peer that collects none behaves the same.
+// The events that a Raft peer reports to the journal. They are plain data, and a peer behaves the same whether or not
+// it collects them.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Verdict } from '../rules/rule.ts';
@@ -9,11 +9,11 @@ import type { ProgressState } from './progress.ts';
 export interface LoggedEntry {
   readonly index: number;
   readonly term: number;
-  /** 32 bits of the content. */
+  /** A 32-bit hash of the entry's content. */
   readonly digest: number;
 }
 
-/** By what a commit index moved. */
+/** The reason why a commit index advanced. */
 export type CommitBasis =
   | 'quorum'
   | 'leader'

@@ -1,4 +1,4 @@
-// What any peer does with a leader's append, heartbeat or snapshot.
+// The follower's side of replication: it handles the leader's appends, heartbeats and snapshots.
 
 import { NONE } from '../../base/lists.ts';
 import { decide, isOn } from '../rules/decide.ts';
@@ -21,8 +21,8 @@ import { cutAfter, writeEntries } from './write-log.ts';
 import { appendOrKeep, assertNoHole, isWritten } from './written.ts';
 
 /**
- * Adds the leader's entries to the log if they continue it, and responds either way. The response stays in the outbox
- * until the entries are on disk (see ready.ts).
+ * Adds the leader's entries to the log if they continue it, and responds either way. The host sends the response only
+ * after the entries are on disk (see ready.ts).
  */
 export function handleAppend(raft: Raft, message: Message): void {
   if (raft.pendingRequestSnapshot !== 0) return sendRequestSnapshot(raft);
@@ -111,7 +111,7 @@ export function handleHeartbeat(raft: Raft, message: Message): void {
   if (held !== null && held.to === message.from) send(raft, { ...held });
 }
 
-/** Asks the leader for a snapshot, in the shape of a rejected append. */
+/** Asks the leader for a snapshot. The request has no message type of its own, so it is sent as a rejected append. */
 export function sendRequestSnapshot(raft: Raft): void {
   const request = newMessage('MsgAppendResponse', raft.leaderId);
   request.index = raft.log.committed;
@@ -140,7 +140,7 @@ export function handleSnapshot(raft: Raft, message: Message): void {
 
 type Ignored = 'older' | 'not-member' | 'not-follower' | 'log-has-it';
 
-/** Takes the snapshot's place in the log and its configuration; or says why not. */
+/** Replaces the log and the membership with the snapshot's. Returns null on success, or the reason for ignoring it. */
 export function restore(raft: Raft, snapshot: Snapshot): Ignored | null {
   const { log } = raft;
   const { index, term, confState } = snapshot.metadata;
@@ -153,7 +153,8 @@ export function restore(raft: Raft, snapshot: Snapshot): Ignored | null {
   const { voters, learners, votersOutgoing } = confState;
   const member = [voters, learners, votersOutgoing].some((ids) => ids.includes(raft.id));
   if (!decide(snapshotMember, { member }, raft.broken).holds) return 'not-member';
-  // Taking a snapshot of what the log has would give up acknowledged entries, unless it is the one that was asked for.
+  // If the log already has the snapshot's last entry, restoring it would discard later entries that this peer has
+  // acknowledged. The peer then only advances its commit index, unless it requested the snapshot.
   const asked = raft.pendingRequestSnapshot;
   if ((asked === 0 || index < asked) && log.matches(index, term)) {
     commitTo(raft, index, 'snapshot');

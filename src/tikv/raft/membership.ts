@@ -1,4 +1,4 @@
-// A conf change takes effect when it is applied, on each peer by itself.
+// Applies membership changes. A change takes effect on each peer when that peer applies its log entry.
 
 import { decide } from '../rules/decide.ts';
 import { enterJoint, leaveJoint, simpleChange, type Change } from './configuration.ts';
@@ -28,20 +28,21 @@ function nextMembership(raft: Raft, change: ConfChange): Change {
     : enterJoint(members, v2.changes, joint.autoLeave);
 }
 
-/** What a new membership changes for this peer at once. */
+/** Updates the peer after its membership has changed. A leader rechecks everything that was waiting for a quorum. */
 export function postConfChange(raft: Raft): ConfState {
   const { tracker } = raft;
   const confState = tracker.confState();
   raft.promotable = tracker.isVoter(raft.id);
   if (raft.trace) raft.tell({ type: 'raft/conf-changed', region: raft.region, confState });
   if (raft.role !== 'Leader' || confState.voters.length === 0) return confState;
-  // A leader that has removed itself leads on until another takes over.
+  // A leader that is no longer a voter keeps its role for now, and skips the steps below.
   if (!raft.promotable) return confState;
   if (maybeCommit(raft)) {
-    // The quorum has become smaller.
+    // The new voters already have entries that were not committed before, so the leader announces the new commit
+    // index.
     bcastAppend(raft);
   } else {
-    // No need to let a new peer wait for the next heartbeat.
+    // The leader contacts new peers right away, instead of waiting for the next heartbeat.
     for (const peer of tracker.peers) if (peer.id !== raft.id) maybeSendAppend(raft, peer, false);
   }
   const waiting = raft.readOnly.lastPendingToken();

@@ -1,4 +1,4 @@
-// A leader takes proposals into its log.
+// Appends proposals to the leader's log, which is the first step of every write in Raft.
 
 import { decide } from '../rules/decide.ts';
 import type { Verdict } from '../rules/rule.ts';
@@ -14,13 +14,10 @@ import type { Raft } from './raft.ts';
 import { bcastAppend } from './replicate.ts';
 import { writeEntries } from './write-log.ts';
 
-/** Throws ProposalDropped. */
-export function dropProposal(raft: Raft, reason: ProposalDropReason): never {
-  if (raft.trace) raft.tell({ type: 'raft/proposal-dropped', region: raft.region, reason });
-  throw new RaftError('ProposalDropped', reason);
-}
-
-/** A MsgPropose at the leader. */
+/**
+ * Appends the proposed entries to the leader's log, and sends them to the followers. They are not committed until a
+ * majority has them on disk.
+ */
 export function proposeAsLeader(raft: Raft, message: Message): void {
   if (message.entries.length === 0) dropProposal(raft, 'malformed');
   if (raft.tracker.get(raft.id) === undefined) dropProposal(raft, 'removed');
@@ -33,13 +30,40 @@ export function proposeAsLeader(raft: Raft, message: Message): void {
   bcastAppend(raft);
 }
 
+/**
+ * Gives the entries their term and indexes, and appends them. Returns false if too much data is already uncommitted.
+ */
+export function appendEntries(raft: Raft, entries: readonly Entry[]): boolean {
+  if (!reserve(raft, payloadSize(entries))) return false;
+  const { log, term } = raft;
+  const first = log.lastIndex() + 1;
+  writeEntries(
+    raft,
+    entries.map((entry, i) => entryAt(entry, term, first + i)),
+  );
+  const index = log.lastIndex();
+  // The entries are only in memory so far. The leader normally counts its own copy later, in `onPersistEntries`.
+  const counts = decide(leaderCountsPersisted, { index, persisted: log.persisted }, raft.broken);
+  if (counts.holds) {
+    raft.tracker.mustGet(raft.id).accept(index);
+    maybeCommit(raft);
+  }
+  return true;
+}
+
+/** Records why a proposal was dropped, and throws ProposalDropped to the proposer. */
+export function dropProposal(raft: Raft, reason: ProposalDropReason): never {
+  if (raft.trace) raft.tell({ type: 'raft/proposal-dropped', region: raft.region, reason });
+  throw new RaftError('ProposalDropped', reason);
+}
+
 const EMPTY: Entry = { entryType: 'EntryNormal', term: 0, index: 0, data: '' };
 
-/** A conf change that may not be made now becomes an entry that does nothing. */
+/** Checks a proposed membership change. If it is not allowed now, an empty entry takes its place in the log. */
 function admitConfChange(raft: Raft, entry: Entry, index: number): Entry {
   const change = readConfChange(raft, entry);
   const joint = raft.tracker.isJoint();
-  // An empty change that names a way to enter could not be applied by anybody.
+  // Outside a joint configuration, every empty change counts as an attempt to leave one, so that it is refused.
   const leaving = joint ? leavesJoint(change) : change.changes.length === 0;
   const applied = raft.log.applied;
   const pending = decide(
@@ -69,30 +93,15 @@ function refuseConfChange(raft: Raft, index: number, verdict: Verdict): Entry {
   return EMPTY;
 }
 
-/** The empty entry with which a leader opens its term. */
+/** Appends an empty entry at the start of a leader's term. Committing it also commits all entries of earlier terms. */
 export function openTerm(raft: Raft): void {
   appendEntries(raft, [EMPTY]);
 }
 
-/** Appends in the leader's term. False if too much is uncommitted already. */
-export function appendEntries(raft: Raft, entries: readonly Entry[]): boolean {
-  if (!reserve(raft, payloadSize(entries))) return false;
-  const { log, term } = raft;
-  const first = log.lastIndex() + 1;
-  writeEntries(
-    raft,
-    entries.map((entry, i) => entryAt(entry, term, first + i)),
-  );
-  const index = log.lastIndex();
-  const counts = decide(leaderCountsPersisted, { index, persisted: log.persisted }, raft.broken);
-  if (counts.holds) {
-    raft.tracker.mustGet(raft.id).accept(index);
-    maybeCommit(raft);
-  }
-  return true;
-}
-
-/** Nothing that is empty is refused, and nothing while nothing waits. */
+/**
+ * Counts a proposal against the limit on uncommitted bytes, and returns false if it does not fit. Empty entries always
+ * fit, and so does a proposal of any size when nothing else is waiting.
+ */
 function reserve(raft: Raft, size: number): boolean {
   const after = raft.uncommittedSize + size;
   if (size > 0 && raft.uncommittedSize > 0 && after > raft.settings.maxUncommittedSize)
@@ -101,7 +110,7 @@ function reserve(raft: Raft, size: number): boolean {
   return true;
 }
 
-/** Entries handed out as committed no longer weigh on the leader. */
+/** Stops counting these entries against the limit on uncommitted bytes. */
 export function release(raft: Raft, committed: readonly Entry[]): void {
   if (raft.role !== 'Leader' || raft.uncommittedSize === 0) return;
   let size = 0;

@@ -1,5 +1,5 @@
-// What a majority has agreed on, in one set of voters or in two at once.        (TiKV: raft-rs quorum/majority.rs, joint.rs)
-// A decision of a joint configuration is a decision of both halves; an empty half agrees with everything.
+// Computes what a majority of the voters has agreed on. A joint configuration has two sets of voters, and needs a
+// majority of each. An empty set agrees with everything. (TiKV: raft-rs quorum/majority.rs, joint.rs)
 
 import { NONE } from '../../base/lists.ts';
 import { decide } from '../rules/decide.ts';
@@ -7,7 +7,7 @@ import { voteMajority } from './election-rules.ts';
 
 export type VoteResult = 'Won' | 'Lost' | 'Pending';
 
-/** How far each voter's log is known to reach, and to which group it belongs (0: none). */
+/** Looks up the last index that a voter has acknowledged, and its commit group, which is 0 if it has none. */
 export interface Acked {
   indexOf(id: number): number;
   groupOf(id: number): number;
@@ -15,7 +15,7 @@ export interface Acked {
 
 export const majorityOf = (voters: number): number => Math.floor(voters / 2) + 1;
 
-/** How many of the voters have reached `index`. */
+/** Counts the voters that have acknowledged the entry at `index`. */
 export function holdersOf(voters: readonly number[], acked: Acked, index: number): number {
   let holders = 0;
   for (const voter of voters) if (acked.indexOf(voter) >= index) holders++;
@@ -37,8 +37,8 @@ export function jointCommitted(
 }
 
 /**
- * As committed by a majority, and held back until two groups have the entry too. Where every voter is in one group,
- * the groups do not matter; where some are in none, the slowest voter decides.
+ * Returns the highest index that has reached both a majority and two commit groups. If all voters are in the same
+ * group, a majority is enough. If there is no second group and some voters have none, every voter must have the entry.
  */
 function groupIndex(voters: readonly number[], acked: Acked): number {
   if (voters.length === 0) return Infinity;
@@ -64,7 +64,10 @@ export function jointGroupCommitted(
   return Math.min(groupIndex(incoming, acked), groupIndex(outgoing, acked));
 }
 
-/** `surplus` counts duplicate grants. It is 0 unless the rule against counting them is switched off. */
+/**
+ * Tallies the votes of one set of voters. `surplus` is the number of duplicate votes to include, which is 0 unless
+ * `voteCountOnce` is broken.
+ */
 function majorityVote(
   voters: readonly number[],
   votes: ReadonlyMap<number, boolean>,
@@ -100,7 +103,7 @@ export function jointVote(
   return first === 'Lost' || second === 'Lost' ? 'Lost' : 'Pending';
 }
 
-/** True if those of whom `has` is true are a majority of both halves. */
+/** Returns true if the peers that satisfy `has` form a majority of both the old and the new voters. */
 export function isQuorum({ incoming, outgoing }: Halves, has: (id: number) => boolean): boolean {
   return isMajority(incoming, has) && isMajority(outgoing, has);
 }
@@ -113,7 +116,7 @@ export function isMajority(voters: readonly number[], has: (id: number) => boole
   return count >= majorityOf(voters.length);
 }
 
-// The same over plain maps.
+// The functions below offer the same calculations on plain maps, for tests.
 
 const ackedOf = (
   acked: ReadonlyMap<number, number>,
@@ -123,7 +126,7 @@ const ackedOf = (
   groupOf: (id) => group?.get(id) ?? 0,
 });
 
-/** Infinity if there is no voter. */
+/** Returns the highest index that a quorum has acknowledged, or Infinity if there are no voters. */
 export function committedIndex(
   incoming: readonly number[],
   outgoing: readonly number[],

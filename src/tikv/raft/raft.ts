@@ -33,30 +33,30 @@ export class Raft {
   vote = 0;
   role: StateRole = 'Follower';
   leaderId = 0;
-  /** A voter of either half: only such a peer campaigns. */
+  /** True if this peer is a voter, among either the old or the new ones. Only voters start elections. */
   promotable = false;
   leadTransferee = 0;
-  /** The last conf change in the log is at or below this index. */
+  /** The log contains no membership change above this index. */
   pendingConfIndex = 0;
-  /** A follower asked for a snapshot at or above this index. */
+  /** If this is not 0, the follower is waiting for a snapshot that reaches at least this index. */
   pendingRequestSnapshot = 0;
 
   electionElapsed = 0;
   heartbeatElapsed = 0;
   randomizedElectionTimeout = 0;
 
-  /** Bytes of proposals of this term that were not handed out as committed. */
+  /** The total size in bytes of this term's proposals that are not yet committed and handed to the host. */
   uncommittedSize = 0;
-  /** Entries up to here were in the log when this peer became leader; they do not count above. */
+  /** The last index in the log when this peer became leader. Entries up to it do not count toward `uncommittedSize`. */
   inheritedIndex = 0;
 
   msgs: readonly Message[] = NONE;
   readStates = newList<ReadState>();
   events: readonly RaftEvent[] = NONE;
-  /** An answer held back; only if heartbeats are answered one late. */
+  /** The heartbeat response that is being delayed while `answerHeartbeatAtOnce` is switched off. */
   heldAnswer: Message | null = null;
 
-  // What may be switched while running.
+  // These are copied from the settings, because the host can change most of them while the peer runs.
   checkQuorum: boolean;
   preVote: boolean;
   skipBcastCommit: boolean;
@@ -88,7 +88,7 @@ export class Raft {
   }
 }
 
-/** A peer as its store remembers it: a follower that has heard of nobody. */
+/** Creates a peer from its stored state. It always starts as a follower that knows no leader. */
 export function newRaft(config: Config, store: Storage): Raft {
   const raft = new Raft(config, store);
   const { hardState, confState } = store.initialState();
@@ -117,16 +117,14 @@ export const hardState = (raft: Raft): HardState => ({
 
 export const hasPendingConf = (raft: Raft): boolean => raft.pendingConfIndex > raft.log.applied;
 
-// ---- the election timer ------------------------------------------------------------------------------------
-
 export function restartElectionTimer(raft: Raft): void {
   raft.electionElapsed = 0;
-  tellTimeout(raft);
+  reportTimeout(raft);
 }
 
 export function setElectionTimeout(raft: Raft, ticks: number): void {
   raft.randomizedElectionTimeout = ticks;
-  tellTimeout(raft);
+  reportTimeout(raft);
 }
 
 function rollElectionTimeout(raft: Raft): void {
@@ -135,7 +133,7 @@ function rollElectionTimeout(raft: Raft): void {
   raft.randomizedElectionTimeout = isOn(randomizeTimeout, raft.broken) ? drawn : min;
 }
 
-function tellTimeout(raft: Raft): void {
+function reportTimeout(raft: Raft): void {
   if (!raft.trace) return;
   raft.tell({
     type: 'raft/timeout-set',
@@ -145,9 +143,9 @@ function tellTimeout(raft: Raft): void {
   });
 }
 
-// ---- roles -------------------------------------------------------------------------------------------------
-
-/** What every change of role or term forgets. */
+/**
+ * Moves to `term`, and clears the state that belonged to the previous role. The vote is kept unless the term changes.
+ */
 function reset(raft: Raft, term: number): void {
   if (raft.term !== term) {
     raft.term = term;
@@ -157,7 +155,7 @@ function reset(raft: Raft, term: number): void {
   rollElectionTimeout(raft);
   raft.electionElapsed = 0;
   raft.heartbeatElapsed = 0;
-  tellTimeout(raft);
+  reportTimeout(raft);
   abortTransfer(raft, 'role-changed');
   raft.tracker.resetVotes();
   raft.pendingConfIndex = 0;
@@ -194,13 +192,13 @@ export function becomeFollower(raft: Raft, term: number, leader: number): void {
   reset(raft, term);
   raft.leaderId = leader;
   raft.role = 'Follower';
-  // A snapshot once asked for is requested again from every new leader.
+  // A pending snapshot request survives the reset, so that it is sent to the new leader too.
   raft.pendingRequestSnapshot = pendingRequestSnapshot;
   raft.log.maxApplyUnpersisted = 0;
   if (raft.trace) raft.tell({ type: 'raft/became-follower', region: raft.region, term, leader });
 }
 
-/** Asks whether an election could be won; term and vote stay as they are. */
+/** A pre-candidate only asks whether it could win an election, so its term and vote do not change. */
 export function becomePreCandidate(raft: Raft): void {
   assert(raft.role !== 'Leader', 'a leader became pre-candidate');
   raft.role = 'PreCandidate';
@@ -219,7 +217,7 @@ export function becomeCandidate(raft: Raft): void {
     raft.tell({ type: 'raft/became-candidate', region: raft.region, term: raft.term });
 }
 
-/** The caller appends the empty entry of the new term. */
+/** Makes this peer the leader. The caller must then append the empty entry that opens the term. */
 export function becomeLeader(raft: Raft): void {
   assert(raft.role !== 'Follower', 'a follower became leader');
   reset(raft, raft.term);
@@ -227,7 +225,8 @@ export function becomeLeader(raft: Raft): void {
   raft.role = 'Leader';
   const lastIndex = raft.log.lastIndex();
   raft.inheritedIndex = lastIndex;
-  // There may be a conf change among the inherited entries; it is cheaper to wait for all of them than to look.
+  // The inherited entries may include a membership change. Waiting until all of them are applied is cheaper than
+  // searching for one.
   raft.pendingConfIndex = lastIndex;
   raft.tracker.mustGet(raft.id).becomeReplicate();
   if (!isOn(probeFromLogEnd, raft.broken)) {

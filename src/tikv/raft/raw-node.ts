@@ -1,5 +1,6 @@
-// A peer as its host holds it: messages, ticks and proposals in, Readys out.             (TiKV: raft-rs raw_node.rs)
-// Between ready() and advance…() the host writes and sends; nothing that changes the log may be called meanwhile.
+// The interface between a Raft peer and its host. The host passes in messages, ticks and proposals, and collects the
+// resulting work as a Ready. It must not change the peer's log between taking a Ready and advancing it. (TiKV: raft-rs
+// raw_node.rs)
 
 import { newList, NONE } from '../../base/lists.ts';
 import { assert, must } from '../../base/assert.ts';
@@ -33,7 +34,7 @@ import {
   type LightReady,
   type Ready,
   type ReadyRecord,
-  type Told,
+  type ReportedState,
 } from './ready.ts';
 import { bcastAppend, bcastHeartbeat } from './replicate.ts';
 import { loadRaft, saveRaft } from './save.ts';
@@ -46,20 +47,20 @@ export type { LightReady, Ready } from './ready.ts';
 
 export class RawNode {
   readonly raft: Raft;
-  #told: Told;
+  #reported: ReportedState;
   #number = 0;
-  /** Readys that the disk does not hold yet, oldest first. */
+  /** The Readys whose writes have not reached the disk yet, oldest first. */
   #records = newList<ReadyRecord>();
-  /** A Ready is out and not given back. */
+  /** True while the host has taken a Ready and not yet advanced it. */
   #open = false;
 
   constructor(raft: Raft, saved?: Saved) {
     this.raft = raft;
     if (saved === undefined) {
       const commitSince = raft.settings.applied;
-      this.#told = { hs: hardState(raft), ss: softState(raft), commitSince };
+      this.#reported = { hs: hardState(raft), ss: softState(raft), commitSince };
     } else {
-      this.#told = { hs: saved.hs, ss: saved.ss, commitSince: saved.commitSince };
+      this.#reported = { hs: saved.hs, ss: saved.ss, commitSince: saved.commitSince };
       this.#number = saved.number;
       this.#records = saved.records.slice();
       this.#open = saved.open;
@@ -74,9 +75,7 @@ export class RawNode {
     return this.raft.log.store;
   }
 
-  // ---- what happens to a peer ------------------------------------------------------------------------------
-
-  /** True if there is probably something to handle. */
+  /** Advances the clock by one tick. Returns true if a timer fired, in which case there is probably a Ready. */
   tick(): boolean {
     this.#mustBeClosed();
     return tick(this.raft);
@@ -86,7 +85,9 @@ export class RawNode {
     this.#stepLocal('MsgHup', this.id);
   }
 
-  /** Throws RaftError where the message is refused or its proposal dropped. */
+  /**
+   * Handles a message from another peer. Throws a RaftError if it is invalid, or is a proposal that must be dropped.
+   */
   step(message: Message): void {
     const { msgType } = message;
     if (isLocalMessage(msgType)) throw new RaftError('StepLocalMsg', msgType);
@@ -96,12 +97,13 @@ export class RawNode {
     step(this.raft, message);
   }
 
-  /** A leader says at once that it leads. */
+  /** Sends heartbeats immediately if this peer is the leader. */
   ping(): void {
     this.#mustBeClosed();
     if (this.raft.role === 'Leader') bcastHeartbeat(this.raft);
   }
 
+  /** Proposes a new log entry. If it gets committed, it appears among the `committedEntries` of a later Ready. */
   propose(context: Bytes, data: Bytes): void {
     this.#propose({ entryType: 'EntryNormal', term: 0, index: 0, data }, context);
   }
@@ -115,7 +117,7 @@ export class RawNode {
     this.#stepLocal('MsgPropose', this.id, [context === '' ? entry : { ...entry, context }]);
   }
 
-  /** The host has applied a committed conf change. Throws ConfChangeError if it does not fit. */
+  /** Applies a committed membership change. Throws ConfChangeError if it is invalid for the current members. */
   applyConfChange(change: ConfChange): ConfState {
     return applyConfChange(this.raft, change);
   }
@@ -133,7 +135,10 @@ export class RawNode {
     step(this.raft, message);
   }
 
-  /** Asks the leader for a snapshot of all that is in the log. Throws RequestSnapshotDropped. */
+  /**
+   * Asks the leader for a snapshot that covers this peer's whole log. Throws RequestSnapshotDropped if that is not
+   * possible now.
+   */
   requestSnapshot(): void {
     this.#mustBeClosed();
     const { raft } = this;
@@ -161,7 +166,10 @@ export class RawNode {
     this.#stepLocal('MsgTransferLeader', transferee);
   }
 
-  /** The answer comes as a ReadState, or never: then the host asks again. */
+  /**
+   * Asks for an index at which it is safe to read. The result arrives as a ReadState in a later Ready. The request can
+   * be lost, so the host must be prepared to retry.
+   */
   readIndex(context: Bytes): void {
     this.#stepLocal('MsgReadIndex', 0, [
       { entryType: 'EntryNormal', term: 0, index: 0, data: context },
@@ -180,38 +188,40 @@ export class RawNode {
     assert(!this.#open, 'a Ready is out: advance first');
   }
 
-  // ---- what a host has to do -------------------------------------------------------------------------------
-
   hasReady(): boolean {
-    return hasWork(this.raft, this.#told);
+    return hasWork(this.raft, this.#reported);
   }
 
+  /**
+   * Collects everything that the host must now write, send and apply. The order of these steps is described in
+   * ready.ts.
+   */
   ready(): Ready {
     this.#mustBeClosed();
     this.#open = true;
-    const told = this.#told;
+    const reported = this.#reported;
     const { raft } = this;
     const { entries, snapshot } = raft.log.unstable;
-    const hs = hardStateToStore(raft, told.hs);
-    if (snapshot !== null) told.commitSince = snapshot.metadata.index;
+    const hs = hardStateToStore(raft, reported.hs);
+    if (snapshot !== null) reported.commitSince = snapshot.metadata.index;
     const record = this.#record();
-    const messages = takeMessages(raft, this.#promises());
+    const messages = takeMessages(raft, this.#isWritingTermOrVote());
     const { readStates } = raft;
     if (readStates.length > 0) raft.readStates = newList();
     const changes = {
-      hardState: hs.term !== told.hs.term || hs.vote !== told.hs.vote,
+      hardState: hs.term !== reported.hs.term || hs.vote !== reported.hs.vote,
       entries: entries.length,
       snapshot: snapshot !== null,
     };
-    const isSame = raft.role === told.ss.raftState && raft.leaderId === told.ss.leaderId;
+    const isSame = raft.role === reported.ss.raftState && raft.leaderId === reported.ss.leaderId;
     return {
       number: record.number,
       ss: isSame ? undefined : softState(raft),
-      hs: hs === told.hs ? undefined : hs,
+      hs: hs === reported.hs ? undefined : hs,
       snapshot: snapshot ?? undefined,
       readStates: readStates.length > 0 ? readStates : NONE,
       entries: entries.length > 0 ? entries : NONE,
-      committedEntries: takeCommitted(raft, told),
+      committedEntries: takeCommitted(raft, reported),
       mustSync: decide(mustSync, changes, raft.broken).holds,
       messages: messages.atOnce,
       persistedMessages: messages.persisted,
@@ -221,7 +231,7 @@ export class RawNode {
   /** Notes what the disk will hold once this Ready is persisted. */
   #record(): ReadyRecord {
     const { raft } = this;
-    const { hs } = this.#told;
+    const { hs } = this.#reported;
     const last = raft.log.unstable.entries.at(-1);
     const record = {
       number: ++this.#number,
@@ -234,35 +244,38 @@ export class RawNode {
     return record;
   }
 
-  /** A term or vote is on its way to the disk: not even a leader's message may overtake it. */
-  #promises(): boolean {
-    return this.#records.some(isPromise);
+  /** Returns true while a new term or vote is being written. Even a leader's messages must wait for that write. */
+  #isWritingTermOrVote(): boolean {
+    return this.#records.some(hasTermOrVote);
   }
 
-  /** = advanceAppend, then everything handed out by ready() is applied. */
+  /** Reports that the Ready is on disk, and that its committed entries have been applied. */
   advance(ready: Ready): LightReady {
-    const applied = this.#told.commitSince;
+    const applied = this.#reported.commitSince;
     const light = this.advanceAppend(ready);
     this.advanceApplyTo(applied);
     return light;
   }
 
-  /** The Ready, and all before it, are on disk. */
+  /** Reports that this Ready and all earlier ones are on disk, and returns the work that results from that. */
   advanceAppend(ready: Ready): LightReady {
     this.#close(ready);
     this.onPersistReady(ready.number);
     const { raft } = this;
-    const told = this.#told;
-    const committedEntries = takeCommitted(raft, told);
+    const reported = this.#reported;
+    const committedEntries = takeCommitted(raft, reported);
     const { atOnce: messages, persisted } = takeMessages(raft, false);
     assert(persisted.length === 0, 'a message that needs the disk came out of advancing');
     const { committed } = raft.log;
-    if (committed <= told.hs.commit) return { committedEntries, messages };
-    told.hs = { ...told.hs, commit: committed };
+    if (committed <= reported.hs.commit) return { committedEntries, messages };
+    reported.hs = { ...reported.hs, commit: committed };
     return { commitIndex: committed, committedEntries, messages };
   }
 
-  /** The Ready's entries can be read from the store; onPersistReady says later that they are on disk. */
+  /**
+   * Reports that the Ready's entries can be read from storage. The host calls `onPersistReady` later, when they are on
+   * disk.
+   */
   advanceAppendAsync(ready: Ready): void {
     this.#close(ready);
   }
@@ -271,15 +284,15 @@ export class RawNode {
     const record = must(this.#records.at(-1), 'a Ready to advance');
     assert(this.#open && record.number === ready.number, 'another Ready is to be advanced');
     this.#open = false;
-    const told = this.#told;
-    if (ready.ss !== undefined) told.ss = ready.ss;
-    if (ready.hs !== undefined) told.hs = ready.hs;
+    const reported = this.#reported;
+    if (ready.ss !== undefined) reported.ss = ready.ss;
+    if (ready.hs !== undefined) reported.hs = ready.hs;
     const { unstable } = this.raft.log;
     if (record.snapshot !== 0) unstable.stableSnapshot(record.snapshot);
     if (record.lastIndex !== 0) unstable.stableEntries(record.lastIndex, record.lastTerm);
   }
 
-  /** Every Ready up to this number is on disk. What follows from it is in the next Ready. */
+  /** Reports that every Ready up to this number is on disk. Any entries that this commits appear in the next Ready. */
   onPersistReady(number: number): void {
     let index = 0;
     let term = 0;
@@ -300,23 +313,21 @@ export class RawNode {
     if (index !== 0) onPersistEntries(this.raft, index, term);
   }
 
-  /** Everything handed out is applied. */
+  /** Reports that the host has applied all the committed entries that it was given. */
   advanceApply(): void {
-    this.advanceApplyTo(this.#told.commitSince);
+    this.advanceApplyTo(this.#reported.commitSince);
   }
 
   advanceApplyTo(index: number): void {
     commitApply(this.raft, index);
   }
 
-  // ---- what may be switched --------------------------------------------------------------------------------
-
   enableGroupCommit(on: boolean): void {
     this.raft.tracker.groupCommit = on;
     if (!on) this.#recount();
   }
 
-  /** Peer to group; 0 is none. */
+  /** Assigns peers to commit groups by their ids. Group 0 means that a peer belongs to no group. */
   assignCommitGroups(groups: ReadonlyMap<number, number>): void {
     for (const peer of this.raft.tracker.peers)
       peer.commitGroupId = groups.get(peer.id) ?? peer.commitGroupId;
@@ -347,23 +358,21 @@ export class RawNode {
     this.raft.log.maxApplyUnpersisted = limit;
   }
 
-  /** From now on these rules are broken, and no others. */
+  /** Replaces the list of rules that are switched off or rewritten. */
   breakRules(broken: Broken): void {
     this.raft.broken = broken;
   }
 
-  /** For tests and lessons; until the next reset of the timer. */
+  /** Sets the election timeout for a test or a lesson. It lasts until a change of role or term picks a new one. */
   setRandomizedElectionTimeout(ticks: number): void {
     setElectionTimeout(this.raft, ticks);
   }
-
-  // ---- looking, and keeping --------------------------------------------------------------------------------
 
   status(): Status {
     return statusOf(this.raft);
   }
 
-  /** What has happened since this was last called. */
+  /** Returns the events since the previous call. */
   takeEvents(): readonly RaftEvent[] {
     const { raft } = this;
     if (raft.trace && raft.role === 'Leader') tellProgress(raft);
@@ -372,25 +381,25 @@ export class RawNode {
     return events;
   }
 
-  /** Plain data; load gives a node that behaves the same from here on. */
+  /** Returns the peer's state as plain data, from which `loadRawNode` creates an identical peer. */
   save() {
     return {
       raft: saveRaft(this.raft),
       number: this.#number,
       records: this.#records.slice(),
       open: this.#open,
-      hs: this.#told.hs,
-      ss: this.#told.ss,
-      commitSince: this.#told.commitSince,
+      hs: this.#reported.hs,
+      ss: this.#reported.ss,
+      commitSince: this.#reported.commitSince,
     };
   }
 }
 
-const isPromise = ({ promise }: ReadyRecord): boolean => promise;
+const hasTermOrVote = ({ promise }: ReadyRecord): boolean => promise;
 
 type Saved = ReturnType<RawNode['save']>;
 
-/** Throws ConfigInvalid. */
+/** Starts a peer from what its storage contains. Throws ConfigInvalid if the configuration is invalid. */
 export function newRawNode(config: Config, store: Storage): RawNode {
   return new RawNode(newRaft(config, store));
 }

@@ -1,4 +1,5 @@
-// Linearizable reads without a log entry: the leader notes its commit index, confirms that it still leads, and answers.
+// Serves linearizable reads without a log entry. The leader notes its commit index, confirms with a round of
+// heartbeats that it still leads, and then returns that index.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { NONE } from '../../base/lists.ts';
@@ -13,10 +14,10 @@ import { bcastHeartbeatWith } from './replicate.ts';
 import { send } from './send.ts';
 import { couldAnswerRead, isWritten, mayAnswerRead } from './written.ts';
 
-/** Whether a written rule may answer a read, although the leader has committed nothing in its term. */
-export const readsEarly = (raft: Raft): boolean => isWritten(raft, 'read') && couldAnswerRead(raft);
-
-/** A MsgReadIndex at the leader. */
+/**
+ * Starts a read at the current commit index. It waits for a round of heartbeats, unless the leader is the only voter
+ * or relies on its lease.
+ */
 export function readIndexAsLeader(raft: Raft, request: Message): void {
   const { log } = raft;
   const { committed } = log;
@@ -42,7 +43,7 @@ export function readIndexAsLeader(raft: Raft, request: Message): void {
       index: committed,
     });
   const alone = raft.tracker.isAlone(raft.id);
-  // A lease is only worth something while a quorum check ends it in time.
+  // A lease can be trusted only if the quorum check makes an isolated leader step down.
   const byLease = raft.readOnlyOption === 'LeaseBased' && raft.checkQuorum;
   const by = alone ? 'alone' : byLease ? 'lease' : 'acks';
   const { incoming } = raft.tracker.members;
@@ -69,7 +70,10 @@ function knowsCommitIndex(raft: Raft): boolean {
   return readsEarly(raft) || decide(readIndexOwnTerm, facts, raft.broken).holds;
 }
 
-/** `from` has confirmed this leader since the read was asked that has this token. */
+/**
+ * Records that `from` responded to the heartbeat with this token. Once a quorum has, the leader answers the token's
+ * read and all earlier ones.
+ */
 export function confirmReads(raft: Raft, from: number, token: Bytes): void {
   const acks = raft.readOnly.acknowledge(from, token);
   if (acks === null) return;
@@ -87,13 +91,14 @@ export function confirmReads(raft: Raft, from: number, token: Bytes): void {
   const confirmed = isAsked ? mayAnswerRead(raft, acks, verdict) : verdict;
   if (!confirmed.holds) return;
   for (const read of raft.readOnly.advance(token)) {
-    // The rule was asked about today's commit index, so a read that arrived before the term's first commit gets that.
+    // A learner's rule was asked about the current commit index. A read that arrived before the term's first commit
+    // must therefore use that index instead of the one that it noted.
     const isEarly = isAsked && read.index <= raft.inheritedIndex;
     answer(raft, isEarly ? { ...read, index: raft.log.committed } : read, confirmed);
   }
 }
 
-/** One's own read comes out in the next Ready; another's goes back to who asked. */
+/** Delivers a read index. A local read gets it in the next Ready, and a follower's read gets it in a message. */
 function answer(
   raft: Raft,
   { request, index }: { request: Message; index: number },
@@ -119,3 +124,6 @@ function answer(
   response.entries = request.entries;
   send(raft, response);
 }
+
+/** Returns true if a learner's rule could answer a read even before the leader has committed an entry of its term. */
+export const readsEarly = (raft: Raft): boolean => isWritten(raft, 'read') && couldAnswerRead(raft);

@@ -1,10 +1,11 @@
-// What a host has to do for a peer, and in which order: the Ready, taken from the peer and given back when done.
+// A Ready is a batch of work that a Raft peer hands to its host. The host must do the work in this order:
 //
-//   1 send `messages`                  a leader's may leave before the disk has anything
-//   2 write snapshot, entries, hs      entries overwrite all from their first index on; mustSync says whether to wait
-//   3 send `persistedMessages`         once that is durable: a vote or an acknowledgement is a promise about the disk
-//   4 apply `committedEntries`         in order, once
-//   5 advance                          and handle the LightReady in the same way
+//   1. Send `messages`. A leader may replicate entries while it writes them to its own disk.
+//   2. Write the snapshot, the entries and the hard state, and sync them if `mustSync` is set. The entries replace any
+//      stored ones from their first index onward.
+//   3. Send `persistedMessages` once the write is durable, because other peers rely on votes and acknowledgments.
+//   4. Apply `committedEntries` in order.
+//   5. Advance the peer, and handle the resulting LightReady in the same way.
 
 import { NONE, pushed } from '../../base/lists.ts';
 import { decide } from '../rules/decide.ts';
@@ -30,9 +31,9 @@ export interface Ready {
   readonly snapshot: Snapshot | undefined;
   readonly committedEntries: readonly Entry[];
   readonly mustSync: boolean;
-  /** May be sent before this Ready is persisted: a leader's. */
+  /** These messages may be sent before this Ready is on disk. Only a leader has any. */
   readonly messages: readonly Message[];
-  /** Only after it is persisted: everybody else's. */
+  /** These messages must wait until this Ready is on disk. */
   readonly persistedMessages: readonly Message[];
 }
 
@@ -42,27 +43,27 @@ export interface LightReady {
   readonly messages: readonly Message[];
 }
 
-/** What a Ready asked the disk to hold, until the disk does. */
+/** A summary of what a Ready writes, which is kept until the disk confirms the write. */
 export interface ReadyRecord {
   readonly number: number;
-  /** 0: no entries. */
+  /** The index of the Ready's last entry, or 0 if it has no entries. */
   readonly lastIndex: number;
   readonly lastTerm: number;
-  /** 0: no snapshot. */
+  /** The index of the Ready's snapshot, or 0 if it has none. */
   readonly snapshot: number;
-  /** It holds a new term or vote. */
+  /** True if the Ready contains a new term or vote. */
   readonly promise: boolean;
 }
 
 /** The state that the last Ready gave the host. */
-export interface Told {
+export interface ReportedState {
   hs: HardState;
   ss: SoftState;
-  /** Committed entries up to here were handed out. */
+  /** The index of the last committed entry that the host has been given. */
   commitSince: number;
 }
 
-/** The hard state to store, given the stored one. It is the same object if nothing has changed. */
+/** Returns the term, vote and commit index that belong on disk. If none has changed, it returns `stored` itself. */
 export function hardStateToStore(raft: Raft, stored: HardState): HardState {
   const { term, vote } = raft;
   const commit = raft.log.committed;
@@ -81,17 +82,17 @@ export function hardStateToStore(raft: Raft, stored: HardState): HardState {
 const withCommit = (stored: HardState, commit: number): HardState =>
   commit === stored.commit ? stored : { ...stored, commit };
 
-export function hasWork(raft: Raft, told: Told): boolean {
+export function hasWork(raft: Raft, reported: ReportedState): boolean {
   if (raft.msgs.length > 0 || raft.log.unstable.entries.length > 0) return true;
-  if (raft.role !== told.ss.raftState || raft.leaderId !== told.ss.leaderId) return true;
-  if (hardStateToStore(raft, told.hs) !== told.hs) return true;
+  if (raft.role !== reported.ss.raftState || raft.leaderId !== reported.ss.leaderId) return true;
+  if (hardStateToStore(raft, reported.hs) !== reported.hs) return true;
   if (raft.readStates.length > 0 || raft.log.unstable.snapshot !== null) return true;
-  return raft.log.hasNextEntries(told.commitSince);
+  return raft.log.hasNextEntries(reported.commitSince);
 }
 
 const NO_MESSAGES = { atOnce: NONE, persisted: NONE };
 
-/** The outbox, divided by what may leave at once. */
+/** Empties the outbox, and separates the messages that may be sent at once from those that must wait for the disk. */
 export function takeMessages(
   raft: Raft,
   hardStateChanged: boolean,
@@ -116,11 +117,11 @@ export function takeMessages(
   return { atOnce, persisted };
 }
 
-/** The next committed entries; they are not handed out again. */
-export function takeCommitted(raft: Raft, told: Told): readonly Entry[] {
-  const entries = raft.log.nextEntries(told.commitSince, raft.maxCommittedSizePerReady);
+/** Returns the next committed entries for the host to apply. Each entry is returned only once. */
+export function takeCommitted(raft: Raft, reported: ReportedState): readonly Entry[] {
+  const entries = raft.log.nextEntries(reported.commitSince, raft.maxCommittedSizePerReady);
   if (entries.length === 0) return entries;
   release(raft, entries);
-  told.commitSince = (entries.at(-1) as Entry).index;
+  reported.commitSince = (entries.at(-1) as Entry).index;
   return entries;
 }

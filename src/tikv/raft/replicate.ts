@@ -1,4 +1,4 @@
-// The leader's side of replication: appends, snapshots and heartbeats to one peer or to all.
+// The leader's side of replication: it sends appends, snapshots and heartbeats to the other peers.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { assert } from '../../base/assert.ts';
@@ -11,12 +11,12 @@ import type { Raft } from './raft.ts';
 import { heartbeatCommitBound } from './replication-rules.ts';
 import { send } from './send.ts';
 
-/** Sends what comes next, or an empty append that tells the commit index. */
+/** Sends a peer its next entries. If there are none, it sends an empty append to pass on the commit index. */
 export function sendAppend(raft: Raft, peer: Progress): void {
   maybeSendAppend(raft, peer, true);
 }
 
-/** As much as the peer's window takes. */
+/** Keeps sending appends until all entries are on their way, or the limit on messages in flight is reached. */
 export function sendAppendAggressively(raft: Raft, peer: Progress): void {
   while (maybeSendAppend(raft, peer, false));
 }
@@ -25,7 +25,10 @@ export function bcastAppend(raft: Raft): void {
   for (const peer of raft.tracker.peers) if (peer.id !== raft.id) sendAppend(raft, peer);
 }
 
-/** False if nothing was sent: the peer is paused, or there is nothing and `allowEmpty` is not set. */
+/**
+ * Sends one append, or a snapshot if the entries have been compacted, and returns whether it sent anything. An append
+ * names the entry before its first one, so that the follower can check that the two logs match.
+ */
 export function maybeSendAppend(raft: Raft, peer: Progress, allowEmpty: boolean): boolean {
   if (peer.isPaused()) return false;
   if (peer.pendingRequestSnapshot !== 0) return sendSnapshot(raft, peer);
@@ -45,7 +48,7 @@ export function maybeSendAppend(raft: Raft, peer: Progress, allowEmpty: boolean)
   return true;
 }
 
-/** Puts the entries into an append that still waits in the outbox, if they continue it. */
+/** Adds the entries to an append that is still in the outbox, provided that they directly follow its entries. */
 function joinWaitingAppend(raft: Raft, peer: Progress, entries: readonly Entry[]): boolean {
   const { msgs } = raft;
   const at = msgs.findIndex((m) => m.msgType === 'MsgAppend' && m.to === peer.id);
@@ -109,7 +112,10 @@ function sendHeartbeat(raft: Raft, peer: Progress, token: Bytes | null): void {
   send(raft, message);
 }
 
-/** A heartbeat also asks for the reads that wait. */
+/**
+ * Sends a heartbeat to every other peer. It carries the token of the latest pending read, so the responses confirm
+ * reads too.
+ */
 export function bcastHeartbeat(raft: Raft): void {
   bcastHeartbeatWith(raft, raft.readOnly.lastPendingToken());
 }

@@ -1,4 +1,4 @@
-// Puts a message into the outbox, stamped with sender and term.
+// Fills in a message's sender and term, and puts it into the outbox for the next Ready.
 
 import { pushed } from '../../base/lists.ts';
 import { assert } from '../../base/assert.ts';
@@ -17,7 +17,7 @@ export function send(raft: Raft, message: Draft<Message>): void {
     case 'MsgRequestPreVoteResponse':
       assert(message.term !== 0, 'a vote names its term');
       break;
-    // Requests of a client, which a follower passes on: they belong to no term.
+    // These are client requests that a follower forwards. They carry no term, because any leader may handle them.
     case 'MsgPropose':
     case 'MsgReadIndex':
       message.term = 0;

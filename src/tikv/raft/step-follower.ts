@@ -1,4 +1,4 @@
-// What a follower does with a message that has passed the term gate.
+// Handles the messages that a follower receives, after step.ts has checked their term.
 
 import { hup } from './campaign.ts';
 import { maybeCommitAt } from './commit-rule.ts';
@@ -11,10 +11,6 @@ import { send } from './send.ts';
 
 export function stepFollower(raft: Raft, message: Message): void {
   switch (message.msgType) {
-    case 'MsgPropose':
-      if (raft.leaderId === 0) return dropProposal(raft, 'no-leader');
-      if (raft.settings.disableProposalForwarding) return dropProposal(raft, 'forwarding-disabled');
-      return forward(raft, message);
     case 'MsgAppend':
       hearLeader(raft, message);
       return handleAppend(raft, message);
@@ -24,6 +20,10 @@ export function stepFollower(raft: Raft, message: Message): void {
     case 'MsgSnapshot':
       hearLeader(raft, message);
       return handleSnapshot(raft, message);
+    case 'MsgPropose':
+      if (raft.leaderId === 0) return dropProposal(raft, 'no-leader');
+      if (raft.settings.disableProposalForwarding) return dropProposal(raft, 'forwarding-disabled');
+      return forward(raft, message);
     case 'MsgTransferLeader':
       if (raft.leaderId !== 0) return forward(raft, message);
       if (raft.trace)
@@ -35,7 +35,7 @@ export function stepFollower(raft: Raft, message: Message): void {
         });
       return;
     case 'MsgTimeoutNow':
-      // The leader itself hands over, so nobody has to be asked first whether an election makes sense.
+      // The leader has asked this peer to take over, so it skips the pre-vote.
       return hup(raft, true);
     case 'MsgReadIndex':
       if (raft.leaderId !== 0) return forward(raft, message);
@@ -72,6 +72,7 @@ function takeReadIndex(raft: Raft, message: Message): void {
   if (message.entries.length !== 1) return;
   const { index, term } = message;
   raft.readStates.push({ index, requestCtx: readContext(message) });
-  // A leader answers only when the entry at its commit index is of its term.
+  // The follower can commit up to this index, because a leader responds only when the entry there is committed and
+  // from its own term.
   maybeCommitAt(raft, { index, term, by: 'read-index' });
 }

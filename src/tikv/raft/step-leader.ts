@@ -1,4 +1,4 @@
-// What a leader does with a message that has passed the term gate.
+// Handles the messages that a leader receives, after step.ts has checked their term.
 
 import { decide } from '../rules/decide.ts';
 import { shouldBcastCommit } from './commit.ts';
@@ -37,7 +37,7 @@ export function stepLeader(raft: Raft, message: Message): void {
     case 'MsgSnapStatus':
       return handleSnapStatus(raft, message, peer);
     case 'MsgUnreachable':
-      // While appends ran ahead, some of them are probably lost.
+      // Some of the appends in flight were probably lost, so the leader goes back to sending one at a time.
       if (peer.state === 'Replicate') peer.becomeProbe();
       return;
     default:
@@ -45,6 +45,10 @@ export function stepLeader(raft: Raft, message: Message): void {
   }
 }
 
+/**
+ * Records how much of the log a follower has on disk. This may complete a majority, so the leader tries to commit, and
+ * then sends whatever the follower still lacks.
+ */
 function handleAppendResponse(raft: Raft, message: Message, peer: Progress): void {
   peer.recentActive = true;
   peer.sawCommitted(message.commit);
@@ -71,9 +75,10 @@ function handleAppendResponse(raft: Raft, message: Message, peer: Progress): voi
   if (raft.leadTransferee === peer.id) handOver(raft, peer);
 }
 
+/** Retries a rejected append from an earlier index, to find the last entry that both logs share. */
 function handleRejection(raft: Raft, message: Message, peer: Progress): void {
   const hint = message.rejectHint ?? 0;
-  // The term at the hint lets a whole run of entries be passed over at once.
+  // Entries with a higher term than the follower's hint cannot match, so the leader skips them all at once.
   const probe =
     message.logTerm > 0 ? raft.log.findConflictByTerm(hint, message.logTerm).index : hint;
   if (!peer.reject(message.index, probe, message.requestSnapshot ?? 0)) return;
@@ -85,7 +90,7 @@ function handleHeartbeatResponse(raft: Raft, message: Message, peer: Progress): 
   peer.sawCommitted(message.commit);
   peer.recentActive = true;
   peer.resume();
-  // An answer proves that something gets through: give a full window one more try.
+  // The follower is reachable, but the appends in flight may all be lost. Freeing one slot lets the leader try again.
   if (peer.state === 'Replicate' && peer.inflights.full()) peer.inflights.freeFirst();
   if (peer.matched < raft.log.lastIndex() || peer.pendingRequestSnapshot !== 0)
     sendAppend(raft, peer);
@@ -108,7 +113,7 @@ function handleSnapStatus(raft: Raft, message: Message, peer: Progress): void {
   const failed = message.reject === true;
   if (failed) peer.snapshotFailed();
   peer.becomeProbe();
-  // Finished: its answer comes and resumes. Failed: not before the next heartbeat answer.
+  // The leader pauses until the follower acknowledges the snapshot or, after a failure, responds to a heartbeat.
   peer.pause();
   peer.pendingRequestSnapshot = 0;
   if (raft.trace)
@@ -127,7 +132,7 @@ function transferLeader(raft: Raft, to: number): void {
   if (raft.leadTransferee === to) return ignoreTransfer(raft, to, 'already-running');
   abortTransfer(raft, 'superseded');
   if (to === raft.id) return ignoreTransfer(raft, to, 'already-leader');
-  // It has one election time-out to succeed.
+  // The transfer is aborted unless it completes within one election timeout.
   restartElectionTimer(raft);
   raft.leadTransferee = to;
   const lastIndex = raft.log.lastIndex();
@@ -145,7 +150,7 @@ function ignoreTransfer(
   if (raft.trace) raft.tell({ type: 'raft/transfer-ignored', region: raft.region, to, reason });
 }
 
-/** Lets the transferee campaign as soon as it has everything. */
+/** Tells the target of a leadership transfer to start its election, once it has the whole log. */
 function handOver(raft: Raft, peer: Progress): void {
   const lastIndex = raft.log.lastIndex();
   if (decide(transferCaughtUp, { matched: peer.matched, lastIndex }, raft.broken).holds)

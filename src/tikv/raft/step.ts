@@ -1,8 +1,6 @@
-// The one way in for messages: first the term, then votes, then what the role makes of it.
-//
-//   term of the message is   0       a client's request or a word to oneself: straight to the role
-//                            higher  step down, unless it is a pre-vote, or a vote while a leader is near
-//                            lower   ignore, but tell a stale leader or pre-candidate the newer term
+// The entry point for every Raft message. It checks the message's term first, and then passes the message to the
+// handler for votes or for the peer's role. A higher term usually turns the peer into a follower, and a message from
+// a lower term is dropped.
 
 import { decide } from '../rules/decide.ts';
 import { CAMPAIGN_TRANSFER, hup } from './campaign.ts';
@@ -17,7 +15,7 @@ import { stepLeader } from './step-leader.ts';
 import { handleVoteRequest } from './vote.ts';
 import { isWritten, overrideTermCheck } from './written.ts';
 
-/** Throws RaftError where a proposal is dropped. */
+/** Handles one message. Throws a RaftError if the message is a proposal that has to be dropped. */
 export function step(raft: Raft, message: Message): void {
   if (!checkTerm(raft, message)) return;
   switch (message.msgType) {
@@ -52,17 +50,21 @@ function checkTerm(raft: Raft, message: Message): boolean {
   return higher.holds ? enterTerm(raft, message) : handleStale(raft, message);
 }
 
-/** A message of a higher term. False if it is to be passed over. */
+/**
+ * Reacts to a message from a higher term, usually by becoming a follower. Returns false if the message must be
+ * ignored.
+ */
 function enterTerm(raft: Raft, message: Message): boolean {
   switch (message.msgType) {
     case 'MsgRequestVote':
-      if (isSticky(raft, message)) return false;
+      if (ignoresVoteRequest(raft, message)) return false;
       becomeFollower(raft, message.term, 0);
       return true;
     case 'MsgRequestPreVote':
-      return !isSticky(raft, message);
+      return !ignoresVoteRequest(raft, message);
     case 'MsgRequestPreVoteResponse':
-      // A grant carries the term that was asked about; a refusal the term of who refuses.
+      // A granted pre-vote only repeats the term that this peer proposed. A rejection carries the voter's real term,
+      // so this peer must adopt it.
       if (message.reject === true) becomeFollower(raft, message.term, 0);
       return true;
     case 'MsgAppend':
@@ -76,8 +78,8 @@ function enterTerm(raft: Raft, message: Message): boolean {
   }
 }
 
-/** While a leader is near, an election would only disturb. */
-function isSticky(raft: Raft, message: Message): boolean {
+/** Returns true if the peer ignores this vote request because it has recently heard from a leader. */
+function ignoresVoteRequest(raft: Raft, message: Message): boolean {
   const facts = {
     checkQuorum: raft.checkQuorum,
     leader: raft.leaderId,
@@ -99,7 +101,7 @@ function isSticky(raft: Raft, message: Message): boolean {
   return !verdict.holds;
 }
 
-/** A message of a lower term. True only if a broken rule lets it in. */
+/** Handles a message from an older term. Returns false to drop it, unless a broken rule lets an append through. */
 function handleStale(raft: Raft, message: Message): boolean {
   const { msgType } = message;
   let answered = false;

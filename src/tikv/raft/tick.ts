@@ -1,4 +1,5 @@
-// Ticks: election timeouts for followers and candidates, and heartbeats and quorum checks for leaders.
+// Advances a peer's logical clock. Ticks make followers and candidates start elections, and make leaders send
+// heartbeats and check their quorum.
 
 import { decide } from '../rules/decide.ts';
 import { electionTimeout } from './election-rules.ts';
@@ -6,12 +7,12 @@ import { newMessage } from './message.ts';
 import { abortTransfer, restartElectionTimer, type Raft } from './raft.ts';
 import { step } from './step.ts';
 
-/** True if there is probably something to handle. */
+/** Advances the clock by one tick. Returns true if a timer fired, in which case the host probably has work to do. */
 export function tick(raft: Raft): boolean {
   return raft.role === 'Leader' ? tickHeartbeat(raft) : tickElection(raft);
 }
 
-/** This many ticks would only be counted. */
+/** Returns how many ticks can pass without any timer firing. */
 export function ticksBeforeTimeout(raft: Raft): number {
   const { settings, electionElapsed, heartbeatElapsed } = raft;
   const left =
@@ -21,7 +22,9 @@ export function ticksBeforeTimeout(raft: Raft): number {
   return Math.max(0, left - 1);
 }
 
-/** `count` is at most `ticksBeforeTimeout`. */
+/**
+ * Advances the clock by several ticks at once. No timer is checked, so `count` must not exceed `ticksBeforeTimeout`.
+ */
 export function countTicks(raft: Raft, count: number): void {
   raft.electionElapsed += count;
   if (raft.role === 'Leader') raft.heartbeatElapsed += count;

@@ -24,11 +24,11 @@ import {
 
 export class Tracker implements Acked {
   members: Membership = NO_MEMBERS;
-  /** Ascending. */
+  /** The progress of every member, sorted by id. */
   peers: readonly Progress[] = [];
   groupCommit = false;
   readonly votes = new Map<number, boolean>();
-  /** Grants counted twice: only if the rule against it is broken. */
+  /** The number of duplicate votes that were counted. It stays 0 unless `voteCountOnce` is broken. */
   surplusGrants = 0;
   readonly window: number;
   /** The progress of the voters. There is one set, or two in a joint configuration. */
@@ -39,7 +39,7 @@ export class Tracker implements Acked {
   }
 
   get(id: number): Progress | undefined {
-    // Peers are few: looking at each beats hashing.
+    // A group has so few peers that a linear search is faster than a map.
     const { peers } = this;
     for (let i = 0; i < peers.length; i++) if (peers[i]?.id === id) return peers[i];
     return undefined;
@@ -69,7 +69,7 @@ export class Tracker implements Acked {
     return isJoint(this.members);
   }
 
-  /** True if `id` decides by itself. */
+  /** Returns true if `id` is the only voter, and therefore a quorum by itself. */
   isAlone(id: number): boolean {
     const { incoming } = this.members;
     return incoming.length === 1 && incoming[0] === id && !this.isJoint();
@@ -79,27 +79,27 @@ export class Tracker implements Acked {
     return confStateOf(this.members);
   }
 
-  /** Voters of either half, ascending. */
+  /** Returns the ids of all voters in ascending order, including the old ones in a joint configuration. */
   voters(): readonly number[] {
     const { incoming, outgoing } = this.members;
     if (outgoing.length === 0) return incoming;
     return ascending(incoming.concat(outgoing));
   }
 
-  /** Takes over a membership; a new member starts from `lastIndex`, as recently heard. */
+  /** Switches to a new membership. Existing members keep their progress, and new ones are probed from `lastIndex`. */
   apply({ to, fresh }: Change, lastIndex: number): void {
     this.members = to;
     this.#track(membersOf(to), (id) => {
       const known = fresh.includes(id) ? undefined : this.get(id);
       if (known !== undefined) return known;
       const progress = new Progress(id, Math.max(lastIndex, 1), this.window);
-      // So that it is not taken for dead before it could say a word.
+      // A new member counts as active, so that a quorum check does not fail before it has had time to respond.
       progress.recentActive = true;
       return progress;
     });
   }
 
-  /** Starts from a stored membership: nothing is known of anybody. */
+  /** Switches to a stored membership, and forgets all progress and votes. */
   restore(members: Membership, nextIdx: number): void {
     this.members = members;
     this.#track(membersOf(members), (id) => new Progress(id, nextIdx, this.window));
@@ -118,7 +118,7 @@ export class Tracker implements Acked {
     this.surplusGrants = 0;
   }
 
-  /** A voter's first word counts. */
+  /** Records a voter's response. The caller must filter out duplicates. */
   recordVote(id: number, granted: boolean): void {
     assert(!this.votes.has(id), `${id} votes twice`);
     this.votes.set(id, granted);
@@ -132,7 +132,7 @@ export class Tracker implements Acked {
     return isQuorum(this.members, has);
   }
 
-  /** The index that a quorum has reached. */
+  /** Returns the highest index that a quorum has acknowledged, regardless of any broken rules. */
   committedIndex(): number {
     const { incoming, outgoing } = this.members;
     return this.groupCommit

@@ -9,6 +9,7 @@ import { newMessage, type Message } from './message.ts';
 import { becomeFollower, restartElectionTimer, type Raft } from './raft.ts';
 import { send } from './send.ts';
 
+/** Grants a vote or a pre-vote if all three voting rules allow it, and responds to the candidate either way. */
 export function handleVoteRequest(raft: Raft, message: Message): void {
   const pre = message.msgType === 'MsgRequestPreVote';
   const verdicts = askVoteRules(raft, message, pre);
@@ -20,7 +21,8 @@ export function handleVoteRequest(raft: Raft, message: Message): void {
   const type = pre ? 'MsgRequestPreVoteResponse' : 'MsgRequestVoteResponse';
   const answer = newMessage(type, message.from);
   if (granted) {
-    // The term asked about, not mine: a pre-vote is granted for a term that nobody has entered yet.
+    // The response repeats the request's term, because a pre-vote is granted for a term that the voter has not
+    // entered.
     answer.term = message.term;
     send(raft, answer);
     if (pre) return;
@@ -55,7 +57,7 @@ function askVoteRules(raft: Raft, message: Message, pre: boolean): Verdict[] {
   ];
 }
 
-/** Both sides of a vote say what they know committed; who is behind and has the entry catches up. */
+/** Vote requests and rejections carry their sender's commit index. A peer that has that entry can commit it too. */
 export function maybeCommitByVote(
   raft: Raft,
   { commit, commitTerm }: Pick<Message, 'commit' | 'commitTerm'>,

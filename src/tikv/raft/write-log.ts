@@ -1,11 +1,11 @@
-// Every change to the log goes through here, so that it reaches the journal.
+// Appends and deletes log entries, and records each change in the journal.
 
 import { mapped } from '../../base/lists.ts';
 import { entryDigest, onceForEntry, type Entry } from './entry.ts';
 import type { LoggedEntry } from './event.ts';
 import type { Raft } from './raft.ts';
 
-/** Writes entries at their indexes, and drops everything at or after the first of them. */
+/** Writes entries at their indexes, replacing whatever the log had from the first of them onward. */
 export function writeEntries(raft: Raft, entries: readonly Entry[]): void {
   const head = entries[0];
   if (head === undefined) return;
@@ -21,7 +21,7 @@ export function writeEntries(raft: Raft, entries: readonly Entry[]): void {
   });
 }
 
-/** Gives up everything after `index`; committed entries stay. */
+/** Deletes the entries after `index`, except for those that are committed. */
 export function cutAfter(raft: Raft, index: number): void {
   const { log } = raft;
   const end = Math.max(index, log.committed);

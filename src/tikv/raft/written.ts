@@ -1,5 +1,5 @@
-// Raft's decisions under written rules. Each function is called only if its rule is written, and with a right rule it
-// decides exactly as Raft does.
+// Runs the exercises in which a learner's rule replaces a whole step of Raft. These steps run only while such a rule
+// is installed, and with a correct rule they decide exactly as Raft does.
 
 import { assert, must } from '../../base/assert.ts';
 import { ruleSays, type Facts, type FlatRule } from '../../base/flat-rule.ts';
@@ -32,7 +32,10 @@ export function assertNoHole({ log }: Raft, { index }: Message): void {
   assert(index <= log.lastIndex(), 'the new entries would leave a hole in its log');
 }
 
-/** After a yes, the log ends with the message's entries. After a no, it keeps what it has and gains what is new. */
+/**
+ * Asks the `truncate` rule about an append. If it says yes, the log ends with the message's entries. Otherwise the log
+ * keeps all its entries, and gains only those beyond its end.
+ */
 export function appendOrKeep(raft: Raft, { index, entries }: Message): void {
   const lastSent = index + entries.length;
   const myLastIndex = raft.log.lastIndex();
@@ -64,7 +67,10 @@ function askBothHalves(
   return { holds: incoming.length > 0, facts };
 }
 
-/** The highest entry that the rule commits, or null. `explain` restates one of Raft's verdicts as the rule's. */
+/**
+ * Finds the highest entry that the learner's rule commits, or returns null. `explain` marks a verdict as decided by
+ * that rule.
+ */
 export function entryToCommit(
   raft: Raft,
 ): { index: number; explain: (verdict: Verdict) => Verdict } | null {
@@ -72,7 +78,8 @@ export function entryToCommit(
   const ends = new Set(tracker.peers.map(({ matched }) => matched));
   for (let index = log.lastIndex(); index > log.committed; index--) {
     const entryTerm = log.term(index);
-    // Between the ends of logs and of terms, an entry has the same facts as the one after it.
+    // Unless a peer's log or a term ends here, this entry has the same facts as the next one, which the rule has
+    // refused.
     if (!ends.has(index) && entryTerm === log.term(index + 1)) continue;
     const { holds, facts } = askBothHalves(
       raft,
@@ -100,7 +107,10 @@ export function mayAnswerRead(raft: Raft, acks: ReadonlySet<number>, verdict: Ve
   return decidedBy(verdict, ruleOf(raft, 'read'), facts, holds);
 }
 
-/** Whether any number of acks would satisfy the rule now. If none would, a new leader turns the read away, as in Raft. */
+/**
+ * Returns true if some number of acknowledgments would satisfy the `read` rule now. If none would, a new leader drops
+ * the read, as it does in Raft.
+ */
 export function couldAnswerRead(raft: Raft): boolean {
   const { incoming } = raft.tracker.members;
   const committedTerm = raft.log.term(raft.log.committed);

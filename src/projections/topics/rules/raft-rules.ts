@@ -1,10 +1,27 @@
-// Raft's rules in words.
+// The sentences that describe each of Raft's rules and its verdicts.
 
 import { t } from '../../../language/translate.ts';
-import type { Verdict } from '../../../tikv/rules/rule.ts';
 import type { RuleWords } from './rule-entry.ts';
 
-export const RAFT_RULES: Readonly<Record<Verdict['rule'], RuleWords>> = {
+export const RAFT_RULES: Readonly<Record<string, RuleWords>> = {
+  'raft/election-timeout': {
+    rule: () =>
+      t(
+        'A store starts an election when it has not heard from a leader for a whole election timeout.',
+      ),
+  },
+  'raft/vote-majority': {
+    rule: () => t('A candidate wins when more than half of the voters have voted for it.'),
+  },
+  'raft/higher-term': {
+    rule: () => t('A store that learns of a higher term adopts it and becomes a follower.'),
+  },
+  'raft/check-quorum': {
+    rule: () =>
+      t(
+        'A leader steps down unless it has heard from a majority during the last election timeout.',
+      ),
+  },
   'raft/vote-stickiness': {
     rule: () => t('A store that has just heard from its leader ignores vote requests.'),
     found: (f, holds) =>

@@ -3,6 +3,12 @@
 import { t } from '../../../language/translate.ts';
 
 export const REASONS: Readonly<Record<string, () => string>> = {
+  'raft/election-timeout': () => t('A leader that crashes cannot announce it.'),
+  'raft/vote-majority': () =>
+    t('Any two majorities share a store, so a term has at most one leader.'),
+  'raft/higher-term': () => t('Otherwise an old leader would carry on after it has been replaced.'),
+  'raft/check-quorum': () =>
+    t('Otherwise clients would keep waiting for a leader that can commit nothing.'),
   'raft/vote-stickiness': () =>
     t('Otherwise one store with a bad link could unseat a leader that all others can reach.'),
   'raft/vote-once': () =>
