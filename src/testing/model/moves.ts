@@ -1,13 +1,13 @@
 // The steps that could come next. A client follows its plan, a client that meets a lock resolves it as the protocol
 // allows, and one client's messages arrive in any order.
 
+import { safePointBehindReaders } from '../../tikv/pd/gc-rules.ts';
 import { decide } from '../../tikv/rules/decide.ts';
 import {
   commitTsAfterPrewrite,
   primaryDecides,
   primaryFirst,
   resolvedBeforeGc,
-  safePointBehindReaders,
 } from '../../tikv/txn/protocol-rules.ts';
 import { lettersOf } from './plan.ts';
 import type { Profile, TxnPlan } from './plan.ts';

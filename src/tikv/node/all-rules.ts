@@ -1,6 +1,7 @@
 // Every rule that a node follows. All lists of names are derived from this one.
 
 import * as client from '../client/rules.ts';
+import * as pdGc from '../pd/gc-rules.ts';
 import * as pdGroup from '../pd/group-rules.ts';
 import * as pdRecovery from '../pd/recovery-rules.ts';
 import * as pd from '../pd/rules.ts';
@@ -47,6 +48,7 @@ const FILES: readonly Readonly<Record<string, AnyRule>>[] = [
   mvcc,
   txn,
   txnProtocol,
+  pdGc,
   // PD
   pd,
   pdGroup,

@@ -5,7 +5,7 @@ import type { Plain } from '../../base/plain.ts';
 import { putOp, type DiskKey, type DiskOp } from '../disk.ts';
 import type { Micros, NodeId } from '../ids.ts';
 import { decide } from '../rules/decide.ts';
-import { safePointBehindReaders } from '../txn/protocol-rules.ts';
+import { safePointBehindReaders } from './gc-rules.ts';
 import type { PdAnswer, PdCall } from './message.ts';
 
 /** A reader that has not reported for so long is gone. */

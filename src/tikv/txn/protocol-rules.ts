@@ -2,7 +2,6 @@
 // so it is mainly the clients that ask these rules. The model check asks them too.
 
 import type { Bytes } from '../../base/bytes.ts';
-import type { Ts } from '../mvcc/timestamp.ts';
 import type { Rule } from '../rules/rule.ts';
 
 /**
@@ -95,24 +94,6 @@ export const certainOutcome: Rule<{
   holds: ({ hasUnansweredPrewrite, hasPendingCheck, isRecordMissing }) =>
     !hasUnansweredPrewrite && !hasPendingCheck && !isRecordMissing,
   off: () => true,
-};
-
-/**
- * The safe point must stay before the start of every open transaction. Otherwise garbage collection would remove
- * versions that the transaction still reads. It may not even equal that start, because the collector also rolls back
- * locks at the safe point itself.
- */
-export const safePointBehindReaders: Rule<{
-  safePoint: Ts;
-  /** The start timestamp of the oldest open transaction, or null if there is none. */
-  oldestReader: Ts | null;
-}> = {
-  id: 'txn/safe-point-behind-readers',
-  source: 'pd pkg/gc/gc_state_manager.go advanceTxnSafePointImpl',
-  holds: ({ oldestReader, safePoint }) => oldestReader === null || safePoint < oldestReader,
-  off: () => true,
-  mutation: 'mut:M28',
-  writable: { safePoint: 'number', oldestReader: 'number or null' },
 };
 
 /**

@@ -111,6 +111,42 @@ export const TXN_RULES: Readonly<Record<string, RuleWords>> = {
     found: (_, holds) =>
       holds ? t('the primary has answered') : t('nobody has asked the primary'),
   },
+  'mvcc/version-visible': {
+    rule: () =>
+      t(
+        'A read sees only versions that were committed at or before its timestamp, so its snapshot never changes.',
+      ),
+  },
+  'mvcc/gc-fence-passed': {
+    rule: () =>
+      t(
+        'A read ignores a record once its GC fence is reached, because a newer version replaced the record at that timestamp.',
+      ),
+  },
+  'txn/amend-allowed': {
+    rule: () =>
+      t(
+        'A prewrite may continue without its lost pessimistic lock only if nobody has written the key since the transaction began.',
+      ),
+  },
+  'txn/deadlock': {
+    rule: () =>
+      t(
+        'A transaction must not wait for one that is waiting for it, directly or through others, because neither could continue.',
+      ),
+  },
+  'txn/async-all-locked': {
+    rule: () =>
+      t(
+        'An async commit is committed once all its keys are locked, so any client can tell its outcome from those keys.',
+      ),
+  },
+  'txn/gc-removes-version': {
+    rule: () =>
+      t(
+        'Garbage collection keeps each key’s value at the safe point and removes its older versions, because no read can see them anymore.',
+      ),
+  },
   'txn/resolved-before-gc': {
     rule: () =>
       t(

@@ -1,0 +1,21 @@
+// The rule that limits how far PD advances the safe point of garbage collection.
+
+import type { Rule } from '../rules/rule.ts';
+
+/**
+ * The safe point must stay before the start of every open transaction. Otherwise garbage collection would remove
+ * versions that the transaction still reads. It may not even equal that start, because the collector also rolls back
+ * locks at the safe point itself.
+ */
+export const safePointBehindReaders: Rule<{
+  safePoint: number;
+  /** The start timestamp of the oldest open transaction, or null if there is none. */
+  oldestReader: number | null;
+}> = {
+  id: 'txn/safe-point-behind-readers',
+  source: 'pd pkg/gc/gc_state_manager.go advanceTxnSafePointImpl',
+  holds: ({ oldestReader, safePoint }) => oldestReader === null || safePoint < oldestReader,
+  off: () => true,
+  mutation: 'mut:M28',
+  writable: { safePoint: 'number', oldestReader: 'number or null' },
+};
