@@ -1,5 +1,5 @@
-// The steps that could come next. A client follows its plan, a client that meets a lock resolves it as the protocol
-// allows, and one client's messages arrive in any order.
+// Lists the steps that the model check can take from a state. Each client follows its plan and resolves the locks that
+// it meets, and its messages may arrive in any order.
 
 import { safePointBehindReaders } from '../../tikv/pd/gc-rules.ts';
 import { decide } from '../../tikv/rules/decide.ts';
@@ -14,7 +14,7 @@ import type { Profile, TxnPlan } from './plan.ts';
 import { locksUpTo } from './settle.ts';
 import type { Client, Met, State } from './state.ts';
 
-/** One step: of a client, or (`client` −1) of the collector. */
+/** One step by a client, or by the garbage collector if `client` is −1. */
 export interface Move {
   readonly client: number;
   readonly verb:
@@ -42,7 +42,7 @@ export const nameOf = ({ client, verb, key }: Move): string =>
 
 export const planOf = (profile: Profile, client: number) => profile.plans[client] as TxnPlan;
 
-/** Everything that could happen next. */
+/** Returns every step that could happen next. */
 export function movesOf(state: State, profile: Profile): Move[] {
   const moves = state.clients.flatMap((client, i) => clientMoves(profile, client, i));
   return profile.gc === true ? [...moves, ...collectorMoves(state, profile)] : moves;
@@ -121,7 +121,7 @@ const activeSince = (state: State): number | null => {
   return starts.length === 0 ? null : Math.min(...starts);
 };
 
-/** The latest safe point that the rule allows; 0: none. */
+/** Returns the latest safe point that the rule allows, or 0 if there is none. */
 export function safePointOf(state: State, broken: readonly string[]): number {
   const oldest = activeSince(state);
   const facts = { safePoint: state.tso, oldestReader: oldest };

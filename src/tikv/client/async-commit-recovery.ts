@@ -1,6 +1,6 @@
-// An async commit whose client is gone: all its locks together decide. The primary's lock lists the others; if every one of
-// them is there, the transaction is committed at the greatest of their timestamps. (client-go:
-// txnkv/txnlock/lock_resolver.go checkAllSecondaries, addKeys)
+// Determines the outcome of an async commit whose locks have expired. The primary's lock lists all other keys. If they
+// are all locked, the transaction is committed at the highest min_commit_ts of its locks.
+// (client-go: txnkv/txnlock/lock_resolver.go checkAllSecondaries, addKeys)
 
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -16,23 +16,25 @@ type PrimaryLock = NonNullable<Extract<TxnAnswer, { type: 'check-txn-status' }>[
 
 interface Recovered {
   readonly fate: Fate;
-  /** All of the transaction. */
+  /** The keys to resolve, including the primary. */
   readonly keys: readonly Bytes[];
 }
 
-/** What the secondaries have said so far. */
+/** Accumulates the responses from the Regions of the secondary keys. */
 interface Tally {
   readonly startTs: number;
   commitTs: number;
   isMissing: boolean;
-  /** One of them is an ordinary lock: the transaction has fallen back. */
+  /** True if a secondary has an ordinary lock, which means that the transaction fell back to two phases. */
   isOrdinary: boolean;
   readonly keys: Bytes[];
   /** The keys of the Regions that answered "rolled back". */
   readonly rolledBack: Bytes[];
 }
 
-/** Null: it is no async commit any more; the primary alone decides. */
+/**
+ * Checks all secondary keys. Returns null if the transaction fell back to two phases, where the primary alone decides.
+ */
 export function* recoverAsyncCommit(calls: Calls, primary: PrimaryLock): Part<Recovered | null> {
   const tally: Tally = {
     startTs: primary.lockVersion as number,
@@ -77,7 +79,8 @@ function* checkBatch(
   if (!decide(asyncAllLocked, facts, calls.broken).holds) {
     const commitTs = response.commitTs as number;
     if (commitTs === 0) tally.rolledBack.push(...keys);
-    // Only an unsafe recovery leaves one key committed and another without a lock. An error would keep the rest locked for good.
+    // Only an unsafe recovery can leave one key committed and another rolled back. The commit wins, because reporting
+    // an error would leave the other keys locked forever.
     const isTorn = tally.isMissing && (commitTs === 0) !== (tally.commitTs === 0);
     if (isTorn && isOn(commitRecordDecides, calls.broken))
       tally.commitTs = Math.max(tally.commitTs, commitTs);
@@ -90,7 +93,10 @@ function* checkBatch(
   }
 }
 
-/** One was committed or rolled back, or never locked and now never will be: that holds for all. 0: rolled back. */
+/**
+ * Records the outcome found on a key without a lock, which applies to the whole transaction. A `commitTs` of 0 means a
+ * rollback.
+ */
 function countMissing(tally: Tally, commitTs: number): void {
   const isWrong = tally.isMissing
     ? tally.commitTs !== commitTs

@@ -1,6 +1,7 @@
-// Commits a transaction. First every key is locked. Then the request with the primary is committed alone, which commits
-// the transaction; the other keys follow in the background. An async commit is committed once every key is locked, and
-// a one-phase commit by its only prewrite. (client-go: txnkv/transaction/{2pc,commit,cleanup}.go)
+// Commits a transaction in two phases. The client first locks every key. It then commits the batch that contains the
+// primary key, which commits the transaction, and commits the other keys in the background. There are two shortcuts: an
+// async commit is complete once every key is locked, and a one-phase commit needs only a single prewrite.
+// (client-go: txnkv/transaction/{2pc,commit,cleanup}.go)
 
 import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -24,15 +25,18 @@ import { keysOf, mutationsOf, type KeyMutation, type OpenTxn } from './transacti
 import { Unanswered } from './unanswered.ts';
 import { Ended, failed, inBackground, quietly, type Part } from './wait.ts';
 
-/** A store that wants a commit so much later than the client offers is out of its mind. Milliseconds. */
+/**
+ * The client gives up if a lock's min_commit_ts is more than this many milliseconds ahead, because that is implausible.
+ */
 const COMMIT_TS_GAP_MAX = 3_600_000;
 
 export interface Committed {
-  /** Null: there was nothing to write. */
+  /** The commit timestamp, or null if there was nothing to write. */
   readonly commitTs: number | null;
   readonly path: CommitPath;
 }
 
+/** Commits the transaction's buffered writes. If that certainly fails, its locks are rolled back in the background. */
 export function* commit(calls: Calls, open: OpenTxn): Part<Committed> {
   yield* releaseStrays(calls.anew(), open);
   const mutations = mutationsOf(open);
@@ -43,70 +47,47 @@ export function* commit(calls: Calls, open: OpenTxn): Part<Committed> {
   const keys = keysOf(mutations);
   const event = { type: 'client/txn-prewriting', startTs, primary, keys, path } as const;
   yield { type: 'tell', event };
+  // No key is locked yet, so the rule forbids getting the commit timestamp here, unless it is switched off or replaced.
   const progress = { prewritten: 0, keys: keys.length };
   const isEarly = path === '2pc' && decide(commitTsAfterPrewrite, progress, calls.broken).holds;
   const earlyTs = isEarly ? yield* calls.anew().timestamp() : null;
   try {
-    return yield* carryOut(watched(calls, txn), txn, earlyTs);
+    return yield* prewriteAndCommit(trackUnanswered(calls, txn), txn, earlyTs);
   } catch (end) {
-    // Once a prewrite is sent, this is the only way to "failed" and to a rollback.
+    // The client may report a failure and roll back only if no unanswered request can have committed the transaction.
     if (!(end instanceof Ended) || end.outcome.status === 'undetermined') throw end;
     const { doubt } = txn.unanswered;
     if (doubt !== null) throw new Ended({ status: 'undetermined', why: doubt });
-    if (!txn.isLocating) yield* inBackground(cleanUp(calls.anew(), txn));
+    if (!txn.isLocating) yield* inBackground(rollBack(calls.anew(), txn));
     throw end;
   }
 }
 
-/** The transaction hears of every request of these calls that goes unanswered. */
-function watched(calls: Calls, { unanswered }: Committing): Calls {
-  calls.onUnanswered = (request, doubt) => unanswered.add(request, doubt);
-  return calls;
-}
-
-function* carryOut(calls: Calls, txn: Committing, earlyTs: number | null): Part<Committed> {
+function* prewriteAndCommit(
+  calls: Calls,
+  txn: Committing,
+  earlyTs: number | null,
+): Part<Committed> {
   const { startTs, mutations } = txn;
   yield* prewriteAll(calls, txn);
   const locked = mutations.filter(({ op }) => op !== 'CheckNotExists');
   if (locked.length === 0) return { commitTs: null, path: txn.path };
-  if (txn.path === '2pc' && txn.unanswered.doubt !== null) yield* askPrimary(calls.anew(), txn);
-  if (txn.path !== '2pc') yield { type: 'reach', step: 'before-answer', startTs };
-  if (txn.path === '1pc') return { commitTs: txn.onePcCommitTs, path: '1pc' };
-  if (txn.path === 'async') {
-    const commitTs = txn.minCommitTs;
-    yield* inBackground(commitRest(calls.anew(), txn, { keys: keysOf(locked), commitTs }));
-    return { commitTs, path: 'async' };
+  if (txn.path === '2pc' && txn.unanswered.doubt !== null)
+    yield* checkOnePhaseOutcome(calls.anew(), txn);
+  if (txn.path === '2pc') {
+    const secondPhase = trackUnanswered(calls.anew(), txn);
+    const commitTs = yield* commitInTwoPhases(secondPhase, txn, { locked, earlyTs });
+    return { commitTs, path: '2pc' };
   }
-  const second = watched(calls.anew(), txn);
-  return { commitTs: yield* commitInTwoPhases(second, txn, { locked, earlyTs }), path: '2pc' };
+  // In the other two protocols, the prewrites have already committed the transaction.
+  yield { type: 'reach', step: 'before-answer', startTs };
+  if (txn.path === '1pc') return { commitTs: txn.onePcCommitTs, path: '1pc' };
+  const commitTs = txn.minCommitTs;
+  yield* inBackground(commitSecondaries(calls.anew(), txn, { keys: keysOf(locked), commitTs }));
+  return { commitTs, path: 'async' };
 }
 
-/**
- * A one-phase prewrite went unanswered, and its keys were prewritten again for two phases. Stores accept that whether or
- * not the first attempt committed, so only the primary can tell if it did, and at which timestamp.
- */
-function* askPrimary(calls: Calls, txn: Committing): Part<void> {
-  const { primary, startTs } = txn;
-  const { response } = yield* calls.send(encodeKey(primary), {
-    type: 'check-txn-status',
-    primary,
-    lockTs: startTs,
-    // With these timestamps the check neither pushes the lock nor finds it expired.
-    callerStartTs: 0,
-    currentTs: 0,
-    rollbackIfNotExist: false,
-    forceSyncCommit: false,
-    resolvingPessimisticLock: false,
-    verifyIsPrimary: true,
-  });
-  if (response.type === 'refused')
-    throw failed({ type: 'txn-refused', error: must(response.errors[0], 'why it is refused') });
-  assert(response.type === 'check-txn-status', 'a check is answered or refused');
-  if (response.status !== 'Committed') return txn.unanswered.sawOrdinaryLock();
-  txn.path = '1pc';
-  txn.onePcCommitTs = response.commitTs as number;
-}
-
+/** Chooses the primary key, the commit protocol and the locks' time to live. */
 function* prepare(
   calls: Calls,
   open: OpenTxn,
@@ -117,7 +98,7 @@ function* prepare(
   const primary = open.primary ?? must(first, 'a key of the transaction').key;
   const mayBeAsync = mode.asyncCommit === true && fitsAsyncCommit(mutations);
   const path = mode.onePc === true ? '1pc' : mayBeAsync ? 'async' : '2pc';
-  // A commit that the stores date themselves has to fall behind every snapshot that anybody holds now.
+  // If the stores choose the commit timestamp, it must be later than every snapshot that exists now.
   const minCommitTs = path === '2pc' ? 0 : (yield* calls.timestamp()) + 1;
   const clock = yield { type: 'clock' };
   assert(clock.type === 'clock', 'a client knows the time');
@@ -126,8 +107,8 @@ function* prepare(
     path === '2pc' ? 0 : startTs + composeTs(elapsedMs + ASYNC_COMMIT_SAFE_WINDOW, 0);
   const isPessimistic = mode.pessimistic === true;
   const lockTtl = lockTtlOf(sizeOfAll(mutations)) + elapsedMs;
-  // A client that resolves an expired lock has read later than the bound, so the commit timestamp cannot be computed
-  // below that.
+  // The locks must outlive maxCommitTs. A client that finds one expired then raises the store's max_ts past that limit,
+  // so a delayed prewrite there can no longer complete an async commit.
   const safeTtl = physicalOf(maxCommitTs) - physicalOf(startTs) + 1;
   return {
     startTs,
@@ -159,10 +140,13 @@ function fitsAsyncCommit(mutations: readonly KeyMutation[]): boolean {
 
 interface Prewritten {
   readonly locked: readonly KeyMutation[];
-  /** The commit_ts, if it was taken too early. Null means that it is taken now. */
+  /**
+   * A commit timestamp from before the prewrite. It is null unless `commitTsAfterPrewrite` is switched off or replaced.
+   */
   readonly earlyTs: number | null;
 }
 
+/** Gets the commit timestamp, commits the primary, and then starts committing the secondaries in the background. */
 function* commitInTwoPhases(
   calls: Calls,
   txn: Committing,
@@ -174,24 +158,29 @@ function* commitInTwoPhases(
   txn.isLocating = false;
   const batch = must(first, 'the request with the primary');
   const keys = others.flatMap(({ items }) => keysOf(items));
-  const follow = function* (commitTs: number): Part<void> {
-    if (keys.length > 0) yield* inBackground(commitRest(calls.anew(), txn, { keys, commitTs }));
+  const startSecondaries = function* (commitTs: number): Part<void> {
+    if (keys.length > 0)
+      yield* inBackground(commitSecondaries(calls.anew(), txn, { keys, commitTs }));
   };
   const firstTs = earlyTs ?? (yield* calls.anew().timestamp());
-  const mayGoAhead = decide(
+  // The primary is not committed yet, so the secondaries have to wait, unless the rule is switched off.
+  const secondariesGoFirst = decide(
     primaryFirst,
     { keys, primary, primaryCommitted: false },
     calls.broken,
   ).holds;
-  if (mayGoAhead) yield* follow(firstTs);
+  if (secondariesGoFirst) yield* startSecondaries(firstTs);
   const { commitTs, left } = yield* commitPrimary(calls, txn, { batch, firstTs });
-  if (!mayGoAhead) yield* follow(commitTs);
-  // Readers settle whatever this leaves behind.
+  if (!secondariesGoFirst) yield* startSecondaries(commitTs);
+  // Errors no longer matter here, because readers will resolve any locks that remain.
   for (const own of left) yield* quietly(commitKeys(calls.anew(), txn, { keys: own, commitTs }));
   return commitTs;
 }
 
-/** Once the primary was sent, only a definite answer says what became of the transaction. */
+/**
+ * Commits the batch that contains the primary key. This is the transaction's commit point, so the client cannot know
+ * the outcome if the request goes unanswered.
+ */
 function* commitPrimary(
   calls: Calls,
   txn: Committing,
@@ -202,7 +191,7 @@ function* commitPrimary(
   let commitTs = firstTs;
   yield { type: 'reach', step: 'before-primary-commit', startTs };
   let own = keysOf(batch.items);
-  /** Keys that were split off the primary's Region meanwhile. They are committed before anybody is answered. */
+  /** These keys left the primary's batch because of a split. The caller commits them before it reports success. */
   let left: Bytes[][] = [];
   for (;;) {
     const event = { type: 'client/txn-committing', startTs, commitTs, primary, keys: own } as const;
@@ -211,7 +200,7 @@ function* commitPrimary(
     const items = own.map((key) => ({ key }));
     const response = yield* sendBatch(calls, { ...batch, items }, () => request);
     if (response === null) {
-      // The Region was split: the part with the primary goes first again.
+      // The Region has split, so the client regroups the keys and retries with the batch that contains the primary.
       const parts = yield* batchesOf(calls, items, { primary });
       const [first = [], ...others] = parts.map((part) => keysOf(part.items));
       own = first;
@@ -238,8 +227,8 @@ function* commitPrimary(
   }
 }
 
-/** The transaction is committed: its other locks become records. What this does not reach, readers settle. */
-function* commitRest(calls: Calls, txn: Committing, rest: Rest): Part<void> {
+/** Commits the remaining keys of a committed transaction. If this fails, readers will resolve their locks. */
+function* commitSecondaries(calls: Calls, txn: Committing, rest: Rest): Part<void> {
   const { startTs } = txn;
   yield { type: 'reach', step: 'before-secondary-commit', startTs };
   yield { type: 'tell', event: { type: 'client/txn-cleaning', startTs, ...rest } };
@@ -257,10 +246,13 @@ function commitKeys(calls: Calls, { startTs }: Committing, { keys, commitTs }: R
   return forAllKeys(calls, keys.toSorted(), { primary: null, make });
 }
 
-/** The transaction has failed for certain: its locks are taken away, also those that are still on their way. */
-function* cleanUp(calls: Calls, txn: Committing): Part<void> {
+/**
+ * Rolls back a transaction that has certainly failed. The rollback records also stop prewrites that are still in
+ * flight.
+ */
+function* rollBack(calls: Calls, txn: Committing): Part<void> {
   const { startTs, forUpdateTs, primary, mutations, path, isPessimistic } = txn;
-  // One phase leaves no locks of its own.
+  // An optimistic one-phase commit writes no locks, so there is nothing to roll back.
   if (path === '1pc' && !isPessimistic) return;
   const keys = keysOf(mutations);
   yield { type: 'tell', event: { type: 'client/txn-cleaning', startTs, commitTs: null, keys } };
@@ -269,4 +261,36 @@ function* cleanUp(calls: Calls, txn: Committing): Part<void> {
       ? ({ type: 'pessimistic-rollback', keys: own, startTs, forUpdateTs } as const)
       : ({ type: 'rollback', keys: own, startTs } as const);
   yield* forAllKeys(calls, keys, { primary, make });
+}
+
+/** Records each unanswered request of these calls in the transaction, because it may still have taken effect. */
+function trackUnanswered(calls: Calls, { unanswered }: Committing): Calls {
+  calls.onUnanswered = (request, doubt) => unanswered.add(request, doubt);
+  return calls;
+}
+
+/**
+ * Asks the primary whether an unanswered one-phase prewrite committed the transaction. The client has since repeated
+ * the prewrite for two phases, but stores accept that in either case, so its success does not answer the question.
+ */
+function* checkOnePhaseOutcome(calls: Calls, txn: Committing): Part<void> {
+  const { primary, startTs } = txn;
+  const { response } = yield* calls.send(encodeKey(primary), {
+    type: 'check-txn-status',
+    primary,
+    lockTs: startTs,
+    // With these timestamps the check neither pushes the lock nor finds it expired.
+    callerStartTs: 0,
+    currentTs: 0,
+    rollbackIfNotExist: false,
+    forceSyncCommit: false,
+    resolvingPessimisticLock: false,
+    verifyIsPrimary: true,
+  });
+  if (response.type === 'refused')
+    throw failed({ type: 'txn-refused', error: must(response.errors[0], 'why it is refused') });
+  assert(response.type === 'check-txn-status', 'a check is answered or refused');
+  if (response.status !== 'Committed') return txn.unanswered.sawOrdinaryLock();
+  txn.path = '1pc';
+  txn.onePcCommitTs = response.commitTs as number;
 }

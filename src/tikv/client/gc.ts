@@ -10,11 +10,11 @@ import { safePointBehindReaders } from '../pd/gc-rules.ts';
 import { decide } from '../rules/decide.ts';
 import { resolvedBeforeGc } from '../txn/protocol-rules.ts';
 import { GC_LIFE_TIME, SAFE_POINT_GOOD_FOR } from './limits.ts';
-import { LOCKED, settleForGc } from './lock-resolver.ts';
+import { LOCKED, resolveLocksForGc } from './lock-resolver.ts';
 import type { Calls } from './region-request.ts';
 import { recall, type Part } from './wait.ts';
 
-/** Locks that one call asks for. (client-go: GCScanLockLimit) */
+/** Each request asks for at most this many locks. (client-go: GCScanLockLimit) */
 const LOCKS_MAX = 1024;
 
 export function* collectGarbage(
@@ -26,16 +26,17 @@ export function* collectGarbage(
   const granted = yield* calls.gcState({
     type: 'advance-txn-safe-point',
     target: Math.min(target, now),
-    // An explicit safe point is used as given. Otherwise it stays behind the open readers, which PD knows.
+    // An explicit safe point is used as given. Otherwise the client assumes the oldest possible reader, and if the rule
+    // objects, it has PD check the real readers, which only PD knows.
     behindReaders:
       wanted === null &&
       !decide(safePointBehindReaders, { safePoint: target, oldestReader: 0 }, calls.broken).holds,
   });
   const safePoint = granted.txnSafePoint;
-  // Before anybody has looked, there may be one.
+  // The client has not scanned for locks yet, so it must assume that one is left.
   if (!decide(resolvedBeforeGc, { locksLeft: 1 }, calls.broken).holds)
-    yield* everyRegion((region) => settleRegion(calls.anew(), region, safePoint));
-  // Reads that began without knowing of it have ended by then, or will ask, even if both clocks drift by a tenth.
+    yield* everyRegion((region) => resolveRegion(calls.anew(), region, safePoint));
+  // Clients cache the safe point. This pause lets those caches expire, even if both clocks drift by a tenth.
   const { goodFor } = (yield* recall()).heard;
   yield { type: 'rest', ms: Math.max(2 * SAFE_POINT_GOOD_FOR, Math.ceil(1.3 * goodFor)) };
   yield* calls.gcState({ type: 'advance-gc-safe-point', target: safePoint });
@@ -45,7 +46,7 @@ export function* collectGarbage(
     const { response, region } = yield* calls.anew().send(encodeKey(startKey), request);
     assert(response.type === 'gc', 'a collection is answered as one');
     deleted += response.deleted as number;
-    return behind(region.endKey);
+    return nextStartKey(region.endKey);
   });
   return { safePoint, deleted };
 }
@@ -54,13 +55,15 @@ interface From {
   readonly startKey: Bytes;
 }
 
-/** `visit` says where the next one begins; null: there is none. */
+/** Visits the Regions in key order. `visit` returns the next Region's start key, or null after the last one. */
 function* everyRegion(visit: (from: From) => Part<Bytes | null>): Part<void> {
   for (let startKey: Bytes | null = ''; startKey !== null;) startKey = yield* visit({ startKey });
 }
 
-/** Settles the locks up to the safe point, alive or not. */
-function* settleRegion(calls: Calls, { startKey }: From, safePoint: number): Part<Bytes | null> {
+/**
+ * Resolves a Region's locks up to the safe point, even if they have not expired. Returns the next Region's start key.
+ */
+function* resolveRegion(calls: Calls, { startKey }: From, safePoint: number): Part<Bytes | null> {
   for (let scanKey = startKey; ;) {
     const { response, region } = yield* calls.send(encodeKey(scanKey), {
       type: 'scan-lock',
@@ -70,18 +73,18 @@ function* settleRegion(calls: Calls, { startKey }: From, safePoint: number): Par
       limit: LOCKS_MAX,
     });
     if (response.type === 'refused') {
-      // A prewrite is just under way there.
+      // A prewrite's lock is still only in memory, so the scan has to wait until it is written.
       yield* calls.backOff('txnLock', LOCKED);
       continue;
     }
     assert(response.type === 'scan-lock', 'a scan of locks is answered as one');
-    yield* settleForGc(calls.anew(), response.locks);
+    yield* resolveLocksForGc(calls.anew(), response.locks);
     const last = response.locks.at(-1);
-    if (response.locks.length < LOCKS_MAX || last === undefined) return behind(region.endKey);
+    if (response.locks.length < LOCKS_MAX || last === undefined) return nextStartKey(region.endKey);
     scanKey = last.key;
   }
 }
 
-function behind(endKey: Bytes): Bytes | null {
+function nextStartKey(endKey: Bytes): Bytes | null {
   return endKey === '' || endKey >= TXN_RANGE.to ? null : decodeKey(endKey, 'write');
 }

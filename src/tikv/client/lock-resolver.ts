@@ -23,29 +23,34 @@ export const LOCKED = { type: 'refused', error: 'KeyIsLocked' } as const;
 export type MetLock = Extract<PlainTxnError, { kind: 'KeyIsLocked' }>;
 type Checked = Extract<TxnAnswer, { type: 'check-txn-status' }>;
 
-/** What the primary says of the transaction. */
+/** The status of a lock's transaction, according to its primary key. */
 type Status =
-  /** `keys` are those whose locks have still to go. */
+  /** The transaction has committed or rolled back, and the locks on `keys` still have to be resolved. */
   | { readonly type: 'over'; readonly fate: Fate; readonly keys: readonly Bytes[] }
-  /** Its pessimistic lock has run out, or names a primary that is none: the lock goes, the transaction may live. */
+  /**
+   * The pessimistic lock has expired or names an outdated primary. It can be removed, though its transaction may still
+   * be running.
+   */
   | { readonly type: 'unlocked' }
-  /** It will commit later than the caller reads. */
+  /** The transaction is still running, but it can only commit after the caller's snapshot. */
   | { readonly type: 'pushed'; readonly ttlMs: number }
   | { readonly type: 'alive'; readonly ttlMs: number };
 
 /** The transaction that met the locks. */
 interface Caller {
   readonly startTs: number;
-  /** Commits up to this one matter to it; 0: to a statement that locks, none is pushed. */
+  /** The timestamp that running transactions are pushed past. A locking statement passes 0, which pushes none. */
   readonly callerStartTs: PlainTs;
 }
 
-type Who = Caller & { readonly forRead: boolean };
+type Resolver = Caller & { readonly forRead: boolean };
 
-interface Settled {
-  /** Milliseconds until the first of the living ones may be settled; null: nobody has to wait. */
+interface Resolution {
+  /** The milliseconds until the first lock that still blocks the caller expires, or null if it can retry at once. */
   readonly waitMs: number | null;
-  /** Transactions whose locks a read may pass, and those whose locks it reads through. */
+  /**
+   * A read may ignore the locks of the `passed` transactions, and take the values from those of the `committed` ones.
+   */
   readonly passed: readonly number[];
   readonly committed: readonly number[];
 }
@@ -55,9 +60,17 @@ interface Found {
   readonly status: Status;
 }
 
-export function* settleLocks(calls: Calls, locks: readonly MetLock[], by: Who): Part<Settled> {
+/**
+ * Looks up the transaction of each lock, resolves the locks of those that have ended, and says whether to wait for the
+ * rest.
+ */
+export function* resolveLocks(
+  calls: Calls,
+  locks: readonly MetLock[],
+  by: Resolver,
+): Part<Resolution> {
   for (const { key, primary, lockVersion } of locks) {
-    const met = { ...told(by, key, lockVersion as number), primary };
+    const met = { ...eventFields(by, key, lockVersion as number), primary };
     yield { type: 'tell', event: { type: 'client/lock-met', ...met } };
   }
   const now = yield* calls.timestamp();
@@ -70,27 +83,27 @@ export function* settleLocks(calls: Calls, locks: readonly MetLock[], by: Who): 
   const cleaning = cleanUp(by.forRead ? calls.anew() : calls, found);
   if (by.forRead) yield* inBackground(cleaning);
   else yield* cleaning;
-  const settled = summary(found, by);
-  if (settled.waitMs === null)
+  const resolution = summary(found, by);
+  if (resolution.waitMs === null)
     for (const lock of locks) yield* calls.patience.retry(obstacleOf(lock), 'txnLock', LOCKED);
-  return settled;
+  return resolution;
 }
 
 const obstacleOf = ({ lockVersion, key }: MetLock): string => `lock/${lockVersion}/${key}`;
 
-const told = ({ startTs }: Caller, key: Bytes, lockTs: number) => ({ startTs, key, lockTs });
+const eventFields = ({ startTs }: Caller, key: Bytes, lockTs: number) => ({ startTs, key, lockTs });
 
-function settledEvent(by: Who, lock: MetLock, status: Status): ClientTxnEvent {
+function settledEvent(by: Resolver, lock: MetLock, status: Status): ClientTxnEvent {
   const commitTs = status.type === 'over' ? status.fate.commitTs : null;
   const outcome = commitTs === null ? 'rolled-back' : 'committed';
-  const what = told(by, lock.key, lock.lockVersion as number);
-  // A writer waits for the lock, whenever its transaction commits.
+  const what = eventFields(by, lock.key, lock.lockVersion as number);
+  // Pushing a commit only helps readers. A writer still has to wait until the lock is released.
   const running = status.type === 'pushed' && !by.forRead ? 'alive' : status.type;
   const found = running === 'over' ? outcome : running;
   return { type: 'client/lock-settled', ...what, status: found, commitTs };
 }
 
-function summary(found: readonly Found[], { callerStartTs, forRead }: Who): Settled {
+function summary(found: readonly Found[], { callerStartTs, forRead }: Resolver): Resolution {
   const passed: number[] = [];
   const committed: number[] = [];
   let waitMs: number | null = null;
@@ -98,48 +111,44 @@ function summary(found: readonly Found[], { callerStartTs, forRead }: Who): Sett
     const lockTs = lock.lockVersion as number;
     if (status.type === 'alive' || (status.type === 'pushed' && !forRead))
       waitMs = Math.min(waitMs ?? status.ttlMs, status.ttlMs);
-    else if (status.type === 'over' && isSeen(status.fate, callerStartTs)) committed.push(lockTs);
+    else if (status.type === 'over' && isVisible(status.fate, callerStartTs))
+      committed.push(lockTs);
     else passed.push(lockTs);
   }
   return { waitMs, passed, committed };
 }
 
-const isSeen = ({ commitTs }: Fate, readTs: PlainTs): boolean =>
+const isVisible = ({ commitTs }: Fate, readTs: PlainTs): boolean =>
   commitTs !== null && commitTs <= tsOf(readTs);
 
-// ---- what became of it ---------------------------------------------------------------------------------------
+// ---- finding a transaction's status --------------------------------------------------------------------------
 
-interface Asking {
+interface StatusQuery {
   readonly by: Caller;
   readonly now: Ts;
-  /** An async commit whose locks are not all of that kind is treated as an ordinary one. */
+  /** If true, the primary alone decides, because the async commit has fallen back to two phases on some key. */
   readonly forceSyncCommit?: boolean;
 }
 
-function* statusOf(calls: Calls, lock: MetLock, asking: Asking): Part<Status> {
+/** Returns the status of the lock's transaction, from the client's cache or by asking the primary key. */
+function* statusOf(calls: Calls, lock: MetLock, query: StatusQuery): Part<Status> {
   const lockTs = lock.lockVersion as number;
-  const known = yield* rememberedFate(calls, lock);
+  const known = yield* cachedOutcome(calls, lock);
   if (known !== null) return { type: 'over', fate: known, keys: [lock.key] };
-  const { key, primary, lockTtl } = lock;
-  const hasRunOut = physicalOf(lockTs) + (lockTtl as number) <= physicalOf(asking.now);
-  if (
-    hasRunOut &&
-    key !== primary &&
-    decide(primaryDecides, { decided: false }, calls.broken).holds
-  )
-    return yield* over({ startTs: lockTs, commitTs: null }, [key]);
-  const checked = yield* checkTxnStatus(calls, lock, asking);
+  if (skipsPrimary(calls, lock, query.now))
+    return yield* cacheOutcome({ startTs: lockTs, commitTs: null }, [lock.key]);
+  const checked = yield* checkTxnStatus(calls, lock, query);
   if (!('lockTtl' in checked)) return checked;
   const ttl = checked.lockTtl as number;
-  const left = physicalOf(lockTs) + ttl - physicalOf(asking.now);
+  const left = physicalOf(lockTs) + ttl - physicalOf(query.now);
   if (ttl > 0) {
-    const mustRecover = checked.lock?.useAsyncCommit === true && asking.forceSyncCommit !== true;
+    const mustRecover = checked.lock?.useAsyncCommit === true && query.forceSyncCommit !== true;
     if (mustRecover && left <= 0) {
       const primary = must(checked.lock, 'the lock of the primary');
       const recovered = yield* recoverAsyncCommit(calls, primary);
       if (recovered === null)
-        return yield* statusOf(calls, lock, { ...asking, forceSyncCommit: true });
-      return yield* over(recovered.fate, recovered.keys);
+        return yield* statusOf(calls, lock, { ...query, forceSyncCommit: true });
+      return yield* cacheOutcome(recovered.fate, recovered.keys);
     }
     return { type: checked.minCommitTsPushed ? 'pushed' : 'alive', ttlMs: Math.max(1, left) };
   }
@@ -148,15 +157,16 @@ function* statusOf(calls: Calls, lock: MetLock, asking: Asking): Part<Status> {
     checked.action === 'TTLExpirePessimisticRollback' || checked.action === 'LockNotExistDoNothing';
   if (commitTs === 0 && isUndecided) return { type: 'unlocked' };
   const fate = { startTs: lockTs, commitTs: commitTs === 0 ? null : commitTs };
-  // The check has settled the primary itself.
-  return yield* over(fate, lock.key === lock.primary ? [] : [lock.key]);
+  // The primary has no lock left after the check, so only a secondary still needs to be resolved.
+  return yield* cacheOutcome(fate, lock.key === lock.primary ? [] : [lock.key]);
 }
 
 /**
- * An unsafe recovery can lose a commit that this client has seen. The signs are a lock that can no longer commit at
- * that timestamp, or one that is still there after this operation resolved it.
+ * Returns the transaction's cached outcome, unless the lock contradicts it. An unsafe recovery can lose a commit that
+ * this client has seen. The client suspects that if the lock can no longer commit at the cached timestamp, or is still
+ * there after being resolved.
  */
-function* rememberedFate(calls: Calls, lock: MetLock): Part<Fate | null> {
+function* cachedOutcome(calls: Calls, lock: MetLock): Part<Fate | null> {
   const startTs = lock.lockVersion as number;
   const answer = yield { type: 'recall-fate', startTs };
   const fate = answer.type === 'fate' ? answer.fate : null;
@@ -167,14 +177,27 @@ function* rememberedFate(calls: Calls, lock: MetLock): Part<Fate | null> {
   return null;
 }
 
-function* over(fate: Fate, keys: readonly Bytes[]): Part<Status> {
+/**
+ * Returns whether the client rolls back an expired secondary lock without asking its primary. The rule forbids that,
+ * unless it is switched off or replaced.
+ */
+function skipsPrimary(calls: Calls, lock: MetLock, now: Ts): boolean {
+  const expiresAt = physicalOf(lock.lockVersion as number) + (lock.lockTtl as number);
+  if (lock.key === lock.primary || expiresAt > physicalOf(now)) return false;
+  return decide(primaryDecides, { decided: false }, calls.broken).holds;
+}
+
+function* cacheOutcome(fate: Fate, keys: readonly Bytes[]): Part<Status> {
   yield { type: 'learn-fate', fate };
   return { type: 'over', fate, keys };
 }
 
-/** Asks until the primary is known, or rolled back because it does not come. */
-function* checkTxnStatus(calls: Calls, lock: MetLock, asking: Asking): Part<Checked | Status> {
-  const { by, now, forceSyncCommit = false } = asking;
+/**
+ * Asks the primary for the transaction's status. If the primary's prewrite has not arrived, the client retries until
+ * the lock that it met expires, and then has the primary rolled back.
+ */
+function* checkTxnStatus(calls: Calls, lock: MetLock, query: StatusQuery): Part<Checked | Status> {
+  const { by, now, forceSyncCommit = false } = query;
   const lockTs = lock.lockVersion as number;
   const ttl = lock.lockTtl as number;
   const isPessimistic = lock.lockType === 'PessimisticLock';
@@ -185,7 +208,7 @@ function* checkTxnStatus(calls: Calls, lock: MetLock, asking: Asking): Part<Chec
       primary: lock.primary,
       lockTs,
       callerStartTs: by.callerStartTs,
-      // Without a lifetime it is to be settled, however young it is.
+      // A time to live of 0 means that the lock must be resolved now, and "max" makes any lock count as expired.
       currentTs: ttl === 0 ? 'max' : plainTs(currentTs),
       rollbackIfNotExist,
       forceSyncCommit,
@@ -208,9 +231,12 @@ function* checkTxnStatus(calls: Calls, lock: MetLock, asking: Asking): Part<Chec
   }
 }
 
-// ---- what is done to the locks -------------------------------------------------------------------------------
+// ---- resolving the locks -------------------------------------------------------------------------------------
 
-/** One request for each Region and transaction: with the met keys of a small one, for all locks there of a large one. */
+/**
+ * Resolves the locks of transactions that have ended. For a small transaction, it resolves only the known keys. For a
+ * large one, it has the store resolve all its locks in the Region.
+ */
 function* cleanUp(calls: Calls, found: readonly Found[]): Part<void> {
   const small = new Map<Fate['startTs'], { readonly fate: Fate; readonly keys: Bytes[] }>();
   for (const { lock, status } of found) {
@@ -232,7 +258,7 @@ function* cleanUp(calls: Calls, found: readonly Found[]): Part<void> {
   for (const { fate, keys } of small.values()) yield* resolveKeys(calls, fate, keys);
 }
 
-/** Every lock of the transaction in the Region of a key. */
+/** Resolves all of the transaction's locks in the Region that contains `key`. */
 function* resolveAll(calls: Calls, { startTs, commitTs }: Fate, key: Bytes): Part<void> {
   const txns = [{ startTs, commitTs: commitTs ?? 0 }];
   yield* calls.send(encodeKey(key), { type: 'resolve-lock', txns, scanKey: null, keys: null });
@@ -251,7 +277,7 @@ function resolveKeys(calls: Calls, fate: Fate, keys: readonly Bytes[]): Part<voi
   });
 }
 
-/** Takes away one pessimistic lock, and what its transaction has committed stays. */
+/** Removes one pessimistic lock, without affecting the outcome of its transaction. */
 function* unlock(calls: Calls, lock: MetLock): Part<void> {
   const { key } = lock;
   yield* calls.send(encodeKey(key), {
@@ -270,11 +296,11 @@ type ScannedLock = Extract<TxnAnswer, { type: 'scan-lock' }>['locks'][number];
  * Resolves locks even if their owners are alive. An ordinary transaction is rolled back, and an async commit is decided
  * by its locks.
  */
-export function* settleForGc(calls: Calls, locks: readonly ScannedLock[]): Part<void> {
+export function* resolveLocksForGc(calls: Calls, locks: readonly ScannedLock[]): Part<void> {
   const by = { startTs: 0, callerStartTs: 0 };
   const found: Found[] = [];
   for (const info of locks) {
-    // Without a lifetime it is settled at once.
+    // A time to live of 0 makes the lock count as expired.
     const lock: MetLock = { kind: 'KeyIsLocked', ...info, lockTtl: 0 };
     found.push({ lock, status: yield* statusOf(calls, lock, { by, now: TS_MAX }) });
   }

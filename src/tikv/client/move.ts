@@ -9,7 +9,7 @@ import type { Calls } from './region-request.ts';
 import type { ClientRequest, ClientResult, MoveRequest } from './request.ts';
 import { Ended, failed, type Part } from './wait.ts';
 
-/** Runs one step of the transaction. @throws Ended if it has no result. */
+/** Runs one statement of the transaction, and throws `Ended` if it does not succeed. */
 export type Step = (request: ClientRequest) => Part<ClientResult>;
 
 type Moved = Extract<ClientResult, { type: 'move' }>;
@@ -17,9 +17,9 @@ type Moved = Extract<ClientResult, { type: 'move' }>;
 export function* move(calls: Calls, request: MoveRequest, step: Step): Part<Moved> {
   const { name = '' } = request;
   for (let restarts = 0; ; restarts += 1) {
-    const own = restarts === 0 ? name : `${name}-${restarts + 1}`;
+    const attemptName = restarts === 0 ? name : `${name}-${restarts + 1}`;
     try {
-      return yield* transfer({ ...request, name: own }, step);
+      return yield* transfer({ ...request, name: attemptName }, step);
     } catch (end) {
       const error = end instanceof Ended ? conflictOf(end) : null;
       if (error === null || restarts === RESTARTS_MAX) throw end;
@@ -28,7 +28,7 @@ export function* move(calls: Calls, request: MoveRequest, step: Step): Part<Move
   }
 }
 
-/** The transaction has certainly not happened, and may well go through when it begins again. */
+/** After these errors the transaction has certainly not committed, so it is safe to run it again. */
 const CONFLICTS: readonly PlainTxnError['kind'][] = [
   'WriteConflict',
   'TxnLockNotFound',
@@ -42,6 +42,7 @@ function conflictOf({ outcome }: Ended): PlainTxnError['kind'] | null {
   return CONFLICTS.includes(kind) ? kind : null;
 }
 
+/** Makes one attempt at the transfer. The new balances stay in the client's buffer until the commit. */
 function* transfer(
   { type: _type, amount, from, to, name = '', ...mode }: MoveRequest,
   step: Step,
@@ -56,11 +57,12 @@ function* transfer(
         : { type: 'read', keys, at: null },
     );
     const found = read.type === 'lock' ? read.values : read.type === 'read' ? read.pairs : [];
-    const [has, gets] = keys.map((key) => balanceOf(key, found)) as [number, number];
-    if (has < amount) throw failed({ type: 'not-enough-money', key: from, balance: has });
+    const [fromBalance, toBalance] = keys.map((key) => balanceOf(key, found)) as [number, number];
+    if (fromBalance < amount)
+      throw failed({ type: 'not-enough-money', key: from, balance: fromBalance });
     balances = [
-      [from, `${has - amount}`],
-      [to, `${gets + amount}`],
+      [from, `${fromBalance - amount}`],
+      [to, `${toBalance + amount}`],
     ];
     for (const [key, value] of balances) yield* step({ type: 'txn-put', key, value });
   } catch (end) {
@@ -73,7 +75,7 @@ function* transfer(
   return { type: 'move', startTs, commitTs, path, balances };
 }
 
-/** So long that every sum is still a whole number. */
+/** A balance has at most 15 digits, so that adding two of them is still exact. */
 const BALANCE = /^-?\d{1,15}$/;
 
 function balanceOf(key: Bytes, found: readonly (readonly [Bytes, Bytes | null])[]): number {

@@ -1,5 +1,5 @@
-// A statement that locks keys before it writes them. If another transaction has committed one of them meanwhile, the
-// statement releases its locks, takes a new for_update_ts and runs again.
+// Runs a statement that locks keys for a pessimistic transaction. If another transaction has changed one of the keys in
+// the meantime, the statement releases its locks, gets a new for_update_ts and runs again.
 // (client-go: txnkv/transaction/{txn,pessimistic}.go lockKeys)
 
 import { assert } from '../../base/assert.ts';
@@ -15,7 +15,7 @@ import { batchesOf, forAllKeys, sendBatch, type Batch } from './batches.ts';
 import type { CallError } from './failure.ts';
 import { keepAlive } from './keep-alive.ts';
 import { MANAGED_LOCK_TTL, STATEMENT_RETRIES_AT_ONCE } from './limits.ts';
-import { settleLocks, type MetLock } from './lock-resolver.ts';
+import { resolveLocks, type MetLock } from './lock-resolver.ts';
 import type { Calls } from './region-request.ts';
 import { outwaitLockWait, releaseUnansweredLocks } from './rules.ts';
 import { keysOf, withRows, type HeldLock, type OpenTxn } from './transaction.ts';
@@ -31,21 +31,23 @@ import {
 } from './wait.ts';
 
 /**
- * After a deadlock that the statement's own locks caused, it pauses this many milliseconds so that their waiters go
- * first.
+ * If a statement's own locks were part of a deadlock, it releases them and pauses for this many milliseconds, so that
+ * the waiting transactions get them first.
  */
 const AFTER_DEADLOCK = 5;
 
 export interface Statement {
   readonly keys: readonly Bytes[];
-  /** In milliseconds. 0 means no wait, and null means no limit. */
+  /**
+   * How many milliseconds to wait for a lock. With 0 the statement does not wait, and with null it waits indefinitely.
+   */
   readonly waitMs: number | null;
   readonly onlyIfExists: boolean;
-  /** The keys may have no value. */
+  /** If true, the statement fails when one of the keys already exists. */
   readonly isInsert: boolean;
 }
 
-/** The newest value of each key, by key; null: it does not exist. */
+/** Locks the keys, and returns the latest value of each, which is null if the key does not exist. */
 export function* lockKeys(
   calls: Calls,
   txn: OpenTxn,
@@ -76,7 +78,8 @@ export function* lockKeys(
       yield* calls.patience.retry('statement', 'txnRestart', locked, STATEMENT_RETRIES_AT_ONCE);
     }
   } catch (end) {
-    // The statement releases its keys, but that may get lost too, or overtake a request that is still on its way.
+    // The statement has tried to release its keys, but that request could be lost or overtake the lock request. The
+    // transaction remembers the keys, and releases them again when it ends.
     if (end instanceof Ended && unanswered.size > 0 && isOn(releaseUnansweredLocks, calls.broken)) {
       const strays = {
         keys: [...new Set([...(txn.strays?.keys ?? []), ...unanswered])],
@@ -95,17 +98,20 @@ export function* releaseStrays(calls: Calls, txn: OpenTxn): Part<void> {
   const held = new Set(keysOf(locks));
   const keys = strays.keys.filter((key) => !held.has(key)).toSorted();
   const release = releaseLocks(calls, keys, { startTs, forUpdateTs: strays.forUpdateTs });
-  // A prewrite that does not expect such a lock would be refused, so it waits.
+  // A leftover lock could make the prewrite of the same key fail, so in that case the commit waits for the release.
   yield* writes.some(({ key }) => keys.includes(key)) ? quietly(release) : inBackground(release);
 }
 
-/** A request that may wait for a lock needs that wait and a round trip, whatever `client.rpc-timeout` says. */
+/**
+ * Returns the minimum timeout for a request. If the store may queue it for a lock, the timeout must cover that wait and
+ * a round trip, even if `client.rpc-timeout` is shorter.
+ */
 export function leastTimeout(request: StoreRequest, broken: Broken): Micros {
   const mayWait = request.type === 'acquire-pessimistic-lock' && request.waitTimeoutMs !== null;
   return mayWait && isOn(outwaitLockWait, broken) ? 2 * WAIT_FOR_LOCK_TIMEOUT : 0;
 }
 
-/** The client knows by itself that the key has a value. */
+/** Builds the error for inserting a key that the client already knows to exist. */
 export const exists = (key: Bytes): Ended =>
   failed({ type: 'txn-refused', error: { kind: 'AlreadyExist', key, existingStartTs: 0 } });
 
@@ -134,8 +140,8 @@ class Attempt {
   *run(calls: Calls): Part<readonly HeldLock[] | CallError> {
     const { keys } = this.#statement;
     const { startTs } = this.#txn;
-    const told = { startTs, keys, primary: this.#primary, forUpdateTs: this.#forUpdateTs };
-    yield { type: 'tell', event: { type: 'client/txn-locking', ...told } };
+    const fields = { startTs, keys, primary: this.#primary, forUpdateTs: this.#forUpdateTs };
+    yield { type: 'tell', event: { type: 'client/txn-locking', ...fields } };
     try {
       yield* this.#lockAll(calls, keys);
     } catch (end) {
@@ -156,7 +162,7 @@ class Attempt {
     return withRows([], this.#locked);
   }
 
-  /** The Region of a new primary first: who is blocked there holds nothing elsewhere. */
+  /** Locks the primary's batch first, so that the other locks never point to a primary that is not locked yet. */
   *#lockAll(calls: Calls, keys: readonly Bytes[]): Part<void> {
     const items = keys.map((key) => ({ key }));
     const batches = yield* batchesOf(calls, items, { primary: this.#primary });
@@ -174,12 +180,12 @@ class Attempt {
       if (response.type === 'acquire-pessimistic-lock') {
         for (const [i, { value }] of response.results.entries())
           this.#locked.push({ key: keys[i] as Bytes, value });
-        // Now, because the other keys may take their time.
+        // Heartbeats start now, because the primary's lock could expire while the statement waits for other keys.
         if (batch.isPrimary && this.#txn.primary === null) yield* this.#keepAlive(calls);
         return;
       }
       assert(response.type === 'refused', 'a lock is given or refused');
-      yield* this.#settle(calls, response.errors);
+      yield* this.#resolve(calls, response.errors);
     }
   }
 
@@ -202,7 +208,10 @@ class Attempt {
     };
   }
 
-  /** Milliseconds that a store may let it wait. Null: not at all; 0: as long as the store allows. */
+  /**
+   * Returns how many milliseconds the store may queue the request. Null forbids waiting, and 0 selects the store's
+   * limit.
+   */
   #waitLeft(now: Micros): number | null {
     const { waitMs } = this.#statement;
     if (waitMs === null) return 0;
@@ -216,27 +225,33 @@ class Attempt {
     yield* keepAlive(calls, { startTs, primary: this.#primary, heartbeat });
   }
 
-  /** The store has waited as long as it does: is the lock's owner alive? */
-  *#settle(calls: Calls, errors: readonly PlainTxnError[]): Part<void> {
+  /**
+   * Resolves the locks that blocked a request. If their owner is still running and the statement's wait is used up, it
+   * fails.
+   */
+  *#resolve(calls: Calls, errors: readonly PlainTxnError[]): Part<void> {
     const locks: MetLock[] = [];
     for (const error of errors) {
       if (error.kind !== 'KeyIsLocked') throw failed({ type: 'txn-refused', error });
       locks.push(error);
     }
     const by = { startTs: this.#txn.startTs, callerStartTs: 0, forRead: false };
-    const { waitMs: isBlocked } = yield* settleLocks(calls.aside(), locks, by);
+    const { waitMs: isBlocked } = yield* resolveLocks(calls.aside(), locks, by);
     const { waitMs } = this.#statement;
     if (isBlocked === null || waitMs === null) return;
     const [lock] = locks;
     if (lock === undefined) return;
     const { key, lockVersion } = lock;
-    const told = { key, lockTs: lockVersion as number };
-    if (waitMs === 0) throw failed({ type: 'lock-not-free', ...told });
+    const fields = { key, lockTs: lockVersion as number };
+    if (waitMs === 0) throw failed({ type: 'lock-not-free', ...fields });
     const waitedMs = Math.floor(((yield* clock()) - this.#begunAt) / 1000);
-    if (waitedMs >= waitMs) throw failed({ type: 'lock-wait-timeout', waitMs, ...told });
+    if (waitedMs >= waitMs) throw failed({ type: 'lock-wait-timeout', waitMs, ...fields });
   }
 
-  /** Its own locks are given back, earlier ones stay. Null if the statement runs again. */
+  /**
+   * Releases the locks of this failed attempt. Returns the error if the statement should run again, and throws
+   * otherwise.
+   */
   *#failed(calls: Calls, end: Ended): Part<CallError> {
     const { keys } = this.#statement;
     const { startTs, primary } = this.#txn;
@@ -244,15 +259,15 @@ class Attempt {
     const error = refusalOf(end);
     const isConflict = error?.kind === 'WriteConflict';
     const holdsNothing = keys.length === 1 && (isConflict || error?.kind === 'AlreadyExist');
-    const back = releaseLocks(calls.anew(), keys, { startTs, forUpdateTs: this.#forUpdateTs });
-    const isOwnCircle =
+    const release = releaseLocks(calls.anew(), keys, { startTs, forUpdateTs: this.#forUpdateTs });
+    const isOwnCycle =
       error?.kind === 'Deadlock' && keys.some((key) => keyHash(key) === error.deadlockKeyHash);
-    if (isOwnCircle) {
-      yield* back;
+    if (isOwnCycle) {
+      yield* release;
       yield { type: 'rest', ms: AFTER_DEADLOCK };
       return { type: 'refused', error: 'Deadlock' };
     }
-    if (!holdsNothing) yield* inBackground(back);
+    if (!holdsNothing) yield* inBackground(release);
     if (isConflict) return { type: 'refused', error: 'WriteConflict' };
     throw end;
   }
@@ -263,7 +278,7 @@ function refusalOf({ outcome }: Ended): PlainTxnError | null {
   return outcome.why.error;
 }
 
-/** Gives pessimistic locks back, up to the for_update_ts of the newest statement. */
+/** Releases the transaction's pessimistic locks on these keys, unless they were taken after `forUpdateTs`. */
 export function releaseLocks(
   calls: Calls,
   keys: readonly Bytes[],

@@ -10,17 +10,20 @@ import { certainOutcome } from '../txn/protocol-rules.ts';
 import type { PrewriteRequest } from '../txn/request.ts';
 import { batchesOf, sendBatch, type Batch } from './batches.ts';
 import { TTL_REFRESHED_TXN_SIZE } from './limits.ts';
-import { LOCKED, settleLocks, type MetLock } from './lock-resolver.ts';
+import { LOCKED, resolveLocks, type MetLock } from './lock-resolver.ts';
 import type { Calls, Target } from './region-request.ts';
 import type { CommitPath } from './request.ts';
 import { keysOf, type KeyMutation } from './transaction.ts';
 import type { Unanswered } from './unanswered.ts';
 import { Ended, failed, together, type Part } from './wait.ts';
 
-/** The size of a transaction whose keys were grouped again: too large to resolve its locks one by one. */
-const ENDLESS = Number.MAX_SAFE_INTEGER;
+/**
+ * Regrouped batches report this as their transaction's size. Other clients then resolve all its locks in a Region at
+ * once.
+ */
+const UNKNOWN_TXN_SIZE = Number.MAX_SAFE_INTEGER;
 
-/** A commit under way. Its parts share it. */
+/** The state of a commit in progress, which all its parallel requests share. */
 export interface Committing {
   readonly startTs: number;
   readonly isPessimistic: boolean;
@@ -28,20 +31,20 @@ export interface Committing {
   readonly primary: Bytes;
   readonly mutations: readonly KeyMutation[];
   readonly lockTtl: number;
-  /** 0: no bound. */
+  /** The latest commit timestamp that a store may choose, or 0 if there is no limit. */
   readonly maxCommitTs: number;
   readonly txnSizes: Map<RegionId, number>;
   path: CommitPath;
-  /** An async commit, if one phase is not enough. */
+  /** True if the transaction may use async commit when a one-phase commit is not possible. */
   readonly mayBeAsync: boolean;
-  /** The least that the stores may commit at; it grows with their answers. */
+  /** The earliest allowed commit timestamp. In an async commit, each store's response can raise it. */
   minCommitTs: number;
-  /** 0: not committed in one phase. */
+  /** The timestamp of a successful one-phase commit, or 0 if there was none. */
   onePcCommitTs: number;
   readonly unanswered: Unanswered;
   /** The client is looking up the Regions of its keys. If that fails, it has nowhere to send rollbacks. */
   isLocating: boolean;
-  /** The prewrites are several requests. */
+  /** True if the prewrite needs more than one request. */
   isSpread: boolean;
   isPrimaryLocked: boolean;
   /** Keeps the primary's lock alive. */
@@ -50,6 +53,9 @@ export interface Committing {
 
 const sizeOf = ({ key, value }: KeyMutation): number => key.length + value.length;
 
+/**
+ * Groups the keys into batches by Region, and prewrites them in parallel. `isAgain` is true when keys are regrouped.
+ */
 export function* prewriteAll(
   calls: Calls,
   txn: Committing,
@@ -71,27 +77,6 @@ export function* prewriteAll(
   }
 }
 
-/** An async commit is decided by its locks alone, so a request that only checks keys has to pass before they are written. */
-function goesFirst(calls: Calls, txn: Committing, { items }: Batch<KeyMutation>): boolean {
-  const hasPendingCheck = txn.path === 'async' && items.every(({ op }) => op === 'CheckNotExists');
-  return !decide(certainOutcome, { hasPendingCheck }, calls.broken).holds;
-}
-
-/** When keys are regrouped after a split, the client may forget its earlier attempts only if none can have committed. */
-function reviewDoubts(calls: Calls, { unanswered }: Committing, keys: readonly Bytes[]): void {
-  const hasUnansweredPrewrite = unanswered.hasPrewriteOf(keys);
-  if (decide(certainOutcome, { hasUnansweredPrewrite }, calls.broken).holds)
-    unanswered.forget(keys);
-}
-
-function* fallBack(txn: Committing, to: CommitPath, why: 'several-requests' | 'store'): Part<void> {
-  const { startTs, path: from } = txn;
-  if (from === to) return;
-  txn.path = to;
-  if (why === 'store') txn.unanswered.sawOrdinaryLock();
-  yield { type: 'tell', event: { type: 'client/txn-fell-back', startTs, from, to, why } };
-}
-
 function* prewriteBatch(
   calls: Calls,
   txn: Committing,
@@ -111,13 +96,16 @@ function* prewriteBatch(
   }
 }
 
+/** Sends one batch, and retries after resolving other transactions' locks, until its keys are locked or it fails. */
 function* prewriteUntilLocked(
   calls: Calls,
   txn: Committing,
   batch: Batch<KeyMutation>,
   isAgain: boolean,
 ): Part<void> {
-  const txnSize = isAgain ? ENDLESS : (txn.txnSizes.get(batch.regionId) ?? batch.items.length);
+  const txnSize = isAgain
+    ? UNKNOWN_TXN_SIZE
+    : (txn.txnSizes.get(batch.regionId) ?? batch.items.length);
   const make = requestFor(txn, batch, txnSize);
   for (;;) {
     const response = yield* sendBatch(calls, batch, make);
@@ -133,18 +121,20 @@ function* prewriteUntilLocked(
       });
     }
     assert(response.type === 'refused', 'a prewrite is answered or refused');
-    yield* settleErrors(calls, txn, response.errors);
+    yield* handleErrors(calls, txn, response.errors);
   }
 }
 
-/** A pessimistic transaction has had its heartbeats since its first lock. */
+/**
+ * A large optimistic transaction needs heartbeats to keep its locks alive. A pessimistic one is already sending them.
+ */
 const isLarge = ({ isPessimistic, mutations }: Committing): boolean =>
   !isPessimistic && sizeOfAll(mutations) > TTL_REFRESHED_TXN_SIZE;
 
 export const sizeOfAll = (mutations: readonly KeyMutation[]): number =>
   mutations.reduce((sum, mutation) => sum + sizeOf(mutation), 0);
 
-/** Made once for each batch: what is sent again is the same. */
+/** Builds a batch's request once, so that retries differ only in their `isRetryRequest` flag. */
 function requestFor(txn: Committing, batch: Batch<KeyMutation>, txnSize: number) {
   const { startTs, forUpdateTs, primary, path } = txn;
   const isAsync = path === 'async' || (path === '1pc' && txn.mayBeAsync);
@@ -162,7 +152,7 @@ function requestFor(txn: Committing, batch: Batch<KeyMutation>, txnSize: number)
     startTs,
     lockTtl: txn.lockTtl,
     forUpdateTs,
-    // Not 0: this is what allows readers to push the commit behind their own timestamp.
+    // A nonzero value allows readers to push the commit past their own timestamp instead of waiting.
     minCommitTs: Math.max(txn.minCommitTs, forUpdateTs + 1, startTs + 1),
     maxCommitTs: txn.maxCommitTs,
     txnSize,
@@ -175,7 +165,7 @@ function requestFor(txn: Committing, batch: Batch<KeyMutation>, txnSize: number)
   return ({ isRetry }: Target): PrewriteRequest => ({ ...request, isRetryRequest: isRetry });
 }
 
-/** Every other key that gets a lock. */
+/** Returns all keys that get a lock, except the primary. */
 const secondariesOf = ({ mutations, primary }: Committing): Bytes[] =>
   mutations
     .filter(({ key, op }) => key !== primary && op !== 'CheckNotExists')
@@ -189,14 +179,17 @@ function* noteLocked(
     txn.onePcCommitTs = answer.onePcCommitTs;
     if (answer.onePcCommitTs === 0) yield* fallBack(txn, '2pc', 'store');
   } else if (txn.path === 'async') {
-    // The store could not say when: the commit needs its second phase.
+    // A 0 means that the store could not choose a timestamp, so the commit needs its second phase.
     if (answer.minCommitTs === 0) yield* fallBack(txn, '2pc', 'store');
     else txn.minCommitTs = Math.max(txn.minCommitTs, answer.minCommitTs);
   }
 }
 
-/** Waits for what may pass; throws what may not. */
-function* settleErrors(
+/**
+ * Prepares a retry by resolving or waiting for the locks in the way. Throws if a retry cannot help, as after a write
+ * conflict.
+ */
+function* handleErrors(
   calls: Calls,
   txn: Committing,
   errors: readonly PlainTxnError[],
@@ -213,7 +206,7 @@ function* settleErrors(
     locks.push(error);
   }
   const by = { startTs, callerStartTs: startTs, forRead: false };
-  const { waitMs } = yield* settleLocks(calls.aside(), locks, by);
+  const { waitMs } = yield* resolveLocks(calls.aside(), locks, by);
   if (waitMs !== null) yield* calls.backOff('txnLock', LOCKED, waitMs);
 }
 
@@ -226,3 +219,24 @@ const newerLock = (startTs: number, lock: MetLock): PlainTxnError => ({
   primary: lock.primary,
   reason: 'Optimistic',
 });
+
+function* fallBack(txn: Committing, to: CommitPath, why: 'several-requests' | 'store'): Part<void> {
+  const { startTs, path: from } = txn;
+  if (from === to) return;
+  txn.path = to;
+  if (why === 'store') txn.unanswered.sawOrdinaryLock();
+  yield { type: 'tell', event: { type: 'client/txn-fell-back', startTs, from, to, why } };
+}
+
+/** An async commit is decided by its locks alone, so a request that only checks keys has to pass before they are written. */
+function goesFirst(calls: Calls, txn: Committing, { items }: Batch<KeyMutation>): boolean {
+  const hasPendingCheck = txn.path === 'async' && items.every(({ op }) => op === 'CheckNotExists');
+  return !decide(certainOutcome, { hasPendingCheck }, calls.broken).holds;
+}
+
+/** When keys are regrouped after a split, the client may forget its earlier attempts only if none can have committed. */
+function reviewDoubts(calls: Calls, { unanswered }: Committing, keys: readonly Bytes[]): void {
+  const hasUnansweredPrewrite = unanswered.hasPrewriteOf(keys);
+  if (decide(certainOutcome, { hasUnansweredPrewrite }, calls.broken).holds)
+    unanswered.forget(keys);
+}

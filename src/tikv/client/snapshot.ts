@@ -1,25 +1,26 @@
-// Reads at one timestamp. Locks that it meets are resolved, or skipped if they are known not to matter. A key that was
-// read once is not requested again. (client-go: txnkv/txnsnapshot/{snapshot,scan}.go)
+// Reads keys at one timestamp. When a read meets a lock, the client checks that transaction's status and reads again.
+// Values are cached, because a snapshot never changes.
+// (client-go: txnkv/txnsnapshot/{snapshot,scan}.go)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros } from '../ids.ts';
 import { decodeKey, encodeKey, TXN_RANGE } from '../mvcc/key.ts';
 import { tsOf } from '../mvcc/timestamp.ts';
 import { batchesOf, sendBatch, type Batch } from './batches.ts';
-import { LOCKED, settleLocks, type MetLock } from './lock-resolver.ts';
+import { LOCKED, resolveLocks, type MetLock } from './lock-resolver.ts';
 import { safePointGoodFor } from './pd-cache.ts';
 import type { Answered, Calls } from './region-request.ts';
 import { withRows, type HeldLock, type OpenTxn, type Snapshot } from './transaction.ts';
 import { clock, failed, recall, together, type Part, type StoreResponse } from './wait.ts';
 
-/** Pairs that one call of a scan asks for. (client-go: defaultScanBatchSize) */
+/** Each request of a scan asks for at most this many pairs. (client-go: defaultScanBatchSize) */
 const SCAN_BATCH = 256;
-/** Values that a transaction remembers. */
+/** A transaction caches at most this many of the values that it has read. */
 const VALUES_KEPT = 1024;
 
 export interface Range {
   readonly from: Bytes;
-  /** Empty: no end. */
+  /** The exclusive end of the range. It is empty if the range is unbounded. */
   readonly to: Bytes;
   readonly limit: number;
 }
@@ -30,7 +31,7 @@ export class Reader {
   readonly #passed: Set<number>;
   readonly #committed: Set<number>;
   #values: readonly HeldLock[];
-  /** When PD was last known to keep everything that this reader may see; null: never. */
+  /** A time at which the snapshot was known to be safe from garbage collection, or null if none is known. */
   readonly #visibleAt: Micros | null;
 
   constructor(calls: Calls, snapshot: Snapshot, visibleAt: Micros | null) {
@@ -42,7 +43,7 @@ export class Reader {
     this.#visibleAt = visibleAt;
   }
 
-  /** What it has learned, for the next reads at this timestamp. */
+  /** Returns what this reader has cached, so that later reads at the same timestamp can reuse it. */
   get snapshot(): Snapshot {
     return {
       version: this.#version,
@@ -52,8 +53,8 @@ export class Reader {
     };
   }
 
-  /** What every read says of itself. */
-  #at() {
+  /** Returns the fields that all read requests of this snapshot share. */
+  #requestFields() {
     return {
       version: this.#version,
       isolation: 'SI' as const,
@@ -63,58 +64,60 @@ export class Reader {
     };
   }
 
-  #known(key: Bytes): HeldLock | undefined {
+  #cached(key: Bytes): HeldLock | undefined {
     return this.#values.find((known) => known.key === key);
   }
 
-  /** Null: the key does not exist at this timestamp. */
+  /** Returns the key's value, or null if it does not exist at this timestamp. */
   *get(key: Bytes): Part<Bytes | null> {
-    const known = this.#known(key);
+    const known = this.#cached(key);
     if (known !== undefined) return known.value;
-    const value = yield* this.#ask(key);
+    const value = yield* this.#fetch(key);
     yield* this.#checkVisibility();
     this.#values = withRows(this.#values, [{ key, value }]);
     return value;
   }
 
-  *#ask(key: Bytes): Part<Bytes | null> {
+  *#fetch(key: Bytes): Part<Bytes | null> {
     let first: number | null = null;
     for (;;) {
-      const request = { type: 'get', key, ...this.#at() } as const;
+      const request = { type: 'get', key, ...this.#requestFields() } as const;
       const { response } = yield* this.#calls.send(encodeKey(key), request);
       if (response.type === 'get') return response.value;
       const [lock, ...others] = locksIn(response);
       if (lock === undefined) continue;
       const lockTs = lock.lockVersion as number;
       first ??= lockTs;
-      // A read of the newest value only has to be as new as the first lock that it met, so later locks are skipped.
+      // A read of the latest value only waits for the first lock that it meets. Any other lock was taken after the read
+      // began, so the read may ignore it.
       if (this.#version === 'max' && first !== lockTs) this.#passed.add(lockTs);
-      else yield* this.#settle(this.#calls, [lock, ...others]);
+      else yield* this.#resolve(this.#calls, [lock, ...others]);
     }
   }
 
-  /** The pairs that exist, by key. */
+  /** Reads the keys from all their Regions in parallel, and returns those that exist, in order. */
   *getAll(keys: readonly Bytes[]): Part<(readonly [Bytes, Bytes])[]> {
     const wanted = [...new Set(keys)].toSorted();
-    const asked = wanted.filter((key) => this.#known(key) === undefined);
+    const asked = wanted.filter((key) => this.#cached(key) === undefined);
     const found = new Map<Bytes, Bytes>();
-    yield* this.#askAll(this.#calls, asked, found);
+    yield* this.#fetchAll(this.#calls, asked, found);
     if (asked.length > 0) yield* this.#checkVisibility();
     const read = asked.map((key) => ({ key, value: found.get(key) ?? null }));
     this.#values = withRows(this.#values, read);
     return wanted.flatMap((key) => {
-      const value = found.get(key) ?? this.#known(key)?.value ?? null;
+      const value = found.get(key) ?? this.#cached(key)?.value ?? null;
       return value === null ? [] : [[key, value] as const];
     });
   }
 
-  *#askAll(calls: Calls, keys: readonly Bytes[], found: Map<Bytes, Bytes>): Part<void> {
+  *#fetchAll(calls: Calls, keys: readonly Bytes[], found: Map<Bytes, Bytes>): Part<void> {
     const items = keys.map((key) => ({ key }));
     const batches = yield* batchesOf(calls, items, { primary: null });
-    yield* together(batches.map((batch) => this.#askRegion(calls.fork(), batch, found)));
+    yield* together(batches.map((batch) => this.#fetchBatch(calls.fork(), batch, found)));
   }
 
-  *#askRegion(
+  /** Reads a batch of keys from one Region. It resolves the locks that it meets, and then reads those keys again. */
+  *#fetchBatch(
     calls: Calls,
     batch: Batch<{ readonly key: Bytes }>,
     found: Map<Bytes, Bytes>,
@@ -124,20 +127,20 @@ export class Reader {
       const response = yield* sendBatch(calls, { ...batch, items }, () => ({
         type: 'batch-get',
         keys,
-        ...this.#at(),
+        ...this.#requestFields(),
       }));
-      if (response === null) return yield* this.#askAll(calls, keys, found);
+      if (response === null) return yield* this.#fetchAll(calls, keys, found);
       if (response.type === 'batch-get') {
         for (const { key, value } of response.pairs) if (value !== null) found.set(key, value);
         const locked = response.pairs.filter(({ error }) => error !== null);
         items = locked.map(({ key }) => ({ key }));
       }
       const locks = locksIn(response);
-      if (locks.length > 0) yield* this.#settle(calls, locks);
+      if (locks.length > 0) yield* this.#resolve(calls, locks);
     }
   }
 
-  /** Region by Region. Locked keys are read one by one; the rest of an answer is kept. */
+  /** Scans the range one Region at a time. Keys that were locked are read again individually. */
   *scan({ from, to, limit }: Range): Part<Map<Bytes, Bytes>> {
     const found = new Map<Bytes, Bytes>();
     for (let startKey: Bytes | null = from; startKey !== null && found.size < limit;) {
@@ -149,11 +152,11 @@ export class Reader {
         limit: most,
         reverse: false,
         keyOnly: false,
-        ...this.#at(),
+        ...this.#requestFields(),
       });
       yield* this.#checkVisibility();
       if (response.type !== 'scan') {
-        yield* this.#settle(this.#calls, locksIn(response));
+        yield* this.#resolve(this.#calls, locksIn(response));
         continue;
       }
       for (const { key, value } of response.pairs) {
@@ -164,22 +167,25 @@ export class Reader {
       startKey =
         response.pairs.length === most && last !== undefined
           ? `${last.key}\0`
-          : behind(region.endKey, to);
+          : nextStartKey(region.endKey, to);
       if (startKey !== null && to !== '' && startKey >= to) startKey = null;
     }
     return found;
   }
 
-  *#settle(calls: Calls, locks: readonly MetLock[]): Part<void> {
+  *#resolve(calls: Calls, locks: readonly MetLock[]): Part<void> {
     const version = this.#version;
     const by = { startTs: version === 'max' ? 0 : version, callerStartTs: version, forRead: true };
-    const settled = yield* settleLocks(calls, locks, by);
-    for (const startTs of settled.passed) this.#passed.add(startTs);
-    for (const startTs of settled.committed) this.#committed.add(startTs);
-    if (settled.waitMs !== null) yield* calls.backOff('txnLockFast', LOCKED, settled.waitMs);
+    const resolution = yield* resolveLocks(calls, locks, by);
+    for (const startTs of resolution.passed) this.#passed.add(startTs);
+    for (const startTs of resolution.committed) this.#committed.add(startTs);
+    if (resolution.waitMs !== null) yield* calls.backOff('txnLockFast', LOCKED, resolution.waitMs);
   }
 
-  /** Was everything that this reader may see still there when it read? (client-go: tikv/kv.go CheckVisibility) */
+  /**
+   * Fails the read if the safe point has passed its timestamp, because versions that it needed may have been removed.
+   * (client-go: tikv/kv.go CheckVisibility)
+   */
   *#checkVisibility(): Part<void> {
     const version = tsOf(this.#version);
     const { heard } = yield* recall();
@@ -197,7 +203,7 @@ export class Reader {
   }
 }
 
-/** Null: the key does not exist for this transaction. */
+/** Reads a key in a transaction, which sees its own buffered writes. Returns null if the key does not exist. */
 export function* txnGet(calls: Calls, txn: OpenTxn, key: Bytes): Part<Bytes | null> {
   const own = txn.writes.find((write) => write.key === key);
   if (own !== undefined) return own.value;
@@ -220,7 +226,7 @@ export function* txnGetAll(
   return overlaid(found, own);
 }
 
-/** The transaction's own writes are laid over what the stores hold. */
+/** Scans the snapshot, and applies the transaction's buffered writes to the result. */
 export function* txnScan(
   calls: Calls,
   txn: OpenTxn,
@@ -229,7 +235,7 @@ export function* txnScan(
   const { from, to, limit } = range;
   const own = txn.writes.filter(({ key }) => key >= from && (to === '' || key < to));
   const reader = readerOf(calls, txn);
-  // Own deletes may take away as many pairs as there are own writes.
+  // Each buffered write could delete one of the pairs, so the scan asks for that many more.
   const found = yield* reader.scan({ from, to, limit: limit + own.length });
   yield* remember(txn, reader);
   return overlaid(found, own).slice(0, limit);
@@ -250,14 +256,14 @@ function overlaid(found: Map<Bytes, Bytes>, own: OpenTxn['writes']): (readonly [
 }
 
 /** The key at which a scan continues after a Region, or null if it is finished. */
-function behind(endKey: Bytes, to: Bytes): Bytes | null {
-  // A Region that ends behind all transactional keys is the last one.
+function nextStartKey(endKey: Bytes, to: Bytes): Bytes | null {
+  // The scan is finished if this Region extends past the last transactional key.
   if (endKey === '' || endKey >= TXN_RANGE.to) return null;
   const next = decodeKey(endKey, 'write');
   return to !== '' && next >= to ? null : next;
 }
 
-/** The locks that block this answer. */
+/** Returns the locks that a response reports, and throws if it contains any other error. */
 function locksIn(response: StoreResponse): MetLock[] {
   const errors =
     response.type === 'refused'

@@ -7,15 +7,18 @@ import type { PlainTs } from '../mvcc/timestamp.ts';
 import type { MutationOp } from '../txn/request.ts';
 import type { TxnMode } from './request.ts';
 
-/** `value` null is a delete. */
+/** A buffered write. A null value deletes the key. */
 export interface Write {
   readonly key: Bytes;
   readonly value: Bytes | null;
-  /** It was an insert first: the key may have no value when it is locked. */
+  /** The transaction inserted this key, so the key must not already exist in the store. */
   readonly isInsert: boolean;
 }
 
-/** A key that the transaction has locked, or will. `value` is the newest one that was there; null: none. */
+/**
+ * A key that the transaction has locked or read, with the value that it found. The value is null if the key did not
+ * exist.
+ */
 export interface HeldLock {
   readonly key: Bytes;
   readonly value: Bytes | null;
@@ -25,31 +28,31 @@ export interface OpenTxn {
   readonly name: string;
   readonly startTs: number;
   readonly begunAt: Micros;
-  /** A moment at which all that it may read was certainly there; null: none is known. */
+  /** A time at which the snapshot was known to be safe from garbage collection, or null if none is known. */
   readonly visibleAt: Micros | null;
   readonly mode: TxnMode;
-  /** By key. */
+  /** The writes that are buffered until the commit, sorted by key. */
   readonly writes: readonly Write[];
-  /** By key. An optimistic transaction only remembers them for its commit. */
+  /** The locked keys, in order. An optimistic transaction only lists them here, and locks them when it commits. */
   readonly locks: readonly HeldLock[];
-  /** Keys that a failed statement may have locked, because a request went unanswered. Absent: none. */
+  /** The keys that a failed statement may have locked without knowing, because its request went unanswered. */
   readonly strays?: { readonly keys: readonly Bytes[]; readonly forUpdateTs: number };
   /** A pessimistic transaction's primary key, or null if it has locked nothing yet. */
   readonly primary: Bytes | null;
   /** The for_update_ts of the newest statement that locked something, or 0. */
   readonly forUpdateTs: number;
-  /** Names the heartbeat that keeps the primary's lock alive; 0: none does. */
+  /** Identifies the heartbeat task that keeps the primary's lock alive. It is 0 if none is running. */
   readonly heartbeat: number;
   readonly snapshot: Snapshot;
 }
 
-/** What reads at one timestamp have learned. */
+/** Caches the values and transaction outcomes that reads at one timestamp have found. */
 export interface Snapshot {
   readonly version: PlainTs;
   readonly values: readonly HeldLock[];
-  /** Transactions whose locks no read at this timestamp has to mind. */
+  /** These transactions cannot commit at or before this timestamp, so reads ignore their locks. */
   readonly passed: readonly number[];
-  /** Transactions that were committed by then: their locks are read through. */
+  /** These transactions committed at or before this timestamp, so reads take the values from their locks. */
   readonly committed: readonly number[];
 }
 
@@ -71,7 +74,7 @@ export function newTxn(
 const byKey = (a: { readonly key: Bytes }, b: { readonly key: Bytes }): number =>
   a.key < b.key ? -1 : 1;
 
-/** Puts each row in place of the one with its key. */
+/** Adds rows, replacing any that have the same key, and returns the result sorted by key. */
 export function withRows<T extends { readonly key: Bytes }>(
   rows: readonly T[],
   added: readonly T[],
@@ -80,7 +83,7 @@ export function withRows<T extends { readonly key: Bytes }>(
   return [...rows.filter(({ key }) => !keys.has(key)), ...added].toSorted(byKey);
 }
 
-/** An insert stays one, whatever is written over it. */
+/** Adds a write to the buffer. Overwriting an insert keeps its requirement that the key did not exist before. */
 export function withWrite(txn: OpenTxn, write: Write): readonly Write[] {
   const before = txn.writes.find(({ key }) => key === write.key);
   return withRows(txn.writes, [
@@ -88,19 +91,22 @@ export function withWrite(txn: OpenTxn, write: Write): readonly Write[] {
   ]);
 }
 
-/** One key of a commit. */
+/** The change that a commit makes to one key. */
 export interface KeyMutation {
   readonly key: Bytes;
   readonly op: MutationOp;
   readonly value: Bytes;
-  /** The transaction holds a pessimistic lock on it. */
+  /** True if the transaction holds a pessimistic lock on the key. */
   readonly isLocked: boolean;
 }
 
 export const keysOf = (rows: readonly { readonly key: Bytes }[]): Bytes[] =>
   rows.map(({ key }) => key);
 
-/** What the commit has to do, by key. (client-go: 2pc.go initKeysAndMutations) */
+/**
+ * Turns the buffered writes and locks into the mutations to prewrite, sorted by key. (client-go: 2pc.go
+ * initKeysAndMutations)
+ */
 export function mutationsOf({ mode, writes, locks }: OpenTxn): readonly KeyMutation[] {
   const isPessimistic = mode.pessimistic === true;
   const locked = new Set(locks.map(({ key }) => key));
@@ -111,7 +117,7 @@ export function mutationsOf({ mode, writes, locks }: OpenTxn): readonly KeyMutat
     const of = { key, value: value ?? '', isLocked };
     if (value !== null) mutations.push({ ...of, op: isInsert ? 'Insert' : 'Put' });
     else if (!isInsert) mutations.push({ ...of, op: 'Del' });
-    // Inserted and deleted again: nothing is written, but an optimistic transaction has still to look.
+    // The key was inserted and then deleted. An optimistic transaction must still check that it did not exist.
     else if (!isPessimistic) mutations.push({ ...of, op: 'CheckNotExists' });
     else if (hasLock) mutations.push({ ...of, op: 'Lock' });
   }

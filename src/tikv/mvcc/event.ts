@@ -1,5 +1,5 @@
-// What happens to versions. The first six say what an applied batch did (`eventsOfBatch`); the others are what a read
-// found. Timestamps are plain: 2^64 − 1 is written "max". Region, store and time are the host's to add.
+// The events of the MVCC layer, which describe what an applied batch changed or what a read found. The highest
+// timestamp is written as "max". The store adds the Region when it emits an event.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Verdict } from '../rules/rule.ts';
@@ -45,7 +45,7 @@ export type MvccEvent =
       readonly startTs: PlainTs;
       readonly value: Bytes;
     }
-  /** A replica removed such a value. */
+  /** A replica removed a long value from the default column family. */
   | { readonly type: 'mvcc/value-removed'; readonly key: Bytes; readonly startTs: PlainTs }
   /** A read returned the version of `commitTs`, which is null if it read through a lock or found no version. */
   | {
@@ -68,5 +68,8 @@ export type MvccEvent =
     };
 
 export type RangeEvent =
-  /** A replica removed all versions and locks of the keys from `from` up to `to` (empty: no end). */
+  /**
+   * A replica removed all versions and locks of the keys from `from` up to `to`. An empty `to` means that the range has
+   * no end.
+   */
   { readonly type: 'mvcc/range-deleted'; readonly from: Bytes; readonly to: Bytes };

@@ -1,5 +1,6 @@
-// Reads one key at one timestamp: first its lock, then its versions. Invariant: no later commit can contradict the
-// answer. If one could, the read reports the lock instead. (TiKV: src/storage/mvcc/reader/point_getter.rs)
+// Reads one key at one timestamp, by checking its lock and then finding its newest visible version. If the lock's
+// transaction could still change the answer, the read returns the lock for the client to resolve.
+// (TiKV: src/storage/mvcc/reader/point_getter.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { decide } from '../rules/decide.ts';
@@ -9,14 +10,19 @@ import { checkGcFence, type MvccReader } from './reader.ts';
 import { lockBlocksRead, type LockCheckFacts } from './rules.ts';
 import { TS_MAX, type Ts } from './timestamp.ts';
 
-/** `SI`: a snapshot; `RC`: whatever is committed, locks are not looked at. */
+/**
+ * Snapshot isolation (`SI`) respects locks. Read committed (`RC`) ignores them, and returns what is already committed.
+ */
 export type IsolationLevel = 'SI' | 'RC';
 
 export interface ReadOptions {
   readonly ts: Ts;
   readonly isolation: IsolationLevel;
+  /** The client knows that these transactions cannot commit at or before `ts`, so the read ignores their locks. */
   readonly bypassLocks: readonly Ts[];
-  /** Locks of transactions that the client knows to be committed before `ts`: read through them. */
+  /**
+   * The client knows that these transactions committed at or before `ts`, so the read takes the value from their locks.
+   */
   readonly accessLocks: readonly Ts[];
   readonly isReplicaRead: boolean;
   readonly broken: Broken;
@@ -27,7 +33,7 @@ export type ReadResult =
   | {
       readonly type: 'found';
       readonly value: Bytes;
-      /** Null if the value was read through the lock of a committed transaction. */
+      /** The version's commit timestamp, or null if the value came from the lock of a committed transaction. */
       readonly commitTs: Ts | null;
       readonly startTs: Ts;
       readonly verdicts: readonly Verdict[];
@@ -35,7 +41,7 @@ export type ReadResult =
   | { readonly type: 'none'; readonly verdicts: readonly Verdict[] }
   | { readonly type: 'locked'; readonly lock: Lock; readonly verdicts: readonly Verdict[] };
 
-/** What a read at `options.ts` finds. `lock` is the key's stored lock (null: none). */
+/** Reads the key at `options.ts`. The caller passes the key's stored lock, or null if it has none. */
 export function readKey(
   reader: MvccReader,
   at: { readonly key: Bytes; readonly lock: Lock | null },
@@ -56,6 +62,7 @@ export function readKey(
   return readVersions(reader, key, { ts: options.ts, verdicts });
 }
 
+/** Finds the newest visible Put or Delete. Lock and Rollback records change no data, so they are skipped. */
 function readVersions(
   reader: MvccReader,
   key: Bytes,

@@ -1,5 +1,5 @@
-// Reads the three column families of one snapshot as locks, writes and values.
-// Invariant: a reader changes nothing and remembers nothing; two readers of one snapshot always say the same.
+// Reads locks, write records and values from the three column families of a snapshot. A reader has no cache and changes
+// nothing, so two readers of the same snapshot always agree.
 // (TiKV: src/storage/mvcc/reader/reader.rs, src/storage/mvcc/reader/mod.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
@@ -16,19 +16,22 @@ import type { Ts } from './timestamp.ts';
 import { decodeWrite } from './write.ts';
 import type { Write } from './write.ts';
 
-/** A write record with its position. */
+/** A write record, together with the timestamp under which it is stored. */
 export interface WriteAt {
   readonly commitTs: Ts;
   readonly write: Write;
 }
 
-/** What the write column family knows of one transaction on one key. */
+/** The result of looking for one transaction's commit or rollback among a key's write records. */
 export type TxnCommitRecord =
   | { readonly type: 'single-record'; readonly commitTs: Ts; readonly write: Write }
   | { readonly type: 'overlapped-rollback'; readonly commitTs: Ts }
   | { readonly type: 'none'; readonly overlappedWrite: OverlappedWrite | null };
 
-/** Another transaction's commit at the exact timestamp that a rollback would use, and the version after it. */
+/**
+ * Another transaction's commit record at the timestamp that a rollback needs. `gcFence` is the timestamp of the next
+ * newer version, or 0 if there is none.
+ */
 export interface OverlappedWrite {
   readonly write: Write;
   readonly gcFence: Ts;
@@ -51,7 +54,7 @@ export class MvccReader {
     return this.#memory.get(key) ?? this.loadStoredLock(key);
   }
 
-  /** The lock on disk: all that a read has to look at, for pessimistic locks block no read. */
+  /** Returns the lock on disk. Reads can skip the pessimistic locks in memory, because those never block a read. */
   loadStoredLock(key: Bytes): Lock | null {
     const encoded = encodeKey(key);
     const record = this.snapshot.get('lock', encoded);
@@ -62,7 +65,7 @@ export class MvccReader {
     return this.#memory.has(key);
   }
 
-  /** The newest record at or before `ts`, whatever its type. */
+  /** Returns the newest record of any type at or before `ts`. */
   seekWrite(key: Bytes, ts: Ts): WriteAt | null {
     const encoded = encodeKey(key);
     for (const [at, record] of this.snapshot.range('write', appendTs(encoded, ts))) {
@@ -72,7 +75,7 @@ export class MvccReader {
     return null;
   }
 
-  /** All records of a key at or before `ts`, newest first. */
+  /** Yields the key's records at or before `ts`, newest first. */
   *writes(key: Bytes, ts: Ts = TS_MAX): Generator<WriteAt> {
     const encoded = encodeKey(key);
     for (const [at, record] of this.snapshot.range('write', appendTs(encoded, ts))) {
@@ -94,7 +97,7 @@ export class MvccReader {
     }
   }
 
-  /** The Put that is visible at `ts`; null if the key does not exist there. Locks are not looked at. */
+  /** Returns the Put that is visible at `ts`, or null if the key has no value at that time. It ignores locks. */
   getWrite(key: Bytes, ts: Ts, fenceTs: Ts = ts): WriteAt | null {
     for (const found of this.visibleWrites(key, ts)) {
       if (!checkGcFence(found.write, fenceTs).holds) return null;
@@ -104,13 +107,15 @@ export class MvccReader {
     return null;
   }
 
-  /** The value that is visible at `ts`. Locks are not looked at. */
+  /** Returns the value that is visible at `ts`, ignoring locks. */
   getValue(key: Bytes, ts: Ts, fenceTs: Ts = ts): Bytes | null {
     const found = this.getWrite(key, ts, fenceTs);
     return found === null ? null : this.loadValue(key, found.write);
   }
 
-  /** The value of a Put, wherever it is kept. */
+  /**
+   * Loads the value of a Put. A short value is in the record itself, and a long one is in the default column family.
+   */
   loadValue(key: Bytes, of: { readonly shortValue: Bytes | null; readonly startTs: Ts }): Bytes {
     if (of.shortValue !== null) return of.shortValue;
     const at = appendTs(encodeKey(key), of.startTs);
@@ -120,8 +125,8 @@ export class MvccReader {
   }
 
   /**
-   * How the transaction of `startTs` ended on this key. All versions down to `startTs` are looked at: a pessimistic
-   * transaction that began earlier may have committed later.
+   * Finds the commit or rollback of the transaction that began at `startTs`. The search cannot stop at a record with an
+   * earlier start, because a pessimistic transaction that began earlier may have committed later.
    */
   getTxnCommitRecord(key: Bytes, startTs: Ts): TxnCommitRecord {
     let gcFence: Ts = 0;
@@ -137,7 +142,7 @@ export class MvccReader {
     return { type: 'none', overlappedWrite: null };
   }
 
-  /** All values of a key in the default column family, newest transaction first. */
+  /** Returns all of the key's values in the default column family, newest transaction first. */
   scanValues(key: Bytes): { startTs: Ts; value: Bytes }[] {
     const encoded = encodeKey(key);
     const found: { startTs: Ts; value: Bytes }[] = [];

@@ -1,5 +1,5 @@
-// Reads user keys in order at one timestamp. A locked key is reported as such, and does not end the scan. Invariant:
-// for every key, the scan returns what a point read of the same snapshot and timestamp would.
+// Reads a range of keys in order at one timestamp. Each key gets the same result as it would in a point read. If a key
+// is locked, the scan reports the lock and continues.
 // (TiKV: src/storage/mvcc/reader/scanner/{forward,backward}.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
@@ -10,7 +10,9 @@ import { readKey } from './point-getter.ts';
 import type { ReadOptions, ReadResult } from './point-getter.ts';
 import { SEEK_BOUND, type MvccReader } from './reader.ts';
 
-/** Engine keys without timestamp, `from` ≤ key < `to` (null: no end). */
+/**
+ * A range of encoded keys without timestamps. It includes `from` and excludes `to`, which is null if there is no end.
+ */
 export interface KeyRange {
   readonly from: Bytes;
   readonly to: Bytes | null;
@@ -21,7 +23,7 @@ export interface Scanned {
   readonly result: ReadResult;
 }
 
-/** A place in a column family that moves one way. */
+/** Iterates over a column family in one direction. */
 class Cursor {
   readonly #snapshot: KvSnapshot;
   readonly #cf: Cf;
@@ -52,7 +54,7 @@ class Cursor {
     this.#current = next.done === true ? undefined : next.value;
   }
 
-  /** Goes on past everything that belongs to this encoded user key. */
+  /** Moves past all entries of this encoded user key. */
   leave(encoded: Bytes): void {
     for (let steps = 0; this.key?.startsWith(encoded) === true; steps++) {
       if (steps === SEEK_BOUND) {
@@ -71,7 +73,7 @@ class Cursor {
   }
 }
 
-/** Keys of the range with something to say at `options.ts`, ascending or descending. */
+/** Yields each key in the range that has a value or a blocking lock at `options.ts`. */
 export function* scanRange(
   reader: MvccReader,
   at: { readonly range: KeyRange; readonly reverse: boolean },
@@ -98,7 +100,7 @@ function nearer(a: Bytes | undefined, b: Bytes | undefined, reverse: boolean): B
   return a < b === reverse ? b : a;
 }
 
-/** The user keys in a range of the write column family, ascending, each once. */
+/** Yields each user key that has a write record in the range, in ascending order. */
 export function* scanKeys(snapshot: KvSnapshot, range: KeyRange): Generator<Bytes> {
   const writes = new Cursor(snapshot, 'write', { range, reverse: false });
   while (writes.key !== undefined) {

@@ -1,5 +1,5 @@
-// Collects what one command changes: a write batch, pessimistic locks, locks to publish in memory, released locks.
-// Invariant: nothing is visible to the command's own reads; the batch takes effect as a whole or not at all.
+// Collects the changes of one command: its write batch, and the locks that it takes or releases. The command's own
+// reads do not see these changes. The batch is applied later, in one atomic step.
 // (TiKV: src/storage/mvcc/txn.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
@@ -12,11 +12,11 @@ import type { Ts } from './timestamp.ts';
 import { encodeWrite } from './write.ts';
 import type { Write } from './write.ts';
 
-/** A lock that goes away with the batch; requests that wait for it wake up with these facts. */
+/** Describes a lock that the batch removes, so that the requests waiting for it can be woken. */
 export interface ReleasedLock {
   readonly key: Bytes;
   readonly startTs: Ts;
-  /** 0: rolled back. */
+  /** The commit timestamp, or 0 if the lock was rolled back. */
   readonly commitTs: Ts;
   readonly isPessimisticTxn: boolean;
 }
@@ -30,9 +30,9 @@ export class MvccTxn {
   readonly startTs: Ts;
   #batch: KvOp[] = [];
   #size = 0;
-  /** Locks to keep in memory or to write, as the store decides. */
+  /** The scheduler decides whether these locks stay in memory or are written through Raft. */
   #pessimisticLocks: KeyLock[] = [];
-  /** Locks to publish before the batch is proposed and to withdraw when it is applied. */
+  /** Readers see these locks in memory from just before the batch is proposed until it is applied. */
   #memoryLocks: KeyLock[] = [];
   #released: ReleasedLock[] = [];
   #locksForOnePc: (KeyLock & { readonly wasLocked: boolean })[] = [];
@@ -53,7 +53,7 @@ export class MvccTxn {
   get released(): readonly ReleasedLock[] {
     return this.#released;
   }
-  /** Bytes of keys and values in the batch. */
+  /** The total size of the batch's keys and values, in bytes. */
   get size(): number {
     return this.#size;
   }
@@ -96,7 +96,10 @@ export class MvccTxn {
     this.#memoryLocks = [];
   }
 
-  /** `wasLocked`: this transaction holds a pessimistic lock on the key. */
+  /**
+   * Sets a lock aside to become a one-phase commit record. `wasLocked` is true if the key has a pessimistic lock to
+   * release.
+   */
   putLockForOnePc(key: Bytes, lock: Lock, wasLocked: boolean): void {
     this.#locksForOnePc.push({ key, lock, wasLocked });
   }
@@ -107,7 +110,7 @@ export class MvccTxn {
     return taken;
   }
 
-  /** Forgets everything: the command turned out to have been done before. */
+  /** Discards all changes, because the command was refused or turned out to be a duplicate. */
   clear(): void {
     this.#batch = [];
     this.#size = 0;
@@ -118,15 +121,15 @@ export class MvccTxn {
   }
 
   /**
-   * A rollback beside another transaction's lock: if that one computes its own commit_ts, it may land exactly here and
-   * overwrite the record, so the lock itself has to remember.
+   * Notes this rollback in another transaction's async-commit lock. That transaction could commit at exactly the
+   * rollback's timestamp and overwrite its record, so the commit has to preserve the rollback as a flag.
    */
   markRollbackOnMismatchingLock(key: Bytes, lock: Lock, isProtected: boolean): void {
     if (!isProtected || !lock.useAsyncCommit || this.startTs < lock.minCommitTs) return;
     this.putLock(key, { ...lock, rollbackTs: [...lock.rollbackTs, this.startTs] });
   }
 
-  /** Deletes the next older record if it is a rollback that nobody needs to keep. */
+  /** Deletes the next older record if it is an unprotected rollback, so that rollback records do not pile up. */
   collapsePrevRollback(reader: MvccReader, key: Bytes): void {
     const found = reader.seekWrite(key, this.startTs);
     if (found === null || found.write.type !== 'Rollback') return;

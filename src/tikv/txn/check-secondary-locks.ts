@@ -1,6 +1,6 @@
-// CheckSecondaryLocks: an async commit is committed if all its keys are locked. If one is not, it is rolled back there,
-// so the transaction can never commit. Invariant: after `RolledBack`, no prewrite of that transaction succeeds on the
-// key. (TiKV: src/storage/txn/commands/check_secondary_locks.rs)
+// CheckSecondaryLocks finds out whether an async commit has locked these keys. If a key is neither locked nor
+// committed, the check rolls the transaction back there. A delayed prewrite then fails, so the answer stays true.
+// (TiKV: src/storage/txn/commands/check_secondary_locks.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { lockInfoOf } from '../mvcc/lock.ts';
@@ -15,7 +15,7 @@ import type { Done, Work } from './work.ts';
 type Status = 'Locked' | 'Committed' | 'RolledBack';
 
 export function checkSecondaryLocks(work: Work, request: CheckSecondaryLocksRequest): Done {
-  // A commit may never overwrite the rollback that is written here.
+  // Raising max_ts keeps a later commit from using this timestamp and overwriting the rollback record.
   work.raiseMaxTs(request.startTs);
   const locks: LockInfo[] = [];
   let status: Status = 'Locked';
@@ -51,7 +51,9 @@ export function checkSecondaryLocks(work: Work, request: CheckSecondaryLocksRequ
   };
 }
 
-/** The key is not prewritten: find the outcome, or make it. */
+/**
+ * Returns the transaction's outcome on a key that has no prewrite lock. If there is none yet, it rolls the key back.
+ */
 function outcomeOfKey(work: Work, key: Bytes, lock: Lock | null): { status: Status; commitTs: Ts } {
   const { reader, txn } = work;
   const isOwn = lock !== null && lock.startTs === txn.startTs;
@@ -67,7 +69,7 @@ function outcomeOfKey(work: Work, key: Bytes, lock: Lock | null): { status: Stat
   return { status: 'RolledBack', commitTs: 0 };
 }
 
-/** A protected rollback, so that no late lock or prewrite finds the key open. */
+/** Writes a rollback record that later rollbacks will not remove, so that a delayed lock request or prewrite fails. */
 function writeProtectedRollback(
   work: Work,
   key: Bytes,

@@ -1,6 +1,7 @@
-// CheckTxnStatus: a client ran into a lock, asks its primary what became of the transaction, and may settle it.
-// Invariant: every client gets the same, final outcome. An async commit is never settled here:
-// its secondaries decide with it. (TiKV: src/storage/txn/{commands,actions}/check_txn_status.rs)
+// A client that runs into a lock sends CheckTxnStatus to the lock's primary key to learn the transaction's outcome. The
+// check rolls back an expired transaction, so that all later checks agree. It leaves an async commit alone, because
+// that outcome also depends on the secondary keys.
+// (TiKV: src/storage/txn/{commands,actions}/check_txn_status.rs)
 
 import { lockInfoOf } from '../mvcc/lock.ts';
 import type { Lock } from '../mvcc/lock.ts';
@@ -64,6 +65,7 @@ export function checkTxnStatus(work: Work, request: CheckTxnStatusRequest): Done
   };
 }
 
+/** Handles a primary that is still locked. An expired lock is rolled back, and a live one is pushed past the reader. */
 function checkLockExists(
   work: Work,
   request: CheckTxnStatusRequest,
@@ -73,26 +75,8 @@ function checkLockExists(
   const key = request.primary;
   const { lock, callerStartTs, currentTs } = at;
   const isPessimisticLock = lock.type === 'Pessimistic';
-  if (request.verifyIsPrimary && lock.primary !== key) {
-    if (request.resolvingPessimisticLock || !isPessimisticLock) {
-      return refused({ kind: 'PrimaryMismatch', lockInfo: lockInfoOf(key, lock) });
-    }
-    // A prewritten lock names this key, so this pessimistic lock is a stale one under an older primary.
-    const missing = checkLockMissing(work, request, null);
-    if (missing.ok) txn.unlock(key, lock, 0);
-    return missing;
-  }
-  if (lock.useAsyncCommit && !request.forceSyncCommit) {
-    return granted({ status: 'Uncommitted', lock, minCommitTsPushed: false });
-  }
-  if (lock.isLockedWithConflict) {
-    // A late duplicate may have forced it back after the end of its transaction: the record decides, if there is one.
-    const record = work.reader.getTxnCommitRecord(key, lock.startTs);
-    if (record.type !== 'none') {
-      txn.unlock(key, lock, 0);
-      return granted(outcomeOf(record));
-    }
-  }
+  const special = checkSpecialLock(work, request, lock);
+  if (special !== null) return special;
   if (work.decide(lockExpired, { key, lockTs: lock.startTs, ttl: lock.ttl, currentTs })) {
     if (request.resolvingPessimisticLock && isPessimisticLock) {
       txn.unlock(key, lock, 0);
@@ -112,6 +96,7 @@ function checkLockExists(
   return granted({ status: 'Uncommitted', lock: pushed, minCommitTsPushed });
 }
 
+/** Handles a primary without the transaction's lock. The transaction has either ended or not locked this key yet. */
 function checkLockMissing(
   work: Work,
   request: CheckTxnStatusRequest,
@@ -125,6 +110,39 @@ function checkLockMissing(
       resolvingPessimisticLock: request.resolvingPessimisticLock,
     },
   );
+}
+
+/** Handles async-commit locks and leftover locks, whose time to live does not decide. Returns null for any other lock. */
+function checkSpecialLock(
+  work: Work,
+  request: CheckTxnStatusRequest,
+  lock: Lock,
+): Refusable<Found> | null {
+  const { txn } = work;
+  const key = request.primary;
+  if (request.verifyIsPrimary && lock.primary !== key) {
+    if (request.resolvingPessimisticLock || lock.type !== 'Pessimistic') {
+      return refused({ kind: 'PrimaryMismatch', lockInfo: lockInfoOf(key, lock) });
+    }
+    // The caller met a prewrite lock that names this key as its primary. This pessimistic lock names another key, so it
+    // is left over from before the transaction changed its primary.
+    const missing = checkLockMissing(work, request, null);
+    if (missing.ok) txn.unlock(key, lock, 0);
+    return missing;
+  }
+  if (lock.useAsyncCommit && !request.forceSyncCommit) {
+    return granted({ status: 'Uncommitted', lock, minCommitTsPushed: false });
+  }
+  if (lock.isLockedWithConflict) {
+    // A delayed force-lock request can lock the key again after the transaction has ended. In that case, the commit or
+    // rollback record has the outcome.
+    const record = work.reader.getTxnCommitRecord(key, lock.startTs);
+    if (record.type !== 'none') {
+      txn.unlock(key, lock, 0);
+      return granted(outcomeOf(record));
+    }
+  }
+  return null;
 }
 
 const ACTIONS: Partial<Record<TxnStatus, TxnStatusAction>> = {

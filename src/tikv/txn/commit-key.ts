@@ -1,5 +1,6 @@
-// Commits one key by turning its lock into a write record at commit_ts. It is idempotent. Invariant: a commit record
-// never appears without the lock that was prewritten for it. (TiKV: src/storage/txn/actions/commit.rs)
+// Commits one key by replacing its lock with a write record at commit_ts. Both changes are in the same batch, so a
+// reader always finds one or the other. Committing a key twice is harmless.
+// (TiKV: src/storage/txn/actions/commit.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Lock, LockType } from '../mvcc/lock.ts';

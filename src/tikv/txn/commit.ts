@@ -1,5 +1,6 @@
-// Commit, the second phase. Committing the primary commits the whole transaction. Invariant: all keys of the request or
-// none. (TiKV: src/storage/txn/commands/commit.rs)
+// Commit is the second phase. It commits all keys of the request, or none of them. The whole transaction counts as
+// committed once its primary key is.
+// (TiKV: src/storage/txn/commands/commit.rs)
 
 import { plainTs } from '../mvcc/timestamp.ts';
 import { commitKey } from './commit-key.ts';

@@ -1,5 +1,5 @@
-// The cluster's wait-for graph, and whether a new wait closes a cycle. The leader of the Region that holds the empty
-// key keeps it. Invariant: the graph has no cycle, because the wait that would close one is refused.
+// Detects deadlocks in the cluster's wait-for graph, which the leader of the first Region keeps. The graph never has a
+// cycle, because a wait that would close one is refused.
 // (TiKV: src/server/lock_manager/deadlock.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
@@ -9,7 +9,7 @@ import type { Deadlock, WaitForEntry } from './error.ts';
 import { keyHash } from './latch.ts';
 import { deadlock } from './rules.ts';
 
-/** `waiter` waits for the lock of `holder` on `key`, and said so at `at`. */
+/** Records that `waiter` waits for the lock that `holder` has on `key`. `at` is when the wait was last reported. */
 export interface WaitEdge {
   readonly waiter: Ts;
   readonly holder: Ts;
@@ -19,7 +19,7 @@ export interface WaitEdge {
 
 export interface DeadlockDetector {
   readonly edges: WaitEdge[];
-  /** Microseconds after which an edge that nobody repeated is forgotten. */
+  /** An edge expires after this many microseconds, unless the wait is reported again. */
   readonly ttl: number;
 }
 
@@ -27,7 +27,7 @@ export function newDeadlockDetector(ttl: number): DeadlockDetector {
   return { edges: [], ttl };
 }
 
-/** Adds the wait, or says how it would close a circle. */
+/** Adds the wait to the graph, or returns a deadlock error if it would close a cycle. */
 export function detect(
   detector: DeadlockDetector,
   wait: { readonly waiter: Ts; readonly holder: Ts; readonly key: Bytes },
@@ -45,7 +45,7 @@ export function detect(
   return null;
 }
 
-/** The wait is over. */
+/** Removes a wait that has ended. */
 export function cleanUpWaitFor(
   detector: DeadlockDetector,
   wait: { readonly waiter: Ts; readonly holder: Ts; readonly key: Bytes },
@@ -57,7 +57,7 @@ export function cleanUpWaitFor(
   );
 }
 
-/** The transaction is over: it waits for nobody. */
+/** Removes all waits of a transaction that has ended. */
 export function cleanUp(detector: DeadlockDetector, txn: Ts): void {
   forget(detector, ({ waiter }) => waiter === txn);
 }
@@ -67,7 +67,7 @@ function forget(detector: DeadlockDetector, matches: (edge: WaitEdge) => boolean
   detector.edges.splice(0, detector.edges.length, ...staying);
 }
 
-/** The edges that lead from one transaction to another; null if none do. Depth first, in the order of arrival. */
+/** Searches depth first for a chain of waits from the holder back to the waiter. Returns null if there is none. */
 function findCycle(detector: DeadlockDetector, holder: Ts, waiter: Ts): WaitEdge[] | null {
   const closesCycle = (waitsFor: Ts): boolean => decide(deadlock, { waiter, waitsFor }, []).holds;
   if (closesCycle(holder)) return [];

@@ -1,5 +1,5 @@
-// What the transaction layer decided: one event per command, with the verdicts of all rules that it checked. Changes to
-// versions are reported when the batch is applied, by `eventsOfBatch` in mvcc.
+// The events of the transaction layer. A command's event carries the verdicts that explain its result. Changes to
+// individual versions are reported separately by `eventsOfBatch`, when the batch is applied.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Verdict } from '../rules/rule.ts';
@@ -71,7 +71,7 @@ export type TxnEvent =
       readonly keys: readonly Bytes[];
       readonly primary: Bytes;
       readonly forUpdateTs: PlainTs;
-      /** Keys that were locked in spite of a newer version, with its commit_ts. */
+      /** The keys that were locked despite a newer version, each with that version's commit_ts. */
       readonly conflicts: readonly { readonly key: Bytes; readonly commitTs: PlainTs }[];
     } & Decided)
   /** A store rejected a request for pessimistic locks. */

@@ -1,6 +1,6 @@
-// The entry point: runs a command as a pure function of a snapshot, a request and the store's memory. Invariant: it
-// changes nothing and never waits. Everything to be done is in the result, and a damaged record is an error of the
-// command that read it. (TiKV: src/storage/txn/commands/mod.rs, process_write / process_read)
+// Runs a command as a pure function of a snapshot, a request and the store's memory. It never waits, and returns its
+// effects for the scheduler to apply. A damaged record fails only the command that reads it.
+// (TiKV: src/storage/txn/commands/mod.rs, process_write / process_read)
 
 import { assert } from '../../base/assert.ts';
 import type { KvSnapshot } from '../kv/engine.ts';
@@ -55,7 +55,7 @@ export function executeCommand(
   };
 }
 
-/** The transaction in whose name a command writes. */
+/** Returns the start timestamp of the transaction whose keys the command changes, or 0 if there is none. */
 function startTsOf(request: TxnRequest): Ts {
   if (request.type === 'check-txn-status') return request.lockTs;
   if (request.type === 'resolve-lock') return request.txns[0]?.startTs ?? 0;

@@ -1,6 +1,6 @@
-// GC: forgets the versions that no read at or above the safe point can see.
-// Invariant: for every such read the answer is the same before and after. A Delete goes only when everything older is
-// gone, else the older would come back. (TiKV: src/storage/txn/actions/gc.rs)
+// Garbage collection removes the versions that no read at or after the safe point can see. Every such read returns the
+// same value before, during and after the collection.
+// (TiKV: src/storage/txn/actions/gc.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { encodeKey } from '../mvcc/key.ts';
@@ -13,9 +13,9 @@ import type { GcRequest } from './request.ts';
 import { gcRemovesVersion } from './rules.ts';
 import type { Done, Work } from './work.ts';
 
-/** Bytes that one command may change; TiKV's MAX_TXN_WRITE_SIZE. */
+/** A command stops when its batch reaches this many bytes. TiKV calls the limit MAX_TXN_WRITE_SIZE. */
 const SIZE_MAX = 32 * 1024;
-/** Keys that one command looks at. */
+/** A command examines at most this many keys, and leaves the rest to a follow-up command. */
 const KEYS_MAX = 512;
 
 export function gc(work: Work, request: GcRequest): Done {

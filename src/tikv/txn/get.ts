@@ -1,5 +1,6 @@
-// Get and BatchGet read keys at one timestamp. Invariant: max_ts is raised before anything is read, so no commit
-// timestamp can be computed below an answer. (TiKV: src/storage/mod.rs get, batch_get)
+// Get and BatchGet read keys at one timestamp. They first raise the store's max_ts to that timestamp, so that a later
+// async or one-phase commit cannot change what they should have returned.
+// (TiKV: src/storage/mod.rs get, batch_get)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { MvccEvent } from '../mvcc/event.ts';
@@ -13,21 +14,6 @@ import type { TxnError } from './error.ts';
 import type { BatchGetRequest, GetRequest, ScanRequest } from './request.ts';
 import type { KvPair } from './response.ts';
 import type { Done, Work } from './work.ts';
-
-export function readOptions(
-  work: Work,
-  request: GetRequest | BatchGetRequest | ScanRequest,
-): ReadOptions {
-  return {
-    ts: tsOf(request.version),
-    isolation: request.isolation,
-    bypassLocks: request.resolvedLocks,
-    accessLocks: request.committedLocks,
-    isReplicaRead: request.isReplicaRead,
-    broken: work.broken,
-    maxTs: work.maxTs,
-  };
-}
 
 export function get(work: Work, request: GetRequest): Done {
   const options = readOptions(work, request);
@@ -63,14 +49,14 @@ export function batchGet(work: Work, request: BatchGetRequest): Done {
   return { response: { type: 'batch-get', pairs }, events };
 }
 
-/** The answer for one key; null if it does not exist. */
+/** Converts a read's result to an entry of the response, or returns null if the key does not exist. */
 export function pairOf(key: Bytes, result: ReadResult): KvPair | null {
   if (result.type === 'none') return null;
   if (result.type === 'found') return { key, value: result.value, error: null };
   return { key, value: null, error: { kind: 'KeyIsLocked', ...lockInfoOf(key, result.lock) } };
 }
 
-/** A lock of a prewrite that is under way and blocks this read; it is not on disk yet. */
+/** Returns an error if the read is blocked by an async or one-phase prewrite whose lock is still only in memory. */
 export function memoryLockRefusal(
   work: Work,
   keys: Iterable<Bytes>,
@@ -120,4 +106,19 @@ export function eventOfRead(key: Bytes, result: ReadResult, options: ReadOptions
   const commitTs = isFound && result.commitTs !== null ? plainTs(result.commitTs) : null;
   const startTs = isFound ? plainTs(result.startTs) : null;
   return { type: 'mvcc/key-read', key, readTs, found: isFound, commitTs, startTs, verdicts };
+}
+
+export function readOptions(
+  work: Work,
+  request: GetRequest | BatchGetRequest | ScanRequest,
+): ReadOptions {
+  return {
+    ts: tsOf(request.version),
+    isolation: request.isolation,
+    bypassLocks: request.resolvedLocks,
+    accessLocks: request.committedLocks,
+    isReplicaRead: request.isReplicaRead,
+    broken: work.broken,
+    maxTs: work.maxTs,
+  };
 }

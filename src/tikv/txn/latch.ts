@@ -1,13 +1,13 @@
-// Latches: commands that touch the same key run one after the other, in the order in which they came.
-// Invariant: slots are taken in ascending order, so no two commands ever wait for each other; the command that is first in a
-// slot's line holds it. Two keys may share a slot. (TiKV: src/storage/txn/latch.rs)
+// Latches make commands on the same key run one at a time, in order of arrival. Keys are hashed to slots, and the first
+// command in a slot's queue holds it. Every command takes its slots in ascending order, which rules out deadlocks.
+// (TiKV: src/storage/txn/latch.rs)
 
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 
 export interface Latches {
   readonly size: number;
-  /** For each slot that was ever used, the ids of commands in line; the first one holds it. */
+  /** Each slot has a queue of command ids. The first command in the queue holds the slot. */
   readonly lines: Record<number, number[]>;
 }
 
@@ -21,7 +21,7 @@ export function newLatches(size: number): Latches {
   return { size, lines: {} };
 }
 
-/** 32 bits over the key (FNV-1a). */
+/** Returns the key's 32-bit FNV-1a hash. */
 export function keyHash(key: Bytes): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < key.length; i++) {
@@ -35,7 +35,7 @@ export function newLatch(latches: Latches, keys: readonly Bytes[]): Latch {
   return { slots: [...slots].toSorted((a, b) => a - b), owned: 0 };
 }
 
-/** Takes slots while they are free, and queues at the first that is not. True if all are held. */
+/** Takes free slots in order, and queues at the first busy one. Returns true once the command holds all its slots. */
 export function acquire(latches: Latches, latch: Latch, id: number): boolean {
   while (latch.owned < latch.slots.length) {
     const line = lineOf(latches, latch.slots[latch.owned] as number);
@@ -46,7 +46,7 @@ export function acquire(latches: Latches, latch: Latch, id: number): boolean {
   return true;
 }
 
-/** The command that holds what `latch` waits for; null if it waits for nothing. */
+/** Returns the command that holds the slot that `latch` is waiting for, or null if it is not waiting. */
 export function holderAhead(latches: Latches, latch: Latch): number | null {
   const slot = latch.slots[latch.owned];
   return slot === undefined ? null : (lineOf(latches, slot)[0] ?? null);

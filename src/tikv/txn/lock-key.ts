@@ -1,5 +1,5 @@
-// Locks one key for a pessimistic transaction, and reads its value too. Invariant: no version is newer than the lock's
-// for_update_ts. In force-lock mode, the key is locked despite a newer version, and the answer says so.
+// Locks one key for a pessimistic transaction, and can also read its value. A version newer than the request's
+// for_update_ts is a conflict. In force-lock mode, the key is locked anyway, and the response reports that version.
 // (TiKV: src/storage/txn/actions/acquire_pessimistic_lock.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
@@ -22,7 +22,7 @@ interface LockKey {
   readonly shouldNotExist: boolean;
 }
 
-/** What the client learns by the way. */
+/** Specifies what the response should report about the locked key. */
 interface Wanted {
   readonly value: boolean;
   readonly existence: boolean;
@@ -48,7 +48,7 @@ export function lockKey(work: Work, at: LockKey): Refusable<PessimisticLockResul
   return lockAgain(work, at, lock);
 }
 
-/** The key is locked by this transaction: a repeated request, or a statement that is tried again. */
+/** Handles a key that this transaction has already locked, which happens when a request or statement is retried. */
 function lockAgain(work: Work, at: LockKey, lock: Lock): Refusable<PessimisticLockResult> {
   const { request, key } = at;
   const isForced = request.wakeUpMode === 'ForceLock' && request.forUpdateTs < lock.forUpdateTs;
@@ -61,7 +61,7 @@ function lockAgain(work: Work, at: LockKey, lock: Lock): Refusable<PessimisticLo
     if (found !== null) {
       const existing = at.shouldNotExist ? existenceRefused(work, key, found) : null;
       if (existing !== null) {
-        // What came into being after for_update_ts is a conflict instead.
+        // If the key was created after for_update_ts, the error is a write conflict, so that the statement is retried.
         const isNewer = found.commitTs > request.forUpdateTs;
         return refused(isNewer ? conflict(request, key, found) : existing);
       }
@@ -105,7 +105,7 @@ function lockFreeKey(work: Work, at: LockKey): Refusable<PessimisticLockResult> 
   return granted(resultOf(request, isForced && newest !== null ? newest.commitTs : 0, read));
 }
 
-/** Was this transaction rolled back on this key? Its record may be behind later ones. */
+/** Returns whether this transaction was rolled back on the key. Its rollback need not be the newest record. */
 function wasRolledBack(work: Work, { request, key }: LockKey, newest: WriteAt): boolean {
   const { startTs } = request;
   if (newest.commitTs < startTs) return false;
@@ -176,11 +176,11 @@ function resultOf(
       lockedWithConflictTs: conflictTs,
     };
   }
-  const isTold = request.returnValues || request.checkExistence;
+  const reportsExistence = request.returnValues || request.checkExistence;
   return {
     type: 'LockResultNormal',
     value: request.returnValues ? read.value : null,
-    existence: isTold ? read.exists : null,
+    existence: reportsExistence ? read.exists : null,
     lockedWithConflictTs: 0,
   };
 }

@@ -1,6 +1,7 @@
-// Prewrites one key for a transaction, or says why it cannot. Invariant: a key has at most one lock. Under an
-// optimistic lock no version is newer than its snapshot, and under a pessimistic one none is newer than its
-// for_update_ts. (TiKV: src/storage/txn/actions/prewrite.rs)
+// Prewrites one key: checks that no other transaction has locked or changed it, and then locks it. A key has at most
+// one lock. While it is locked, it has no version newer than the owner's start_ts, or than its for_update_ts if the
+// owner is pessimistic.
+// (TiKV: src/storage/txn/actions/prewrite.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { lockInfoOf, newLock, SHORT_VALUE_MAX_LEN } from '../mvcc/lock.ts';
@@ -22,7 +23,7 @@ export interface PrewriteKey {
   readonly request: PrewriteRequest;
   readonly mutation: Mutation;
   readonly commitKind: CommitKind;
-  /** Null: no async commit; else what the lock lists (nothing, but on the primary). */
+  /** The keys to list in the lock, or null unless this is an async commit. Only the primary's lock lists any. */
   readonly secondaries: readonly Bytes[] | null;
 }
 
@@ -40,7 +41,10 @@ type LockStatus =
 
 const isPessimistic = (request: PrewriteRequest) => request.forUpdateTs !== 0;
 
-/** The key's min_commit_ts, 0 if none was computed. */
+const expectsPessimisticLock = ({ request, mutation }: PrewriteKey): boolean =>
+  isPessimistic(request) && mutation.pessimisticAction === 'DoPessimisticCheck';
+
+/** Locks the key, or returns why it cannot. The result is the lock's min_commit_ts, or 0 in a two-phase commit. */
 export function prewriteKey(work: Work, at: PrewriteKey): Refusable<Ts> {
   const { request, mutation } = at;
   const { key } = mutation;
@@ -50,40 +54,41 @@ export function prewriteKey(work: Work, at: PrewriteKey): Refusable<Ts> {
   }
   if (writesNothing || mutation.op === 'Insert') work.raiseMaxTs(request.startTs);
 
+  // First, no other transaction may hold a lock on the key.
   const lock = work.reader.loadLock(key);
-  const isAmended = lock === null && mutation.pessimisticAction === 'DoPessimisticCheck';
-  const checked = isAmended && isPessimistic(request) ? amend(work, at) : checkLock(lock, at);
+  const isLockLost = lock === null && expectsPessimisticLock(at);
+  const checked = isLockLost ? amendLostLock(work, at) : checkLock(lock, at);
   if (!checked.ok) return checked;
   const status = checked.value;
   if (status.type === 'locked') return granted(status.minCommitTs);
 
+  // Second, nobody may have written the key since this transaction read it.
   const newest = skipsConstraintCheck(at) ? null : checkForNewerVersion(work, at);
   if (newest !== null && !newest.ok) return newest;
-  if (!(isAmended && isPessimistic(request))) {
-    const failed = assertionRefused(work, at, newest === null ? null : { found: newest.value });
-    if (failed !== null) return refused(failed);
-  }
-  if (writesNothing) {
-    const isComputed = at.commitKind !== 'two-phase';
-    return granted(isComputed ? Math.max(request.minCommitTs, nextTs(request.startTs)) : 0);
-  }
-  return writeLock(work, at, status);
+  const failed = isLockLost ? null : checkAssertion(work, at, newest && { found: newest.value });
+  if (failed !== null) return refused(failed);
+
+  if (!writesNothing) return writeLock(work, at, status);
+  if (at.commitKind === 'two-phase') return granted(0);
+  return granted(Math.max(request.minCommitTs, nextTs(request.startTs)));
 }
 
-/** What the key's lock means for this prewrite. */
+/**
+ * Refuses the prewrite if another transaction has locked the key. Otherwise reports which lock this one already has.
+ */
 function checkLock(lock: Lock | null, at: PrewriteKey): Refusable<LockStatus> {
   if (lock === null) return granted({ type: 'none' });
   const { request, mutation } = at;
   const { startTs } = request;
   const { key } = mutation;
-  const doCheck = isPessimistic(request) && mutation.pessimisticAction === 'DoPessimisticCheck';
   if (lock.startTs !== startTs) {
-    if (doCheck) {
+    if (expectsPessimisticLock(at)) {
       const reason = 'LockTsMismatch';
       return refused({ kind: 'PessimisticLockNotFound', startTs, key, reason });
     }
     const info = lockInfoOf(key, lock);
-    // The rows are protected by their own locks, so any lock here should be resolved at once.
+    // A pessimistic transaction already holds the locks that guard this key, so this lock must be left over. A time to
+    // live of 0 tells the client to resolve it without waiting.
     return refused({ kind: 'KeyIsLocked', ...info, ...(isPessimistic(request) && { lockTtl: 0 }) });
   }
   if (lock.type !== 'Pessimistic') {
@@ -100,26 +105,7 @@ function checkLock(lock: Lock | null, at: PrewriteKey): Refusable<LockStatus> {
   return granted({ type: 'pessimistic', lock });
 }
 
-/** The pessimistic lock was lost. Continues only if no other transaction can have changed the key. */
-function amend(work: Work, at: PrewriteKey): Refusable<LockStatus> {
-  const { startTs } = at.request;
-  const { key } = at.mutation;
-  const newest = work.reader.seekWrite(key, TS_MAX);
-  if (!work.decide(amendAllowed, { key, startTs, newestCommitTs: newest?.commitTs ?? null })) {
-    const reason = 'LockMissingAmendFail';
-    return refused({ kind: 'PessimisticLockNotFound', startTs, key, reason });
-  }
-  const failed = assertionRefused(work, at, { found: newest });
-  return failed === null ? granted({ type: 'none' }) : refused(failed);
-}
-
-function skipsConstraintCheck({ request, mutation }: PrewriteKey): boolean {
-  if (!isPessimistic(request)) return false;
-  if (mutation.pessimisticAction === 'DoPessimisticCheck') return true;
-  return mutation.pessimisticAction === 'SkipPessimisticCheck' && !request.isRetryRequest;
-}
-
-/** The newest record that counts, or the conflict. */
+/** Refuses the prewrite if the key has changed since the transaction read it. Otherwise returns its newest record. */
 function checkForNewerVersion(work: Work, at: PrewriteKey): Refusable<WriteAt | null> {
   const { request, mutation } = at;
   const { startTs, forUpdateTs } = request;
@@ -139,7 +125,7 @@ function checkForNewerVersion(work: Work, at: PrewriteKey): Refusable<WriteAt | 
       }
     }
     if (isPessimistic(request) && found.commitTs > forUpdateTs) {
-      // Others may roll back here although the row is locked; only real versions are conflicts.
+      // Another transaction can leave a rollback record even on a guarded key. It changes no data, so it is skipped.
       if (found.write.type === 'Rollback') continue;
       const reason = 'NonLockKeyConflict';
       return refused({ kind: 'PessimisticLockNotFound', startTs, key, reason });
@@ -149,14 +135,6 @@ function checkForNewerVersion(work: Work, at: PrewriteKey): Refusable<WriteAt | 
     return exists === null ? granted(found) : refused(exists);
   }
   return granted(null);
-}
-
-/** A written rule is asked about the newest commit, even if a rollback record lies above it. TiKV need not look. */
-function commitUnderRollback(work: Work, key: Bytes, newest: WriteAt): WriteAt | null {
-  if (newest.write.type !== 'Rollback' || writtenIn(work.broken)?.has(CONFLICT.name) !== true)
-    return null;
-  for (const found of work.reader.writes(key)) if (found.write.type !== 'Rollback') return found;
-  return null;
 }
 
 function conflict(at: PrewriteKey, found: WriteAt, reason: WriteConflictReason): TxnError {
@@ -171,40 +149,7 @@ function conflict(at: PrewriteKey, found: WriteAt, reason: WriteConflictReason):
   };
 }
 
-/** Does the key exist as the client asserts? `loaded`: the newest record, if it was read anyway. */
-function assertionRefused(
-  work: Work,
-  at: PrewriteKey,
-  loaded: { readonly found: WriteAt | null } | null,
-): TxnError | null {
-  const { request, mutation } = at;
-  const { key, assertion } = mutation;
-  const { startTs, assertionLevel } = request;
-  if (assertion === 'None' || assertionLevel === 'Off') return null;
-  if (loaded === null && assertionLevel !== 'Strict') return null;
-  let found = loaded?.found ?? null;
-  if (found !== null && found.write.gcFence !== null && found.write.gcFence !== 0) found = null;
-  const isData = found?.write.type === 'Put' || found?.write.type === 'Delete';
-  if (loaded === null || (found !== null && !isData)) {
-    found = work.reader.getWrite(key, found?.commitTs ?? TS_MAX, startTs);
-  }
-  const exists = found !== null && found.write.type === 'Put';
-  if (exists === (assertion === 'Exist')) return null;
-  if (skipsConstraintCheck(at)) {
-    // The reason may be that the transaction was rolled back; that error says more.
-    const newer = checkForNewerVersion(work, at);
-    if (!newer.ok) return newer.error;
-  }
-  return {
-    kind: 'AssertionFailed',
-    startTs,
-    key,
-    assertion,
-    existingStartTs: found?.write.startTs ?? 0,
-    existingCommitTs: found?.commitTs ?? 0,
-  };
-}
-
+/** Writes the lock. A short value is stored inside it, and a long one in the default column family. */
 function writeLock(work: Work, at: PrewriteKey, status: LockStatus): Refusable<Ts> {
   const { request, mutation } = at;
   const { txn } = work;
@@ -272,4 +217,72 @@ function writeCommittingLock(
   if (at.commitKind === 'one-phase') txn.putLockForOnePc(key, published, wasLocked);
   else txn.putLock(key, published);
   return granted(minCommitTs);
+}
+
+/** Lets a prewrite continue after its pessimistic lock was lost, if no other transaction can have changed the key. */
+function amendLostLock(work: Work, at: PrewriteKey): Refusable<LockStatus> {
+  const { startTs } = at.request;
+  const { key } = at.mutation;
+  const newest = work.reader.seekWrite(key, TS_MAX);
+  if (!work.decide(amendAllowed, { key, startTs, newestCommitTs: newest?.commitTs ?? null })) {
+    const reason = 'LockMissingAmendFail';
+    return refused({ kind: 'PessimisticLockNotFound', startTs, key, reason });
+  }
+  const failed = checkAssertion(work, at, { found: newest });
+  return failed === null ? granted({ type: 'none' }) : refused(failed);
+}
+
+/** A pessimistic transaction checked for conflicts when it took its locks, so it usually need not check again. */
+function skipsConstraintCheck({ request, mutation }: PrewriteKey): boolean {
+  if (!isPessimistic(request)) return false;
+  if (mutation.pessimisticAction === 'DoPessimisticCheck') return true;
+  return mutation.pessimisticAction === 'SkipPessimisticCheck' && !request.isRetryRequest;
+}
+
+/**
+ * Returns an error if the client's assertion that the key exists, or does not exist, is wrong. `loaded` holds the
+ * newest record if the conflict check has already read it.
+ */
+function checkAssertion(
+  work: Work,
+  at: PrewriteKey,
+  loaded: { readonly found: WriteAt | null } | null,
+): TxnError | null {
+  const { request, mutation } = at;
+  const { key, assertion } = mutation;
+  const { startTs, assertionLevel } = request;
+  if (assertion === 'None' || assertionLevel === 'Off') return null;
+  if (loaded === null && assertionLevel !== 'Strict') return null;
+  let found = loaded?.found ?? null;
+  if (found !== null && found.write.gcFence !== null && found.write.gcFence !== 0) found = null;
+  const isData = found?.write.type === 'Put' || found?.write.type === 'Delete';
+  if (loaded === null || (found !== null && !isData)) {
+    found = work.reader.getWrite(key, found?.commitTs ?? TS_MAX, startTs);
+  }
+  const exists = found !== null && found.write.type === 'Put';
+  if (exists === (assertion === 'Exist')) return null;
+  if (skipsConstraintCheck(at)) {
+    // The assertion may have failed because the transaction was rolled back, which is the more useful error.
+    const newer = checkForNewerVersion(work, at);
+    if (!newer.ok) return newer.error;
+  }
+  return {
+    kind: 'AssertionFailed',
+    startTs,
+    key,
+    assertion,
+    existingStartTs: found?.write.startTs ?? 0,
+    existingCommitTs: found?.commitTs ?? 0,
+  };
+}
+
+/**
+ * Returns the newest commit below a rollback record, so that a learner's conflict rule is asked about it too. The
+ * built-in rule does not need this, because a commit that is older than a harmless rollback is also harmless.
+ */
+function commitUnderRollback(work: Work, key: Bytes, newest: WriteAt): WriteAt | null {
+  if (newest.write.type !== 'Rollback' || writtenIn(work.broken)?.has(CONFLICT.name) !== true)
+    return null;
+  for (const found of work.reader.writes(key)) if (found.write.type !== 'Rollback') return found;
+  return null;
 }

@@ -1,5 +1,6 @@
-// Prewrite: the first phase. All keys of the request or none; async commit and one-phase commit where asked and possible.
-// Invariant: a request that was carried out before gives the same answer again, and changes nothing.
+// Prewrite is the first phase of a commit. It locks all keys of the request, or none of them. If the client asks for an
+// async or one-phase commit, the store also chooses the timestamp. Repeating a request that succeeded changes nothing,
+// so clients can safely retry.
 // (TiKV: src/storage/txn/commands/prewrite.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
@@ -22,6 +23,9 @@ interface Progress {
   assertion: TxnError | null;
 }
 
+/**
+ * Prewrites the keys in order. It reports all locks in its way together, so the client can resolve them in one round.
+ */
 export function prewrite(work: Work, request: PrewriteRequest): Done {
   const { tryOnePc, useAsyncCommit } = request;
   const commitKind = tryOnePc ? 'one-phase' : useAsyncCommit ? 'async' : 'two-phase';
@@ -48,11 +52,12 @@ export function prewrite(work: Work, request: PrewriteRequest): Done {
   return accept(work, request, progress);
 }
 
-/** What ends the whole command: a refusal, or the discovery that it was carried out and committed long ago. */
+/** A command stops early if a key is refused, or if the transaction turns out to be committed already. */
 type End =
   | { readonly type: 'refused'; readonly error: TxnError }
   | { readonly type: 'committed'; readonly commitTs: Ts };
 
+/** Prewrites one key and updates `progress`. Returns null if the command should continue with the next key. */
 function prewriteOne(
   work: Work,
   at: {
@@ -69,7 +74,7 @@ function prewriteOne(
   const result = prewriteKey(work, { request, mutation, commitKind, secondaries });
   if (result.ok) {
     if (commitKind === 'two-phase') return null;
-    // No timestamp although one was wanted: an earlier attempt fell back, and so does this one.
+    // A result of 0 means that an earlier attempt fell back to two phases, so this attempt must do the same.
     if (result.value === 0) fallBack(work, progress);
     else progress.minCommitTs = Math.max(progress.minCommitTs, result.value);
     return null;
@@ -90,7 +95,7 @@ function prewriteOne(
   return null;
 }
 
-/** Errors that a late duplicate of a finished request meets. */
+/** Returns whether a delayed duplicate could get this error after its transaction has committed. */
 function mayBeRetry(error: TxnError): boolean {
   if (error.kind === 'WriteConflict') return error.conflictCommitTs > error.startTs;
   return (
@@ -106,7 +111,7 @@ function committedTs(work: Work, key: Bytes): Ts | null {
   return record.commitTs;
 }
 
-/** From here on, and for what was done so far, an ordinary two-phase commit. */
+/** Switches to a two-phase commit. Keys that were going to commit in one phase get locks instead. */
 function fallBack(work: Work, progress: Progress): void {
   const { txn } = work;
   for (const { key, lock } of txn.takeLocksForOnePc()) txn.putLock(key, lock);
@@ -119,6 +124,7 @@ function fallBack(work: Work, progress: Progress): void {
 function accept(work: Work, request: PrewriteRequest, progress: Progress): Done {
   const minCommitTs = progress.secondaries === null ? 0 : progress.minCommitTs;
   const onePcCommitTs = progress.commitKind === 'one-phase' ? progress.minCommitTs : 0;
+  // A one-phase commit writes commit records directly, in place of its locks.
   for (const { key, lock, wasLocked } of work.txn.takeLocksForOnePc()) {
     const type = WRITE_TYPE_OF[lock.type as Exclude<LockType, 'Pessimistic'>];
     work.txn.putWrite(key, onePcCommitTs, newWrite(type, lock.startTs, lock.shortValue));

@@ -1,6 +1,7 @@
-// A transaction reads at a follower. The follower cannot see the locks of prewrites that are still on their way through
-// the leader, and its max_ts protects nothing. So its ReadIndex request says what is read, and the leader raises its own
-// max_ts and answers with the locks in the way. (TiKV: src/server/raftkv/mod.rs ReplicaReadLockChecker)
+// Lets a transaction read at a follower. The follower cannot see locks that are still only in the leader's memory, and
+// only the leader's max_ts affects commit timestamps. Its ReadIndex request therefore describes the read, so that the
+// leader can raise max_ts and return the locks that block it.
+// (TiKV: src/server/raftkv/mod.rs ReplicaReadLockChecker)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { lockCheckFacts } from '../mvcc/point-getter.ts';
@@ -17,17 +18,17 @@ import {
 } from './concurrency.ts';
 import type { TxnRequest } from './request.ts';
 
-/** It travels as JSON in the context of the ReadIndex request. */
+/** Describes a follower's read to the leader. It is sent as JSON in the context of the ReadIndex request. */
 interface LockCheck {
   readonly version: PlainTs;
   readonly from: Bytes;
-  /** Not included. Null: no end. */
+  /** The exclusive end of the range, or null if it is unbounded. */
   readonly to: Bytes | null;
-  /** The leader's answer. */
+  /** The leader fills this in with the locks that block the read. */
   readonly locks?: SavedConcurrencyManager['locks'];
 }
 
-/** What a follower asks its leader to check; empty for a request that reads no versions. */
+/** Encodes the check that a follower sends to its leader. It is empty if the request reads no versions. */
 export function lockCheckOf(request: TxnRequest): Bytes {
   const range = rangeOf(request);
   if (range === null || !('version' in request)) return '';
@@ -42,7 +43,7 @@ function rangeOf(request: TxnRequest): Pick<LockCheck, 'from' | 'to'> | null {
   return request.type === 'scan' || request.type === 'batch-get' ? { from: '', to: null } : null;
 }
 
-/** At the leader. max_ts goes up first, so a prewrite that comes after this check commits above the read. */
+/** Runs the check at the leader. It raises max_ts first, so that any later prewrite commits after the read. */
 export function answerLockCheck(leader: ConcurrencyManager, asked: Bytes, broken: Broken): Bytes {
   const check = JSON.parse(asked) as LockCheck;
   const ts = tsOf(check.version);
@@ -57,7 +58,7 @@ export function answerLockCheck(leader: ConcurrencyManager, asked: Bytes, broken
   return JSON.stringify({ ...check, locks } satisfies LockCheck);
 }
 
-/** At the follower: the memory that the read runs against, which includes the leader's locks. */
+/** Combines the follower's in-memory locks with those that the leader returned, so that the read checks both. */
 export function withLeaderLocks(own: ConcurrencyManager, answer: Bytes): ConcurrencyManager {
   const { locks = [] } = JSON.parse(answer) as LockCheck;
   if (locks.length === 0) return own;

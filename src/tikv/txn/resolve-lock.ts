@@ -1,6 +1,6 @@
-// ResolveLock: the outcome is known, so every lock of the transaction here becomes a record or goes. Lite: these keys.
-// Invariant: an outcome that differs from what is recorded is refused. (TiKV: src/storage/txn/commands/resolve_lock.rs,
-// resolve_lock_readphase.rs, resolve_lock_lite.rs)
+// ResolveLock commits or rolls back a transaction's locks once a client has learned its outcome. It scans the Region
+// for them, whereas ResolveLockLite is given the keys. Both refuse an outcome that contradicts a key's records.
+// (TiKV: src/storage/txn/commands/resolve_lock.rs, resolve_lock_readphase.rs, resolve_lock_lite.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { encodeKey } from '../mvcc/key.ts';
@@ -14,10 +14,10 @@ import type { FoundLock, ResolveLockLiteRequest, ResolveLockRequest } from './re
 import { cleanupKey } from './rollback-lock.ts';
 import type { Done, Work } from './work.ts';
 
-/** Locks that one command resolves before it hands over to the next. */
+/** A command resolves at most this many locks, and leaves the rest to a follow-up command. */
 const BATCH_SIZE = 256;
 
-/** One transaction after the other; for each, batch after batch. */
+/** Alternates between finding a batch of locks and resolving it, for one transaction at a time. */
 export function resolveLock(work: Work, request: ResolveLockRequest): Done {
   return request.keys === null
     ? lookForLocks(work, request)

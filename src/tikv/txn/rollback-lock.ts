@@ -1,6 +1,6 @@
-// Undoes what a transaction did on one key, or prevents it from doing anything there later. Invariant: afterward, that
-// transaction's prewrite or lock on this key is refused, unless the record was collapsed, which happens only if the
-// primary decides. (TiKV: src/storage/txn/actions/{check_txn_status,cleanup}.rs)
+// Rolls a transaction back on one key. The rollback removes the lock, if there is one, and leaves a record that makes a
+// delayed prewrite fail. A later rollback may replace that record unless it is protected.
+// (TiKV: src/storage/txn/actions/{check_txn_status,cleanup}.rs)
 
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
@@ -15,7 +15,10 @@ import type { Refusable } from './error.ts';
 import { lockExpired, rollbackLeavesMark, rollbackProtected } from './rules.ts';
 import type { Work } from './work.ts';
 
-/** The rollback record, or null if another transaction's commit has that timestamp and may keep it. */
+/**
+ * Builds the rollback record. If another transaction committed at the same timestamp, a protected rollback becomes a
+ * flag on that commit record, and an unprotected one is left out (null).
+ */
 export function makeRollback(
   startTs: Ts,
   isProtected: boolean,
@@ -64,7 +67,7 @@ export type MissingLockStatus =
   | RecordedOutcome
   | { readonly status: 'LockNotExist' | 'LockNotExistDoNothing' };
 
-/** What a record says of its transaction; nothing changes it any more. */
+/** Returns the final outcome that a commit or rollback record gives its transaction. */
 export function outcomeOf(
   record: Exclude<TxnCommitRecord, { readonly type: 'none' }>,
 ): RecordedOutcome {
@@ -74,10 +77,13 @@ export function outcomeOf(
   return { status: 'Committed', commitTs: record.commitTs };
 }
 
-/** What to do where neither lock nor record is found. */
+/** Specifies what to do if a key has neither a lock nor a record of the transaction. */
 export type MissingLockAction = 'rollback' | 'protected-rollback' | 'return-error';
 
-/** The outcome of a transaction that has no lock on the key. If it has no outcome yet, it is rolled back now. */
+/**
+ * Returns the outcome of a transaction that has no lock on the key. If it has none yet, `how` says whether to roll it
+ * back now.
+ */
 export function missingLock(
   work: Work,
   at: { readonly key: Bytes; readonly mismatch: Lock | null },
@@ -114,7 +120,10 @@ export function needsRollbackRecord(work: Work, key: Bytes, record: TxnCommitRec
 export const overlappedWriteOf = (record: TxnCommitRecord): OverlappedWrite | null =>
   record.type === 'none' ? record.overlappedWrite : null;
 
-/** Rolls the transaction back on one key, if it is not committed. `currentTs` 0: whatever the time to live. */
+/**
+ * Rolls the transaction back on one key, unless it is committed. Its lock must have expired, except if `currentTs` is
+ * 0.
+ */
 export function cleanupKey(
   work: Work,
   key: Bytes,

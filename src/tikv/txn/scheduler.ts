@@ -1,6 +1,6 @@
-// Runs the commands of one store: latches first, then a snapshot, then the batch through Raft, then the answer. It waits
-// for nothing itself: each step says what has to happen outside. All of its state is plain data.
-// Invariant: of all commands that touch one key, at most one is between its snapshot and the applying of its batch.
+// Schedules the commands of one store. A command takes its latches, runs on a snapshot, and is answered when Raft has
+// applied its batch. It keeps the latches until then, so no other command can change a key between its check and its
+// write. The scheduler does no I/O: each function returns a step that tells the caller what to do next.
 // (TiKV: src/storage/txn/scheduler.rs)
 
 import { must } from '../../base/assert.ts';
@@ -47,7 +47,7 @@ export interface SchedulerConfig {
   readonly latchSlots: number;
   /** How many writing commands may run at once. Further ones are rejected as busy. */
   readonly pendingWritesMax: number;
-  /** Microseconds. */
+  /** This timeout and the delay below are in microseconds. */
   readonly waitForLockTimeout: number;
   readonly wakeUpDelay: number;
 }
@@ -55,10 +55,10 @@ export interface SchedulerConfig {
 interface Task {
   readonly id: number;
   readonly request: TxnRequest;
-  /** Whose command it is; the host's. */
+  /** The caller uses this number to match the response to the client's request. */
   readonly cookie: number;
   readonly latch: Latch;
-  /** Set while the batch is on its way. */
+  /** Holds the command's result while Raft replicates its batch. */
   writing: Writing | null;
 }
 
@@ -78,7 +78,7 @@ export interface Scheduler {
   readonly waits: LockWaitQueues;
 }
 
-/** A wait that the deadlock detector has to hear of, or the end of one. */
+/** Tells the deadlock detector that a wait has started or ended. */
 export type DetectRequest = {
   readonly type: 'detect' | 'clean-up-wait-for';
   readonly token: number;
@@ -87,11 +87,11 @@ export type DetectRequest = {
   readonly key: Bytes;
 };
 
-/** What has to happen outside after a step. */
+/** Lists what the caller must do after a call to the scheduler. */
 export interface SchedulerStep {
-  /** Commands that hold their latches: take a snapshot and call `runCommand`. */
+  /** These commands now hold their latches. The caller takes a snapshot for each and calls `runCommand`. */
   readonly run: number[];
-  /** Propose the batch, then call `finishCommand`. */
+  /** The caller proposes each batch to Raft, and calls `finishCommand` when it knows the result. */
   readonly propose: { readonly id: number; readonly batch: WriteBatch }[];
   readonly answers: { readonly cookie: number; readonly response: TxnResponse }[];
   readonly detect: DetectRequest[];
@@ -114,7 +114,7 @@ const newStep = (): SchedulerStep => ({
   events: [],
 });
 
-/** Takes a command in; null: too many are under way. */
+/** Accepts a new command, or returns null if the scheduler is too busy. */
 export function submit(
   scheduler: Scheduler,
   request: TxnRequest,
@@ -132,6 +132,7 @@ function begin(
   { request, cookie }: { readonly request: TxnRequest; readonly cookie: number },
   step: SchedulerStep,
 ): void {
+  // Reads need no latches, because they only look at a snapshot.
   const keys = isReadOnly(request) ? [] : keysOf(request);
   const latch = newLatch(scheduler.latches, keys);
   const task: Task = { id: scheduler.nextId++, request, cookie, latch, writing: null };
@@ -143,7 +144,7 @@ function begin(
   }
 }
 
-/** What a command runs on: the Region's snapshot, and the store's memory, which is changed. */
+/** The Region's snapshot that a command reads, and the store's in-memory state that the scheduler updates for it. */
 export interface StoreMemory {
   readonly snapshot: KvSnapshot;
   readonly concurrency: ConcurrencyManager;
@@ -151,7 +152,7 @@ export interface StoreMemory {
   readonly context: Omit<TxnContext, 'concurrency' | 'pessimisticLocks'>;
 }
 
-/** The command has its latches and a snapshot: execute it. */
+/** Executes a command that has its latches and a snapshot. If it writes nothing, it is answered without a proposal. */
 export function runCommand(scheduler: Scheduler, id: number, memory: StoreMemory): SchedulerStep {
   const step = newStep();
   const task = taskOf(scheduler, id);
@@ -177,19 +178,19 @@ export function runCommand(scheduler: Scheduler, id: number, memory: StoreMemory
       next: result.response.type === 'refused' ? null : result.next,
     };
     if (batch.length > 0) step.propose.push({ id, batch });
-    else settle(scheduler, { task, isApplied: true }, { memory, step });
+    else completeTask(scheduler, { task, isApplied: true }, { memory, step });
   }
   return step;
 }
 
-/** Pessimistic locks stay in memory if that is allowed; else they join the batch. */
+/** Keeps new pessimistic locks in memory if possible, and otherwise adds them to the batch. */
 function placeLocks(table: PessimisticLocks, result: CommandResult): WriteBatch {
   const { pessimisticLocks, batch } = result;
   if (pessimisticLocks.length === 0 || keepInMemory(table, pessimisticLocks)) return batch;
   return [...batch, ...lockOps(pessimisticLocks)];
 }
 
-/** The batch is applied, or will never be (then the host answers). */
+/** Ends a command whose write was applied or has failed. After a failure, the caller must answer the client. */
 export function finishCommand(
   scheduler: Scheduler,
   id: number,
@@ -197,18 +198,18 @@ export function finishCommand(
 ): SchedulerStep {
   const step = newStep();
   const task = taskOf(scheduler, id);
-  settle(scheduler, { task, isApplied: at.isApplied }, { memory: at.memory, step });
+  completeTask(scheduler, { task, isApplied: at.isApplied }, { memory: at.memory, step });
   return step;
 }
 
-/** The command will not run (the Region has moved, the snapshot was refused); the host answers. */
+/** Drops a command that cannot run, for example because its Region has moved. The caller must answer the client. */
 export function giveUpCommand(scheduler: Scheduler, id: number): SchedulerStep {
   const step = newStep();
   dropTask(scheduler, taskOf(scheduler, id), step);
   return step;
 }
 
-/** Whose command it is, and what it asks: a finished command may go on as another one of the same owner. */
+/** Returns a command's request and cookie. A follow-up command has a new id, but keeps the cookie. */
 export function commandOf(
   scheduler: Scheduler,
   id: number,
@@ -216,7 +217,10 @@ export function commandOf(
   return taskOf(scheduler, id);
 }
 
-function settle(
+/**
+ * Releases the command's latches. If its batch was applied, also answers or continues it, and wakes up lock waiters.
+ */
+function completeTask(
   scheduler: Scheduler,
   { task, isApplied }: { readonly task: Task; readonly isApplied: boolean },
   at: { readonly memory: Omit<StoreMemory, 'snapshot'>; readonly step: SchedulerStep },
@@ -231,7 +235,7 @@ function settle(
   else begin(scheduler, { request: writing.next, cookie: task.cookie }, step);
   for (const released of writing.released) {
     const timing = { now: memory.context.now, delay: scheduler.config.wakeUpDelay };
-    carryOut(scheduler, wakeUp(scheduler.waits, released, timing), step);
+    handleWoken(scheduler, wakeUp(scheduler.waits, released, timing), step);
   }
   if (writing.response.type === 'acquire-pessimistic-lock') followNewOwner(scheduler, task, step);
 }
@@ -281,7 +285,9 @@ function detectionOf(type: DetectRequest['type'], waiter: Waiter): DetectRequest
   return { type, token, waiter: startTs, holder: lock.lockVersion, key };
 }
 
-/** The key changed hands while others waited: they wait for the new owner now. */
+/**
+ * When a key's lock gets a new owner, tells the deadlock detector that the remaining waiters now wait for that owner.
+ */
 function followNewOwner(scheduler: Scheduler, task: Task, step: SchedulerStep): void {
   if (task.request.type !== 'acquire-pessimistic-lock') return;
   const { startTs, keys, primary } = task.request;
@@ -304,7 +310,7 @@ function endWait(waiter: Waiter, reason: EndOfWait, step: SchedulerStep): void {
   step.detect.push(detectionOf('clean-up-wait-for', waiter));
 }
 
-function carryOut(scheduler: Scheduler, woken: Woken, step: SchedulerStep): void {
+function handleWoken(scheduler: Scheduler, woken: Woken, step: SchedulerStep): void {
   for (const { waiter, conflict } of woken.answered) {
     endWait(waiter, 'released', step);
     const response = { type: 'refused', request: waiter.request.type, errors: [conflict] } as const;
@@ -316,10 +322,10 @@ function carryOut(scheduler: Scheduler, woken: Woken, step: SchedulerStep): void
   }
 }
 
-/** Time has passed: waits that are over, and those that were to be woken a little later. */
+/** Wakes the waiters whose wake-up delay is over, and refuses those that have timed out. */
 export function passTime(scheduler: Scheduler, now: number): SchedulerStep {
   const step = newStep();
-  carryOut(scheduler, wakeDelayed(scheduler.waits, now), step);
+  handleWoken(scheduler, wakeDelayed(scheduler.waits, now), step);
   for (const waiter of takeTimedOut(scheduler.waits, now)) {
     endWait(waiter, 'timeout', step);
     const errors = [{ kind: 'KeyIsLocked', ...waiter.lock } as const];
@@ -329,10 +335,10 @@ export function passTime(scheduler: Scheduler, now: number): SchedulerStep {
   return step;
 }
 
-/** When `passTime` is due; null: nothing waits. */
+/** Returns when `passTime` must next be called, or null if nothing is waiting. */
 export const schedulerDue = (scheduler: Scheduler): number | null => nextDue(scheduler.waits);
 
-/** The detector found that this wait would close a circle. */
+/** Ends a wait with a deadlock error, after the detector has found that it closes a cycle. */
 export function refuseWait(scheduler: Scheduler, token: number, deadlock: Deadlock): SchedulerStep {
   const step = newStep();
   for (const waiter of takeWaiters(scheduler.waits, (one) => one.token === token)) {
@@ -351,7 +357,7 @@ export function refuseWait(scheduler: Scheduler, token: number, deadlock: Deadlo
   return step;
 }
 
-/** Leadership of a Region is lost: waits for its keys end without an answer; the host says why. */
+/** Cancels the lock waits in a Region that this store no longer leads. The caller must answer their clients. */
 export function cancelWaits(
   scheduler: Scheduler,
   isOfRegion: (key: Bytes) => boolean,

@@ -73,13 +73,16 @@ const WAIT_TIMER = 'txn-lock-wait';
 /** The longest that a store lets a request wait for a lock. */
 export const WAIT_FOR_LOCK_TIMEOUT = 800_000;
 
-/** Teach values of scheduler-concurrency, wait-for-lock-timeout, wake-up-delay. */
+/**
+ * These correspond to TiKV's scheduler-concurrency, wait-for-lock-timeout and wake-up-delay-duration, with values
+ * chosen for teaching.
+ */
 const SCHEDULER: Omit<SchedulerConfig, 'pendingWritesMax'> = {
   latchSlots: 64,
   waitForLockTimeout: WAIT_FOR_LOCK_TIMEOUT,
   wakeUpDelay: 20_000,
 };
-/** Counting reads and lock waiters, a store holds this many times the writes that it lets run. */
+/** The limit on all open requests, including reads and lock waiters, is this multiple of the limit on writes. */
 const HELD_PER_WRITE = 8;
 
 export type TxnSink = Sink<
@@ -92,13 +95,13 @@ export interface TxnStorageOptions {
   readonly store: Store;
   /** A fresh id for a call to PD. */
   readonly nextCall: () => number;
-  /** Asks PD for one timestamp; the answer comes through `onTimestamp`, or not at all. */
+  /** Asks PD for a timestamp. The answer arrives through `onTimestamp`, unless it is lost. */
   readonly askTimestamp: (call: number) => void;
-  /** Asks PD for the leader of the first Region; the answer comes through `onFirstRegion`, or not at all. */
+  /** Asks PD for the leader of the first Region. The answer arrives through `onFirstRegion`, unless it is lost. */
   readonly askFirstRegion: (call: number) => void;
-  /** Rules that are broken on purpose, now. */
+  /** The rules that are currently switched off or replaced. */
   readonly broken: { readonly rules: readonly string[] };
-  /** How long an unanswered call to PD is waited for. */
+  /** How long to wait for PD's answer before asking again. */
   readonly pdRetry: Micros;
 }
 
@@ -108,11 +111,11 @@ interface Owner {
   readonly context: RequestContext;
 }
 
-/** What a tag in the raftstore refers to: a pending snapshot or write. */
+/** A command that is waiting for the raftstore to provide a snapshot or to apply a write. */
 interface Pending {
   readonly task: number;
   readonly cookie: number;
-  /** What becomes true when the write is applied. */
+  /** These events are held back until the write is applied. */
   readonly events: readonly RegionTxnEvent[];
 }
 
@@ -168,6 +171,7 @@ export class TxnStorage {
 
   // ---- inputs ----------------------------------------------------------------------------------------------
 
+  /** Checks that this store can serve the request, and submits it to the scheduler. */
   onRequest(client: NodeId, { id: call, context, request }: TxnKvRequest): void {
     const owner: Owner = { client, call, context };
     if (request.type === 'unsafe-destroy-range') {
@@ -189,7 +193,7 @@ export class TxnStorage {
     this.#carryOut(step, context.regionId);
   }
 
-  /** Null if the request takes the ordinary way. */
+  /** Checks whether this replica can serve a stale read. Returns null for any other kind of request. */
   #admitStale(context: RequestContext, request: TxnRequest): Admission | null {
     if (context.read !== 'stale' || !('version' in request)) return null;
     return admitStaleRead(this.#store, context, request.version, this.#broken);
@@ -204,6 +208,7 @@ export class TxnStorage {
     return this.#pending.has(tag);
   }
 
+  /** Continues a command when the raftstore has its snapshot ready, has applied its write, or reports an error. */
   onResult(result: PeerResult): void {
     const pending = must(this.#pending.get(result.tag), `the command behind ${result.tag}`);
     this.#pending.delete(result.tag);
@@ -226,7 +231,9 @@ export class TxnStorage {
     return true;
   }
 
-  /** Whether this store leads a Region now, and in which term; null: it does not. */
+  /**
+   * Handles a change of leadership. `term` is the term in which this store leads the Region, or null if it does not.
+   */
   onLeadership(regionId: RegionId, term: number | null): void {
     const change = this.#maxTs.onLeadership(regionId, term);
     const isFirst = this.#store.region(regionId)?.startKey === '';
@@ -237,12 +244,17 @@ export class TxnStorage {
     if (change !== 'same') this.#setTimer();
   }
 
-  /** Locks that a split has handed on are good while nobody else can have led the new Region. */
+  /**
+   * In-memory locks inherited in a split are valid only in the new Region's first elected term. In any later term,
+   * another store may have been the leader in between.
+   */
   #inherits(regionId: RegionId, term: number | null): boolean {
     return this.#memoryLocks.has(regionId) && term === RAFT_INIT_LOG_TERM + 1;
   }
 
-  /** A Region that this store leads has been split: locks in memory go with their keys. (txn_ext.rs group_by_regions) */
+  /**
+   * After a split, moves each in-memory lock to the Region that now holds its key. (TiKV: txn_ext.rs group_by_regions)
+   */
   onSplit(parent: RegionId, regions: readonly Region[]): void {
     const table = this.#memoryLocks.get(parent);
     if (table === undefined) return;
@@ -254,12 +266,12 @@ export class TxnStorage {
         );
   }
 
-  /** A Region has taken over keys whose reads another store may have served. */
+  /** After a merge, max_ts must be synced again, because another store may have served reads of the new keys. */
   onMerge(regionId: RegionId): void {
     this.#maxTs.syncAgain(regionId);
   }
 
-  /** Whose circles of waiting this store asks about, or answers. */
+  /** The component that sends this store's lock waits to the deadlock detector, or acts as the detector itself. */
   get deadlocks(): DeadlockDetection {
     return this.#deadlocks;
   }
@@ -276,7 +288,7 @@ export class TxnStorage {
     for (const event of raised) this.#sink.emit(event);
   }
 
-  /** A follower asks for a read index on behalf of a transaction. */
+  /** Checks the leader's in-memory locks for a follower that wants to serve a transactional read. */
   checkLocks(region: RegionId, check: Bytes): Bytes {
     const from = this.#concurrency.maxTs;
     const answer = answerLockCheck(this.#concurrency, check, this.#broken.rules);
@@ -285,9 +297,9 @@ export class TxnStorage {
     return answer;
   }
 
-  // ---- a command's way -------------------------------------------------------------------------------------
+  // ---- running a command -----------------------------------------------------------------------------------
 
-  /** Does what a step of the scheduler asks for. */
+  /** Emits the events of a scheduler step, sends its responses, and starts the commands that are ready. */
   #carryOut(step: SchedulerStep, region: RegionId): void {
     for (const event of step.events) this.#sink.emit({ region, ...event });
     this.#followUp(step);
@@ -296,7 +308,7 @@ export class TxnStorage {
   #followUp(step: SchedulerStep): void {
     for (const { cookie, response } of step.answers)
       this.#answer(cookie, { ok: true, response: plainOf(response) as TxnAnswer });
-    for (const task of step.run) this.#begin(task);
+    for (const task of step.run) this.#requestSnapshot(task);
     for (const request of step.detect) this.#deadlocks.detect(request);
     this.#setTimer();
   }
@@ -306,8 +318,8 @@ export class TxnStorage {
     if (due !== null) this.#sink.timer(WAIT_TIMER, Math.max(due, this.#sink.now + 1));
   }
 
-  /** The command holds its latches: asks for a state that may be read. */
-  #begin(task: number): void {
+  /** Asks the raftstore for a snapshot, once the command holds its latches. */
+  #requestSnapshot(task: number): void {
     const { cookie, request } = commandOf(this.#scheduler, task);
     const { context } = this.#owner(cookie);
     const lockCheck = context.read === 'replica' ? lockCheckOf(request) : '';
@@ -325,6 +337,7 @@ export class TxnStorage {
     this.#giveUp(pending, error);
   }
 
+  /** Executes the command on its snapshot, and proposes whatever it writes. */
   #run(pending: Pending, read: PeerResult & { readonly type: 'readable' }): void {
     const { task, cookie } = pending;
     const { client, call, context } = this.#owner(cookie);
@@ -348,7 +361,8 @@ export class TxnStorage {
     const step = runCommand(this.#scheduler, task, memory);
     const writes = step.propose.find(({ id }) => id === task);
     const events = step.events.map((event) => ({ region: regionId, ...event }));
-    const isHeld = (event: RegionTxnEvent) => writes !== undefined && BECOMES_TRUE.has(event.type);
+    const isHeld = (event: RegionTxnEvent) =>
+      writes !== undefined && EMITTED_ON_APPLY.has(event.type);
     for (const event of events) if (!isHeld(event)) this.#sink.emit(event);
     if (writes !== undefined)
       this.#write({ ...pending, events: events.filter(isHeld) }, writes.batch, read.term);
@@ -368,7 +382,10 @@ export class TxnStorage {
     };
   }
 
-  /** The batch goes into the term of the read or nowhere: latches hold off only the writers of this leader. */
+  /**
+   * Proposes the batch, but only in the term in which the command read its snapshot. Latches are local to this store,
+   * so another leader could have changed the keys in between.
+   */
   #write(pending: Pending, batch: Parameters<Store['asyncWrite']>[1], readTerm: number): void {
     const { client, call, context } = this.#owner(pending.cookie);
     const admission = this.#store.admit(context);
@@ -388,8 +405,8 @@ export class TxnStorage {
     }
     if (proposed.place === null) return;
     const region = context.regionId;
-    const told = { region, client, request: call, ...proposed.place };
-    this.#sink.emit({ type: 'raftstore/proposed', ...told });
+    const fields = { region, client, request: call, ...proposed.place };
+    this.#sink.emit({ type: 'raftstore/proposed', ...fields });
   }
 
   #isWriting({ task }: Pending): boolean {
@@ -414,7 +431,7 @@ export class TxnStorage {
     return finishCommand(this.#scheduler, task, { isApplied, memory: this.#memory(region, 0) });
   }
 
-  /** It has changed nothing. */
+  /** Refuses a command that has not run, and releases its latches. */
   #giveUp({ task, cookie }: Pending, error: RegionError): void {
     const { regionId } = this.#owner(cookie).context;
     const step = giveUpCommand(this.#scheduler, task);
@@ -450,8 +467,8 @@ export class TxnStorage {
     const { regionId } = context;
     if (!result.ok) {
       const { error } = result;
-      const told = { region: regionId, client, request: call, error };
-      this.#sink.emit({ type: 'raftstore/request-refused', ...told });
+      const fields = { region: regionId, client, request: call, error };
+      this.#sink.emit({ type: 'raftstore/request-refused', ...fields });
     }
     this.#sink.send(client, { type: 'txn-response', id: call, regionId, result });
   }
@@ -478,7 +495,10 @@ const BUSY: RegionError = {
   backoffMs: 0,
 };
 
-/** What begins something. What ends it gives room back, and is allowed on a disk that is almost full. */
+/**
+ * These requests take new locks, so a nearly full disk refuses them. Other requests are still allowed, so that running
+ * transactions can finish.
+ */
 const NEEDS_ROOM: ReadonlySet<TxnRequest['type']> = new Set([
   'prewrite',
   'acquire-pessimistic-lock',
@@ -486,8 +506,8 @@ const NEEDS_ROOM: ReadonlySet<TxnRequest['type']> = new Set([
 
 const refused = (error: RegionError): Outcome => ({ ok: false, error });
 
-/** What a command with a batch has decided is true when the batch is applied, and not before. */
-const BECOMES_TRUE: ReadonlySet<string> = new Set<RegionTxnEvent['type']>([
+/** These events describe the effect of a write, so they are emitted only after its batch is applied. */
+const EMITTED_ON_APPLY: ReadonlySet<string> = new Set<RegionTxnEvent['type']>([
   'txn/prewritten',
   'txn/committed',
   'txn/rolled-back',
@@ -500,7 +520,7 @@ const BECOMES_TRUE: ReadonlySet<string> = new Set<RegionTxnEvent['type']>([
   'txn/versions-collected',
 ]);
 
-/** The user keys that have to lie in the Region. Walks are clipped to it instead. */
+/** Returns the keys that must belong to the Region. A scan has none, because it stops at the Region's boundary. */
 function keysAskedFor(request: TxnRequest): readonly string[] {
   if (request.type === 'get' || request.type === 'mvcc-get-by-key') return [request.key];
   return request.type === 'batch-get' ? request.keys : keysOf(request);

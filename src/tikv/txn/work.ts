@@ -1,5 +1,5 @@
-// The working state of one command: its reader, its changes, and the verdicts of the rules that it checked. Invariant:
-// the context never changes; everything that a command does is in its result.
+// Holds the working state of one command: its reader, its pending changes, and the verdicts of the rules that it asked.
+// A command never changes the store directly. It returns its effects, and the scheduler applies them.
 // (TiKV: src/storage/txn/commands/mod.rs WriteContext, WriteResult)
 
 import type { Bytes } from '../../base/bytes.ts';
@@ -19,41 +19,41 @@ import type { TxnEvent } from './event.ts';
 import type { TxnRequest } from './request.ts';
 import type { TxnResponse } from './response.ts';
 
-/** What a command may look at besides snapshot and request. */
+/** The state of the store that a command may read, in addition to its snapshot. */
 export interface TxnContext {
   readonly concurrency: Readonly<ConcurrencyManager>;
-  /** Pessimistic locks of this Region that live in memory only, by user key. */
+  /** The Region's pessimistic locks that exist only in memory, indexed by user key. */
   readonly pessimisticLocks: ReadonlyMap<Bytes, Lock>;
-  /** The Region: engine keys without timestamp. Walks over many keys stay inside. */
+  /** The Region's range of encoded keys. Scans stop at its boundaries. */
   readonly range: KeyRange;
-  /** False on a new leader that has not asked PD yet how far reads have gone. */
+  /** This is false on a new leader until it has raised its max_ts to a fresh timestamp from PD. */
   readonly isMaxTsSynced: boolean;
-  /** The node's own time in microseconds: waits end by it. */
+  /** The node's clock in microseconds, which is used for the deadlines of lock waits. */
   readonly now: number;
   readonly broken: Broken;
 }
 
-/** Everything that a command does. The host carries it out, in this order. */
+/** The effects of a command, listed in the order in which the scheduler applies them. */
 export interface CommandResult {
-  /** 1. The store's max_ts from now on, whatever becomes of the batch. */
+  /** The store's new max_ts. It takes effect even if the batch is never applied. */
   readonly maxTs: Ts;
-  /** 2. Published in the lock table until the batch is applied (or given up). */
+  /** These locks stay in the in-memory lock table until the batch is applied or fails. */
   readonly memoryLocks: readonly KeyLock[];
-  /** 3. Pessimistic locks: into memory where that is allowed, else `lockOps` of them join the batch. */
+  /** These locks are kept in memory if possible. Otherwise they are added to the batch. */
   readonly pessimisticLocks: readonly KeyLock[];
-  /** 4. Proposed; the response is true when it is applied. */
+  /** The changes to propose to Raft as one log entry. */
   readonly batch: WriteBatch;
-  /** 5. Requests that wait for these wake up when the batch is applied. */
+  /** Requests that are waiting for these locks wake up when the batch is applied. */
   readonly released: readonly ReleasedLock[];
-  /** 6. The answer. */
+  /** The client gets this response after the batch is applied. */
   readonly response: TxnResponse;
-  /** What was decided, as it may enter the journal. */
+  /** The events that record the command's decisions in the journal. */
   readonly events: readonly (TxnEvent | MvccEvent)[];
   /** The request that continues an unfinished command after its batch is applied. */
   readonly next: TxnRequest | null;
 }
 
-/** What a command function gives; the rest of the result is read from its `Work`. */
+/** The return value of a command's function. The rest of the `CommandResult` comes from its `Work`. */
 export interface Done {
   readonly response: TxnResponse;
   readonly events: readonly (TxnEvent | MvccEvent)[];
