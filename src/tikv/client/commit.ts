@@ -222,7 +222,10 @@ function* commitPrimary(
       physicalOf(error.minCommitTs as number) - physicalOf(commitTs) <= COMMIT_TS_GAP_MAX;
     if (!isPushed) throw failed({ type: 'txn-refused', error });
     // A reader has pushed the lock past its own timestamp; the next timestamp is late enough.
-    yield* calls.patience.retry('commit-ts', 'txnLockFast', { type: 'refused', error: error.kind });
+    yield* calls.backoffer.retry('commit-ts', 'txnLockFast', {
+      type: 'refused',
+      error: error.kind,
+    });
     commitTs = yield* calls.timestamp();
   }
 }

@@ -5,8 +5,8 @@
 import { must } from '../../base/assert.ts';
 import type { RegionError } from '../raftstore/message.ts';
 import { peerById, type Peer, type Region } from '../raftstore/region.ts';
+import type { Backoffer } from './backoffer.ts';
 import type { CallError } from './failure.ts';
-import type { Patience } from './patience.ts';
 import type { CachedRegion } from './region-cache.ts';
 import { isBehind, refused, TRANSIENT, type Choice, type Selector } from './selector.ts';
 import { failed, type Part, type ReadContext } from './wait.ts';
@@ -21,7 +21,7 @@ interface Options {
 }
 
 export class LeaderSelector implements Selector {
-  readonly #patience: Patience;
+  readonly #backoffer: Backoffer;
   readonly #region: Region;
   readonly #how: ReadContext;
   readonly #givenUp = new Set<number>();
@@ -32,8 +32,8 @@ export class LeaderSelector implements Selector {
   #asked: Peer | null = null;
   #first: Peer | null;
 
-  constructor(patience: Patience, { region, leader }: CachedRegion, options: Options = {}) {
-    this.#patience = patience;
+  constructor(backoffer: Backoffer, { region, leader }: CachedRegion, options: Options = {}) {
+    this.#backoffer = backoffer;
     this.#region = region;
     this.#how = options.how ?? {};
     this.leader = leader;
@@ -65,7 +65,7 @@ export class LeaderSelector implements Selector {
 
   *onSendFailure(error: CallError): Part<void> {
     this.#giveUp();
-    yield* this.#patience.backOff('tikvRPC', error);
+    yield* this.#backoffer.backOff('tikvRPC', error);
   }
 
   /** Reacts to a store's refusal. Returns true to try again, or false if the Region must first be looked up again. */
@@ -79,7 +79,7 @@ export class LeaderSelector implements Selector {
         return true;
       case 'RecoveryInProgress':
         yield { type: 'invalidate', regionId: this.#region.id, reason: error.type };
-        yield* this.#patience.backOff('regionScheduling', refused(error.type));
+        yield* this.#backoffer.backOff('regionScheduling', refused(error.type));
         return false;
       case 'KeyNotInRegion':
         yield { type: 'invalidate', regionId: this.#region.id, reason: error.type };
@@ -91,7 +91,7 @@ export class LeaderSelector implements Selector {
       case 'RaftEntryTooLarge':
         throw failed({ type: 'entry-too-large', size: error.size, limit: error.limit });
       default:
-        yield* this.#patience.backOff(TRANSIENT[error.type], refused(error.type));
+        yield* this.#backoffer.backOff(TRANSIENT[error.type], refused(error.type));
         return true;
     }
   }
@@ -106,7 +106,7 @@ export class LeaderSelector implements Selector {
     if (peer === undefined) return yield* this.#onMiss('NotLeader');
     this.#giveUp();
     if (leader === null || peer === null || peer.id === this.#last.id)
-      yield* this.#patience.backOff('regionScheduling', refused('NotLeader'));
+      yield* this.#backoffer.backOff('regionScheduling', refused('NotLeader'));
     else {
       this.#givenUp.delete(peer.id);
       this.#target = this.leader = peer;
@@ -120,7 +120,7 @@ export class LeaderSelector implements Selector {
    */
   *#onEpochNotMatch(current: readonly Region[]): Part<boolean> {
     if (isBehind(current, this.#region)) {
-      yield* this.#patience.backOff('regionMiss', refused('EpochNotMatch'));
+      yield* this.#backoffer.backOff('regionMiss', refused('EpochNotMatch'));
       return true;
     }
     if (current.length === 0) return yield* this.#onMiss('EpochNotMatch');
@@ -132,7 +132,7 @@ export class LeaderSelector implements Selector {
 
   *#onMiss(reason: RegionError['type']): Part<false> {
     yield { type: 'invalidate', regionId: this.#region.id, reason };
-    yield* this.#patience.backOff('regionMiss', refused(reason));
+    yield* this.#backoffer.backOff('regionMiss', refused(reason));
     return false;
   }
 

@@ -85,7 +85,7 @@ export function* resolveLocks(
   else yield* cleaning;
   const resolution = summary(found, by);
   if (resolution.waitMs === null)
-    for (const lock of locks) yield* calls.patience.retry(obstacleOf(lock), 'txnLock', LOCKED);
+    for (const lock of locks) yield* calls.backoffer.retry(obstacleOf(lock), 'txnLock', LOCKED);
   return resolution;
 }
 
@@ -172,7 +172,7 @@ function* cachedOutcome(calls: Calls, lock: MetLock): Part<Fate | null> {
   const fate = answer.type === 'fate' ? answer.fate : null;
   if (fate === null || fate.commitTs === null || !isOn(recheckOutcome, calls.broken)) return fate;
   const isPushed = lock.lockType !== 'PessimisticLock' && tsOf(lock.minCommitTs) > fate.commitTs;
-  if (!isPushed && !calls.patience.hasRetried(obstacleOf(lock))) return fate;
+  if (!isPushed && !calls.backoffer.hasRetried(obstacleOf(lock))) return fate;
   yield { type: 'forget-fate', startTs };
   return null;
 }

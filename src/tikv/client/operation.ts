@@ -5,13 +5,13 @@ import { assert, assertNever } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { Broken } from '../rules/rule.ts';
 import { isOn } from '../rules/decide.ts';
+import { Backoffer } from './backoffer.ts';
 import { commit } from './commit.ts';
 import { collectGarbage } from './gc.ts';
 import { move, type Step } from './move.ts';
 import { exists, lockKeys, releaseLocks, releaseStrays } from './pessimistic.ts';
 import { runRaw } from './raw.ts';
 import { reportReader, startReader } from './reader-reports.ts';
-import { Patience } from './patience.ts';
 import { Calls } from './region-request.ts';
 import {
   isRaw,
@@ -41,7 +41,7 @@ export function operation(
   txn: OpenTxn | null = null,
   broken: Broken = [],
 ): Operation {
-  const calls = new Calls(new Patience(maxBackoffMs, broken));
+  const calls = new Calls(new Backoffer(maxBackoffMs, broken));
   calls.path = chosenPath(request, broken);
   return outcomeOf(run(calls, request, txn));
 }

@@ -75,7 +75,7 @@ export function* lockKeys(
       };
       const locked = yield* attempt.run(own);
       if (!('type' in locked)) return withRows(held, locked);
-      yield* calls.patience.retry('statement', 'txnRestart', locked, STATEMENT_RETRIES_AT_ONCE);
+      yield* calls.backoffer.retry('statement', 'txnRestart', locked, STATEMENT_RETRIES_AT_ONCE);
     }
   } catch (end) {
     // The statement has tried to release its keys, but that request could be lost or overtake the lock request. The

@@ -9,9 +9,9 @@ import { isRawWrite } from '../raftstore/message.ts';
 import type { Peer, Region } from '../raftstore/region.ts';
 import { isOn } from '../rules/decide.ts';
 import type { BackoffKind } from './backoff.ts';
+import { Backoffer } from './backoffer.ts';
 import type { CallError, Doubt } from './failure.ts';
 import { LeaderSelector } from './leader-selector.ts';
-import { Patience } from './patience.ts';
 import {
   loadLabels,
   ReplicaSelector,
@@ -49,7 +49,7 @@ export type Located = Extract<Answer, { type: 'located' }>;
 
 /** Makes and retries the calls of one operation, or of one of its concurrent parts. */
 export class Calls {
-  readonly patience: Patience;
+  readonly backoffer: Backoffer;
   #attempts = 0;
   /** True once an attempt has ended without showing whether it was executed. */
   isRetry = false;
@@ -68,8 +68,8 @@ export class Calls {
    */
   decides: () => boolean = () => false;
 
-  constructor(patience: Patience) {
-    this.patience = patience;
+  constructor(backoffer: Backoffer) {
+    this.backoffer = backoffer;
   }
 
   /**
@@ -100,7 +100,7 @@ export class Calls {
    */
   *ask(located: Located, make: (target: Target) => StoreRequest): Part<Answered | null> {
     const { region, cached } = located;
-    const { waitedMs } = this.patience;
+    const { waitedMs } = this.backoffer;
     const selector = yield* this.#selectorFor(located, make);
     let refusal: CallError | null = null;
     for (let choice = yield* selector.next(); choice !== null; choice = yield* selector.next()) {
@@ -128,19 +128,19 @@ export class Calls {
       } else yield* selector.onSendFailure(unanswered(answer, storeNode(peer.storeId)));
     }
     // A refusal that caused no backoff still counts as a retry, or an outdated route could be tried forever.
-    if (refusal !== null && this.patience.waitedMs === waitedMs)
-      yield* this.patience.retry(`region/${region.id}`, 'regionMiss', refusal);
+    if (refusal !== null && this.backoffer.waitedMs === waitedMs)
+      yield* this.backoffer.retry(`region/${region.id}`, 'regionMiss', refusal);
     return null;
   }
 
   /** Chooses how replicas are selected. Everything goes to the leader, except for stale reads and follower reads. */
   *#selectorFor(located: Located, make: (target: Target) => StoreRequest): Part<Selector> {
-    const { path, patience } = this;
+    const { path, backoffer } = this;
     const request = path && make({ region: located.region, isRetry: this.isRetry });
     if (path === null || request === null || !isRead(request))
-      return new LeaderSelector(patience, located);
+      return new LeaderSelector(backoffer, located);
     if (!('store' in path))
-      return new LeaderSelector(patience, located, { how: { read: path.type } });
+      return new LeaderSelector(backoffer, located, { how: { read: path.type } });
     const read = this.replicaRead(path);
     const at = path.type === 'stale' && 'version' in request ? tsOf(request.version) : 0;
     if (!isOn(tryEveryReplica, this.broken))
@@ -180,21 +180,21 @@ export class Calls {
   }
 
   backOff(kind: BackoffKind, error: CallError, atMostMs?: number): Part<void> {
-    return this.patience.backOff(kind, error, atMostMs);
+    return this.backoffer.backOff(kind, error, atMostMs);
   }
 
   get broken(): Broken {
-    return this.patience.broken;
+    return this.backoffer.broken;
   }
 
   /** Returns a new instance with a full backoff budget, for the next phase of the operation. */
   anew(): Calls {
-    return new Calls(new Patience(this.patience.maxMs, this.broken));
+    return new Calls(new Backoffer(this.backoffer.maxMs, this.broken));
   }
 
   /** Returns an instance for a concurrent part, which gets its own copy of the remaining backoff budget. */
   fork(): Calls {
-    const calls = new Calls(this.patience.copy());
+    const calls = new Calls(this.backoffer.copy());
     calls.#silent = this.#silent;
     calls.isRetry = this.isRetry;
     calls.path = this.path;
@@ -207,11 +207,11 @@ export class Calls {
    * calls do not put this operation's outcome in doubt.
    */
   aside(): Calls {
-    return new Calls(this.patience);
+    return new Calls(this.backoffer);
   }
 
   replicaRead(path: ReplicaPath): ReplicaRead {
-    return { path, patience: this.patience, silent: this.#silent, atLeader: this.#atLeader };
+    return { path, backoffer: this.backoffer, silent: this.#silent, atLeader: this.#atLeader };
   }
 }
 

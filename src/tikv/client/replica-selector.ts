@@ -1,5 +1,5 @@
-// Chooses the replicas for a stale or follower read. It works in passes. A pass offers the read to every replica that
-// the client can reach, and no replica's failure cuts it short. Between passes, it backs off and reloads the Region.
+// Chooses the replicas for a stale read or follower read. It works in passes, each of which offers the read to every
+// replica that the client can reach until one serves it. Between passes, it backs off and reloads the Region.
 // (client-go: internal/locate/replica_selector.go nextForReplicaReadMixed, ReplicaSelectMixedStrategy)
 
 import { must } from '../../base/assert.ts';
@@ -8,8 +8,8 @@ import type { Ts } from '../mvcc/timestamp.ts';
 import type { StoreInfo, StoreLabel } from '../pd/message.ts';
 import type { RegionError } from '../raftstore/message.ts';
 import { peerById, peerOn, type Peer, type Region } from '../raftstore/region.ts';
+import type { Backoffer } from './backoffer.ts';
 import type { CallError } from './failure.ts';
-import type { Patience } from './patience.ts';
 import type { CachedRegion } from './region-cache.ts';
 import type { ReadPath, StalePath } from './request.ts';
 import { isBehind, pdError, refused, TRANSIENT, type Choice, type Selector } from './selector.ts';
@@ -17,10 +17,10 @@ import { failed, recall, type Part, type ReadContext } from './wait.ts';
 
 export type ReplicaPath = Extract<ReadPath | StalePath, { store: StoreId | null }>;
 
-/** A read, with what its operation has learned so far. */
+/** The state that all attempts of one read share. */
 export interface ReplicaRead {
   readonly path: ReplicaPath;
-  readonly patience: Patience;
+  readonly backoffer: Backoffer;
   /** The stores that have left one of the operation's reads unanswered. */
   readonly silent: Set<StoreId>;
   /** The Regions whose next read starts at the leader. */
@@ -29,7 +29,9 @@ export interface ReplicaRead {
 
 interface Attempt {
   readonly peer: Peer;
-  /** The replica answers alone, as the leader, or after asking its leader for a read index. */
+  /**
+   * How the replica is asked to read: from its own data, as the leader, or after getting a read index from the leader.
+   */
   readonly way: 'stale' | 'leader' | 'replica';
 }
 
@@ -46,12 +48,12 @@ export function* loadLabels({ store }: ReplicaPath): Part<void> {
 }
 
 /**
- * The replicas that the client can reach, or all if it can reach none, with the best first. Among equally near ones, a
- * client with labels prefers the leader, which is the freshest, and one without labels takes load off the leader.
- * (client-go: isCandidate, calculateScore)
+ * Ranks the replicas that the client can reach, or all of them if it can reach none. Among equally near replicas, a
+ * client with labels prefers the leader, which has the freshest data. A client without labels prefers a follower, to
+ * take load off the leader. (client-go: isCandidate, calculateScore)
  */
 export function* rankReplicas(
-  { path, silent, patience }: ReplicaRead,
+  { path, silent, backoffer }: ReplicaRead,
   { region, leader }: CachedRegion,
 ): Part<Peer[]> {
   const { heard, labels, unreachable } = yield* recall();
@@ -65,7 +67,7 @@ export function* rankReplicas(
     return {
       peer,
       // A store may be back before its next health check, so it is tried if the read names it or is about to give up.
-      isCandidate: !unreachable.includes(storeId) || isNamed || (answers && patience.isSpent),
+      isCandidate: !unreachable.includes(storeId) || isNamed || (answers && backoffer.isSpent),
       trust: Number(answers) + Number(isNamed),
       nearness: sharedLabels(labels, store),
       role: Number(leads === hasLabels),
@@ -79,22 +81,25 @@ export function* rankReplicas(
 
 export function* noteSilence(read: ReplicaRead, peer: Peer, error: CallError): Part<void> {
   read.silent.add(peer.storeId);
-  yield* read.patience.pause('tikvRPC', error);
+  yield* read.backoffer.pause('tikvRPC', error);
 }
 
 /**
- * Backs off and asks PD about a Region whose replicas have all failed. False if PD does not describe it, and the cache
- * then keeps it. Otherwise it has to go even if PD's Region looks older, as one that an unsafe recovery created does.
+ * Backs off and reloads a Region whose replicas have all failed. If PD does not answer, this returns false and keeps
+ * the cached Region. Otherwise PD's answer wins even if its epoch is older, which can happen after an unsafe recovery.
  */
 export function* endPass(
-  { patience }: ReplicaRead,
+  { backoffer }: ReplicaRead,
   region: Region,
   failure: CallError | null,
   isBusy = false,
 ): Part<boolean> {
-  yield* patience.backOff(isBusy ? 'serverBusy' : 'regionMiss', must(failure, 'why a pass failed'));
+  yield* backoffer.backOff(
+    isBusy ? 'serverBusy' : 'regionMiss',
+    must(failure, 'why a pass failed'),
+  );
   const answer = yield { type: 'locate', key: region.startKey, reloads: true };
-  if (answer.type !== 'located') yield* patience.pause('pdRPC', pdError(answer));
+  if (answer.type !== 'located') yield* backoffer.pause('pdRPC', pdError(answer));
   else if (answer.region.id !== region.id || isBehind([answer.region], region))
     yield { type: 'invalidate', regionId: region.id, reason: 'no replica leads' };
   return answer.type === 'located';
@@ -106,7 +111,7 @@ export class ReplicaSelector implements Selector {
   /** The timestamp of a stale read. A follower read has 0, because it needs no check. */
   readonly #at: Ts;
   #leader: Peer | null;
-  /** The attempts of this pass. */
+  /** The attempts made so far in the current pass. */
   #made: Attempt[] = [];
   /** The replicas that cannot serve the read in any way during this pass. */
   #excluded: Peer[] = [];
@@ -136,7 +141,10 @@ export class ReplicaSelector implements Selector {
     }
   }
 
-  /** The order is the best replica, the leader, the other replicas, and for a stale read then follower reads. */
+  /**
+   * Picks the next attempt: the best replica first, then the leader, then the others. A stale read finally falls back
+   * to follower reads.
+   */
   *#choose(): Part<Attempt | undefined> {
     const { path, silent, atLeader } = this.#read;
     const region = this.#region;
@@ -147,7 +155,8 @@ export class ReplicaSelector implements Selector {
     const startsAtBest = this.#made.length === 0 && !lacksNamed && !atLeader.has(region.id);
     const open = [
       ...(startsAtBest ? each(path.type).slice(0, 1) : []),
-      // A leader that was silent may lack its majority, so it must get to answer alone before it is asked for more.
+      // A leader that did not answer may have lost its majority, so it is not asked as the leader again. It may still
+      // serve a stale read.
       ...each('leader').filter((one) => one.peer.id === this.#leader?.id && answers(one)),
       ...each(path.type),
       ...each('replica'),
@@ -159,11 +168,14 @@ export class ReplicaSelector implements Selector {
     return open.find(answers) ?? open[0];
   }
 
-  /** Null means that this attempt has to be skipped, because PD does not confirm the timestamp. */
+  /**
+   * Returns the read options for an attempt, or null if it must be skipped because PD could not confirm the timestamp.
+   */
   *#contextFor({ peer, way }: Attempt): Part<ReadContext | null> {
     const { path } = this.#read;
     if (path.type === 'replica') return { read: way === 'leader' ? 'read-index' : 'replica' };
-    // A leader may serve a stale read from its lease. A bounded read is usually at a safe-ts, and does not need that.
+    // A leader may serve a stale read under its lease, which raises max_ts. A read with bounded staleness rarely needs
+    // that, because its timestamp is usually a safe-ts.
     const mayRaiseMaxTs = way !== 'stale' || (peer.id === this.#leader?.id && !path.isBound);
     const isChecked =
       this.#at <= (yield* recall()).heard.timestamp || (mayRaiseMaxTs && (yield* this.#check()));
@@ -173,21 +185,21 @@ export class ReplicaSelector implements Selector {
   }
 
   /**
-   * A read may raise max_ts only if its timestamp is not in the future. PD is asked once in a pass, because another
-   * replica may be able to answer without it. (client-go: oracle ValidateReadTS)
+   * Checks with PD that the read's timestamp is not in the future, since it may raise max_ts. After a failure, PD is
+   * not asked again in this pass, because another replica may not need the check. (client-go: oracle ValidateReadTS)
    */
   *#check(): Part<boolean> {
     if (this.#pdFailure !== null) return false;
     const answer = yield { type: 'timestamp' };
     if (answer.type !== 'timestamp') {
       this.#pdFailure = pdError(answer);
-      yield* this.#read.patience.pause('pdRPC', this.#pdFailure);
+      yield* this.#read.backoffer.pause('pdRPC', this.#pdFailure);
     } else if (this.#at > answer.timestamp)
       throw failed({ type: 'future-timestamp', at: this.#at, now: answer.timestamp });
     return this.#pdFailure === null;
   }
 
-  /** True if PD has described the Region again. Until it does, the replicas that the client knows are its best hope. */
+  /** Returns true if the Region was reloaded from PD. Otherwise it starts a new pass over the same replicas. */
   *#endPass(): Part<boolean> {
     const failure = this.#pdFailure ?? this.#failure;
     if (yield* endPass(this.#read, this.#region, failure, this.#isBusy)) return true;
@@ -198,7 +210,10 @@ export class ReplicaSelector implements Selector {
     return false;
   }
 
-  /** A stale read is repeated only after it met a lock, and the leader is the first to lose that lock. */
+  /**
+   * A stale read is repeated only if it met a lock. The repeat goes to the leader, which is the first to see that lock
+   * resolved.
+   */
   // oxlint-disable-next-line require-yield
   *onResponse(): Part<void> {
     const { path, atLeader, silent } = this.#read;
@@ -224,7 +239,7 @@ export class ReplicaSelector implements Selector {
         const leader = error.leader && peerById(this.#region, error.leader.id);
         if (leader === undefined) yield { type: 'invalidate', regionId, reason: error.type };
         else if (leader === null || leader === peer)
-          yield* this.#read.patience.pause('regionScheduling', failure);
+          yield* this.#read.backoffer.pause('regionScheduling', failure);
         else {
           this.#leader = leader;
           yield { type: 'set-leader', regionId, leader };
@@ -250,12 +265,12 @@ export class ReplicaSelector implements Selector {
         this.#isBusy = true;
         break;
       case 'RecoveryInProgress':
-        yield* this.#read.patience.pause('regionScheduling', failure);
+        yield* this.#read.backoffer.pause('regionScheduling', failure);
         return true;
       case 'RaftEntryTooLarge':
         break;
       default:
-        yield* this.#read.patience.pause(TRANSIENT[error.type], failure);
+        yield* this.#read.backoffer.pause(TRANSIENT[error.type], failure);
         return true;
     }
     this.#excluded.push(peer);

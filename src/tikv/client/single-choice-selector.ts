@@ -14,7 +14,7 @@ import {
 import type { Selector } from './selector.ts';
 import { failed, recall, type Part, type ReadContext } from './wait.ts';
 
-/** Null means the leader. */
+/** Chooses the one replica to try first. Returns null if the read should go straight to the leader. */
 export function* singleChoice(
   path: ReplicaPath,
   { region, leader }: CachedRegion,
@@ -36,7 +36,7 @@ export function* singleChoice(
 }
 
 export function* singleChoiceSelector(
-  { path, patience, atLeader }: ReplicaRead,
+  { path, backoffer, atLeader }: ReplicaRead,
   located: CachedRegion,
   at: Ts,
   timestamp: () => Part<Ts>,
@@ -46,7 +46,7 @@ export function* singleChoiceSelector(
   const isFirstTry = !atLeader.has(regionId);
   atLeader.add(regionId);
   const first = isFirstTry ? yield* singleChoice(path, located) : null;
-  const search = new LeaderSelector(patience, located, { first });
+  const search = new LeaderSelector(backoffer, located, { first });
 
   function* contextFor(peer: Peer): Part<ReadContext> {
     const { wasFirst, leader } = search;

@@ -1,5 +1,5 @@
-// What the unanswered requests of one commit may have decided. It belongs to the transaction, not to a request, so it
-// survives when keys are regrouped or the commit changes its protocol. (client-go: 2pc.go undeterminedErr)
+// Tracks the unanswered requests that may have committed a transaction. This state belongs to the whole transaction, so
+// it survives when keys are regrouped or the commit changes its protocol. (client-go: 2pc.go undeterminedErr)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Doubt } from './failure.ts';
@@ -7,9 +7,9 @@ import type { StoreRequest } from './wait.ts';
 
 export class Unanswered {
   readonly #primary: Bytes;
-  /** A one-phase prewrite, which commits the whole transaction by itself. */
+  /** An unanswered one-phase prewrite, which may have committed the whole transaction by itself. */
   #onePhase: Doubt | null = null;
-  /** Async prewrites, by key. Together with the locks of all other keys, they commit the transaction. */
+  /** The unanswered async prewrites for each key. If every key got its lock, the transaction is committed. */
   readonly #async = new Map<Bytes, Doubt>();
   #primaryCommit: Doubt | null = null;
   #hasOrdinaryLock = false;
@@ -20,7 +20,7 @@ export class Unanswered {
     this.#primary = primary;
   }
 
-  /** The request may have been executed, or may still be. */
+  /** Records a request that may have been executed, or may still be on its way. */
   add(request: StoreRequest, doubt: Doubt): void {
     if (request.type === 'commit')
       this.#primaryCommit = { type: 'primary-unanswered', primary: this.#primary };
@@ -30,17 +30,20 @@ export class Unanswered {
       for (const { key } of request.mutations) this.#async.set(key, doubt);
   }
 
-  /** A key has a lock of a two-phase commit, so no prewrite has committed the transaction, and none can. */
+  /** Records that a key got an ordinary two-phase lock. From then on, prewrites alone cannot commit the transaction. */
   sawOrdinaryLock(): void {
     this.#hasOrdinaryLock = true;
   }
 
-  /** A later answer says what became of the commit of the primary. */
+  /** Records that a later response has shown whether the primary was committed. */
   settlePrimaryCommit(): void {
     this.#primaryCommit = null;
   }
 
-  /** Only the first counts: the other prewrites are called off because of it. */
+  /**
+   * Records that the client gave up on a prewrite. Only the first one counts, because the others are canceled as a
+   * result.
+   */
   abandon(keys: readonly Bytes[]): void {
     this.#abandoned ??= keys;
   }
@@ -57,8 +60,8 @@ export class Unanswered {
   }
 
   /**
-   * Why the transaction may be committed; null if it certainly is not. An async commit needs every lock, so one
-   * abandoned prewrite that was certainly never executed rules it out, whatever became of the others.
+   * The reason why the transaction may have committed, or null if it certainly has not. An async commit needs every
+   * lock, so it is ruled out if the abandoned prewrite is known not to have been executed.
    */
   get doubt(): Doubt | null {
     if (this.#primaryCommit !== null || this.#hasOrdinaryLock) return this.#primaryCommit;

@@ -1,4 +1,4 @@
-// Everything that can happen inside a node: the union of the chapters' events.
+// The union of all events that a node can write to the journal.
 
 import type { ClientEvent } from '../client/event.ts';
 import type { CpuEvent } from '../cpu/event.ts';

@@ -1,18 +1,19 @@
-// One step of a node that runs, or has run, on a written rule. The rule's answers go into the journal first, even if the
-// node then stops. A wrong rule can make stores exchange messages forever, so a store that gets nowhere is stopped.
+// Runs one step of a node that uses, or has used, a learner's rule. The rule's answers go into the journal first, even
+// if the node then crashes. A wrong rule can make stores exchange messages forever, so a store that keeps sending
+// without making progress is stopped.
 
 import type { Micros, RegionId } from '../ids.ts';
 import { hearingAnswers, type RuleAnswer } from '../rules/written-rules.ts';
 import type { Node, NodeInput, NodeOutput } from './node.ts';
 
-/** Appends that each Region has sent since it last committed an entry, within the period that began at `since`. */
+/** Counts the appends that each Region has sent since its last commit, within the period that began at `since`. */
 export interface Talk {
   since: Micros;
   appends: Record<RegionId, number>;
 }
 
 const PERIOD: Micros = 5_000_000;
-/** A leader that cannot commit sends far fewer: one per heartbeat, or one window of appends, to each follower. */
+/** A correct leader that cannot commit stays far below this limit, because flow control restricts its appends. */
 const APPENDS_MAX = 2000;
 
 export const ENDLESS_TALK = 'it kept sending appends without committing anything';

@@ -8,7 +8,7 @@ import { decide } from '../rules/decide.ts';
 import { safePointBehindReaders } from './gc-rules.ts';
 import type { PdAnswer, PdCall } from './message.ts';
 
-/** A reader that has not reported for so long is gone. */
+/** PD assumes that a reader is gone if it has not reported for this long. */
 export const READER_GOOD_FOR: Micros = 15_000_000;
 
 type GcCall = Extract<PdCall, { type: 'advance-txn-safe-point' | 'advance-gc-safe-point' }>;
@@ -17,11 +17,14 @@ type Report = Extract<PdCall, { type: 'report-min-start-ts' }>;
 export class GcState {
   #txnSafePoint: number;
   #gcSafePoint: number;
-  /** PD has been listening since this time. It may lack readers until each has had time to report. */
+  /**
+   * The time since which PD has been reachable. Its list of readers may be incomplete until all have had time to
+   * report.
+   */
   #startedAt: Micros;
-  /** PD's clock and that of its timestamps, when the last call arrived. */
+  /** The time of the last call, both on PD's clock and on the timestamp oracle's. */
   #calledAt: readonly Micros[];
-  /** Where each reader still reads, and when it said so. */
+  /** Each reader's start timestamp, and the time of its last report. */
   readonly #readers: Map<string, readonly [startTs: number, at: Micros]>;
 
   constructor(saved?: ReturnType<GcState['save']>) {
@@ -46,8 +49,8 @@ export class GcState {
   }
 
   /**
-   * Stores call all the time. If PD has heard nothing for `gap` on either clock, it was paused or cut off, or that clock
-   * has jumped. The readers are not to blame for such a silence, so PD waits for them as it does after a restart.
+   * Records the time of a call. Stores call constantly, so a silence of `gap` means that PD was paused or cut off, or
+   * that a clock jumped. Reports may have expired in that time, so PD waits for readers as it does after a restart.
    */
   noteCall(now: Micros, tsoNow: Micros, gap: Micros): void {
     const [before = now, tsoBefore = tsoNow] = this.#calledAt;
@@ -58,14 +61,14 @@ export class GcState {
   report(client: NodeId, { startTs, reader }: Report, now: Micros): void {
     const readers = this.#readers;
     const name = `${client} ${reader ?? ''}`;
-    // A named reader that dies is never replaced, so its entry has to expire.
+    // A reader that crashes never withdraws its report, so expired entries are removed here.
     if (reader !== undefined)
       for (const [other, [, at]] of readers) if (now - at >= READER_GOOD_FOR) readers.delete(other);
     if (startTs === null) readers.delete(name);
     else readers.set(name, [startTs, now]);
   }
 
-  /** What has to be written before it holds; empty if nothing moves. */
+  /** Advances a safe point. Returns the writes that must be durable before PD answers, or none if it did not move. */
   advance(call: GcCall, now: Micros): DiskOp[] {
     if (call.type === 'advance-gc-safe-point') {
       const target = Math.min(call.target, this.#txnSafePoint);
@@ -79,7 +82,10 @@ export class GcState {
     return [putOp('meta', 'txn-safe-point', target)];
   }
 
-  /** A transaction that began at the safe point could come back after its locks are settled: it stays strictly behind. */
+  /**
+   * Keeps the target strictly below the oldest reader. A transaction that began exactly at the safe point could
+   * otherwise continue after garbage collection has resolved its locks.
+   */
   #behindReaders(target: number, now: Micros): number {
     if (now - this.#startedAt < READER_GOOD_FOR) return 0;
     const alive = [...this.#readers.values()].filter(([, at]) => now - at < READER_GOOD_FOR);

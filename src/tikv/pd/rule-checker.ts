@@ -19,7 +19,7 @@ import { isMember, isUp, type KnownStore } from './stores.ts';
 import type { ClusterView } from './view.ts';
 
 export function checkRules(view: ClusterView, known: KnownRegion): Proposal | null {
-  if (view.isPlainlyWell(known)) return null;
+  if (view.isTriviallyReplicated(known)) return null;
   const fit = view.fitOf(known);
   if (fit.rules.length === 0) return null;
   const checker = new RuleChecker(view, known, fit);

@@ -248,13 +248,13 @@ export class ClusterView {
 
   /** Whether the Region's replicas satisfy its placement rules. (PD: filter.IsRegionReplicated) */
   isReplicated = (known: KnownRegion): boolean =>
-    this.isPlainlyWell(known) || isSatisfied(this.fitOf(known));
+    this.isTriviallyReplicated(known) || isSatisfied(this.fitOf(known));
 
   /**
    * This is the fast path for the common case. Without placement rules or labels, a Region only needs the right number
    * of live voters.
    */
-  isPlainlyWell({ region, down }: KnownRegion): boolean {
+  isTriviallyReplicated({ region, down }: KnownRegion): boolean {
     const { rules, maxReplicas } = this.placement;
     if (rules.length > 0 || down.length > 0 || region.peers.length !== maxReplicas) return false;
     return region.peers.every(({ role, storeId }) => {

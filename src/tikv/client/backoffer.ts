@@ -10,7 +10,7 @@ import { RETRIES_AT_ONCE } from './limits.ts';
 import { boundRetries } from './rules.ts';
 import { failed, type Part } from './wait.ts';
 
-export class Patience {
+export class Backoffer {
   readonly maxMs: number;
   /** The rules that are switched off for this operation. */
   readonly broken: Broken;
@@ -23,8 +23,8 @@ export class Patience {
     this.broken = broken;
   }
 
-  copy(): Patience {
-    const copy = new Patience(this.maxMs, this.broken);
+  copy(): Backoffer {
+    const copy = new Backoffer(this.maxMs, this.broken);
     copy.waitedMs = this.waitedMs;
     copy.#waits = new Map(this.#waits);
     copy.#retries = new Map(this.#retries);
