@@ -1,6 +1,7 @@
 // A yes-or-no rule that somebody wrote as an expression over a few named facts. Its types are checked before it runs,
 // and it has no functions or loops, so a rule that compiles always gives an answer, within a few hundred steps.
 
+import { assert } from './assert.ts';
 import { closestWord } from './closest-word.ts';
 import { evaluate, isTrue } from './expression-interpreter.ts';
 import type { AnswerPlace, Mistake, RuleType } from './expression-mistake.ts';
@@ -46,6 +47,17 @@ export function compileRule(text: string, types: FactTypes): Compiled {
     if (thrown instanceof Refused) return { ok: false, problem: thrown.problem };
     throw thrown;
   }
+}
+
+/** Parses a text that `compileRule` has already accepted, so every name in it is known to be a fact. */
+export function parseCheckedRule(text: string): FlatRule {
+  const read = readTokens(text);
+  const names = (read.ok ? read.tokens : [])
+    .filter((token) => token.type === 'word' && !KNOWN_WORDS.has(token.text))
+    .map((token) => [token.text, null] as const);
+  const parsed = parseExpression(text, vocabularyOf(Object.fromEntries(names)));
+  assert(parsed.ok, 'a written rule was checked before it reached a node');
+  return { text, expression: parsed.expression };
 }
 
 /** What the rule says to these facts. */

@@ -15,7 +15,7 @@ import { profileFor, rulesToTry, whyHarmless } from '../storm/storm-rules.ts';
 import { KNOWN_CAUSES, StormCounts } from '../storm/run/storm-run.ts';
 import { reproductionText } from '../storm/shrink/reproduction-words.ts';
 import { mixText } from '../storm/mixed/mix.ts';
-import { CORRECTIONS } from '../tikv/editions.ts';
+import { CORRECTIONS } from '../tikv/node/all-rules.ts';
 import { ExitError } from './exit-error.ts';
 import { say, wholeNumber } from './program.ts';
 import { isMixed, mixOf, type StormJob } from './storm-jobs.ts';

@@ -9,7 +9,7 @@ import { inLanguage, type Text } from '../language/authored.ts';
 import { inEnglish, paragraph, perLanguage, t } from '../language/translate.ts';
 import { series, suggestion } from '../projections/state/format.ts';
 import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
-import { WRITABLE_RULES } from '../tikv/rules/writable-rules.ts';
+import { WRITABLE_RULES } from '../tikv/node/writable-rules.ts';
 import { rightAnswers, smallCases } from './cases.ts';
 import { builtInExercises, findExercise } from './catalog.ts';
 import {

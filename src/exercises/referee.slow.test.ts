@@ -4,7 +4,7 @@ import { ruleSays } from '../base/flat-rule.ts';
 import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
 import { replayProblem } from '../storm/run/replays.ts';
 import { RULE_ANSWERS } from '../testing/fixtures/rule-answers.ts';
-import { WRITABLE_RULES } from '../tikv/rules/writable-rules.ts';
+import { WRITABLE_RULES } from '../tikv/node/writable-rules.ts';
 import { canOccur, caseTable, compareOnCases, mistakeAt, ownRule, smallCases } from './cases.ts';
 import { builtInExercises, findExercise } from './catalog.ts';
 import { readExerciseText } from './exercise-text.ts';

@@ -10,7 +10,7 @@ import type { JournalRecord } from '../sim/record.ts';
 import { knownCauseOf } from '../storm/run/storm-run.ts';
 import type { Micros } from '../tikv/ids.ts';
 import { ENDLESS_TALK } from '../tikv/node/written-step.ts';
-import { EXERCISE_RULES } from '../tikv/rules/writable-rules.ts';
+import { EXERCISE_RULES } from '../tikv/node/writable-rules.ts';
 import type { RuleAnswer } from '../tikv/rules/written-rules.ts';
 import { ownRule, rightAnswers } from './cases.ts';
 import type { Exercise } from './exercise.ts';

@@ -14,7 +14,7 @@ import { storyOf } from './explanations/story/story.ts';
 import { statusPhrase } from './topics/status/status-words.ts';
 import { narrate } from './explanations/narrator/narrate.ts';
 import { ruleWords } from './topics/rules/rule-words.ts';
-import { RULE_IDS } from '../tikv/raft/old-lists.ts';
+import { ALL_RULES } from '../tikv/node/all-rules.ts';
 
 function read(fixture: HandJournal): { world: World; list: EventList } {
   const world = newWorld();
@@ -159,7 +159,8 @@ describe('the list', () => {
 });
 
 test('every rule of Raft has words', () => {
-  expect(RULE_IDS.filter((id) => ruleWords(id) === id)).toEqual([]);
+  const ids = ALL_RULES.map(({ id }) => id).filter((id) => !id.startsWith('mut:'));
+  expect(ids.filter((id) => ruleWords(id) === id)).toEqual([]);
 });
 
 test('numbers, times and lists', () => {

@@ -1,40 +1,31 @@
 // The rules that can be switched off, and the names that people may use for them: `M03`, `mut:M03`, `raft/vote-log`.
 
-import { CORRECTIONS } from '../tikv/editions.ts';
-import { RAFT_MUTATIONS, RULE_IDS } from '../tikv/raft/old-lists.ts';
-import { PD_MUTATIONS, PD_RULES } from '../tikv/pd/old-lists.ts';
-import {
-  MERGE_RULES,
-  RECOVERY_RULES,
-  SAFE_TS_RULES,
-  STORE_MUTATIONS,
-  STORE_RULES,
-} from '../tikv/raftstore/old-lists.ts';
-import { TXN_MUTATIONS } from '../tikv/txn/old-lists.ts';
+import { ALL_RULES } from '../tikv/node/all-rules.ts';
+import { switchesOf } from '../tikv/rules/switches.ts';
 
-const KNOWN: ReadonlySet<string> = new Set([
-  ...RAFT_MUTATIONS,
-  ...Object.keys(STORE_MUTATIONS),
-  ...Object.keys(PD_MUTATIONS),
-  ...Object.keys(TXN_MUTATIONS),
-  ...RULE_IDS,
-  ...STORE_RULES,
-  ...MERGE_RULES,
-  ...PD_RULES,
-  ...RECOVERY_RULES,
-  ...Object.values(TXN_MUTATIONS),
-  'txn/max-ts-synced',
-  ...SAFE_TS_RULES,
-  ...CORRECTIONS,
-]);
+const KNOWN: ReadonlySet<string> = new Set(ALL_RULES.flatMap(switchesOf));
 
-/** All of them, with the mutations first. */
-export const RULE_NAMES: readonly string[] = [...KNOWN];
+const startingWith = (prefix: string): string[] =>
+  [...KNOWN].filter((name) => name.startsWith(prefix)).toSorted();
 
-/** The names of all mutations, for the error message about an unknown one. */
-export const MUTATION_NAMES = 'M01 to M16, M18 to M29, D1 to D5';
+/** The bugs come first. The decoys after them look dangerous, but are safe. */
+const MUTATIONS = [...startingWith('mut:M'), ...startingWith('mut:D')];
 
-/** The id under which the engine knows a rule; null if there is none of that name. */
+/** Every name that can be switched off, with the mutations first. */
+export const RULE_NAMES: readonly string[] = [...new Set([...MUTATIONS, ...KNOWN])];
+
+/** The mutations as runs of consecutive numbers, such as `M01 to M16`, for the error message about an unknown one. */
+export function mutationRanges(): string {
+  const runs: string[][] = [];
+  for (const name of MUTATIONS.map((id) => id.slice('mut:'.length))) {
+    const run = runs.at(-1) ?? [];
+    if (Number(name.slice(1)) === Number(run.at(-1)?.slice(1)) + 1) run.push(name);
+    else runs.push([name]);
+  }
+  return runs.map((run) => `${run[0]} to ${run.at(-1)}`).join(', ');
+}
+
+/** Returns the engine's id for a name that somebody typed, or null if nothing of that name can be switched off. */
 export function ruleIdOf(name: string): string | null {
   if (KNOWN.has(name)) return name;
   const mutation = `mut:${name.replace(/^mut:/i, '').toUpperCase()}`;

@@ -1,16 +1,13 @@
 // Which storms show that a rule is needed: each rule is switched off under the profile for its chapter.
 
 import { t } from '../language/translate.ts';
+import { equivalentMutation } from '../projections/topics/rules/mutation-words.ts';
 import { HARMLESS_ALONE } from '../projections/topics/rules/rule-reasons.ts';
-import { CORRECTIONS, lackedBy } from '../tikv/editions.ts';
-import { PD_GROUP_RULES, PD_MUTATIONS } from '../tikv/pd/old-lists.ts';
-import {
-  MERGE_RULES,
-  RECOVERY_RULES,
-  STORE_MUTATIONS,
-  type SafeTsRule,
-} from '../tikv/raftstore/old-lists.ts';
-import { TXN_MUTATIONS } from '../tikv/txn/old-lists.ts';
+import { ALL_RULES, CORRECTIONS, lackedBy } from '../tikv/node/all-rules.ts';
+import * as pdGroupRules from '../tikv/pd/group-rules.ts';
+import * as forcedLeaderRules from '../tikv/raftstore/forced-leader-rules.ts';
+import * as mergeRules from '../tikv/raftstore/merge-rules.ts';
+import type { AnyRule } from '../tikv/rules/rule.ts';
 import { runLostMajority } from './lost-majority/lost-majority.ts';
 import type { Twist } from './lost-majority/twists.ts';
 import { STORES_IN_TURN, type Profile } from './profiles/profiles.ts';
@@ -32,7 +29,14 @@ import {
 } from './mixed/mix.ts';
 import { runSwarmOnce } from './mixed/mixed-storm.ts';
 
-/** The others are needed where leaders change. */
+const idsIn = (file: Readonly<Record<string, AnyRule>>): string[] =>
+  Object.values(file).map(({ id }) => id);
+
+const TXN_MUTATIONS = ALL_RULES.flatMap(({ id, mutation }) =>
+  /^(txn|mvcc)\//.test(id) ? (mutation ?? []) : [],
+);
+
+/** The profile that reaches each rule. Rules that are not listed matter when leaders change, so they get `elections`. */
 const AIMED_AT: Readonly<Record<string, Profile>> = {
   'mut:M03': 'members',
   'mut:M11': 'members',
@@ -49,19 +53,12 @@ const AIMED_AT: Readonly<Record<string, Profile>> = {
   'raftstore/tombstone-keeps-id': 'stragglers',
   'txn/max-ts-synced': 'bank',
   'raft/vote-stickiness': 'leases',
-  ...Object.fromEntries(Object.keys(TXN_MUTATIONS).map((rule) => [rule, 'bank'])),
+  ...Object.fromEntries(TXN_MUTATIONS.map((rule) => [rule, 'bank'])),
   'mut:M24': 'garbage',
   'mut:M25': 'late',
   'mut:M26': 'late',
   'mut:M28': 'garbage',
 };
-
-/** Rules that are identical to a mutation, each with that mutation. */
-const TWINS: ReadonlyMap<string, string> = new Map(
-  [TXN_MUTATIONS, STORE_MUTATIONS, PD_MUTATIONS].flatMap((names) =>
-    Object.entries(names).map(([mutation, rule]) => [rule, mutation] as const),
-  ),
-);
 
 /** Decoys change how something is done, and break no rule. */
 const isDecoy = (rule: string): boolean => rule.startsWith('mut:D');
@@ -86,7 +83,10 @@ const SHOWN_BY_SCRIPTS = [
 
 /** Those of the rules that are worth a storm of their own. */
 export const rulesToTry = (rules: readonly string[]): string[] =>
-  rules.filter((rule) => !isDecoy(rule) && !TWINS.has(rule) && !SHOWN_BY_SCRIPTS.includes(rule));
+  rules.filter(
+    (rule) =>
+      !isDecoy(rule) && equivalentMutation(rule) === undefined && !SHOWN_BY_SCRIPTS.includes(rule),
+  );
 
 /** Why no storm can do harm with only this rule off; null if one may. */
 export const whyHarmless = (rule: string): string | null =>
@@ -121,7 +121,7 @@ export const SAFE_TS_MIXES: Readonly<Partial<Record<string, () => Mix>>> = {
   'resolved-ts/pause-for-snapshot': safeTsMix('short-logs', 'cut-links', 'slow-disks'),
   'resolved-ts/forget-lost-indexes': safeTsMix('lost-majority', 'slow-disks', 'late-raft'),
   'resolved-ts/read-within-safe-ts': safeTsMix('stale-reads', 'cut-links'),
-} satisfies Record<SafeTsRule, () => Mix>;
+};
 
 /** The rules that are tried in mixed storms, each with the mix that reaches it. */
 const MIXES: readonly (readonly [rules: readonly string[], mixOf: (seed: number) => Mix])[] = [
@@ -137,9 +137,9 @@ const MIXES: readonly (readonly [rules: readonly string[], mixOf: (seed: number)
   [CORRECTIONS.filter((rule) => !lackedBy(2).includes(rule)), drawMix],
   [['raftstore/merge-syncs-max-ts'], mergeUnderCommitsMix],
   [['pd/delete-by-revision'], pdComebackMix],
-  [MERGE_RULES, mergeMix],
-  [RECOVERY_RULES, recoveryMix],
-  [PD_GROUP_RULES, pdGroupMix],
+  [idsIn(mergeRules), mergeMix],
+  [idsIn(forcedLeaderRules), recoveryMix],
+  [idsIn(pdGroupRules), pdGroupMix],
 ];
 const mixFor = (rule: string): ((seed: number) => Mix) | undefined =>
   SAFE_TS_MIXES[rule] ?? MIXES.find(([rules]) => rules.includes(rule))?.[1];
@@ -165,8 +165,8 @@ const READER_RULES = ['client/keep-reporting', 'client/withdraw-own-report', 'pd
 export function profileFor(rule: string): Profile | 'swarm' | 'lost-majority' | 'readers' {
   if (READER_RULES.includes(rule)) return 'readers';
   if (mixFor(rule) !== undefined) return 'swarm';
-  if (CORRECTIONS.some((each) => each === rule)) return 'lost-majority';
-  return AIMED_AT[TWINS.get(rule) ?? rule] ?? 'elections';
+  if (CORRECTIONS.includes(rule)) return 'lost-majority';
+  return AIMED_AT[equivalentMutation(rule) ?? rule] ?? 'elections';
 }
 
 /** One storm with the rule off, up to its first violation. `seconds` applies only to a profile of the nemesis. */

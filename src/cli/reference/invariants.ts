@@ -6,9 +6,10 @@ import { HARMLESS_ALONE } from '../../projections/topics/rules/rule-reasons.ts';
 import { ruleWords } from '../../projections/topics/rules/rule-words.ts';
 import { RULE_NAMES } from '../../sim/broken-rules.ts';
 import { allJudges } from '../../sim/judges/invariant-monitor.ts';
-import { FIRST_EDITION, lackedBy, NEWEST_EDITION } from '../../tikv/editions.ts';
+import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
+import { lackedBy } from '../../tikv/node/all-rules.ts';
 import { code, codes, table, type Parts, type Row } from './markup.ts';
-import { WRITABLE_RULES } from '../../tikv/rules/writable-rules.ts';
+import { WRITABLE_RULES } from '../../tikv/node/writable-rules.ts';
 
 function ruleRow(rule: string): Row {
   const harmless = HARMLESS_ALONE[rule]?.();

@@ -9,7 +9,7 @@ import type { SettingsCommand } from '../../sim/commands/settings.ts';
 import { SEED_MAX } from '../../sim/recording.ts';
 import { changeableSettings } from '../../tikv/changeable-settings.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
-import { WRITABLE_RULES } from '../../tikv/rules/writable-rules.ts';
+import { WRITABLE_RULES } from '../../tikv/node/writable-rules.ts';
 import { missed, whole } from './atoms.ts';
 import { entry, type Table } from './table.ts';
 

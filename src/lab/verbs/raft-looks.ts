@@ -1,7 +1,7 @@
 // Console queries about Raft groups, rules and the operation history. Queries are not recorded and change nothing.
 
 import { paragraph, t } from '../../language/translate.ts';
-import { MUTATION_NAMES, ruleIdOf } from '../../sim/broken-rules.ts';
+import { mutationRanges, ruleIdOf } from '../../sim/broken-rules.ts';
 import {
   operationHistoryText,
   raftLogText,
@@ -25,7 +25,7 @@ export const ruleNamed = (args: Args): string =>
 
 /** How rules are named. */
 export const ruleNaming = (): string =>
-  t('Use {mutations}, or a name such as raft/vote-log.', { mutations: MUTATION_NAMES });
+  t('Use {mutations}, or a name such as raft/vote-log.', { mutations: mutationRanges() });
 
 export const RAFT_LOOK_VERBS: readonly Verb[] = [
   {

@@ -1,4 +1,4 @@
-import { SAFE_TS_RULES, type SafeTsRule } from '../../tikv/raftstore/old-lists.ts';
+import { RULE_NAMES } from '../broken-rules.ts';
 import { expect, test } from 'vitest';
 import { labAfter, problemsOf, type ScriptStep } from '../../testing/harness/drivers/lab-after.ts';
 import { getAt, OutsideProgram } from '../../testing/harness/drivers/outside-program.ts';
@@ -17,7 +17,7 @@ const RELEASE = ['release all', 2];
 const SPLIT = ['split m --txn', 2];
 const MERGE = 'operator add merge-region r1001 r1';
 
-const HARMS: Record<SafeTsRule, readonly ScriptStep[]> = {
+const HARMS: Record<string, readonly ScriptStep[]> = {
   'resolved-ts/raise-max-ts': ['hold kv-prewrite', ...write('1pc'), 1, ...RELEASE],
   'resolved-ts/count-memory-locks': ['hold MsgAppend', ...write('1pc'), 1, ...RELEASE],
   'resolved-ts/confirm-leader': ['partition s1 | s2 s3', 5, ...write(), 2],
@@ -88,15 +88,17 @@ const HARMS: Record<SafeTsRule, readonly ScriptStep[]> = {
   ],
 };
 
+const SAFE_TS_RULES = RULE_NAMES.filter((id) => id.startsWith('resolved-ts/'));
+
 test.each(SAFE_TS_RULES)('a run does harm without %s, and none with it', async (rule) => {
   const judge = rule === 'resolved-ts/read-within-safe-ts' ? 'snapshot-read' : 'safe-ts';
-  expect(problemsOf(await labAfter(HARMS[rule], [], SETTINGS))).toEqual([]);
-  expect(problemsOf(await labAfter(HARMS[rule], [rule], SETTINGS))).toEqual([judge]);
+  expect(problemsOf(await labAfter(HARMS[rule]!, [], SETTINGS))).toEqual([]);
+  expect(problemsOf(await labAfter(HARMS[rule]!, [rule], SETTINGS))).toEqual([judge]);
 });
 
 test('the judge remembers each safe-ts when it is saved and loaded', async () => {
   const rule = 'resolved-ts/stop-at-locks';
-  const records = (await labAfter(HARMS[rule], [rule], SETTINGS)).journal.since(0);
+  const records = (await labAfter(HARMS[rule]!, [rule], SETTINGS)).journal.since(0);
   const commit = records.findIndex(({ event }) => event.type === 'mvcc/write-written');
   const before = new InvariantMonitor();
   before.observe(records.slice(0, commit));

@@ -2,7 +2,7 @@
 // then prints new seeds for the rules, and `npm run storm -- --seeds 200` shows what each seed draws and which known causes it meets.
 
 import { expect, test } from 'vitest';
-import { lackedBy } from '../../tikv/editions.ts';
+import { lackedBy } from '../../tikv/node/all-rules.ts';
 import { SAFE_TS_MIXES, stormWithout } from '../storm-rules.ts';
 import { drawMix, INGREDIENT_NAMES, staleReadMix, trafficMix, type IngredientName } from './mix.ts';
 import { runSwarm, swarmBreach } from './mixed-storm.ts';

@@ -1,5 +1,6 @@
 // Every rule that a node follows. All lists of names are derived from this one.
 
+import { FIRST_EDITION } from '../editions.ts';
 import * as client from '../client/rules.ts';
 import * as pdGc from '../pd/gc-rules.ts';
 import * as pdGroup from '../pd/group-rules.ts';
@@ -63,5 +64,13 @@ export const ALL_RULES: readonly AnyRule[] = FILES.flatMap((file) =>
   Object.values(file).toSorted((a, b) => (a.id < b.id ? -1 : 1)),
 );
 
-export const ruleById = (id: string): AnyRule | undefined =>
-  ALL_RULES.find((rule) => rule.id === id);
+const BY_ID: ReadonlyMap<string, AnyRule> = new Map(ALL_RULES.map((rule) => [rule.id, rule]));
+
+export const ruleById = (id: string): AnyRule | undefined => BY_ID.get(id);
+
+/** The ids of the rules that `edition` lacks, because a later edition added them. */
+export const lackedBy = (edition: number): readonly string[] =>
+  ALL_RULES.filter((rule) => (rule.edition ?? FIRST_EDITION) > edition).map(({ id }) => id);
+
+/** The ids of all corrections. Each can also be switched off by its id, like any other rule. */
+export const CORRECTIONS: readonly string[] = lackedBy(FIRST_EDITION);

@@ -1,8 +1,9 @@
 // Asks a rule. This is the only place where a switch, an edition or a written rule takes the place of a predicate.
 
+import type { FactValue } from '../../base/flat-rule.ts';
 import type { AnyRule, Broken, Rule, Verdict } from './rule.ts';
 import { predicateUnder, switchOf } from './switches.ts';
-import { ask, decidedBy, rewrittenByName, writtenIn } from './written-rules.ts';
+import { ask, decidedBy, writtenIn } from './written-rules.ts';
 
 /** The rule's verdict on these facts. The caller acts on it, and may put it into the journal. */
 export function decide<Facts>(rule: Rule<Facts>, facts: NoInfer<Facts>, broken: Broken): Verdict {
@@ -29,20 +30,19 @@ function overridden<Facts>(
   verdict: Verdict,
   broken: Broken,
 ): Verdict {
-  const written = writtenIn(broken);
   const name = switchOf(rule, broken);
-  if (name === undefined) return rewrittenByName(verdict, written);
+  if (name === undefined) return rewritten(rule, verdict, broken);
   const holds = predicateUnder(rule, name)(facts);
   switch (rule.id.slice(0, rule.id.indexOf('/'))) {
     case 'raft':
-      return rewrittenByName(overruled(verdict, holds), written);
+      return rewritten(rule, overruled(verdict, holds), broken);
     case 'txn':
     case 'mvcc': {
       const first = broken.find((id) => id === rule.id || id === rule.mutation) ?? name;
       return { ...verdict, holds, facts: { ...verdict.facts, broken: first } };
     }
     default:
-      return overruled(rewrittenByName(verdict, written), holds);
+      return overruled(rewritten(rule, verdict, broken), holds);
   }
 }
 
@@ -52,7 +52,18 @@ const overruled = (verdict: Verdict, holds: boolean): Verdict =>
     ? verdict
     : { ...verdict, holds, facts: { ...verdict.facts, broken: true } };
 
-/** The verdict of the answer to the rule's exercise, or `verdict` itself if none is asked about this decision. */
+/** Lets an expression that was written under the rule's id decide. Without one, the verdict is unchanged. */
+function rewritten({ id, writable = {} }: Rule<never>, verdict: Verdict, broken: Broken): Verdict {
+  const written = writtenIn(broken);
+  const expression = written?.get(id);
+  if (written === null || expression === undefined) return verdict;
+  const facts = Object.fromEntries(
+    Object.keys(writable).map((name) => [name, (verdict.facts[name] ?? null) as FactValue]),
+  );
+  return decidedBy(verdict, expression, facts, ask(written, id, facts, verdict.holds));
+}
+
+/** Lets a learner's answer to the rule's exercise decide, unless the exercise leaves this case to TiKV. */
 function askLearner<Facts>(
   { exercise }: Rule<Facts>,
   facts: Facts,

@@ -1,20 +1,17 @@
 // Rules that somebody wrote as expressions, which decide in place of TiKV's. They reach a node as entries of its list
 // of rules that are switched off, so every part of the engine that has that list can ask them.
 
-import { assert, must } from '../../base/assert.ts';
+import { must } from '../../base/assert.ts';
 import {
-  compileRule,
   filledIn,
+  parseCheckedRule,
   ruleSays,
-  type Compiled,
   type Facts,
-  type FactValue,
   type FlatRule,
 } from '../../base/flat-rule.ts';
-import type { Plain } from '../../base/plain.ts';
-import { WRITABLE_RULES } from './writable-rules.ts';
+import type { Broken, Verdict } from './rule.ts';
 
-/** By the name of the decision. */
+/** The expressions, keyed by the exercise or rule that each one replaces. */
 export type WrittenRules = ReadonlyMap<string, FlatRule>;
 
 /** What a written rule said, and what TiKV's own would have said. */
@@ -28,13 +25,10 @@ export interface RuleAnswer {
 
 const MARK = 'written:';
 
-/** The entry for a node's list. */
+/** Encodes an expression as an entry of a node's `Broken` list. */
 export const writtenEntry = (rule: string, text: string): string => `${MARK}${rule} ${text}`;
 
-export const compileWritten = (rule: string, text: string): Compiled =>
-  compileRule(text, must(WRITABLE_RULES.get(rule), `the facts of ${rule}`));
-
-/** The written rules after this command. */
+/** Applies a `rule` command to the cluster's expressions. A null text restores TiKV's rule. */
 export function withWrittenRule(
   written: Readonly<Record<string, string>>,
   { rule, text }: { readonly rule: string; readonly text: string | null },
@@ -43,10 +37,10 @@ export function withWrittenRule(
   return text === null ? others : { ...others, [rule]: text };
 }
 
-const compiled = new WeakMap<readonly string[], WrittenRules | null>();
+const compiled = new WeakMap<Broken, WrittenRules | null>();
 
 /** The written rules in a node's list, or null if it has none. */
-export function writtenIn(broken: readonly string[]): WrittenRules | null {
+export function writtenIn(broken: Broken): WrittenRules | null {
   if (broken.length === 0) return null;
   const known = compiled.get(broken);
   if (known !== undefined) return known;
@@ -54,16 +48,17 @@ export function writtenIn(broken: readonly string[]): WrittenRules | null {
   for (const entry of broken.filter((each) => each.startsWith(MARK))) {
     const end = entry.indexOf(' ', MARK.length);
     const name = entry.slice(MARK.length, end);
-    const result = compileWritten(name, entry.slice(end + 1));
-    assert(result.ok, 'a written rule was checked before it reached a node');
-    rules.set(name, result.rule);
+    rules.set(name, parseCheckedRule(entry.slice(end + 1)));
   }
   const found = rules.size === 0 ? null : rules;
   compiled.set(broken, found);
   return found;
 }
 
-/** Set only during one synchronous step of one node. Rules are pure functions, so they have no outbox to write to. */
+/**
+ * Collects the answers for the journal during one synchronous step of one node. It is a module variable because rules
+ * are asked from pure functions, which have no outbox to write to.
+ */
 let heard: RuleAnswer[] | null = null;
 
 /** Runs `work`, and adds every answer of a written rule to `answers`, even if it throws. */
@@ -84,39 +79,13 @@ export function ask(written: WrittenRules, rule: string, facts: Facts, tikvSays:
   return said;
 }
 
-interface AnyVerdict {
-  readonly rule: string;
-  readonly holds: boolean;
-  readonly facts: Readonly<Record<string, Plain>>;
-}
-
 /** The verdict as a written rule decided it. `why` shows its fact `written` in place of TiKV's reason. */
-export function decidedBy<V extends AnyVerdict>(
-  verdict: V,
+export function decidedBy(
+  verdict: Verdict,
   { text }: FlatRule,
   facts: Facts,
   holds: boolean,
-): V {
+): Verdict {
   const written = `\`${text}\` is \`${filledIn(text, facts)}\` here`;
   return { ...verdict, holds, facts: { ...verdict.facts, written } };
-}
-
-/** The verdict of the written rule of this name on these facts, or TiKV's own if there is none. */
-export function rewritten<V extends AnyVerdict>(
-  verdict: V,
-  written: WrittenRules | null,
-  rule: string,
-  facts: Facts,
-): V {
-  const flat = written?.get(rule);
-  if (written === null || flat === undefined) return verdict;
-  return decidedBy(verdict, flat, facts, ask(written, rule, facts, verdict.holds));
-}
-
-/** The same for a rule that is written under the verdict's own name, over the verdict's own facts. */
-export function rewrittenByName<V extends AnyVerdict>(verdict: V, written: WrittenRules | null): V {
-  if (written === null || !written.has(verdict.rule)) return verdict;
-  const names = Object.keys(WRITABLE_RULES.get(verdict.rule) ?? {});
-  const facts = names.map((name) => [name, (verdict.facts[name] ?? null) as FactValue] as const);
-  return rewritten(verdict, written, verdict.rule, Object.fromEntries(facts));
 }

@@ -1,7 +1,7 @@
 // What it means that a history began with an earlier edition of the engine.
 
 import { t } from '../../../language/translate.ts';
-import { lackedBy } from '../../../tikv/editions.ts';
+import { lackedBy } from '../../../tikv/node/all-rules.ts';
 import { series } from '../../state/format.ts';
 
 /** Null for an edition that lacks nothing. */

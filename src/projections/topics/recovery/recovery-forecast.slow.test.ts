@@ -8,7 +8,7 @@ import { checkLinearizable } from '../../../sim/judges/linearizable.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { QUIET_PD } from '../../../storm/run/quiet-pd.ts';
-import { CORRECTIONS } from '../../../tikv/editions.ts';
+import { CORRECTIONS } from '../../../tikv/node/all-rules.ts';
 
 const RECOVER = 'unsafe remove-failed-stores s1,s2';
 const LOSE = 'destroy s1; destroy s2; heal; wait 3500ms';

@@ -2,9 +2,7 @@
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { ruleIdOf } from '../../../sim/broken-rules.ts';
-import { PD_MUTATIONS } from '../../../tikv/pd/old-lists.ts';
-import { STORE_MUTATIONS } from '../../../tikv/raftstore/old-lists.ts';
-import { TXN_MUTATIONS } from '../../../tikv/txn/old-lists.ts';
+import { ruleById } from '../../../tikv/node/all-rules.ts';
 import { HARMLESS_ALONE } from './rule-reasons.ts';
 import { ruleWords } from './rule-words.ts';
 
@@ -46,23 +44,20 @@ const MUTATIONS: Readonly<Record<string, () => string>> = {
   'mut:D5': () => t('With an even number of voters, a leader commits what half of them have.'),
 };
 
-/** The mutation that describes a rule when it is broken by its own name. */
-const MUTATION_OF: Readonly<Record<string, string>> = {
-  'raftstore/lease-valid': 'mut:M13',
-  'raftstore/epoch-current': 'mut:M15',
-  'raftstore/snapshot-acceptable': 'mut:M16',
-  'raftstore/vote-after-start': 'mut:M29',
-  'pd/heartbeat-fresh': 'mut:M18',
-  ...Object.fromEntries(Object.entries(TXN_MUTATIONS).map(([id, rule]) => [rule, id])),
-};
+/**
+ * The mutation that means the same as switching this rule off by its id. Raft's rules have words and storms of their
+ * own, because some of its mutations also change the store.
+ */
+export const equivalentMutation = (id: string): string | undefined =>
+  id.startsWith('raft/') ? undefined : ruleById(id)?.mutation;
 
-/** `M03`, `raft/vote-log`: as people say it. */
+/** The name that people type, such as `M03` or `raft/vote-log`. */
 export const brokenName = (id: string): string => id.replace(/^mut:/, '');
 
-/** What nodes do while `id` is broken; without words of its own, the rule that is broken. */
+/** Says what nodes do while `id` is switched off. If no mutation describes that, it states the rule that they ignore. */
 export function brokenWords(id: string): string {
-  const named = STORE_MUTATIONS[id] ?? PD_MUTATIONS[id] ?? id;
-  const known = MUTATIONS[id] ?? MUTATIONS[MUTATION_OF[named] ?? named];
+  const mutation = id in HARMLESS_ALONE ? undefined : equivalentMutation(id);
+  const known = MUTATIONS[mutation ?? id];
   if (known !== undefined) return known();
   const rule = ruleWords(id);
   if (rule === id) return '';
@@ -73,7 +68,7 @@ export function brokenWords(id: string): string {
   ]);
 }
 
-/** What people can break, in its order, with its words. */
+/** Every mutation in order, with its description. */
 export const mutations = (): (readonly [id: string, words: string])[] =>
   Object.entries(MUTATIONS)
     .filter(([id]) => ruleIdOf(id) !== null)

@@ -1,10 +1,9 @@
 // The rules of stale reads, in words.
 
 import { t } from '../../../language/translate.ts';
-import type { SafeTsRule } from '../../../tikv/raftstore/old-lists.ts';
 import type { RuleWords } from './rule-entry.ts';
 
-export const STALE_READ_RULES: Readonly<Record<SafeTsRule, RuleWords>> = {
+export const STALE_READ_RULES: Readonly<Record<string, RuleWords>> = {
   'resolved-ts/raise-max-ts': {
     rule: () =>
       t(

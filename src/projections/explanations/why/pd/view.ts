@@ -3,7 +3,8 @@
 
 import { newRng } from '../../../../base/rng.ts';
 import { microsOf, type Settings } from '../../../../tikv/config.ts';
-import { lackedBy, NEWEST_EDITION } from '../../../../tikv/editions.ts';
+import { NEWEST_EDITION } from '../../../../tikv/editions.ts';
+import { lackedBy } from '../../../../tikv/node/all-rules.ts';
 import {
   storeNode,
   type Micros,

@@ -1,0 +1,40 @@
+// The decisions that a written expression can take over, each with the facts that the expression may use.
+
+import { must } from '../../base/assert.ts';
+import {
+  compileRule,
+  NUMBER_OR_NULL,
+  type Compiled,
+  type FactTypes,
+} from '../../base/flat-rule.ts';
+import { ALL_RULES } from './all-rules.ts';
+
+const numbers = (...names: string[]): FactTypes =>
+  Object.fromEntries(names.map((name) => [name, 'number']));
+
+/** The facts of each exercise. They are fewer than the rule's own, and are named for learners. */
+export const EXERCISE_RULES = {
+  vote: numbers('index', 'term', 'myIndex', 'myTerm'),
+  'vote-again': { candidate: 'number', votedFor: NUMBER_OR_NULL, longerLog: 'boolean' },
+  accept: numbers('senderTerm', 'myTerm'),
+  fit: { ...numbers('prevIndex', 'prevTerm', 'myLastIndex'), myTermThere: NUMBER_OR_NULL },
+  commit: numbers('copies', 'voters', 'entryTerm', 'myTerm'),
+  truncate: { conflict: 'boolean', ...numbers('lastSent', 'myLastIndex') },
+  read: numbers('acks', 'voters', 'committedTerm', 'myTerm'),
+  conflict: numbers('myStart', 'theirStart', 'theirCommit'),
+  lock: { ...numbers('lockStart', 'readAt'), expired: 'boolean' },
+  'commit-key': { lockStart: NUMBER_OR_NULL, myStart: 'number' },
+} satisfies Record<string, FactTypes>;
+
+export const WRITABLE_RULES: ReadonlyMap<string, FactTypes> = new Map([
+  ...Object.entries<FactTypes>(EXERCISE_RULES),
+  ...ALL_RULES.flatMap((rule) =>
+    rule.holds === undefined || rule.writable === undefined
+      ? []
+      : [[rule.id, rule.writable] as const],
+  ),
+]);
+
+/** Checks an expression against the facts of the exercise or rule that it replaces. */
+export const compileWritten = (name: string, text: string): Compiled =>
+  compileRule(text, must(WRITABLE_RULES.get(name), `the facts of ${name}`));
