@@ -1,7 +1,7 @@
-// A TiKV server: its startup, and the routing of its inputs. A new store writes its identity and the first Region,
-// offers the Region to PD, registers, and only then starts its peers. A store that has run before only registers again.
-// (TiKV: src/server/node.rs: check_store, check_or_prepare_bootstrap_cluster, bootstrap_cluster, put_store,
-// start_store)
+// A TiKV server, which routes each input to the component that handles it. On its first start, a store writes its
+// identity and the first Region, offers that Region to PD, registers, and only then starts its peers. After a restart,
+// it only has to register again. (TiKV: src/server/node.rs: check_store, check_or_prepare_bootstrap_cluster,
+// bootstrap_cluster, put_store, start_store)
 
 import type { Rng } from '../../base/rng.ts';
 import { clonePlain, type Plain } from '../../base/plain.ts';
@@ -51,19 +51,19 @@ import { recordRead, type Recorders } from './split-controller.ts';
 import { StorePd, type SavedStorePd } from './store-pd.ts';
 
 const RETRY_TIMER = 'pd-retry';
-/** How many ticks a starting store waits for PD before it asks again. (TiKV: 3 s, at ticks of one second) */
+/** A starting store repeats its request if PD has not answered after this many ticks. TiKV waits 3 seconds. */
 const PD_RETRY_TICKS = 3;
-/** How long a call is kept while a PD group looks for its leader. */
+/** A call to PD is retried for this long while PD has no leader. */
 const PD_PATIENCE: Micros = 10_000_000;
 
 /** The stages of a store's startup. */
 type Stage =
   | 'down'
-  /** Asking PD whether it already knows this store. */
+  /** The store is asking PD whether its id is already in use. */
   | 'asking'
   | 'writing-region'
   | 'writing-raft-state'
-  /** The first Region, to PD. */
+  /** The store is offering the first Region to PD. */
   | 'offering'
   | 'registering'
   | 'running'
@@ -91,12 +91,14 @@ interface Saved {
 interface Progress {
   stage: Stage;
   bootedAt: Micros;
-  /** The call whose answer the start waits for; 0: none. */
+  /** The id of the PD call that the startup is waiting for, or 0 if there is none. */
   call: number;
-  /** The write that the start waits for; 0: none. */
+  /** The disk write that the startup is waiting for, or 0 if there is none. */
   write: number;
   nextCall: number;
-  /** Election timeouts that were set before the store ran, in ticks: its peers begin with them. */
+  /**
+   * The election timeouts, in ticks, that were set before the store was running. They are applied when its peers start.
+   */
   timeouts: readonly (readonly [RegionId, number])[];
 }
 
@@ -107,9 +109,9 @@ export interface StoreNodeOptions {
   readonly stores: number;
   readonly labels: readonly StoreLabel[];
   readonly rng: Rng;
-  /** Rules that are broken on purpose. */
+  /** The rules that are switched off or replaced when the store starts. */
   readonly broken: readonly string[];
-  /** The disk on which it comes to life. */
+  /** How full the disk is when the store starts. */
   readonly diskUsage: Usage;
 }
 
@@ -123,7 +125,7 @@ export class StoreNode implements Node {
   readonly #usage: DiskUsage;
   readonly #pdClient: PdClient;
   readonly #slowness: SlowScore;
-  // These parts need the disk, so `#open` makes them at the boot.
+  // These components need the disk, so `#open` creates them when the store boots.
   #engines!: Engines;
   #store!: Store;
   #raw!: RawCommands;
@@ -238,13 +240,13 @@ export class StoreNode implements Node {
     return output;
   }
 
-  /** Hands on what became possible, until nothing is. */
+  /** Passes each result to the command that is waiting for it. That can produce more results, which are delivered too. */
   #drain(): void {
     for (let result = this.#store.takeResult(); result; result = this.#store.takeResult())
       (this.#txn.owns(result.tag) ? this.#txn : this.#raw).onResult(result);
   }
 
-  /** What has changed in the Regions of this store, for the layers above and for PD. */
+  /** Delivers this step's results, and reports splits, merges and leader changes to the transaction layer and to PD. */
   #follow(): void {
     this.#drain();
     for (const { parent, regions, leads } of this.#store.takeSplits()) {
@@ -356,7 +358,10 @@ export class StoreNode implements Node {
     else this.#txn.onRequest(client, call);
   }
 
-  /** A store that an unsafe recovery has given up speaks of a log that was discarded. */
+  /**
+   * Ignores CheckLeader messages from stores that an unsafe recovery declared failed, because their logs were
+   * discarded.
+   */
   #onCheckLeader(from: NodeId, message: CheckLeaderMessage): void {
     const sender = must(parseNodeId(from), 'the sender of a CheckLeader').number;
     if (!this.#engines.failedStores.includes(sender)) this.#advance.onMessage(sender, message);
@@ -371,7 +376,7 @@ export class StoreNode implements Node {
       this.#store.onUnreachable(receiver.number);
   }
 
-  // ---- the start -------------------------------------------------------------------------------------------
+  // ---- startup --------------------------------------------------------------------------------------------
 
   #boot(disk: DiskImage): void {
     this.#progress.bootedAt = this.#out.now;
@@ -387,7 +392,7 @@ export class StoreNode implements Node {
     this.#askPd();
   }
 
-  /** Asked again, a call keeps its id: whichever answer comes first counts. */
+  /** Sends the current stage's call to PD. A retry keeps the same id, so an answer to any attempt is accepted. */
   #askPd(): void {
     const { stage, call: id } = this.#progress;
     const call = this.#callOf(stage);
@@ -396,7 +401,7 @@ export class StoreNode implements Node {
     this.#askAgain();
   }
 
-  /** What this stage of the start asks of PD. */
+  /** Returns the call that this stage of the startup makes to PD, or null if it makes none. */
   #callOf(stage: Stage): PdCall | null {
     const store = this.#storeId;
     if (stage === 'asking') return { type: 'get-all-stores' };
@@ -419,7 +424,7 @@ export class StoreNode implements Node {
   #onPdAnswer(answer: PdAnswer): void {
     const { stage } = this.#progress;
     if (answer.type === 'refused') {
-      // A store without a part in the first Region waits until the others have brought it up.
+      // A store without a replica of the first Region waits until the others have bootstrapped the cluster.
       if (stage === 'registering' && answer.reason === NOT_BOOTSTRAPPED) return this.#askLater();
       return this.#refuse(answer.reason);
     }
@@ -436,13 +441,16 @@ export class StoreNode implements Node {
     if (stage === 'registering' && answer.type === 'put-store') this.#run();
   }
 
-  /** A destroyed disk must not speak under its old ids: it may have promised anything to anybody. */
+  /**
+   * Aborts the startup. A store that has lost its disk must not rejoin under its old id, because it has forgotten its
+   * votes and the entries that it acknowledged.
+   */
   #refuse(reason: string): void {
     this.#enter('refused');
     this.#out.emit({ type: 'raftstore/start-refused', store: this.#storeId, reason });
   }
 
-  /** The kv engine first, synced; the raft engine once that is durable. */
+  /** Writes the store's identity and the first Region to the kv engine. The Raft state follows once they are durable. */
   #writeFirstRegion(): void {
     const storeId = this.#storeId;
     this.#progress.write = this.#engines.writeKv(
@@ -497,7 +505,7 @@ export class StoreNode implements Node {
     this.#advance.tick();
   }
 
-  // ---- the clock, and PD -----------------------------------------------------------------------------------
+  // ---- timers ---------------------------------------------------------------------------------------------
 
   #onTimer(name: string): void {
     if (this.#pdClient.onTimer(name)) return;

@@ -32,7 +32,7 @@ export interface StorePdOptions {
   readonly watch: RegionWatch;
   readonly client: PdClient;
   readonly slowness: SlowScore;
-  /** A fresh id for a call. */
+  /** Returns a new id for a call to PD. */
   readonly nextCall: () => number;
 }
 
@@ -40,13 +40,13 @@ export type SavedStorePd = ReturnType<StorePd['save']>;
 
 export class StorePd {
   readonly #options: StorePdOptions;
-  /** By Region that this store leads. */
+  /** The last report to PD for each Region that this store leads. */
   readonly #reported: Map<RegionId, Report>;
-  /** Changes that wait for ids of new peers, by the call that asks for the next. */
+  /** The membership changes that are waiting for new peer ids, keyed by the pending call. */
   readonly #wanting: Map<number, Wanting>;
-  /** Regions of which PD was asked whether this store is a member, by call. */
+  /** The Regions whose membership is being checked with PD, keyed by the pending call. */
   readonly #doubts: Map<number, RegionId>;
-  /** Splits that wait for ids, by call; of a Region only the newest. */
+  /** The splits that are waiting for ids, keyed by the pending call. Only the newest is kept for each Region. */
   readonly #splits: Map<number, SplitAsk>;
   /** The store's recent heartbeats that PD has not answered, oldest first. */
   #beats: readonly { readonly call: number; readonly at: Micros }[];
@@ -60,7 +60,7 @@ export class StorePd {
     this.#beats = saved?.beats ?? [];
   }
 
-  // ---- asking ----------------------------------------------------------------------------------------------
+  // ---- requests to PD -------------------------------------------------------------------------------------
 
   #ask(call: PdCall): number {
     const id = this.#options.nextCall();
@@ -68,7 +68,7 @@ export class StorePd {
     return id;
   }
 
-  /** New peers need ids that nobody ever had: PD gives them. */
+  /** Carries out a user's admin request, after getting a unique id from PD for each new peer. */
   administer(regionId: RegionId, request: AdminRequest): void {
     const { store } = this.#options;
     const needed = store.admin.newPeers(regionId, request);
@@ -108,12 +108,12 @@ export class StorePd {
     }
   }
 
-  /** True if the answer belongs to one of these calls. */
+  /** Handles an answer from PD. Returns false if the caller should still check whether it belongs to the startup. */
   onAnswer(call: number, answer: PdAnswer): boolean {
     const place = this.#beats.findIndex((beat) => beat.call === call);
     const askedAt = this.#beats[place]?.at ?? null;
     this.#beats = this.#beats.slice(place + 1);
-    // No recovery counts on a store that PD has buried.
+    // No recovery depends on a store that PD has marked as a tombstone, so its replicas need no protection.
     if (answer.type === 'refused' && answer.isBuried)
       this.#options.store.recovery.onStranded([], askedAt);
     if (answer.type === 'store-heartbeat') {
@@ -161,8 +161,8 @@ export class StorePd {
   }
 
   /**
-   * A leader says nothing to PD while a split or a membership change waits for its disk, so no operator reaches it if that
-   * disk hangs. An evicted store hands such Regions over by itself.
+   * A leader sends no Region heartbeats while a split or a membership change waits for its disk, so PD cannot move it
+   * if that disk hangs. A store that PD has evicted as slow therefore transfers those leaders by itself.
    */
   #onSlowness(standing: 'watched' | 'evicted' | undefined): void {
     const { out, store, storeId, slowness } = this.#options;
@@ -186,9 +186,11 @@ export class StorePd {
     });
   }
 
-  // ---- orders ----------------------------------------------------------------------------------------------
+  // ---- orders from PD -------------------------------------------------------------------------------------
 
-  /** On the stream of heartbeats. An order for a leader, or an epoch, that is no more is left. */
+  /**
+   * Carries out an order that PD sent in response to a heartbeat. An order for an outdated leader or epoch is refused.
+   */
   onOrder({ regionId, regionEpoch, targetPeer, order }: PdOrder): void {
     const { out, store } = this.#options;
     const wanted = wantedOf(order);
@@ -207,15 +209,15 @@ export class StorePd {
     });
   }
 
-  // ---- telling ---------------------------------------------------------------------------------------------
+  // ---- reports to PD --------------------------------------------------------------------------------------
 
-  /** The store runs now, or has found PD's new leader. */
+  /** Sends all heartbeats right away, after the store has started or has found PD's new leader. */
   begin(): void {
     this.#heartbeatOfStore();
     this.#heartbeatsOfRegions();
   }
 
-  /** True if the timer is one of these. */
+  /** Handles the timers for heartbeats and the slow score. Returns false for any other timer. */
   onTimer(name: string): boolean {
     if (name === STORE_HEARTBEAT_TIMER) this.#heartbeatOfStore();
     else if (name === REGION_HEARTBEAT_TIMER) this.#heartbeatsOfRegions();
@@ -250,7 +252,7 @@ export class StorePd {
     this.#setTimer(STORE_HEARTBEAT_TIMER, 'raftstore.pd-store-heartbeat-tick-interval');
   }
 
-  /** Moves an unsafe recovery on. Its report does not wait for the next heartbeat. */
+  /** Advances an unsafe recovery, and sends its report without waiting for the next regular heartbeat. */
   recover(): void {
     const { store, storeId } = this.#options;
     const report = store.recovery.advance();
@@ -270,7 +272,10 @@ export class StorePd {
     this.#ask({ type: 'region-heartbeat', ...beatOf(peer, counted) });
   }
 
-  /** After each step: PD hears of splits, of new leaders and of changed Regions at once. */
+  /**
+   * Sends the queued requests to PD, and reports new leaders and changed Regions without waiting for the next
+   * heartbeat.
+   */
   follow(touched: readonly RegionId[]): void {
     this.#askDoubts();
     this.#askSplits();
@@ -288,7 +293,7 @@ export class StorePd {
     }
   }
 
-  /** For its history. */
+  /** Tells PD about a completed split. This is only informational, because PD learns its routes from heartbeats. */
   reportSplit(regions: Extract<PdCall, { type: 'report-batch-split' }>['regions']): void {
     this.#ask({ type: 'report-batch-split', regions });
   }

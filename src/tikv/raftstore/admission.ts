@@ -21,7 +21,10 @@ interface Here {
   readonly rightDerive: boolean;
 }
 
-/** A stale read depends on the replica's safe-ts instead of its role, a snapshot or a merge. */
+/**
+ * Returns the peer that may handle the request, or the error for the client. A stale read skips the checks for
+ * leadership, snapshots and merges, because the replica's safe-ts protects it instead.
+ */
 export function admit(context: RequestContext, here: Here, isStaleRead: boolean): Admission {
   const { regionId } = context;
   const no = (error: RegionError): Admission => ({ ok: false, error });
@@ -59,10 +62,10 @@ export function admit(context: RequestContext, here: Here, isStaleRead: boolean)
 export const admitsKey = ({ startKey, endKey }: Region, key: Bytes): boolean =>
   decide(keyInRegion, { key, startKey, endKey }, NONE).holds;
 
-/** Regions that one refusal carries besides its own. */
+/** An EpochNotMatch error describes at most this many neighboring Regions. */
 const SIBLINGS_MAX = 10;
 
-/** The Region, and those beside it that have been split off since that version. */
+/** Returns the Region and the neighbors that were split off since `version`, so that the client need not ask PD. */
 function withSiblings(region: Region, version: number, here: Here): Region[] {
   const found = [region];
   let newest = region.epoch.version;
@@ -78,7 +81,7 @@ function withSiblings(region: Region, version: number, here: Here): Region[] {
   for (const each of beside.slice(0, SIBLINGS_MAX)) {
     found.push(each);
     missing -= 1;
-    // It may have been split again since.
+    // This neighbor may have been split again since then, which leaves more Regions to find.
     if (each.epoch.version > newest) {
       missing += each.epoch.version - newest;
       newest = each.epoch.version;
@@ -91,5 +94,5 @@ function withSiblings(region: Region, version: number, here: Here): Region[] {
 const byStart = (a: { startKey: Bytes }, b: { startKey: Bytes }) =>
   a.startKey < b.startKey ? -1 : 1;
 
-/** False of what a peer knows that has had no snapshot yet. */
+/** Returns false for the placeholder Region of a peer that has not received its first snapshot yet. */
 export const isKnown = (region: Region): boolean => region.peers.length > 0;

@@ -1,6 +1,6 @@
-// The state machine: committed entries, in order, become data. All entries of a round and the apply state go to the kv
-// engine in one write without a sync: after a power loss the entries are applied again from the log, and the apply
-// state says from where. (TiKV: raftstore/src/store/fsm/apply.rs)
+// The state machine, which applies committed entries to the data in log order. Each batch goes to the kv engine in one
+// write, together with the applied index. That write needs no sync, because after a power loss the peer replays its log
+// from the stored index. (TiKV: raftstore/src/store/fsm/apply.rs)
 
 import { AssertionFailed, must } from '../../base/assert.ts';
 import { hashOfHead, hashPlain, type Hash } from '../../base/hash.ts';
@@ -29,31 +29,34 @@ import { highestEpoch, peerOn, sameEpoch, type Region, type RegionEpoch } from '
 import { epochCurrent } from './rules.ts';
 import { regionsAfterSplit } from './split.ts';
 
-/** What a Region's data weigh, and a fingerprint that depends on nothing but the data. */
+/** The size of a Region's data, and a fingerprint for comparing it between replicas. */
 export interface DataStats {
   keys: number;
-  /** Keys as a split counts them: versions, and raw keys. */
+  /** The number of MVCC versions and raw keys. The split check compares this with its key limit. */
   versions: number;
   bytes: number;
-  /** 32 bits: the sum of the fingerprints of all pairs. */
+  /** The sum of the fingerprints of all key-value pairs, truncated to 32 bits. */
   digest: number;
 }
 
-/** Is notified of entries that do more than raw commands. (TiKV: raftstore/src/coprocessor) */
+/**
+ * The hooks through which the transaction layer interprets entries and learns that they were applied. (TiKV:
+ * raftstore/src/coprocessor)
+ */
 export interface ApplyObserver {
-  /** At a leader: answers the lock check of a follower's read. Only the layer above knows what the bytes mean. */
+  /** Checks the leader's in-memory locks for a follower's read. Only the transaction layer can decode the bytes. */
   readonly checkLocks?: (regionId: RegionId, check: Bytes) => Bytes;
-  /** The entry as the journal shows it. */
+  /** Describes the entry for the journal. */
   readonly describe: (entry: Entry) => DescribedEntry;
-  /** The batch has taken effect on this replica. */
+  /** Called after a batch of writes has been applied on this replica. */
   onApplied(regionId: RegionId, ops: WriteBatch): void;
 }
 
-/** What became of an entry. */
+/** The outcome of applying one entry. */
 export interface ApplyResult {
-  /** Null: it took effect. */
+  /** The reason why the entry was rejected, or null if it took effect. */
   readonly error: RegionError | null;
-  /** What it did to the Region itself. */
+  /** The change that an admin command made to the Region or its log. */
   readonly exec?: Exec;
 }
 
@@ -63,19 +66,19 @@ export type Exec =
   | {
       readonly type: 'peers-changed';
       readonly changes: readonly PeerChange[];
-      /** It takes effect when this write of the kv engine is durable. */
+      /** The change takes effect when this write to the kv engine is durable. */
       readonly write: number;
     }
   | {
       readonly type: 'region-split';
-      /** All parts in the order of their keys, the one that keeps the id among them. */
+      /** The resulting Regions in key order, including the one that keeps the original id. */
       readonly regions: readonly Region[];
-      /** New Regions that this store has had already, or has another peer of: they are not made here. */
+      /** The new Regions that the split does not create, because this store has or had another peer for them. */
       readonly skipped: readonly RegionId[];
       readonly write: number;
     };
 
-/** Execs that count once they are on the disk; what follows them waits. */
+/** A change that takes effect only once it is durable. Later entries must wait for it. */
 export type SlowExec = Exclude<Exec, { type: 'log-compacted' }>;
 
 export const isSlow = (exec: Exec | undefined): exec is SlowExec =>
@@ -83,13 +86,16 @@ export const isSlow = (exec: Exec | undefined): exec is SlowExec =>
 
 const RAW_PREFIX = 'r';
 
-/** TiKV counts records of the write family; raw keys count here too, or a Region of raw data would split by size alone. */
+/**
+ * TiKV counts only the records in the `write` column family. Loom also counts raw keys, so that the key limit can split
+ * a Region of raw data.
+ */
 export const countsAsKey = (cf: Cf, key: Bytes): boolean =>
   cf === 'write' || (cf === 'default' && key.startsWith(RAW_PREFIX));
 
 const DONE: ApplyResult = { error: null };
 
-/** Counts a Region's data again. */
+/** Computes a Region's statistics by scanning all of its data. */
 export function measure(kv: KvSnapshot, region: Region): DataStats {
   const stats = { keys: 0, versions: 0, bytes: 0, digest: 0 };
   for (const cf of CFS)
@@ -98,7 +104,7 @@ export function measure(kv: KvSnapshot, region: Region): DataStats {
   return stats;
 }
 
-/** The old and the new value of a key, on every replica, share the beginning of their fingerprint. */
+/** Caches the hash of each key, because the fingerprints of its old and new values both start from it. */
 const HEADS = CFS.map((cf) => remembering((key) => hashOfHead(3, [cf, key])));
 
 function fingerprint({ a, b }: Readonly<Hash>, value: Bytes | undefined): number {
@@ -108,7 +114,7 @@ function fingerprint({ a, b }: Readonly<Hash>, value: Bytes | undefined): number
   return hash.a ^ hash.b;
 }
 
-/** A key's value changes. Undefined: it has none. */
+/** Updates the statistics when a key changes from `old` to `value`. Undefined means that the key is absent. */
 function count(
   stats: DataStats,
   { cf, key }: { cf: Cf; key: Bytes },
@@ -133,9 +139,9 @@ export class Applier {
   readonly #broken: { readonly rules: readonly string[] };
   readonly #peerWithoutData: (regionId: RegionId) => PeerId | null;
   readonly #merges: { isReady(command: CommitMerge): boolean };
-  /** The hash of the last ComputeHash, which only memory holds. */
+  /** The result of the last ComputeHash. It is kept only in memory. */
   computed: Computed | null = null;
-  /** Within `apply`: how far it has come. */
+  /** The apply state that `apply` advances entry by entry, and writes at the end of the batch. */
   #state: RaftApplyState = UNINITIALIZED_APPLY_STATE;
 
   constructor(options: {
@@ -145,7 +151,7 @@ export class Applier {
     readonly storeId: StoreId;
     readonly observer: ApplyObserver;
     readonly broken: { readonly rules: readonly string[] };
-    /** The peer of a Region that a message has made on this store and that knows nothing yet; null: there is none. */
+    /** Returns the id of this store's uninitialized peer for a Region, or null if there is none. */
     readonly peerWithoutData: (regionId: RegionId) => PeerId | null;
     readonly merges: { isReady(command: CommitMerge): boolean };
   }) {
@@ -162,7 +168,7 @@ export class Applier {
     this.measure();
   }
 
-  /** Counts again: at the start, and when a snapshot has replaced the data. */
+  /** Recomputes the statistics from scratch, as is needed at startup and after a snapshot, split or merge. */
   measure(): void {
     const kept = this.#engines.regionState(this.#regionId);
     Object.assign(this.#stats, { keys: 0, versions: 0, bytes: 0, digest: 0 });
@@ -174,9 +180,11 @@ export class Applier {
     return this.#stats;
   }
 
-  /** Applies a round of committed entries; one result for each. What follows a change of the Region is left out:
-   * that has to be on the disk first. So is a CommitMerge whose source is not ready, and all after it.
-   * `persisted`: how far the log is durable, which a restart may rely on. */
+  /**
+   * Applies committed entries in order, and returns a result for each one that it applied. It stops after an entry that
+   * changes the Region, which must become durable first, and before a CommitMerge whose source is not ready.
+   * `persisted` is the last durable index of the log.
+   */
   apply(entries: readonly Entry[], persisted: number): readonly ApplyResult[] {
     if (entries.length === 0) return NONE;
     this.#state = must(this.#engines.applyState(this.#regionId), 'the apply state of the Region');
@@ -262,7 +270,7 @@ export class Applier {
     return isMergeCommand(admin) ? this.#merge(epoch, admin) : this.#changePeers(epoch, admin);
   }
 
-  /** A replica that has restarted since ComputeHash has nothing to compare. */
+  /** Runs a step of the consistency check. A replica that has restarted since ComputeHash has no hash to compare. */
   #hash(command: HashCommand): ApplyResult {
     const region = this.#engines.region(this.#regionId);
     if (command.type === 'compute-hash') {
@@ -282,11 +290,14 @@ export class Applier {
     return DONE;
   }
 
-  /** What the log still has from before is passed over. (apply.rs exec_compact_log) */
+  /**
+   * Marks the log as truncated up to `index`. The entries are deleted once this mark is durable. (TiKV: apply.rs
+   * exec_compact_log)
+   */
   #compact(index: number, term: number): ApplyResult {
     const firstIndex = this.#state.truncatedState.index + 1;
     if (index < firstIndex || index >= this.#state.appliedIndex) return DONE;
-    // CommitMerge may have to carry these entries.
+    // The source of a merge keeps its log, because CommitMerge may have to carry these entries.
     if (this.#engines.regionState(this.#regionId)?.state === 'Merging') return DONE;
     this.#state = { ...this.#state, truncatedState: { index, term } };
     const region = this.#regionId;
@@ -300,7 +311,7 @@ export class Applier {
     return { error: null, exec: { type: 'log-compacted', index, write: 0 } };
   }
 
-  /** The Region's description and the matching apply state go to disk in one synced write. */
+  /** Applies a membership change. The new members and the apply state go to disk in one synced write. */
   #changePeers(
     epoch: RegionEpoch,
     { changes, floor }: Extract<AdminCommand, { type: 'change-peer' }>,
@@ -316,7 +327,7 @@ export class Applier {
       return { error: { type: 'EpochNotMatch', currentRegions: [region] } };
     const next =
       floor === undefined ? changed : { ...changed, epoch: highestEpoch(changed.epoch, floor) };
-    // A peer that applies its own removal is gone from then on, whatever a power loss leaves undone.
+    // A peer that applies its own removal writes its tombstone right away, so that a power loss cannot bring it back.
     const state = peerOn(next, this.#storeId) === undefined ? 'Tombstone' : 'Normal';
     const write = this.#engines.writeKv(
       {
@@ -328,7 +339,10 @@ export class Applier {
     return { error: null, exec: { type: 'peers-changed', changes, write } };
   }
 
-  /** All parts in one write, synced: none of them is anywhere without the others. No data move. (apply.rs exec_batch_split) */
+  /**
+   * Applies a split, which changes only metadata and moves no data. All resulting Regions go to disk in one synced
+   * write, so that a power loss cannot leave half a split. (TiKV: apply.rs exec_batch_split)
+   */
   #split(
     epoch: RegionEpoch,
     { requests, rightDerive }: Extract<AdminCommand, { type: 'batch-split' }>,
@@ -365,7 +379,7 @@ export class Applier {
     return { error: null, exec };
   }
 
-  /** Whether the Region was here before, or another of its peers is being created. */
+  /** Returns whether this store already has a record of the new Region, or is creating a different peer for it. */
   #hasOther({ id, peers }: Region): boolean {
     if (id === this.#regionId) return false;
     if (this.#engines.regionState(id) !== null) return true;
@@ -398,7 +412,7 @@ function firstKeyOutside(region: Region, ops: WriteBatch): Bytes | null {
 const endsBeyond = ({ to }: { readonly to: Bytes | null }, { endKey }: Region): boolean =>
   endKey !== '' && (to === null || to > endKey);
 
-/** The part of a split that has this id. */
+/** Finds the Region with this id among the results of a split. */
 export const partOf = (regions: readonly Region[], id: RegionId): Region =>
   must(
     regions.find((region) => region.id === id),

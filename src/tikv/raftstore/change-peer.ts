@@ -1,6 +1,7 @@
-// Membership changes: what a leader refuses to propose, and what they make of a Region when they are applied. One change
-// is simple; two or more enter a joint configuration, in which both the old and the new voters have to agree until
-// another command leaves it. (TiKV: util.rs check_conf_change, peer.rs check_conf_change, fsm/apply.rs exec_change_peer_v2)
+// Validates membership changes before they are proposed, and computes the resulting Region when they are applied. A
+// single change takes effect directly. Two or more enter a joint configuration, which needs majorities of both the old
+// and the new voters until another command leaves it. (TiKV: util.rs check_conf_change, peer.rs check_conf_change,
+// fsm/apply.rs exec_change_peer_v2)
 
 import { NONE } from '../../base/lists.ts';
 import type { StoreId } from '../ids.ts';
@@ -14,7 +15,7 @@ import { changeKeepsLog, changeKeepsQuorum } from './admin-rules.ts';
 import { isJoint } from './peer-storage.ts';
 import { peerById, peerOn, type Peer, type PeerRole, type Region } from './region.ts';
 
-/** How many ids of new peers these changes need. */
+/** Returns how many new peer ids these changes need. */
 export const newPeers = (region: Region, wanted: readonly WantedChange[]): number =>
   wanted.filter((each) => addsPeer(region, each)).length;
 
@@ -23,7 +24,7 @@ const ADDS: readonly WantedChange['do'][] = ['join', 'add-peer', 'add-learner'];
 const addsPeer = (region: Region, { do: kind, store }: WantedChange): boolean =>
   ADDS.includes(kind) && peerOn(region, store) === undefined;
 
-/** The changes as the log carries them, or the reason why they are invalid. `ids` are for new peers. */
+/** Converts requested changes into their form in the log, or returns why they are invalid. New peers get `ids`. */
 export function changesOf(
   region: Region,
   wanted: readonly WantedChange[],
@@ -70,14 +71,14 @@ function wantProblem(want: WantedChange, known: Peer | undefined): string | null
   }
 }
 
-/** Why a leader does not propose these changes; null if it does. The checks are TiKV's. */
+/** Returns why the leader must not propose these changes, or null if it may. TiKV makes the same checks. */
 export function changeProblem(of: {
   readonly region: Region;
   readonly leader: StoreId;
   readonly changes: readonly PeerChange[];
   readonly tracker: Tracker;
   readonly firstIndex: number;
-  /** The leader has not heard from this peer for a long time. */
+  /** Returns whether the leader has not heard from this peer for a long time. */
   readonly isSilent: (peer: Peer) => boolean;
 }): string | null {
   const { region, leader, changes, tracker, firstIndex, isSilent } = of;
@@ -134,7 +135,10 @@ function membershipAfter(members: Membership, changes: readonly PeerChange[]): M
 
 const isFullVoter = ({ role }: Peer): boolean => role === 'Voter' || role === 'IncomingVoter';
 
-/** A silent voter that goes still counts as silent, as in TiKV. */
+/**
+ * Checks that most voters would still respond after the change. As in TiKV, a silent voter counts against the change
+ * even if it is being removed.
+ */
 function silenceProblem(
   region: Region,
   changes: readonly PeerChange[],
@@ -160,7 +164,7 @@ function silenceProblem(
   return `${stores} ${does} not answer, so only ${normal} of ${normal + silent.length} voters would be left to agree: no majority (rule ${rule})`;
 }
 
-/** Under the new membership the log that a quorum has must still be there to be sent. */
+/** Checks that a majority of the new voters can catch up from the leader's log without a snapshot. */
 function logProblem(tracker: Tracker, next: Membership, firstIndex: number): string | null {
   if (tracker.members.incoming.length === 1 && !tracker.isJoint()) return null;
   const majorityHas = jointCommitted(next.incoming, next.outgoing, tracker);
@@ -170,7 +174,7 @@ function logProblem(tracker: Tracker, next: Membership, firstIndex: number): str
     : `a majority of the voters after this change is known to have the log only up to entry ${majorityHas}, but the log begins at ${firstIndex}: wait until they have caught up (rule ${rule})`;
 }
 
-/** The Region after the changes, or the reason why they no longer apply. */
+/** Returns the Region after the changes, or the reason why they no longer apply. */
 export function regionAfter(region: Region, changes: readonly PeerChange[]): Region | string {
   if (changes.length === 0) return afterLeaving(region);
   const joint = changes.length > 1;
@@ -201,7 +205,7 @@ export function regionAfter(region: Region, changes: readonly PeerChange[]): Reg
 const roleOf = (votes: boolean, joint: boolean): PeerRole =>
   votes ? (joint ? 'IncomingVoter' : 'Voter') : 'Learner';
 
-/** Every role that flips counts. */
+/** Leaves the joint configuration. Each peer whose role changes raises `confVer` by one. */
 function afterLeaving(region: Region): Region | string {
   if (!isJoint(region)) return 'the Region is not in a joint configuration';
   let flips = 0;

@@ -1,11 +1,11 @@
-// A leader that has proposed a split, a merge or a membership change knows that the epoch will change before its next proposal
-// is applied. A request that depends on that half of the epoch stays out of the log. It waits for the change, and is
-// then rejected with the new Regions. (TiKV: raftstore/src/store/peer.rs CmdEpochChecker)
+// Keeps requests out of the log if they are bound to fail. Once a leader has proposed a split, a merge or a membership
+// change, it knows that the epoch is about to change. A write that depends on the old epoch waits for that change, and
+// is then rejected with the new description of the Region. (TiKV: raftstore/src/store/peer.rs CmdEpochChecker)
 
 import { NONE } from '../../base/lists.ts';
 import type { AdminCommand } from './admin-command.ts';
 
-/** Which half of the epoch a command changes or depends on. */
+/** Says which of the epoch's two counters a command changes or depends on. */
 export interface EpochHalves {
   readonly version: boolean;
   readonly confVer: boolean;
@@ -16,7 +16,10 @@ const VERSION: EpochHalves = { version: true, confVer: false };
 const CONF_VER: EpochHalves = { version: false, confVer: true };
 const BOTH: EpochHalves = { version: true, confVer: true };
 
-/** What each admin command depends on, and what it changes. (util.rs admin_cmd_epoch_lookup) */
+/**
+ * Lists the counters that each admin command depends on, and the ones that it changes. (TiKV: util.rs
+ * admin_cmd_epoch_lookup)
+ */
 const EPOCHS: Readonly<
   Record<AdminCommand['type'], readonly [needs: EpochHalves, changes: EpochHalves]>
 > = {
@@ -33,13 +36,13 @@ const EPOCHS: Readonly<
 export const epochNeeds = (type: AdminCommand['type']): EpochHalves => EPOCHS[type][0];
 const epochChanges = (type: AdminCommand['type']): EpochHalves => EPOCHS[type][1];
 
-/** Reads and writes care for the range alone. */
+/** A write depends only on the Region's key range, so membership changes do not affect it. */
 export const NEEDS_OF_WRITES: EpochHalves = VERSION;
 
 interface Proposed {
   readonly type: AdminCommand['type'];
   readonly index: number;
-  /** Writes that wait for it. */
+  /** The tags of the writes that are waiting for this command to be applied. */
   readonly tags: readonly number[];
 }
 
@@ -57,7 +60,7 @@ export class CmdEpochChecker {
     this.#proposed = saved.proposed;
   }
 
-  /** The entry that has to be applied first; null: nothing is in the way. */
+  /** Returns the index of a pending entry that will change one of the needed counters, or null if there is none. */
   conflict(needs: EpochHalves, term: number): number | null {
     if (term !== this.#term) return null;
     const inTheWay = this.#proposed.findLast(({ type }) => {
@@ -67,7 +70,7 @@ export class CmdEpochChecker {
     return inTheWay?.index ?? null;
   }
 
-  /** The command is in the log. */
+  /** Remembers a newly proposed admin command if it will change the epoch. */
   proposed(type: AdminCommand['type'], index: number, term: number): void {
     const { version, confVer } = epochChanges(type);
     if (!version && !confVer) return;
@@ -76,7 +79,7 @@ export class CmdEpochChecker {
     this.#proposed = [...before, { type, index, tags: [] }];
   }
 
-  /** Parks a write until that entry is applied. */
+  /** Makes a write wait until the entry at `index` is applied. */
   wait(index: number, tag: number): void {
     this.#proposed = this.#proposed.map((each) =>
       each.index === index ? { ...each, tags: [...each.tags, tag] } : each,
@@ -89,7 +92,7 @@ export class CmdEpochChecker {
     return this.#proposed.find((each) => each.type === type)?.index ?? null;
   }
 
-  /** Everything up to `index` is applied: those who waited for it. */
+  /** Forgets the commands up to `index`, which are now applied, and returns the writes that were waiting for them. */
   applied(index: number): readonly number[] {
     if (this.#proposed.length === 0) return NONE;
     const done = this.#proposed.filter((each) => each.index <= index);
@@ -97,7 +100,7 @@ export class CmdEpochChecker {
     return done.flatMap(({ tags }) => tags);
   }
 
-  /** The term is over: those who waited may ask again. */
+  /** If the term has changed, forgets all pending commands and returns the writes that were waiting for them. */
   leave(term: number): number[] {
     if (term === this.#term || this.#proposed.length === 0) return [];
     const left = this.#proposed.flatMap(({ tags }) => tags);

@@ -1,5 +1,5 @@
-// What a log entry carries: the epoch that the proposer believed in, and the changes to make. Written compactly, so
-// that the sizes of messages and entries are near TiKV's. (kvproto: raft_cmdpb.proto RaftCmdRequest)
+// Encodes the command in a log entry, which consists of the proposer's epoch and the changes to make. The format is
+// compact, so that messages and entries are about as large as TiKV's. (kvproto: raft_cmdpb.proto RaftCmdRequest)
 
 import { detached, type Bytes } from '../../base/bytes.ts';
 import { assert, must } from '../../base/assert.ts';
@@ -16,7 +16,7 @@ import type { RegionEpoch } from './region.ts';
 export interface RaftCommand {
   readonly epoch: RegionEpoch;
   readonly ops: WriteBatch;
-  /** Then there are no `ops`. */
+  /** If this is set, the entry is an admin command and `ops` is empty. */
   readonly admin?: AdminCommand;
 }
 
@@ -65,14 +65,14 @@ function decodeOp(reader: ByteReader): KvOp {
   return { type, cf, from, to: reader.byte() === BOUNDED ? reader.sized() : null };
 }
 
-/** The command of an entry; a membership change carries it as its context. */
+/** Decodes an entry's command. A membership change stores the command in its context field. */
 export const commandOf = onceForEntry((entry) =>
   decodeCommand(
     entry.entryType === 'EntryNormal' ? entry.data : (decodeConfChange(entry).context ?? ''),
   ),
 );
 
-/** What an entry asks for, in the user's keys and values. `describe` knows batches that are no raw commands. */
+/** Describes an entry in terms of the user's keys and values. `describe` handles the batches of transactions. */
 export function contentOf(
   entry: Entry,
   describe: (ops: WriteBatch) => EntryContent | null = () => null,
@@ -83,7 +83,7 @@ export function contentOf(
   return describe(ops) ?? rawContent(ops);
 }
 
-/** The range that a batch deletes, in the user's keys. Null if it does something else. */
+/** Returns the range of user keys that a batch deletes, or null if the batch does something else. */
 export function deletedRange([op]: WriteBatch): Extract<
   EntryContent,
   { type: 'delete-range' }

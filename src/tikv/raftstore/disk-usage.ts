@@ -1,7 +1,6 @@
-// Tracks how full the disks are: this store's, and the others' as their Raft messages report. A leader with a full disk
-// rejects writes and transfers its leadership to a store with room. A leader without a majority with room also rejects
-// writes. Entries for full stores are held back, except for as many as a majority needs. Room counts only on stores
-// that answer. An almost full disk still accepts writes that end transactions or split Regions.
+// Tracks how full this store's disk is, and what the other stores report about theirs in Raft messages. A leader
+// rejects writes if its own disk is full, or if no majority has free space. It holds back entries from full stores,
+// unless it needs them for a majority. An almost full disk still accepts writes that end transactions or split Regions.
 // (TiKV: raftstore/src/store/peer.rs check_normal_proposal_with_disk_full_opt, refill_disk_full_peers; kvproto
 // disk_usage.proto, errorpb.proto DiskFull)
 
@@ -13,7 +12,7 @@ import type { RaftMessage, RegionError, Usage } from './message.ts';
 import type { Force } from './recovery.ts';
 import type { Peer, Region } from './region.ts';
 
-/** What a proposal may still be written on. */
+/** Says whether a proposal may still be written to an almost full disk. */
 export type DiskFullOpt = 'NotAllowedOnFull' | 'AllowedOnAlmostFull';
 
 interface Saved {
@@ -23,7 +22,7 @@ interface Saved {
 
 type DiskFull = Extract<RegionError, { type: 'DiskFull' }>;
 
-/** The leader that is asked. */
+/** The parts of a leader that the disk checks use. */
 interface Leading {
   readonly region: Region;
   readonly raw: RawNode;
@@ -41,9 +40,9 @@ const ROOM: Readonly<Record<Usage, number>> = { Normal: 2, AlmostFull: 1, Alread
 export class DiskUsage {
   readonly #storeId: StoreId;
   readonly #broken: { readonly rules: readonly string[] };
-  /** This store's usage. */
+  /** The state of this store's own disk. */
   usage: Usage;
-  /** The other stores that lack room. */
+  /** The other stores whose disks are full or almost full. */
   readonly #others: Map<StoreId, Usage>;
 
   constructor(storeId: StoreId, broken: { readonly rules: readonly string[] }, saved: Saved) {
@@ -59,7 +58,7 @@ export class DiskUsage {
     return decide(reportFullDisk, { usage }, this.#broken.rules).holds ? usage : 'Normal';
   }
 
-  /** Every Raft message says how the disk of its sender is. */
+  /** Records the sender's disk usage, which every Raft message carries. */
   hear({ fromPeer, diskUsage }: RaftMessage): void {
     if (diskUsage !== undefined) this.#others.set(fromPeer.storeId, diskUsage);
     else if (this.#others.size > 0) this.#others.delete(fromPeer.storeId);
@@ -69,7 +68,7 @@ export class DiskUsage {
     return store === this.#storeId ? this.usage : (this.#others.get(store) ?? 'Normal');
   }
 
-  /** May this leader send entries to the store? */
+  /** Returns whether the leader may send log entries to this store. */
   takesEntries(store: StoreId, group: Group): boolean {
     if (this.#others.size === 0 || !this.#others.has(store)) return true;
     // Even a learner may be needed, because the forced leader's log may promote it.
@@ -78,7 +77,10 @@ export class DiskUsage {
     return this.#isShort(group) && this.#potentialQuorum(group).some((p) => p.storeId === store);
   }
 
-  /** The error for a proposal, or null if there is room for it. A leader without room also transfers its leadership. */
+  /**
+   * Returns the error for a proposal, or null if there is enough space for it. A leader whose own disk is too full also
+   * tries to transfer its leadership.
+   */
   refuses(peer: Leading, opt: DiskFullOpt): DiskFull | null {
     const allowed = opt === 'AllowedOnAlmostFull' ? 'AlmostFull' : 'Normal';
     const isShort = this.#isShort(peer);
@@ -97,7 +99,10 @@ export class DiskUsage {
     return { type: 'DiskFull', storeIds };
   }
 
-  /** The peers that a leader can count on. If those that answer are not a majority, room is not what the Region lacks. */
+  /**
+   * Returns the peers that respond to the leader. If they are not a majority, it returns all peers, so that an outage
+   * is not reported as a full disk.
+   */
   #counted(group: Group): readonly Peer[] {
     const { peers } = group.region;
     if (!isOn(roomAmongAnswering, this.#broken.rules)) return peers;
@@ -106,14 +111,14 @@ export class DiskUsage {
     return isQuorum(group, answering) ? answering : peers;
   }
 
-  /** Whether the peers with room are not a majority. The leader counts as having room. */
+  /** Returns whether too few peers have free space to form a majority. The leader always counts as having space. */
   #isShort(group: Group): boolean {
     if (this.#others.size === 0) return false;
     const roomy = this.#counted(group).filter(({ storeId }) => !this.#others.has(storeId));
     return !isQuorum(group, roomy);
   }
 
-  /** As many peers as make a majority: those with most room first, then those with the longest log. */
+  /** Picks just enough peers for a majority, preferring those with the most free space and then the longest log. */
   #potentialQuorum(group: Group): Peer[] {
     const room = ({ storeId }: Peer) => ROOM[this.#others.get(storeId) ?? 'Normal'];
     const next = ({ id }: Peer) => group.raw.raft.tracker.get(id)?.nextIdx ?? 0;
@@ -128,7 +133,7 @@ export class DiskUsage {
     return quorum;
   }
 
-  /** A voter with room that answers. */
+  /** Finds a responsive voter with free space that could take over as the leader. */
   #successor(group: Group): StoreId | null {
     const found = this.#counted(group).find(
       (peer) =>

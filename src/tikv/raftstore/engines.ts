@@ -24,18 +24,18 @@ import type { HardState } from '../raft/message.ts';
 import type { MergeState } from './merge.ts';
 import type { Region } from './region.ts';
 
-/** What a peer remembers of Raft. (raft_serverpb: RaftLocalState) */
+/** The Raft state that a peer keeps on disk. (kvproto: RaftLocalState) */
 export interface RaftLocalState {
   readonly hardState: HardState;
   readonly lastIndex: number;
 }
 
-/** What the raft engine will hold once a snapshot is installed, and the snapshot. (TiKV keeps that in a file beside.) */
+/** A snapshot that is being installed, and the Raft state that will result. TiKV keeps the data in a separate file. */
 export interface SnapRaftState extends RaftLocalState {
   readonly data: Bytes;
 }
 
-/** How far a peer has applied; written together with the data that it describes. (raft_serverpb: RaftApplyState) */
+/** Records how far a peer has applied its log. It is written atomically with the data. (kvproto: RaftApplyState) */
 export interface RaftApplyState {
   readonly appliedIndex: number;
   readonly commitIndex: number;
@@ -44,21 +44,21 @@ export interface RaftApplyState {
 }
 
 /**
- * `Applying`: a snapshot is being installed. `Tombstone`: the peer is gone for good. `Merging`: it is the frozen source of a merge.
- * (raft_serverpb: RegionLocalState)
+ * A Region's description on disk. The state is `Applying` while a snapshot is being installed, `Merging` for the frozen
+ * source of a merge, and `Tombstone` once the peer is destroyed. (kvproto: RegionLocalState)
  */
 export interface RegionLocalState {
   readonly state: 'Normal' | 'Applying' | 'Merging' | 'Tombstone';
   readonly region: Region;
-  /** Only while it is `Merging`. */
+  /** This is present only while the state is `Merging`. */
   readonly mergeState?: MergeState;
-  /** In the tombstone of a source: the target as it was before the merge. */
+  /** The tombstone of a merged source records the target as it was before the merge. */
   readonly mergedInto?: Region;
-  /** The stores that unsafe recoveries had given up when this was written. */
+  /** The stores that unsafe recoveries had declared failed when this row was written. */
   readonly failedStores?: readonly StoreId[];
 }
 
-/** What a store's disk says of its Regions, for readers that do not boot from it. A damaged row may still be plain data. */
+/** Reads the Region states from a disk image without starting a store. Damaged rows are skipped. */
 export const regionStatesOn = (disk: DiskImage): RegionLocalState[] =>
   (disk.region_state ?? [])
     .map(([, row]) => row as unknown as RegionLocalState)
@@ -69,33 +69,36 @@ export interface StoreIdent {
   readonly storeId: StoreId;
 }
 
-/** One write of the kv engine, with all data staged before it. What is left out stays; null takes a record away. */
+/**
+ * One atomic write to the kv engine, which includes all staged data. An omitted field leaves its record unchanged, and
+ * null deletes it.
+ */
 export interface KvWrite {
   readonly applyState?: readonly [RegionId, RaftApplyState | null];
   readonly regionState?: readonly [RegionId, RegionLocalState];
-  /** The sources of a merge, which end in the write that gives their keys to the target. */
+  /** The tombstones of merged sources. They must be in the same write that gives their keys to the target. */
   readonly tombstones?: readonly RegionLocalState[];
-  /** Regions that a split has made: each begins with an empty log. */
+  /** The new Regions of a split, each of which starts with an empty log. */
   readonly children?: readonly { readonly region: Region; readonly applyState: RaftApplyState }[];
-  /** What the raft engine will hold once a snapshot is installed: it outlives a power loss between the two engines. */
+  /** The snapshot that is being installed. Storing it lets the installation resume after a power loss. */
   readonly snapRaftState?: readonly [RegionId, SnapRaftState | null];
   readonly ident?: StoreIdent;
   readonly prepareBootstrap?: Region | null;
 }
 
-/** One write of the raft engine. The entries overwrite everything from the first of them on. */
+/** One atomic write to the raft engine. Its entries replace the log from their first index onward. */
 export interface RaftWrite {
   readonly regionId: RegionId;
   readonly entries: readonly Entry[];
-  /** Null takes the record away. */
+  /** The new Raft state, or null to delete it. */
   readonly state: RaftLocalState | null;
-  /** Drops the whole log first. */
+  /** If this is true, the whole log is deleted first. */
   readonly clear?: boolean;
 }
 
 type MetaName = 'ident' | 'prepareBootstrap';
 
-/** What both engines hold of one Region. */
+/** The metadata and the log that the two engines hold for one Region. */
 export interface RegionRows {
   region_state: RegionLocalState | null;
   apply_state: RaftApplyState | null;
@@ -112,10 +115,10 @@ export class Engines {
   readonly #meta = new Map<MetaName, Plain>();
   readonly #regions = new Map<RegionId, RegionRows>();
   #staged: readonly DiskOp[] = NONE;
-  /** They reach the disk with the next state of a Region, which is at the latest the one that demotes them. */
+  /** This list is stored with every Region state, so it is durable by the time the failed stores are demoted. */
   #failedStores: readonly StoreId[] = NONE;
 
-  /** Reads a disk, or what `image()` gave. */
+  /** Loads both engines from a disk, or from a copy that `image()` returned. */
   constructor(sink: Sink<never, never>, disk: DiskImage) {
     this.#sink = sink;
     const rows = (store: DiskStore) => (disk[store] ?? []) as [DiskKey, never][];
@@ -140,7 +143,7 @@ export class Engines {
       this.giveUp(state?.failedStores ?? NONE);
   }
 
-  /** The stores that unsafe recoveries have given up. */
+  /** The stores that unsafe recoveries have declared failed. */
   get failedStores(): readonly StoreId[] {
     return this.#failedStores;
   }
@@ -162,14 +165,14 @@ export class Engines {
     return (this.#meta.get('prepareBootstrap') as unknown as Region | undefined) ?? null;
   }
 
-  /** Ids of the Regions that this store holds or has held, ascending. */
+  /** Returns the ids of all Regions that this store holds or once held, in ascending order. */
   regionIds(): RegionId[] {
     return [...this.#regions.keys()]
       .filter((id) => this.regionState(id) !== null)
       .toSorted((a, b) => a - b);
   }
 
-  /** Always up to date, so a peer can hold on to it. */
+  /** Returns an object that is updated in place, so a peer can keep a reference to it. */
   rowsOf(regionId: RegionId): Readonly<RegionRows> {
     return this.#rows(regionId);
   }
@@ -182,7 +185,7 @@ export class Engines {
     return must(this.regionState(regionId), 'the state of the Region').region;
   }
 
-  /** Null: no peer of the Region is here, or it has nothing yet. */
+  /** Returns null if the store has no peer of the Region, or only an uninitialized one. */
   applyState(regionId: RegionId): RaftApplyState | null {
     return this.#regions.get(regionId)?.apply_state ?? null;
   }
@@ -195,30 +198,30 @@ export class Engines {
     return this.#regions.get(regionId)?.raft_state ?? null;
   }
 
-  /** All entries of the log, ascending. Not to be changed. */
+  /** Returns the log's entries in order. The caller must not modify the list. */
   log(regionId: RegionId): readonly Entry[] {
     return this.#rows(regionId).raft_log;
   }
 
-  /** Changes data: readable at once, and part of the next write, which has to come in the same step. */
+  /** Changes the data in memory and adds the change to the next disk write, which must follow in the same step. */
   stage(op: KvOp): void {
     this.#kv.change(op);
     this.#staged = pushed(this.#staged, dataOp(op));
   }
 
-  /** True between steps: nothing staged waits for its write. */
+  /** Whether all staged changes have been handed to the disk. This is always true between steps. */
   get settled(): boolean {
     return this.#staged.length === 0;
   }
 
-  /** What nearly every write of the kv engine is: the staged data, and how far they go. Returns the number of the write. */
+  /** Writes the staged data together with the new apply state, and returns the write's sequence number. */
   writeApplied(regionId: RegionId, state: RaftApplyState, sync: Sync): number {
     const ops = pushed(this.#staged, this.#setApplyState(regionId, state));
     this.#staged = NONE;
     return this.#sink.write('kv', sync, ops);
   }
 
-  /** Returns the number of the write. */
+  /** Writes metadata together with any staged data, and returns the write's sequence number. */
   writeKv(write: KvWrite, sync: boolean): number {
     const ops = this.#staged.slice();
     this.#staged = NONE;
@@ -263,7 +266,10 @@ export class Engines {
     return putOp('meta', name, value);
   }
 
-  /** Returns the number of the write. Readable at once, durable later. */
+  /**
+   * Writes log entries and the Raft state, and returns the write's sequence number. They can be read immediately, but
+   * become durable later.
+   */
   writeRaft(write: RaftWrite, sync: boolean): number {
     const { regionId, entries, state } = write;
     let ops: readonly DiskOp[] = NONE;
@@ -282,14 +288,14 @@ export class Engines {
     return this.#sink.write('raft', sync, pushed(ops, rowOp('raft_state', regionId, state)));
   }
 
-  /** In memory alone: a snapshot takes the place of the log. What the disk will hold follows with the next write. */
+  /** Replaces the log in memory when a snapshot arrives. The caller updates the disk later. */
   replaceLog(regionId: RegionId, entries: readonly Entry[], state: RaftLocalState): void {
     const rows = this.#rows(regionId);
     rows.raft_log = [...entries];
     rows.raft_state = state;
   }
 
-  /** Drops the entries below `index` from the disk. The kv engine has to hold already that they are not needed. */
+  /** Deletes the entries below `index`. The kv engine's record of the compaction must already be durable. */
   dropLog(regionId: RegionId, index: number): void {
     const log = this.#rows(regionId).raft_log;
     const first = log[0]?.index ?? index;
@@ -313,7 +319,7 @@ export class Engines {
     return rows;
   }
 
-  /** Everything as a disk would hold it: the constructor takes it back. */
+  /** Returns the contents of both engines as a disk image, which the constructor can load. */
   image(): DiskImage {
     const regions = [...this.#regions].toSorted(([a], [b]) => a - b);
     const byRegion = (store: (typeof STATES)[number]) =>
@@ -329,7 +335,7 @@ export class Engines {
   }
 }
 
-/** Changes the log in memory, and adds to `before` what the disk has to do. */
+/** Appends entries to the log in memory, and returns `before` extended by the matching disk operations. */
 function append(
   log: Entry[],
   { regionId, entries }: RaftWrite,
@@ -359,7 +365,7 @@ function dataOp(op: KvOp): DiskOp {
   return { type: 'delete-range', store, from: op.from, to: op.to };
 }
 
-/** Writes a Region's record, or (null) takes it away. */
+/** Returns the operation that writes a Region's record, or deletes it if `row` is null. */
 const rowOp = (store: DiskStore, key: RegionId, row: object | null): DiskOp =>
   row === null ? { type: 'delete', store, key } : putOp(store, key, row);
 

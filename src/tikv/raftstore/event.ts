@@ -1,4 +1,5 @@
-// What happens in a store. Events of the Raft core are wrapped with the Region and peer that they belong to.
+// The events that a store writes to the journal. A store has at most one peer of each Region, so an event's Region and
+// the node that recorded it are enough to identify the peer.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { FixedText, Micros, PeerId, RegionId, StoreId } from '../ids.ts';
@@ -11,12 +12,8 @@ import type { RecoveryEvent } from './recovery.ts';
 import type { Region } from './region.ts';
 import type { StaleState } from './stale-state.ts';
 
-/**
- * Every event of the Raft core carries its Region. Whose peer it is says the record's node: a store has one peer of a
- * Region. (`peer` in `raft/progress-changed` is the follower that the leader speaks of.)
- */
 
-/** What a committed entry asks the state machine to do; user keys and values, for showing. */
+/** The command in a log entry, decoded into the user's keys and values for display. */
 export type EntryContent =
   | { readonly type: 'empty' }
   | { readonly type: 'put'; readonly key: Bytes; readonly value: Bytes }
@@ -29,14 +26,14 @@ export type EntryContent =
     }
   /** Several raw writes, applied together. A null value deletes its key. */
   | { readonly type: 'batch'; readonly writes: readonly (readonly [Bytes, Bytes | null])[] }
-  /** Removes `from` ≤ key < `to` (empty: no end). */
+  /** Deletes the keys from `from` up to, but not including, `to`. An empty `to` means no upper bound. */
   | {
       readonly type: 'delete-range';
       readonly space: KeySpace;
       readonly from: Bytes;
       readonly to: Bytes;
     }
-  /** A batch of the transaction layer, as its observer words it. A timestamp of 2^64 − 1 is "max"; 0: none. */
+  /** A batch of writes from the transaction layer. The highest timestamp appears as "max", and a missing one as 0. */
   | {
       readonly type: 'txn';
       readonly does: 'prewrite' | 'commit' | 'rollback' | 'push' | 'lock' | 'unlock' | 'collect';
@@ -44,7 +41,7 @@ export type EntryContent =
       readonly startTs: number | 'max';
       readonly commitTs: number | 'max' | null;
     }
-  /** `detail` says more, in a few words: `+s4`, `compact to 20`. */
+  /** An admin command. `detail` summarizes its arguments, such as `+s4` or `compact to 20`. */
   | { readonly type: 'admin'; readonly command: string; readonly detail?: FixedText };
 
 export interface DescribedEntry extends LoggedEntry {
@@ -59,12 +56,15 @@ export type RaftstoreEvent =
       readonly type: 'raftstore/store-started';
       readonly store: StoreId;
       readonly regions: readonly RegionId[];
-      /** Microseconds until its first Raft tick; the others follow at their interval. */
+      /** The time until the store’s first Raft tick, in microseconds. */
       readonly firstTickIn: Micros;
     }
-  /** A store deleted its own copy of the transactional keys from `from` up to `to` (empty: no end), without Raft. */
+  /**
+   * A store deleted its own copy of the transactional keys from `from` up to `to`, without Raft. An empty `to` means no
+   * upper bound.
+   */
   | { readonly type: 'raftstore/range-destroyed'; readonly from: Bytes; readonly to: Bytes }
-  /** A store cannot take part: PD refused it, or knows another disk under its id. */
+  /** A store could not start, because PD refused it or knows another disk under its id. */
   | {
       readonly type: 'raftstore/start-refused';
       readonly store: StoreId;
@@ -85,7 +85,7 @@ export type RaftstoreEvent =
       readonly lastIndex: number;
       /** The log as read from disk. */
       readonly log: readonly DescribedEntry[];
-      /** Only for the frozen source of a merge: its target. */
+      /** The target Region, if this peer is the frozen source of a merge. */
       readonly mergingInto?: RegionId;
     }
   /** The leader appended a client’s command to its log. `request` is the client’s id for the call. */
@@ -150,7 +150,7 @@ export type RaftstoreEvent =
       readonly applied: number;
       readonly why: SafeTsCause;
     }
-  // The log is cut at its beginning
+  // Log compaction
   /** A replica dropped its log up to and including `index`. `firstIndex` is the first entry that it keeps. */
   | {
       readonly type: 'raftstore/log-compacted';
@@ -159,7 +159,7 @@ export type RaftstoreEvent =
       readonly term: number;
       readonly firstIndex: number;
     }
-  // What a person, or PD, asks of a Region
+  // Admin commands
   /** The leader proposed an admin command, such as a split or a membership change. */
   | {
       readonly type: 'raftstore/admin-proposed';
@@ -184,7 +184,7 @@ export type RaftstoreEvent =
       readonly index: number;
       readonly to: Region;
     }
-  // Sleep
+  // Hibernation
   /** A peer stopped ticking, because all replicas are up to date and agreed to sleep. */
   | { readonly type: 'raftstore/hibernated'; readonly region: RegionId }
   /** A hibernating peer woke up. */
@@ -200,7 +200,7 @@ export type RaftstoreEvent =
       readonly region: RegionId;
       readonly keys: readonly Bytes[];
       readonly why: 'size' | 'keys' | 'half' | 'command' | 'load';
-      /** For `load`, the fewest reads in any of the last ten seconds. */
+      /** If load caused the split, this is the lowest number of reads in any of the last ten seconds. */
       readonly qps?: number;
       /** The Region’s size in bytes. `count` is its number of keys. */
       readonly size: number;
@@ -394,5 +394,8 @@ export type RaftstoreEvent =
       readonly error: RegionError;
     };
 
-/** A leader's promise raises a safe-ts, a merge may lower it, and a snapshot sets it to 0 until it is installed. */
+/**
+ * The reason why a safe-ts changed. A resolved timestamp raises it, a merge may lower it, and a snapshot sets it to 0
+ * until the data is installed.
+ */
 export type SafeTsCause = 'resolved' | 'merge' | 'snapshot';

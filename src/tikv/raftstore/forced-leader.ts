@@ -1,6 +1,7 @@
-// One replica's way to forced leadership and back. It needs the vote of every surviving voter, commits what all of them
-// have, and changes the members until they are a majority again. It serves no requests meanwhile.
-// (TiKV: fsm/peer.rs on_enter_pre_force_leader, check_force_leader, on_unsafe_recovery_demote_failed_voters)
+// Makes a replica the leader without a majority during unsafe recovery. A forced leader needs the vote of every
+// surviving voter, commits the entries that all of them have, and changes the membership until the survivors form a
+// majority. It serves no requests in the meantime. (TiKV: fsm/peer.rs on_enter_pre_force_leader, check_force_leader,
+// on_unsafe_recovery_demote_failed_voters)
 
 import { microsOf, type Settings } from '../config.ts';
 import type { Micros, StoreId } from '../ids.ts';
@@ -29,10 +30,10 @@ import {
 import { peerById, type Peer, type Region } from './region.ts';
 import { collectData, encodeSnapshotData } from './snapshot-data.ts';
 
-/** A forced leader that PD has forgotten steps down after this long. (TiKV: peer-stale-state-check-interval, 5 min) */
+/** A forced leader steps down if it gets no plan from PD for this long. (TiKV: peer-stale-state-check-interval, 5 min) */
 const FORCE_LIMIT: Micros = 30_000_000;
 
-/** A forced leader whose disk has been busy for longer than this is itself the holdup. */
+/** If a forced leader's own disk has been busy for longer than this, it does not blame other stores for the delay. */
 const USUAL_WRITE: Micros = 300_000;
 
 export interface ForceParts {
@@ -44,7 +45,7 @@ export interface ForceParts {
 
 type Why = Extract<RecoveryEvent, { type: 'raftstore/force-ended' }>['why'];
 
-/** Moves a replica on as far as it can go now. */
+/** Takes the next steps that are possible now: first winning the forced election, then committing entries. */
 export function driveForce(peer: PeerFsm, force: Force, parts: ForceParts): void {
   const { raft } = peer.raw;
   if (parts.sink.now - force.orderedAt > FORCE_LIMIT) return endForce(peer, 'timed-out', parts);
@@ -68,7 +69,10 @@ function survivorsOf(
   return region.peers.filter((peer) => peer.id !== peerId && isNeeded(peer)).map(({ id }) => id);
 }
 
-/** The peers that must have an entry before it is committed. A learner too must have a cancellation before it applies the removal. */
+/**
+ * Returns the peers that must have an entry before it is committed. While the leader is canceling its own removal, this
+ * includes learners, which would otherwise apply the removal.
+ */
 function needed(peer: PeerFsm, { failed, cancellation }: Force, { broken }: ForceParts): number[] {
   if (cancellation <= peer.raw.raft.log.committed) return survivorsOf(peer, failed, broken.rules);
   return peer.region.peers
@@ -76,7 +80,7 @@ function needed(peer: PeerFsm, { failed, cancellation }: Force, { broken }: Forc
     .map(({ id }) => id);
 }
 
-/** The other stores whose votes or acknowledgments it lacks. None while it waits for its own disk. */
+/** Returns the stores whose votes or acknowledgments are missing, unless the peer's own disk is causing the delay. */
 export function awaitedBy(peer: PeerFsm, force: Force, parts: ForceParts): StoreId[] {
   if (force.asked === null || parts.sink.now - force.idleAt > USUAL_WRITE) return [];
   const { log, tracker } = peer.raw.raft;
@@ -87,7 +91,9 @@ export function awaitedBy(peer: PeerFsm, force: Force, parts: ForceParts): Store
     .flatMap((id) => peerById(peer.region, id)?.storeId ?? []);
 }
 
-/** Whether its Region has no majority without the failed stores, now or once it has applied its log. */
+/**
+ * Returns whether the Region lacks a majority without the failed stores, either now or after the peer applies its log.
+ */
 export function lacksMajority(
   peer: PeerFsm,
   failed: readonly StoreId[],
@@ -98,9 +104,9 @@ export function lacksMajority(
   );
 }
 
-/** Its Region after the membership changes that it has not applied. Null if there are none. */
+/** Returns the Region as it will be after the peer's unapplied membership changes, or null if there are none. */
 function regionAhead(peer: PeerFsm, { broken }: ForceParts): Region | null {
-  // Survivors that edit their own lists take no notice of their logs.
+  // If survivors edit their member lists directly, the recovery ignores their logs.
   if (!isOn(countComingVoters, broken.rules) || !isOn(recoverThroughLog, broken.rules)) return null;
   let { region } = peer;
   for (const changes of unapplied(peer).map(changesIn)) {
@@ -118,7 +124,7 @@ function seekVotes(peer: PeerFsm, force: Force, parts: ForceParts): void {
   const patience = settings['raftstore.raft-election-timeout-ticks'] * tick;
   // A survivor that still trusts its old leader ignores the request, so it is repeated.
   if (force.asked === null || sink.now - force.asked.at >= patience) {
-    // Another survivor leads already, or its lease has not run out.
+    // The peer waits while it follows a leader, which is either another survivor or may still hold a lease.
     if (raft.leaderId !== 0 && raft.promotable && raft.leaderId !== raft.id)
       return peer.wake('doubt');
     if (!peer.settled || peer.installing || raft.log.unstable.snapshot !== null) return;
@@ -155,8 +161,8 @@ function seekVotes(peer: PeerFsm, force: Force, parts: ForceParts): void {
 }
 
 /**
- * A leader may apply entries ahead of its disk, and lose them with its power. Nobody is left to send them again, so a
- * snapshot of its own data replaces its log. (TiKV: UnsafeForceCompact)
+ * Replaces the peer's log with a snapshot of its own data. A leader may apply entries before they are durable and then
+ * lose them in a power loss, and no other replica is left to send them again. (TiKV: UnsafeForceCompact)
  */
 function replaceLog(peer: PeerFsm, { engines }: ForceParts): void {
   const { region, storage, raw } = peer;
@@ -171,14 +177,17 @@ export function unapplied({ raw, applied }: PeerFsm) {
   return applied < log.lastIndex() ? (log.slice(applied + 1, log.lastIndex() + 1) ?? []) : [];
 }
 
-/** The sources of the CommitMerge entries that it has not applied. */
+/** Returns the source Regions of the CommitMerge entries that the peer has not applied yet. */
 const sourcesInLog = (peer: PeerFsm): Region[] =>
   unapplied(peer).flatMap((entry) => {
     const admin = entry.data === '' ? undefined : commandOf(entry).admin;
     return admin?.type === 'commit-merge' ? [admin.source] : [];
   });
 
-/** Becomes an ordinary peer again, and runs for an ordinary election. (on_exit_force_leader) */
+/**
+ * Ends forced leadership. If the peer was leading, it steps down and starts a normal election. (TiKV:
+ * on_exit_force_leader)
+ */
 export function endForce(peer: PeerFsm, why: Why, { sink }: ForceParts): void {
   const { raft } = peer.raw;
   const led = peer.force?.isLeading === true;
@@ -195,7 +204,7 @@ export function endForce(peer: PeerFsm, why: Why, { sink }: ForceParts): void {
 export const hasCaughtUp = (peer: PeerFsm): boolean =>
   peer.appliedOwnTerm && peer.settled && peer.applied >= peer.raw.raft.log.lastIndex();
 
-/** Proposes the next step toward a configuration that needs no failed store. True once it is reached. */
+/** Proposes the next step toward a configuration that needs no failed store. Returns true when no step is left. */
 export function demoteFailed(peer: PeerFsm, { failed }: Force, amendment?: Amendment): boolean {
   if (!hasCaughtUp(peer) || hasPendingConf(peer.raw.raft)) return false;
   const { region, admin, merge } = peer;
@@ -210,7 +219,10 @@ export function demoteFailed(peer: PeerFsm, { failed }: Force, amendment?: Amend
   return false;
 }
 
-/** Failed voters become learners, failed learners go, and a forced learner gets a vote. (demote_failed_voters_request) */
+/**
+ * Returns the changes that demote failed voters and remove failed learners. If the forced leader is a learner, they
+ * also promote it. (TiKV: demote_failed_voters_request)
+ */
 function demotions({ region, me }: PeerFsm, failed: readonly StoreId[]): PeerChange[] {
   const changes = region.peers
     .filter(({ storeId }) => failed.includes(storeId))

@@ -1,11 +1,11 @@
-// One raw write at a time per key, first come, first served. A batch or a range holds every key from its first to its
-// last. A latch is memory only: it orders the commands of one leader, and Raft orders leaders.
-// (TiKV: src/storage/txn/latch.rs; there keys share slots by their hash)
+// Latches allow one raw write at a time for each key, in order of arrival. A batch or a range holds every key from its
+// first to its last. Latches exist only in memory, because they only have to order the commands of one leader. (TiKV:
+// src/storage/txn/latch.rs)
 
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 
-/** Engine keys from `first` to `last`, both included. */
+/** The encoded keys from `first` to `last`, inclusive. */
 export interface Span {
   readonly first: Bytes;
   readonly last: Bytes;
@@ -19,14 +19,14 @@ export interface Latch extends Span {
 const overlap = (a: Span, b: Span): boolean => a.first <= b.last && b.first <= a.last;
 
 export class Latches {
-  /** In the order of arrival. A command waits only for earlier ones, so two never wait for each other. */
+  /** The latches in order of arrival. A command waits only for earlier ones, so there can be no deadlock. */
   readonly #line: Latch[];
 
   constructor(line: readonly Latch[] = []) {
     this.#line = line.map((latch) => ({ ...latch }));
   }
 
-  /** Gets in line for the keys. True if the command has them at once. */
+  /** Queues a command for its keys. Returns true if it gets them immediately. */
   acquire(span: Span, command: number): boolean {
     const isHeld = !this.#line.some((other) => overlap(other, span));
     this.#line.push({ first: span.first, last: span.last, command, isHeld });

@@ -1,5 +1,5 @@
-// Replicas that nobody will ever tell of their removal, because their Region no longer exists. They find out when they
-// ask PD after a long time without a leader. pd/leftovers.ts has PD's side.
+// Finds replicas that no leader will ever remove, because their Region no longer exists. A store discovers them by
+// asking PD after a long time without a leader. PD's side is in pd/leftovers.ts.
 
 import { decide, isOn } from '../rules/decide.ts';
 import { dropLeftovers, dropUnusedPeers } from './lifecycle-rules.ts';
@@ -14,11 +14,11 @@ const isAbandoned = (peer: PeerFsm): boolean =>
   !peer.installing &&
   peer.raw.raft.log.unstable.snapshot === null;
 
-/** Whether a replica with data may go once PD names the Regions that hold its keys. */
+/** Returns whether a replica with data may be destroyed if PD confirms that newer Regions hold its keys. */
 export const mayBeLeftover = (peer: PeerFsm, broken: readonly string[]): boolean =>
   isOn(dropLeftovers, broken) && peer.storage.initialized && isAbandoned(peer);
 
-/** Whether a peer holds nothing but a vote that is on the disk, and is not in PD's description, if there is one. */
+/** Returns whether an empty peer can be dropped. `described` is PD's view of the Region, or null if PD has none. */
 export function isUnused(
   peer: PeerFsm,
   described: Region | null,

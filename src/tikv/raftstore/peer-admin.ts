@@ -1,6 +1,6 @@
-// A leader's admin requests, with the checks that TiKV makes before proposing them: log compaction, leader transfer and
-// membership changes.
-// (TiKV: raftstore/src/store/fsm/peer.rs on_raft_gc_log_tick, peer.rs pre_transfer_leader, check_conf_change)
+// Checks and proposes a leader's admin commands: log compaction, membership changes, splits and leader transfers. A
+// method that can refuse a request returns the reason as a string, or null on success. (TiKV:
+// raftstore/src/store/fsm/peer.rs on_raft_gc_log_tick, peer.rs pre_transfer_leader, check_conf_change)
 
 import { NONE } from '../../base/lists.ts';
 import { microsOf, type Settings } from '../config.ts';
@@ -33,7 +33,7 @@ import { validSplitKeys, type NewRegionIds } from './split.ts';
 
 type Place = { readonly index: number; readonly term: number } | null;
 
-/** What this file needs of its peer. */
+/** The parts of a peer that admin commands use. */
 export interface AdministeredPeer {
   readonly raw: RawNode;
   readonly storage: PeerStorage;
@@ -66,7 +66,10 @@ export interface AdministeredPeer {
 
 type Saved = ReturnType<PeerAdmin['save']>;
 
-/** (REGION_SPLIT_SKIP_MAX_COUNT) */
+/**
+ * A snapshot in progress can postpone the split check at most this many times in a row. (TiKV:
+ * REGION_SPLIT_SKIP_MAX_COUNT)
+ */
 const SPLIT_SKIPS_MAX = 3;
 
 interface AdminOptions {
@@ -84,9 +87,9 @@ export class PeerAdmin {
   readonly #engines: Engines;
   readonly #splitAsks: SplitAsk[];
   readonly #disk: DiskUsage;
-  /** Looks at the log that found too little to give up. */
+  /** The number of compaction checks in a row that found too few entries to remove. */
   #skippedTicks: number;
-  /** Split checks that a snapshot under way has put off. */
+  /** The number of split checks in a row that were postponed because of a snapshot. */
   #skippedSplits: number;
 
   constructor(peer: AdministeredPeer, of: AdminOptions, saved?: Saved) {
@@ -100,9 +103,12 @@ export class PeerAdmin {
     this.#skippedSplits = saved?.skippedSplits ?? 0;
   }
 
-  // ---- the log -----------------------------------------------------------------------------------------------
+  // ---- log compaction -------------------------------------------------------------------------------------
 
-  /** By the thresholds: not before the slowest peer has it, dead ones too, unless the log has become too long. */
+  /**
+   * Proposes a log compaction if one is due. The leader keeps the entries that any peer still needs, even a dead one,
+   * unless the log has grown too large.
+   */
   collectLog(): void {
     if (!this.#peer.isLeader || this.#peer.installing) return;
     const index = this.#dueIndex();
@@ -111,7 +117,7 @@ export class PeerAdmin {
     this.#proposeCompaction(index);
   }
 
-  /** Null: nothing is to be given up now. */
+  /** Returns the index up to which the log should be compacted, or null if no compaction is due. */
   #dueIndex(): number | null {
     const { storage, raw, applied } = this.#peer;
     const first = storage.firstIndex();
@@ -132,7 +138,7 @@ export class PeerAdmin {
     return compactIndex < first ? null : compactIndex;
   }
 
-  /** What the slowest peer is known to have. */
+  /** Returns the highest index that every peer is known to have. */
   #replicatedIndex(): number {
     const { raft } = this.#peer.raw;
     let least = raft.log.lastIndex();
@@ -145,7 +151,7 @@ export class PeerAdmin {
     return this.#peer.logBytes >= limit;
   }
 
-  /** By hand: up to and including `index`; null: as far as everybody has it. Null, or why not. */
+  /** Compacts the log on request, up to and including `index`. Null selects the entries that every peer already has. */
   compact(index: number | null): string | null {
     const { storage, raw, applied } = this.#peer;
     const first = storage.firstIndex();
@@ -165,7 +171,7 @@ export class PeerAdmin {
     return this.propose(admin);
   }
 
-  /** Null, or why not. */
+  /** Proposes an admin command. Returns null on success, or the reason for refusing it. */
   propose(admin: AdminCommand): string | null {
     const peer = this.#peer;
     if (peer.merge.isFrozen && admin.type !== 'rollback-merge') return 'the Region is being merged';
@@ -173,7 +179,8 @@ export class PeerAdmin {
       return 'an unsafe recovery is under way';
     const conflict = peer.epochChecker.conflict(epochNeeds(admin.type), peer.term);
     if (conflict !== null) return `entry ${conflict} will change the Region first`;
-    // Members may change on a full disk: that may bring room. And a frozen Region must get to the end of its merge.
+    // A full disk still allows membership changes, which may free space, and the commands that end a frozen Region's
+    // merge.
     const isVital = ['change-peer', 'commit-merge', 'rollback-merge'].includes(admin.type);
     const full = isVital ? null : this.#disk.refuses(peer, 'AllowedOnAlmostFull');
     if (full !== null)
@@ -199,7 +206,7 @@ export class PeerAdmin {
 
   // ---- membership --------------------------------------------------------------------------------------------
 
-  /** Null, or why not. `ids` are for new peers. */
+  /** Proposes the membership changes that a user asked for. New peers take their ids from `ids`. */
   changePeers(wanted: readonly WantedChange[], ids: readonly number[]): string | null {
     const { region, raw } = this.#peer;
     const { raft } = raw;
@@ -209,7 +216,7 @@ export class PeerAdmin {
     return typeof changes === 'string' ? changes : this.#checkChanges(changes);
   }
 
-  /** PD's changes name the peers; they hold for the epoch of which PD speaks. Null, or why not. */
+  /** Proposes the membership changes that PD ordered, unless the members have changed since PD planned them. */
   changePeersAt(changes: readonly PeerChange[], { confVer }: RegionEpoch): string | null {
     const currentConfVer = this.#peer.region.epoch.confVer;
     if (!decide(confVerCurrent, { confVer, currentConfVer }, NONE).holds)
@@ -242,7 +249,7 @@ export class PeerAdmin {
 
   // ---- splits ------------------------------------------------------------------------------------------------
 
-  /** By size and by keys. (fsm/peer.rs on_split_region_check_tick) */
+  /** Starts a split if the Region has too many bytes or too many keys. (TiKV: fsm/peer.rs on_split_region_check_tick) */
   checkSplit(): void {
     const { isLeader, installing, isSplitting, region, storage, stats } = this.#peer;
     const limits = splitLimits(this.#settings);
@@ -250,7 +257,8 @@ export class PeerAdmin {
     if (!isLeader || installing || isSplitting || this.#peer.merge.isFrozen) return;
     const { maxSize, maxKeys } = limits;
     if (!decide(splitSize, { size, maxSize, count, maxKeys }, NONE).holds) return;
-    // A split would make the snapshot useless; but one that takes so long may need a smaller Region.
+    // A split would invalidate the snapshot, so it waits. The wait is limited, because the Region's size may be what
+    // makes the snapshot slow.
     if (storage.isMakingSnapshot && this.#skippedSplits < SPLIT_SKIPS_MAX) {
       this.#skippedSplits += 1;
       return;
@@ -260,12 +268,12 @@ export class PeerAdmin {
     if (found !== null) this.#askSplit(found.keys, found.why);
   }
 
-  /** (worker/pd.rs Task::AutoSplit) */
+  /** Starts a split at `key` because the Region is getting too many reads. (TiKV: worker/pd.rs Task::AutoSplit) */
   splitByLoad(key: Bytes, qps: number): void {
     if (!this.#peer.isSplitting && !this.#peer.merge.isFrozen) this.#askSplit([key], 'load', qps);
   }
 
-  /** At the requested keys, or in the middle. Null, or why not. */
+  /** Starts a split on request, either at the given keys or in the middle of the data. */
   wantSplit({ policy, keys }: WantedSplit): string | null {
     if (policy === 'usekey') return this.#askSplit(keys, 'command');
     const maxSize = this.#settings['coprocessor.region-max-size'];
@@ -273,7 +281,10 @@ export class PeerAdmin {
     return half === null ? 'the Region holds no data' : this.#askSplit([half], 'half');
   }
 
-  /** New Regions need ids that nobody ever had: PD gives them. (fsm/peer.rs on_prepare_split_region) */
+  /**
+   * Queues a request to PD, which allocates unique ids for the new Regions and their peers. (TiKV: fsm/peer.rs
+   * on_prepare_split_region)
+   */
   #askSplit(
     wanted: readonly Bytes[],
     why: 'size' | 'keys' | 'half' | 'command' | 'load',
@@ -298,7 +309,7 @@ export class PeerAdmin {
     return null;
   }
 
-  /** PD has given the ids. Null, or why not. */
+  /** Proposes the split once PD has allocated the ids, unless the Region has changed in the meantime. */
   split({ region: asked, keys }: SplitAsk, ids: readonly NewRegionIds[]): string | null {
     const { region, appliedOwnTerm } = this.#peer;
     if (!appliedOwnTerm) return 'the leader has applied no entry of its own term yet';
@@ -314,10 +325,10 @@ export class PeerAdmin {
 
   // ---- leadership --------------------------------------------------------------------------------------------
 
-  /** The leader asks the one that is to lead how far it has come. Null, or why not. */
+  /** Starts a leader transfer by asking the target how much of the log it has applied. */
   transferLeader(to: StoreId): string | null {
     const peer = this.#peer;
-    // Raft may know of a new term that its host has not taken up yet.
+    // Raft may already have stepped down, even though the peer has not handled that Ready yet.
     if (peer.raw.raft.role !== 'Leader') return 'it is no longer the leader of the Region';
     const target = peerOn(peer.region, to);
     if (target === undefined) return `S${to} has no replica of the Region`;
@@ -330,7 +341,10 @@ export class PeerAdmin {
     return null;
   }
 
-  /** MsgTransferLeader between stores is a question of the leader, or its answer; Raft itself sees none of them. */
+  /**
+   * Handles the handshake before a transfer. The leader and the target use MsgTransferLeader for the question and the
+   * answer, and neither message is passed to Raft.
+   */
   onTransferMessage(message: Message): void {
     const peer = this.#peer;
     if (message.term !== peer.term) return;
@@ -364,7 +378,7 @@ export class PeerAdmin {
     const peer = this.#peer;
     const { leader } = peer;
     if (peer.installing || asked.from !== leader?.id) return;
-    // A leader with a full disk may transfer its leadership to another full store.
+    // A store that is low on space accepts the leadership only if the current leader is low on space too.
     if (this.#disk.usage !== 'Normal' && this.#disk.of(leader.storeId) === 'Normal')
       return this.#refuseTransfer(
         `its own disk has no room, and the disk of S${leader.storeId} has`,

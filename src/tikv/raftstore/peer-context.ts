@@ -17,30 +17,30 @@ import type { CommitMerge } from './merge.ts';
 import type { RaftMessage, RegionError, SnapshotMessage } from './message.ts';
 import type { Peer, Region } from './region.ts';
 
-/** `snapshot/REGION/PEER`: a snapshot for that peer is ready. */
+/** The timer `snapshot/REGION/PEER` fires when the snapshot for that peer has been built. */
 export const SNAPSHOT_TIMER = 'snapshot/';
-/** `ready/REGION`: the writes of one instant have all been proposed. */
+/** The timer `ready/REGION` fires after all writes that arrived at the same instant have been proposed. */
 export const READY_TIMER = 'ready/';
 
 export type PeerSink = Sink<RaftMessage | SnapshotMessage, RaftstoreEvent> & {
   emitAll(events: readonly RaftEvent[]): void;
 };
 
-/** What became of what the layer above asked for; `tag` is its own word for it. */
+/** The outcome of a read or write. The caller chooses `tag`, and uses it to match the result to its request. */
 export type PeerResult =
-  /** Committed and applied. */
+  /** The write was committed and applied. */
   | { readonly type: 'applied'; readonly tag: number }
-  /** The engine may be read now, as of `readIndex`; `term` is the one in which the read was asked. */
+  /** The data is up to date as of `readIndex`, and may be read now. `term` is the term in which the read began. */
   | {
       readonly type: 'readable';
       readonly tag: number;
       readonly readIndex: number;
       readonly term: number;
       readonly path: 'local' | 'read-index' | 'replica' | 'stale';
-      /** The leader's answer to the lock check of a follower's read; empty or absent if there was none. */
+      /** For a follower's read, this is the result of the leader's check for in-memory locks, if one was requested. */
       readonly lockCheck?: Bytes;
     }
-  /** A definite refusal: it did not happen and will not. */
+  /** The request failed. It had no effect, unless the error is UndeterminedResult. */
   | { readonly type: 'refused'; readonly tag: number; readonly error: RegionError };
 
 export interface PeerOptions {
@@ -50,51 +50,51 @@ export interface PeerOptions {
   readonly regionId: RegionId;
   readonly incarnation: number;
   readonly settings: Settings;
-  /** Rules that are broken on purpose, now. */
+  /** The rules that are currently switched off or replaced. */
   readonly broken: { readonly rules: readonly string[] };
-  /** Whose disk is full. */
+  /** Tracks which stores are low on disk space. */
   readonly disk: DiskUsage;
   /** The peer itself, if a message created it and its store has no record of the peer. */
   readonly created?: { readonly peer: Peer; readonly verdict: Verdict };
   /**
-   * A peer without data was here before. Its term and vote become durable with this write, and may not be sent before
-   * that.
+   * If this peer replaces an uninitialized one, this is the disk write that stores that peer's term and vote. Messages
+   * that depend on them must wait for it.
    */
   readonly inherited?: number;
-  /** Raft's settings, but for what the peer knows itself. */
+  /** The Raft configuration, except for the fields that the peer fills in. */
   readonly raft: Omit<Config, 'id' | 'applied'>;
-  /** Where results go. */
+  /** The store's queue for the results of reads and writes. */
   readonly results: PeerResult[];
   readonly observer: ApplyObserver;
   readonly peerWithoutData: (regionId: RegionId) => PeerId | null;
-  /** The way that snapshots go. */
+  /** The transport that streams snapshots between stores. */
   readonly snapshots: {
     send(envelope: RaftMessage): void;
-    /** Keeps a place for one of this Region; false if there is none. */
+    /** Reserves a slot for receiving a snapshot of this Region. Returns false if no slot is free. */
     reserve(regionId: RegionId): boolean;
   };
-  /** Regions in whose peer something may be new since its store looked. */
+  /** The Regions whose peers may have changed since the store last checked them. */
   readonly touched: RegionId[];
-  /** Splits for which PD has to be asked. */
+  /** The splits that still need ids from PD. */
   readonly splitAsks: SplitAsk[];
-  /** Splits that are on the disk here, for the store to bring the new peers up. */
+  /** The splits that are durable on this store, and whose new peers the store still has to start. */
   readonly splits: RegionSplit[];
   readonly merges: MergeDesk;
 }
 
-/** What a peer needs of its store in a merge, because only the store sees both Regions. */
+/** The steps of a merge that a peer leaves to its store, because only the store can see both Regions. */
 export interface MergeDesk {
-  /** Has the store look at this Region's part in a merge before the step ends. */
+  /** Asks the store to check this Region's merge before the current step ends. */
   note(regionId: RegionId): void;
-  /** Whether the source on this store has applied all that the target must find. */
+  /** Returns whether the source on this store has caught up, so that the target can apply CommitMerge. */
   isReady(command: CommitMerge): boolean;
-  /** The write that ends the source is under way. Returns the source's last safe-ts. */
+  /** Stops the source peer while its tombstone is being written, and returns its last safe-ts. */
   stop(source: RegionId): number;
-  /** That write is durable. */
+  /** Cleans up the source once the merge is durable. */
   finish(target: RegionId, source: Region): void;
-  /** False while a source under the target's snapshot waits for a write of its own. */
+  /** Returns false while a source that the target's snapshot would replace is still waiting for its own disk write. */
   mayReplaceSources(target: Region, snapshot: Region): boolean;
-  /** Destroys those sources. `install` must put their tombstones into the snapshot's first write. */
+  /** Destroys the sources that the snapshot replaces. `install` must include their tombstones in its first write. */
   replaceSources<T>(
     target: Region,
     snapshot: Region,
@@ -102,9 +102,9 @@ export interface MergeDesk {
   ): T;
 }
 
-/** A split that needs ids of new Regions. */
+/** A split that is waiting for PD to allocate ids for the new Regions. */
 export interface SplitAsk {
-  /** As it was then: only to that one the split applies. */
+  /** The Region when the split was requested. The split is dropped if the epoch changes. */
   readonly region: Region;
   readonly keys: readonly Bytes[];
 }
@@ -112,21 +112,21 @@ export interface SplitAsk {
 /** A Region has been split on this store. */
 export interface RegionSplit {
   readonly parent: RegionId;
-  /** All parts in the order of their keys. */
+  /** The resulting Regions, in key order. */
   readonly regions: readonly Region[];
   readonly skipped: readonly RegionId[];
-  /** The peer of the Region that was split leads it. */
+  /** Whether this store is the leader of the original Region. */
   readonly leads: boolean;
 }
 
-/** A Ready whose write is under way, and what waits for it. */
+/** A Ready whose disk write is in progress, together with the messages that are waiting for it. */
 export interface Unpersisted {
   /** The number of this Ready, or of a later one that had nothing to write. */
   number: number;
   readonly write: number;
-  /** What the journal hears once it is durable; null: it has no entries. */
+  /** The event to record once the write is durable, or null if the Ready has no entries. */
   readonly told: RaftstoreEvent | null;
-  /** What this Ready says. */
+  /** The messages to send once the write is durable. */
   readonly envelopes: readonly RaftMessage[];
   /** The messages of later Readies that had nothing to write. As in TiKV, they are addressed when they are sent. */
   messages: readonly Message[];
@@ -138,17 +138,17 @@ export interface Compacted {
   readonly index: number;
 }
 
-/** A change of the Region that is applied and on its way to the disk: until it is there, nobody may see it. */
+/** A split, merge or membership change that is applied but not durable yet. It stays hidden until it is on disk. */
 export interface Changing {
   readonly entry: Entry;
   readonly exec: SlowExec;
   /** The Region before the change, which is what the peer reports until then. */
   readonly before: Region;
-  /** Committed entries that come after it. */
+  /** The later committed entries, which are applied once the change is durable. */
   readonly rest: Entry[];
 }
 
-/** Why a peer has to go. */
+/** The reason why a peer is destroyed. */
 export type Doom =
   | 'removed'
   | 'replaced'

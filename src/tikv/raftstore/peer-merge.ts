@@ -30,11 +30,17 @@ type Saved = ReturnType<PeerMerge['save']>;
 export class PeerMerge {
   readonly #peer: AdministeredPeer;
   readonly #options: PeerOptions;
-  /** Committed entries of a target, from a CommitMerge on whose source is not ready. (WaitSourceMergeState) */
+  /**
+   * The committed entries that a target cannot apply yet, starting with a CommitMerge whose source is not ready. (TiKV:
+   * WaitSourceMergeState)
+   */
   held: Entry[] | null;
-  /** The target as it was before the merge, once a source knows that CommitMerge is committed. */
+  /** Once a source knows that CommitMerge is committed, this holds the target as it was before the merge. */
   mergedInto: Region | null;
-  /** Peers that have seen the target change. Only a leader hears from others. (want_rollback_merge_peers) */
+  /**
+   * The peers that have asked for a rollback. Followers send their requests only to the leader. (TiKV:
+   * want_rollback_merge_peers)
+   */
   #wantRollback: readonly PeerId[];
   /** The index of the newest snapshot that this peer has sent. (last_sent_snapshot_idx) */
   sentSnapshot: number;
@@ -48,7 +54,7 @@ export class PeerMerge {
     this.sentSnapshot = saved?.sentSnapshot ?? 0;
   }
 
-  /** Not null from when PrepareMerge is on the disk, until a rollback is applied. */
+  /** The source's merge state. It is set from when PrepareMerge is durable until a rollback is applied. */
   get state(): MergeState | null {
     const { storage, region } = this.#peer;
     // While the write is under way, the peer still reports the Region as it was before.
@@ -57,7 +63,7 @@ export class PeerMerge {
       : null;
   }
 
-  /** It rejects reads, writes and every admin command but RollbackMerge. */
+  /** A frozen source rejects reads, writes and every admin command except RollbackMerge. */
   get isFrozen(): boolean {
     const prepareApplied = this.state !== null;
     return decide(mergeFreezesSource, { prepareApplied }, this.#options.broken.rules).holds;
@@ -83,7 +89,7 @@ export class PeerMerge {
 
   // ---- PrepareMerge ------------------------------------------------------------------------------------------
 
-  /** Proposes to merge into `target`, which this store has in just that state. Null, or why not. */
+  /** Proposes to merge this Region into `target`. Returns null on success, or the reason for refusing. */
   prepare(target: Region): string | null {
     const { region, appliedOwnTerm, raw, admin } = this.#peer;
     if (!appliedOwnTerm) return 'the leader has applied no entry of its own term yet';
@@ -102,7 +108,7 @@ export class PeerMerge {
     );
   }
 
-  /** What the slowest peer lacks has to fit into CommitMerge, and must not change the Region or its log. */
+  /** Checks the entries that the slowest peer lacks. They must fit into one CommitMerge and contain no admin command. */
   #gapProblem(matched: number, committed: number): string | null {
     const { log } = this.#peer.raw.raft;
     const { settings } = this.#options;
@@ -126,11 +132,14 @@ export class PeerMerge {
 
   // ---- CommitMerge -------------------------------------------------------------------------------------------
 
-  /** The command for the target. `compacted`: this replica's log began with a snapshot above `minIndex`. */
+  /**
+   * Builds the CommitMerge for the target. Returns `behind` if this replica has not committed PrepareMerge, or
+   * `compacted` if its log lacks the entries that the command must carry.
+   */
   commitCommand({ minIndex, commit }: MergeState): CommitMerge | 'behind' | 'compacted' {
     const { raw, region } = this.#peer;
     const { log } = raw.raft;
-    // A leader may have applied PrepareMerge ahead of its disk, and lost the entry with its power.
+    // A leader may have applied PrepareMerge before it was durable, and then lost the entry in a power loss.
     if (log.committed < commit) return 'behind';
     const entries = log.slice(minIndex, commit + 1);
     return entries === null
@@ -138,7 +147,7 @@ export class PeerMerge {
       : { type: 'commit-merge', source: region, commit, entries };
   }
 
-  /** Completes the log from the target's entry, because the other replicas of this Region may be gone already. */
+  /** Fills in the source's log from CommitMerge, because the source's other replicas may already be destroyed. */
   catchUp({ commit, entries }: CommitMerge, target: Region): void {
     const peer = this.#peer;
     const { raft } = peer.raw;
@@ -167,7 +176,7 @@ export class PeerMerge {
 
   // ---- RollbackMerge -----------------------------------------------------------------------------------------
 
-  /** The target has changed on this store, so this replica would give the merge up. */
+  /** Asks the leader to roll the merge back, because the target has changed on this store. */
   wantRollback({ commit, target }: MergeState): void {
     const { peerId, isLeader, leader, me, region, regionId } = this.#peer;
     const { sink } = this.#options;
@@ -192,7 +201,7 @@ export class PeerMerge {
     this.#rollBack(message.index);
   }
 
-  /** True if that is news. */
+  /** Records a peer's request for a rollback. Returns false if that peer had already asked. */
   #count(id: PeerId): boolean {
     if (this.#wantRollback.includes(id)) return false;
     this.#wantRollback = [...this.#wantRollback, id];
@@ -210,7 +219,7 @@ export class PeerMerge {
     if (appliedOwnTerm && isAgreed) admin.propose({ type: 'rollback-merge', commit });
   }
 
-  /** A new merge begins: what peers wanted of an earlier one no longer counts. */
+  /** Clears the rollback requests of an earlier merge when a new one begins. */
   prepared(): void {
     this.#wantRollback = [];
   }

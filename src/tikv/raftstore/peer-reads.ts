@@ -1,6 +1,6 @@
-// The reads of one peer: from the lease of a leader, by a read index that a majority confirms, or at a replica that asks
-// its leader for one. And the lease itself, which proposals and read indexes renew.
-// (TiKV: raftstore/src/store/peer.rs inspect, read_local, read_index, maybe_renew_leader_lease)
+// Decides when a peer may answer a read. A leader uses its lease, or has a majority confirm a read index. Any other
+// replica asks the leader for a read index. This file also renews the lease after proposals and reads. (TiKV:
+// raftstore/src/store/peer.rs inspect, read_local, read_index, maybe_renew_leader_lease)
 
 import { NONE } from '../../base/lists.ts';
 import { u32Bytes, u64Bytes, type Bytes } from '../../base/bytes.ts';
@@ -21,7 +21,7 @@ import { leaseValid, readOwnTerm } from './read-rules.ts';
 import type { Region } from './region.ts';
 import { epochCurrent } from './rules.ts';
 
-/** How a read may be answered. `lease`: from the lease if that is valid, else by a read index. */
+/** Selects how a read is confirmed. The mode `lease` falls back to a read index if the lease is not valid. */
 export type ReadMode = 'lease' | 'read-index' | 'replica';
 
 export interface ReadingPeer {
@@ -34,7 +34,7 @@ export interface ReadingPeer {
   readonly applied: number;
   readonly isSplitting: boolean;
   readonly merge: { readonly distrustsLease: boolean };
-  /** When its newest proposal was made; null: none waits. */
+  /** The time of the peer's newest pending proposal, or null if there is none. */
   readonly proposedAt: Micros | null;
   propose(data: Bytes, tag: number): object | null;
   sayBeside(extra: 'wake-up'): void;
@@ -58,11 +58,11 @@ export class PeerReads {
   readonly #options: ReadsOptions;
   readonly #queue: ReadIndexQueue;
   readonly #lease: Lease;
-  /** Read-index rounds so far. */
+  /** Counts the read-index requests, so that each gets a unique id. */
   #rounds: number;
-  /** Since reads of this replica were asked for last. */
+  /** The ticks for which unanswered replica reads have waited since the last retry. */
   #ticks: number;
-  /** When this replica looked for its leader last. */
+  /** The last time that this replica sent a wake-up message to find its leader. */
   #calledAt: Micros | null;
 
   constructor(peer: ReadingPeer, options: ReadsOptions, state?: Saved) {
@@ -75,7 +75,7 @@ export class PeerReads {
     this.#calledAt = state?.calledAt ?? null;
   }
 
-  /** Reads that have a caller, unlike those that renew the lease. */
+  /** The number of reads that a client is waiting for. Reads that only renew the lease are not counted. */
   get asked(): number {
     return this.#queue.save().filter(({ tag }) => tag !== 0).length;
   }
@@ -87,9 +87,12 @@ export class PeerReads {
   #maxLease = (): Micros =>
     microsOf(this.#options.settings['raftstore.raft-store-max-leader-lease']);
 
-  // ---- asking ------------------------------------------------------------------------------------------------
+  // ---- starting reads -------------------------------------------------------------------------------------
 
-  /** Asks for a state that may be read. Null, or why there is none. (peer.rs inspect, read_local, read_index) */
+  /**
+   * Starts a read, whose result is queued under `tag`. Returns an error if the read cannot start, and null otherwise.
+   * (TiKV: peer.rs inspect, read_local, read_index)
+   */
   ask(tag: number, mode: ReadMode, version: number, lockCheck: Bytes = ''): RegionError | null {
     const peer = this.#peer;
     const { results, sink } = this.#options;
@@ -101,7 +104,8 @@ export class PeerReads {
     const error = peer.isLeader ? this.#leaderProblem() : this.#replicaProblem();
     if (error !== null) return error;
     this.#begin(tag, mode === 'replica' ? 'replica' : 'read-index', version, lockCheck);
-    // A transfer came to nothing: only an entry makes the lease good again.
+    // After a failed leader transfer, only a committed entry can restore the lease, so the leader proposes an empty
+    // one.
     if (this.#lease.inspect(sink.now) === 'suspect') peer.propose('', 0);
     return null;
   }
@@ -111,7 +115,7 @@ export class PeerReads {
       return { type: 'ReadIndexNotReady', reason: 'it is splitting the Region' };
     if (this.#peer.merge.distrustsLease)
       return { type: 'ReadIndexNotReady', reason: 'it is merging the Region' };
-    // Raft would drop the request in silence.
+    // Until the leader has committed an entry of its term, Raft would silently drop the request.
     return this.#knowsCommitted() || readsEarly(this.#peer.raw.raft)
       ? null
       : { type: 'StaleCommand' };
@@ -120,14 +124,14 @@ export class PeerReads {
   #replicaProblem(): RegionError | null {
     const { regionId, raw } = this.#peer;
     const { disk, storeId } = this.#options;
-    // It gets no entries, so the read would wait forever.
+    // A store that is low on space may get no more entries, so the read could wait forever.
     if (disk.usage !== 'Normal') return { type: 'DiskFull', storeIds: [storeId] };
     if (raw.raft.leaderId !== 0) return null;
     this.#callLeader();
     return { type: 'NotLeader', regionId, leader: null };
   }
 
-  /** The leader may sleep. (bcast_wake_up_message) */
+  /** Wakes up the other peers, at most once per tick, in case the leader is hibernating. (TiKV: bcast_wake_up_message) */
   #callLeader(): void {
     const { sink, settings } = this.#options;
     const tick = microsOf(settings['raftstore.raft-base-tick-interval']);
@@ -166,7 +170,7 @@ export class PeerReads {
     this.#peer.raw.readIndex(context);
   }
 
-  /** What a replica has asked for may have been lost, or there was nobody to ask. */
+  /** Retries unanswered replica reads, because the request may have been lost or there may have been no leader. */
   tick(): void {
     const waiting = this.size === 0 ? NONE : this.#queue.unanswered();
     if (waiting.length === 0) return void (this.#ticks = 0);
@@ -177,17 +181,20 @@ export class PeerReads {
     for (const context of waiting) this.#peer.raw.readIndex(context);
   }
 
-  // ---- answering ---------------------------------------------------------------------------------------------
+  // ---- answering reads ------------------------------------------------------------------------------------
 
   confirm(states: readonly ReadState[]): void {
     if (states.length === 0) return;
     const askedAt = this.#queue.confirm(states);
     if (askedAt === null || !this.#peer.isLeader) return;
-    // Another store may be about to take over: only a committed proposal makes such a lease good again.
+    // A read cannot renew a suspect lease, because another store may be about to take over.
     if (this.#lease.inspect(this.#options.sink.now) !== 'suspect') this.renewLease(askedAt);
   }
 
-  /** Answers what the state machine has reached. The Region may have been split since. (peer.rs handle_read) */
+  /**
+   * Answers the reads whose read index has been applied. It checks the epoch again, because the Region may have split
+   * while they waited. (TiKV: peer.rs handle_read)
+   */
   serve(): void {
     if (this.size > 0) this.#serve();
   }
@@ -214,7 +221,10 @@ export class PeerReads {
     if (!this.#peer.isLeader) this.#refuseWhatIsFar();
   }
 
-  /** A replica far behind sends its readers away. (post_pending_read_index_on_replica) */
+  /**
+   * Rejects the reads for which this replica is too far behind, so that clients can try another one. (TiKV:
+   * post_pending_read_index_on_replica)
+   */
   #refuseWhatIsFar(): void {
     const { applied } = this.#peer;
     const gap = this.#options.settings['raftstore.follower-read-max-log-gap'];
@@ -224,26 +234,29 @@ export class PeerReads {
     }
   }
 
-  /** A round that a leader began dies with its leadership. */
+  /** Rejects the unconfirmed reads of a leader that has stepped down, because no majority will confirm them now. */
   dropUnlessLeader(): void {
     if (this.size === 0 || this.#peer.isLeader) return;
     for (const { tag } of this.#queue.takeUnconfirmed())
       this.#refuse(tag, { type: 'StaleCommand' });
   }
 
-  /** The peer goes. */
+  /** Rejects all pending reads when the peer is destroyed. */
   dropAll(): void {
     const { regionId } = this.#peer;
     for (const { tag } of this.#queue.clear())
       this.#refuse(tag, { type: 'RegionNotFound', regionId });
   }
 
-  /** Nobody waits for what renews a lease. */
+  /** Reports an error to the caller. A read with tag 0 only renews the lease, so it has no caller. */
   #refuse(tag: number, error: RegionError): void {
     if (tag !== 0) this.#options.results.push({ type: 'refused', tag, error });
   }
 
-  /** A leader puts its answer to a follower's lock check into the request, whose context comes back with the read index. */
+  /**
+   * Checks the leader's in-memory locks for a follower's read. The result goes into the request's context, which Raft
+   * returns to the follower with the read index.
+   */
   withLocksChecked(asked: Message): Message {
     const { raw, regionId } = this.#peer;
     const { checkLocks } = this.#options.observer;
@@ -256,7 +269,10 @@ export class PeerReads {
     return { ...asked, entries: [{ ...entry, data }] };
   }
 
-  /** A follower's read index, answered from the lease; null: it takes a round. (peer.rs step) */
+  /**
+   * Uses the lease to answer a follower's request for a read index. Returns null if a majority must confirm it. (TiKV:
+   * peer.rs step)
+   */
   answerFromLease(asked: Message): Message | null {
     const { isLeader, storage, term, raw } = this.#peer;
     if (!isLeader || this.#lease.inspect(this.#options.sink.now) !== 'valid') return null;
@@ -272,20 +288,20 @@ export class PeerReads {
 
   // ---- the lease ---------------------------------------------------------------------------------------------
 
-  /** What was sent then is confirmed by a majority. */
+  /** Extends the lease after a majority has acknowledged a message that was sent at `sentAt`. */
   renewLease(sentAt: Micros): void {
     const { isLeader, isSplitting, merge } = this.#peer;
     if (!isLeader || isSplitting || merge.distrustsLease) return;
     if (this.#lease.renew(sentAt, this.#maxLease())) this.#tellLease();
   }
 
-  /** Leadership is being handed over. */
+  /** Stops using the lease, because a leader transfer or a merge may let another store accept writes. */
   suspectLease(): void {
     this.#lease.suspect(this.#options.sink.now, this.#maxLease());
     this.#tellLease();
   }
 
-  /** Runs before a Ready's messages leave, so that nobody hears of a committed PrepareMerge while the lease is good. */
+  /** Suspends the lease once PrepareMerge is committed. This must happen before any message announces that commit. */
   watchMerge(): void {
     if (this.#lease.bound?.type === 'valid' && this.#peer.merge.distrustsLease) this.suspectLease();
   }
@@ -296,7 +312,10 @@ export class PeerReads {
     this.#tellLease();
   }
 
-  /** An idle leader keeps its lease by a read index of its own. (fsm/peer.rs on_check_leader_lease_tick) */
+  /**
+   * Renews an idle leader's lease shortly before it expires, by requesting a read index. (TiKV: fsm/peer.rs
+   * on_check_leader_lease_tick)
+   */
   checkLease(): void {
     const max = this.#maxLease();
     const advance = Math.floor(max / 4);

@@ -1,5 +1,5 @@
-// A replica's state: its storage, its Raft node, its pending requests, and how it sends messages and events. peer.ts
-// orders its work. (TiKV: raftstore/src/store/peer.rs)
+// Holds a replica's storage, Raft node and pending requests, and sends its messages and events. The subclass in peer.ts
+// decides the order in which the work is done. (TiKV: raftstore/src/store/peer.rs)
 /* oxlint-disable max-lines -- all that a replica holds is created and saved in one place */
 
 import { mapped, newList, NONE, pushed } from '../../base/lists.ts';
@@ -43,7 +43,7 @@ import { StaleCheck } from './stale-state.ts';
 
 type Saved = ReturnType<PeerState['save']>;
 
-/** Events of one Region, without its name. */
+/** An event without its `region` field, which the peer fills in. */
 type OfRegion<Event> = Event extends { readonly region: RegionId } ? Omit<Event, 'region'> : never;
 
 export abstract class PeerState {
@@ -54,14 +54,14 @@ export abstract class PeerState {
   protected readonly options: PeerOptions;
   protected readonly applier: Applier;
   protected readonly self: Peer;
-  /** Peers that are no members here: they may have sent something that wants an answer. */
+  /** The peers that have sent messages to this one. They may need a reply even if they are not known members. */
   protected readonly others: Map<PeerId, Peer>;
-  /** A snapshot is being installed: until it is, Raft has to wait. */
+  /** The snapshot that is being installed, if any. The peer handles no Ready until it is done. */
   protected installation: Installing | null;
   protected changing: Changing | null;
   protected compacted: Compacted[];
   protected fate: Doom | null = null;
-  /** It has to go as soon as its disk has what is under way. */
+  /** If this is set, the peer will be destroyed as soon as its snapshot or Region change is durable. */
   protected condemned: Doom | null;
   protected soft: SoftState = { leaderId: 0, raftState: 'Follower' };
   protected readonly unpersisted = newList<Unpersisted>();
@@ -73,13 +73,16 @@ export abstract class PeerState {
   readonly epochChecker: CmdEpochChecker;
   readonly hibernation: Hibernation;
   readonly stale: StaleCheck;
-  /** Used only by a leader. */
+  /** Tracks when each peer last responded. Only a leader uses this. */
   readonly heartbeats: PeerHeartbeats;
-  /** Until this entry is applied, followers learn of commits at once; then with the next message. Null: none. */
+  /** Until this entry is applied, the leader announces each commit immediately instead of with its next message. */
   protected urgentIndex: number | null;
-  /** A leader's `standingOf` when its store last looked and waited for nothing else. 0: it looks after every step. */
+  /**
+   * The leader's `changeCountOf` when the store last found nothing to report to PD. At 0, the store checks after every
+   * step.
+   */
   seenAt: number;
-  /** Not null during an unsafe recovery that forces it to lead. */
+  /** This is set while an unsafe recovery forces the peer to be the leader. */
   force: Force | null;
 
   constructor(options: PeerOptions, state?: Saved) {
@@ -125,7 +128,7 @@ export abstract class PeerState {
     this.urgentIndex = state?.urgentIndex ?? null;
   }
 
-  /** Does all that Raft has ready. */
+  /** Sends, persists and applies everything that Raft has ready. */
   abstract handleReady(): void;
 
   /** Emits a new event, after adding the Region's id to it. */
@@ -133,20 +136,20 @@ export abstract class PeerState {
     this.options.sink.emit(Object.assign(event, { region: this.regionId }));
   }
 
-  /** Something may be new here: its store looks. */
+  /** Marks this peer as changed, so that the store checks it at the end of the step. */
   protected touch(): void {
     const { touched } = this.options;
     if (touched.at(-1) !== this.regionId && !touched.includes(this.regionId))
       touched.push(this.regionId);
   }
 
-  /** The layer above hears this error of each. */
+  /** Fails each of these requests with the same error. */
   protected refuse(tags: readonly number[], error: RegionError): void {
     for (const tag of tags)
       if (tag !== 0) this.options.results.push({ type: 'refused', tag, error });
   }
 
-  /** Others may have committed these, and this peer will never know. */
+  /** Reports that the outcome of these proposals is unknown, because other replicas may have committed them. */
   protected leaveOpen(proposals: readonly Proposal[], why: WriteDoubt): void {
     this.refuse(
       proposals.map(({ tag }) => tag),
@@ -154,7 +157,7 @@ export abstract class PeerState {
     );
   }
 
-  /** With what this peer knows of the Region; its store knows more. */
+  /** Builds an EpochNotMatch error that describes only this Region, without its neighbors. */
   epochNotMatch(): RegionError {
     return { type: 'EpochNotMatch', currentRegions: [this.region] };
   }
@@ -166,7 +169,10 @@ export abstract class PeerState {
     return this.changing?.before ?? this.storage.region;
   }
 
-  /** Whose keys no other Region may take here: also those that a snapshot brings. (pending_snapshot_regions) */
+  /**
+   * The key range that no other Region on this store may use, including the keys of an incoming snapshot. (TiKV:
+   * pending_snapshot_regions)
+   */
   get claimed(): Region {
     const { snapshot } = this.raw.raft.log.unstable;
     const { region, initialized } = this.storage;
@@ -189,20 +195,23 @@ export abstract class PeerState {
     return this.raw.raft.term;
   }
 
-  /** As far as others may rely on it: a change of the Region counts once it is on the disk. */
+  /** The applied index. An entry that changes the Region counts as applied only once that change is durable. */
   get applied(): number {
     return this.changing === null
       ? this.storage.applyState.appliedIndex
       : this.changing.entry.index - 1;
   }
 
-  /** A split is committed and not applied. The new Regions may soon have leaders elsewhere. (is_splitting) */
+  /**
+   * Whether a split is committed but not applied yet. If so, the new Regions may soon elect leaders on other stores.
+   * (TiKV: is_splitting)
+   */
   get isSplitting(): boolean {
     const index = this.epochChecker.pendingIndex('batch-split', this.term);
     return index !== null && this.isLeader && index <= this.raw.raft.log.committed;
   }
 
-  /** The peer that leads, as far as this one knows. */
+  /** The current leader, as far as this peer knows. */
   get leader(): Peer | null {
     return this.peer(this.soft.leaderId) ?? null;
   }
@@ -211,18 +220,18 @@ export abstract class PeerState {
     return this.applier.stats;
   }
 
-  /** Its data have changed without an entry. */
+  /** Recomputes the statistics after the data was changed without a log entry. */
   measure(): void {
     this.applier.measure();
   }
 
-  /** Peers that this leader has sent a snapshot and that have not taken it yet. */
+  /** The number of peers that have not yet acknowledged a snapshot from this leader. */
   get sendingSnapshots(): number {
     if (!this.isLeader) return 0;
     return this.raw.raft.tracker.peers.filter(({ state }) => state === 'Snapshot').length;
   }
 
-  /** Peers that lack what the log has given up, as far as this leader knows: a snapshot must come to them. */
+  /** The peers that need a snapshot, because this leader has compacted entries that they are not known to have. */
   get behind(): readonly Peer[] {
     if (!this.isLeader) return NONE;
     const given = this.storage.applyState.truncatedState.index;
@@ -232,7 +241,7 @@ export abstract class PeerState {
     return this.region.peers.filter(({ id }) => id !== this.me.id && ids.has(id));
   }
 
-  /** What the entries of its log weigh. */
+  /** The total size of the entries in the log, in bytes. */
   get logBytes(): number {
     return payloadSize(this.options.engines.log(this.regionId));
   }
@@ -241,14 +250,14 @@ export abstract class PeerState {
     return this.proposals.latestAt;
   }
 
-  /** Not null: the peer has to go. */
+  /** If this is not null, the store must destroy the peer for this reason. */
   get doom(): Doom | null {
     return this.fate;
   }
 
   /**
-   * If a snapshot or a change to the Region is on its way to the disk, marks the peer for removal after that. False if
-   * it can be removed at once.
+   * Postpones the peer's destruction if a snapshot or a Region change is still being written. Returns false if the peer
+   * can be destroyed right away.
    */
   condemn(reason: Doom): boolean {
     if (!this.installing && this.settled) return false;
@@ -260,22 +269,25 @@ export abstract class PeerState {
     return this.installation !== null;
   }
 
-  /** A leader that has applied an entry of its own term: only then it knows the Region as it is. */
+  /** Whether this is a leader that has applied an entry of its own term. Until then, its data may be out of date. */
   get appliedOwnTerm(): boolean {
     return this.isLeader && this.storage.applyState.commitTerm === this.term;
   }
 
-  /** Reads and writes without an answer. */
+  /** The number of reads and writes that are waiting for a result. */
   get asked(): number {
     return this.proposals.size + this.reads.asked;
   }
 
-  /** The write that its newest messages wait for; none: all is durable. */
+  /** The latest log write that is not durable yet, or undefined if there is none. */
   get lastWrite(): number | undefined {
     return this.unpersisted.at(-1)?.write;
   }
 
-  /** Peers of which this leader has not heard for `max-peer-down-duration`, and for how long. (collect_down_peers) */
+  /**
+   * The peers that have been silent for at least `max-peer-down-duration`, with the length of each silence. (TiKV:
+   * collect_down_peers)
+   */
   get down(): readonly { readonly peer: Peer; readonly silence: Micros }[] {
     const { sink, settings } = this.options;
     const patience = microsOf(settings['raftstore.max-peer-down-duration']);
@@ -291,23 +303,23 @@ export abstract class PeerState {
     return this.region.peers.filter((peer) => this.heartbeats.ticksWithoutAnswer(peer) >= patience);
   }
 
-  /** It has computed a hash of its data, which its next tick takes up. */
+  /** Whether the peer has computed a consistency hash that its next tick still has to handle. */
   get hasNewHash(): boolean {
     return this.applier.computed?.isNew === true;
   }
 
-  /** Nothing is under way beside Raft. */
+  /** Whether the peer has its data, and has no disk write, snapshot or merge in progress. */
   get calm(): boolean {
     const isWriting = this.changing !== null || this.unpersisted.length > 0;
     return !this.waits && !isWriting && this.storage.initialized && !this.merge.isUnderWay;
   }
 
-  /** False while a membership change is on its way to the disk, and must not be reported yet. */
+  /** This is false while a split, merge or membership change is being written, and must not be reported yet. */
   get settled(): boolean {
     return this.changing === null;
   }
 
-  /** Raft has to wait, either for a snapshot or forever. */
+  /** Whether the peer must not handle a Ready, because it is installing a snapshot or is about to be destroyed. */
   protected get waits(): boolean {
     return this.installing || this.fate !== null;
   }
@@ -341,18 +353,18 @@ export abstract class PeerState {
     });
   }
 
-  /** Something happens to the Region: it sleeps no more. */
+  /** Wakes the peer if it is hibernating. */
   wake(why: 'message' | 'request' | 'doubt'): void {
     if (!this.hibernation.wake()) return;
     this.tell({ type: 'raftstore/woken', why });
   }
 
-  /** A word beside Raft to all other peers. */
+  /** Sends an extra message, which is not part of the Raft protocol, to all other peers. */
   sayBeside(extra: NonNullable<RaftMessage['extra']>): void {
     for (const peer of this.region.peers) if (peer.id !== this.peerId) this.tellBeside(peer, extra);
   }
 
-  /** Sends the same to one of them, or to the peer that asked. */
+  /** Sends an extra message to one peer. The Raft message inside it is only a placeholder. */
   protected tellBeside(toPeer: Peer, extra: NonNullable<RaftMessage['extra']>): void {
     this.options.sink.send(storeNode(toPeer.storeId), {
       type: 'raft',
@@ -365,7 +377,9 @@ export abstract class PeerState {
     });
   }
 
-  /** A peer that is gone names the members that it knew last. That may prove its removal committed. */
+  /**
+   * Handles the last known members that a destroyed peer's store sends. They may prove that its removal was committed.
+   */
   protected learnFromTombstone(answer: RaftMessage): void {
     const { raw, region, options } = this;
     this.stale.told(answer.regionEpoch.confVer, answer.checkPeers ?? []);
@@ -373,8 +387,8 @@ export abstract class PeerState {
   }
 
   /**
-   * After a long time without a leader, asks the other peers whether this one is still a member. True if PD must be
-   * asked too. (fsm/peer.rs on_check_peer_stale_state_tick)
+   * After a long time without a leader, asks the other peers whether this one is still a member. Returns true if the
+   * store should ask PD too. (TiKV: fsm/peer.rs on_check_peer_stale_state_tick)
    */
   checkStaleState(): boolean {
     if (this.installing || this.isLeader) return false;
@@ -390,15 +404,17 @@ export abstract class PeerState {
   }
 
   /**
-   * While it installs a snapshot a peer takes no Ready, and does not know yet that Raft has made it a follower. Raft would
-   * hand the proposal on, and the entry at the index that is noted here would be another one. (TiKV: propose_normal looks
-   * whether the log has grown, and says NotLeader)
+   * This checks Raft's own role, because `isLeader` can be out of date while a snapshot is being installed. A follower
+   * would forward the proposal, and the peer would then wait for the wrong entry. (TiKV: peer.rs propose_normal)
    */
   get #takesProposals(): boolean {
     return this.raw.raft.role === 'Leader';
   }
 
-  /** Takes a command into the log; null if Raft takes none now. */
+  /**
+   * Appends a command to the leader's log, and remembers it under `tag` until it is applied. Returns the entry's
+   * position, or null if Raft dropped the proposal.
+   */
   propose(data: Bytes, tag: number): { readonly index: number; readonly term: number } | null {
     this.wake('request');
     if (!this.#takesProposals) return null;
@@ -415,13 +431,16 @@ export abstract class PeerState {
     return { index, term };
   }
 
-  /** Followers hear at once that this entry is committed, not with the next message. (is_request_urgent) */
+  /**
+   * Makes the leader announce this entry's commit immediately, instead of with its next message. (TiKV:
+   * is_request_urgent)
+   */
   urge(index: number): void {
     this.urgentIndex = index;
     this.raw.setSkipBcastCommit(false);
   }
 
-  /** Takes a membership change into the log; null if Raft takes none now. */
+  /** Appends a membership change to the log. Returns the entry's position, or null if Raft rejected the change. */
   proposeChange(
     changes: readonly PeerChange[],
     context: Bytes,
@@ -453,19 +472,22 @@ export abstract class PeerState {
     this.reads.dropAll();
   }
 
-  /** Sends a message of its own among those of Raft: it leaves with the next Ready, after the term that it names. */
+  /** Adds a message to Raft's outgoing queue, so that it is not sent before the term in it is durable. */
   say(message: Message): void {
     this.raw.raft.msgs = pushed(this.raw.raft.msgs, message);
     this.handleReady();
   }
 
-  /** To the stores of the peers that they are for. */
+  /** Sends each Raft message to the store of its recipient. */
   send(messages: readonly Message[]): void {
     if (messages.length > 0) this.post(this.address(messages));
   }
 
-  /** With the peers and the epoch of now: a message that waits for a write keeps them, or it would bring back a peer that is
-   * removed meanwhile. (build_raft_messages) */
+  /**
+   * Wraps each message in an envelope with the current peers and epoch. A message that waits for the disk keeps its
+   * envelope, because with a newer epoch it could recreate a peer that was removed in the meantime. (TiKV:
+   * build_raft_messages)
+   */
   protected address(messages: readonly Message[]): readonly RaftMessage[] {
     if (messages.length === 0) return NONE;
     const { region, me } = this;
@@ -495,7 +517,7 @@ export abstract class PeerState {
     return envelopes;
   }
 
-  /** (send_raft_messages) */
+  /** Hands the envelopes to the network. Snapshots travel on a separate stream. (TiKV: send_raft_messages) */
   protected post(envelopes: readonly RaftMessage[]): void {
     const { disk, snapshots, sink } = this.options;
     for (let i = 0; i < envelopes.length; i++) {
@@ -503,7 +525,7 @@ export abstract class PeerState {
       const { message, toPeer } = envelope;
       const { msgType } = message;
       if (msgType === 'MsgTimeoutNow') this.reads.suspectLease();
-      // As if it were lost: a heartbeat's answer brings it again.
+      // Entries for a full store are dropped. Raft treats them as lost, and retries after the next heartbeat response.
       if (this.isLeader && !disk.takesEntries(toPeer.storeId, this) && message.entries.length > 0)
         continue;
       if (msgType === 'MsgSnapshot')

@@ -1,5 +1,5 @@
-// Lets a Raft peer read what its store has written, and writes its Readies. A write is readable at once, and Raft is
-// notified later when it is durable. (TiKV: raftstore/src/store/peer_storage.rs, entry_storage.rs)
+// Implements Raft's storage on top of the store's engines. A write can be read back immediately, and Raft is notified
+// later when it is durable. (TiKV: raftstore/src/store/peer_storage.rs, entry_storage.rs)
 
 import { assert, must } from '../../base/assert.ts';
 import { NONE } from '../../base/lists.ts';
@@ -21,10 +21,10 @@ import { snapshotValid } from './lifecycle-rules.ts';
 import type { MergeState } from './merge.ts';
 import type { PeerRole, Region } from './region.ts';
 
-/** A snapshot is made when Raft has asked for it and its receiver has room, and handed out when Raft asks again. */
+/** A snapshot is built after Raft asks for one and the receiver has a free slot. Raft gets it the next time it asks. */
 type SnapshotState =
   | { readonly type: 'none' }
-  /** `askedAt`: when the receiver was asked for room last. */
+  /** The leader is waiting for a slot at the receiver, which it last requested at `askedAt`. */
   | { readonly type: 'wanted'; readonly to: PeerId; readonly askedAt: Micros | null }
   | { readonly type: 'generating'; readonly to: PeerId }
   | { readonly type: 'ready'; readonly confVer: number; readonly snapshot: Snapshot };
@@ -53,7 +53,7 @@ export class PeerStorage implements Storage {
       : kept.region;
   }
 
-  /** False for a peer that was made by a message and has had no snapshot yet. */
+  /** This is false for a peer that a message created and that has not received a snapshot yet. */
   get initialized(): boolean {
     return this.region.peers.length > 0;
   }
@@ -110,7 +110,7 @@ export class PeerStorage implements Storage {
     return entry;
   }
 
-  /** Writes what a Ready asks for, in one write of the raft engine; returns its number. */
+  /** Stores a Ready's entries and hard state in one write to the raft engine, and returns its sequence number. */
   write(entries: readonly Entry[], hardState: HardState | undefined, sync: boolean): number {
     const lastIndex = entries.at(-1)?.index ?? this.#raftState.lastIndex;
     this.#raftState = { hardState: hardState ?? this.#raftState.hardState, lastIndex };
@@ -118,9 +118,9 @@ export class PeerStorage implements Storage {
     return this.#engines.writeRaft({ regionId: this.#regionId, entries, state }, sync);
   }
 
-  // ---- snapshots that are sent --------------------------------------------------------------------------------
+  // ---- sending snapshots ----------------------------------------------------------------------------------
 
-  /** The one that is ready, if it will do; else it is made, and Raft asks again. */
+  /** Returns the finished snapshot if it is still valid. Otherwise it requests a new one and tells Raft to try later. */
   snapshot(requestIndex: number, to: PeerId): Snapshot {
     const state = this.#snapshot;
     if (state.type === 'ready') {
@@ -142,12 +142,12 @@ export class PeerStorage implements Storage {
     throw new StorageError('SnapshotTemporarilyUnavailable');
   }
 
-  /** The peer that needs a snapshot which is not begun yet; null: none. */
+  /** The peer that is waiting for the leader to start building a snapshot, or null if there is none. */
   get wantedBy(): PeerId | null {
     return this.#snapshot.type === 'wanted' ? this.#snapshot.to : null;
   }
 
-  /** Whether to ask the receiver for room now. False if it was asked less than `interval` ago. */
+  /** Returns whether to ask the receiver for a slot now, which happens at most once per `interval`. */
   askForRoom(now: Micros, interval: Micros): boolean {
     const state = this.#snapshot;
     if (state.type !== 'wanted') return false;
@@ -156,12 +156,12 @@ export class PeerStorage implements Storage {
     return true;
   }
 
-  /** The receiver has room. */
+  /** Records that the receiver has reserved a slot and the snapshot is being built. */
   beginSnapshot(to: PeerId): void {
     this.#snapshot = { type: 'generating', to };
   }
 
-  /** From the request until the snapshot is handed out. (is_generating_snapshot) */
+  /** This is true from Raft's first request until Raft takes the finished snapshot. (TiKV: is_generating_snapshot) */
   get isMakingSnapshot(): boolean {
     return this.#snapshot.type !== 'none';
   }
@@ -170,7 +170,7 @@ export class PeerStorage implements Storage {
     return this.#snapshot.type === 'generating';
   }
 
-  /** It is made; null: it is not needed any more. */
+  /** Keeps a finished snapshot for Raft. Passing null cancels the request. */
   snapshotMade(snapshot: Snapshot | null): void {
     this.#snapshot =
       snapshot === null
@@ -178,9 +178,9 @@ export class PeerStorage implements Storage {
         : { type: 'ready', confVer: this.region.epoch.confVer, snapshot };
   }
 
-  // ---- a snapshot that is received ----------------------------------------------------------------------------
+  // ---- receiving snapshots --------------------------------------------------------------------------------
 
-  /** In memory the snapshot takes the place of the log; the disk follows. */
+  /** Replaces the log with a snapshot in memory. The disk is updated in a later step of the installation. */
   replace(entries: readonly Entry[], hardState: HardState, index: number): void {
     this.#raftState = { hardState, lastIndex: entries.at(-1)?.index ?? index };
     this.#engines.replaceLog(this.#regionId, entries, this.#raftState);
@@ -191,7 +191,7 @@ export class PeerStorage implements Storage {
   }
 }
 
-/** The configuration that the roles of a Region's peers make. (TiKV: util.rs conf_state_from_region) */
+/** Derives Raft's configuration from the roles of the Region's peers. (TiKV: util.rs conf_state_from_region) */
 export function confStateOf(region: Region): ConfState {
   const ids = (...roles: PeerRole[]) =>
     ascending(region.peers.filter(({ role }) => roles.includes(role)).map(({ id }) => id));
@@ -226,7 +226,10 @@ export function recoverSnapshot(engines: Engines, regionId: RegionId): number {
   );
 }
 
-/** A peer that has voted before it knew its Region, and whose Region a split has brought: its word holds. */
+/**
+ * A peer can vote before the split that initializes it is applied. This gives it the initial log position of a new
+ * Region, but keeps its term and vote so that it cannot vote twice.
+ */
 function afterVoting(kept: RaftLocalState): RaftLocalState {
   if (kept.lastIndex > 0) return kept;
   const { commit, term } = INITIAL_RAFT_STATE.hardState;
@@ -235,8 +238,11 @@ function afterVoting(kept: RaftLocalState): RaftLocalState {
   return { hardState, lastIndex: INITIAL_RAFT_STATE.lastIndex };
 }
 
-/** What a peer begins with after a restart. Data may have been applied whose commit index never reached the raft
- * engine: the greater of the two commit indexes is the true one. (entry_storage.rs validate_states) */
+/**
+ * Returns the Raft state that a peer starts with after a restart. The peer may have applied entries whose commit index
+ * never reached the raft engine, so it takes the higher of the two engines' commit indexes. (TiKV: entry_storage.rs
+ * validate_states)
+ */
 function recoveredState(engines: Engines, regionId: RegionId): RaftLocalState {
   const apply = engines.applyState(regionId);
   const kept = engines.raftState(regionId);

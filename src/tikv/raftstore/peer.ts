@@ -1,6 +1,6 @@
-// One replica of a Region. It drives Raft, the log on disk and the state machine, in the order of
-// engine.md#ready. A leader sends its messages before its disk has the entries, and other peers send theirs
-// afterward. (TiKV: raftstore/src/store/peer.rs, handle_raft_ready_append)
+// One replica of a Region. It feeds messages and ticks to Raft, and then sends, persists and applies what Raft returns,
+// in the order described in engine.md#ready. A leader sends entries while it is still writing them, but a follower
+// replies only after its write is durable. (TiKV: raftstore/src/store/peer.rs, handle_raft_ready_append)
 /* oxlint-disable max-lines -- the order of a Ready is safety, and has to be read in one place */
 
 import type { Bytes } from '../../base/bytes.ts';
@@ -37,13 +37,13 @@ import { PeerState } from './peer-state.ts';
 
 type ExecOf<Type extends SlowExec['type']> = Extract<SlowExec, { type: Type }>;
 
-/** A receiver without room is asked again after this many ticks. (TiKV: 1 to 5, at random) */
+/** If a receiver has no free slot for a snapshot, the leader asks again after this many ticks. TiKV waits 1 to 5. */
 const PRECHECK_TICKS = 3;
 
 export class PeerFsm extends PeerState {
   /**
-   * After a restart, reports what was on disk and resumes an interrupted snapshot. A single voter campaigns at once.
-   * `recovery` is the write that brings the raft engine up to that snapshot, or 0.
+   * Starts the peer from its stored state, and resumes an interrupted snapshot. A sole voter campaigns immediately.
+   * `recovery` is the disk write that brings the raft engine up to that snapshot, or 0 if none is needed.
    */
   start(recovery = 0): void {
     const { created, engines } = this.options;
@@ -65,10 +65,12 @@ export class PeerFsm extends PeerState {
     this.handleReady();
   }
 
-  /** `idle-ticks.ts` has to know of everything that a tick can do. */
+  /**
+   * Advances the peer's timers by one tick. Keep `idle-ticks.ts` in sync, because it skips ticks that would do nothing.
+   */
   tick(): void {
     if (this.hibernation.asleep) return;
-    // While a snapshot is being installed, the peer neither misses its leader nor campaigns. (on_raft_base_tick)
+    // The election timer is paused while a snapshot is being installed. (TiKV: on_raft_base_tick)
     if (this.installing) return;
     const { snapshot } = this.raw.raft.log.unstable;
     if (snapshot !== null) return this.#mayInstall(snapshot) ? this.handleReady() : undefined;
@@ -89,13 +91,13 @@ export class PeerFsm extends PeerState {
     if (this.unpersisted.length === 0) this.heartbeats.answered(this.peerId);
   }
 
-  /** The leader logs its own hash, for every replica to compare. */
+  /** The leader proposes its own hash, so that every replica can compare it with the one that it computed. */
   #verifyHash({ index, hash }: Computed): void {
     this.applier.computed = { index, hash, isNew: false };
     if (this.isLeader) this.admin.propose({ type: 'verify-hash', index, hash });
   }
 
-  /** Now and then, while the Region sleeps. */
+  /** Runs periodically during hibernation. The leader pings its followers, and a follower that hears nothing wakes up. */
   lookAsleep(): void {
     const next = this.hibernation.onStaleTick();
     if (next === 'ping') this.raw.ping();
@@ -103,7 +105,7 @@ export class PeerFsm extends PeerState {
     if (next !== null) this.handleReady();
   }
 
-  /** A client or a peer looks for the leader, so the whole Region wakes up. */
+  /** Wakes up all peers of a hibernating Region, because a client or another peer is looking for the leader. */
   disturb(): void {
     if (!this.hibernation.asleep) return;
     this.wake('request');
@@ -122,7 +124,7 @@ export class PeerFsm extends PeerState {
       this.tellBeside(fromPeer, `snapshot-precheck-${passed ? 'passed' : 'refused'}`);
     } else if (extra === 'snapshot-precheck-passed') this.#generate(fromPeer.id);
     else if (extra === 'snapshot-precheck-refused') return;
-    // The sender misses the leader. Once the Region ticks again, its members hear from it.
+    // The sender has not heard from a leader. Waking up restarts the heartbeats, or leads to an election.
     else if (extra === 'check-stale-peer') this.wake('message');
     else {
       this.wake('message');
@@ -144,7 +146,7 @@ export class PeerFsm extends PeerState {
       this.heartbeats.answered(fromPeer.id);
     if (this.hibernation.onMessage(msgType, message.context === undefined))
       this.tell({ type: 'raftstore/woken', why: 'message' });
-    // A leader needs room to write. (on_raft_message)
+    // A store with a full disk refuses to take over, because a leader must be able to write. (TiKV: on_raft_message)
     if (msgType === 'MsgTimeoutNow' && this.options.disk.usage === 'AlreadyFull') return;
     if (msgType === 'MsgTransferLeader') return this.admin.onTransferMessage(message);
     const asked = msgType === 'MsgReadIndex' ? this.reads.withLocksChecked(message) : null;
@@ -153,14 +155,16 @@ export class PeerFsm extends PeerState {
     try {
       this.raw.step(asked ?? message);
     } catch (error) {
-      // What another node says is never a bug of ours: a message that Raft refuses is dropped.
+      // A message that Raft rejects is simply dropped. Any other exception is a bug in Loom.
       if (!(error instanceof RaftError)) throw error;
     }
     this.handleReady();
   }
 
-  /** Asks the leader for a snapshot of everything. Null, or why not. Until it has come this peer acknowledges nothing: what
-   * it has beyond the commit index could never be committed where its word is needed, and the snapshot never be made. */
+  /**
+   * Asks the leader for a full snapshot. Returns null on success, or the reason for refusing. The peer acknowledges no
+   * entries until the snapshot arrives, so it refuses if the leader may still need it to commit one.
+   */
   requestSnapshot(): string | null {
     const { log } = this.raw.raft;
     if (log.lastIndex() > log.committed)
@@ -175,7 +179,7 @@ export class PeerFsm extends PeerState {
     return null;
   }
 
-  /** Its next election comes after so many ticks without a leader, until the timer is set again. */
+  /** Overrides the election timeout until Raft next picks a random one. */
   setElectionTimeout(ticks: number): void {
     this.raw.setRandomizedElectionTimeout(ticks);
     this.handleReady();
@@ -187,7 +191,7 @@ export class PeerFsm extends PeerState {
     this.handleReady();
   }
 
-  /** Messages to this peer are lost on their way. */
+  /** Tells Raft that messages to the peer on this store are not being delivered. */
   unreachable(storeId: StoreId): void {
     const peer = peerOn(this.region, storeId);
     if (peer === undefined) return;
@@ -197,18 +201,18 @@ export class PeerFsm extends PeerState {
     this.handleReady();
   }
 
-  /** Asks for a state that may be read. Null, or why there is none. */
+  /** Starts a read, whose result is queued under `tag`. Returns an error if the read cannot start. */
   read(tag: number, mode: ReadMode, version: number, lockCheck?: Bytes): RegionError | null {
-    // What the lease answers is no work for the others.
+    // Only this peer wakes up, because a read from the lease does not involve the followers.
     this.wake('request');
     return this.reads.ask(tag, mode, version, lockCheck);
   }
 
-  /** A write of the raft engine is durable, and with it all earlier ones. */
+  /** Called when this write to the raft engine, and every earlier one, has become durable. */
   persisted(write: number): void {
     if (this.installation?.stage === 'raft' && this.installation.write <= write)
       this.#installStep(exchangeData(this.place(), this.installation));
-    // Every peer of the store hears of every write: most wait for none.
+    // The store notifies all of its peers, and most of them are not waiting for a write.
     if (this.unpersisted.length > 0) this.#sendDurable(write);
   }
 
@@ -230,7 +234,7 @@ export class PeerFsm extends PeerState {
     this.handleReady();
   }
 
-  /** A write of the kv engine is durable, and with it all earlier ones. */
+  /** Called when this write to the kv engine, and every earlier one, has become durable. */
   persistedKv(write: number): void {
     if (this.compacted.length > 0) this.#dropCompacted(write);
     if (this.changing !== null && this.changing.exec.write <= write) this.#endChange();
@@ -247,13 +251,16 @@ export class PeerFsm extends PeerState {
     if (last !== undefined) this.options.engines.dropLog(this.regionId, last.index + 1);
   }
 
-  /** Does all that Raft has ready, until it has no more. While a snapshot is being installed, Raft waits. */
+  /**
+   * Handles each Ready, which is a batch of work from Raft: it sends the leader's messages, starts writing new entries
+   * to disk, and applies the committed ones. Nothing is handled while a snapshot is being installed.
+   */
   handleReady(): void {
-    // PD and the transaction layer care only about leaders, and about changes of role.
+    // The store has to tell PD and the transaction layer when a leader's term or epoch changes.
     if (this.isLeader && this.seenAt !== standingOf(this)) this.touch();
     this.tellRaftEvents();
     while (!this.waits && this.raw.hasReady()) {
-      // A snapshot is taken up when all writes before it are durable.
+      // A snapshot can be installed only after all earlier writes are durable.
       const { snapshot } = this.raw.raft.log.unstable;
       if (snapshot !== null && !this.#mayInstall(snapshot)) break;
       const ready = this.raw.ready();
@@ -271,13 +278,17 @@ export class PeerFsm extends PeerState {
       this.#apply(ready.committedEntries);
       this.#apply(light);
       this.reads.dropUnlessLeader();
-      // Handling a Ready changes nobody's progress without another event.
+      // A follower's progress never changes here without another event, so an empty list means that there is nothing to
+      // report.
       if (this.raw.raft.events.length > 0) this.tellRaftEvents();
     }
     this.#askForRoom();
   }
 
-  /** Writes that arrive together share the Ready that follows their instant. (batch-system: one round of the poller) */
+  /**
+   * Delays the next Ready by a microsecond, so that proposals that arrive together share one disk write. TiKV gets the
+   * same effect by handling a batch of messages before each Ready.
+   */
   shareReady(): void {
     const { sink, settings } = this.options;
     const waiting = this.raw.raft.log.unstable.entries.length;
@@ -325,7 +336,7 @@ export class PeerFsm extends PeerState {
     this.tell({ type: 'raftstore/snapshot-installing', stage, index, write });
   }
 
-  /** The data is installed. Only now are Raft and the leader notified. */
+  /** Finishes the installation once the data is durable. Only now may the peer acknowledge the snapshot. */
   #endInstall(at: Installing): void {
     const { number, index, term, messages, before } = at;
     this.installation = null;
@@ -344,7 +355,10 @@ export class PeerFsm extends PeerState {
     this.handleReady();
   }
 
-  /** Raft wants a snapshot. Nobody makes one for a store without room for it. (handle_gen_snap_task) */
+  /**
+   * If Raft needs a snapshot, asks the receiver to reserve a slot first, so that the work is not wasted. (TiKV:
+   * handle_gen_snap_task)
+   */
   #askForRoom(): void {
     const { wantedBy } = this.storage;
     if (wantedBy === null) return;
@@ -356,7 +370,7 @@ export class PeerFsm extends PeerState {
       this.tellBeside(to, 'snapshot-precheck');
   }
 
-  /** There is room: it takes a while to make one, and Raft asks again. */
+  /** Starts building a snapshot. A timer simulates the work, which takes longer for a larger Region. */
   #generate(to: PeerId): void {
     if (this.storage.wantedBy !== to) return;
     this.storage.beginSnapshot(to);
@@ -367,10 +381,10 @@ export class PeerFsm extends PeerState {
     sink.timer(`${SNAPSHOT_TIMER}${this.regionId}/${to}`, sink.now + microseconds);
   }
 
-  /** The time is over: the snapshot is of the newest applied state. */
+  /** Takes a snapshot of the latest applied state, once the simulated build time has passed. */
   generateSnapshot(to: PeerId): void {
     if (!this.storage.generating) return;
-    // A snapshot cannot say that its Region is frozen.
+    // A snapshot cannot record that its Region is frozen, so the source of a merge does not send one.
     if (!this.isLeader || this.waits || this.changing !== null || this.merge.state !== null)
       return this.storage.snapshotMade(null);
     const { region } = this;
@@ -383,7 +397,7 @@ export class PeerFsm extends PeerState {
     this.tell({ type: 'raftstore/snapshot-generated', to, index, term, ...size });
   }
 
-  /** What the transport says of a snapshot that was sent to that store. */
+  /** Tells Raft whether the snapshot for this store was delivered. */
   reportSnapshot(storeId: StoreId, ok: boolean): void {
     const peer = peerOn(this.region, storeId);
     if (peer === undefined) return;
@@ -397,12 +411,13 @@ export class PeerFsm extends PeerState {
     this.refuse(this.epochChecker.leave(this.term), { type: 'StaleCommand' });
     if (led === this.isLeader) return;
     this.touch();
-    // The entries before a new leader's first one wait for it.
+    // Entries of earlier terms commit together with the new leader's first one, so followers should learn of that right
+    // away.
     if (this.isLeader) this.urge(this.raw.raft.log.lastIndex());
     const { now } = this.options.sink;
     if (this.isLeader) {
       this.heartbeats.follow(this.region, now);
-      // Good for nothing until an entry of its own term is applied.
+      // The lease starts now, but cannot be used until the leader has applied an entry of its own term.
       this.reads.renewLease(now);
     } else {
       this.heartbeats.forget();
@@ -410,9 +425,10 @@ export class PeerFsm extends PeerState {
     }
   }
 
-  /** A Ready with entries, a vote or a term has to be durable before anything builds on it. A commit index alone need
-   * not be, and one that writes nothing is durable with what was written before it. Returns what can be applied on top
-   * of the Ready's own entries. */
+  /**
+   * Writes a Ready's entries and hard state. New entries, votes and terms must be synced before the messages that
+   * depend on them are sent, but a new commit index needs no sync. Returns any further entries that can now be applied.
+   */
   #persist(ready: Ready): readonly Entry[] {
     const { entries, hs, mustSync } = ready;
     const kept = this.storage.hardState;
@@ -445,7 +461,10 @@ export class PeerFsm extends PeerState {
     return NONE;
   }
 
-  /** What follows a change of the Region is applied when that is on the disk; meanwhile Raft goes on. */
+  /**
+   * Applies committed entries and answers the requests that were waiting for them. Entries that follow a change to the
+   * Region are queued until that change is durable.
+   */
   #apply(entries: readonly Entry[]): void {
     if (entries.length === 0) this.reads.serve();
     else this.#applySome(entries);
@@ -490,7 +509,7 @@ export class PeerFsm extends PeerState {
     this.#tellApplied();
   }
 
-  /** The source of a CommitMerge is ready. */
+  /** Resumes applying entries once the source of a CommitMerge has caught up. */
   applyHeld(): void {
     const { held } = this.merge;
     this.merge.held = null;
@@ -498,10 +517,11 @@ export class PeerFsm extends PeerState {
     this.handleReady();
   }
 
-  /** Raft learns how far the state machine has come. */
+  /** Reports the applied index to Raft, and releases the requests that were waiting for it. */
   #tellApplied(): void {
     this.raw.advanceApplyTo(this.applied);
-    // Within one term no other leader can have replaced what was applied ahead of the disk.
+    // Entries of the leader's own term cannot replace older ones on its disk, so it may apply them before they are
+    // durable.
     if (this.appliedOwnTerm) {
       const limit = this.options.settings['raftstore.max-apply-unpersisted-log-limit'];
       this.raw.setMaxApplyUnpersistedLogLimit(limit);
@@ -512,7 +532,7 @@ export class PeerFsm extends PeerState {
     this.reads.serve();
   }
 
-  /** A change of the Region is on the disk: now it counts. */
+  /** Makes a split, merge or membership change visible once it is durable, and applies the entries that follow it. */
   #endChange(): void {
     if (this.changing === null) return;
     const { changing } = this;
@@ -530,8 +550,8 @@ export class PeerFsm extends PeerState {
   #endPeerChange({ entry }: Changing, { changes }: ExecOf<'peers-changed'>): void {
     const to = this.options.engines.region(this.regionId);
     this.tell({ type: 'raftstore/region-changed', index: entry.index, to });
-    // Raft may have taken up a newer snapshot meanwhile, whose members are those after this change.
-    // (fsm/peer.rs on_ready_change_peer)
+    // Raft may have accepted a newer snapshot in the meantime, whose members already include this change. (TiKV:
+    // fsm/peer.rs on_ready_change_peer)
     const { raft } = this.raw;
     if (entry.index >= raft.log.firstIndex()) this.raw.applyConfChange(decodeConfChange(entry));
     if (this.isLeader) this.heartbeats.follow(to, this.options.sink.now);
@@ -539,7 +559,7 @@ export class PeerFsm extends PeerState {
     const me = this.peer(this.peerId);
     if (me === undefined) this.fate = 'removed';
     else if (me.role === 'Learner' && raft.role === 'Leader') becomeFollower(raft, this.term, 0);
-    // A new peer is made by a first heartbeat: no need to let it wait.
+    // The first heartbeat creates the new peer on its store, so the leader sends one right away.
     else if (this.isLeader && changes.some(({ type }) => type !== 'RemoveNode')) this.raw.ping();
   }
 

@@ -1,6 +1,6 @@
-// Proposals that wait for their entries, in log order. A proposal matches an entry if both index and term agree. One
-// that a newer entry has passed was overwritten, and is refused. A leader that steps down keeps its proposals, because
-// only the log decides them. (TiKV: raftstore/src/store/peer.rs ProposalQueue, fsm/apply.rs find_pending)
+// Keeps proposals in log order until their entries are committed. A proposal matches an entry only if both index and
+// term agree. A leader that steps down keeps its proposals, because the next leader may still commit them. (TiKV:
+// raftstore/src/store/peer.rs ProposalQueue, fsm/apply.rs find_pending)
 
 import { newList, NONE, pushed } from '../../base/lists.ts';
 import type { Micros } from '../ids.ts';
@@ -10,9 +10,9 @@ import { proposalAlive } from './rules.ts';
 export interface Proposal {
   readonly index: number;
   readonly term: number;
-  /** Whose it is, in the layer above; 0: nobody's. */
+  /** Identifies the request that is waiting for the result. It is 0 if no request is waiting. */
   readonly tag: number;
-  /** When it was made, on the node's own clock. */
+  /** The time of the proposal, on the store's own clock. */
   readonly at: Micros;
 }
 
@@ -27,19 +27,19 @@ export class ProposalQueue {
     return this.#proposals.length;
   }
 
-  /** When the newest was made; null: none waits. */
+  /** The time of the newest proposal, or null if the queue is empty. */
   get latestAt(): Micros | null {
     return this.#proposals.at(-1)?.at ?? null;
   }
 
-  /** Takes all out: the peer goes. */
+  /** Removes and returns all proposals when the peer is destroyed. */
   clear(): Proposal[] {
     const all = this.#proposals;
     this.#proposals = [];
     return all;
   }
 
-  /** A snapshot takes the place of the log up to `index`: takes out those that may be in it. */
+  /** Removes and returns the proposals up to `index`, whose entries a snapshot has replaced. */
   takeUpTo(index: number): readonly Proposal[] {
     const overtaken = this.#proposals.filter((proposal) => proposal.index <= index);
     this.#proposals = this.#proposals.filter((proposal) => proposal.index > index);
@@ -50,7 +50,9 @@ export class ProposalQueue {
     this.#proposals.push(proposal);
   }
 
-  /** For a committed entry: its own proposal, and those that can never be applied any more. */
+  /**
+   * Removes and returns the proposal that matches a committed entry, along with those that can no longer be committed.
+   */
   take(entry: { readonly index: number; readonly term: number }): {
     readonly own: Proposal | null;
     readonly stale: readonly Proposal[];

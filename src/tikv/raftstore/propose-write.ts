@@ -10,11 +10,13 @@ import type { RegionError, RequestContext } from './message.ts';
 import type { PeerFsm } from './peer.ts';
 
 export type Proposed =
-  /** Null: it waits for a change of the Region that is in the log already, and will be refused then. */
+  /**
+   * `place` is the entry's position. It is null if the write waits for a pending split or merge, which will reject it.
+   */
   | { readonly ok: true; readonly place: { readonly index: number; readonly term: number } | null }
   | { readonly ok: false; readonly error: RegionError };
 
-/** `tag` names the result. */
+/** A write to propose. Its result will carry the same `tag`. */
 export interface AskedWrite {
   readonly context: RequestContext;
   readonly ops: WriteBatch;
@@ -24,7 +26,7 @@ export interface AskedWrite {
 
 const refuse = (error: RegionError): Proposed => ({ ok: false, error });
 
-/** The request has been admitted. */
+/** Encodes an admitted write together with the client's epoch, and appends it to the leader's log. */
 export function proposeWrite(
   peer: PeerFsm,
   { context, ops, tag, diskFullOpt }: AskedWrite,

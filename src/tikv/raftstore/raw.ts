@@ -1,6 +1,6 @@
-// Raw commands. Reads return what a read index allows. Writes take the latches of their keys, so that a key has one
-// writer at a time. That is what TiKV does for clients that use compare-and-swap (for_cas): each
-// of their writes goes through the latches. (TiKV: src/storage/mod.rs raw_*, src/storage/txn/commands/compare_and_swap.rs)
+// Runs raw commands, which read and write keys without a transaction. A write first takes the latches of its keys, so
+// that it cannot slip between the read and the write of a compare-and-swap. TiKV does the same for clients that set
+// `for_cas`. (TiKV: src/storage/mod.rs raw_*, src/storage/txn/commands/compare_and_swap.rs)
 
 import { assert, must } from '../../base/assert.ts';
 import { NONE } from '../../base/lists.ts';
@@ -72,7 +72,7 @@ export class RawCommands {
       this.#begin(tag);
   }
 
-  /** True if the result with this tag is for a raw command. */
+  /** Returns whether the result with this tag belongs to a raw command. */
   owns(tag: number): boolean {
     return this.#commands.has(tag);
   }
@@ -118,7 +118,7 @@ export class RawCommands {
     this.#finish(tag, done(answerRead(this.#store.data, region, request)));
   }
 
-  /** The write goes into the term of the read or nowhere: the latch holds off only writers of this leader. */
+  /** Finishes a compare-and-swap. It writes only if the value matches and no election has happened since the read. */
   #compare(tag: number, request: CasRequest, readTerm: number): void {
     const previous = rawValue(this.#store.data, request.key);
     if (previous !== request.previous)
@@ -134,7 +134,7 @@ export class RawCommands {
     return must(this.#commands.get(tag), 'the command of a tag');
   }
 
-  /** Answers, and lets the commands begin that waited for these keys. */
+  /** Answers the client, releases the latches, and starts the commands that were waiting for them. */
   #finish(tag: number, result: KvResponse['result']): void {
     const command = this.#command(tag);
     this.#commands.delete(tag);
@@ -168,7 +168,7 @@ export class RawCommands {
 const done = (response: RawResponse): KvResponse['result'] => ({ ok: true, response });
 const refused = (error: RegionError): KvResponse['result'] => ({ ok: false, error });
 
-/** The client's answer once the write is applied. For a compare-and-swap, the comparison decides it instead. */
+/** Builds the response to an applied write. A compare-and-swap gets this far only if its comparison succeeded. */
 function answerOf(request: RawRequest): RawResponse {
   assert(!isRawRead(request), 'a read is not applied');
   return request.type === 'raw-cas'

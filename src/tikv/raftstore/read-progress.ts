@@ -1,5 +1,5 @@
-// One replica's safe-ts: the timestamp up to which it may answer reads alone. It is kept only in memory, so it is 0
-// after a restart. (TiKV: raftstore/src/store/util.rs RegionReadProgress)
+// Tracks a replica's safe-ts, the timestamp up to which it may answer reads without asking the leader. The safe-ts is
+// kept only in memory, so it is 0 after a restart. (TiKV: raftstore/src/store/util.rs RegionReadProgress)
 
 import { NONE } from '../../base/lists.ts';
 import type { RegionId } from '../ids.ts';
@@ -19,7 +19,7 @@ export interface ResolvedState {
   readonly ts: number;
 }
 
-/** When this many promises wait for their entries, every other one is dropped. */
+/** When this many resolved timestamps are waiting for their entries, every second one is dropped. */
 const PENDING_MAX = 128;
 
 interface Replica {
@@ -32,10 +32,13 @@ export class ReadProgress {
   readonly #options: Pick<PeerOptions, 'sink' | 'broken'>;
   #ts: number;
   #pending: readonly ResolvedState[];
-  /** A promise from before this index may be for fewer keys than the replica now has. (last_merge_index) */
+  /**
+   * Timestamps that were resolved before this index are ignored, because the Region may have gained keys since. (TiKV:
+   * last_merge_index)
+   */
   #floor: number;
   #isPaused: boolean;
-  /** The last promise that this replica made as a leader. */
+  /** The last timestamp that this replica resolved as the leader. Followers receive it in the next round. */
   published: ResolvedState | null;
 
   constructor(
@@ -47,7 +50,7 @@ export class ReadProgress {
     this.#options = options;
     this.#ts = saved?.ts ?? 0;
     this.#pending = saved?.pending ?? NONE;
-    // A replica that starts does not know when its Region last grew.
+    // After a restart, the replica does not know when its Region last grew, so it assumes the latest possible index.
     this.#floor = saved?.floor ?? replica.applied;
     this.#isPaused = saved?.isPaused ?? false;
     this.published = saved?.published ?? null;
@@ -57,7 +60,7 @@ export class ReadProgress {
     return this.#isPaused ? 0 : this.#ts;
   }
 
-  /** A promise stays true after its leader is deposed, so it does not matter who sent it. */
+  /** Accepts a resolved timestamp. It stays valid after its leader is deposed, so the sender does not matter. */
   take(state: ResolvedState): void {
     if (state.index < this.#floor || state.ts <= this.#ts) return;
     const pending = this.#pending;
@@ -95,7 +98,7 @@ export class ReadProgress {
     this.#report(from, 'merge');
   }
 
-  /** While a snapshot is being installed, the applied index is ahead of the data. */
+  /** Pauses or resumes stale reads. While a snapshot is being installed, the applied index is ahead of the data. */
   setInstalling(isInstalling: boolean): void {
     const from = this.safeTs;
     this.#isPaused = decide(pauseForSnapshot, { isInstalling }, this.#options.broken.rules).holds;
@@ -103,7 +106,7 @@ export class ReadProgress {
     this.onApplied();
   }
 
-  /** An unsafe recovery may put other entries at the indexes that the waiting promises name. */
+  /** Discards the waiting timestamps, because an unsafe recovery may put different entries at their indexes. */
   forgetPending(): void {
     const waitingTimestamps = this.#pending.length;
     if (decide(forgetLostIndexes, { waitingTimestamps }, this.#options.broken.rules).holds)

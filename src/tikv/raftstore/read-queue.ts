@@ -1,6 +1,6 @@
-// Reads that wait for a read index, and then for the state machine to reach it, in the order in which they were asked.
-// A leader's heartbeats carry the context of the latest read until a quorum has answered, so a lost round is asked
-// again by the next heartbeat. (TiKV: raftstore/src/store/read_queue.rs)
+// Queues reads while they wait for a read index, and then for the state machine to reach it. The leader's heartbeats
+// carry the id of the latest read until a majority has answered, so a lost heartbeat needs no special retry. (TiKV:
+// raftstore/src/store/read_queue.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import { mapped, newList, NONE, pushed } from '../../base/lists.ts';
@@ -9,26 +9,26 @@ import type { Micros } from '../ids.ts';
 import { decide } from '../rules/decide.ts';
 import { readApplied } from './read-rules.ts';
 
-/** Bytes of a round's id. */
+/** The length in bytes of the id at the start of a read's context. */
 const ID_SIZE = 12;
 
 export const roundOf = (context: Bytes): Bytes => context.slice(0, ID_SIZE);
-/** What a follower's read asks its leader to check, or the leader's answer; empty for all other reads. */
+/** Returns the lock check that a follower added to the context, or the leader's answer to it. Other reads have none. */
 export const lockCheckIn = (context: Bytes): Bytes => context.slice(ID_SIZE);
 
 export interface PendingRead {
-  /** The round's id, which is never used again, not even after a restart. A lock check may follow it. */
+  /** A unique id for the read, optionally followed by a lock check. Ids are not reused, even after a restart. */
   readonly context: Bytes;
-  /** 0: nobody waits for it; a leader asks to renew its lease. */
+  /** Identifies the waiting request. It is 0 if the leader is only renewing its lease. */
   readonly tag: number;
-  /** When it was asked, on the node's own clock. */
+  /** The time at which the read began, on the store's own clock. */
   readonly at: Micros;
   readonly path: 'read-index' | 'replica';
-  /** In which it was asked. */
+  /** The term in which the read began. */
   readonly term: number;
   /** The Region's version, as the caller knows it. */
   readonly version: number;
-  /** Null: the round is under way. */
+  /** The confirmed read index, or null while the read is waiting for one. */
   readonly readIndex: number | null;
 }
 
@@ -49,13 +49,15 @@ export class ReadIndexQueue {
     this.#reads = pushed(this.#reads, read);
   }
 
-  /** When the newest was asked; null: none waits. */
+  /** The start time of the newest read, or null if the queue is empty. */
   get latestAt(): Micros | null {
     return this.#reads.at(-1)?.at ?? null;
   }
 
-  /** A quorum has confirmed these rounds. Unknown ones belong to reads that were given up. Returns when the latest of the
-   * confirmed ones was asked; null: none was. */
+  /**
+   * Stores the read indexes that a majority has confirmed, ignoring those of abandoned reads. Returns the start time of
+   * the newest confirmed read, or null if there is none.
+   */
   confirm(states: readonly ReadState[]): Micros | null {
     let latest: Micros | null = null;
     for (const { index, requestCtx } of states)
@@ -68,28 +70,28 @@ export class ReadIndexQueue {
     return latest;
   }
 
-  /** Contexts of reads at a replica that nobody has answered yet: each of them may have been lost. */
+  /** Returns the contexts of the replica reads that the leader has not answered, so that they can be sent again. */
   unanswered(): Bytes[] {
     return this.#reads
       .filter(({ readIndex, path }) => readIndex === null && path === 'replica')
       .map(({ context }) => context);
   }
 
-  /** Takes all out: the peer goes. */
+  /** Removes and returns all reads. */
   clear(): readonly PendingRead[] {
     const all = this.#reads;
     this.#reads = NONE;
     return all;
   }
 
-  /** Takes out the reads that may be answered now. */
+  /** Removes and returns the reads whose read index has been applied. */
   takeServable(applied: number): readonly ConfirmedRead[] {
     return this.#takeConfirmed(
       (readIndex) => decide(readApplied, { applied, readIndex }, NONE).holds,
     );
   }
 
-  /** Takes out the reads whose index is this one, or beyond it. */
+  /** Removes and returns the reads whose read index is at least `index`. */
   takeFrom(index: number): readonly ConfirmedRead[] {
     return this.#takeConfirmed((readIndex) => readIndex >= index);
   }
@@ -108,7 +110,7 @@ export class ReadIndexQueue {
     return taken;
   }
 
-  /** Takes out a leader's reads without a confirmed index: it has lost its leadership, and nobody will confirm them. */
+  /** Removes and returns the reads that this peer began as the leader and that no majority has confirmed. */
   takeUnconfirmed(): readonly PendingRead[] {
     return this.#take(({ readIndex, path }) => readIndex === null && path !== 'replica');
   }

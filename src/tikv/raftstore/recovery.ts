@@ -1,4 +1,4 @@
-// What PD and the stores tell each other during unsafe recovery, and the rules that both follow.
+// The plans and reports that PD and the stores exchange during unsafe recovery, and the events that the stores record.
 // (kvproto: pdpb.proto RecoveryPlan, StoreReport)
 
 import type { Micros, PeerId, RegionId, StoreId } from '../ids.ts';
@@ -12,9 +12,9 @@ export interface PeerReport {
   readonly lastIndex: number;
   readonly applied: number;
   readonly isForced: boolean;
-  /** Its log holds a CommitMerge that it has not applied. */
+  /** Whether the replica's log contains a CommitMerge that it has not applied. */
   readonly hasCommitMerge: boolean;
-  /** Its Region with the members that it will have, if its log holds membership changes that it has not applied. */
+  /** If the log contains unapplied membership changes, this is the Region as it will be after them. */
   readonly ahead?: Region;
 }
 
@@ -23,20 +23,22 @@ export interface StoreReport {
   readonly step: number;
   readonly peers: readonly PeerReport[];
   readonly tombstones: readonly RegionId[];
-  /** The Regions as its tombstones describe them, even where an empty peer has been created since. */
+  /** The Regions as the store's tombstones describe them, even if an empty peer has been created since. */
   readonly buried?: readonly Region[];
 }
 
-/** What a demotion must do besides, because tombstones or clients remember the lost history. */
+/** Extra changes that go with a demotion, because tombstones or clients may remember entries that the recovery lost. */
 export interface Amendment {
   readonly region: RegionId;
-  /** The least epoch that the Region has afterward. */
+  /** The Region's epoch is raised to at least this value. */
   readonly floor: RegionEpoch;
-  /** Members that ended in the lost history. They are removed, so that PD can give their stores new peers. */
+  /**
+   * The members that lost entries had already destroyed. They are removed, so that PD can give their stores new peers.
+   */
   readonly gone: readonly PeerId[];
 }
 
-/** New Regions that take their data from an outdated replica, which ends. */
+/** A plan to create new Regions from the data of an outdated replica, which is then destroyed. */
 export interface Salvage {
   readonly from: Region;
   readonly regions: readonly Region[];
@@ -45,17 +47,19 @@ export interface Salvage {
 /** What one store has to do before it reports. A plan without `force` also ends all forced leadership. */
 export interface RecoveryPlan {
   readonly force?: readonly RegionId[];
-  /** For a Region in `force`: running stores that it lists as voters, but that have no replica of it. */
+  /** For each Region in `force`, this lists the running stores that count as its voters but have no replica of it. */
   readonly removed?: readonly (readonly [RegionId, readonly StoreId[]])[];
-  /** For a Region in `force`: the highest term among its survivors, if that is above the chosen one's. */
+  /**
+   * For each Region in `force`, this gives the highest term among its survivors, if the chosen replica's term is lower.
+   */
   readonly terms?: readonly (readonly [RegionId, number])[];
   /** Regions in which the forced leader turns the failed voters into learners. */
   readonly demote?: readonly RegionId[];
   readonly amends?: readonly Amendment[];
   readonly salvage?: readonly Salvage[];
-  /** Replicas whose keys a newer Region holds. */
+  /** The replicas to destroy, because a newer Region holds their keys. */
   readonly bury?: readonly RegionId[];
-  /** Empty Regions for keys of which no replica is left. */
+  /** The empty Regions to create for key ranges that have lost all of their replicas. */
   readonly create?: readonly Region[];
 }
 
@@ -64,23 +68,23 @@ export interface RecoveryOrder extends RecoveryPlan {
   readonly failed: readonly StoreId[];
 }
 
-/** A replica that is a forced leader, or tries to be one. */
+/** The state of a replica that is a forced leader or is trying to become one. */
 export interface Force {
   readonly failed: readonly StoreId[];
-  /** It asks for votes only in terms above this one. */
+  /** The replica campaigns only in terms above this one. */
   readonly above: number;
   /** When PD last gave the store a plan. */
   orderedAt: Micros;
-  /** The term in which it asks for votes, and since when. Null: it has not asked yet. */
+  /** The term and time of the latest vote request, or null if the replica has not campaigned yet. */
   asked: { readonly term: number; readonly at: Micros } | null;
   isLeading: boolean;
-  /** When it last had no write on its way to the disk. */
+  /** The last time that the replica had no disk write in progress. */
   idleAt: Micros;
-  /** The entry that cancels its own removal, or 0. */
+  /** The index of the entry that cancels the leader's own removal, or 0 if there is none. */
   cancellation: number;
 }
 
-/** Whether the stores that have not failed are a majority of the voters, and in a joint configuration of both sets. */
+/** Returns whether the surviving stores form a majority of the voters. A joint configuration needs one in both sets. */
 export function canElect({ peers }: Region, failed: readonly StoreId[]): boolean {
   const isMajority = (role: Peer['role']): boolean => {
     const voters = peers.filter((peer) => peer.role === 'Voter' || peer.role === role);
@@ -94,11 +98,11 @@ export type RecoveryEvent =
   | {
       readonly type: 'raftstore/leader-forced';
       readonly region: RegionId;
-      /** With the keys that it will have once it has applied the merges in its log. */
+      /** The Region, including the keys that it will gain from the merges in the replica’s log. */
       readonly described: Region;
       readonly failed: readonly StoreId[];
       readonly applied: number;
-      /** The terms of its entries after `applied`. */
+      /** The terms of the replica’s entries after `applied`. */
       readonly tail: readonly number[];
     }
   /** A replica stopped being a forced leader, or gave up becoming one. */
@@ -113,28 +117,28 @@ export type RecoveryEvent =
       readonly region: RegionId;
       readonly described: Region;
     }
-  /** A store made a new Region of keys that only its outdated replica of `from` held. */
+  /** A store created a new Region for keys that survived only in its outdated replica of `from`. */
   | {
       readonly type: 'raftstore/region-salvaged';
       readonly region: RegionId;
       readonly described: Region;
       readonly from: Region;
       readonly applied: number;
-      /** The terms of that replica’s entries after `applied`, whose writes count too. */
+      /** The terms of the old replica’s entries after `applied`. Their writes are included in the new Region. */
       readonly tail: readonly number[];
     }
-  /** A store struck the failed stores from a Region’s members without a log entry, because a rule is switched off. */
+  /** A store removed the failed stores from a Region’s members without a log entry, because a rule is switched off. */
   | {
       readonly type: 'raftstore/members-edited';
       readonly region: RegionId;
       readonly described: Region;
     };
 
-/** Keys for whose majority PD cannot vouch. */
+/** A key range for which PD cannot confirm that a majority of the replicas is alive. */
 export interface Stranded extends Bounds {
   /**
-   * PD knows no Region there, which spares only the replicas that lie wholly inside. A wider one has missed a split, and
-   * the unknown half may need its place to elect a first leader.
+   * This is set if PD knows no Region for the range. Only replicas that lie entirely inside it are then protected. A
+   * wider replica has missed a split, and may have to make way before the new Region can elect a leader.
    */
   readonly isUnknown?: true;
 }

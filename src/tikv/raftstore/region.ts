@@ -1,4 +1,5 @@
-// Regions, peers and epochs: TiKV's metadata of a range of keys. (kvproto: metapb.proto; TiKV: raftstore/src/store/util.rs)
+// Defines Regions, peers and epochs, which are the metadata that TiKV keeps for each range of keys. (kvproto:
+// metapb.proto; TiKV: raftstore/src/store/util.rs)
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { PeerId, RegionId, StoreId } from '../ids.ts';
@@ -12,13 +13,16 @@ export interface Peer {
   readonly role: PeerRole;
 }
 
-/** `confVer` counts membership changes, `version` splits and merges. */
+/** `confVer` increases with each membership change, and `version` with each split or merge. */
 export interface RegionEpoch {
   readonly confVer: number;
   readonly version: number;
 }
 
-/** A range of keys and who holds it. Bounds are encoded keys; an empty `endKey` has no end. */
+/**
+ * A range of keys and the peers that replicate it. The bounds are encoded keys, and an empty `endKey` means no upper
+ * bound.
+ */
 export interface Region {
   readonly id: RegionId;
   readonly startKey: Bytes;
@@ -34,13 +38,13 @@ export const sameEpoch = (a: RegionEpoch, b: RegionEpoch): boolean =>
 export const epochStale = (epoch: RegionEpoch, than: RegionEpoch): boolean =>
   epoch.version < than.version || epoch.confVer < than.confVer;
 
-/** The greater of each half. */
+/** Combines two epochs by taking the higher value of each counter. */
 export const highestEpoch = (a: RegionEpoch, b: RegionEpoch): RegionEpoch => ({
   confVer: Math.max(a.confVer, b.confVer),
   version: Math.max(a.version, b.version),
 });
 
-/** True if `key` (encoded) lies in the Region. */
+/** Returns whether the encoded key lies in the range. */
 export function regionHolds(region: Bounds, key: Bytes): boolean {
   return key >= region.startKey && (region.endKey === '' || key < region.endKey);
 }
@@ -48,12 +52,12 @@ export function regionHolds(region: Bounds, key: Bytes): boolean {
 /** A range of keys. An empty `endKey` means that it has no end. */
 export type Bounds = Pick<Region, 'startKey' | 'endKey'>;
 
-/** True if some key lies in both. */
+/** Returns whether the two ranges have a key in common. */
 export function regionsOverlap(a: Bounds, b: Bounds): boolean {
   return (b.endKey === '' || a.startKey < b.endKey) && (a.endKey === '' || b.startKey < a.endKey);
 }
 
-/** The peer on a store; undefined if the store holds none. */
+/** Returns the Region's peer on this store, or undefined if there is none. */
 export function peerOn(region: Region, storeId: StoreId): Peer | undefined {
   return region.peers.find((peer) => peer.storeId === storeId);
 }
@@ -66,11 +70,11 @@ export function peerById({ peers }: Region, id: PeerId): Peer | undefined {
   return undefined;
 }
 
-/** Grows with every change of a peer's term or of its Region. */
+/** Returns a number that increases whenever the peer's term or epoch changes, so that one comparison detects both. */
 export const standingOf = ({ term, region: { epoch } }: { term: number; region: Region }): number =>
   term + epoch.confVer + epoch.version;
 
-/** What is left of `region` without the keys of `others`, in key order. */
+/** Returns the parts of `region` that none of the other ranges cover, in key order. */
 export function partsOutside<Range extends Bounds>(
   region: Range,
   others: readonly Bounds[],

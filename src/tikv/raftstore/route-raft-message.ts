@@ -29,24 +29,27 @@ export type WayIn =
 
 const TAKE: WayIn = { type: 'take' };
 const DROP: WayIn = { type: 'drop' };
-/** A split that is under way here may bring its peer. */
+/** The store keeps the message for later, because a pending split may create the peer that it is for. */
 const PARK: WayIn = { type: 'park' };
 const TELL_GONE: WayIn = { type: 'tell-gone' };
-/** The sender was a member when the peer here went: those that were members with it may know more. */
+/**
+ * The local peer is destroyed, so the store replies with the last members that it knew. The sender can ask them
+ * instead.
+ */
 const TELL_MEMBERS: WayIn = { type: 'tell-members' };
 
 /** Whether the message says that its receiver, or another peer, has left the Region. */
 export const tellsOfRemoval = ({ isTombstone, extra }: RaftMessage): boolean =>
   isTombstone === true || extra === 'check-stale-peer-response';
 
-/** A merge is the end of its source, so a source can have a later epoch only if an unsafe recovery discarded that merge. */
+/** A merge destroys its source, so the source can have a later epoch only if an unsafe recovery discarded that merge. */
 const isMergeUndone = (
   merged: RegionEpoch,
   source: RegionEpoch,
   broken: readonly string[],
 ): boolean => epochStale(merged, source) && isOn(outrankTombstones, broken);
 
-/** For a peer that is here. */
+/** Decides what to do with a message for a Region that has a peer on this store. */
 export function wayToPeer(
   envelope: RaftMessage,
   region: Region,
@@ -68,14 +71,15 @@ export function wayToPeer(
   if (stale && peerOn(region, fromPeer.storeId) === undefined) return TELL_GONE;
   if (toPeer.id < peer) return DROP;
   if (toPeer.id === peer) return TAKE;
-  // The asker has the newer peer's id only from a tombstone. That peer may belong to a history whose stores are lost.
+  // The sender may have learned the newer peer's id from a tombstone, and an unsafe recovery may have discarded that
+  // peer.
   const isHearsay = envelope.extra === 'check-stale-peer' && isOn(distrustLostNews, broken);
   return isHearsay ? DROP : { type: 'destroy', why: 'replaced' };
 }
 
 /**
- * For a Region without a peer on this store. `kept` is what an earlier peer left behind, and `regions` are the store's
- * Regions.
+ * Decides what to do with a message for a Region that has no peer on this store. `kept` is the state that an earlier
+ * peer left on disk, if there was one.
  */
 export function wayToNobody(
   envelope: RaftMessage,
@@ -96,7 +100,8 @@ export function wayToNobody(
       if (peerOn(region, fromPeer.storeId) === undefined) return TELL_GONE;
       return asksWhetherMember(envelope) ? TELL_MEMBERS : DROP;
     }
-    // It may have been destroyed before it could apply its own removal: then it is still in its own description.
+    // A peer that was destroyed before it applied its removal is still listed in its tombstone, and must not be
+    // recreated.
     const mine = peerOn(region, here.storeId);
     if (mine !== undefined && toPeer.id <= mine.id) return DROP;
   }
@@ -109,14 +114,19 @@ export function wayToNobody(
   return overlaps > 0 ? notYet : DROP;
 }
 
-/** A voter finds out by asking for votes; everybody may ask outright. */
+/**
+ * Returns whether the sender may be trying to find out if it is still a member. A vote request counts as such a
+ * question.
+ */
 function asksWhetherMember({ extra, message: { msgType } }: RaftMessage): boolean {
   if (extra !== undefined) return extra === 'check-stale-peer' || extra === 'wake-up';
   return msgType === 'MsgRequestVote' || msgType === 'MsgRequestPreVote';
 }
 
-/** The first that a new Region's peer says to others: its first election, or the first entry of its leader.
- * (util.rs is_first_message) */
+/**
+ * Returns whether the message belongs to a new Region's first election, or carries its leader's first entry. (TiKV:
+ * util.rs is_first_message)
+ */
 function isFirst({ msgType, term, entries }: RaftMessage['message']): boolean {
   if (msgType === 'MsgRequestVote' || msgType === 'MsgRequestPreVote')
     return term === RAFT_INIT_LOG_TERM + 1;
@@ -129,12 +139,15 @@ function isFirst({ msgType, term, entries }: RaftMessage['message']): boolean {
   );
 }
 
-/** Tells the sender that its peer was removed. `region` is this store's knowledge of the Region. */
+/** Builds the reply that tells the sender that it was removed. `region` is the Region as this store knows it. */
 export function goneMessage(envelope: RaftMessage, region: Region): RaftMessage {
   return { ...answerTo(envelope, region), isTombstone: true };
 }
 
-/** Tells the sender who the members were when the peer here went. (MsgCheckStalePeerResponse) */
+/**
+ * Builds the reply that lists the Region's members at the time when the local peer was destroyed. (TiKV:
+ * MsgCheckStalePeerResponse)
+ */
 export function membersMessage(envelope: RaftMessage, region: Region): RaftMessage {
   const extra = 'check-stale-peer-response';
   return { ...answerTo(envelope, region), extra, checkPeers: region.peers };
@@ -151,7 +164,10 @@ function answerTo({ regionId, fromPeer, toPeer }: RaftMessage, region: Region): 
   };
 }
 
-/** May this peer take the snapshot, beside the other Regions of its store? (fsm/peer.rs check_snapshot) */
+/**
+ * Compares a snapshot with the receiving peer and with the other Regions on its store. (TiKV: fsm/peer.rs
+ * check_snapshot)
+ */
 export function snapshotFacts(
   snapshot: Snapshot,
   peer: { readonly regionId: RegionId; readonly peerId: PeerId; readonly region: Region },
@@ -168,7 +184,10 @@ export function snapshotFacts(
   };
 }
 
-/** A store that does not know the Region makes a peer of such a message. (util.rs is_initial_msg) */
+/**
+ * Returns whether this message can create a peer on a store that does not know the Region. (TiKV: util.rs
+ * is_initial_msg)
+ */
 export function createsPeers(message: RaftMessage['message']): boolean {
   const { msgType } = message;
   if (msgType === 'MsgRequestVote' || msgType === 'MsgRequestPreVote') return true;

@@ -1,7 +1,6 @@
-// A destroyed peer never comes back, so destroying it must not leave its Region stuck. (Rule `raftstore/safe-removal`)
-//
-// When one of two voters is removed, the other needs its vote until it knows that the change is committed. A power loss
-// can make it forget that, or come before it hears it.
+// Implements the rule `raftstore/safe-removal`, which keeps a Region from getting stuck when a peer is destroyed. When
+// one of two voters is removed, the other still needs its vote until it knows that the removal is committed. A power
+// loss can erase that knowledge, or strike before it arrives.
 
 import { decodeConfChange } from '../raft/conf-change.ts';
 import type { Message } from '../raft/message.ts';
@@ -13,7 +12,7 @@ import type { RaftMessage } from './message.ts';
 import { epochStale, type Region } from './region.ts';
 import type { StaleCheck } from './stale-state.ts';
 
-/** Null unless the Region has exactly two voters, and `me` is one of them. */
+/** Returns the other voter if the Region has exactly two and `me` is one of them. Otherwise it returns null. */
 function onlyOtherVoter({ peers }: Region, me: number): number | null {
   const voters = peers.filter(({ role }) => role !== 'Learner').map(({ id }) => id);
   return voters.length === 2 && voters.includes(me)
@@ -21,7 +20,10 @@ function onlyOtherVoter({ peers }: Region, me: number): number | null {
     : null;
 }
 
-/** Whether the message would tell of the other voter's removal before the sender has stored it. Such a message is dropped. */
+/**
+ * Returns whether the message would announce the other voter's removal before the sender has stored it. Such a message
+ * is dropped.
+ */
 export function revealsRemovalEarly(
   { from: sender, commit }: Message,
   { raft, region }: { readonly raft: Raft; readonly region: Region },
@@ -41,9 +43,8 @@ export function revealsRemovalEarly(
 }
 
 /**
- * The other voter's tombstone answers with a later configuration, so the next membership change was committed. With two
- * voters nothing commits without this peer, so that change is the first in its log that it has not applied. Returns whether
- * it has now committed it.
+ * Commits a pending membership change if the other voter's tombstone has a later configuration, and returns whether it
+ * did. With two voters, nothing commits without this peer, so that change must be the first unapplied one in its log.
  */
 export function learnRemoval(
   { fromPeer, toPeer, regionEpoch }: RaftMessage,

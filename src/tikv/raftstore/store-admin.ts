@@ -1,5 +1,6 @@
-// What a person or PD asks of a Region besides reading and writing: members, leadership, the log, splits, merges.
-// (TiKV: fsm/peer.rs pre_propose_raft_command for admin commands; worker/pd.rs schedule_heartbeat_receiver)
+// Passes admin requests from a user or from PD to the right peer. They change members, transfer leadership, compact the
+// log, or split and merge Regions. (TiKV: fsm/peer.rs pre_propose_raft_command for admin commands; worker/pd.rs
+// schedule_heartbeat_receiver)
 
 import type { PeerId, RegionId, StoreId } from '../ids.ts';
 import type { AdminRequest, PeerChange, WantedSplit } from './admin-command.ts';
@@ -10,14 +11,14 @@ import { epochStale, peerOn, type Region, type RegionEpoch } from './region.ts';
 import type { NewRegionIds } from './split.ts';
 import type { StoreMerges } from './store-merges.ts';
 
-/** What PD wants of a peer that leads. */
+/** An order from PD to a Region's leader. */
 export interface OrderedAdmin {
   readonly regionId: RegionId;
   readonly peerId: PeerId;
   readonly epoch: RegionEpoch;
   readonly wanted:
     | { readonly type: 'change-peer'; readonly changes: readonly PeerChange[] }
-    /** To any of these: the one that has most of the log. */
+    /** Transfers the leadership to whichever of these stores has replicated the most entries. */
     | { readonly type: 'transfer-leader'; readonly to: readonly StoreId[] }
     | { readonly type: 'merge'; readonly target: Region }
     | ({ readonly type: 'split' } & WantedSplit);
@@ -27,7 +28,7 @@ export class StoreAdmin {
   readonly #sink: PeerSink;
   readonly #peers: ReadonlyMap<RegionId, PeerFsm>;
   readonly #merges: StoreMerges;
-  /** After each of these the store looks what its peers have left for it to do. */
+  /** Lets the store do the follow-up work that a request has caused. */
   readonly #sweep: () => void;
 
   constructor(
@@ -42,14 +43,14 @@ export class StoreAdmin {
     this.#sweep = sweep;
   }
 
-  /** How many ids of new peers a request needs. */
+  /** Returns how many new peer ids the request needs. */
   newPeers(regionId: RegionId, request: AdminRequest): number {
     const peer = this.#peers.get(regionId);
     if (peer?.isLeader !== true || request.type !== 'change-peer') return 0;
     return newPeers(peer.region, request.changes);
   }
 
-  /** Does it, or tells why not. `ids` are for new peers. */
+  /** Carries out a user's request, or records why it was refused. New peers take their ids from `ids`. */
   administer(regionId: RegionId, request: AdminRequest, ids: readonly PeerId[]): void {
     this.#tell(regionId, request.type, this.#problem(regionId, request, ids));
   }
@@ -76,7 +77,7 @@ export class StoreAdmin {
     return peer.admin.changePeers(request.changes, ids);
   }
 
-  /** PD has given ids for the new Regions. */
+  /** Continues a split once PD has allocated ids for the new Regions. */
   split(ask: SplitAsk, ids: readonly NewRegionIds[]): void {
     const { id } = ask.region;
     const peer = this.#peers.get(id);
@@ -85,7 +86,7 @@ export class StoreAdmin {
     this.#tell(id, 'batch-split', reason);
   }
 
-  /** What PD wants, of the peer and the epoch that it means. Null, or why not. */
+  /** Carries out an order from PD. Returns null on success, or the reason for refusing it. */
   order(order: OrderedAdmin): string | null {
     const peer = this.#peers.get(order.regionId);
     if (peer === undefined) return 'the store has no replica of the Region';
@@ -98,7 +99,10 @@ export class StoreAdmin {
   }
 }
 
-/** Among equals the first. (TiKV: peer.rs propose_transfer_leader) */
+/**
+ * Returns the store that has replicated the most entries. The first one wins a tie. (TiKV: peer.rs
+ * propose_transfer_leader)
+ */
 function furthest({ region, raw }: PeerFsm, stores: readonly StoreId[]): StoreId {
   const matched = (store: StoreId) => raw.raft.tracker.indexOf(peerOn(region, store)?.id ?? 0);
   return stores.reduce((best, store) => (matched(store) > matched(best) ? store : best));

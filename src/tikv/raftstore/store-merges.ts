@@ -1,7 +1,7 @@
-// Each store merges its own two replicas. A frozen source looks at the target beside it, and has it propose CommitMerge
-// or asks for a rollback. A target that applies CommitMerge waits for the source beside it. A source that missed the
-// merge goes when its target no longer needs it.
-// (TiKV: fsm/peer.rs on_check_merge, schedule_merge, on_catch_up_logs_for_merge, need_gc_merge, on_merge_result)
+// Coordinates a merge between the source and the target on the same store. A frozen source has the target propose
+// CommitMerge, or asks for a rollback if the target has changed. The target applies CommitMerge once the source has
+// caught up. A source that missed the merge is destroyed when the target no longer needs it. (TiKV: fsm/peer.rs
+// on_check_merge, schedule_merge, on_catch_up_logs_for_merge, need_gc_merge, on_merge_result)
 
 import { drain, newList } from '../../base/lists.ts';
 import { microsOf, type Settings } from '../config.ts';
@@ -16,7 +16,7 @@ import type { PeerFsm } from './peer.ts';
 import { peerOn, regionsOverlap, sameEpoch, type Region } from './region.ts';
 import type { Burials } from './tombstones.ts';
 
-/** It runs only while a merge is under way on the store. */
+/** This timer runs only while a merge is in progress on the store. */
 const CHECK_TIMER = 'merge-check';
 
 type Saved = ReturnType<StoreMerges['save']>;
@@ -38,9 +38,9 @@ interface MergingStore {
 export class StoreMerges implements MergeDesk {
   readonly #parts: Parts;
   readonly #store: MergingStore;
-  /** Regions whose part in a merge has to be looked at in this step. */
+  /** The Regions whose merges must be checked before this step ends. */
   readonly #noted = newList<RegionId>();
-  /** Regions that have grown under a leader on this store, which needs a fresh timestamp. */
+  /** The targets that this store leads and that have just completed a merge. Each needs a fresh timestamp from PD. */
   readonly #grown = newList<RegionId>();
   #isTicking: boolean;
 
@@ -52,7 +52,10 @@ export class StoreMerges implements MergeDesk {
     this.#isTicking = saved?.isTicking ?? false;
   }
 
-  /** Asks the leader of the source to begin. Null, or why not. (check_merge_proposal) */
+  /**
+   * Asks the source's leader to begin a merge. Returns null on success, or the reason for refusing. (TiKV:
+   * check_merge_proposal)
+   */
   prepare(source: PeerFsm, target: Region): string | null {
     const local = this.#store.peers.get(target.id);
     if (local?.storage.initialized !== true)
@@ -63,13 +66,13 @@ export class StoreMerges implements MergeDesk {
     return source.merge.prepare(local.region);
   }
 
-  // ---- looking ---------------------------------------------------------------------------------------------
+  // ---- checking progress ----------------------------------------------------------------------------------
 
   note(regionId: RegionId): void {
     if (!this.#noted.includes(regionId)) this.#noted.push(regionId);
   }
 
-  /** The end of a step. */
+  /** Advances the merges that were marked during this step, and schedules the next periodic check. */
   sweep(): void {
     while (this.#noted.length > 0) {
       const peer = this.#store.peers.get(this.#noted.shift() ?? 0);
@@ -82,7 +85,7 @@ export class StoreMerges implements MergeDesk {
     }
   }
 
-  /** True if the timer belongs to merges. */
+  /** Handles the merge timer. Returns false for any other timer. */
   onTimer(name: string): boolean {
     if (name !== CHECK_TIMER) return false;
     this.#isTicking = false;
@@ -105,7 +108,7 @@ export class StoreMerges implements MergeDesk {
     const target = this.#store.peers.get(expected.id);
     if (this.#hasMovedOn(expected)) return source.merge.wantRollback(state);
     if (target === undefined || !sameEpoch(target.region.epoch, expected.epoch)) return;
-    // Only the target's leader can propose. That it cannot just now is no reason to roll back.
+    // Only the target's leader can propose CommitMerge, so other stores just make sure that the target is awake.
     if (!target.isLeader) return target.disturb();
     if (!target.appliedOwnTerm) return;
     const command = source.merge.commitCommand(state);
@@ -113,7 +116,9 @@ export class StoreMerges implements MergeDesk {
     else if (command !== 'behind') target.admin.propose(command);
   }
 
-  /** This store lacks entries that CommitMerge must carry, so the next one has to lead the target. */
+  /**
+   * Transfers the target's leadership to the next voter, because this store lacks entries that CommitMerge must carry.
+   */
   #handOver({ region, admin }: PeerFsm): void {
     const voters = region.peers.filter(({ role }) => role === 'Voter');
     const mine = voters.findIndex(({ storeId }) => storeId === this.#parts.storeId);
@@ -121,7 +126,10 @@ export class StoreMerges implements MergeDesk {
     if (next !== undefined) admin.transferLeader(next.storeId);
   }
 
-  /** The target's replica on this store is past the expected epoch, or gone, so it applies no CommitMerge from now on. */
+  /**
+   * Returns whether the local target has passed the expected epoch or been destroyed, so that it can no longer apply
+   * CommitMerge.
+   */
   #hasMovedOn(expected: Region): boolean {
     const { engines, storeId } = this.#parts;
     const wanted = peerOn(expected, storeId)?.id ?? 0;
@@ -142,13 +150,16 @@ export class StoreMerges implements MergeDesk {
     return decide(mergeTargetUnchanged, facts, this.#parts.broken.rules).holds;
   }
 
-  /** A tombstone of the source says that the merge is committed. */
+  /** Records that the merge is committed, which the source has learned from a tombstone on another store. */
   onMerged(source: PeerFsm, target: Region): void {
     source.merge.mergedInto = target;
     this.note(source.regionId);
   }
 
-  /** The source stays as long as its target may reach CommitMerge through the log, be it after a split that creates it. */
+  /**
+   * Destroys a merged source, unless the local target may still need it to apply CommitMerge. That includes a target
+   * that a pending split has yet to create.
+   */
   #awaitTarget(source: PeerFsm, expected: Region): void {
     const { peers } = this.#store;
     const target = peers.get(expected.id);
@@ -187,7 +198,8 @@ export class StoreMerges implements MergeDesk {
     const command = this.#awaited(target);
     if (command === null) return;
     const source = this.#store.peers.get(command.source.id);
-    // The source was given up while this replica had no data, and then an older snapshot came. A newer one has its keys.
+    // The source was destroyed while the target had no data, and then a snapshot from before the merge arrived. Only a
+    // newer snapshot can supply the source's keys.
     if (source?.storage.initialized !== true) return void target.requestSnapshot();
     source.wake('message');
     source.merge.catchUp(command, target.region);
@@ -233,7 +245,10 @@ export class StoreMerges implements MergeDesk {
 
   // ---- snapshots -------------------------------------------------------------------------------------------
 
-  /** A Region grows only by merges, so the older Regions in the keys that a snapshot adds to it were merged into it. */
+  /**
+   * Returns the local peers that the target's snapshot replaces. A Region grows only by merges, so any older Region in
+   * its new keys must have been merged into it.
+   */
   sourcesUnder(target: Region, snapshot: Region): PeerFsm[] {
     if (target.peers.length === 0) return [];
     return [...this.#store.peers.values()].filter(

@@ -1,6 +1,6 @@
-// A store's part in unsafe recovery: it carries out PD's plan, waits until its replicas have applied what is
-// committed, and reports their state. All of it is memory only, because PD repeats a plan that gets no report.
-// (TiKV: raftstore/src/store/unsafe_recovery.rs, worker/pd.rs handle_store_heartbeat)
+// Runs a store's part of an unsafe recovery. The store carries out PD's plan, waits until its replicas have applied
+// their committed entries, and reports their state. Progress is kept only in memory, because PD repeats a plan until it
+// gets a report. (TiKV: raftstore/src/store/unsafe_recovery.rs, worker/pd.rs handle_store_heartbeat)
 
 import { clonePlain } from '../../base/plain.ts';
 import type { Micros, RegionId, StoreId } from '../ids.ts';
@@ -40,17 +40,20 @@ import { removalLeaseOf } from './removal-lease.ts';
 import { writeSalvage } from './salvage.ts';
 import { stageClear } from './stale-data.ts';
 
-/** A store does not hear that a recovery has ended, so it assumes that one goes on for this long after its last part in it. */
+/**
+ * PD does not announce the end of a recovery, so a store assumes that it continues for this long after its own last
+ * step.
+ */
 const QUIET_AFTER: Micros = 5_000_000;
-/** A plan that is unfinished after this long is held up. */
+/** If a plan is still unfinished after this long, the store tells PD which stores it is waiting for. */
 const USUAL_WAIT: Micros = 500_000;
 
 export interface RecoveringStore {
   readonly peers: ReadonlyMap<RegionId, PeerFsm>;
-  /** Starts the peer that the engines describe, in place of any that runs. */
+  /** Starts a peer from its stored state, replacing any running peer of that Region. */
   readonly bringUp: (regionId: RegionId) => void;
   readonly bury: (peer: PeerFsm) => void;
-  /** Does what peers have left for their store to do. */
+  /** Does the follow-up work that the peers have queued for the store. */
   readonly sweep: () => void;
 }
 
@@ -64,18 +67,18 @@ export interface SavedRecovery {
   order: RecoveryOrder | null;
   /** When the plan for this step first arrived. */
   orderedAt: Micros;
-  /** When it last had a plan or a forced leader. */
+  /** The last time that the store had a plan or a forced leader. */
   activeAt: Micros | null;
-  /** Once the plan is carried out: how far each replica must have applied before the report. */
+  /** The index that each replica must apply before the store reports. It is null until the plan has been carried out. */
   targets: (readonly [RegionId, number])[] | null;
   coming: Coming[];
-  /** Replicas that are forced leaders, or try to be. */
+  /** The Regions whose local replica is a forced leader or is trying to become one. */
   forced: RegionId[];
-  /** The stores whose messages it drops, which its disk may not name yet. */
+  /** The failed stores, whose messages are dropped. This list may not be on disk yet. */
   failed: readonly StoreId[];
-  /** The keys for whose majority PD did not vouch in its last answer. */
+  /** The key ranges that may have lost their majority, according to PD's last answer. */
   stranded: readonly Stranded[];
-  /** When the store sent the heartbeat that got that answer. */
+  /** The time at which the store sent the last heartbeat that PD answered. */
   vouchedAt: Micros | null;
 }
 
@@ -104,12 +107,15 @@ export class StoreRecovery {
     parts.engines.giveUp(this.#state.failed);
   }
 
-  /** False nearly always, and then `advance` has nothing to do. */
+  /** Whether a recovery is in progress on this store. If not, there is no need to call `advance`. */
   get isActive(): boolean {
     return this.#state.order !== null || this.#state.forced.length > 0;
   }
 
-  /** While this holds, no replica goes because another node says so. That news may be from a history that is being discarded. */
+  /**
+   * Whether the store currently ignores all reports that a replica was removed, because the recovery may undo that
+   * removal.
+   */
   get sparesReplicas(): boolean {
     const { activeAt } = this.#state;
     const { sink, broken } = this.#parts;
@@ -118,7 +124,10 @@ export class StoreRecovery {
     );
   }
 
-  /** The same holds for a replica of keys that have no majority, because a recovery may begin at any moment. */
+  /**
+   * Returns whether to ignore removals in this range. That also applies to ranges without a majority, because a
+   * recovery may begin at any moment.
+   */
   spares(range: Bounds | null): boolean {
     if (this.sparesReplicas) return true;
     if (range === null) return false;
@@ -128,26 +137,29 @@ export class StoreRecovery {
   }
 
   /**
-   * Whether this replica stays although another node says that it was removed. A store without a recent answer from PD
-   * cannot know whether a recovery counts on it. The replica keeps asking, so it will be told again.
+   * Returns whether to keep a replica even though another node says that it was removed. Without a recent answer from
+   * PD, the store cannot know whether a recovery needs it. The replica keeps asking, so it can still be destroyed
+   * later.
    */
   keeps(peer: PeerFsm | undefined): boolean {
     const { sink, settings, broken } = this.#parts;
     if (peer?.storage.initialized !== true || !isOn(removalLease, broken.rules)) return false;
-    // A deletion that waited for the disk could happen long after PD's answer has run out.
+    // A deletion that had to wait for the disk could happen long after PD's answer has expired.
     if (peer.installing || !peer.settled) return true;
     const age = sink.now - (this.#state.vouchedAt ?? -Infinity);
     return age < 0 || age >= removalLeaseOf(settings) || this.spares(peer.region);
   }
 
-  /** `askedAt` is null if the answer is late, or a newer one has overtaken it. */
+  /**
+   * Records the ranges that PD reports as lacking a majority. `askedAt` is null if the answer is late or out of order.
+   */
   onStranded(stranded: readonly Stranded[], askedAt: Micros | null): void {
     if (askedAt === null && isOn(removalLease, this.#parts.broken.rules)) return;
     this.#state.stranded = stranded;
     this.#state.vouchedAt = askedAt;
   }
 
-  /** The other stores that keep its forced leaders from finishing the plan. */
+  /** The stores that this store's forced leaders are still waiting for. */
   get heldUpBy(): StoreId[] {
     const { order, orderedAt } = this.#state;
     const { sink, broken } = this.#parts;
@@ -159,7 +171,7 @@ export class StoreRecovery {
     return [...new Set(stores)];
   }
 
-  /** A new order replaces one that is unfinished. */
+  /** Starts carrying out a plan from PD. It replaces any plan that is still unfinished. */
   onOrder(order: RecoveryOrder): void {
     const state = this.#state;
     const { now } = this.#parts.sink;
@@ -173,7 +185,7 @@ export class StoreRecovery {
       state.failed = engines.failedStores;
     }
     for (const peer of this.#store.peers.values()) {
-      // The merge may not survive. If it does, the target on this store or PD's plan ends the source.
+      // The recovery may discard the merge. If it does not, the local target or PD's plan will destroy the source.
       if (isOn(distrustLostNews, broken.rules)) peer.merge.mergedInto = null;
       peer.readProgress.forgetPending();
       if (peer.force !== null) peer.force.orderedAt = now;
@@ -204,7 +216,7 @@ export class StoreRecovery {
     for (const region of order.create ?? []) this.#create(region);
   }
 
-  /** Does nothing if the Region exists already, or a replica with data holds any of its keys. */
+  /** Creates an empty Region, unless it already exists or a local replica holds any of its keys. */
   #create(region: Region): void {
     const { engines } = this.#parts;
     const { id } = region;
@@ -220,7 +232,10 @@ export class StoreRecovery {
     this.#state.coming.push({ event, write });
   }
 
-  /** False while the replica waits for its disk. One that has changed since its report is left to the next plan. */
+  /**
+   * Turns an outdated replica's data into new Regions. Returns false if it must wait for the disk first. A replica that
+   * has changed since its report is left for the next plan.
+   */
   #salvage(salvage: Salvage): boolean {
     const { from, regions } = salvage;
     const peer = this.#store.peers.get(from.id);
@@ -238,7 +253,7 @@ export class StoreRecovery {
     return true;
   }
 
-  /** A write of the kv engine is durable, and with it all earlier ones. */
+  /** Starts the peers that were waiting for this write to the kv engine to become durable. */
   persisted(write: number): void {
     const state = this.#state;
     if (state.coming.length === 0) return;
@@ -250,7 +265,7 @@ export class StoreRecovery {
     }
   }
 
-  /** Runs after every step of an active store. Returns the report once it is due. */
+  /** Advances the recovery after each step of the store. Returns the report for PD once the plan is complete. */
   advance(): StoreReport | null {
     this.#state.activeAt = this.#parts.sink.now;
     const report = this.#advance();
@@ -303,7 +318,7 @@ export class StoreRecovery {
       .filter((peer): peer is PeerFsm => peer !== undefined && peer.force !== null);
   }
 
-  /** True once nothing of the plan is left to do. */
+  /** Does as much of the plan as possible, and returns true when nothing is left to do. */
   #carryOut({
     force,
     demote = [],
@@ -333,7 +348,10 @@ export class StoreRecovery {
     return left.length === 0 && isBuried && this.#state.coming.length === 0;
   }
 
-  /** The way without a log entry. It changes no epoch, so an entry in the log can still undo it. True once all are written. */
+  /**
+   * Removes the failed stores from each Region's members without a log entry, and returns true when all are done. This
+   * is unsafe because the epoch stays the same, so an entry in the log can still undo the change.
+   */
   #edit(failed: RecoveryOrder['failed']): boolean {
     const lost = [...this.#store.peers.values()].filter(
       (peer) =>

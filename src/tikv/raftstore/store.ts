@@ -1,6 +1,6 @@
-// A store's Raft layer: its peers by Region, the clock that ticks them, and the entry points for requests and messages.
-// Above it are the commands (raw.ts), and below it is one Raft group per Region.
-// (TiKV: raftstore/src/store/fsm/store.rs, fsm/peer.rs; the Engine interface: src/server/raftkv)
+// A store's Raft layer. It owns one peer for each Region on the store, and passes requests, messages, ticks and disk
+// notifications to them. Raw commands and transactions reach Raft through `asyncWrite` and `asyncSnapshot`. (TiKV:
+// raftstore/src/store/fsm/store.rs, fsm/peer.rs; the Engine interface: src/server/raftkv)
 /* oxlint-disable max-lines -- every input of a store passes here, and ends in the same sweep */
 
 import { drain, newList, NONE } from '../../base/lists.ts';
@@ -81,9 +81,9 @@ export interface StoreOptions {
   readonly settings: Settings;
   readonly rng: Rng;
   readonly observer: ApplyObserver;
-  /** Rules that are broken on purpose, now. */
+  /** The rules that are currently switched off or replaced. */
   readonly broken: { rules: readonly string[] };
-  /** Whose disk is full. */
+  /** Tracks which stores are low on disk space. */
   readonly disk: DiskUsage;
 }
 
@@ -93,10 +93,10 @@ export class Store {
   readonly #options: StoreOptions;
   readonly #tick: Micros;
   readonly #peers = new Map<RegionId, PeerFsm>();
-  /** Results that nobody has taken yet. */
+  /** The results of reads and writes that have not been delivered yet. */
   readonly #results = newList<PeerResult>();
   readonly #burials: Burials;
-  /** Regions in whose peer something may be new. */
+  /** The Regions whose peers may have changed during this step. */
   readonly #touched: RegionId[] = [];
   readonly #splitAsks = newList<SplitAsk>();
   readonly #splits = newList<RegionSplit>();
@@ -105,10 +105,10 @@ export class Store {
   readonly recovery: StoreRecovery;
   readonly #after: StoreSplits;
   readonly #snapshots: SnapshotStreams;
-  /** Regions of which PD has to be asked whether this store is still a member. */
+  /** The Regions for which the store needs to ask PD whether it is still a member. */
   readonly #doubts: RegionId[] = [];
   #startedAt: Micros = 0;
-  /** Names given to what the layers above ask for. */
+  /** The last tag that was assigned to a read or write. */
   #tags = 0;
 
   constructor(options: StoreOptions, state?: Saved) {
@@ -139,7 +139,10 @@ export class Store {
       this.#peers.set(regionId, new PeerFsm(this.#peerOptions(regionId), peer));
   }
 
-  /** From this many commands on, the store rejects more as busy. (TiKV: scheduler-pending-write-threshold) */
+  /**
+   * Once this many commands are pending, the store rejects new ones with ServerIsBusy. (TiKV:
+   * scheduler-pending-write-threshold)
+   */
   get pendingCommandsMax(): number {
     return this.#options.settings['storage.scheduler-pending-commands'];
   }
@@ -149,14 +152,14 @@ export class Store {
     return this.#options.engines.kv;
   }
 
-  /** Brings up every peer that the disk knows. `bootedAt` is when the process began. */
+  /** Starts every peer that is stored on disk. `bootedAt` is the time at which the process started. */
   start(bootedAt: Micros): void {
     const { sink, engines, storeId, rng } = this.#options;
     this.#startedAt = bootedAt;
     const gone = (id: RegionId) => engines.regionState(id)?.state === 'Tombstone';
     const regions = engines.regionIds().filter((id) => !gone(id));
     for (const id of engines.regionIds().filter(gone)) this.#burials.finish(id);
-    // Stores tick out of step with each other, as machines do.
+    // The first tick comes after a random delay, because real machines do not tick in unison.
     const firstTickIn = between(rng, 1, this.#tick);
     sink.emit({ type: 'raftstore/store-started', store: storeId, regions, firstTickIn });
     for (const regionId of regions) {
@@ -177,7 +180,10 @@ export class Store {
     sink.timer(name, sink.now + microsOf(settings[INTERVALS[name]]));
   }
 
-  /** Field by field: in Node 20 each extended copy has a shape of its own, which slows down all code that reads it. */
+  /**
+   * The fields are listed one by one because in Node 20 a spread gives each copy its own hidden class, which slows down
+   * every access.
+   */
   #peerOptions(regionId: RegionId) {
     const { sink, engines, storeId, incarnation, settings, rng, observer, broken, disk } =
       this.#options;
@@ -220,7 +226,7 @@ export class Store {
     for (const peer of this.#peers.values()) skipTicksOf(peer, count);
   }
 
-  /** True if the timer belongs to the store. */
+  /** Handles one of the store's timers. Returns false if the timer belongs to another component. */
   onTimer(name: string): boolean {
     const { sink } = this.#options;
     if (name === TICK_TIMER) {
@@ -304,14 +310,14 @@ export class Store {
     }
   }
 
-  /** A piece of a snapshot, or word of one; `from` null: a piece that did not arrive. */
+  /** Handles a snapshot chunk or a reply to one. `from` is null if this store's own chunk could not be delivered. */
   onSnapshotMessage(from: NodeId | null, message: SnapshotMessage): void {
     const complete = this.#snapshots.onMessage(from, message);
     if (complete !== null) this.onRaftMessage(complete);
     this.#sweep();
   }
 
-  /** The Regions of initialized peers, and those that snapshots bring. */
+  /** Returns the Regions that occupy keys on this store, including those of incoming snapshots. */
   #regions(): Region[] {
     return [...this.#peers.values()].map(({ claimed }) => claimed).filter(isKnown);
   }
@@ -330,7 +336,7 @@ export class Store {
     else this.#takeChecked(peer, envelope);
   }
 
-  /** Votes and snapshots have to pass the store's own rules first. */
+  /** Checks vote requests and snapshots against the store's own rules before Raft sees them. */
   #takeChecked(peer: PeerFsm, envelope: RaftMessage): void {
     const { settings, sink, broken } = this.#options;
     const { message } = envelope;
@@ -357,14 +363,15 @@ export class Store {
     { fromPeer, regionId, startKey, endKey }: RaftMessage,
     answer: RaftMessage | undefined,
   ): void {
-    // The receiver may not have heard from PD yet. It may also hold more keys than this store remembers.
+    // The store announces no removal for keys that a recovery may need, because the other store may not know about that
+    // recovery yet. It prefers the range in the message, which may be wider than the one it remembers.
     const isRangeNamed = startKey !== undefined && endKey !== undefined;
     const range = isRangeNamed ? { startKey, endKey } : this.region(regionId);
     if (answer === undefined || this.recovery.spares(range)) return;
     this.#options.sink.send(storeNode(fromPeer.storeId), answer);
   }
 
-  /** What peers have left for their store to do. */
+  /** Does the follow-up work that peers have queued, such as starting the peers of a split or destroying removed ones. */
   #sweep(): void {
     this.merges.sweep();
     const reports = this.#snapshots.takeReports();
@@ -383,7 +390,7 @@ export class Store {
     }
   }
 
-  /** A peer of a Region that a split has brought. One that a message has made and that knew nothing becomes this one. */
+  /** Starts a peer that a split or a recovery has written to disk. It replaces any existing peer of that Region. */
   #bringUp(regionId: RegionId): PeerFsm {
     const inherited = this.#peers.get(regionId)?.lastWrite;
     const options = this.#peerOptions(regionId);
@@ -393,26 +400,29 @@ export class Store {
     return peer;
   }
 
-  /** False after most steps: nothing is there to be taken. */
+  /** Whether there are results, changed peers or questions for PD to collect. After most steps there are none. */
   get hasNews(): boolean {
     return (
       this.#results.length + this.#touched.length + this.#splitAsks.length + this.#doubts.length > 0
     );
   }
 
-  /** Splits for which PD has to be asked. */
+  /** Removes and returns the splits that need ids from PD. */
   takeSplitAsks(): readonly SplitAsk[] {
     return drain(this.#splitAsks);
   }
 
-  /** Splits that have been made on this store. */
+  /** Removes and returns the splits that this store has completed. */
   takeSplits(): readonly RegionSplit[] {
     return this.#after.take();
   }
 
-  // ---- peers that go -----------------------------------------------------------------------------------------
+  // ---- destroying peers -----------------------------------------------------------------------------------
 
-  /** The kv engine goes first, so that the tombstone is durable before anything is forgotten. (peer.rs destroy) */
+  /**
+   * Stops a peer and writes its tombstone. Its Raft log is deleted only after the tombstone is durable. (TiKV: peer.rs
+   * destroy)
+   */
   #destroy(peer: PeerFsm, reason: Doom): void {
     const { regionId, me } = peer;
     peer.destroy(reason);
@@ -420,18 +430,21 @@ export class Store {
     this.#burials.bury(regionId, me, this.#options.broken.rules);
   }
 
-  /** Peers that have heard of no leader for so long that they may have been forgotten. */
+  /** Finds the peers that have had no leader for so long that they may have been removed without knowing it. */
   #doubtPeers(): void {
     for (const peer of this.#peers.values())
       if (peer.checkStaleState()) this.#doubts.push(peer.regionId);
   }
 
-  /** Regions of which PD is to be asked; each once. */
+  /** Removes and returns the Regions whose membership must be checked with PD. */
   takeDoubts(): readonly RegionId[] {
     return drain(this.#doubts);
   }
 
-  /** PD's answer to a doubt, which is null if it knows no such Region. A newer description without this peer means that it is gone. */
+  /**
+   * Handles PD's answer to a membership check, and destroys the peer if it has been removed. `described` is null if PD
+   * does not know the Region.
+   */
   onRegionOfPd(regionId: RegionId, described: Region | null): void {
     const peer = this.#peers.get(regionId);
     const { rules } = this.#options.broken;
@@ -439,35 +452,38 @@ export class Store {
     if (described !== null && isForgotten(peer, described, rules)) {
       if (!peer.condemn('forgotten')) this.#destroy(peer, 'forgotten');
     } else if (isUnused(peer, described, rules)) {
-      // PD may only be behind, so there is no tombstone. As after a restart, a message can create the peer again.
+      // PD's view may just be out of date, so the store writes no tombstone. A later message can create the peer again.
       peer.destroy('unused');
       this.#peers.delete(regionId);
     }
   }
 
-  /** What PD needs to judge a replica whose Region it does not know. Null if there is nothing to ask. */
+  /**
+   * Returns what PD needs to decide whether a replica of an unknown Region is obsolete, or null if the replica must
+   * stay.
+   */
   possibleLeftover(regionId: RegionId): { region: Region; others: Region[] } | null {
     const peer = this.#peers.get(regionId);
     if (peer === undefined || !mayBeLeftover(peer, this.#options.broken.rules)) return null;
     return { region: peer.region, others: this.#regions().filter(({ id }) => id !== regionId) };
   }
 
-  /** PD has found that newer Regions hold all keys of this description. */
+  /** Destroys a replica after PD has confirmed that newer Regions hold all of its keys. */
   dropLeftover({ id, epoch }: Region): void {
     const peer = this.#peers.get(id);
     if (peer === undefined || !mayBeLeftover(peer, this.#options.broken.rules)) return;
     if (sameEpoch(peer.region.epoch, epoch)) this.#destroy(peer, 'leftover');
   }
 
-  // ---- the disk ----------------------------------------------------------------------------------------------
+  // ---- disk and network notifications ---------------------------------------------------------------------
 
-  /** A write of the raft queue is durable, and with it all earlier ones. */
+  /** Notifies the peers that this write to the raft engine, and every earlier one, is durable. */
   onRaftPersisted(write: number): void {
     for (const peer of this.#peers.values()) peer.persisted(write);
     this.#sweep();
   }
 
-  /** The same for the kv queue. */
+  /** Continues the work that was waiting for this write to the kv engine to become durable. */
   onKvPersisted(write: number): void {
     this.#burials.persisted(write);
     this.recovery.persisted(write);
@@ -475,18 +491,18 @@ export class Store {
     this.#sweep();
   }
 
-  /** No connection to that store. (TiKV: broadcast_unreachable) */
+  /** Tells every peer that the connection to another store has failed. (TiKV: broadcast_unreachable) */
   onUnreachable(storeId: StoreId): void {
     for (const peer of this.#peers.values()) peer.unreachable(storeId);
   }
 
-  // ---- what a person asks ------------------------------------------------------------------------------------
+  // ---- user commands --------------------------------------------------------------------------------------
 
   campaign(regionId: RegionId): void {
     this.#peers.get(regionId)?.campaign();
   }
 
-  /** From now on these rules are broken, and no others. */
+  /** Replaces the list of rules that are switched off, for the store and all of its peers. */
   breakRules(rules: readonly string[]): void {
     this.#options.broken.rules = rules;
     for (const peer of this.#peers.values()) peer.raw.breakRules(rules);
@@ -498,7 +514,7 @@ export class Store {
 
   // ---- requests ----------------------------------------------------------------------------------------------
 
-  /** May this request be taken in? */
+  /** Checks that the request has reached the right peer, with a current term and epoch. */
   admit(context: RequestContext, isStaleRead = false): Admission {
     const { storeId, broken, settings } = this.#options;
     const rightDerive = settings['raftstore.right-derive-when-split'];
@@ -506,7 +522,10 @@ export class Store {
     return admit(context, here, isStaleRead);
   }
 
-  /** Asks for a state that may be read; the answer is a result. Null: under way. (raftkv async_snapshot) */
+  /**
+   * Starts a read. A result with this tag follows once the data is safe to read. Returns an error if the read cannot
+   * start. (TiKV: raftkv async_snapshot)
+   */
   asyncSnapshot(context: RequestContext, tag: number, lockCheck = ''): RegionError | null {
     const admission = this.admit(context);
     if (!admission.ok) return admission.error;
@@ -518,7 +537,7 @@ export class Store {
     return error;
   }
 
-  /** Proposes a write. Its outcome arrives later as a result. (raftkv async_write) */
+  /** Proposes a write. A result with its tag follows once the write is applied or rejected. (TiKV: raftkv async_write) */
   asyncWrite(
     context: RequestContext,
     ops: WriteBatch,
@@ -530,7 +549,7 @@ export class Store {
     return proposeWrite(admission.peer, { context, ops, tag, diskFullOpt }, this.#options);
   }
 
-  /** As its peer knows it, or as a peer that is gone has left it. */
+  /** Returns the Region as the local peer knows it, or as its tombstone describes it. */
   region(regionId: RegionId): Region | null {
     const peer = this.#peers.get(regionId);
     return peer?.region ?? this.#options.engines.regionState(regionId)?.region ?? null;
@@ -540,7 +559,7 @@ export class Store {
     return this.#peers.get(regionId);
   }
 
-  /** Regions in whose peer something may be new since this was asked last, ascending. */
+  /** Returns the Regions whose peers may have changed since the last call, in ascending order. */
   takeTouched(): readonly RegionId[] {
     const touched = this.#touched;
     if (touched.length > 1) return touched.splice(0).toSorted((a, b) => a - b);
@@ -548,18 +567,21 @@ export class Store {
     return only === undefined ? NONE : [only];
   }
 
-  /** A name for what is asked next; its result bears it. */
+  /** Returns a new tag, which connects a read or write with its result. */
   nextTag(): number {
     this.#tags += 1;
     return this.#tags;
   }
 
-  /** The oldest result that nobody has taken. */
+  /** Removes and returns the oldest undelivered result. */
   takeResult(): PeerResult | undefined {
     return this.#results.shift();
   }
 
-  /** Deletes data behind the back of its Regions, which then count theirs again. Returns the number of the write. */
+  /**
+   * Deletes a key range without going through Raft, and updates the statistics of the affected Regions. Returns the
+   * sequence number of the disk write.
+   */
   destroyRange(range: Bounds): number {
     const { engines } = this.#options;
     for (const cf of CFS)
@@ -568,17 +590,17 @@ export class Store {
     return engines.writeKv({}, true);
   }
 
-  /** The peers that have data. */
+  /** Returns the peers that have received their Region's data. */
   replicas(): PeerFsm[] {
     return [...this.#peers.values()].filter(({ region }) => isKnown(region));
   }
 
-  /** The peers that lead, by Region. */
+  /** Returns the peers that are leaders of their Regions. */
   leaders(): PeerFsm[] {
     return [...this.#peers.values()].filter((peer) => peer.isLeader);
   }
 
-  /** What PD hears of this store. */
+  /** Returns the statistics for the store's heartbeat to PD. */
   stats() {
     const capacity = this.#options.settings['raftstore.capacity'];
     const usage = this.#options.disk.reported;

@@ -1,5 +1,6 @@
-// A removed peer leaves a tombstone, which is synced to the kv engine before the raft engine forgets the peer. A power
-// loss between the two is repaired at the next start. (TiKV: peer.rs destroy, peer_storage.rs clear_meta)
+// A destroyed peer leaves a tombstone, so that a late message cannot create it again. The tombstone is synced to the kv
+// engine before the peer's Raft log is deleted. If the power fails in between, the next start finishes the job. (TiKV:
+// peer.rs destroy, peer_storage.rs clear_meta)
 
 import type { RegionId } from '../ids.ts';
 import { decide } from '../rules/decide.ts';
@@ -13,7 +14,7 @@ export type SavedBurials = readonly (readonly [RegionId, number])[];
 
 export class Burials {
   readonly #engines: Engines;
-  /** Regions whose peer is gone, and the write after which the raft engine forgets them. */
+  /** Maps each Region whose tombstone is not durable yet to the disk write that contains it. */
   readonly #clearing: Map<RegionId, number>;
 
   constructor(engines: Engines, saved?: SavedBurials) {
@@ -21,12 +22,12 @@ export class Burials {
     this.#clearing = new Map(saved);
   }
 
-  /** The tombstone is on its way to the disk. */
+  /** Returns whether this Region's tombstone is still being written. */
   isUnderWay(regionId: RegionId): boolean {
     return this.#clearing.size > 0 && this.#clearing.has(regionId);
   }
 
-  /** Leaves a tombstone of this peer and takes its data away. */
+  /** Writes a tombstone for the peer and deletes its data. */
   bury(regionId: RegionId, me: Peer, broken: readonly string[]): void {
     const kept = this.#engines.regionState(regionId);
     const region = kept?.region ?? unknownRegion(regionId);
@@ -52,7 +53,7 @@ export class Burials {
     this.#clearing.set(id, write);
   }
 
-  /** A tombstone that was found at the start: a power loss may have come before the end of its burial. */
+  /** Finishes the cleanup for a tombstone that was found at startup, in case a power loss interrupted it. */
   finish(regionId: RegionId): void {
     const { region } = this.#engines.regionState(regionId) ?? {};
     if (region !== undefined && this.#engines.applyState(regionId) !== null)
@@ -60,7 +61,7 @@ export class Burials {
     else this.#forget(regionId);
   }
 
-  /** A write of the kv engine is durable, and with it all earlier ones. */
+  /** Deletes the Raft logs of the peers whose tombstones became durable with this write. */
   persisted(write: number): void {
     for (const [regionId, tombstone] of this.#clearing) {
       if (tombstone > write) continue;
@@ -69,7 +70,10 @@ export class Burials {
     }
   }
 
-  /** What a tombstone's peer may have left in the raft engine. The vote of one that came later and knew no entry stays. */
+  /**
+   * Deletes a destroyed peer's log and Raft state. A state without entries is kept, because it may hold the vote of a
+   * newer, uninitialized peer.
+   */
   #forget(regionId: RegionId): void {
     const kept = this.#engines.raftState(regionId);
     if (kept?.lastIndex === 0) return;

@@ -1,6 +1,7 @@
-// A store's rounds. In each, it gets a timestamp from PD, has a majority confirm that it still leads, and promises that
-// nothing more commits at or below that timestamp or the oldest lock. No step goes through Raft, so a sleeping Region
-// sleeps on. (TiKV: components/resolved_ts/src/advance.rs, raftstore/src/store/worker/check_leader.rs)
+// Advances the resolved timestamps of the Regions that a store leads. In each round, the store gets a timestamp from PD
+// and has a majority confirm its leadership. It then promises that nothing more will commit at or below that timestamp,
+// or the start of the oldest lock if that is earlier. None of this goes through Raft, so hibernating Regions stay
+// asleep. (TiKV: components/resolved_ts/src/advance.rs, raftstore/src/store/worker/check_leader.rs)
 
 import { clonePlain } from '../../base/plain.ts';
 import { microsOf, type Settings } from '../config.ts';
@@ -33,7 +34,7 @@ interface AdvanceOptions {
   readonly settings: Settings;
   readonly broken: { readonly rules: readonly string[] };
   readonly concurrency: ConcurrencyManager;
-  /** The answer comes through `onTimestamp`, or not at all. */
+  /** Requests a timestamp from PD. If PD answers, `onTimestamp` is called. */
   readonly askTimestamp: () => void;
 }
 
@@ -46,7 +47,7 @@ export interface Round {
   readonly ts: number;
   readonly memoryLock: OldestLock | null;
   readonly answered: StoreId[];
-  /** The claims that still lack a majority. */
+  /** The Regions whose leadership a majority has not confirmed yet. */
   open: Claim[];
 }
 
@@ -116,7 +117,7 @@ export class AdvanceTsWorker {
     this.#settle(round);
   }
 
-  /** This store's replica, if it knows the same leader, term and epoch. */
+  /** Returns this store's replica if it knows the same leader, term and epoch, and null otherwise. */
   #agreeingPeer({ regionId, peerId, term, epoch }: LeaderInfo): PeerFsm | null {
     const peer = this.#options.store.peer(regionId);
     if (peer?.term !== term || peer.raw.raft.leaderId !== peerId) return null;
@@ -147,7 +148,7 @@ export class AdvanceTsWorker {
     return isFrozen ? { type: 'merging' } : null;
   }
 
-  /** A majority that follows this leader after PD gave the timestamp proves that no successor has written below it. */
+  /** Returns whether the stores that have confirmed this leader form a majority of its voters. */
   #isConfirmed({ raw, region }: PeerFsm, stores: readonly StoreId[]): boolean {
     const { rules } = this.#options.broken;
     return enoughVotersAgree(
@@ -172,7 +173,8 @@ export class AdvanceTsWorker {
     const { sink, store } = this.#options;
     const stored = this.#limitingLock(stopAtLocks, oldestStoredLock(store.data, region), round.ts);
     const lock = older(stored, round.memoryLock);
-    // A transaction that began below the safe-ts may prewrite late, but then it commits above it.
+    // The timestamp never moves backward. A transaction that began below the safe-ts may prewrite late, but it will
+    // commit above it.
     const ts = Math.max(readProgress.safeTs, lock?.startTs ?? round.ts);
     sink.emit({ type: 'resolved-ts/resolved', region: region.id, index, ts, lock });
     readProgress.published = { index, ts };

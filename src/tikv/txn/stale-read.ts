@@ -12,8 +12,8 @@ import { decide } from '../rules/decide.ts';
 import type { StoreSafeTsRequest } from './request.ts';
 
 /**
- * Admits a read that the replica can answer alone. Null means that a leader serves it from its lease instead. That
- * read raises max_ts, unlike TiKV's, because an async commit could otherwise land below a read that has finished.
+ * Admits or rejects a stale read. Returns null if the read is too recent but a leader can serve it from its lease.
+ * Unlike in TiKV, that read raises max_ts, because an async commit could otherwise land below a read that has finished.
  */
 export function admitStaleRead(
   store: Store,
@@ -31,7 +31,7 @@ export function admitStaleRead(
   return { ok: false, error: { type: 'DataIsNotReady', regionId, safeTs } };
 }
 
-/** Replicas without a safe-ts do not count. The result is 0 if none has one. */
+/** Returns the lowest safe-ts, ignoring replicas that have none. The result is 0 if no replica has one. */
 export function lowestSafeTs(all: readonly number[]): number {
   const known = all.filter((ts) => ts > 0);
   return known.length === 0 ? 0 : Math.min(...known);
