@@ -158,6 +158,183 @@ export class StoreNode implements Node {
     this.#out.now = state.now;
   }
 
+  /** Handles one input, and returns the messages, disk writes, timers and events that it caused. */
+  step(input: NodeInput): NodeOutput {
+    this.#out.now = input.now;
+    this.#dispatch(input);
+    if (this.#store.recovery.isActive) this.#pd.recover();
+    if (this.#store.hasNews) this.#reportChanges();
+    if (this.#options.settings['cpu.request-time'] > 0)
+      for (const event of this.#out.events)
+        if (event.type === 'raftstore/entries-taken')
+          this.#processor.onEntries(event.region, event.entries);
+    const output = this.#out.take();
+    this.#watch.onOutput(output, this.#store);
+    this.#slowness.onWrites(output.writes);
+    return output;
+  }
+
+  #dispatch(input: NodeInput): void {
+    switch (input.type) {
+      case 'boot':
+        return this.#boot(input.disk);
+      case 'command':
+        return this.#onCommand(input.command);
+      case 'message':
+        return this.#onMessage(input.from, input.message);
+      case 'timer':
+        return this.#onTimer(input.name);
+      case 'persisted':
+        return this.#onPersisted(input.queue, input.n);
+      case 'send-failed':
+        return this.#onSendFailed(input.to, input.message);
+    }
+  }
+
+  #onMessage(from: NodeId, message: Message): void {
+    if (message.type === 'kv-request' || message.type === 'txn-request')
+      this.#processor.onRequest(from, message);
+    else if (message.type === 'pd-response') this.#onPdResponse(from, message);
+    else if (this.#progress.stage !== 'running') return;
+    else if (message.type === 'raft') this.#store.onRaftMessage(message);
+    else this.#onOtherMessage(from, message);
+  }
+
+  /** Passes a client's request to the raw or the transactional layer, once the simulated CPU gets to it. */
+  #serve(client: NodeId, call: StoreCall): void {
+    const { settings, rng } = this.#options;
+    if (settings['split.qps-threshold'] > 0)
+      recordRead(this.#recorders, call, { store: this.#store, settings, rng, now: this.#out.now });
+    if (call.type === 'kv-request') this.#raw.onRequest(client, call);
+    else this.#txn.onRequest(client, call);
+  }
+
+  /** Resumes the work that was waiting for write number `n` to become durable. */
+  #onPersisted(queue: DiskQueue, n: number): void {
+    this.#slowness.onPersisted(queue, n);
+    if (queue === 'raft') this.#store.onRaftPersisted(n);
+    else {
+      this.#store.onKvPersisted(n);
+      this.#txn.onKvPersisted(n);
+    }
+    if (this.#progress.stage !== 'running') this.#continueBootstrap(queue, n);
+  }
+
+  /** Passes each result to the command that is waiting for it. That can produce more results, which are delivered too. */
+  #deliverResults(): void {
+    for (let result = this.#store.takeResult(); result; result = this.#store.takeResult())
+      (this.#txn.owns(result.tag) ? this.#txn : this.#raw).onResult(result);
+  }
+
+  /** Delivers this step's results, and reports splits, merges and leader changes to the transaction layer and to PD. */
+  #reportChanges(): void {
+    this.#deliverResults();
+    for (const { parent, regions, leads } of this.#store.takeSplits()) {
+      if (!leads) continue;
+      this.#txn.onSplit(parent, regions);
+      this.#pd.reportSplit(regions);
+    }
+    for (const regionId of this.#store.merges.takeGrown()) this.#txn.onMerge(regionId);
+    const touched = this.#store.takeTouched();
+    this.#pd.follow(touched);
+    for (const regionId of touched) {
+      const peer = this.#store.peer(regionId);
+      this.#txn.onLeadership(regionId, peer?.isLeader === true ? peer.term : null);
+    }
+    this.#deliverResults();
+  }
+
+  #onCommand(command: NodeCommand): void {
+    switch (command.type) {
+      case 'campaign':
+        return this.#store.campaign(command.regionId);
+      case 'admin':
+        if (this.#progress.stage !== 'running') return;
+        return this.#pd.administer(command.regionId, command.request);
+      case 'set-timer': {
+        const tick = microsOf(this.#options.settings['raftstore.raft-base-tick-interval']);
+        const ticks = Math.max(1, Math.round(command.timeout / tick));
+        if (this.#progress.stage !== 'running') {
+          this.#progress.timeouts = [...this.#progress.timeouts, [command.regionId, ticks]];
+          return;
+        }
+        return this.#store.setElectionTimeout(command.regionId, ticks);
+      }
+      case 'break-rules':
+        return this.#store.breakRules(command.rules);
+      case 'configure':
+        Object.assign(this.#options.settings, { [command.name]: command.value });
+        if (command.name.startsWith('resolved-ts.') && this.#progress.stage === 'running')
+          this.#advance.tick();
+        return;
+      case 'disk-usage':
+        return void (this.#usage.usage = command.usage);
+      case 'request':
+      case 'pd':
+      case 'load':
+      case 'load-stop':
+      case 'outside':
+      case 'kill-at':
+      case 'set-labels':
+        return;
+    }
+  }
+
+  #onPdResponse(from: NodeId, message: Extract<Message, { type: 'pd-response' }>): void {
+    if (this.#pdClient.onResponse(from, message)) return;
+    const { id, answer } = message;
+    if (answer.type === 'tso')
+      return isRoutineCall(id)
+        ? this.#advance.onTimestamp(answer.timestamp)
+        : this.#txn.onTimestamp(id, answer.timestamp);
+    if (answer.type === 'get-region')
+      return void this.#txn.deadlocks.onFirstRegion(id, answer.leader);
+    if (this.#pd.onAnswer(id, answer) || id !== this.#progress.call) return;
+    this.#progress.call = 0;
+    this.#out.timer(RETRY_TIMER, null);
+    this.#onPdAnswer(answer);
+  }
+
+  #onOtherMessage(from: NodeId, message: Message): void {
+    if (message.type === 'snapshot-chunk' || message.type === 'snapshot-answer')
+      this.#store.onSnapshotMessage(from, message);
+    else if (message.type === 'health-check')
+      this.#out.send(from, { type: 'health-check-response' });
+    else if (message.type === 'pd-order') this.#pd.onOrder(message);
+    else if (message.type === 'deadlock-request') this.#txn.deadlocks.onRequest(from, message);
+    else if (message.type === 'deadlock-response') this.#txn.deadlocks.onResponse(message);
+    else if (message.type === 'check-leader' || message.type === 'check-leader-response')
+      this.#onCheckLeader(from, message);
+  }
+
+  /**
+   * Ignores CheckLeader messages from stores that an unsafe recovery declared failed, because their logs were
+   * discarded.
+   */
+  #onCheckLeader(from: NodeId, message: CheckLeaderMessage): void {
+    const sender = must(parseNodeId(from), 'the sender of a CheckLeader').number;
+    if (!this.#engines.failedStores.includes(sender)) this.#advance.onMessage(sender, message);
+  }
+
+  #onSendFailed(to: NodeId, message: Message): void {
+    if (message.type === 'snapshot-chunk') return this.#store.onSnapshotMessage(null, message);
+    if (message.type === 'deadlock-request') return this.#txn.deadlocks.onUnreachable();
+    if (message.type === 'pd-request') return void this.#pdClient.onUnreachable(to, message.id);
+    const receiver = parseNodeId(to);
+    if (message.type === 'raft' && receiver?.kind === 'store')
+      this.#store.onUnreachable(receiver.number);
+  }
+
+  // ---- startup --------------------------------------------------------------------------------------------
+
+  #boot(disk: DiskImage): void {
+    this.#progress.bootedAt = this.#out.now;
+    this.#open(disk);
+    if (this.#engines.prepareBootstrap !== null) this.#enter('offering');
+    else if (this.#engines.regionIds().length === 0) this.#enter('asking');
+    else this.#enter('registering');
+  }
+
   #open(disk: DiskImage, state?: Saved): void {
     this.#engines = new Engines(this.#out, disk);
     this.#store = new Store(this.#storeOptions(), state?.store);
@@ -223,167 +400,6 @@ export class StoreNode implements Node {
     const nextCall = () => this.#progress.nextCall++;
     const parts = { watch: this.#watch, client: this.#pdClient, slowness: this.#slowness };
     return new StorePd({ out, store, storeId, settings, nextCall, ...parts }, saved);
-  }
-
-  step(input: NodeInput): NodeOutput {
-    this.#out.now = input.now;
-    this.#take(input);
-    if (this.#store.recovery.isActive) this.#pd.recover();
-    if (this.#store.hasNews) this.#follow();
-    if (this.#options.settings['cpu.request-time'] > 0)
-      for (const event of this.#out.events)
-        if (event.type === 'raftstore/entries-taken')
-          this.#processor.onEntries(event.region, event.entries);
-    const output = this.#out.take();
-    this.#watch.onOutput(output, this.#store);
-    this.#slowness.onWrites(output.writes);
-    return output;
-  }
-
-  /** Passes each result to the command that is waiting for it. That can produce more results, which are delivered too. */
-  #drain(): void {
-    for (let result = this.#store.takeResult(); result; result = this.#store.takeResult())
-      (this.#txn.owns(result.tag) ? this.#txn : this.#raw).onResult(result);
-  }
-
-  /** Delivers this step's results, and reports splits, merges and leader changes to the transaction layer and to PD. */
-  #follow(): void {
-    this.#drain();
-    for (const { parent, regions, leads } of this.#store.takeSplits()) {
-      if (!leads) continue;
-      this.#txn.onSplit(parent, regions);
-      this.#pd.reportSplit(regions);
-    }
-    for (const regionId of this.#store.merges.takeGrown()) this.#txn.onMerge(regionId);
-    const touched = this.#store.takeTouched();
-    this.#pd.follow(touched);
-    for (const regionId of touched) {
-      const peer = this.#store.peer(regionId);
-      this.#txn.onLeadership(regionId, peer?.isLeader === true ? peer.term : null);
-    }
-    this.#drain();
-  }
-
-  #take(input: NodeInput): void {
-    switch (input.type) {
-      case 'boot':
-        return this.#boot(input.disk);
-      case 'command':
-        return this.#onCommand(input.command);
-      case 'message':
-        return this.#onMessage(input.from, input.message);
-      case 'timer':
-        return this.#onTimer(input.name);
-      case 'persisted':
-        return this.#onPersisted(input.queue, input.n);
-      case 'send-failed':
-        return this.#onSendFailed(input.to, input.message);
-    }
-  }
-
-  #onCommand(command: NodeCommand): void {
-    switch (command.type) {
-      case 'campaign':
-        return this.#store.campaign(command.regionId);
-      case 'admin':
-        if (this.#progress.stage !== 'running') return;
-        return this.#pd.administer(command.regionId, command.request);
-      case 'set-timer': {
-        const tick = microsOf(this.#options.settings['raftstore.raft-base-tick-interval']);
-        const ticks = Math.max(1, Math.round(command.timeout / tick));
-        if (this.#progress.stage !== 'running') {
-          this.#progress.timeouts = [...this.#progress.timeouts, [command.regionId, ticks]];
-          return;
-        }
-        return this.#store.setElectionTimeout(command.regionId, ticks);
-      }
-      case 'break-rules':
-        return this.#store.breakRules(command.rules);
-      case 'configure':
-        Object.assign(this.#options.settings, { [command.name]: command.value });
-        if (command.name.startsWith('resolved-ts.') && this.#progress.stage === 'running')
-          this.#advance.tick();
-        return;
-      case 'disk-usage':
-        return void (this.#usage.usage = command.usage);
-      case 'request':
-      case 'pd':
-      case 'load':
-      case 'load-stop':
-      case 'outside':
-      case 'kill-at':
-      case 'set-labels':
-        return;
-    }
-  }
-
-  #onMessage(from: NodeId, message: Message): void {
-    if (message.type !== 'raft') this.#onOtherMessage(from, message);
-    else if (this.#progress.stage === 'running') this.#store.onRaftMessage(message);
-  }
-
-  #onOtherMessage(from: NodeId, message: Message): void {
-    if (message.type === 'pd-response') {
-      if (this.#pdClient.onResponse(from, message)) return;
-      if (message.answer.type === 'tso')
-        return isRoutineCall(message.id)
-          ? this.#advance.onTimestamp(message.answer.timestamp)
-          : this.#txn.onTimestamp(message.id, message.answer.timestamp);
-      if (message.answer.type === 'get-region')
-        return void this.#txn.deadlocks.onFirstRegion(message.id, message.answer.leader);
-      if (this.#pd.onAnswer(message.id, message.answer)) return;
-      if (message.id !== this.#progress.call) return;
-      this.#progress.call = 0;
-      this.#out.timer(RETRY_TIMER, null);
-      this.#onPdAnswer(message.answer);
-    } else if (message.type === 'kv-request' || message.type === 'txn-request')
-      this.#processor.onRequest(from, message);
-    else if (this.#progress.stage !== 'running') return;
-    else if (message.type === 'snapshot-chunk' || message.type === 'snapshot-answer')
-      this.#store.onSnapshotMessage(from, message);
-    else if (message.type === 'health-check')
-      this.#out.send(from, { type: 'health-check-response' });
-    else if (message.type === 'pd-order') this.#pd.onOrder(message);
-    else if (message.type === 'deadlock-request') this.#txn.deadlocks.onRequest(from, message);
-    else if (message.type === 'deadlock-response') this.#txn.deadlocks.onResponse(message);
-    else if (message.type === 'check-leader' || message.type === 'check-leader-response')
-      this.#onCheckLeader(from, message);
-  }
-
-  #serve(client: NodeId, call: StoreCall): void {
-    const { settings, rng } = this.#options;
-    if (settings['split.qps-threshold'] > 0)
-      recordRead(this.#recorders, call, { store: this.#store, settings, rng, now: this.#out.now });
-    if (call.type === 'kv-request') this.#raw.onRequest(client, call);
-    else this.#txn.onRequest(client, call);
-  }
-
-  /**
-   * Ignores CheckLeader messages from stores that an unsafe recovery declared failed, because their logs were
-   * discarded.
-   */
-  #onCheckLeader(from: NodeId, message: CheckLeaderMessage): void {
-    const sender = must(parseNodeId(from), 'the sender of a CheckLeader').number;
-    if (!this.#engines.failedStores.includes(sender)) this.#advance.onMessage(sender, message);
-  }
-
-  #onSendFailed(to: NodeId, message: Message): void {
-    if (message.type === 'snapshot-chunk') return this.#store.onSnapshotMessage(null, message);
-    if (message.type === 'deadlock-request') return this.#txn.deadlocks.onUnreachable();
-    if (message.type === 'pd-request') return void this.#pdClient.onUnreachable(to, message.id);
-    const receiver = parseNodeId(to);
-    if (message.type === 'raft' && receiver?.kind === 'store')
-      this.#store.onUnreachable(receiver.number);
-  }
-
-  // ---- startup --------------------------------------------------------------------------------------------
-
-  #boot(disk: DiskImage): void {
-    this.#progress.bootedAt = this.#out.now;
-    this.#open(disk);
-    if (this.#engines.prepareBootstrap !== null) this.#enter('offering');
-    else if (this.#engines.regionIds().length === 0) this.#enter('asking');
-    else this.#enter('registering');
   }
 
   #enter(stage: Stage): void {
@@ -476,14 +492,8 @@ export class StoreNode implements Node {
     this.#enter('writing-region');
   }
 
-  #onPersisted(queue: DiskQueue, n: number): void {
+  #continueBootstrap(queue: DiskQueue, n: number): void {
     const { stage, write } = this.#progress;
-    this.#slowness.onPersisted(queue, n);
-    if (queue === 'raft') this.#store.onRaftPersisted(n);
-    else {
-      this.#store.onKvPersisted(n);
-      this.#txn.onKvPersisted(n);
-    }
     if (stage === 'writing-region' && queue === 'kv' && n >= write) {
       const region = this.#engines.prepareBootstrap;
       if (region === null) return this.#enter('registering');

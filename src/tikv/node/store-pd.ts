@@ -1,7 +1,7 @@
 // The traffic between a running store and PD: heartbeats, ids for new peers and Regions, membership checks, and PD's
 // orders. (TiKV: components/raftstore/src/store/worker/pd.rs)
 
-import { standingOf } from '../raftstore/region.ts';
+import { changeCountOf } from '../raftstore/region.ts';
 import { microsOf, type Settings } from '../config.ts';
 import type { Micros, RegionId, StoreId } from '../ids.ts';
 import type { Outbox } from '../outbox.ts';
@@ -45,7 +45,7 @@ export class StorePd {
   /** The membership changes that are waiting for new peer ids, keyed by the pending call. */
   readonly #wanting: Map<number, Wanting>;
   /** The Regions whose membership is being checked with PD, keyed by the pending call. */
-  readonly #doubts: Map<number, RegionId>;
+  readonly #memberChecks: Map<number, RegionId>;
   /** The splits that are waiting for ids, keyed by the pending call. Only the newest is kept for each Region. */
   readonly #splits: Map<number, SplitAsk>;
   /** The store's recent heartbeats that PD has not answered, oldest first. */
@@ -55,7 +55,7 @@ export class StorePd {
     this.#options = options;
     this.#reported = new Map(saved?.reported);
     this.#wanting = new Map(saved?.wanting);
-    this.#doubts = new Map(saved?.doubts);
+    this.#memberChecks = new Map(saved?.memberChecks);
     this.#splits = new Map(saved?.splits);
     this.#beats = saved?.beats ?? [];
   }
@@ -91,11 +91,11 @@ export class StorePd {
     this.#options.store.admin.administer(wanting.regionId, wanting.request, ids);
   }
 
-  #askDoubts(): void {
-    for (const regionId of this.#options.store.takeDoubts()) {
-      for (const [call, doubted] of this.#doubts)
-        if (doubted === regionId) this.#doubts.delete(call);
-      this.#doubts.set(this.#ask({ type: 'get-region-by-id', regionId }), regionId);
+  #sendMemberChecks(): void {
+    for (const regionId of this.#options.store.takeMemberChecks()) {
+      for (const [call, checked] of this.#memberChecks)
+        if (checked === regionId) this.#memberChecks.delete(call);
+      this.#memberChecks.set(this.#ask({ type: 'get-region-by-id', regionId }), regionId);
     }
   }
 
@@ -124,7 +124,7 @@ export class StorePd {
       const { recovery } = this.#options.store;
       recovery.onOrder(answer.recovery);
       // An answer that is still on its way may describe a Region that PD is about to forget.
-      if (recovery.sparesReplicas) this.#doubts.clear();
+      if (recovery.sparesReplicas) this.#memberChecks.clear();
       return true;
     }
     if (answer.type === 'alloc-id') {
@@ -138,14 +138,14 @@ export class StorePd {
       else if (answer.type === 'refused') this.#splitRefused(ask, answer.reason);
       return true;
     }
-    const doubted = this.#doubts.get(call);
-    if (doubted === undefined) return false;
-    this.#doubts.delete(call);
-    this.#onDoubtAnswered(doubted, answer);
+    const checked = this.#memberChecks.get(call);
+    if (checked === undefined) return false;
+    this.#memberChecks.delete(call);
+    this.#onMemberCheck(checked, answer);
     return true;
   }
 
-  #onDoubtAnswered(regionId: RegionId, answer: PdAnswer): void {
+  #onMemberCheck(regionId: RegionId, answer: PdAnswer): void {
     const { store, storeId } = this.#options;
     if (store.recovery.sparesReplicas || store.recovery.keeps(store.peer(regionId))) return;
     if (answer.type === 'check-leftover' && answer.successors.length > 0)
@@ -154,7 +154,7 @@ export class StorePd {
     store.onRegionOfPd(regionId, answer.region);
     const leftover = answer.region === null ? store.possibleLeftover(regionId) : null;
     if (leftover !== null)
-      this.#doubts.set(
+      this.#memberChecks.set(
         this.#ask({ type: 'check-leftover', store: storeId, ...leftover }),
         regionId,
       );
@@ -277,7 +277,7 @@ export class StorePd {
    * heartbeat.
    */
   follow(touched: readonly RegionId[]): void {
-    this.#askDoubts();
+    this.#sendMemberChecks();
     this.#askSplits();
     for (const regionId of touched) {
       const peer = this.#options.store.peer(regionId);
@@ -289,7 +289,7 @@ export class StorePd {
       if (!peer.settled) continue;
       const report = this.#reported.get(regionId);
       if (isNews(report, peer)) this.#heartbeat(peer);
-      else if (report?.pending.length === 0) peer.seenAt = standingOf(peer);
+      else if (report?.pending.length === 0) peer.seenAt = changeCountOf(peer);
     }
   }
 
@@ -302,7 +302,7 @@ export class StorePd {
     return {
       reported: [...this.#reported],
       wanting: [...this.#wanting],
-      doubts: [...this.#doubts],
+      memberChecks: [...this.#memberChecks],
       splits: [...this.#splits],
       beats: this.#beats,
     };

@@ -2,19 +2,18 @@
 // needs to correct its cache. (TiKV: fsm/peer.rs pre_propose_raft_command, collect_sibling_region)
 
 import type { Bytes } from '../../base/bytes.ts';
-import { NONE } from '../../base/lists.ts';
 import type { RegionId, StoreId } from '../ids.ts';
 import { decide } from '../rules/decide.ts';
 import type { RegionError, RequestContext } from './message.ts';
 import type { PeerFsm } from './peer.ts';
 import type { Region } from './region.ts';
-import { epochCurrent, keyInRegion, leaderOnly, termRecent } from './rules.ts';
+import { epochCurrent, leaderOnly, termRecent } from './rules.ts';
 
 export type Admission =
   | { readonly ok: true; readonly peer: PeerFsm }
   | { readonly ok: false; readonly error: RegionError };
 
-interface Here {
+interface AdmittingStore {
   readonly storeId: StoreId;
   readonly peers: ReadonlyMap<RegionId, PeerFsm>;
   readonly broken: readonly string[];
@@ -25,54 +24,55 @@ interface Here {
  * Returns the peer that may handle the request, or the error for the client. A stale read skips the checks for
  * leadership, snapshots and merges, because the replica's safe-ts protects it instead.
  */
-export function admit(context: RequestContext, here: Here, isStaleRead: boolean): Admission {
+export function admit(
+  context: RequestContext,
+  store: AdmittingStore,
+  isStaleRead: boolean,
+): Admission {
   const { regionId } = context;
-  const no = (error: RegionError): Admission => ({ ok: false, error });
-  if (context.peer.storeId !== here.storeId)
-    return no({
+  const reject = (error: RegionError): Admission => ({ ok: false, error });
+  if (context.peer.storeId !== store.storeId)
+    return reject({
       type: 'StoreNotMatch',
       requested: context.peer.storeId,
-      actual: here.storeId,
+      actual: store.storeId,
     });
-  const peer = here.peers.get(regionId);
-  if (peer === undefined) return no({ type: 'RegionNotFound', regionId });
+  const peer = store.peers.get(regionId);
+  if (peer === undefined) return reject({ type: 'RegionNotFound', regionId });
   if (context.peer.id !== peer.peerId)
-    return no({ type: 'MismatchPeerId', requested: context.peer.id, actual: peer.peerId });
-  const { broken } = here;
+    return reject({ type: 'MismatchPeerId', requested: context.peer.id, actual: peer.peerId });
+  const { broken } = store;
   const { isLeader, term, region } = peer;
   const isReplicaRead = context.read === 'replica';
   if (!decide(leaderOnly, { isLeader, isReplicaRead, isStaleRead }, broken).holds) {
-    peer.disturb();
-    return no({ type: 'NotLeader', regionId, leader: peer.leader });
+    peer.wakeRegion();
+    return reject({ type: 'NotLeader', regionId, leader: peer.leader });
   }
-  if (peer.force !== null) return no({ type: 'RecoveryInProgress', regionId });
-  if (!peer.storage.initialized) return no({ type: 'RegionNotInitialized', regionId });
+  if (peer.force !== null) return reject({ type: 'RecoveryInProgress', regionId });
+  if (!peer.storage.initialized) return reject({ type: 'RegionNotInitialized', regionId });
   if (peer.installing && !isStaleRead)
-    return no({ type: 'ServerIsBusy', reason: 'a snapshot is being installed', backoffMs: 0 });
+    return reject({ type: 'ServerIsBusy', reason: 'a snapshot is being installed', backoffMs: 0 });
   if (!decide(termRecent, { known: context.term, term }, broken).holds)
-    return no({ type: 'StaleCommand' });
+    return reject({ type: 'StaleCommand' });
   const { version } = context.regionEpoch;
   if (!decide(epochCurrent, { version, currentVersion: region.epoch.version }, broken).holds)
-    return no({ type: 'EpochNotMatch', currentRegions: withSiblings(region, version, here) });
-  if (peer.merge.isFrozen && !isStaleRead) return no({ type: 'ProposalInMergingMode', regionId });
+    return reject({ type: 'EpochNotMatch', currentRegions: withSiblings(region, version, store) });
+  if (peer.merge.isFrozen && !isStaleRead)
+    return reject({ type: 'ProposalInMergingMode', regionId });
   return { ok: true, peer };
 }
-
-/** Returns whether a request to this Region may use the encoded key. This is checked when the key is read or written. */
-export const admitsKey = ({ startKey, endKey }: Region, key: Bytes): boolean =>
-  decide(keyInRegion, { key, startKey, endKey }, NONE).holds;
 
 /** An EpochNotMatch error describes at most this many neighboring Regions. */
 const SIBLINGS_MAX = 10;
 
 /** Returns the Region and the neighbors that were split off since `version`, so that the client need not ask PD. */
-function withSiblings(region: Region, version: number, here: Here): Region[] {
+function withSiblings(region: Region, version: number, store: AdmittingStore): Region[] {
   const found = [region];
   let newest = region.epoch.version;
   let missing = newest - version;
   if (missing <= 0) return found;
-  const others = [...here.peers.values()].map((peer) => peer.region).filter(isKnown);
-  const beside = here.rightDerive
+  const others = [...store.peers.values()].map((peer) => peer.region).filter(isKnown);
+  const beside = store.rightDerive
     ? others
         .filter(({ startKey }) => startKey < region.startKey)
         .toSorted(byStart)

@@ -14,7 +14,6 @@ import { entryDigest, type Entry } from '../raft/entry.ts';
 import { decide, wasOverruled } from '../rules/decide.ts';
 import type { AdminCommand, PeerChange } from './admin-command.ts';
 import { confVerCurrent } from './admin-rules.ts';
-import { admitsKey } from './admission.ts';
 import { applyMerge, type MergeExec } from './apply-merge.ts';
 import { INITIAL_APPLY_STATE, UNINITIALIZED_APPLY_STATE } from './bootstrap.ts';
 import { isCanceled } from './canceled-removal.ts';
@@ -23,6 +22,7 @@ import { commandOf } from './command.ts';
 import { hashOfReplica, type Computed, type HashCommand } from './consistency.ts';
 import type { Engines, RaftApplyState } from './engines.ts';
 import type { DescribedEntry, RaftstoreEvent } from './event.ts';
+import { firstKeyOutside } from './key-check.ts';
 import { isMergeCommand, type CommitMerge, type MergeCommand } from './merge.ts';
 import type { RegionError } from './message.ts';
 import { highestEpoch, peerOn, sameEpoch, type Region, type RegionEpoch } from './region.ts';
@@ -218,14 +218,6 @@ export class Applier {
     );
   }
 
-  #waitsForSource(entry: Entry): boolean {
-    if (entry.data === '') return false;
-    const { epoch, admin } = commandOf(entry);
-    if (admin?.type !== 'commit-merge') return false;
-    const isCurrent = sameEpoch(epoch, this.#engines.region(this.#regionId).epoch);
-    return isCurrent && !this.#merges.isReady(admin);
-  }
-
   #applyEntry(entry: Entry): ApplyResult {
     const empty = entry.data === '' && entry.entryType === 'EntryNormal';
     const result = empty ? DONE : this.#execute(entry);
@@ -258,9 +250,22 @@ export class Applier {
     // Switching the epoch rule off also skips the range check, which would otherwise hide the damage.
     const key = wasOverruled(verdict) ? null : firstKeyOutside(region, ops);
     if (key !== null) return { error: { type: 'KeyNotInRegion', key, region } };
-    for (let i = 0; i < ops.length; i++) this.#change(ops[i]!);
+    for (let i = 0; i < ops.length; i++) this.#stage(ops[i]!);
     this.#observer.onApplied(this.#regionId, ops);
     return DONE;
+  }
+
+  /** Applies one operation in memory. It reaches the disk with the rest of the batch. */
+  #stage(op: KvOp): void {
+    if (op.type === 'delete-range') {
+      const { cf, from, to } = op;
+      for (const [key, old] of this.#engines.kv.range(cf, from, to))
+        count(this.#stats, { cf, key }, old);
+      return this.#engines.stage(op);
+    }
+    const old = this.#engines.kv.get(op.cf, op.key);
+    count(this.#stats, op, old, op.type === 'put' ? op.value : undefined);
+    this.#engines.stage(op);
   }
 
   #executeAdmin(epoch: RegionEpoch, admin: AdminCommand): ApplyResult {
@@ -268,6 +273,14 @@ export class Applier {
     if (admin.type === 'compute-hash' || admin.type === 'verify-hash') return this.#hash(admin);
     if (admin.type === 'batch-split') return this.#split(epoch, admin);
     return isMergeCommand(admin) ? this.#merge(epoch, admin) : this.#changePeers(epoch, admin);
+  }
+
+  #waitsForSource(entry: Entry): boolean {
+    if (entry.data === '') return false;
+    const { epoch, admin } = commandOf(entry);
+    if (admin?.type !== 'commit-merge') return false;
+    const isCurrent = sameEpoch(epoch, this.#engines.region(this.#regionId).epoch);
+    return isCurrent && !this.#merges.isReady(admin);
   }
 
   /** Runs a step of the consistency check. A replica that has restarted since ComputeHash has no hash to compare. */
@@ -386,31 +399,7 @@ export class Applier {
     const waiting = this.#peerWithoutData(id);
     return waiting !== null && waiting !== peers.find((p) => p.storeId === this.#storeId)?.id;
   }
-
-  #change(op: KvOp): void {
-    if (op.type === 'delete-range') {
-      const { cf, from, to } = op;
-      for (const [key, old] of this.#engines.kv.range(cf, from, to))
-        count(this.#stats, { cf, key }, old);
-      return this.#engines.stage(op);
-    }
-    const old = this.#engines.kv.get(op.cf, op.key);
-    count(this.#stats, op, old, op.type === 'put' ? op.value : undefined);
-    this.#engines.stage(op);
-  }
 }
-
-function firstKeyOutside(region: Region, ops: WriteBatch): Bytes | null {
-  for (const op of ops) {
-    const key = op.type === 'delete-range' ? op.from : op.key;
-    if (!admitsKey(region, key) || (op.type === 'delete-range' && endsBeyond(op, region)))
-      return key;
-  }
-  return null;
-}
-
-const endsBeyond = ({ to }: { readonly to: Bytes | null }, { endKey }: Region): boolean =>
-  endKey !== '' && (to === null || to > endKey);
 
 /** Finds the Region with this id among the results of a split. */
 export const partOf = (regions: readonly Region[], id: RegionId): Region =>

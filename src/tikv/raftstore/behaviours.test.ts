@@ -6,7 +6,7 @@ import { CmdEpochChecker, epochNeeds, NEEDS_OF_WRITES } from './cmd-epoch-checke
 import { boundOf } from './key-space.ts';
 import { newMessage } from '../raft/message.ts';
 import type { Region } from './region.ts';
-import { wayToNobody } from './route-raft-message.ts';
+import { routeWithoutPeer } from './route-raft-message.ts';
 import { checkSplit } from './split-check.ts';
 import { regionsAfterSplit, type SplitRequest } from './split.ts';
 
@@ -94,7 +94,7 @@ test.each([
   expect(found?.keys ?? []).toEqual(before.map((row) => pairs[row]?.[0]));
 });
 
-test('store:T5 no peer comes back of which a store has buried a later one', () => {
+test('store:T5 the tombstone of a later peer keeps an earlier one from being created', () => {
   const peers = [...REGION.peers, { id: 5, storeId: 4, role: 'Voter' } as const];
   const kept = { state: 'Tombstone', region: { ...REGION, peers } } as const;
   const [fromPeer] = REGION.peers;
@@ -109,7 +109,7 @@ test('store:T5 no peer comes back of which a store has buried a later one', () =
     toPeer,
   } as const;
   const here = { storeId: 4, regions: [] };
-  expect(wayToNobody({ ...envelope, message }, kept, here)).toEqual({ type: 'drop' });
+  expect(routeWithoutPeer({ ...envelope, message }, kept, here)).toEqual({ type: 'drop' });
   const later = { ...envelope, message, toPeer: { ...toPeer, id: 6 } };
-  expect(wayToNobody(later, kept, here)).toMatchObject({ type: 'create' });
+  expect(routeWithoutPeer(later, kept, here)).toMatchObject({ type: 'create' });
 });

@@ -59,9 +59,9 @@ export interface AdministeredPeer {
   readonly merge: { readonly isFrozen: boolean };
   propose(data: Bytes, tag: number): Place;
   proposeChange(changes: readonly PeerChange[], context: Bytes): Place;
-  urge(index: number): void;
+  markUrgent(index: number): void;
   handleReady(): void;
-  say(message: Message): void;
+  queueMessage(message: Message): void;
 }
 
 type Saved = ReturnType<PeerAdmin['save']>;
@@ -192,7 +192,7 @@ export class PeerAdmin {
         : peer.propose(data, 0);
     if (place === null) return 'Raft accepts no proposal now';
     peer.epochChecker.proposed(admin.type, place.index, place.term);
-    if (admin.type !== 'compact-log') peer.urge(place.index);
+    if (admin.type !== 'compact-log') peer.markUrgent(place.index);
     this.#sink.emit({
       type: 'raftstore/admin-proposed',
       region: peer.regionId,
@@ -337,7 +337,7 @@ export class PeerAdmin {
     const asked = newMessage('MsgTransferLeader', target.id);
     asked.from = peer.peerId;
     asked.term = peer.term;
-    peer.say(asked);
+    peer.queueMessage(asked);
     return null;
   }
 
@@ -387,7 +387,7 @@ export class PeerAdmin {
     answer.from = peer.peerId;
     answer.term = peer.term;
     answer.index = peer.applied;
-    peer.say(answer);
+    peer.queueMessage(answer);
   }
 
   save() {

@@ -79,11 +79,11 @@ export interface PeerOptions {
   readonly splitAsks: SplitAsk[];
   /** The splits that are durable on this store, and whose new peers the store still has to start. */
   readonly splits: RegionSplit[];
-  readonly merges: MergeDesk;
+  readonly merges: MergeCoordinator;
 }
 
 /** The steps of a merge that a peer leaves to its store, because only the store can see both Regions. */
-export interface MergeDesk {
+export interface MergeCoordinator {
   /** Asks the store to check this Region's merge before the current step ends. */
   note(regionId: RegionId): void;
   /** Returns whether the source on this store has caught up, so that the target can apply CommitMerge. */
@@ -125,7 +125,7 @@ export interface Unpersisted {
   number: number;
   readonly write: number;
   /** The event to record once the write is durable, or null if the Ready has no entries. */
-  readonly told: RaftstoreEvent | null;
+  readonly event: RaftstoreEvent | null;
   /** The messages to send once the write is durable. */
   readonly envelopes: readonly RaftMessage[];
   /** The messages of later Readies that had nothing to write. As in TiKV, they are addressed when they are sent. */
@@ -149,7 +149,7 @@ export interface Changing {
 }
 
 /** The reason why a peer is destroyed. */
-export type Doom =
+export type DestroyReason =
   | 'removed'
   | 'replaced'
   | 'told'

@@ -37,7 +37,7 @@ export interface ReadingPeer {
   /** The time of the peer's newest pending proposal, or null if there is none. */
   readonly proposedAt: Micros | null;
   propose(data: Bytes, tag: number): object | null;
-  sayBeside(extra: 'wake-up'): void;
+  broadcastExtra(extra: 'wake-up'): void;
 }
 
 export interface ReadsOptions {
@@ -137,7 +137,7 @@ export class PeerReads {
     const tick = microsOf(settings['raftstore.raft-base-tick-interval']);
     if (this.#calledAt !== null && sink.now < this.#calledAt + tick) return;
     this.#calledAt = sink.now;
-    this.#peer.sayBeside('wake-up');
+    this.#peer.broadcastExtra('wake-up');
   }
 
   mayReadLocally(): boolean {
@@ -218,14 +218,14 @@ export class PeerReads {
         });
       else this.#refuse(tag, { type: 'EpochNotMatch', currentRegions: [region] });
     }
-    if (!this.#peer.isLeader) this.#refuseWhatIsFar();
+    if (!this.#peer.isLeader) this.#refuseIfFarBehind();
   }
 
   /**
    * Rejects the reads for which this replica is too far behind, so that clients can try another one. (TiKV:
    * post_pending_read_index_on_replica)
    */
-  #refuseWhatIsFar(): void {
+  #refuseIfFarBehind(): void {
     const { applied } = this.#peer;
     const gap = this.#options.settings['raftstore.follower-read-max-log-gap'];
     for (const { tag, readIndex } of this.#queue.takeFrom(applied + gap)) {
@@ -292,13 +292,13 @@ export class PeerReads {
   renewLease(sentAt: Micros): void {
     const { isLeader, isSplitting, merge } = this.#peer;
     if (!isLeader || isSplitting || merge.distrustsLease) return;
-    if (this.#lease.renew(sentAt, this.#maxLease())) this.#tellLease();
+    if (this.#lease.renew(sentAt, this.#maxLease())) this.#emitLease();
   }
 
   /** Stops using the lease, because a leader transfer or a merge may let another store accept writes. */
   suspectLease(): void {
     this.#lease.suspect(this.#options.sink.now, this.#maxLease());
-    this.#tellLease();
+    this.#emitLease();
   }
 
   /** Suspends the lease once PrepareMerge is committed. This must happen before any message announces that commit. */
@@ -309,7 +309,7 @@ export class PeerReads {
   expireLease(): void {
     if (this.#lease.bound === null) return;
     this.#lease.expire();
-    this.#tellLease();
+    this.#emitLease();
   }
 
   /**
@@ -328,7 +328,7 @@ export class PeerReads {
     this.#begin(0, 'read-index', 0);
   }
 
-  #tellLease(): void {
+  #emitLease(): void {
     const { bound } = this.#lease;
     this.#options.sink.emit({
       type: 'raftstore/lease-changed',

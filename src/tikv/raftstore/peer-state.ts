@@ -25,7 +25,7 @@ import { PeerAdmin } from './peer-admin.ts';
 import {
   type Changing,
   type Compacted,
-  type Doom,
+  type DestroyReason,
   type PeerOptions,
   type Unpersisted,
 } from './peer-context.ts';
@@ -36,7 +36,7 @@ import { ProposalQueue, type Proposal } from './proposals.ts';
 import { ReadProgress } from './read-progress.ts';
 import type { Force } from './recovery.ts';
 import { peerById, peerOn, type Peer, type Region } from './region.ts';
-import { createsPeers } from './route-raft-message.ts';
+import { isInitialMessage } from './route-raft-message.ts';
 import { decodeSnapshotData } from './snapshot-data.ts';
 import { type Installing } from './snapshot-install.ts';
 import { StaleCheck } from './stale-state.ts';
@@ -60,9 +60,10 @@ export abstract class PeerState {
   protected installation: Installing | null;
   protected changing: Changing | null;
   protected compacted: Compacted[];
-  protected fate: Doom | null = null;
+  /** If this is not null, the store must destroy the peer for this reason. */
+  destroyReason: DestroyReason | null = null;
   /** If this is set, the peer will be destroyed as soon as its snapshot or Region change is durable. */
-  protected condemned: Doom | null;
+  protected postponedDestroy: DestroyReason | null;
   protected soft: SoftState = { leaderId: 0, raftState: 'Follower' };
   protected readonly unpersisted = newList<Unpersisted>();
   protected readonly proposals: ProposalQueue;
@@ -106,7 +107,7 @@ export abstract class PeerState {
     const first =
       inherited === undefined
         ? []
-        : [{ number: 0, write: inherited, told: null, envelopes: [], messages: [] }];
+        : [{ number: 0, write: inherited, event: null, envelopes: [], messages: [] }];
     for (const ready of state?.unpersisted ?? first)
       this.unpersisted.push({ ...ready, messages: [...ready.messages] });
     this.proposals = new ProposalQueue(state?.proposals);
@@ -118,7 +119,7 @@ export abstract class PeerState {
     this.hibernation = new Hibernation(this, options.settings, state?.hibernation);
     this.others = new Map((state?.others ?? []).map((peer) => [peer.id, peer]));
     this.installation = state?.installing ?? null;
-    this.condemned = state?.condemned ?? null;
+    this.postponedDestroy = state?.postponedDestroy ?? null;
     this.stale = new StaleCheck(state?.stale);
     this.heartbeats = new PeerHeartbeats(state?.heartbeats);
     this.compacted = [...(state?.compacted ?? [])];
@@ -132,7 +133,7 @@ export abstract class PeerState {
   abstract handleReady(): void;
 
   /** Emits a new event, after adding the Region's id to it. */
-  protected tell(event: OfRegion<RaftstoreEvent>): void {
+  protected emit(event: OfRegion<RaftstoreEvent>): void {
     this.options.sink.emit(Object.assign(event, { region: this.regionId }));
   }
 
@@ -150,7 +151,7 @@ export abstract class PeerState {
   }
 
   /** Reports that the outcome of these proposals is unknown, because other replicas may have committed them. */
-  protected leaveOpen(proposals: readonly Proposal[], why: WriteDoubt): void {
+  protected reportUndetermined(proposals: readonly Proposal[], why: WriteDoubt): void {
     this.refuse(
       proposals.map(({ tag }) => tag),
       { type: 'UndeterminedResult', why },
@@ -250,18 +251,13 @@ export abstract class PeerState {
     return this.proposals.latestAt;
   }
 
-  /** If this is not null, the store must destroy the peer for this reason. */
-  get doom(): Doom | null {
-    return this.fate;
-  }
-
   /**
    * Postpones the peer's destruction if a snapshot or a Region change is still being written. Returns false if the peer
    * can be destroyed right away.
    */
-  condemn(reason: Doom): boolean {
+  postponeDestroy(reason: DestroyReason): boolean {
     if (!this.installing && this.settled) return false;
-    this.condemned = reason;
+    this.postponedDestroy = reason;
     return true;
   }
 
@@ -321,7 +317,7 @@ export abstract class PeerState {
 
   /** Whether the peer must not handle a Ready, because it is installing a snapshot or is about to be destroyed. */
   protected get waits(): boolean {
-    return this.installing || this.fate !== null;
+    return this.installing || this.destroyReason !== null;
   }
 
   protected peer(id: PeerId): Peer | undefined {
@@ -333,7 +329,7 @@ export abstract class PeerState {
     return { engines, storage: this.storage, regionId: this.regionId };
   }
 
-  protected tellStart(): void {
+  protected emitStart(): void {
     const { hardState } = this.storage;
     this.options.sink.emit({
       type: 'raftstore/peer-started',
@@ -356,16 +352,16 @@ export abstract class PeerState {
   /** Wakes the peer if it is hibernating. */
   wake(why: 'message' | 'request' | 'doubt'): void {
     if (!this.hibernation.wake()) return;
-    this.tell({ type: 'raftstore/woken', why });
+    this.emit({ type: 'raftstore/woken', why });
   }
 
   /** Sends an extra message, which is not part of the Raft protocol, to all other peers. */
-  sayBeside(extra: NonNullable<RaftMessage['extra']>): void {
-    for (const peer of this.region.peers) if (peer.id !== this.peerId) this.tellBeside(peer, extra);
+  broadcastExtra(extra: NonNullable<RaftMessage['extra']>): void {
+    for (const peer of this.region.peers) if (peer.id !== this.peerId) this.sendExtra(peer, extra);
   }
 
   /** Sends an extra message to one peer. The Raft message inside it is only a placeholder. */
-  protected tellBeside(toPeer: Peer, extra: NonNullable<RaftMessage['extra']>): void {
+  protected sendExtra(toPeer: Peer, extra: NonNullable<RaftMessage['extra']>): void {
     this.options.sink.send(storeNode(toPeer.storeId), {
       type: 'raft',
       regionId: this.regionId,
@@ -397,9 +393,9 @@ export abstract class PeerState {
     const state = this.stale.check(sink.now, this.raw.raft.promotable, settings);
     if (state === 'Valid') return false;
     const asked = this.stale.others(this.me, this.region);
-    const told = { state, since, asked: asked.map((peer) => peer.storeId) };
-    this.tell({ type: 'raftstore/leader-missing', ...told });
-    for (const other of asked) this.tellBeside(other, 'check-stale-peer');
+    const details = { state, since, asked: asked.map((peer) => peer.storeId) };
+    this.emit({ type: 'raftstore/leader-missing', ...details });
+    for (const other of asked) this.sendExtra(other, 'check-stale-peer');
     return state === 'ToValidate';
   }
 
@@ -427,7 +423,7 @@ export abstract class PeerState {
     const { term } = this;
     const index = this.raw.raft.log.lastIndex();
     this.proposals.push({ index, term, tag, at: this.options.sink.now });
-    this.tellRaftEvents();
+    this.emitRaftEvents();
     return { index, term };
   }
 
@@ -435,7 +431,7 @@ export abstract class PeerState {
    * Makes the leader announce this entry's commit immediately, instead of with its next message. (TiKV:
    * is_request_urgent)
    */
-  urge(index: number): void {
+  markUrgent(index: number): void {
     this.urgentIndex = index;
     this.raw.setSkipBcastCommit(false);
   }
@@ -454,26 +450,26 @@ export abstract class PeerState {
       throw error;
     }
     const index = this.raw.raft.log.lastIndex();
-    this.tellRaftEvents();
+    this.emitRaftEvents();
     if (this.raw.raft.pendingConfIndex === before) return null;
     return { index, term: this.term };
   }
 
   /** Destroys the peer and answers every waiting request. Its store then removes the peer. */
-  destroy(reason: Doom): void {
+  destroy(reason: DestroyReason): void {
     this.abandon(reason);
-    this.tell({ type: 'raftstore/peer-destroyed', peer: this.peerId, reason });
+    this.emit({ type: 'raftstore/peer-destroyed', peer: this.peerId, reason });
   }
 
-  abandon(reason: Doom): void {
-    this.fate = reason;
-    this.leaveOpen(this.proposals.clear(), 'peer-removed');
+  abandon(reason: DestroyReason): void {
+    this.destroyReason = reason;
+    this.reportUndetermined(this.proposals.clear(), 'peer-removed');
     this.refuse(this.epochChecker.leave(-1), { type: 'RegionNotFound', regionId: this.regionId });
     this.reads.dropAll();
   }
 
   /** Adds a message to Raft's outgoing queue, so that it is not sent before the term in it is durable. */
-  say(message: Message): void {
+  queueMessage(message: Message): void {
     this.raw.raft.msgs = pushed(this.raw.raft.msgs, message);
     this.handleReady();
   }
@@ -508,7 +504,7 @@ export abstract class PeerState {
         message,
       };
       if (usage !== 'Normal') envelope.diskUsage = usage;
-      if (createsPeers(message)) {
+      if (isInitialMessage(message)) {
         envelope.startKey = region.startKey;
         envelope.endKey = region.endKey;
       }
@@ -535,14 +531,14 @@ export abstract class PeerState {
     }
   }
 
-  protected tellEntries(entries: readonly Entry[]): void {
+  protected emitEntries(entries: readonly Entry[]): void {
     if (entries.length === 0) return;
     const taken = mapped(entries, this.options.observer.describe);
     const { regionId: region } = this;
     this.options.sink.emit({ type: 'raftstore/entries-taken', region, entries: taken });
   }
 
-  protected tellRaftEvents(): void {
+  protected emitRaftEvents(): void {
     const events = this.raw.takeEvents();
     if (events.length > 0) this.options.sink.emitAll(events);
   }
@@ -560,7 +556,7 @@ export abstract class PeerState {
       me: this.self,
       others: [...this.others.values()],
       installing: this.installation,
-      condemned: this.condemned,
+      postponedDestroy: this.postponedDestroy,
       stale: this.stale.save(),
       heartbeats: this.heartbeats.save(),
       changing: this.changing === null ? null : { ...this.changing, rest: [...this.changing.rest] },

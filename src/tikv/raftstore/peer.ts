@@ -19,7 +19,8 @@ import type { RaftMessage, RegionError } from './message.ts';
 import { confStateOf } from './peer-storage.ts';
 import { READY_TIMER, SNAPSHOT_TIMER, type Changing, type Unpersisted } from './peer-context.ts';
 import { type ReadMode } from './peer-reads.ts';
-import { peerOn, standingOf } from './region.ts';
+import type { Proposal } from './proposals.ts';
+import { peerOn, changeCountOf } from './region.ts';
 import { persistedBeforeSend } from './rules.ts';
 import { collectData, decodeSnapshotData, encodeSnapshotData } from './snapshot-data.ts';
 import {
@@ -41,6 +42,221 @@ type ExecOf<Type extends SlowExec['type']> = Extract<SlowExec, { type: Type }>;
 const PRECHECK_TICKS = 3;
 
 export class PeerFsm extends PeerState {
+  // ---- the path of a write --------------------------------------------------------------------------------
+
+  /**
+   * Delays the next Ready by a microsecond, so that proposals that arrive together share one disk write. TiKV gets the
+   * same effect by handling a batch of messages before each Ready.
+   */
+  shareReady(): void {
+    const { sink, settings } = this.options;
+    const waiting = this.raw.raft.log.unstable.entries.length;
+    if (waiting === 0 || waiting >= settings['raftstore.messages-per-tick'])
+      return this.handleReady();
+    this.emitRaftEvents();
+    sink.timer(`${READY_TIMER}${this.regionId}`, sink.now + 1);
+  }
+
+  /**
+   * Handles each Ready, which is a batch of work from Raft: it sends the leader's messages, starts writing new entries
+   * to disk, and applies the committed ones. Nothing is handled while a snapshot is being installed.
+   */
+  handleReady(): void {
+    // The store has to tell PD and the transaction layer when a leader's term or epoch changes.
+    if (this.isLeader && this.seenAt !== changeCountOf(this)) this.touch();
+    this.emitRaftEvents();
+    while (!this.waits && this.raw.hasReady()) {
+      // A snapshot can be installed only after all earlier writes are durable.
+      const { snapshot } = this.raw.raft.log.unstable;
+      if (snapshot !== null && !this.#mayInstall(snapshot)) break;
+      const ready = this.raw.ready();
+      if (ready.ss !== undefined) this.#changeRole(ready.ss);
+      this.reads.watchMerge();
+      this.send(ready.messages);
+      this.reads.confirm(ready.readStates);
+      if (ready.snapshot !== undefined) {
+        this.#install(ready, ready.snapshot);
+        this.emitRaftEvents();
+        break;
+      }
+      this.emitEntries(ready.entries);
+      const alsoCommitted = this.#persist(ready);
+      this.#apply(ready.committedEntries);
+      this.#apply(alsoCommitted);
+      this.reads.dropUnlessLeader();
+      // Collecting events also scans every follower's progress, so it is skipped if Raft has recorded nothing.
+      if (this.raw.raft.events.length > 0) this.emitRaftEvents();
+    }
+    this.#askForRoom();
+  }
+
+  /**
+   * Writes a Ready's entries and hard state. New entries, votes and terms must be synced before the messages that
+   * depend on them are sent, but a new commit index needs no sync. Returns any further entries that can now be applied.
+   */
+  #persist(ready: Ready): readonly Entry[] {
+    const { entries, hs, mustSync } = ready;
+    const kept = this.storage.hardState;
+    const writes = entries.length > 0 || hs !== undefined;
+    const write = writes ? this.storage.write(entries, hs, mustSync) : 0;
+    if (hs !== undefined && (hs.term !== kept.term || hs.vote !== kept.vote))
+      this.emit({ type: 'raftstore/hard-state-written', write, term: hs.term, vote: hs.vote });
+    const before = this.unpersisted.at(-1);
+    if (mustSync && write > 0) {
+      const end = entries.at(-1);
+      const { regionId: region } = this;
+      const event =
+        end === undefined
+          ? null
+          : ({ type: 'raftstore/persisted', region, index: end.index, term: end.term } as const);
+      const envelopes = this.address(ready.persistedMessages);
+      this.unpersisted.push({ number: ready.number, write, event, envelopes, messages: NONE });
+      this.raw.advanceAppendAsync(ready);
+    } else if (before !== undefined) {
+      // This Ready needs no sync, but its messages must not overtake a write that is still in progress.
+      before.number = ready.number;
+      for (const message of ready.persistedMessages)
+        before.messages = pushed(before.messages, message);
+      this.raw.advanceAppendAsync(ready);
+    } else {
+      this.send(ready.persistedMessages);
+      const light = this.raw.advanceAppend(ready);
+      this.send(light.messages);
+      return light.committedEntries;
+    }
+    return NONE;
+  }
+
+  /** Called when this write to the raft engine, and every earlier one, has become durable. */
+  persisted(write: number): void {
+    if (this.installation?.stage === 'raft' && this.installation.write <= write)
+      this.#installStep(exchangeData(this.place(), this.installation));
+    // The store notifies all of its peers, and most of them are not waiting for a write.
+    if (this.unpersisted.length > 0) this.#sendDurable(write);
+  }
+
+  /** Sends the messages that waited for this write, and tells Raft that the entries are durable, which may commit them. */
+  #sendDurable(write: number): void {
+    let latest: number | null = null;
+    while (this.unpersisted.length > 0) {
+      const done = this.unpersisted[0] as Unpersisted;
+      const facts = { promised: done.write, durable: write };
+      if (!decide(persistedBeforeSend, facts, this.options.broken.rules).holds) break;
+      this.unpersisted.shift();
+      if (done.event !== null) this.options.sink.emit(done.event);
+      this.post(done.envelopes);
+      this.send(done.messages);
+      latest = done.number;
+    }
+    if (latest === null) return;
+    this.heartbeats.answered(this.peerId);
+    this.raw.onPersistReady(latest);
+    this.handleReady();
+  }
+
+  /** Passes a message from another peer to Raft, and handles the work that results. */
+  step(envelope: RaftMessage): void {
+    const { message, fromPeer } = envelope;
+    this.options.disk.hear(envelope);
+    if (this.others.get(fromPeer.id) !== fromPeer) this.others.set(fromPeer.id, fromPeer);
+    if (this.isLeader) this.heartbeats.heard(fromPeer.id, this.options.sink.now);
+    this.stale.addressed(envelope.regionEpoch.confVer);
+    if (envelope.extra !== undefined) return this.#onExtraMessage(envelope);
+    const { msgType } = message;
+    if (isOfALeader(msgType)) this.stale.heard();
+    else if (msgType === 'MsgAppendResponse' || msgType === 'MsgHeartbeatResponse')
+      this.heartbeats.answered(fromPeer.id);
+    if (this.hibernation.onMessage(msgType, message.context === undefined))
+      this.emit({ type: 'raftstore/woken', why: 'message' });
+    // A store with a full disk refuses to take over, because a leader must be able to write. (TiKV: on_raft_message)
+    if (msgType === 'MsgTimeoutNow' && this.options.disk.usage === 'AlreadyFull') return;
+    if (msgType === 'MsgTransferLeader') return this.admin.onTransferMessage(message);
+    const asked = msgType === 'MsgReadIndex' ? this.reads.withLocksChecked(message) : null;
+    const atOnce = asked === null ? null : this.reads.answerFromLease(asked);
+    if (atOnce !== null) return this.queueMessage(atOnce);
+    try {
+      this.raw.step(asked ?? message);
+    } catch (error) {
+      // A message that Raft rejects is simply dropped. Any other exception is a bug in Loom.
+      if (!(error instanceof RaftError)) throw error;
+    }
+    this.handleReady();
+  }
+
+  /**
+   * Applies committed entries and answers the requests that were waiting for them. Entries that follow a change to the
+   * Region are queued until that change is durable.
+   */
+  #apply(entries: readonly Entry[]): void {
+    if (entries.length === 0) this.reads.serve();
+    else this.#applyEntries(entries);
+  }
+
+  #applyEntries(entries: readonly Entry[]): void {
+    if (this.urgentIndex !== null && (entries.at(-1)?.index ?? 0) >= this.urgentIndex) {
+      this.urgentIndex = null;
+      this.raw.setSkipBcastCommit(true);
+    }
+    const queue = this.changing?.rest ?? this.merge.held;
+    queue?.push(...entries);
+    if (queue !== null) return this.reads.serve();
+    const { results, merges } = this.options;
+    const before = this.region;
+    const outcomes = this.applier.apply(entries, this.raw.raft.log.persisted);
+    for (let i = 0; i < outcomes.length; i++) {
+      const { error, exec } = outcomes[i] as ApplyResult;
+      const entry = entries[i] as Entry;
+      const { own, stale } = this.proposals.take(entry);
+      for (const { tag } of stale)
+        if (tag !== 0) results.push({ type: 'refused', tag, error: { type: 'StaleCommand' } });
+      if (exec?.type === 'log-compacted') this.compacted.push(exec);
+      else if (exec !== undefined)
+        this.changing = { entry, exec, before, rest: entries.slice(i + 1) };
+      if (exec?.type === 'region-merged')
+        this.readProgress.grow(entry.index, merges.stop(exec.source.id));
+      if (own !== null) this.#completeProposal(own, error);
+    }
+    if (this.changing !== null) return;
+    if (outcomes.length < entries.length) {
+      this.merge.held = entries.slice(outcomes.length);
+      merges.note(this.regionId);
+    }
+    this.#advanceApplied();
+  }
+
+  /** Queues the result for the request behind an applied entry. A majority has accepted it, so it also renews the lease. */
+  #completeProposal({ term, at, tag }: Proposal, error: RegionError | null): void {
+    if (term === this.term) this.reads.renewLease(at);
+    if (tag === 0) return;
+    this.options.results.push(
+      error === null ? { type: 'applied', tag } : { type: 'refused', tag, error },
+    );
+  }
+
+  /** Reports the applied index to Raft, and releases the requests that were waiting for it. */
+  #advanceApplied(): void {
+    this.raw.advanceApplyTo(this.applied);
+    // Entries of the leader's own term cannot replace older ones on its disk, so it may apply them before they are
+    // durable.
+    if (this.appliedOwnTerm) {
+      const limit = this.options.settings['raftstore.max-apply-unpersisted-log-limit'];
+      this.raw.setMaxApplyUnpersistedLogLimit(limit);
+    }
+    const waited = this.epochChecker.applied(this.applied);
+    if (waited.length > 0) this.refuse(waited, this.epochNotMatch());
+    this.readProgress.onApplied();
+    this.reads.serve();
+  }
+
+  // ---- reads, timers and other inputs ---------------------------------------------------------------------
+
+  /** Starts a read, whose result is queued under `tag`. Returns an error if the read cannot start. */
+  read(tag: number, mode: ReadMode, version: number, lockCheck?: Bytes): RegionError | null {
+    // Only this peer wakes up, because a read from the lease does not involve the followers.
+    this.wake('request');
+    return this.reads.ask(tag, mode, version, lockCheck);
+  }
+
   /**
    * Starts the peer from its stored state, and resumes an interrupted snapshot. A sole voter campaigns immediately.
    * `recovery` is the disk write that brings the raft engine up to that snapshot, or 0 if none is needed.
@@ -48,10 +264,10 @@ export class PeerFsm extends PeerState {
   start(recovery = 0): void {
     const { created, engines } = this.options;
     this.touch();
-    if (this.storage.initialized) this.tellStart();
+    if (this.storage.initialized) this.emitStart();
     else if (created !== undefined)
-      this.tell({ type: 'raftstore/peer-created', peer: this.peerId, verdict: created.verdict });
-    this.tellRaftEvents();
+      this.emit({ type: 'raftstore/peer-created', peer: this.peerId, verdict: created.verdict });
+    this.emitRaftEvents();
     if (engines.regionState(this.regionId)?.state === 'Applying') {
       this.installation = resumeInstall(this.place(), recovery);
       this.readProgress.setInstalling(true);
@@ -81,8 +297,8 @@ export class PeerFsm extends PeerState {
     if (this.applier.computed?.isNew === true) this.#verifyHash(this.applier.computed);
     this.handleReady();
     const next = this.hibernation.afterTick();
-    if (next === 'ask') this.sayBeside('hibernate-request');
-    else if (next === 'sleep') this.tell({ type: 'raftstore/hibernated' });
+    if (next === 'ask') this.broadcastExtra('hibernate-request');
+    else if (next === 'sleep') this.emit({ type: 'raftstore/hibernated' });
   }
 
   #tickAsLeader(): void {
@@ -98,30 +314,30 @@ export class PeerFsm extends PeerState {
   }
 
   /** Runs periodically during hibernation. The leader pings its followers, and a follower that hears nothing wakes up. */
-  lookAsleep(): void {
+  checkHibernation(): void {
     const next = this.hibernation.onStaleTick();
     if (next === 'ping') this.raw.ping();
-    else if (next === 'wake') this.tell({ type: 'raftstore/woken', why: 'doubt' });
+    else if (next === 'wake') this.emit({ type: 'raftstore/woken', why: 'doubt' });
     if (next !== null) this.handleReady();
   }
 
   /** Wakes up all peers of a hibernating Region, because a client or another peer is looking for the leader. */
-  disturb(): void {
+  wakeRegion(): void {
     if (!this.hibernation.asleep) return;
     this.wake('request');
-    this.sayBeside('wake-up');
+    this.broadcastExtra('wake-up');
   }
 
-  #onBeside(envelope: RaftMessage): void {
+  #onExtraMessage(envelope: RaftMessage): void {
     const { extra, fromPeer } = envelope;
     if (extra === 'hibernate-request') {
-      if (this.hibernation.onRequest(fromPeer.id)) this.tellBeside(fromPeer, 'hibernate-response');
+      if (this.hibernation.onRequest(fromPeer.id)) this.sendExtra(fromPeer, 'hibernate-response');
     } else if (extra === 'hibernate-response') this.hibernation.onResponse(fromPeer.id);
     else if (extra === 'check-stale-peer-response') this.learnFromTombstone(envelope);
     else if (extra === 'want-rollback-merge') this.merge.onWantRollback(envelope);
     else if (extra === 'snapshot-precheck') {
       const passed = this.options.snapshots.reserve(this.regionId);
-      this.tellBeside(fromPeer, `snapshot-precheck-${passed ? 'passed' : 'refused'}`);
+      this.sendExtra(fromPeer, `snapshot-precheck-${passed ? 'passed' : 'refused'}`);
     } else if (extra === 'snapshot-precheck-passed') this.#generate(fromPeer.id);
     else if (extra === 'snapshot-precheck-refused') return;
     // The sender has not heard from a leader. Waking up restarts the heartbeats, or leads to an election.
@@ -131,34 +347,6 @@ export class PeerFsm extends PeerState {
       this.raw.ping();
       this.handleReady();
     }
-  }
-
-  step(envelope: RaftMessage): void {
-    const { message, fromPeer } = envelope;
-    this.options.disk.hear(envelope);
-    if (this.others.get(fromPeer.id) !== fromPeer) this.others.set(fromPeer.id, fromPeer);
-    if (this.isLeader) this.heartbeats.heard(fromPeer.id, this.options.sink.now);
-    this.stale.addressed(envelope.regionEpoch.confVer);
-    if (envelope.extra !== undefined) return this.#onBeside(envelope);
-    const { msgType } = message;
-    if (isOfALeader(msgType)) this.stale.heard();
-    else if (msgType === 'MsgAppendResponse' || msgType === 'MsgHeartbeatResponse')
-      this.heartbeats.answered(fromPeer.id);
-    if (this.hibernation.onMessage(msgType, message.context === undefined))
-      this.tell({ type: 'raftstore/woken', why: 'message' });
-    // A store with a full disk refuses to take over, because a leader must be able to write. (TiKV: on_raft_message)
-    if (msgType === 'MsgTimeoutNow' && this.options.disk.usage === 'AlreadyFull') return;
-    if (msgType === 'MsgTransferLeader') return this.admin.onTransferMessage(message);
-    const asked = msgType === 'MsgReadIndex' ? this.reads.withLocksChecked(message) : null;
-    const atOnce = asked === null ? null : this.reads.answerFromLease(asked);
-    if (atOnce !== null) return this.say(atOnce);
-    try {
-      this.raw.step(asked ?? message);
-    } catch (error) {
-      // A message that Raft rejects is simply dropped. Any other exception is a bug in Loom.
-      if (!(error instanceof RaftError)) throw error;
-    }
-    this.handleReady();
   }
 
   /**
@@ -201,39 +389,6 @@ export class PeerFsm extends PeerState {
     this.handleReady();
   }
 
-  /** Starts a read, whose result is queued under `tag`. Returns an error if the read cannot start. */
-  read(tag: number, mode: ReadMode, version: number, lockCheck?: Bytes): RegionError | null {
-    // Only this peer wakes up, because a read from the lease does not involve the followers.
-    this.wake('request');
-    return this.reads.ask(tag, mode, version, lockCheck);
-  }
-
-  /** Called when this write to the raft engine, and every earlier one, has become durable. */
-  persisted(write: number): void {
-    if (this.installation?.stage === 'raft' && this.installation.write <= write)
-      this.#installStep(exchangeData(this.place(), this.installation));
-    // The store notifies all of its peers, and most of them are not waiting for a write.
-    if (this.unpersisted.length > 0) this.#sendDurable(write);
-  }
-
-  #sendDurable(write: number): void {
-    let latest: number | null = null;
-    while (this.unpersisted.length > 0) {
-      const done = this.unpersisted[0] as Unpersisted;
-      const facts = { promised: done.write, durable: write };
-      if (!decide(persistedBeforeSend, facts, this.options.broken.rules).holds) break;
-      this.unpersisted.shift();
-      if (done.told !== null) this.options.sink.emit(done.told);
-      this.post(done.envelopes);
-      this.send(done.messages);
-      latest = done.number;
-    }
-    if (latest === null) return;
-    this.heartbeats.answered(this.peerId);
-    this.raw.onPersistReady(latest);
-    this.handleReady();
-  }
-
   /** Called when this write to the kv engine, and every earlier one, has become durable. */
   persistedKv(write: number): void {
     if (this.compacted.length > 0) this.#dropCompacted(write);
@@ -251,53 +406,6 @@ export class PeerFsm extends PeerState {
     if (last !== undefined) this.options.engines.dropLog(this.regionId, last.index + 1);
   }
 
-  /**
-   * Handles each Ready, which is a batch of work from Raft: it sends the leader's messages, starts writing new entries
-   * to disk, and applies the committed ones. Nothing is handled while a snapshot is being installed.
-   */
-  handleReady(): void {
-    // The store has to tell PD and the transaction layer when a leader's term or epoch changes.
-    if (this.isLeader && this.seenAt !== standingOf(this)) this.touch();
-    this.tellRaftEvents();
-    while (!this.waits && this.raw.hasReady()) {
-      // A snapshot can be installed only after all earlier writes are durable.
-      const { snapshot } = this.raw.raft.log.unstable;
-      if (snapshot !== null && !this.#mayInstall(snapshot)) break;
-      const ready = this.raw.ready();
-      if (ready.ss !== undefined) this.#changeRole(ready.ss);
-      this.reads.watchMerge();
-      this.send(ready.messages);
-      this.reads.confirm(ready.readStates);
-      if (ready.snapshot !== undefined) {
-        this.#install(ready, ready.snapshot);
-        this.tellRaftEvents();
-        break;
-      }
-      this.tellEntries(ready.entries);
-      const light = this.#persist(ready);
-      this.#apply(ready.committedEntries);
-      this.#apply(light);
-      this.reads.dropUnlessLeader();
-      // A follower's progress never changes here without another event, so an empty list means that there is nothing to
-      // report.
-      if (this.raw.raft.events.length > 0) this.tellRaftEvents();
-    }
-    this.#askForRoom();
-  }
-
-  /**
-   * Delays the next Ready by a microsecond, so that proposals that arrive together share one disk write. TiKV gets the
-   * same effect by handling a batch of messages before each Ready.
-   */
-  shareReady(): void {
-    const { sink, settings } = this.options;
-    const waiting = this.raw.raft.log.unstable.entries.length;
-    if (waiting === 0 || waiting >= settings['raftstore.messages-per-tick'])
-      return this.handleReady();
-    this.tellRaftEvents();
-    sink.timer(`${READY_TIMER}${this.regionId}`, sink.now + 1);
-  }
-
   // ---- snapshots ---------------------------------------------------------------------------------------------
 
   #mayInstall({ data }: Snapshot): boolean {
@@ -313,9 +421,9 @@ export class PeerFsm extends PeerState {
     this.readProgress.setInstalling(true);
     if (at.before === null || !covers(at.before, region)) this.readProgress.grow(at.index, 0);
     this.merge.held = null;
-    this.tellEntries(ready.entries);
+    this.emitEntries(ready.entries);
     this.compacted = [];
-    this.leaveOpen(this.proposals.takeUpTo(at.index), 'snapshot-installed');
+    this.reportUndetermined(this.proposals.takeUpTo(at.index), 'snapshot-installed');
     this.storage.snapshotMade(null);
     this.raw.advanceAppendAsync(ready);
     this.#installStep(at);
@@ -326,14 +434,14 @@ export class PeerFsm extends PeerState {
     const next = clearLog(this.place(), at);
     const { term, vote } = this.storage.hardState;
     const { write } = next;
-    if (at.before !== null) this.tell({ type: 'raftstore/hard-state-written', write, term, vote });
+    if (at.before !== null) this.emit({ type: 'raftstore/hard-state-written', write, term, vote });
     this.#installStep(next);
   }
 
   #installStep(at: Installing): void {
     this.installation = at;
     const { stage, index, write } = at;
-    this.tell({ type: 'raftstore/snapshot-installing', stage, index, write });
+    this.emit({ type: 'raftstore/snapshot-installing', stage, index, write });
   }
 
   /** Finishes the installation once the data is durable. Only now may the peer acknowledge the snapshot. */
@@ -341,11 +449,11 @@ export class PeerFsm extends PeerState {
     const { number, index, term, messages, before } = at;
     this.installation = null;
     this.applier.measure();
-    if (before === null) this.tellStart();
+    if (before === null) this.emitStart();
     const { digest: state } = this.stats;
-    this.tell({ type: 'raftstore/snapshot-installed', to: this.region, index, term, state });
-    this.fate = this.condemned;
-    if (this.fate !== null) return this.touch();
+    this.emit({ type: 'raftstore/snapshot-installed', to: this.region, index, term, state });
+    this.destroyReason = this.postponedDestroy;
+    if (this.destroyReason !== null) return this.touch();
     this.readProgress.setInstalling(false);
     if (number > 0) {
       this.raw.onPersistReady(number);
@@ -367,7 +475,7 @@ export class PeerFsm extends PeerState {
     const { sink, settings } = this.options;
     const tick = microsOf(settings['raftstore.raft-base-tick-interval']);
     if (this.storage.askForRoom(sink.now, PRECHECK_TICKS * tick))
-      this.tellBeside(to, 'snapshot-precheck');
+      this.sendExtra(to, 'snapshot-precheck');
   }
 
   /** Starts building a snapshot. A timer simulates the work, which takes longer for a larger Region. */
@@ -377,7 +485,7 @@ export class PeerFsm extends PeerState {
     const { sink, settings } = this.options;
     const rate = settings['server.snap-io-max-bytes-per-sec'];
     const microseconds = Math.max(1, Math.ceil((this.stats.bytes * 1_000_000) / rate));
-    this.tell({ type: 'raftstore/snapshot-generating', to, microseconds });
+    this.emit({ type: 'raftstore/snapshot-generating', to, microseconds });
     sink.timer(`${SNAPSHOT_TIMER}${this.regionId}/${to}`, sink.now + microseconds);
   }
 
@@ -394,7 +502,7 @@ export class PeerFsm extends PeerState {
     const metadata = { confState: confStateOf(region), index, term };
     this.storage.snapshotMade({ data, metadata });
     const size = { keys: content.pairs.length, bytes: data.length };
-    this.tell({ type: 'raftstore/snapshot-generated', to, index, term, ...size });
+    this.emit({ type: 'raftstore/snapshot-generated', to, index, term, ...size });
   }
 
   /** Tells Raft whether the snapshot for this store was delivered. */
@@ -405,6 +513,8 @@ export class PeerFsm extends PeerState {
     this.handleReady();
   }
 
+  // ---- changes of role, members and range -----------------------------------------------------------------
+
   #changeRole(soft: SoftState): void {
     const led = this.isLeader;
     this.soft = soft;
@@ -413,7 +523,7 @@ export class PeerFsm extends PeerState {
     this.touch();
     // Entries of earlier terms commit together with the new leader's first one, so followers should learn of that right
     // away.
-    if (this.isLeader) this.urge(this.raw.raft.log.lastIndex());
+    if (this.isLeader) this.markUrgent(this.raw.raft.log.lastIndex());
     const { now } = this.options.sink;
     if (this.isLeader) {
       this.heartbeats.follow(this.region, now);
@@ -425,111 +535,12 @@ export class PeerFsm extends PeerState {
     }
   }
 
-  /**
-   * Writes a Ready's entries and hard state. New entries, votes and terms must be synced before the messages that
-   * depend on them are sent, but a new commit index needs no sync. Returns any further entries that can now be applied.
-   */
-  #persist(ready: Ready): readonly Entry[] {
-    const { entries, hs, mustSync } = ready;
-    const kept = this.storage.hardState;
-    const writes = entries.length > 0 || hs !== undefined;
-    const write = writes ? this.storage.write(entries, hs, mustSync) : 0;
-    if (hs !== undefined && (hs.term !== kept.term || hs.vote !== kept.vote))
-      this.tell({ type: 'raftstore/hard-state-written', write, term: hs.term, vote: hs.vote });
-    const before = this.unpersisted.at(-1);
-    if (mustSync && write > 0) {
-      const end = entries.at(-1);
-      const { regionId: region } = this;
-      const told =
-        end === undefined
-          ? null
-          : ({ type: 'raftstore/persisted', region, index: end.index, term: end.term } as const);
-      const envelopes = this.address(ready.persistedMessages);
-      this.unpersisted.push({ number: ready.number, write, told, envelopes, messages: NONE });
-      this.raw.advanceAppendAsync(ready);
-    } else if (before !== undefined) {
-      before.number = ready.number;
-      for (const message of ready.persistedMessages)
-        before.messages = pushed(before.messages, message);
-      this.raw.advanceAppendAsync(ready);
-    } else {
-      this.send(ready.persistedMessages);
-      const light = this.raw.advanceAppend(ready);
-      this.send(light.messages);
-      return light.committedEntries;
-    }
-    return NONE;
-  }
-
-  /**
-   * Applies committed entries and answers the requests that were waiting for them. Entries that follow a change to the
-   * Region are queued until that change is durable.
-   */
-  #apply(entries: readonly Entry[]): void {
-    if (entries.length === 0) this.reads.serve();
-    else this.#applySome(entries);
-  }
-
-  #applySome(entries: readonly Entry[]): void {
-    if (this.urgentIndex !== null && (entries.at(-1)?.index ?? 0) >= this.urgentIndex) {
-      this.urgentIndex = null;
-      this.raw.setSkipBcastCommit(true);
-    }
-    const queue = this.changing?.rest ?? this.merge.held;
-    queue?.push(...entries);
-    if (queue !== null) return this.reads.serve();
-    const { results, merges } = this.options;
-    const before = this.region;
-    const outcomes = this.applier.apply(entries, this.raw.raft.log.persisted);
-    for (let i = 0; i < outcomes.length; i++) {
-      const { error, exec } = outcomes[i] as ApplyResult;
-      const entry = entries[i] as Entry;
-      const { own, stale } = this.proposals.take(entry);
-      for (const { tag } of stale)
-        if (tag !== 0) results.push({ type: 'refused', tag, error: { type: 'StaleCommand' } });
-      if (exec?.type === 'log-compacted') this.compacted.push(exec);
-      else if (exec !== undefined)
-        this.changing = { entry, exec, before, rest: entries.slice(i + 1) };
-      if (exec?.type === 'region-merged')
-        this.readProgress.grow(entry.index, merges.stop(exec.source.id));
-      if (own === null) continue;
-      if (entry.term === this.term) this.reads.renewLease(own.at);
-      if (own.tag === 0) continue;
-      results.push(
-        error === null
-          ? { type: 'applied', tag: own.tag }
-          : { type: 'refused', tag: own.tag, error },
-      );
-    }
-    if (this.changing !== null) return;
-    if (outcomes.length < entries.length) {
-      this.merge.held = entries.slice(outcomes.length);
-      merges.note(this.regionId);
-    }
-    this.#tellApplied();
-  }
-
   /** Resumes applying entries once the source of a CommitMerge has caught up. */
   applyHeld(): void {
     const { held } = this.merge;
     this.merge.held = null;
     this.#apply(held ?? NONE);
     this.handleReady();
-  }
-
-  /** Reports the applied index to Raft, and releases the requests that were waiting for it. */
-  #tellApplied(): void {
-    this.raw.advanceApplyTo(this.applied);
-    // Entries of the leader's own term cannot replace older ones on its disk, so it may apply them before they are
-    // durable.
-    if (this.appliedOwnTerm) {
-      const limit = this.options.settings['raftstore.max-apply-unpersisted-log-limit'];
-      this.raw.setMaxApplyUnpersistedLogLimit(limit);
-    }
-    const waited = this.epochChecker.applied(this.applied);
-    if (waited.length > 0) this.refuse(waited, this.epochNotMatch());
-    this.readProgress.onApplied();
-    this.reads.serve();
   }
 
   /** Makes a split, merge or membership change visible once it is durable, and applies the entries that follow it. */
@@ -540,16 +551,16 @@ export class PeerFsm extends PeerState {
     if (changing.exec.type === 'region-split') this.#endSplit(changing, changing.exec);
     else if (changing.exec.type === 'peers-changed') this.#endPeerChange(changing, changing.exec);
     else this.#endMergeStep(changing, changing.exec);
-    this.fate ??= this.condemned;
-    if (this.fate !== null) return this.touch();
-    this.#tellApplied();
+    this.destroyReason ??= this.postponedDestroy;
+    if (this.destroyReason !== null) return this.touch();
+    this.#advanceApplied();
     this.#apply(changing.rest);
     this.handleReady();
   }
 
   #endPeerChange({ entry }: Changing, { changes }: ExecOf<'peers-changed'>): void {
     const to = this.options.engines.region(this.regionId);
-    this.tell({ type: 'raftstore/region-changed', index: entry.index, to });
+    this.emit({ type: 'raftstore/region-changed', index: entry.index, to });
     // Raft may have accepted a newer snapshot in the meantime, whose members already include this change. (TiKV:
     // fsm/peer.rs on_ready_change_peer)
     const { raft } = this.raw;
@@ -557,7 +568,7 @@ export class PeerFsm extends PeerState {
     if (this.isLeader) this.heartbeats.follow(to, this.options.sink.now);
     for (const { type, peer } of changes) if (type === 'RemoveNode') this.others.delete(peer.id);
     const me = this.peer(this.peerId);
-    if (me === undefined) this.fate = 'removed';
+    if (me === undefined) this.destroyReason = 'removed';
     else if (me.role === 'Learner' && raft.role === 'Leader') becomeFollower(raft, this.term, 0);
     // The first heartbeat creates the new peer on its store, so the leader sends one right away.
     else if (this.isLeader && changes.some(({ type }) => type !== 'RemoveNode')) this.raw.ping();
@@ -569,18 +580,18 @@ export class PeerFsm extends PeerState {
     const { commit } = exec;
     if (exec.type === 'merge-prepared') {
       this.merge.prepared();
-      this.tell({ type: 'raftstore/merge-prepared', index, to, target: exec.target });
+      this.emit({ type: 'raftstore/merge-prepared', index, to, target: exec.target });
       merges.note(this.regionId);
     } else if (exec.type === 'region-merged') {
       merges.finish(this.regionId, exec.source);
-      this.tell({ type: 'raftstore/region-merged', index, from, source: exec.source, commit, to });
-    } else this.tell({ type: 'raftstore/merge-rolled-back', index, commit, to });
+      this.emit({ type: 'raftstore/region-merged', index, from, source: exec.source, commit, to });
+    } else this.emit({ type: 'raftstore/merge-rolled-back', index, commit, to });
     this.touch();
   }
 
   #endSplit({ entry, before }: Changing, { regions, skipped }: ExecOf<'region-split'>): void {
     const parts = { regions, skipped };
-    this.tell({ type: 'raftstore/region-split', index: entry.index, from: before, ...parts });
+    this.emit({ type: 'raftstore/region-split', index: entry.index, from: before, ...parts });
     this.options.splits.push({ parent: this.regionId, ...parts, leads: this.isLeader });
     this.touch();
   }

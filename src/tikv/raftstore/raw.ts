@@ -7,8 +7,8 @@ import { NONE } from '../../base/lists.ts';
 import type { NodeId } from '../ids.ts';
 import type { Sink } from '../outbox.ts';
 import { decide } from '../rules/decide.ts';
-import { admitsKey } from './admission.ts';
 import type { RaftstoreEvent } from './event.ts';
+import { admitsKey } from './key-check.ts';
 import { Latches } from './latches.ts';
 import {
   isBlindWrite,
@@ -59,6 +59,7 @@ export class RawCommands {
     this.#latches = new Latches(state?.latches);
   }
 
+  /** Admits a client's request, and starts it unless an earlier write holds the latch of one of its keys. */
   onRequest(client: NodeId, call: KvRequest): void {
     const { id, context, request } = call;
     const command: Command = { client, call: id, context, request };
@@ -72,11 +73,7 @@ export class RawCommands {
       this.#begin(tag);
   }
 
-  /** Returns whether the result with this tag belongs to a raw command. */
-  owns(tag: number): boolean {
-    return this.#commands.has(tag);
-  }
-
+  /** Proposes a put or delete right away. Any other command first waits until it is safe to read. */
   #begin(tag: number): void {
     const { request, context } = this.#command(tag);
     if (isBlindWrite(request)) return this.#write(tag, request);
@@ -95,12 +92,40 @@ export class RawCommands {
     this.#sink.emit({ type: 'raftstore/proposed', region, client, request: call, index, term });
   }
 
+  /** Continues a command once its write has been applied, its read has been confirmed, or it has been rejected. */
   onResult(result: PeerResult): void {
     const { tag } = result;
+    if (result.type === 'applied') this.#finish(tag, done(answerOf(this.#command(tag).request)));
+    else if (result.type === 'readable') this.#read(result);
+    else this.#finish(tag, refused(result.error));
+  }
+
+  /** Answers the client, releases the latches, and starts the commands that were waiting for them. */
+  #finish(tag: number, result: KvResponse['result']): void {
     const command = this.#command(tag);
-    const { client, call, context, request } = command;
-    if (result.type === 'refused') return this.#finish(tag, refused(result.error));
-    if (result.type === 'applied') return this.#finish(tag, done(answerOf(request)));
+    this.#commands.delete(tag);
+    this.#answer(command, result);
+    if (isRawRead(command.request)) return;
+    for (const next of this.#latches.release(tag)) this.#begin(next);
+  }
+
+  #answer(command: Command, result: KvResponse['result']): void {
+    const { client, call, context } = command;
+    const region = context.regionId;
+    if (!result.ok)
+      this.#sink.emit({
+        type: 'raftstore/request-refused',
+        region,
+        client,
+        request: call,
+        error: result.error,
+      });
+    this.#sink.send(client, { type: 'kv-response', id: call, regionId: region, result });
+  }
+
+  #read(result: Extract<PeerResult, { type: 'readable' }>): void {
+    const { tag } = result;
+    const { client, call, context, request } = this.#command(tag);
     this.#sink.emit({
       type: 'raftstore/read-served',
       region: context.regionId,
@@ -130,31 +155,13 @@ export class RawCommands {
     this.#write(tag, request);
   }
 
+  /** Returns whether the result with this tag belongs to a raw command. */
+  owns(tag: number): boolean {
+    return this.#commands.has(tag);
+  }
+
   #command(tag: number): Command {
     return must(this.#commands.get(tag), 'the command of a tag');
-  }
-
-  /** Answers the client, releases the latches, and starts the commands that were waiting for them. */
-  #finish(tag: number, result: KvResponse['result']): void {
-    const command = this.#command(tag);
-    this.#commands.delete(tag);
-    this.#answer(command, result);
-    if (isRawRead(command.request)) return;
-    for (const next of this.#latches.release(tag)) this.#begin(next);
-  }
-
-  #answer(command: Command, result: KvResponse['result']): void {
-    const { client, call, context } = command;
-    const region = context.regionId;
-    if (!result.ok)
-      this.#sink.emit({
-        type: 'raftstore/request-refused',
-        region,
-        client,
-        request: call,
-        error: result.error,
-      });
-    this.#sink.send(client, { type: 'kv-response', id: call, regionId: region, result });
   }
 
   save() {

@@ -71,8 +71,13 @@ export function peerById({ peers }: Region, id: PeerId): Peer | undefined {
 }
 
 /** Returns a number that increases whenever the peer's term or epoch changes, so that one comparison detects both. */
-export const standingOf = ({ term, region: { epoch } }: { term: number; region: Region }): number =>
-  term + epoch.confVer + epoch.version;
+export const changeCountOf = ({
+  term,
+  region: { epoch },
+}: {
+  term: number;
+  region: Region;
+}): number => term + epoch.confVer + epoch.version;
 
 /** Returns the parts of `region` that none of the other ranges cover, in key order. */
 export function partsOutside<Range extends Bounds>(

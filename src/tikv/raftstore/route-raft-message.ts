@@ -21,22 +21,22 @@ import {
 } from './region.ts';
 import { decodeSnapshotData } from './snapshot-data.ts';
 
-export type WayIn =
+export type MessageRoute =
   | { readonly type: 'take' | 'drop' | 'tell-gone' | 'tell-members' | 'park' }
   | { readonly type: 'destroy'; readonly why: 'told' | 'replaced' }
   | { readonly type: 'merged' | 'tell-merged'; readonly target: Region }
   | { readonly type: 'create'; readonly verdict: Verdict };
 
-const TAKE: WayIn = { type: 'take' };
-const DROP: WayIn = { type: 'drop' };
+const TAKE: MessageRoute = { type: 'take' };
+const DROP: MessageRoute = { type: 'drop' };
 /** The store keeps the message for later, because a pending split may create the peer that it is for. */
-const PARK: WayIn = { type: 'park' };
-const TELL_GONE: WayIn = { type: 'tell-gone' };
+const PARK: MessageRoute = { type: 'park' };
+const TELL_GONE: MessageRoute = { type: 'tell-gone' };
 /**
  * The local peer is destroyed, so the store replies with the last members that it knew. The sender can ask them
  * instead.
  */
-const TELL_MEMBERS: WayIn = { type: 'tell-members' };
+const TELL_MEMBERS: MessageRoute = { type: 'tell-members' };
 
 /** Whether the message says that its receiver, or another peer, has left the Region. */
 export const tellsOfRemoval = ({ isTombstone, extra }: RaftMessage): boolean =>
@@ -50,12 +50,12 @@ const isMergeUndone = (
 ): boolean => epochStale(merged, source) && isOn(outrankTombstones, broken);
 
 /** Decides what to do with a message for a Region that has a peer on this store. */
-export function wayToPeer(
+export function routeToPeer(
   envelope: RaftMessage,
   region: Region,
   peer: PeerId,
   broken: readonly string[] = [],
-): WayIn {
+): MessageRoute {
   const { regionEpoch, fromPeer, toPeer } = envelope;
   if (envelope.isTombstone === true) {
     const { mergeTarget: target } = envelope;
@@ -73,20 +73,20 @@ export function wayToPeer(
   if (toPeer.id === peer) return TAKE;
   // The sender may have learned the newer peer's id from a tombstone, and an unsafe recovery may have discarded that
   // peer.
-  const isHearsay = envelope.extra === 'check-stale-peer' && isOn(distrustLostNews, broken);
-  return isHearsay ? DROP : { type: 'destroy', why: 'replaced' };
+  const isSecondhand = envelope.extra === 'check-stale-peer' && isOn(distrustLostNews, broken);
+  return isSecondhand ? DROP : { type: 'destroy', why: 'replaced' };
 }
 
 /**
  * Decides what to do with a message for a Region that has no peer on this store. `kept` is the state that an earlier
  * peer left on disk, if there was one.
  */
-export function wayToNobody(
+export function routeWithoutPeer(
   envelope: RaftMessage,
   kept: RegionLocalState | null,
   here: { readonly storeId: StoreId; readonly regions: readonly Region[] },
   broken: readonly string[] = [],
-): WayIn {
+): MessageRoute {
   const { regionEpoch, fromPeer, toPeer, message } = envelope;
   if (envelope.isTombstone === true) return DROP;
   const notYet = isFirst(message) ? PARK : DROP;
@@ -188,7 +188,7 @@ export function snapshotFacts(
  * Returns whether this message can create a peer on a store that does not know the Region. (TiKV: util.rs
  * is_initial_msg)
  */
-export function createsPeers(message: RaftMessage['message']): boolean {
+export function isInitialMessage(message: RaftMessage['message']): boolean {
   const { msgType } = message;
   if (msgType === 'MsgRequestVote' || msgType === 'MsgRequestPreVote') return true;
   return msgType === 'MsgHeartbeat' && message.commit === 0;

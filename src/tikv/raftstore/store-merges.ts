@@ -11,10 +11,10 @@ import { commandOf } from './command.ts';
 import type { Engines, RegionLocalState } from './engines.ts';
 import { mergeCatchesUp, mergeSyncsMaxTs, mergeTargetUnchanged } from './merge-rules.ts';
 import type { CommitMerge, MergeState } from './merge.ts';
-import type { MergeDesk, PeerSink } from './peer-context.ts';
+import type { MergeCoordinator, PeerSink } from './peer-context.ts';
 import type { PeerFsm } from './peer.ts';
 import { peerOn, regionsOverlap, sameEpoch, type Region } from './region.ts';
-import type { Burials } from './tombstones.ts';
+import type { Tombstones } from './tombstones.ts';
 
 /** This timer runs only while a merge is in progress on the store. */
 const CHECK_TIMER = 'merge-check';
@@ -31,11 +31,11 @@ interface Parts {
 
 interface MergingStore {
   readonly peers: Map<RegionId, PeerFsm>;
-  readonly burials: Burials;
+  readonly tombstones: Tombstones;
   readonly touched: RegionId[];
 }
 
-export class StoreMerges implements MergeDesk {
+export class StoreMerges implements MergeCoordinator {
   readonly #parts: Parts;
   readonly #store: MergingStore;
   /** The Regions whose merges must be checked before this step ends. */
@@ -76,8 +76,8 @@ export class StoreMerges implements MergeDesk {
   sweep(): void {
     while (this.#noted.length > 0) {
       const peer = this.#store.peers.get(this.#noted.shift() ?? 0);
-      if (peer === undefined || peer.doom !== null || !peer.merge.isUnderWay) continue;
-      this.#look(peer);
+      if (peer === undefined || peer.destroyReason !== null || !peer.merge.isUnderWay) continue;
+      this.#advance(peer);
       if (this.#isTicking) continue;
       const { sink, settings } = this.#parts;
       this.#isTicking = true;
@@ -94,22 +94,22 @@ export class StoreMerges implements MergeDesk {
     return true;
   }
 
-  #look(peer: PeerFsm): void {
-    if (peer.merge.held !== null) this.#serveTarget(peer);
+  #advance(peer: PeerFsm): void {
+    if (peer.merge.held !== null) this.#advanceTarget(peer);
     const { mergedInto, state } = peer.merge;
     if (mergedInto !== null) this.#awaitTarget(peer, mergedInto);
-    else if (state !== null) this.#offer(peer, state);
+    else if (state !== null) this.#advanceSource(peer, state);
   }
 
   // ---- the source ------------------------------------------------------------------------------------------
 
-  #offer(source: PeerFsm, state: MergeState): void {
+  #advanceSource(source: PeerFsm, state: MergeState): void {
     const { target: expected } = state;
     const target = this.#store.peers.get(expected.id);
     if (this.#hasMovedOn(expected)) return source.merge.wantRollback(state);
     if (target === undefined || !sameEpoch(target.region.epoch, expected.epoch)) return;
     // Only the target's leader can propose CommitMerge, so other stores just make sure that the target is awake.
-    if (!target.isLeader) return target.disturb();
+    if (!target.isLeader) return target.wakeRegion();
     if (!target.appliedOwnTerm) return;
     const command = source.merge.commitCommand(state);
     if (command === 'compacted') this.#handOver(target);
@@ -177,7 +177,7 @@ export class StoreMerges implements MergeDesk {
   #destroy(source: PeerFsm): void {
     source.destroy('merged');
     this.#remove(source);
-    this.#store.burials.bury(source.regionId, source.me, this.#parts.broken.rules);
+    this.#store.tombstones.add(source.regionId, source.me, this.#parts.broken.rules);
   }
 
   #remove({ regionId }: PeerFsm): void {
@@ -194,7 +194,7 @@ export class StoreMerges implements MergeDesk {
     return admin?.type === 'commit-merge' ? admin : null;
   }
 
-  #serveTarget(target: PeerFsm): void {
+  #advanceTarget(target: PeerFsm): void {
     const command = this.#awaited(target);
     if (command === null) return;
     const source = this.#store.peers.get(command.source.id);
@@ -233,7 +233,7 @@ export class StoreMerges implements MergeDesk {
     if (me !== undefined) {
       const { id: region } = source;
       sink.emit({ type: 'raftstore/peer-destroyed', region, peer: me.id, reason: 'merged' });
-      this.#store.burials.bury(region, me, broken.rules);
+      this.#store.tombstones.add(region, me, broken.rules);
     }
     const leadsTarget = this.#store.peers.get(target)?.isLeader === true;
     if (decide(mergeSyncsMaxTs, { leadsTarget }, broken.rules).holds) this.#grown.push(target);

@@ -51,8 +51,8 @@ const USUAL_WAIT: Micros = 500_000;
 export interface RecoveringStore {
   readonly peers: ReadonlyMap<RegionId, PeerFsm>;
   /** Starts a peer from its stored state, replacing any running peer of that Region. */
-  readonly bringUp: (regionId: RegionId) => void;
-  readonly bury: (peer: PeerFsm) => void;
+  readonly startPeer: (regionId: RegionId) => void;
+  readonly destroy: (peer: PeerFsm) => void;
   /** Does the follow-up work that the peers have queued for the store. */
   readonly sweep: () => void;
 }
@@ -211,7 +211,7 @@ export class StoreRecovery {
     }
     for (const id of order.bury ?? []) {
       const peer = this.#store.peers.get(id);
-      if (peer !== undefined) this.#store.bury(peer);
+      if (peer !== undefined) this.#store.destroy(peer);
     }
     for (const region of order.create ?? []) this.#create(region);
   }
@@ -249,7 +249,7 @@ export class StoreRecovery {
         event: { type: 'raftstore/region-salvaged', region: described.id, described, ...source },
         write,
       });
-    this.#store.bury(peer);
+    this.#store.destroy(peer);
     return true;
   }
 
@@ -261,7 +261,7 @@ export class StoreRecovery {
     state.coming = state.coming.filter((each) => each.write > write);
     for (const { event } of due) {
       this.#parts.sink.emit(event);
-      this.#store.bringUp(event.region);
+      this.#store.startPeer(event.region);
     }
   }
 
@@ -344,8 +344,8 @@ export class StoreRecovery {
         !demoteFailed(peer, peer.force, amendment)
       );
     });
-    const isBuried = bury.every((id) => !this.#store.peers.has(id));
-    return left.length === 0 && isBuried && this.#state.coming.length === 0;
+    const areDestroyed = bury.every((id) => !this.#store.peers.has(id));
+    return left.length === 0 && areDestroyed && this.#state.coming.length === 0;
   }
 
   /**

@@ -24,7 +24,7 @@ import { isUnused, mayBeLeftover } from './leftovers.ts';
 import { snapshotAcceptable } from './lifecycle-rules.ts';
 import { voteAfterStart } from './read-rules.ts';
 import { isForgotten } from './safe-removal.ts';
-import { Burials } from './tombstones.ts';
+import { Tombstones } from './tombstones.ts';
 import type { DiskFullOpt, DiskUsage } from './disk-usage.ts';
 import type { Engines } from './engines.ts';
 import type { RaftMessage, RegionError, RequestContext, SnapshotMessage } from './message.ts';
@@ -33,7 +33,7 @@ import { PeerFsm } from './peer.ts';
 import {
   READY_TIMER,
   SNAPSHOT_TIMER,
-  type Doom,
+  type DestroyReason,
   type PeerResult,
   type PeerSink,
   type RegionSplit,
@@ -55,9 +55,9 @@ import {
   membersMessage,
   snapshotFacts,
   tellsOfRemoval,
-  wayToNobody,
-  wayToPeer,
-  type WayIn,
+  routeWithoutPeer,
+  routeToPeer,
+  type MessageRoute,
 } from './route-raft-message.ts';
 
 const TICK_TIMER = 'raft-tick';
@@ -95,7 +95,7 @@ export class Store {
   readonly #peers = new Map<RegionId, PeerFsm>();
   /** The results of reads and writes that have not been delivered yet. */
   readonly #results = newList<PeerResult>();
-  readonly #burials: Burials;
+  readonly #tombstones: Tombstones;
   /** The Regions whose peers may have changed during this step. */
   readonly #touched: RegionId[] = [];
   readonly #splitAsks = newList<SplitAsk>();
@@ -103,10 +103,10 @@ export class Store {
   readonly admin: StoreAdmin;
   readonly merges: StoreMerges;
   readonly recovery: StoreRecovery;
-  readonly #after: StoreSplits;
+  readonly #splitPeers: StoreSplits;
   readonly #snapshots: SnapshotStreams;
   /** The Regions for which the store needs to ask PD whether it is still a member. */
-  readonly #doubts: RegionId[] = [];
+  readonly #memberChecks: RegionId[] = [];
   #startedAt: Micros = 0;
   /** The last tag that was assigned to a read or write. */
   #tags = 0;
@@ -114,22 +114,27 @@ export class Store {
   constructor(options: StoreOptions, state?: Saved) {
     this.#options = options;
     this.#tick = microsOf(options.settings['raftstore.raft-base-tick-interval']);
-    this.#burials = new Burials(options.engines, state?.burials);
-    const shared = { peers: this.#peers, burials: this.#burials, touched: this.#touched };
+    this.#tombstones = new Tombstones(options.engines, state?.tombstones);
+    const shared = { peers: this.#peers, tombstones: this.#tombstones, touched: this.#touched };
     this.merges = new StoreMerges(options, shared, state?.merges);
     this.admin = new StoreAdmin(options.sink, this.#peers, this.merges, () => this.#sweep());
     this.#snapshots = new SnapshotStreams(options, state?.snapshots);
     const { engines } = options;
-    const create = (regionId: RegionId) => this.#bringUp(regionId);
+    const create = (regionId: RegionId) => this.#startPeer(regionId);
     const onRaftMessage = (message: RaftMessage) => this.onRaftMessage(message);
-    this.#after = new StoreSplits(
+    this.#splitPeers = new StoreSplits(
       { engines, peers: this.#peers, create, onRaftMessage },
       state?.splits,
     );
-    const bury = (peer: PeerFsm) => {
-      if (!peer.condemn('outdated')) this.#destroy(peer, 'outdated');
+    const destroy = (peer: PeerFsm) => {
+      if (!peer.postponeDestroy('outdated')) this.#destroy(peer, 'outdated');
     };
-    const recovering = { peers: this.#peers, bringUp: create, bury, sweep: () => this.#sweep() };
+    const recovering = {
+      peers: this.#peers,
+      startPeer: create,
+      destroy,
+      sweep: () => this.#sweep(),
+    };
     this.recovery = new StoreRecovery(options, recovering, state?.recovery);
     if (state === undefined) return;
     this.#startedAt = state.startedAt;
@@ -152,13 +157,63 @@ export class Store {
     return this.#options.engines.kv;
   }
 
+  // ---- requests -------------------------------------------------------------------------------------------
+
+  /** Checks that the request has reached the right peer, with a current term and epoch. */
+  admit(context: RequestContext, isStaleRead = false): Admission {
+    const { storeId, broken, settings } = this.#options;
+    const rightDerive = settings['raftstore.right-derive-when-split'];
+    const here = { storeId, peers: this.#peers, broken: broken.rules, rightDerive };
+    return admit(context, here, isStaleRead);
+  }
+
+  /** Proposes a write. A result with its tag follows once the write is applied or rejected. (TiKV: raftkv async_write) */
+  asyncWrite(
+    context: RequestContext,
+    ops: WriteBatch,
+    how: { readonly tag: number; readonly diskFullOpt: DiskFullOpt },
+  ): Proposed {
+    const admission = this.admit(context);
+    if (!admission.ok) return admission;
+    const { tag, diskFullOpt } = how;
+    return proposeWrite(admission.peer, { context, ops, tag, diskFullOpt }, this.#options);
+  }
+
+  /**
+   * Starts a read. A result with this tag follows once the data is safe to read. Returns an error if the read cannot
+   * start. (TiKV: raftkv async_snapshot)
+   */
+  asyncSnapshot(context: RequestContext, tag: number, lockCheck = ''): RegionError | null {
+    const admission = this.admit(context);
+    if (!admission.ok) return admission.error;
+    const { peer } = admission;
+    const { version } = context.regionEpoch;
+    const { read = 'read-index' } = context;
+    const error = peer.read(tag, read === 'stale' ? 'lease' : read, version, lockCheck);
+    peer.shareReady();
+    return error;
+  }
+
+  /** Returns a new tag, which connects a read or write with its result. */
+  nextTag(): number {
+    this.#tags += 1;
+    return this.#tags;
+  }
+
+  /** Removes and returns the oldest undelivered result. */
+  takeResult(): PeerResult | undefined {
+    return this.#results.shift();
+  }
+
+  // ---- startup and timers ---------------------------------------------------------------------------------
+
   /** Starts every peer that is stored on disk. `bootedAt` is the time at which the process started. */
   start(bootedAt: Micros): void {
     const { sink, engines, storeId, rng } = this.#options;
     this.#startedAt = bootedAt;
     const gone = (id: RegionId) => engines.regionState(id)?.state === 'Tombstone';
     const regions = engines.regionIds().filter((id) => !gone(id));
-    for (const id of engines.regionIds().filter(gone)) this.#burials.finish(id);
+    for (const id of engines.regionIds().filter(gone)) this.#tombstones.finish(id);
     // The first tick comes after a random delay, because real machines do not tick in unison.
     const firstTickIn = between(rng, 1, this.#tick);
     sink.emit({ type: 'raftstore/store-started', store: storeId, regions, firstTickIn });
@@ -247,8 +302,8 @@ export class Store {
       for (const peer of this.#peers.values()) peer.admin.checkSplit();
       this.#setTimer(name);
     } else if (name === STALE_TIMER) {
-      this.#doubtPeers();
-      for (const peer of this.#peers.values()) peer.lookAsleep();
+      this.#findStalePeers();
+      for (const peer of this.#peers.values()) peer.checkHibernation();
       this.#setTimer(name);
     } else if (name.startsWith(READY_TIMER)) {
       this.#peers.get(Number(name.slice(READY_TIMER.length)))?.handleReady();
@@ -262,51 +317,83 @@ export class Store {
 
   // ---- messages ----------------------------------------------------------------------------------------------
 
+  /** Routes a Raft message from another store. Almost always, it simply goes to the Region's peer on this store. */
   onRaftMessage(envelope: RaftMessage): void {
-    const { engines, storeId, broken } = this.#options;
+    const { engines, storeId } = this.#options;
     const { regionId, toPeer } = envelope;
-    if (toPeer.storeId !== storeId || this.#burials.isUnderWay(regionId)) return;
+    if (toPeer.storeId !== storeId || this.#tombstones.isUnderWay(regionId)) return;
     if (engines.failedStores.includes(envelope.fromPeer.storeId)) return;
     if (tellsOfRemoval(envelope) && this.recovery.spares(this.region(regionId))) return;
     const peer = this.#peers.get(regionId);
-    const way =
-      peer === undefined
-        ? wayToNobody(
-            envelope,
-            engines.regionState(regionId),
-            {
-              storeId,
-              regions: this.#wouldAcceptOverlap() ? [] : this.#regions(),
-            },
-            broken.rules,
-          )
-        : wayToPeer(envelope, peer.region, peer.peerId, broken.rules);
-    if (way.type === 'take' && peer !== undefined) this.#take(peer, envelope);
-    else this.#turnAside(envelope, way, peer);
+    const route = this.#routeOf(envelope, peer);
+    if (route.type === 'take' && peer !== undefined) this.#deliver(peer, envelope);
+    else this.#divert(envelope, route, peer);
     this.#sweep();
   }
 
-  #turnAside(envelope: RaftMessage, way: WayIn, peer: PeerFsm | undefined): void {
+  #routeOf(envelope: RaftMessage, peer: PeerFsm | undefined): MessageRoute {
+    const { engines, storeId, broken } = this.#options;
+    if (peer !== undefined) return routeToPeer(envelope, peer.region, peer.peerId, broken.rules);
+    const regions = this.#wouldAcceptOverlap() ? [] : this.#regions();
+    const kept = engines.regionState(envelope.regionId);
+    return routeWithoutPeer(envelope, kept, { storeId, regions }, broken.rules);
+  }
+
+  #deliver(peer: PeerFsm, envelope: RaftMessage): void {
+    if (isReplication(envelope.message.msgType)) peer.step(envelope);
+    else this.#deliverChecked(peer, envelope);
+  }
+
+  /** Checks vote requests and snapshots against the store's own rules before Raft sees them. */
+  #deliverChecked(peer: PeerFsm, envelope: RaftMessage): void {
+    const { settings, sink, broken } = this.#options;
+    const { message } = envelope;
+    const waited = sink.now - this.#startedAt;
+    const electionTimeout = settings['raftstore.raft-election-timeout-ticks'] * this.#tick;
+    const arrival = { message: message.msgType, waited, electionTimeout };
+    if (!decide(voteAfterStart, arrival, broken.rules).holds) return;
+    if (message.snapshot !== undefined) {
+      const { regionId: region } = peer;
+      const facts = snapshotFacts(message.snapshot, peer, this.#regions(), (coming) =>
+        this.merges.sourcesUnder(peer.region, coming),
+      );
+      const { index } = message.snapshot.metadata;
+      if (!decide(snapshotAcceptable, facts, broken.rules).holds) {
+        // Stored journals have TiKV's own verdict here, even if a written rule refused the snapshot.
+        const verdict = decide(snapshotAcceptable, facts, NONE);
+        return sink.emit({ type: 'raftstore/snapshot-refused', region, index, verdict });
+      }
+    }
+    peer.step(envelope);
+  }
+
+  /** Handles a message that no running peer can take, by creating or destroying a peer, or by replying to the sender. */
+  #divert(envelope: RaftMessage, route: MessageRoute, peer: PeerFsm | undefined): void {
     const { regionId, toPeer } = envelope;
-    if ((way.type === 'destroy' || way.type === 'merged') && this.recovery.keeps(peer)) return;
+    if ((route.type === 'destroy' || route.type === 'merged') && this.recovery.keeps(peer)) return;
     const known = this.region(regionId) ?? undefined;
-    if (way.type === 'tell-gone') this.#tell(envelope, known && goneMessage(envelope, known));
-    else if (way.type === 'tell-members')
-      this.#tell(envelope, known && membersMessage(envelope, known));
-    else if (way.type === 'tell-merged')
-      this.#tell(envelope, known && { ...goneMessage(envelope, known), mergeTarget: way.target });
-    else if (way.type === 'merged' && peer !== undefined) this.merges.onMerged(peer, way.target);
-    else if (way.type === 'destroy' && peer !== undefined) {
-      if (!peer.condemn(way.why)) this.#destroy(peer, way.why);
-    } else if (way.type === 'park') this.#after.park(envelope);
-    else if (way.type === 'create') {
+    if (route.type === 'tell-gone')
+      this.#replyToStalePeer(envelope, known && goneMessage(envelope, known));
+    else if (route.type === 'tell-members')
+      this.#replyToStalePeer(envelope, known && membersMessage(envelope, known));
+    else if (route.type === 'tell-merged')
+      this.#replyToStalePeer(
+        envelope,
+        known && { ...goneMessage(envelope, known), mergeTarget: route.target },
+      );
+    else if (route.type === 'merged' && peer !== undefined)
+      this.merges.onMerged(peer, route.target);
+    else if (route.type === 'destroy' && peer !== undefined) {
+      if (!peer.postponeDestroy(route.why)) this.#destroy(peer, route.why);
+    } else if (route.type === 'park') this.#splitPeers.park(envelope);
+    else if (route.type === 'create') {
       const created = new PeerFsm({
-        created: { peer: toPeer, verdict: way.verdict },
+        created: { peer: toPeer, verdict: route.verdict },
         ...this.#peerOptions(regionId),
       });
       this.#peers.set(regionId, created);
       created.start();
-      this.#take(created, envelope);
+      this.#deliver(created, envelope);
     }
   }
 
@@ -331,35 +418,7 @@ export class Store {
     return decide(snapshotAcceptable, onlyOverlaps, this.#options.broken.rules).holds;
   }
 
-  #take(peer: PeerFsm, envelope: RaftMessage): void {
-    if (isReplication(envelope.message.msgType)) peer.step(envelope);
-    else this.#takeChecked(peer, envelope);
-  }
-
-  /** Checks vote requests and snapshots against the store's own rules before Raft sees them. */
-  #takeChecked(peer: PeerFsm, envelope: RaftMessage): void {
-    const { settings, sink, broken } = this.#options;
-    const { message } = envelope;
-    const waited = sink.now - this.#startedAt;
-    const electionTimeout = settings['raftstore.raft-election-timeout-ticks'] * this.#tick;
-    const arrival = { message: message.msgType, waited, electionTimeout };
-    if (!decide(voteAfterStart, arrival, broken.rules).holds) return;
-    if (message.snapshot !== undefined) {
-      const { regionId: region } = peer;
-      const facts = snapshotFacts(message.snapshot, peer, this.#regions(), (coming) =>
-        this.merges.sourcesUnder(peer.region, coming),
-      );
-      const { index } = message.snapshot.metadata;
-      if (!decide(snapshotAcceptable, facts, broken.rules).holds) {
-        // Stored journals have TiKV's own verdict here, even if a written rule refused the snapshot.
-        const verdict = decide(snapshotAcceptable, facts, NONE);
-        return sink.emit({ type: 'raftstore/snapshot-refused', region, index, verdict });
-      }
-    }
-    peer.step(envelope);
-  }
-
-  #tell(
+  #replyToStalePeer(
     { fromPeer, regionId, startKey, endKey }: RaftMessage,
     answer: RaftMessage | undefined,
   ): void {
@@ -381,17 +440,17 @@ export class Store {
   #followUp(reports: ReturnType<SnapshotStreams['takeReports']>): void {
     for (const { regionId, to, ok } of reports) this.#peers.get(regionId)?.reportSnapshot(to, ok);
     for (let done = this.#splits.shift(); done !== undefined; done = this.#splits.shift())
-      this.#after.afterSplit(done);
+      this.#splitPeers.afterSplit(done);
     for (const regionId of this.#touched) {
       const peer = this.#peers.get(regionId);
       if (peer === undefined) continue;
-      if (peer.doom !== null) this.#destroy(peer, peer.doom);
-      else if (peer.isLeader) this.#after.campaignFor(regionId);
+      if (peer.destroyReason !== null) this.#destroy(peer, peer.destroyReason);
+      else if (peer.isLeader) this.#splitPeers.campaignFor(regionId);
     }
   }
 
   /** Starts a peer that a split or a recovery has written to disk. It replaces any existing peer of that Region. */
-  #bringUp(regionId: RegionId): PeerFsm {
+  #startPeer(regionId: RegionId): PeerFsm {
     const inherited = this.#peers.get(regionId)?.lastWrite;
     const options = this.#peerOptions(regionId);
     const peer = new PeerFsm(inherited === undefined ? options : { inherited, ...options });
@@ -403,7 +462,11 @@ export class Store {
   /** Whether there are results, changed peers or questions for PD to collect. After most steps there are none. */
   get hasNews(): boolean {
     return (
-      this.#results.length + this.#touched.length + this.#splitAsks.length + this.#doubts.length > 0
+      this.#results.length +
+        this.#touched.length +
+        this.#splitAsks.length +
+        this.#memberChecks.length >
+      0
     );
   }
 
@@ -414,7 +477,7 @@ export class Store {
 
   /** Removes and returns the splits that this store has completed. */
   takeSplits(): readonly RegionSplit[] {
-    return this.#after.take();
+    return this.#splitPeers.take();
   }
 
   // ---- destroying peers -----------------------------------------------------------------------------------
@@ -423,22 +486,22 @@ export class Store {
    * Stops a peer and writes its tombstone. Its Raft log is deleted only after the tombstone is durable. (TiKV: peer.rs
    * destroy)
    */
-  #destroy(peer: PeerFsm, reason: Doom): void {
+  #destroy(peer: PeerFsm, reason: DestroyReason): void {
     const { regionId, me } = peer;
     peer.destroy(reason);
     this.#peers.delete(regionId);
-    this.#burials.bury(regionId, me, this.#options.broken.rules);
+    this.#tombstones.add(regionId, me, this.#options.broken.rules);
   }
 
   /** Finds the peers that have had no leader for so long that they may have been removed without knowing it. */
-  #doubtPeers(): void {
+  #findStalePeers(): void {
     for (const peer of this.#peers.values())
-      if (peer.checkStaleState()) this.#doubts.push(peer.regionId);
+      if (peer.checkStaleState()) this.#memberChecks.push(peer.regionId);
   }
 
   /** Removes and returns the Regions whose membership must be checked with PD. */
-  takeDoubts(): readonly RegionId[] {
-    return drain(this.#doubts);
+  takeMemberChecks(): readonly RegionId[] {
+    return drain(this.#memberChecks);
   }
 
   /**
@@ -450,7 +513,7 @@ export class Store {
     const { rules } = this.#options.broken;
     if (peer === undefined) return;
     if (described !== null && isForgotten(peer, described, rules)) {
-      if (!peer.condemn('forgotten')) this.#destroy(peer, 'forgotten');
+      if (!peer.postponeDestroy('forgotten')) this.#destroy(peer, 'forgotten');
     } else if (isUnused(peer, described, rules)) {
       // PD's view may just be out of date, so the store writes no tombstone. A later message can create the peer again.
       peer.destroy('unused');
@@ -485,7 +548,7 @@ export class Store {
 
   /** Continues the work that was waiting for this write to the kv engine to become durable. */
   onKvPersisted(write: number): void {
-    this.#burials.persisted(write);
+    this.#tombstones.persisted(write);
     this.recovery.persisted(write);
     for (const peer of this.#peers.values()) peer.persistedKv(write);
     this.#sweep();
@@ -512,42 +575,7 @@ export class Store {
     this.#peers.get(regionId)?.setElectionTimeout(ticks);
   }
 
-  // ---- requests ----------------------------------------------------------------------------------------------
-
-  /** Checks that the request has reached the right peer, with a current term and epoch. */
-  admit(context: RequestContext, isStaleRead = false): Admission {
-    const { storeId, broken, settings } = this.#options;
-    const rightDerive = settings['raftstore.right-derive-when-split'];
-    const here = { storeId, peers: this.#peers, broken: broken.rules, rightDerive };
-    return admit(context, here, isStaleRead);
-  }
-
-  /**
-   * Starts a read. A result with this tag follows once the data is safe to read. Returns an error if the read cannot
-   * start. (TiKV: raftkv async_snapshot)
-   */
-  asyncSnapshot(context: RequestContext, tag: number, lockCheck = ''): RegionError | null {
-    const admission = this.admit(context);
-    if (!admission.ok) return admission.error;
-    const { peer } = admission;
-    const { version } = context.regionEpoch;
-    const { read = 'read-index' } = context;
-    const error = peer.read(tag, read === 'stale' ? 'lease' : read, version, lockCheck);
-    peer.shareReady();
-    return error;
-  }
-
-  /** Proposes a write. A result with its tag follows once the write is applied or rejected. (TiKV: raftkv async_write) */
-  asyncWrite(
-    context: RequestContext,
-    ops: WriteBatch,
-    how: { readonly tag: number; readonly diskFullOpt: DiskFullOpt },
-  ): Proposed {
-    const admission = this.admit(context);
-    if (!admission.ok) return admission;
-    const { tag, diskFullOpt } = how;
-    return proposeWrite(admission.peer, { context, ops, tag, diskFullOpt }, this.#options);
-  }
+  // ---- peers and their data -------------------------------------------------------------------------------
 
   /** Returns the Region as the local peer knows it, or as its tombstone describes it. */
   region(regionId: RegionId): Region | null {
@@ -565,17 +593,6 @@ export class Store {
     if (touched.length > 1) return touched.splice(0).toSorted((a, b) => a - b);
     const only = touched.pop();
     return only === undefined ? NONE : [only];
-  }
-
-  /** Returns a new tag, which connects a read or write with its result. */
-  nextTag(): number {
-    this.#tags += 1;
-    return this.#tags;
-  }
-
-  /** Removes and returns the oldest undelivered result. */
-  takeResult(): PeerResult | undefined {
-    return this.#results.shift();
   }
 
   /**
@@ -614,9 +631,9 @@ export class Store {
       tags: this.#tags,
       peers: [...this.#peers].map(([regionId, peer]) => [regionId, peer.save()] as const),
       results: [...this.#results],
-      burials: this.#burials.save(),
+      tombstones: this.#tombstones.save(),
       recovery: this.recovery.save(),
-      splits: this.#after.save(),
+      splits: this.#splitPeers.save(),
       merges: this.merges.save(),
       snapshots: this.#snapshots.save(),
     };

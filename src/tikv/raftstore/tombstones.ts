@@ -10,14 +10,14 @@ import { tombstoneKeepsId } from './lifecycle-rules.ts';
 import type { Peer, Region } from './region.ts';
 import { stageClear } from './stale-data.ts';
 
-export type SavedBurials = readonly (readonly [RegionId, number])[];
+export type SavedTombstones = readonly (readonly [RegionId, number])[];
 
-export class Burials {
+export class Tombstones {
   readonly #engines: Engines;
   /** Maps each Region whose tombstone is not durable yet to the disk write that contains it. */
   readonly #clearing: Map<RegionId, number>;
 
-  constructor(engines: Engines, saved?: SavedBurials) {
+  constructor(engines: Engines, saved?: SavedTombstones) {
     this.#engines = engines;
     this.#clearing = new Map(saved);
   }
@@ -28,7 +28,7 @@ export class Burials {
   }
 
   /** Writes a tombstone for the peer and deletes its data. */
-  bury(regionId: RegionId, me: Peer, broken: readonly string[]): void {
+  add(regionId: RegionId, me: Peer, broken: readonly string[]): void {
     const kept = this.#engines.regionState(regionId);
     const region = kept?.region ?? unknownRegion(regionId);
     const initialized = this.#engines.applyState(regionId) !== null;
@@ -58,7 +58,7 @@ export class Burials {
     const { region } = this.#engines.regionState(regionId) ?? {};
     if (region !== undefined && this.#engines.applyState(regionId) !== null)
       this.#write(region, true);
-    else this.#forget(regionId);
+    else this.#clearRaftState(regionId);
   }
 
   /** Deletes the Raft logs of the peers whose tombstones became durable with this write. */
@@ -66,7 +66,7 @@ export class Burials {
     for (const [regionId, tombstone] of this.#clearing) {
       if (tombstone > write) continue;
       this.#clearing.delete(regionId);
-      this.#forget(regionId);
+      this.#clearRaftState(regionId);
     }
   }
 
@@ -74,14 +74,14 @@ export class Burials {
    * Deletes a destroyed peer's log and Raft state. A state without entries is kept, because it may hold the vote of a
    * newer, uninitialized peer.
    */
-  #forget(regionId: RegionId): void {
+  #clearRaftState(regionId: RegionId): void {
     const kept = this.#engines.raftState(regionId);
     if (kept?.lastIndex === 0) return;
     if (kept === null && this.#engines.log(regionId).length === 0) return;
     this.#engines.writeRaft({ regionId, entries: [], state: null, clear: true }, true);
   }
 
-  save(): SavedBurials {
+  save(): SavedTombstones {
     return [...this.#clearing];
   }
 }
