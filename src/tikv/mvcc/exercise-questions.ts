@@ -1,8 +1,7 @@
 // Restates the check of a lock in the simpler terms of the exercise in which a learner writes that rule.
 
 import type { ExerciseLink } from '../rules/rule.ts';
-import { whyHarmless } from './recorded-facts.ts';
-import type { LockCheckFacts } from './rules.ts';
+import { whyHarmless, type LockCheckFacts } from './recorded-facts.ts';
 import { physicalOf, TS_MAX } from './timestamp.ts';
 
 /** The learner's rule is asked only when a read with an ordinary timestamp meets another transaction's lock. */

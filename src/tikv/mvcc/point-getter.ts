@@ -7,7 +7,8 @@ import { decide } from '../rules/decide.ts';
 import type { Broken, Verdict } from '../rules/rule.ts';
 import type { Lock } from './lock.ts';
 import { checkGcFence, type MvccReader } from './reader.ts';
-import { lockBlocksRead, type LockCheckFacts } from './rules.ts';
+import type { LockCheckFacts } from './recorded-facts.ts';
+import { lockBlocksRead } from './rules.ts';
 import { TS_MAX, type Ts } from './timestamp.ts';
 
 /**

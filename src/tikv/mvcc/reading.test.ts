@@ -147,6 +147,11 @@ test('many versions, locks and rollbacks between two keys are jumped over', () =
   for (const key of ['a', 'b']) {
     for (let ts = 10; ts < 400; ts += 10) store.mustPut(key, `${ts}`, [ts, ts + 5]);
   }
+  // A read steps over a few newer versions and seeks past many. Both ways must find the same boundary.
+  for (let ts = 20; ts < 400; ts += 10) {
+    expect(store.mustGet('a', ts + 4)).toBe(`${ts - 10}`);
+    expect(store.mustGet('a', ts + 5)).toBe(`${ts}`);
+  }
   expect(store.scanned(112)).toEqual([
     ['a', '100'],
     ['b', '100'],

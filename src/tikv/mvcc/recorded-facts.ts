@@ -1,15 +1,29 @@
 // Converts the facts of the read rules to the form that the journal stores. Journals are hashed, so it cannot change.
 
+import type { Bytes } from '../../base/bytes.ts';
 import type { Plain } from '../../base/plain.ts';
 import type { Verdict } from '../rules/rule.ts';
-import type { LockCheckFacts } from './rules.ts';
-import { plainTs, TS_MAX } from './timestamp.ts';
+import type { LockType } from './lock.ts';
+import { plainTs, TS_MAX, type Ts } from './timestamp.ts';
 
 /** Copies the facts, and replaces `TS_MAX` with "max", because the journal holds only finite numbers. */
 export function plainFacts(facts: Verdict['facts']): Verdict['facts'] {
   const plain: Record<string, Plain> = { ...facts };
   for (const name in plain) if (plain[name] === TS_MAX) plain[name] = 'max';
   return plain;
+}
+
+/** These are the facts of `lockBlocksRead`, whose declaration explains them. */
+export interface LockCheckFacts {
+  key: Bytes;
+  readTs: Ts;
+  lockTs: Ts;
+  lockType: LockType;
+  minCommitTs: Ts;
+  isBypassed: boolean;
+  isResolved: boolean;
+  ttl: number;
+  maxTs: Ts;
 }
 
 /** The journal adds `passed`, which is the first reason why the read may ignore the lock, or null if there is none. */

@@ -23,7 +23,11 @@ export const versionVisible: Rule<{
   holds: ({ commitTs, readTs }) => commitTs <= readTs,
 };
 
-export interface LockCheckFacts {
+/**
+ * A lock blocks a read if its transaction changes the key and could commit at or before the read's timestamp. That
+ * transaction may already have committed on another key, so a reader that ignored the lock could see only half of it.
+ */
+export const lockBlocksRead: Rule<{
   key: Bytes;
   /** The timestamp of the reader's snapshot. */
   readTs: Ts;
@@ -40,13 +44,7 @@ export interface LockCheckFacts {
   /** The exercise uses the lock's time to live and the store's max_ts to say whether the lock has expired. */
   ttl: number;
   maxTs: Ts;
-}
-
-/**
- * A lock blocks a read if its transaction changes the key and could commit at or before the read's timestamp. That
- * transaction may already have committed on another key, so a reader that ignored the lock could see only half of it.
- */
-export const lockBlocksRead: Rule<LockCheckFacts> = {
+}> = {
   id: 'mvcc/lock-blocks-read',
   paper: 'Percolator §2.2',
   source: 'tikv components/txn_types/src/lock.rs check_ts_conflict_si',

@@ -2,15 +2,18 @@
 
 import type { Rule } from '../rules/rule.ts';
 
+/** The page shows facts of this type as timestamps. */
+type Ts = number;
+
 /**
  * The safe point must stay before the start of every open transaction. Otherwise garbage collection would remove
  * versions that the transaction still reads. It may not even equal that start, because the collector also rolls back
  * locks at the safe point itself.
  */
 export const safePointBehindReaders: Rule<{
-  safePoint: number;
+  safePoint: Ts;
   /** The start timestamp of the oldest open transaction, or null if there is none. */
-  oldestReader: number | null;
+  oldestReader: Ts | null;
 }> = {
   id: 'txn/safe-point-behind-readers',
   source: 'pd pkg/gc/gc_state_manager.go advanceTxnSafePointImpl',

@@ -1,10 +1,16 @@
 // Restates two decisions of a transaction in the simpler terms of the exercises in which a learner writes their rules.
 
+import type { Ts } from '../mvcc/timestamp.ts';
+import type { WriteType } from '../mvcc/write.ts';
 import type { ExerciseLink } from '../rules/rule.ts';
-import type { OwnLockFacts, WriteConflictFacts } from './rules.ts';
 
 /** The learner's rule is asked about other transactions' commits. The built-in rule handles rollbacks and ties. */
-export const CONFLICT: ExerciseLink<WriteConflictFacts> = {
+export const CONFLICT: ExerciseLink<{
+  ts: Ts;
+  conflictStartTs: Ts;
+  conflictCommitTs: Ts;
+  conflictType: WriteType;
+}> = {
   name: 'conflict',
   question({ ts, conflictStartTs, conflictCommitTs, conflictType }) {
     const isTie = ts === conflictStartTs || ts === conflictCommitTs;
@@ -13,7 +19,7 @@ export const CONFLICT: ExerciseLink<WriteConflictFacts> = {
   },
 };
 
-export const COMMIT_KEY: ExerciseLink<OwnLockFacts> = {
+export const COMMIT_KEY: ExerciseLink<{ lockTs: Ts | null; startTs: Ts }> = {
   name: 'commit-key',
   question: ({ lockTs, startTs }) => ({ facts: { lockStart: lockTs, myStart: startTs } }),
 };

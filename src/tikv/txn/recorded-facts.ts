@@ -5,9 +5,11 @@ import type { Verdict } from '../rules/rule.ts';
 
 type Facts = Verdict['facts'];
 
-export const recordedOwnRollback = ({ hasOverlappedRollback: _, ...facts }: Facts): Facts =>
+export const recordedOwnRollback = ({ hasOverlappedRollback: _omitted, ...facts }: Facts): Facts =>
   plainFacts(facts);
 
-export const recordedRollbackMark = ({ outcome: _, ...facts }: Facts): Facts => plainFacts(facts);
+export const recordedRollbackMark = ({ outcome: _omitted, ...facts }: Facts): Facts =>
+  plainFacts(facts);
 
-export const recordedMaxTs = ({ commitKind: _, ...facts }: Facts): Facts => plainFacts(facts);
+export const recordedMaxTs = ({ commitKind: _omitted, ...facts }: Facts): Facts =>
+  plainFacts(facts);

@@ -9,7 +9,11 @@ import type { Rule } from '../rules/rule.ts';
 import { COMMIT_KEY, CONFLICT } from './exercise-questions.ts';
 import { recordedMaxTs, recordedOwnRollback, recordedRollbackMark } from './recorded-facts.ts';
 
-export type WriteConflictFacts = {
+/**
+ * A write conflicts if another transaction committed on the same key after the writer took its snapshot. The writer
+ * never saw that change and would silently overwrite it, so the first transaction to commit wins.
+ */
+export const writeConflict: Rule<{
   key: Bytes;
   /** The timestamp at which the writer read: its start_ts, or its for_update_ts if it takes a pessimistic lock. */
   ts: Ts;
@@ -17,13 +21,7 @@ export type WriteConflictFacts = {
   /** The commit timestamp of the key's newest record. */
   conflictCommitTs: Ts;
   conflictType: WriteType;
-};
-
-/**
- * A write conflicts if another transaction committed on the same key after the writer took its snapshot. The writer
- * never saw that change and would silently overwrite it, so the first transaction to commit wins.
- */
-export const writeConflict: Rule<WriteConflictFacts> = {
+}> = {
   id: 'txn/write-conflict',
   paper: 'Percolator §2.2',
   source: 'tikv src/storage/txn/actions/prewrite.rs check_for_newer_version',
@@ -34,19 +32,17 @@ export const writeConflict: Rule<WriteConflictFacts> = {
   recorded: plainFacts,
 };
 
-export type OwnLockFacts = {
+/**
+ * A transaction may commit a key only while it still holds the key's lock. If the lock is gone, another client may have
+ * rolled the transaction back, and it must not be committed as well.
+ */
+export const ownLockStands: Rule<{
   key: Bytes;
   /** The start timestamp of the transaction that wants to commit. */
   startTs: Ts;
   /** The start timestamp in the key's lock, or null if the key is not locked. */
   lockTs: Ts | null;
-};
-
-/**
- * A transaction may commit a key only while it still holds the key's lock. If the lock is gone, another client may have
- * rolled the transaction back, and it must not be committed as well.
- */
-export const ownLockStands: Rule<OwnLockFacts> = {
+}> = {
   id: 'txn/own-lock-stands',
   paper: 'Percolator §2.2',
   source: 'tikv src/storage/txn/actions/commit.rs commit',
