@@ -37,6 +37,31 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
         currentConfVer: f('currentConfVer'),
       }),
   },
+  'raftstore/proposal-alive': {
+    rule: () => t('A store rejects a proposal once the committed log has moved past it.'),
+  },
+  'raftstore/write-in-term-of-read': {
+    rule: () => t('A command that reads before it writes must do both in the same term.'),
+  },
+  'raftstore/change-keeps-log': {
+    rule: () =>
+      t(
+        'A leader changes the members only if a majority of the new voters can catch up from its log.',
+      ),
+  },
+  'raftstore/change-keeps-quorum': {
+    rule: () =>
+      t('A leader refuses a membership change that would cost the Region its responsive majority.'),
+  },
+  'raftstore/transfer-ready': {
+    rule: () => t('A leader transfers its leadership only to a voter that has nearly caught up.'),
+  },
+  'raftstore/snapshot-valid': {
+    rule: () =>
+      t(
+        'A leader sends a snapshot only if it has the current members and the log continues from it.',
+      ),
+  },
   'raftstore/term-recent': {
     rule: () => t('A store rejects a client that knows only a much older term.'),
     found: (f) =>
