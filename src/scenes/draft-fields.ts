@@ -91,7 +91,8 @@ function dependsOn({ path, text }: Written, lost: Written): boolean {
       path.length === lost.path.length &&
       isWithin(path, lost.path.slice(0, -1))) ||
     (from.endsWith('picture') && (/show|\.try$|\.on$/.test(to) || text.includes('mark:'))) ||
-    (/^script\.\d+(?:\.id)?$/.test(from) && to.endsWith('.from')) ||
+    (/^script\.\d+(?:\.id)?$/.test(from) && /\.(?:from|step)$/.test(to)) ||
+    (isInStep && from.endsWith('.ask.rule') && to.endsWith('.decidedBy')) ||
     (isInStep && /\.options\.\d+(?:\.id)?$/.test(from) && to.endsWith('.answer')) ||
     (isInStep && from.endsWith('.ask') && to.endsWith('.try')) ||
     (isInStep && from.endsWith('.do') && to.endsWith('.action')) ||

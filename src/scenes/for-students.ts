@@ -25,9 +25,10 @@ function withoutAnswer(step: Step): Step {
   if (step.ask === null) return step;
   const options = step.ask.options.map((option) => ({ ...option, why: null, world: null }));
   const { try: _try, ...played } = step;
+  const { decidedBy: _decidedBy, ...ask } = step.ask;
   return {
     ...played,
-    ask: { ...step.ask, options, answer: WITHHELD, rule: null, tag: null },
+    ask: { ...ask, options, answer: WITHHELD, rule: null, tag: null },
     expect: [],
     highlight: [],
     title: null,

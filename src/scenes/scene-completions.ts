@@ -2,6 +2,7 @@
 
 import type { World } from '../projections/state/world.ts';
 import { completions, type Completion, type Completions } from '../lab/console/completions.ts';
+import { linkableRules } from './rule-link.ts';
 import { fieldsUnder } from './scene-fields.ts';
 import { HIGHLIGHTS } from './scene-refs.ts';
 
@@ -23,6 +24,14 @@ export function sceneCompletions(text: string, cursor: number, world: World): Co
       lastItem(target ?? value),
       cursor,
       HIGHLIGHTS.map((ref) => ({ text: ref, means: '' })),
+    );
+  const isLink = [field, parent].includes('decidedBy');
+  const rule = isLink ? /\b(?:decidedBy|rule): +["']?([\w/-]*)$/.exec(line)?.[1] : undefined;
+  if (rule !== undefined)
+    return starting(
+      rule,
+      cursor,
+      linkableRules().map((id) => ({ text: id, means: '' })),
     );
   const fields = field === undefined ? fieldsUnder(parent) : {};
   const options = Object.entries(fields).map(([name, means]) => ({

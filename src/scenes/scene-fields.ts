@@ -10,6 +10,7 @@ import type {
   HandleSource,
   OptionSource,
   ReasonSource,
+  RuleLink,
   RuleSource,
   SceneSource,
   StepAction,
@@ -123,8 +124,15 @@ const ask: Says<AskSource> = {
   options: () => t('two to five answers'),
   answer: () =>
     t('the `id` of the right option, or an expression that gives it once the step is played'),
-  rule: () => t('the rule that decides, in one sentence'),
+  rule: () => t('the principle behind the answer, in one sentence'),
+  decidedBy: () => t('the engine’s rule that the principle rests on, such as `raft/vote-log`'),
   tag: () => t('a word at the right store, such as `next leader`'),
+};
+
+const decidedBy: Says<RuleLink> = {
+  rule: () => t('the rule’s id'),
+  holds: () => t('`true` or `false`: the outcome that you mean, if the step has both'),
+  step: () => t('the `id` of an earlier step, if the decision was made there'),
 };
 
 const option: Says<OptionSource> = {
@@ -187,6 +195,7 @@ export const SCENE_FIELDS = {
   step,
   action,
   ask,
+  decidedBy,
   option,
   world,
   try: trial,
@@ -206,6 +215,7 @@ const PARTS: Readonly<Record<string, keyof typeof SCENE_FIELDS>> = {
   script: 'step',
   action: 'action',
   ask: 'ask',
+  decidedBy: 'decidedBy',
   options: 'option',
   world: 'world',
   challenge: 'challenge',

@@ -38,6 +38,7 @@
 //                   say: S3 wins, and joe is gone.
 //         answer: leader('r1')                 # the id of the right option, once the step is played
 //         rule: A store never votes for a log that is older than its own.
+//         decidedBy: raft/vote-log             # the engine's rule that this principle rests on
 //       until: leader('r1') != null
 //       say: S3 did ask first. But S2 did not vote for it, because S3 does not have joe.
 //   challenge: { task: …, goals: […], allow: […], solution: […] }
@@ -172,10 +173,21 @@ export interface AskSource {
   readonly options: readonly OptionSource[];
   /** The id of the right option, or an expression that gives it once the step is played. */
   readonly answer: string;
-  /** The rule that decides, in one sentence. */
+  /** The principle behind the answer, in one sentence. */
   readonly rule?: Text;
+  /** The engine's rule that the principle rests on. An id alone is short for a link to that rule. */
+  readonly decidedBy?: string | RuleLink;
   /** Written in the picture at the right answer: next leader. */
   readonly tag?: Text;
+}
+
+/** Names a rule of the engine, and says which of its decisions a principle is about. */
+export interface RuleLink {
+  readonly rule: string;
+  /** The outcome that is meant, if the rule says both yes and no during the step. */
+  readonly holds?: boolean;
+  /** The id of an earlier step, if the decision was made before the question. */
+  readonly step?: string;
 }
 
 export interface OptionSource {
@@ -279,7 +291,10 @@ export interface Handle extends Omit<HandleSource, 'do'> {
   readonly do: readonly string[];
 }
 
-export interface Ask extends Omit<Whole<AskSource, 'rule' | 'tag'>, 'options'> {
+export interface Ask
+  extends
+    Omit<Whole<AskSource, 'rule' | 'tag'>, 'options' | 'decidedBy'>,
+    Pick<AskSource, 'decidedBy'> {
   readonly options: readonly Option[];
 }
 

@@ -7,6 +7,7 @@ import { nodesOfCluster } from '../sim/simulation.ts';
 import { clusterProblem } from '../lab/recording/recording-format.ts';
 import type { Ask, Scene, Step, Try } from './scene-format.ts';
 import { refereeFunctions } from './referee.ts';
+import { ruleLinkProblem } from './rule-link.ts';
 import { namesRead } from './scene-bindings.ts';
 import { refProblem } from './scene-refs.ts';
 import { boundNames, plainText, stretchesOf, textProblem } from './scene-words.ts';
@@ -121,6 +122,8 @@ function stepsWrong(steps: readonly Step[], path: FieldPath, check: Check): Prob
     before.set(step.id, forks.has(step.id) ? check.apart() : check);
     const problem =
       stepWrong(step, [...path, i], check) ??
+      (step.ask &&
+        ruleLinkProblem(step.ask, [...path, i, 'ask', 'decidedBy'], [...before.keys()])) ??
       (step.try && tryWrong(step.try, [...path, i, 'try'], check, before.get(step.try.from ?? '')));
     if (problem) return problem;
   }

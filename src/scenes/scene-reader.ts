@@ -221,6 +221,14 @@ const option = v.strictObject(
   () => t("must have an id and a text, such as '{ id: yes, text: It does }'"),
 );
 
+const ruleId = text(200, () => t('must be the id of one rule, such as raft/vote-log'));
+
+const ruleLink = v.strictObject({
+  rule: ruleId,
+  holds: v.exactOptional(v.boolean(() => t('must be true or false'))),
+  step: v.exactOptional(slug),
+});
+
 const writtenAsk = v.strictObject({
   question: words(160),
   options: v.pipe(
@@ -232,6 +240,7 @@ const writtenAsk = v.strictObject({
     t('must be the id of one option, or an expression in quotes'),
   ),
   rule: v.optional(v.nullable(words(200)), null),
+  decidedBy: v.exactOptional(v.lazy((given) => (isRecord(given) ? ruleLink : ruleId))),
   tag: v.optional(v.nullable(words(30)), null),
 });
 

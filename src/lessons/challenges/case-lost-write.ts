@@ -56,6 +56,7 @@ export const caseLostWrite = defineScene({
         answer:
           "entry('s2', 'r1', $joe) == null || entry('s2', 'r1', $joe).key != 'joe' ? 'disk' : 'vote'",
         rule: 'A store acknowledges an entry only once it is on its disk.',
+        decidedBy: 'raft/persist-before-send',
       },
       do: ['restart s2', 'restart s3', 'get joe'],
       until: 'op(3).ended',

@@ -44,6 +44,7 @@ export const caseWrongTotal = defineScene({
         ],
         answer: "versions('ann').length >= 3 ? 'stale' : 'primary'",
         rule: 'A transaction fails if a key that it writes has changed since it began.',
+        decidedBy: { rule: 'txn/write-conflict', step: 'two-transfers' },
       },
       do: ['c2: read ann bob'],
       until: 'op(7).ended',

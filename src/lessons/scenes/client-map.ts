@@ -107,6 +107,7 @@ export const clientMap = defineScene({
         answer:
           "last('raftstore/request-refused').error.currentRegions.length == 2 ? 'store' : 'nobody'",
         rule: 'An old map is safe, because the store checks every request.',
+        decidedBy: { rule: 'raftstore/epoch-current', holds: false },
       },
       action: { label: 'Write dan = 95', on: 'key:dan' },
       do: ['put dan 95'],

@@ -74,6 +74,7 @@ export const elect = defineScene({
         ],
         answer: "leader('r1') == null ? 'not-yet' : 'at-once'",
         rule: 'The store whose timer runs out first asks for votes.',
+        decidedBy: 'raft/election-timeout',
       },
       until: "stores().some(s => peer(s.id).role == 'pre-candidate')",
       bind: {
@@ -108,6 +109,7 @@ export const elect = defineScene({
         answer:
           "count('raft/vote-received', e => e.node == $first && e.granted && e.term == $term) == 2 ? 'one' : 'two'",
         rule: 'A majority of the votes makes a leader.',
+        decidedBy: 'raft/vote-majority',
       },
       until: "leader('r1') != null",
       expect: ["leader('r1') == $first", "region('r1').term == $term", "leaders('r1').length == 1"],

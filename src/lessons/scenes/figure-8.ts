@@ -96,6 +96,7 @@ export const figure8 = defineScene({
         ],
         answer: "region('r1').commit >= $x ? 'safe' : 'unsafe'",
         rule: 'A leader counts disks only for entries of its own term.',
+        decidedBy: { rule: 'raft/commit-current-term', holds: false },
       },
       do: ['s3', 's4', 's5'].map((store) => `hold MsgAppend from s1 to ${store}`),
       until: "seen('raft/commit-held', e => e.node == 's1')",

@@ -144,6 +144,7 @@ export const firstProgram = defineScene({
         ],
         answer: `${ANSWER}.result.ok ? 'forwards' : 'refuses'`,
         rule: 'Only the leader accepts writes. Any other store answers NotLeader, and names the leader if it knows one.',
+        decidedBy: { rule: 'raftstore/leader-only', holds: false },
       },
       do: [prewrite(1)],
       until: answered(4),

@@ -86,6 +86,7 @@ export const followerRead = defineScene({
         ],
         answer: "op(3).ended ? 'answers' : op(3).to == 's3' ? 'waits' : 'forwards'",
         rule: 'A replica serves a read only after it has applied its log up to the read index.',
+        decidedBy: 'raftstore/read-applied',
       },
       until: '300ms',
       expect: ["peer('s3').applied == $has"],

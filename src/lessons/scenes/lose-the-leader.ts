@@ -51,6 +51,7 @@ export const loseTheLeader = defineScene({
         ],
         answer: "leader('r1') == null ? 'no' : 'yes'",
         rule: 'Any majority of the stores can elect a leader.',
+        decidedBy: 'raft/vote-majority',
       },
       until:
         "leader('r1') != null && peer('s3').applied == region('r1').lastIndex && peer('s3').leader == leader('r1')",

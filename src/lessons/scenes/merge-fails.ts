@@ -72,6 +72,7 @@ export const mergeFails = defineScene({
         answer:
           "key('bob').region == $source ? 'neither' : key('bob').region == 1 ? 'target' : 'new'",
         rule: 'A frozen Region can join only the target that it recorded, at that very epoch.',
+        decidedBy: 'raftstore/merge-target-unchanged',
       },
       until: "seen('raftstore/merge-doubted')",
       bind: { $changed: "region('r1').version", $neighbor: "key('joe').region" },
@@ -94,6 +95,7 @@ export const mergeFails = defineScene({
         ],
         answer: "count('raftstore/merge-doubted') > 1 ? 'no' : 'yes'",
         rule: 'A merge is rolled back only if a majority of the source’s replicas ask for it.',
+        decidedBy: 'raftstore/merge-rollback-quorum',
       },
       until: "seen('raftstore/admin-proposed', e => e.command == 'rollback-merge')",
       show: ['epochs', 'ballots'],

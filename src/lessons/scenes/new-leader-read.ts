@@ -83,6 +83,7 @@ export const newLeaderRead = defineScene({
         ],
         answer: "!op(3).ended ? 'later' : op(3).value == '1' ? 'old' : 'new'",
         rule: 'A leader serves reads only after it has committed an entry of its own term.',
+        decidedBy: { rule: 'raftstore/read-own-term', holds: false },
       },
       do: ['get ann'],
       until: "seen('raftstore/request-refused', e => e.error.type == 'StaleCommand')",

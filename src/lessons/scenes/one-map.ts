@@ -66,6 +66,7 @@ export const oneMap = defineScene({
         ],
         answer: "key('joe').region == $after ? 'after' : 'before'",
         rule: 'Every key belongs to exactly one Region.',
+        decidedBy: 'raftstore/key-in-region',
       },
       action: { label: 'Write joe = 30' },
       do: [PUT_JOE],

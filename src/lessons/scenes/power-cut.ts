@@ -73,6 +73,7 @@ export const powerCut = defineScene({
         answer:
           "stores().some(s => peer(s.id).persisted >= $new) ? 'both' : stores().some(s => peer(s.id).persisted >= $safe) ? 'ann' : 'none'",
         rule: 'A client gets its answer only when a majority has the write on disk.',
+        decidedBy: 'raft/commit-quorum',
       },
       action: { label: 'Cut all power' },
       do: POWER_CUT,

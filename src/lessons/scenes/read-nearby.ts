@@ -189,6 +189,7 @@ export const readNearby = defineScene({
         ],
         answer: "!op(15).ok ? 'nobody' : op(15).to == 's3' ? 'nearby' : 'leader'",
         rule: 'The oldest lock of an unfinished commit holds back the safe timestamp of its whole Region.',
+        decidedBy: 'resolved-ts/stop-at-locks',
       },
       action: { label: 'Read bob as of 3 s ago', on: 'client:c2' },
       do: ['c2: read bob --stale 3s'],

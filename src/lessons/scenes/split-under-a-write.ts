@@ -68,6 +68,7 @@ export const splitUnderAWrite = defineScene({
         ],
         answer: "key('ann').value == '2' ? 'yes' : 'no'",
         rule: 'A store rejects every request that names an old epoch of its Region.',
+        decidedBy: { rule: 'raftstore/epoch-current', holds: false },
       },
       do: ['release all'],
       until: "seen('raftstore/request-refused', e => e.error.type == 'EpochNotMatch')",

@@ -67,6 +67,7 @@ export const splitVote = defineScene({
         ],
         answer: "leader('r1') == null ? 'nobody' : leaders('r1').length > 1 ? 'all' : 's3'",
         rule: 'A store has one vote in each term.',
+        decidedBy: { rule: 'raft/vote-once', holds: false },
       },
       until: '150ms',
       expect: [
@@ -100,6 +101,7 @@ export const splitVote = defineScene({
         ],
         answer: "leader('r1') == null ? 'never' : 'chance'",
         rule: 'Election timeouts are random, so stores rarely ask at the same moment twice.',
+        decidedBy: 'raft/election-timeout',
       },
       until: "leader('r1') != null",
       within: '5s',

@@ -62,6 +62,7 @@ export const storeDies = defineScene({
         ],
         answer: "operators().length == 0 ? 'nothing' : 'copies'",
         rule: 'PD replaces a store only after it has been silent for max-store-down-time.',
+        decidedBy: 'pd/store-down',
       },
       do: ['kill s3', 'put ann 2'],
       until: "store('s3').pd == 'Disconnected'",

@@ -99,6 +99,7 @@ export const twoBecomeOne = defineScene({
         ],
         answer: "seen('raftstore/request-refused', e => e.region == 1005) ? 'rejects' : 'takes'",
         rule: 'The source of a merge is frozen from PrepareMerge on.',
+        decidedBy: 'raftstore/merge-freezes-source',
       },
       do: ['put gus 2'],
       until: "seen('raftstore/request-refused', e => e.error.type == 'ProposalInMergingMode')",

@@ -51,6 +51,7 @@ export const twoOfThreeLost = defineScene({
         ],
         answer: "leader('r1') == null ? 'no' : 'yes'",
         rule: 'Without a majority no store may serve data, however complete its own copy is.',
+        decidedBy: 'raft/check-quorum',
       },
       until: "leader('r1') == null",
       within: '5s',

@@ -41,6 +41,7 @@ export const twoStores = defineScene({
         ],
         answer: "peer('s1').commit == $entry ? 'no' : 'yes'",
         rule: 'A majority is more than half of all copies, even if some are down.',
+        decidedBy: { rule: 'raft/commit-quorum', holds: false },
       },
       action: { label: 'Kill S2, write ann = 70', on: 'store:s2' },
       do: ['kill s2', 'put ann 70'],

@@ -60,6 +60,7 @@ export const txnAsync = defineScene({
         ],
         answer: "versions('ann').at(0).value == '60' ? 'finished' : 'undone'",
         rule: 'With async commit, a transaction is committed once all its keys are locked.',
+        decidedBy: 'txn/async-all-locked',
       },
       do: ['c2: begin as C', 'c2: get ann', 'c2: get bob'],
       until: "lock('ann') == null && lock('bob') == null",

@@ -45,6 +45,7 @@ export const txnClientDies = defineScene({
         answer:
           "lock('bob') != null ? 'stuck' : versions('bob').at(0).value == '100' ? 'undone' : 'finished'",
         rule: 'If the primary is not committed and its lock has expired, the transaction never happened.',
+        decidedBy: { rule: 'txn/lock-expired', holds: true },
       },
       do: ['c2: begin as B', 'c2: get bob', 'c2: commit'],
       until: "lock('ann') == null && lock('bob') == null",
@@ -79,6 +80,7 @@ export const txnClientDies = defineScene({
         ],
         answer: "versions('bob').at(0).value == '130' ? 'finished' : 'undone'",
         rule: 'If the primary is committed, the others must follow.',
+        decidedBy: 'txn/primary-decides',
       },
       do: ['c2: begin as D', 'c2: get bob', 'c2: commit'],
       until: "lock('bob') == null",

@@ -63,6 +63,7 @@ export const txnDeadlock = defineScene({
         answer:
           "op(10).ended && !op(10).ok ? 'b-fails' : op(9).ended && !op(9).ok ? 'a-fails' : 'both-wait'",
         rule: 'A request that would create a cycle of waiting transactions is rejected.',
+        decidedBy: 'txn/deadlock',
       },
       do: ['c2: lock ann'],
       until: "seen('txn/deadlock-found') && op(10).ended",

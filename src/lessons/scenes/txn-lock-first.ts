@@ -69,6 +69,7 @@ export const txnLockFirst = defineScene({
         ],
         answer: "seen('txn/prewrite-rejected') ? 'committing' : 'never'",
         rule: 'An optimistic transaction takes its locks only when it commits, so it finds a conflict only then.',
+        decidedBy: { rule: 'txn/write-conflict', holds: true },
       },
       do: ['c2: move 30 ann joe'],
       until: SETTLED,

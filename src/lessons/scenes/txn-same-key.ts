@@ -68,6 +68,7 @@ export const txnSameKey = defineScene({
         ],
         answer: "txn('B').phase == 'done' ? 'lost' : 'refused'",
         rule: 'A transaction fails if a key that it writes has changed since it began.',
+        decidedBy: { rule: 'txn/write-conflict', holds: true },
       },
       do: ['c2: put ann 70', 'c2: commit'],
       until: 'op(12).ended',

@@ -59,6 +59,7 @@ export const txnSkew = defineScene({
         answer:
           "versions('amy').at(0).value == 'off' && versions('ben').at(0).value == 'off' ? 'nobody' : 'one'",
         rule: 'Only writes to the same key conflict. A key that was only read can still change.',
+        decidedBy: 'txn/write-conflict',
       },
       do: ['c1: put amy off', 'c1: commit', 'c2: put ben off', 'c2: commit'],
       until: "txn('A').phase == 'done' && txn('B').phase == 'done'",
@@ -106,6 +107,7 @@ export const txnSkew = defineScene({
         answer:
           "versions('amy').at(0).value == 'off' && versions('ben').at(0).value == 'off' ? 'nobody' : 'one'",
         rule: 'A read that must stay true is locked, as if it were written.',
+        decidedBy: { rule: 'txn/write-conflict', holds: true },
       },
       do: [
         ...linesOf('c1', ['begin as C', ...READ_BOTH]),

@@ -61,6 +61,7 @@ export const txnSplit = defineScene({
         ],
         answer: "txn('A').committed ? 'again' : 'fails'",
         rule: 'A store rejects a request that names an old epoch of its Region, and replies with the current Regions.',
+        decidedBy: { rule: 'raftstore/epoch-current', holds: false },
       },
       do: ['release all'],
       until: 'op(5).ended',

@@ -65,6 +65,7 @@ export const versionsSeek = defineScene({
         ],
         answer: "client('c1').last.pairs[0][1]",
         rule: 'A read sees the newest version that was committed at or before its timestamp.',
+        decidedBy: 'mvcc/version-visible',
       },
       action: { label: 'Read ann at 10' },
       do: ['read ann at 10'],
@@ -108,6 +109,7 @@ export const versionsSeek = defineScene({
         answer:
           "versions('ann').length == 3 ? 'two' : versions('ann').length == 2 ? 'three' : 'four'",
         rule: 'Garbage collection removes only what no read from the safe point on can see.',
+        decidedBy: 'txn/gc-removes-version',
       },
       action: { label: 'Collect garbage up to 8' },
       do: ['gc to 8'],

@@ -60,6 +60,7 @@ export const writeDone = defineScene({
         answer:
           "['none', 'one', 'two', 'three'].at(stores().filter(s => peer(s.id).persisted >= region('r1').commit).length)",
         rule: 'A write is done when its leader knows that a majority has it on disk.',
+        decidedBy: 'raft/commit-quorum',
       },
       action: { label: 'Write joe = 30', on: 'client:c1' },
       do: ['put joe 30'],
@@ -82,6 +83,7 @@ export const writeDone = defineScene({
         ],
         answer: "entry(leader('r1'), 'r1', $joe) == null ? 'yes' : 'no'",
         rule: 'Any two majorities share a store, so every new leader has every committed entry.',
+        decidedBy: { rule: 'raft/vote-log', holds: false },
       },
       action: { label: 'Kill S1', on: 'store:s1' },
       do: ['kill s1', 'cut s1 s3', 'set-timer s2 1900ms s3 1500ms'],

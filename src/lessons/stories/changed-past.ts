@@ -96,6 +96,7 @@ export const changedPast: TrueStory = {
           ],
           answer: "txn('B').commitTs <= txn('R').startTs ? 'dated' : 'lock'",
           rule: 'A commit timestamp must be above every read that has been answered, by any leader.',
+          decidedBy: GUARD,
         },
         highlight: ['mark:found'],
         title: 'S2 did not know about the read.',

@@ -118,6 +118,7 @@ export const failedTransfer: TrueStory = {
           ],
           answer: "op(5).status == 'failed' && op(6).sum == 200 ? 'writer' : 'reader'",
           rule: 'With async commit, the locks are the commit. No answer does not mean no.',
+          decidedBy: GUARD,
         },
         highlight: ['client:c1'],
         title: 'c1 rolled back without knowing.',

@@ -102,6 +102,7 @@ export const forgottenPromise: TrueStory = {
           answer:
             "last('raftstore/lease-changed', e => e.node == 's1').until > now * 1000 ? 'early' : 'expired'",
           rule: 'A lease is safe only while the followers that renewed it refuse to vote.',
+          decidedBy: GUARD,
         },
         show: ['lanes-only'],
         highlight: ['mark:vote', 'mark:overlap'],

@@ -80,6 +80,7 @@ export const oracle: TrueStory = {
           ],
           answer: "txn('R').startTs < txn('B').commitTs ? 'old' : 'replica'",
           rule: 'Each timestamp must be above all that PD has given out, by any member.',
+          decidedBy: GUARD,
         },
         highlight: ['mark:newest', 'mark:earlier'],
         title: 'Its timestamp was too old.',

@@ -105,6 +105,7 @@ export const returningVoter: TrueStory = {
           ],
           answer: "peer('s3').peer == $voter && peer('s3').vote == 's1' ? 'ghost' : 'learner'",
           rule: 'A replica that was removed must never come back: it has forgotten its log and its votes.',
+          decidedBy: GUARD,
         },
         highlight: ['store:s3', 'mark:old-voters'],
         title: 'S3 created the old voter again.',

@@ -106,6 +106,7 @@ export const twoLists: TrueStory = {
           ],
           answer: `${DIFFERS} && entry('s2', 'r1', $change).term == entry('s3', 'r1', $change).term ? 'members' : 'log'`,
           rule: 'Replicas stay equal only if every change reaches them through the log, in one order.',
+          decidedBy: GUARD,
         },
         highlight: ['mark:voters', 'mark:old-voters'],
         title: 'S3 added S4 after the rescue.',

@@ -96,6 +96,7 @@ export const vanishedRegion: TrueStory = {
           answer:
             "last('raftstore/read-served').region == 1001 && last('raftstore/read-served').path == 'local' ? 'lease' : 'lost'",
           rule: 'A lease rules out another leader of this Region, not another Region for its keys.',
+          decidedBy: GUARD,
         },
         show: ['leaders', 'lease'],
         highlight: ['mark:lease'],

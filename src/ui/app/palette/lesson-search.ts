@@ -39,7 +39,9 @@ function textsIn(value: unknown, isRead: boolean): Text[] {
   if (typeof value !== 'object' || value === null) return [];
   if (Array.isArray(value)) return value.flatMap((each) => textsIn(each, isRead));
   if (isRead && isText(value) && !('text' in value)) return [value];
-  return Object.entries(value).flatMap(([field, each]) => textsIn(each, READ.has(field)));
+  return Object.entries(value).flatMap(([field, each]) =>
+    field === 'decidedBy' ? [] : textsIn(each, READ.has(field)),
+  );
 }
 
 const readText = (fields: unknown, say: (text: Text) => string): string =>

@@ -2,26 +2,30 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
+import type { Decision } from '../../../projections/topics/rules/decision.ts';
 import { Button } from '../../components/button.tsx';
 import type { ShownRule } from '../../state/selection/shown-rule.ts';
 import { showRule } from '../../actions/show-rule.ts';
 import { useLive } from '../../state/cluster/live.ts';
 import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
 
-interface Props extends ShownRule {
+interface Props extends Omit<ShownRule, 'decision'> {
+  /** A function puts off the search for the decision until the click. */
+  readonly decision: Decision | (() => Decision);
   readonly look?: string;
 }
 
-export function ShowRule({ look = 'text', ...shown }: Props): ReactNode {
+export function ShowRule({ look = 'text', decision, ...shown }: Props): ReactNode {
   const live = useLive();
   // In a true story, even the place of this button could point to the rule that the reader has to find.
   if (useScene(isCaseOpen)) return null;
+  const find = typeof decision === 'function' ? decision : () => decision;
   return (
     <Button
       look={look}
       className="show-rule"
       aria-description={shown.sentence}
-      onClick={({ currentTarget }) => showRule(live, shown, currentTarget)}
+      onClick={({ currentTarget }) => showRule(live, { ...shown, decision: find() }, currentTarget)}
     >
       {t('Show the rule')}
     </Button>

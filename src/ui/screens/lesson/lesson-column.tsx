@@ -5,27 +5,27 @@ import { useEffect, useLayoutEffect, useRef, type ReactNode } from 'react';
 import type { Ask, Option, Scene, Step } from '../../../scenes/scene-format.ts';
 import type { StepDone, StepFailed } from '../../../scenes/scene-run.ts';
 import { sayerOf, sceneTitle, stepWords } from '../../../scenes/scene-words.ts';
+import { ruleLinkOf } from '../../../scenes/rule-link.ts';
+import { rulesSwitchedIn, worldLinkOf } from '../../../scenes/step-decision.ts';
 import { mainText } from '../../../language/authored.ts';
 import { t } from '../../../language/translate.ts';
 import { capital } from '../../../projections/state/format.ts';
-import { isTall } from '../../../projections/pictures/views/names.ts';
 import { Icon } from '../../components/icon.tsx';
 import { Phrased } from '../../components/phrased.tsx';
 import { sentence } from '../../components/sentence.tsx';
-import { useScreenKind } from '../../components/use-size.ts';
 import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
 import { useRoute } from '../../navigation/navigate.ts';
 import { listenToPages } from './page-keys.ts';
 import { optionKeys } from '../../actions/lesson/sayings.ts';
 import { answer, backTo, nextStep, playWorld } from '../../actions/lesson/scene-player.ts';
-import { pictureShown, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
+import { useScene, type SceneState } from '../../state/lesson/scene-store.ts';
 import { EarlierSteps } from './earlier-steps.tsx';
 import { LinkNote } from './link-note.tsx';
 import { CloseTools } from '../bars/close-tools.tsx';
+import { BrokenPrinciple, NamedRule, Principle } from './lesson-rule.tsx';
 import { LessonTurns } from './lesson-turns.tsx';
 import { StoryTools } from './story-tools.tsx';
 import { Marked } from './marked.tsx';
-import { Terms } from '../../panels/glossary/terms.tsx';
 import { TryIt } from './try-it.tsx';
 import { useDoing } from '../../state/lesson/step-doing.ts';
 
@@ -91,7 +91,7 @@ function Words(state: SceneState) {
         </h2>
       )}
       <p className="lesson-say">
-        <Marked text={source?.say ?? ''} bound={step?.bound ?? {}} />
+        <Marked text={source?.say ?? ''} bound={step?.bound ?? {}} /> <NamedRule />
       </p>
       <TryIt />
       <StoryTools />
@@ -230,34 +230,16 @@ function Answer({ state, ask, chosen }: AnswerProps) {
         <Marked text={reply ?? ''} bound={step.bound} />
       </p>
       <TryIt />
-      {ask.rule !== null && <Rule text={say(ask.rule)} />}
+      {ask.rule !== null && <Principle text={say(ask.rule)} link={ruleLinkOf(ask)} />}
       {other !== undefined && <PlayWorld option={other} primary={wanted !== undefined} />}
     </>
-  );
-}
-
-/** It folds on a phone, where a tall picture leaves little room for words. */
-function Rule({ text }: { text: string }) {
-  const { phone } = useScreenKind();
-  const picture = useScene(pictureShown);
-  const folds = isTall(picture) && phone;
-  const [Box, Label] = folds ? (['details', 'summary'] as const) : (['div', 'small'] as const);
-  return (
-    <Box className="lesson-rule">
-      <Label>{t('The principle')}</Label>
-      <span>
-        <Terms>{text}</Terms>
-      </span>
-    </Box>
   );
 }
 
 function PlayWorld({ option, primary }: { option: Option; primary: boolean }) {
   const { scene, steps } = useScene();
   const say = sayer(scene, steps.at(-1));
-  const isRule = option.world?.script.some((step) =>
-    step.do.some((line) => line.startsWith('mutate')),
-  );
+  const isRule = option.world?.script.some((step) => rulesSwitchedIn(step.do).length > 0);
   return (
     <button
       type="button"
@@ -283,9 +265,7 @@ function World({ scene, steps, world }: SceneState) {
   const ask = scene?.script[steps.length - 1]?.ask ?? null;
   const step = world?.step ?? null;
   const option = ask?.options.find(({ id }) => id === world?.option);
-  const isOff = option?.world?.script.some(({ do: lines }) =>
-    lines.some((line) => line.startsWith('mutate')),
-  );
+  const link = ask && option?.world ? worldLinkOf(ask, option.world) : null;
   const say = sayer(scene, step ?? steps.at(-1));
   if (step === null)
     return (
@@ -301,12 +281,7 @@ function World({ scene, steps, world }: SceneState) {
       <p className="lesson-say">
         <Marked text={option?.world?.script.at(-1)?.say ?? ''} bound={step.bound} />
       </p>
-      {isOff === true && ask?.rule && (
-        <div className="lesson-rule lesson-rule-off">
-          <small>{t('Switched off in this world')}</small>
-          <s>{say(ask.rule)}</s>
-        </div>
-      )}
+      {link !== null && ask?.rule && <BrokenPrinciple text={say(ask.rule)} link={link} />}
       <button type="button" className="big-button big-primary" onClick={nextStep}>
         <strong>
           {steps.length === scene?.script.length ? t('Continue') : t('Next question')}

@@ -1,0 +1,72 @@
+// The link from a question's principle to the rule of the engine that it rests on.
+
+import { closestWord } from '../base/closest-word.ts';
+import type { FieldPath, FieldProblem } from '../lab/syntax/field-path.ts';
+import { paragraph, t } from '../language/translate.ts';
+import { series } from '../projections/state/format.ts';
+import { ruleIdOf } from '../sim/broken-rules.ts';
+import { ALL_RULES } from '../tikv/node/all-rules.ts';
+import { switchesOf } from '../tikv/rules/switches.ts';
+import type { Ask, RuleLink } from './scene-format.ts';
+
+/** The ids that `decidedBy` accepts. */
+export const linkableRules = (): string[] =>
+  ALL_RULES.map(({ id }) => id).filter((id) => !id.startsWith('mut:'));
+
+/** A question's link in its long form, or null if it has none. */
+export const ruleLinkOf = ({ decidedBy }: Ask): RuleLink | null =>
+  typeof decidedBy === 'string' ? { rule: decidedBy } : (decidedBy ?? null);
+
+/** The ids of the rules that a name such as `M01` switches off. One mutation can affect several. */
+export function rulesSwitchedBy(name: string): string[] {
+  const id = ruleIdOf(name) ?? name;
+  return ALL_RULES.filter((rule) => switchesOf(rule).includes(id)).map((rule) => rule.id);
+}
+
+/** `steps` has the ids of the steps up to and including the question's own. */
+export function ruleLinkProblem(
+  ask: Ask,
+  path: FieldPath,
+  steps: readonly string[],
+): FieldProblem | null {
+  const link = ruleLinkOf(ask);
+  if (link === null) return null;
+  if (ask.rule === null)
+    return {
+      path,
+      message: t('This needs a principle. Add `rule` to the question, with one sentence.'),
+    };
+  if (!linkableRules().includes(link.rule))
+    return {
+      path: typeof ask.decidedBy === 'string' ? path : [...path, 'rule'],
+      message: unknownRuleWords(link.rule),
+    };
+  if (link.step === undefined || steps.includes(link.step)) return null;
+  return {
+    path: [...path, 'step'],
+    message: t('Name this step or an earlier one: {steps}.', { steps: series(steps) }),
+  };
+}
+
+function unknownRuleWords(name: string): string {
+  const near = nearestRule(name);
+  return paragraph([
+    t('No rule has the id `{name}`.', { name: name.slice(0, 60) }),
+    near === undefined
+      ? t('Use one such as `raft/vote-log`. The lesson editor suggests all of them.')
+      : t('Did you mean `{word}`?', { word: near }),
+  ]);
+}
+
+const withoutLayer = (id: string): string => id.slice(id.indexOf('/') + 1);
+
+/** An author may have written a mutation's number, or have left out or mistaken the part before the slash. */
+function nearestRule(name: string): string | undefined {
+  const ids = linkableRules();
+  const short = closestWord(withoutLayer(name), ids.map(withoutLayer));
+  return (
+    rulesSwitchedBy(name).find((id) => ids.includes(id)) ??
+    closestWord(name, ids) ??
+    ids.find((id) => withoutLayer(id) === short)
+  );
+}

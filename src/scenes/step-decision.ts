@@ -1,0 +1,94 @@
+// Finds the decision that a lesson's step was about, among all that its rule made in the journal.
+
+import type { Asked } from '../projections/topics/journal/search.ts';
+import type { Decision } from '../projections/topics/rules/decision.ts';
+import { decisionsIn, ruleAlone } from '../projections/topics/rules/decisions.ts';
+import type { JournalRecord } from '../sim/record.ts';
+import { ruleLinkOf, rulesSwitchedBy } from './rule-link.ts';
+import type { Ask, OtherWorld, RuleLink } from './scene-format.ts';
+import type { StepDone } from './scene-run.ts';
+
+/** The ids of the rules that these console lines switch off. */
+export const rulesSwitchedIn = (lines: readonly string[]): string[] =>
+  lines.flatMap((line) => {
+    const [verb, name = '', state] = line.trim().toLowerCase().split(/\s+/);
+    return verb === 'mutate' && state !== 'off' ? rulesSwitchedBy(name) : [];
+  });
+
+/** The rule that a world switches off, if any. If the principle rests on it, the opposite outcome is the interesting one. */
+export function worldLinkOf(ask: Ask, { script }: OtherWorld): RuleLink | null {
+  const rules = rulesSwitchedIn(script.flatMap((step) => step.do));
+  const link = ruleLinkOf(ask);
+  if (link !== null && rules.includes(link.rule))
+    return { rule: link.rule, ...(link.holds !== undefined && { holds: !link.holds }) };
+  return rules[0] === undefined ? null : { rule: rules[0] };
+}
+
+interface Candidate {
+  readonly decision: Decision;
+  /** What the decision was about, written like highlights. */
+  readonly subjects: readonly string[];
+}
+
+/**
+ * The linked rule's last decision in the last of these steps, or in the step that the link names. Values from an unrelated
+ * decision would mislead, so this returns the rule alone if the step's decisions differ in their outcome or subject.
+ */
+export function stepDecision(asked: Asked, link: RuleLink, steps: readonly StepDone[]): Decision {
+  const index = steps.findLastIndex(({ id }) => id === (link.step ?? id));
+  const highlights = (steps.at(-1)?.highlight ?? []).map(asSubject);
+  const isHighlighted = (subject: string): boolean => highlights.includes(subject);
+  const isUnrelated = (subject: string): boolean =>
+    !isHighlighted(subject) && highlights.some((each) => kindOf(each) === kindOf(subject));
+  const candidates = recordsBetween(asked, steps[index - 1]?.at ?? 0, steps[index]?.at ?? 0)
+    .flatMap((record) => candidatesIn(asked, record, link))
+    .filter(({ subjects }) => !subjects.some(isUnrelated));
+  const cases = candidates.map(({ decision, subjects }) =>
+    [decision.holds, ...subjects.filter((subject) => !isHighlighted(subject))].join(),
+  );
+  const last = candidates.at(-1);
+  return last !== undefined && new Set(cases).size === 1
+    ? last.decision
+    : ruleAlone(asked, link.rule);
+}
+
+/** A lock stands for its key, and one store's copy of an entry stands for the entry. */
+const asSubject = (highlight: string): string =>
+  highlight.replace(/^lock:/, 'key:').replace(/^entry:s\d+\//, 'entry:');
+
+const kindOf = (subject: string): string => subject.slice(0, subject.indexOf(':'));
+
+function candidatesIn(asked: Asked, record: JournalRecord, link: RuleLink): Candidate[] {
+  const { event } = record;
+  return decisionsIn(asked, record)
+    .filter(({ rule, holds }) => rule === link.rule && holds === (link.holds ?? holds))
+    .map((decision) => {
+      const { key = 'key' in event ? event.key : null, index } = decision.values ?? {};
+      if (typeof key === 'string') return { decision, subjects: [`key:${key}`] };
+      const isCommit = event.type === 'raft/committed' || event.type === 'raft/commit-held';
+      const subjects = [
+        ...('region' in event && typeof event.region === 'number'
+          ? [`region:r${event.region}`]
+          : []),
+        ...(isCommit && typeof index === 'number' ? [`entry:${index}`] : []),
+      ];
+      return { decision, subjects };
+    });
+}
+
+/** The records between the ends of two steps, which are given in milliseconds. */
+function recordsBetween({ world, records }: Asked, from: number, to: number): JournalRecord[] {
+  const found: JournalRecord[] = [];
+  for (let n = records.wholeFrom; n < world.records; n++) {
+    const record = records.numbered(n);
+    if (record === null || isAfter(record, to)) break;
+    if (found.length > 0 || isAfter(record, from)) found.push(record);
+  }
+  return found;
+}
+
+/** A step gives its commands at the very instant at which the previous step ended. */
+function isAfter({ at, event }: JournalRecord, millis: number): boolean {
+  const end = Math.round(millis * 1000);
+  return at > end || (at === end && event.type === 'command/given');
+}

@@ -1,0 +1,101 @@
+// A lesson's principle, and the button that opens the rule behind it with the decision of the step on the screen.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { placeOf } from '../../../lessons/road.ts';
+import { STORIES } from '../../../lessons/stories/all.ts';
+import { isTall } from '../../../projections/pictures/views/names.ts';
+import type { Decision } from '../../../projections/topics/rules/decision.ts';
+import { ruleLinkOf } from '../../../scenes/rule-link.ts';
+import type { RuleLink, Scene } from '../../../scenes/scene-format.ts';
+import type { StepDone } from '../../../scenes/scene-run.ts';
+import { forkOf } from '../../../scenes/scene-try.ts';
+import { stepWords } from '../../../scenes/scene-words.ts';
+import { stepDecision } from '../../../scenes/step-decision.ts';
+import { askedAt } from '../../actions/why-answer.ts';
+import { useScreenKind } from '../../components/use-size.ts';
+import { Terms } from '../../panels/glossary/terms.tsx';
+import { ShowRule } from '../../panels/rules/show-rule.tsx';
+import { useLive } from '../../state/cluster/live.ts';
+import { pictureShown, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
+
+interface Props {
+  readonly text: string;
+  readonly link: RuleLink | null;
+}
+
+/** On a phone it folds, if a tall picture leaves little room for words. */
+export function Principle({ text, link }: Props): ReactNode {
+  const { phone } = useScreenKind();
+  const picture = useScene(pictureShown);
+  const folds = isTall(picture) && phone;
+  const button = <RuleButton text={text} link={link} />;
+  const words = (
+    <span>
+      <Terms>{text}</Terms>
+    </span>
+  );
+  return folds ? (
+    <details className="lesson-rule">
+      <summary>{t('The principle')}</summary>
+      {words} {button}
+    </details>
+  ) : (
+    <div className="lesson-rule">
+      <small>
+        {t('The principle')} {button}
+      </small>
+      {words}
+    </div>
+  );
+}
+
+/** The principle in a world that has switched its rule off. */
+export function BrokenPrinciple({ text, link }: Props): ReactNode {
+  return (
+    <div className="lesson-rule lesson-rule-off">
+      <small>
+        {t('Switched off in this world')} <RuleButton text={text} link={link} />
+      </small>
+      <s>{text}</s>
+    </div>
+  );
+}
+
+/** The button for a step without a question, if its words name a rule that is switched off. */
+export function NamedRule(): ReactNode {
+  const { scene, steps } = useScene();
+  const step = steps.at(-1);
+  if (scene === null || step === undefined) return null;
+  return (
+    <RuleButton text={stepWords(scene, step).title ?? ''} link={linkNamedAt(scene, steps.length)} />
+  );
+}
+
+/** A chapter's opening names that rule in its first step, and a true story in its last. */
+function linkNamedAt({ id, cluster, script }: Scene, step: number): RuleLink | null {
+  const [rule] = cluster.mutations;
+  if (step === 1 && rule !== undefined && placeOf(id)?.kind === 'opening') return { rule };
+  if (step < script.length || !STORIES.some(({ scene }) => scene.id === id)) return null;
+  const ask = script.find((each) => each.ask !== null)?.ask;
+  return ask ? ruleLinkOf(ask) : null;
+}
+
+function RuleButton({ text, link }: Props): ReactNode {
+  const live = useLive();
+  if (link === null) return null;
+  const decision = (): Decision => {
+    const asked = askedAt(live, live.source.live, live.source.liveAt());
+    return stepDecision(asked, link, stepsPlayed(useScene.getState()));
+  };
+  return <ShowRule decision={decision} sentence={text} />;
+}
+
+/** The steps as the cluster has played them. A world replaces the last one, and a try may replace several. */
+function stepsPlayed({ scene, steps, world, moves }: SceneState): readonly StepDone[] {
+  if (world?.step) return steps.with(-1, world.step);
+  const last = steps.at(-1);
+  if (scene === null || last === undefined || moves.length === 0) return steps;
+  const fork = forkOf(scene, steps.length - 1);
+  return fork < steps.length ? [...steps.slice(0, fork), { ...last, at: Infinity }] : steps;
+}
