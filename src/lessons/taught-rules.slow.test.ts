@@ -12,15 +12,14 @@ import type { Scene, Step } from '../scenes/scene-format.ts';
 import { rulesSwitchedIn } from '../scenes/step-decision.ts';
 import { bindValues, waitFor } from '../scenes/step-parts.ts';
 import type { JournalRecord } from '../sim/record.ts';
+import type { Recording } from '../sim/recording.ts';
 import { ALL_RULES, ruleById } from '../tikv/node/all-rules.ts';
 import type { Rule } from '../tikv/rules/rule.ts';
 import { readBuiltIn } from './read-built-in.ts';
 
-type Listener = (record: JournalRecord) => void;
-
 interface Run {
   readonly teaches: readonly string[];
-  readonly play: (listener: Listener) => Promise<void>;
+  readonly record: () => Promise<Recording>;
 }
 
 const rulesOfStep = ({ ask, do: lines, try: tried }: Step): string[] => [
@@ -45,10 +44,10 @@ async function runLines(lab: Lab, lines: readonly string[]): Promise<void> {
 }
 
 /** With every rule on, a story's harm never comes. So this plays on after a wait has run out. */
-async function playWithAllRules(scene: Scene, listener: Listener): Promise<void> {
+async function playWithAllRules(scene: Scene): Promise<Recording> {
   const { lab } = await playScene(
     { ...scene, cluster: { ...scene.cluster, mutations: [] }, challenge: null },
-    { steps: 0, onRecord: (_, record) => listener(record) },
+    { steps: 0 },
   );
   for (const step of scene.script) {
     await runLines(lab, step.do);
@@ -56,40 +55,33 @@ async function playWithAllRules(scene: Scene, listener: Listener): Promise<void>
     await bindValues(lab, step.bind, {});
   }
   await runLines(lab, [...(scene.challenge?.solution[0] ?? []), 'wait 2s']);
+  return lab.conductor.recording();
 }
 
-async function playScenario(
-  { stores, settings = {}, script }: RuleScenario,
-  listener: Listener,
-): Promise<void> {
+async function playScenario({ stores, settings = {}, script }: RuleScenario): Promise<Recording> {
   const lab = await startInMemory({
     cluster: { stores, clients: 3, settings },
-    onRecords: (records) => records.forEach((record) => listener(record)),
   });
   await runLines(lab, [...script.split('\n'), 'wait 2s']);
+  return lab.conductor.recording();
 }
 
 const RUNS: readonly Run[] = [
   ...readBuiltIn().map((scene): Run => ({
     teaches: rulesOfScene(scene),
-    play: (listener) => playWithAllRules(scene, listener),
+    record: () => playWithAllRules(scene),
   })),
   ...builtInExercises().flatMap((exercise) =>
     scenariosOf(exercise).map((scenario): Run => ({
       teaches: ALL_RULES.filter((rule) => rule.holds && rule.exercise?.name === exercise.rule).map(
         ({ id }) => id,
       ),
-      play: (listener) => playScenario(scenario, listener),
+      record: () => playScenario(scenario),
     })),
   ),
 ];
 
-const COMPARED = new Set([
-  'command/given',
-  'network/sent',
-  'disk/write-started',
-  'client/op-ended',
-]);
+const COMPARED = new Set(['network/sent', 'disk/write-started', 'client/op-ended']);
 const ONLY_REPORTED = new Set(['verdict', 'verdicts', 'facts']);
 
 const behaviorOf = ({ at, id, event }: JournalRecord): string =>
@@ -97,43 +89,59 @@ const behaviorOf = ({ at, id, event }: JournalRecord): string =>
     ONLY_REPORTED.has(field) ? undefined : value,
   );
 
-/** A negated rule may loop without writing a record, so the number of its calls is limited too. */
-const CALLS_MAX = 1_000_000;
-
-class RunsDiverged extends Error {}
+/** Ends a replay early. */
+class Stopped extends Error {}
 
 /**
- * Whether the first difference between the two runs is a message, a disk write or a result. A command does not count,
- * because a script may wait for something that is only reported. Neither does a crash, which may be a mere assertion.
+ * Gives a run's commands again at their times, because a script that waits for a reported fact would itself make a
+ * difference. It stops once `goesOn` returns false. It also stops at a crash, which may come from a mere assertion.
+ * Returns whether it reached the end.
  */
-async function isChangedByNegating(rule: Rule<never>, { play }: Run): Promise<boolean> {
-  const usual: JournalRecord[] = [];
-  await play((record) => void (COMPARED.has(record.event.type) && usual.push(record)));
+async function replay(
+  { seed, cluster, commands, end }: Recording,
+  goesOn: (behavior: string) => boolean,
+): Promise<boolean> {
+  const onRecords = (records: readonly JournalRecord[]): void => {
+    for (const record of records) {
+      const { type } = record.event;
+      if (type === 'node/panicked' || (COMPARED.has(type) && !goesOn(behaviorOf(record))))
+        throw new Stopped();
+    }
+  };
+  try {
+    const lab = await startInMemory({ seed, cluster, onRecords });
+    for (const { at, command } of commands) {
+      await lab.pass(at - lab.conductor.now);
+      await lab.give(command);
+    }
+    await lab.pass((end?.at ?? 0) - lab.conductor.now);
+    return true;
+  } catch (error) {
+    if (error instanceof Stopped) return false;
+    throw error;
+  }
+}
+
+/** A negated rule may loop without writing a record, so the number of its calls is limited too. */
+const CALLS_MAX = 200_000;
+
+async function isChangedByNegating(rule: Rule<never>, run: Run): Promise<boolean> {
+  const recording = await run.record();
+  const usual: string[] = [];
+  await replay(recording, (behavior) => usual.push(behavior) > 0);
   const { holds } = rule;
   let calls = 0;
-  let next = 0;
-  let isChanged = false;
   const spy = vi.spyOn(rule, 'holds').mockImplementation((facts) => {
-    if (++calls > CALLS_MAX) throw new RunsDiverged();
+    if (++calls > CALLS_MAX) throw new Stopped();
     return !holds(facts);
   });
-  try {
-    await play((record) => {
-      if (record.event.type === 'node/panicked') throw new RunsDiverged();
-      if (!COMPARED.has(record.event.type)) return;
-      const expected = usual[next++];
-      if (expected !== undefined && behaviorOf(expected) === behaviorOf(record)) return;
-      isChanged = [expected, record].every(
-        (each) => each !== undefined && each.event.type !== 'command/given',
-      );
-      throw new RunsDiverged();
-    });
-  } catch (error) {
-    if (!(error instanceof RunsDiverged)) throw error;
-  } finally {
-    spy.mockRestore();
-  }
-  return isChanged;
+  let seen = 0;
+  let isSame = true;
+  const hasEnded = await replay(
+    recording,
+    (behavior) => (isSame = behavior === usual[seen++]),
+  ).finally(() => spy.mockRestore());
+  return !isSame || (hasEnded && seen < usual.length);
 }
 
 async function decides(id: string, runs: readonly Run[]): Promise<boolean> {

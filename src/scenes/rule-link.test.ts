@@ -56,8 +56,9 @@ test.each<[string, RegExp, string?]>([
   ['raft/vote-log', /ask\.rule/, 'rule: [One, Two]'],
 ])('%s is one mistake, with its place and remedy', (link, wanted, principle) => {
   const text = textOf(link, principle);
-  expect(readSceneText(text)).toMatchObject({ reason: expect.stringMatching(wanted) });
-  expect(examineDraft(text).mistakes).toHaveLength(1);
+  const read = readSceneText(text);
+  expect(read).toMatchObject({ reason: expect.stringMatching(wanted) });
+  expect(read.ok || examineDraft(text, read).mistakes).toHaveLength(1);
 });
 
 test.each(['raft/vote-log', '{ rule: raft/vote-log, holds: false, step: leads }'])(
