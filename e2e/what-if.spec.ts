@@ -1,7 +1,7 @@
 // What if: the same run with one command changed, compared, played side by side, and kept.
 
 import { expect, test } from './support/test.ts';
-import { openStopped, run } from './support/live-page.ts';
+import { openLoom, openStopped, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';
 import { chooseEntry, fromMore, nodeOf, noticeBar, story } from './support/bench.ts';
@@ -112,4 +112,34 @@ test('a history’s picture opens the key that differs, and leaves the live clus
   await expect(view).toBeHidden();
   await expect(nodeOf(page, 's1')).toHaveAttribute('aria-pressed', 'true');
   expect(await page.evaluate(() => window.lab.hash())).toBe(hash);
+});
+
+test('What if offers only the commands that a challenge allows', async ({ page }) => {
+  const scene = {
+    format: 'loom/1',
+    id: 'no-kill',
+    title: 'No kill',
+    seed: 1,
+    cluster: { stores: 3 },
+    script: [{ id: 'down', do: 'kill s3', until: '3s', say: 'S3 is down.' }],
+    challenge: {
+      task: 'Bring S3 back.',
+      solved: 'S3 is back.',
+      goals: [{ text: 'S3 is up', when: "store('s3').up" }],
+      allow: ['restart', 'put'],
+      solution: [['restart s3']],
+    },
+  };
+  await page.route('**/no-kill.json', (route) => route.fulfill({ json: scene }));
+  await openLoom(page, '?host=one&storage=memory&scene=no-kill.json');
+  await expect(page.getByRole('list', { name: 'Goals' })).toBeVisible();
+  await page.evaluate(() => window.lab.stop());
+  for (const line of ['put ann 1', 'wait 1s']) await run(page, line);
+  await page.keyboard.press('i');
+  const view = page.getByRole('dialog');
+  const offer = view.getByRole('button', { name: /^Keep it and/ });
+  await view.getByRole('button', { name: /^S3/ }).press('Enter');
+  await expect(offer).toContainText('restart S3');
+  await view.getByRole('button', { name: /^S2/ }).press('Enter');
+  await expect(offer).toHaveCount(0);
 });

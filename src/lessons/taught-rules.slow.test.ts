@@ -66,7 +66,17 @@ async function playScenario({ stores, settings = {}, script }: RuleScenario): Pr
   return lab.conductor.recording();
 }
 
+/**
+ * Challenges name this rule only as a part of M06. In them, the leader's disk always finishes before a follower answers,
+ * so it takes a leader without followers to show the difference.
+ */
+const LONE_LEADER: Run = {
+  teaches: ['raft/leader-counts-persisted'],
+  record: () => playScenario({ title: 'One store', stores: 1, script: 'wait 3s\nput ann 1' }),
+};
+
 const RUNS: readonly Run[] = [
+  LONE_LEADER,
   ...readBuiltIn().map((scene): Run => ({
     teaches: rulesOfScene(scene),
     record: () => playWithAllRules(scene),

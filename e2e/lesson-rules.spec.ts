@@ -1,0 +1,43 @@
+// From a lesson's principle to the code of its rule.
+
+import { playUntil, stepEnded } from './support/lesson.ts';
+import { openLoom } from './support/live-page.ts';
+import { settled } from './support/settled.ts';
+import { expect, test, type Locator, type Page } from './support/test.ts';
+
+const showRule = (page: Page): Locator =>
+  page.locator('.lesson').getByRole('button', { name: 'Show the rule' });
+
+async function openLesson(page: Page, query: string): Promise<void> {
+  await openLoom(page, `?host=one&storage=memory&scene=${query}`);
+  await stepEnded(page);
+}
+
+async function expectRule(page: Page, text: RegExp): Promise<void> {
+  await showRule(page).click();
+  await expect(page.locator('.rule-body')).toContainText(text);
+  await page.keyboard.press('Escape');
+  await settled(page);
+}
+
+test('a principle shows its decision after the answer, and what ran with the rule off', async ({
+  page,
+}) => {
+  await openLesson(page, 'who-can-win&question=2');
+  await expect(page.getByRole('heading', { name: 'Who will be the next leader?' })).toBeVisible();
+  await expect(showRule(page)).toHaveCount(0);
+  await playUntil(page, showRule(page));
+  await expectRule(page, /index\D*8.*myIndex\D*9.*false/);
+  await page.getByRole('button', { name: /^See what happens if S3/ }).click();
+  await expect(page.getByText('Switched off in this world')).toBeVisible();
+  await expectRule(page, /true.*Normally.*myIndex/);
+});
+
+test('a solved story and an opening show the rule that they switched off', async ({ page }) => {
+  await openLesson(page, 'story-witness&question=1');
+  await expect(showRule(page)).toHaveCount(0);
+  await playUntil(page, page.getByText('This really happened'));
+  await expectRule(page, /Normally.*electionTimeout/);
+  await openLesson(page, 'log-opening');
+  await expectRule(page, /Normally.*voters/);
+});
