@@ -121,20 +121,21 @@ test('What if offers only the commands that a challenge allows', async ({ page }
     title: 'No kill',
     seed: 1,
     cluster: { stores: 3 },
-    script: [{ id: 'down', do: 'kill s3', until: '3s', say: 'S3 is down.' }],
+    script: [
+      { id: 'down', do: 'kill s3', until: '3s', say: 'S3 is down.' },
+      { id: 'both', do: 'kill s2', until: '1s', say: 'What if leaves this kill out.' },
+    ],
     challenge: {
       task: 'Bring S3 back.',
       solved: 'S3 is back.',
       goals: [{ text: 'S3 is up', when: "store('s3').up" }],
-      allow: ['restart', 'put'],
+      allow: ['restart'],
       solution: [['restart s3']],
     },
   };
   await page.route('**/no-kill.json', (route) => route.fulfill({ json: scene }));
-  await openLoom(page, '?host=one&storage=memory&scene=no-kill.json');
+  await openLoom(page, '?host=one&storage=memory&scene=no-kill.json&step=2');
   await expect(page.getByRole('list', { name: 'Goals' })).toBeVisible();
-  await page.evaluate(() => window.lab.stop());
-  for (const line of ['put ann 1', 'wait 1s']) await run(page, line);
   await page.keyboard.press('i');
   const view = page.getByRole('dialog');
   const offer = view.getByRole('button', { name: /^Keep it and/ });

@@ -22,6 +22,7 @@ import { refuseLayer } from '../../actions/cluster-screen.ts';
 import { useAskedWhatIf } from '../../actions/open-what-if.ts';
 import { noteDone } from '../../actions/history-note.ts';
 import { useSession } from '../../state/cluster/live.ts';
+import { challengeBan } from '../../state/lesson/referee-store.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { voiceOfRun } from '../../state/lesson/scene-voice.ts';
 import { ChangeForm } from './change-form.tsx';
@@ -272,14 +273,19 @@ function Keep({ result, isStale, at, chosen }: KeepProps) {
         : (await session.histories.actAt({ at, records: null }, { command })).answer;
     return answer?.ok === false ? showAnswer(answer.reason, true) : undefined;
   };
-  const node = chosen === null ? undefined : worldAt(result.other, at).nodes[chosen];
+  const world = worldAt(result.other, at);
+  const node = chosen === null ? undefined : world.nodes[chosen];
   const type = node?.status === 'down' ? 'restart' : 'kill';
+  const isOffered =
+    node !== undefined &&
+    node.status !== 'destroyed' &&
+    challengeBan(world, { commands: [{ type, node: node.id }] }) === null;
   return (
     <>
       <Button disabled={isStale || isBusy} onClick={() => void keep(null)}>
         {t('Keep this history')}
       </Button>
-      {node !== undefined && node.status !== 'destroyed' && (
+      {isOffered && (
         <Button
           icon={type}
           disabled={isStale || isBusy}
