@@ -1,6 +1,5 @@
 // Starts an election and counts the votes.
 
-import { NONE } from '../../base/lists.ts';
 import { decide } from '../rules/decide.ts';
 import type { Verdict } from '../rules/rule.ts';
 import { campaignVoter, voteCountOnce } from './election-rules.ts';
@@ -84,7 +83,7 @@ export function poll(raft: Raft, from: number, granted: boolean): 'Won' | 'Lost'
   const counted = tracker.votes.has(from);
   const verdict = decide(voteCountOnce, { from, counted }, raft.broken);
   // A switch or a written rule can make a duplicate count, but cannot discard a first response.
-  if (decide(voteCountOnce, { from, counted }, NONE).holds) tracker.recordVote(from, granted);
+  if (voteCountOnce.holds({ from, counted })) tracker.recordVote(from, granted);
   else if (verdict.holds && granted) tracker.surplusGrants++;
   if (raft.trace) {
     const { term } = raft;

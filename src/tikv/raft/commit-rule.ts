@@ -2,7 +2,7 @@
 // which also commits all entries before it. (Raft §5.4.2; TiKV: raft-rs raft_log.rs)
 
 import { NONE } from '../../base/lists.ts';
-import { decide } from '../rules/decide.ts';
+import { decide, holds } from '../rules/decide.ts';
 import type { Verdict } from '../rules/rule.ts';
 import { switchOf } from '../rules/switches.ts';
 import type { CommitBasis } from './event.ts';
@@ -48,8 +48,7 @@ function isReplicated({ tracker, broken }: Raft, index: number, leaderHasIt: boo
     const voters = tracker.voterSets[set]!;
     let holders = 0;
     for (let i = 0; i < voters.length; i++) if (voters[i]!.matched >= index) holders++;
-    if (!decide(commitQuorum, { holders, voters: voters.length, leaderHasIt }, broken).holds)
-      return false;
+    if (!holds(commitQuorum, { holders, voters: voters.length, leaderHasIt }, broken)) return false;
   }
   return tracker.voterSets.length > 0;
 }

@@ -1,7 +1,6 @@
 // The follower's side of replication: it handles the leader's appends, heartbeats and snapshots.
 
-import { NONE } from '../../base/lists.ts';
-import { decide, isOn } from '../rules/decide.ts';
+import { decide, holds, isOn } from '../rules/decide.ts';
 import type { Verdict } from '../rules/rule.ts';
 import { commitTo } from './commit-rule.ts';
 import { membershipOf } from './configuration.ts';
@@ -50,8 +49,8 @@ function acceptAppend(raft: Raft, message: Message): number {
   if (isWritten(raft, 'truncate')) appendOrKeep(raft, message);
   else mergeEntries(raft, message);
   const lastNew = message.index + message.entries.length;
-  const bound = decide(appendCommitBound, { commit: message.commit, lastNew }, raft.broken);
-  const commit = bound.holds ? message.commit : lastNew;
+  const isWithinBound = holds(appendCommitBound, { commit: message.commit, lastNew }, raft.broken);
+  const commit = isWithinBound ? message.commit : lastNew;
   if (commit > raft.log.committed) commitTo(raft, Math.min(commit, raft.log.lastIndex()), 'leader');
   return lastNew;
 }
@@ -63,12 +62,12 @@ function mergeEntries(raft: Raft, { index, entries }: Message): void {
   const lastNew = index + entries.length;
   const conflict = raft.log.findConflict(entries);
   const facts = { conflict, lastNew, lastIndex };
-  if (conflict > lastIndex || decide(appendTruncate, facts, NONE).holds) {
+  if (conflict > lastIndex || appendTruncate.holds(facts)) {
     writeEntries(
       raft,
       entries.filter((entry) => entry.index >= conflict),
     );
-  } else if (lastNew < lastIndex && decide(appendTruncate, facts, raft.broken).holds) {
+  } else if (lastNew < lastIndex && holds(appendTruncate, facts, raft.broken)) {
     // Only a switch or a written rule deletes entries that do not conflict.
     cutAfter(raft, lastNew);
   }
@@ -144,15 +143,14 @@ type Ignored = 'older' | 'not-member' | 'not-follower' | 'log-has-it';
 export function restore(raft: Raft, snapshot: Snapshot): Ignored | null {
   const { log } = raft;
   const { index, term, confState } = snapshot.metadata;
-  if (!decide(snapshotNewer, { index, committed: log.committed }, raft.broken).holds)
-    return 'older';
+  if (!holds(snapshotNewer, { index, committed: log.committed }, raft.broken)) return 'older';
   if (raft.role !== 'Follower') {
     becomeFollower(raft, raft.term + 1, 0);
     return 'not-follower';
   }
   const { voters, learners, votersOutgoing } = confState;
   const member = [voters, learners, votersOutgoing].some((ids) => ids.includes(raft.id));
-  if (!decide(snapshotMember, { member }, raft.broken).holds) return 'not-member';
+  if (!holds(snapshotMember, { member }, raft.broken)) return 'not-member';
   // If the log already has the snapshot's last entry, restoring it would discard later entries that this peer has
   // acknowledged. The peer then only advances its commit index, unless it requested the snapshot.
   const asked = raft.pendingRequestSnapshot;

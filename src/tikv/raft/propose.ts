@@ -1,6 +1,6 @@
 // Appends proposals to the leader's log, which is the first step of every write in Raft.
 
-import { decide } from '../rules/decide.ts';
+import { decide, holds } from '../rules/decide.ts';
 import type { Verdict } from '../rules/rule.ts';
 import { asV2, decodeConfChange, leavesJoint } from './conf-change.ts';
 import { maybeCommit } from './commit-rule.ts';
@@ -43,8 +43,12 @@ export function appendEntries(raft: Raft, entries: readonly Entry[]): boolean {
   );
   const index = log.lastIndex();
   // The entries are only in memory so far. The leader normally counts its own copy later, in `onPersistEntries`.
-  const counts = decide(leaderCountsPersisted, { index, persisted: log.persisted }, raft.broken);
-  if (counts.holds) {
+  const countsItself = holds(
+    leaderCountsPersisted,
+    { index, persisted: log.persisted },
+    raft.broken,
+  );
+  if (countsItself) {
     raft.tracker.mustGet(raft.id).accept(index);
     maybeCommit(raft);
   }

@@ -1,8 +1,6 @@
 // Computes what a majority of the voters has agreed on. A joint configuration has two sets of voters, and needs a
 // majority of each. An empty set agrees with everything. (TiKV: raft-rs quorum/majority.rs, joint.rs)
 
-import { NONE } from '../../base/lists.ts';
-import { decide } from '../rules/decide.ts';
 import { voteMajority } from './election-rules.ts';
 
 export type VoteResult = 'Won' | 'Lost' | 'Pending';
@@ -82,7 +80,7 @@ function majorityVote(
     else if (vote) granted++;
   }
   const winsWith = (count: number): boolean =>
-    decide(voteMajority, { votes: count, voters: voters.length }, NONE).holds;
+    voteMajority.holds({ votes: count, voters: voters.length });
   if (winsWith(granted)) return 'Won';
   return winsWith(granted + missing) ? 'Pending' : 'Lost';
 }

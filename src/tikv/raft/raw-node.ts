@@ -5,7 +5,7 @@
 import { newList, NONE } from '../../base/lists.ts';
 import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
-import { decide } from '../rules/decide.ts';
+import { holds } from '../rules/decide.ts';
 import type { Broken } from '../rules/rule.ts';
 import { commitApply, onPersistEntries, onPersistSnapshot } from './commit.ts';
 import { maybeCommit } from './commit-rule.ts';
@@ -222,7 +222,7 @@ export class RawNode {
       readStates: readStates.length > 0 ? readStates : NONE,
       entries: entries.length > 0 ? entries : NONE,
       committedEntries: takeCommitted(raft, reported),
-      mustSync: decide(mustSync, changes, raft.broken).holds,
+      mustSync: holds(mustSync, changes, raft.broken),
       messages: messages.atOnce,
       persistedMessages: messages.persisted,
     };

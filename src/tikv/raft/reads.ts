@@ -2,8 +2,7 @@
 // heartbeats that it still leads, and then returns that index.
 
 import type { Bytes } from '../../base/bytes.ts';
-import { NONE } from '../../base/lists.ts';
-import { decide } from '../rules/decide.ts';
+import { decide, holds } from '../rules/decide.ts';
 import type { Verdict } from '../rules/rule.ts';
 import { newMessage, type Message } from './message.ts';
 import { isMajority } from './quorum.ts';
@@ -65,9 +64,9 @@ export function readIndexAsLeader(raft: Raft, request: Message): void {
 function knowsCommitIndex(raft: Raft): boolean {
   const { log, term } = raft;
   const facts = { term, committed: log.committed, committedTerm: log.term(log.committed) };
-  if (decide(readIndexOwnTerm, facts, NONE).holds) return true;
+  if (readIndexOwnTerm.holds(facts)) return true;
   // A switch or a written rule is consulted only about a read that Raft would drop.
-  return readsEarly(raft) || decide(readIndexOwnTerm, facts, raft.broken).holds;
+  return readsEarly(raft) || holds(readIndexOwnTerm, facts, raft.broken);
 }
 
 /**

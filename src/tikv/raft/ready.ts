@@ -8,7 +8,7 @@
 //   5. Advance the peer, and handle the resulting LightReady in the same way.
 
 import { NONE, pushed } from '../../base/lists.ts';
-import { decide } from '../rules/decide.ts';
+import { holds } from '../rules/decide.ts';
 import type { Entry } from './entry.ts';
 import {
   equalHardState,
@@ -70,11 +70,10 @@ export function hardStateToStore(raft: Raft, stored: HardState): HardState {
   if (term === stored.term && vote === stored.vote)
     return commit === stored.commit ? stored : { term, vote, commit };
   const keepsTerm =
-    term === stored.term || decide(persistTerm, { term, stored: stored.term }, raft.broken).holds;
+    term === stored.term || holds(persistTerm, { term, stored: stored.term }, raft.broken);
   if (!keepsTerm) return withCommit(stored, commit);
   const before = term === stored.term ? stored.vote : 0;
-  const keepsVote =
-    vote === before || decide(persistVote, { vote, stored: before }, raft.broken).holds;
+  const keepsVote = vote === before || holds(persistVote, { vote, stored: before }, raft.broken);
   const next = { term, vote: keepsVote ? vote : before, commit };
   return equalHardState(next, stored) ? stored : next;
 }
@@ -109,7 +108,7 @@ export function takeMessages(
     // Messages of the same type share a verdict, but the journal expects a written rule to be asked about each one.
     if (i === 0 || message.msgType !== msgs[i - 1]!.msgType || broken.length > 0) {
       const facts = { message: message.msgType, leader, hardStateChanged };
-      maySend = decide(persistBeforeSend, facts, broken).holds;
+      maySend = holds(persistBeforeSend, facts, broken);
     }
     if (maySend) atOnce = pushed(atOnce, message);
     else persisted = pushed(persisted, message);

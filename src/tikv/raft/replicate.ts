@@ -2,7 +2,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { assert } from '../../base/assert.ts';
-import { decide } from '../rules/decide.ts';
+import { holds } from '../rules/decide.ts';
 import type { Entry } from './entry.ts';
 import { StorageError } from './error.ts';
 import { newMessage, type Message, type Snapshot } from './message.ts';
@@ -106,8 +106,8 @@ function sendHeartbeat(raft: Raft, peer: Progress, token: Bytes | null): void {
   const message = newMessage('MsgHeartbeat', peer.id);
   const { committed } = raft.log;
   const { matched } = peer;
-  const bound = decide(heartbeatCommitBound, { committed, matched }, raft.broken);
-  message.commit = bound.holds ? committed : matched;
+  const isWithinBound = holds(heartbeatCommitBound, { committed, matched }, raft.broken);
+  message.commit = isWithinBound ? committed : matched;
   if (token !== null) message.context = token;
   send(raft, message);
 }

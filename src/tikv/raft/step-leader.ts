@@ -1,6 +1,6 @@
 // Handles the messages that a leader receives, after step.ts has checked their term.
 
-import { decide } from '../rules/decide.ts';
+import { decide, holds } from '../rules/decide.ts';
 import { shouldBcastCommit } from './commit.ts';
 import { maybeCommit } from './commit-rule.ts';
 import { checkQuorum, transferCaughtUp } from './election-rules.ts';
@@ -102,7 +102,7 @@ function stepDownIfCutOff(raft: Raft): void {
   const { tracker } = raft;
   const hasQuorum = tracker.voterSets.every((voters) => {
     const active = voters.filter((peer) => peer.id === raft.id || peer.recentActive).length;
-    return decide(checkQuorum, { active, voters: voters.length }, raft.broken).holds;
+    return holds(checkQuorum, { active, voters: voters.length }, raft.broken);
   });
   for (const peer of tracker.peers) peer.recentActive = peer.id === raft.id;
   if (!hasQuorum) becomeFollower(raft, raft.term, 0);
@@ -153,7 +153,7 @@ function ignoreTransfer(
 /** Tells the target of a leadership transfer to start its election, once it has the whole log. */
 function handOver(raft: Raft, peer: Progress): void {
   const lastIndex = raft.log.lastIndex();
-  if (decide(transferCaughtUp, { matched: peer.matched, lastIndex }, raft.broken).holds)
+  if (holds(transferCaughtUp, { matched: peer.matched, lastIndex }, raft.broken))
     sendTimeoutNow(raft, peer.id);
 }
 

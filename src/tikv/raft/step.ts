@@ -2,7 +2,7 @@
 // handler for votes or for the peer's role. A higher term usually turns the peer into a follower, and a message from
 // a lower term is dropped.
 
-import { decide } from '../rules/decide.ts';
+import { decide, holds } from '../rules/decide.ts';
 import { CAMPAIGN_TRANSFER, hup } from './campaign.ts';
 import { higherTerm, voteStickiness } from './election-rules.ts';
 import { newMessage, type Message } from './message.ts';
@@ -46,8 +46,8 @@ function checkTerm(raft: Raft, message: Message): boolean {
   }
   // Proposals, reads and messages from the peer to itself have no term.
   if (message.term === raft.term || message.term === 0) return true;
-  const higher = decide(higherTerm, { messageTerm: message.term, term: raft.term }, raft.broken);
-  return higher.holds ? enterTerm(raft, message) : handleStale(raft, message);
+  const isHigher = holds(higherTerm, { messageTerm: message.term, term: raft.term }, raft.broken);
+  return isHigher ? enterTerm(raft, message) : handleStale(raft, message);
 }
 
 /**

@@ -1,7 +1,7 @@
 // Advances a peer's logical clock. Ticks make followers and candidates start elections, and make leaders send
 // heartbeats and check their quorum.
 
-import { decide } from '../rules/decide.ts';
+import { holds } from '../rules/decide.ts';
 import { electionTimeout } from './election-rules.ts';
 import { newMessage } from './message.ts';
 import { abortTransfer, restartElectionTimer, type Raft } from './raft.ts';
@@ -33,8 +33,8 @@ export function countTicks(raft: Raft, count: number): void {
 function tickElection(raft: Raft): boolean {
   raft.electionElapsed++;
   const { electionElapsed, randomizedElectionTimeout, broken } = raft;
-  const timedOut = decide(electionTimeout, { electionElapsed, randomizedElectionTimeout }, broken);
-  if (!timedOut.holds || !raft.promotable) return false;
+  const timedOut = holds(electionTimeout, { electionElapsed, randomizedElectionTimeout }, broken);
+  if (!timedOut || !raft.promotable) return false;
   restartElectionTimer(raft);
   step(raft, newMessage('MsgHup', raft.id));
   return true;

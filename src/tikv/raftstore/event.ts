@@ -12,7 +12,6 @@ import type { RecoveryEvent } from './recovery.ts';
 import type { Region } from './region.ts';
 import type { StaleState } from './stale-state.ts';
 
-
 /** The command in a log entry, decoded into the user's keys and values for display. */
 export type EntryContent =
   | { readonly type: 'empty' }

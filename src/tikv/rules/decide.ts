@@ -13,6 +13,10 @@ export function decide<Facts>(rule: Rule<Facts>, facts: NoInfer<Facts>, broken: 
   return askLearner(rule, facts, overridden(rule, facts, verdict, broken), broken);
 }
 
+/** The same decision as a plain yes or no. It is faster in an ordinary cluster, because it builds no verdict. */
+export const holds = <Facts>(rule: Rule<Facts>, facts: NoInfer<Facts>, broken: Broken): boolean =>
+  broken.length === 0 ? rule.holds(facts) : decide(rule, facts, broken).holds;
+
 /** Whether a node carries out a procedure, or the further steps that belong to a rule. */
 export const isOn = (rule: AnyRule, broken: Broken): boolean =>
   switchOf(rule, broken) === undefined;
@@ -32,25 +36,25 @@ function overridden<Facts>(
 ): Verdict {
   const name = switchOf(rule, broken);
   if (name === undefined) return rewritten(rule, verdict, broken);
-  const holds = predicateUnder(rule, name)(facts);
+  const answer = predicateUnder(rule, name)(facts);
   switch (rule.id.slice(0, rule.id.indexOf('/'))) {
     case 'raft':
-      return rewritten(rule, overruled(verdict, holds), broken);
+      return rewritten(rule, overruled(verdict, answer), broken);
     case 'txn':
     case 'mvcc': {
       const first = broken.find((id) => id === rule.id || id === rule.mutation) ?? name;
-      return { ...verdict, holds, facts: { ...verdict.facts, broken: first } };
+      return { ...verdict, holds: answer, facts: { ...verdict.facts, broken: first } };
     }
     default:
-      return overruled(rewritten(rule, verdict, broken), holds);
+      return overruled(rewritten(rule, verdict, broken), answer);
   }
 }
 
 /** Marks the verdict only if the switch changed it. */
-const overruled = (verdict: Verdict, holds: boolean): Verdict =>
-  verdict.holds === holds
+const overruled = (verdict: Verdict, answer: boolean): Verdict =>
+  verdict.holds === answer
     ? verdict
-    : { ...verdict, holds, facts: { ...verdict.facts, broken: true } };
+    : { ...verdict, holds: answer, facts: { ...verdict.facts, broken: true } };
 
 /** Lets an expression that was written under the rule's id decide. Without one, the verdict is unchanged. */
 function rewritten({ id, writable = {} }: Rule<never>, verdict: Verdict, broken: Broken): Verdict {
