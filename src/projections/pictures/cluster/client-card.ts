@@ -50,7 +50,23 @@ export function clientCard(world: World, node: NodeId, now: Micros): ClientCard 
   // An answer may be waiting for a paused client.
   const waits = work.waits.filter(({ kind }) => status === 'up' || kind !== 'no-answer');
   const isLate = now - (client?.open.at(-1)?.startedAt ?? now) >= PATIENCE;
-  return { ...work, node, status, waits, isLate, doing: clippedToLetters(doing, LONGEST_DOING) };
+  const asked = client && lastAsked(client);
+  return {
+    ...work,
+    ...(asked && { asked }),
+    node,
+    status,
+    waits,
+    isLate,
+    doing: clippedToLetters(doing, LONGEST_DOING),
+  };
+}
+
+/** A running load is left out, because its requests could move the client's line in every frame. */
+function lastAsked({ open, ended, load }: ClientState): ClientCard['asked'] {
+  const counts = ({ op, to }: Operation): boolean => to !== null && !(load && isLoadOp(op));
+  const last = open.findLast(counts) ?? (load ? undefined : ended.findLast(counts));
+  return last?.to && last.region !== null ? { store: last.to, region: last.region } : undefined;
 }
 
 function workOf(world: World, { node, open, ended, load }: ClientState, now: Micros): Work | null {
@@ -153,8 +169,7 @@ function requestWork(world: World, operation: Operation): Work {
     };
   }
   const node = silentNode(world, operation);
-  const status = operationStatus(operation);
-  if (node === null) return status.kind === 'waiting' ? { ...work, asked: status.store } : work;
+  if (node === null) return work;
   const steps = work.steps.map((step): Step => ({ ...step, state: 'blocked' }));
   return { ...work, steps, waits: [{ kind: 'no-answer', words: t('no answer'), step: 0, node }] };
 }

@@ -128,8 +128,8 @@ export interface ClientCard {
   /** Its newest open request has had no answer for three seconds. */
   readonly isLate?: boolean;
   readonly waits: readonly Wait[];
-  /** The store that owes it an answer to a single request. */
-  readonly asked?: NodeId;
+  /** Where it sent its last request. */
+  readonly asked?: { readonly store: NodeId; readonly region: RegionId };
   /** The keys that its request or transaction is about. */
   readonly keys: readonly KeyName[];
 }

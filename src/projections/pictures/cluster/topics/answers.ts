@@ -41,8 +41,6 @@ function withAnswer(world: World, card: ClientCard): ClientCard {
     ...card,
     steps: [answer],
     isLarge: true,
-    // A line to a later leader would suggest that the answer came from there.
-    ...(operation.endedAt !== null && operation.to !== null && { asked: operation.to }),
     // No line says “no answer” before the card does, or across a cut, which says it already.
     waits: card.waits.filter(
       (wait) => wait.kind !== 'no-answer' || (isLate && canTalk(world, node, wait.node)),

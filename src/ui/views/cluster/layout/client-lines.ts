@@ -2,39 +2,49 @@
 
 import { cross } from 'd3';
 import { joins } from '../../../../projections/pictures/cluster/columns.ts';
-import type { Tone, Wait } from '../../../../projections/pictures/cluster/parts.ts';
+import type { ClientCard, Tone, Wait } from '../../../../projections/pictures/cluster/parts.ts';
+import type { NodeId } from '../../../../tikv/ids.ts';
 import { boundOf } from '../../../../tikv/raftstore/key-space.ts';
 import { placeSteps } from './actors-layout.ts';
 import { boxIn, idOf, isNarrow } from './layout.ts';
 import type { Drawn, Line } from './lines.ts';
 import { across, curveThrough, topOf } from './routes.ts';
 
-/** A ring joins each client to the store that it has asked, or else to the leader, unless that line would be hard to follow. */
-export function requestLines({ overview, layout: { plan, boxes }, routes }: Drawn): Line[] {
-  const { clients, groups, faults, stripes } = overview;
-  if (plan.shape !== 'ring') return [];
-  const leaders = plan.stores.filter((store) => stripes[store]?.[0] === 'leader');
-  const ends = clients.flatMap((client) =>
-    cross([client], client.asked ? [client.asked] : leaders),
+/** A client is joined to the store that it asked last. If its side has no such store, it is joined to the leader there. */
+function storesJoinedTo({ node, asked }: ClientCard, { overview, layout }: Drawn): NodeId[] {
+  const { groups, groupedBy, rows, stripes } = overview;
+  const near = layout.plan.stores.filter(
+    (store) =>
+      !groups.some((it) => it.stores.includes(store) && it.actors?.includes(node) === false),
   );
+  if (asked && asked.region === rows[0]?.region && near.includes(asked.store)) return [asked.store];
+  const leaders = near.filter((store) => stripes[store]?.[0] === 'leader');
+  // The stores of a side share one lane, so a line to any of them shows which side the client is on.
+  return leaders.length === 0 && groupedBy === 'side' ? near.slice(0, 1) : leaders;
+}
+
+/** A ring joins each client to a store, unless that line would be hard to follow. */
+export function requestLines(drawn: Drawn): Line[] {
+  const { clients, faults, heads } = drawn.overview;
+  const { plan, boxes } = drawn.layout;
+  if (plan.shape !== 'ring') return [];
+  const ends = clients.flatMap((client) => cross([client], storesJoinedTo(client, drawn)));
   return ends.flatMap(([{ node: from, status, waits }, to]): Line | [] => {
-    const lane = routes.link(from, to);
-    const isApart = groups.some(
-      (it) => it.stores.includes(to) && it.actors?.includes(from) === false,
-    );
+    const lane = drawn.routes.link(from, to);
     const isFaulty = faults.some((it) => joins(it, from, to));
-    if (lane === null || status !== 'up' || waits.length > 0 || isApart || isFaulty) return [];
+    if (lane === null || status !== 'up' || waits.length > 0 || isFaulty) return [];
     const { y, height } = boxIn(boxes, from);
     const isBehindOthers = y + 2 * height < plan.laneY;
     const winds = lane.length > 2 && lane[1]?.y !== plan.laneY;
     if (isBehindOthers || winds) return [];
+    const isDown = heads.some((head) => head.node === to && head.status === 'down');
     return {
       id: `${from}-${to}`,
       lane,
       link: { from, to },
       tone: 'plain',
-      mark: 'link',
-      isDashed: false,
+      mark: isDown ? 'link-down' : 'link',
+      isDashed: isDown,
     };
   });
 }

@@ -242,3 +242,21 @@ test.each([
     expect(glideBetween(before, draw(lab.world).layout).elected).toEqual(ids);
   },
 );
+
+test('a client’s line leads to the store that it asked last, and never across a partition', async () => {
+  const lab = await labOf(7, { clients: 2 });
+  const linesAfter = async (...lines: string[]) => {
+    await runAll(lab, lines);
+    return requestLines(draw(lab.world, DESK, 1)).map(({ id, mark }) => `${id} ${mark}`);
+  };
+  expect(await linesAfter('wait 4s', 'put ann 1', 'wait 1s')).toContain('c1-s3 link');
+  expect(await linesAfter('transfer-leader r1 s1', 'wait 1s')).toEqual([
+    'c1-s3 link',
+    'c2-s1 link',
+  ]);
+  expect(await linesAfter('kill s3')).toContain('c1-s3 link-down');
+  expect(await linesAfter('restart s3', 'wait 1s', 'get ann', 'wait 1s')).toContain('c1-s1 link');
+  const apart = ['c1-s1 link', expect.stringMatching(/^c2-s[23] link$/)];
+  expect(await linesAfter('partition s1,c1|s2,s3,c2,pd')).toEqual(apart);
+  expect(await linesAfter('wait 5s')).toEqual(apart);
+});
