@@ -14,6 +14,7 @@ import {
 import { disruptive } from '../../../../lessons/scenes/disruptive.ts';
 import { elect } from '../../../../lessons/scenes/elect.ts';
 import { loseTheLeader } from '../../../../lessons/scenes/lose-the-leader.ts';
+import { noWinner } from '../../../../lessons/challenges/no-winner.ts';
 import { preVote } from '../../../../lessons/scenes/pre-vote.ts';
 import { splitVote } from '../../../../lessons/scenes/split-vote.ts';
 
@@ -139,4 +140,27 @@ test('if stores do not compare logs, the store that lacks a write wins', async (
 test('a cluster without a Region has no lanes', () => {
   const { verdict, text } = read({ run: { world: newWorld(), records: [], now: 0 }, ask: ASK });
   expect([verdict, text]).toEqual(['No store holds a replica yet.', '']);
+});
+
+test.each([
+  ['ignore the requests', []],
+  ['are down', ['kill s1', 'kill s4']],
+])('nobody wins once the answers are in, if the other voters %s', async (_, faults) => {
+  const { asking, over } = await stepsOf({
+    ...splitVote,
+    cluster: noWinner.cluster,
+    steer: noWinner.steer ?? [],
+    script: [
+      ...noWinner.script,
+      {
+        id: 'asking',
+        do: [...faults, 'campaign s2', 'campaign s3'],
+        until: '1ms',
+        say: 'Both ask.',
+      },
+      { id: 'over', until: '500ms', say: 'Neither has won.' },
+    ],
+  });
+  expect(asking?.text).toContain('Term 7: 2 stores ask.');
+  expect(over?.text).toContain('Term 7: nobody wins.');
 });

@@ -3,7 +3,8 @@
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { Micros, NodeId, PeerId, RegionId } from '../../../../tikv/ids.ts';
 import type { RaftEvent } from '../../../../tikv/raft/event.ts';
-import { replicasOf } from '../../../topics/cluster/questions.ts';
+import { isAlive, replicasOf } from '../../../topics/cluster/questions.ts';
+import { canTalk } from '../../../topics/cluster/reach.ts';
 import { storeOfPeer } from '../../../topics/cluster/region.ts';
 import { raftFlightsOf } from '../../../state/flights.ts';
 import { entryAt } from '../../../state/log-window.ts';
@@ -208,6 +209,25 @@ function markTravelers({ world, region, newest }: Tally, now: Micros): void {
   }
 }
 
+/** Rivals stay candidates until their timers run out, but their round is over once the answers are in and nobody can win. */
+function closeIfTied({ world, region }: Tally, round: Round): void {
+  const { candidacies, needed, term } = round;
+  if (round.isPre || candidacies.length < 2 || needed === null || !isOpen(round)) return;
+  const isUnderWay =
+    raftFlightsOf(world, region).some(
+      (flight) => flight.term === term && ['vote', 'vote-answer'].includes(flight.kind),
+    ) || candidacies.some(({ store }) => (world.nodes[store]?.hardStateWrite ?? null) !== null);
+  const canWin = ({ store, votes }: Candidacy): boolean =>
+    votes.filter(
+      ({ voter, state }) =>
+        state === 'counted' ||
+        (state !== 'refused' && isAlive(world, voter) && canTalk(world, store, voter)),
+    ).length >= needed;
+  const open = candidacies.filter(({ outcome }) => outcome === 'open');
+  if (isUnderWay || open.some(canWin)) return;
+  for (const candidacy of open) candidacy.outcome = 'lost';
+}
+
 /** Oldest first. */
 export function voteRounds({ world, records, now }: FigureRun, region: RegionId): Round[] {
   const stores = new Map(replicasOf(world, region).map(({ peer, store }) => [peer, store]));
@@ -255,5 +275,6 @@ export function voteRounds({ world, records, now }: FigureRun, region: RegionId)
     }
   }
   markTravelers(tally, now);
+  for (const round of tally.rounds) closeIfTied(tally, round);
   return tally.rounds;
 }
