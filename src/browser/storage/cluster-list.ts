@@ -25,6 +25,8 @@ export interface ClusterEntry extends Omit<ClusterInfo, 'canUndo'> {
   readonly aside: number | null;
   /** It has never run yet. If it fails to start, or its tab ends, nothing of it is kept. */
   readonly starting?: true;
+  /** It came from a link or a file with traffic, which starts again after a reload, as it does in Traffic. */
+  readonly resumesTraffic?: true;
 }
 
 /** Where a stored cluster lives. */

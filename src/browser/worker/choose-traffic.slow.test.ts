@@ -131,3 +131,25 @@ test('a program’s opening still cuts the power, and another tab’s work wins'
     expect(page.session.state().notices).toEqual([]);
   }
 });
+
+test('a shared copy of Traffic starts its load again after a reload, unless it was ended', async () => {
+  const sender = await open({ traffic: ANY }, fakeBrowser({ webLocks: true })());
+  await sender.call.run('load traffic 40/s');
+  const shared = await sender.call.export();
+  const newTab = fakeBrowser({ webLocks: true });
+  let tab = newTab();
+  let page = await open({}, tab);
+  const rateAfterReload = async (): Promise<number | undefined> => {
+    tab.close();
+    tab = newTab();
+    page = await open({}, tab);
+    return (await page.call.state()).clients['c1']?.load?.load.rate;
+  };
+  await page.call.import(shared, 'end');
+  expect(await rateAfterReload()).toBe(40);
+  expect(await rateAfterReload()).toBe(40);
+  await page.call.run('load stop');
+  expect(await rateAfterReload()).toBeUndefined();
+  await page.call.startOver();
+  expect(await rateAfterReload()).toBeUndefined();
+});

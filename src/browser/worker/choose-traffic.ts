@@ -37,7 +37,7 @@ export async function chooseTraffic(
 /** A power cut ends a cluster's load. Traffic that the visitor has stopped stays stopped. */
 export async function sendAgain(
   { running, outbox, left }: RunningCluster,
-  id: string,
+  { id, isTraffic }: ClusterEntry,
 ): Promise<void> {
   if (running === null || trafficLoad(running.lab.state()) !== null) return;
   const { lab } = running;
@@ -47,7 +47,8 @@ export async function sendAgain(
   );
   const newest = new Map(loads.map((command) => [command.client, command]));
   // A history that began from the disks has no commands.
-  if (newest.size === 0) newest.set('c1', { type: 'load', client: 'c1', load: FIRST_TRAFFIC });
+  if (isTraffic && newest.size === 0)
+    newest.set('c1', { type: 'load', client: 'c1', load: FIRST_TRAFFIC });
   for (const command of newest.values())
     if (
       command.type === 'load' &&

@@ -321,8 +321,8 @@ export class ClusterSwitcher {
         const move = { shelf: this.#shelf(entry.id), generation: next.generation };
         if (!(await finishMove(this.#cluster, move, anew)))
           await this.#cluster.reopen(entry, home, anew);
-        if (entry.isTraffic)
-          await (await import('./choose-traffic.ts')).sendAgain(this.#cluster, entry.id);
+        if (entry.isTraffic || entry.resumesTraffic)
+          await (await import('./choose-traffic.ts')).sendAgain(this.#cluster, entry);
         this.#cluster.left.delete(entry.id);
       });
     } catch (error) {
@@ -635,8 +635,14 @@ export class ClusterSwitcher {
     from: 'end' | 'beginning',
     name = opened.build === undefined ? t('Opened recording') : t('From a link'),
   ): Promise<ImportAnswer> {
-    const { seed, cluster } = opened.recording;
-    const entry = await newEntry({ ...cluster, seed, name }, this.#list);
+    const { seed, cluster, commands } = opened.recording;
+    const resumesTraffic = commands.some(
+      ({ command }) => command.type === 'load' && command.load.kind === 'traffic',
+    );
+    const entry = {
+      ...(await newEntry({ ...cluster, seed, name }, this.#list)),
+      ...(resumesTraffic && { resumesTraffic }),
+    };
     const found: { differs?: Divergence } = {};
     const start = async (home: Home | null): Promise<void> => {
       const place = { cluster: this.#cluster, shelf: this.#shelf(entry.id), id: entry.id, home };
