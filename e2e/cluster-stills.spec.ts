@@ -55,7 +55,9 @@ test('every replica has its name, and the arrows lead from one to the next', asy
   const grid = page.getByRole('grid', { name: /^Replicas/ });
   const replica = (name: RegExp) => grid.getByRole('gridcell', { name });
   await expect(grid).toHaveAttribute('aria-rowcount', '9');
-  await expect(replica(/^Store 1, Region 1013, candidate/)).toHaveAccessibleName(/needs 1 vote/);
+  await expect(replica(/^Store 1, Region 1013, candidate/)).toHaveAccessibleName(
+    /needs 1 more vote/,
+  );
   // A closed row opens when the focus comes to it.
   await grid.getByRole('button', { name: /^S1,/ }).focus();
   for (let row = 2; row <= 9; row++) {

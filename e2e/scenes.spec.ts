@@ -93,7 +93,7 @@ test('one button switches between the figure and the cluster, and keeps an open 
   const third = await hash(page);
   await toggle('Cluster').click();
   await expect(page.locator('.figure')).toBeHidden();
-  await expect(candidate).toContainText('needs 1 vote');
+  await expect(candidate).toContainText('needs 1 more vote');
   expect(await hash(page)).toBe(third);
 
   await next(page).click();

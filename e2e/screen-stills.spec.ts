@@ -11,7 +11,7 @@ test('the picture shows what the journal says, and Logs add Raft’s numbers', a
   await showStaticPage(page, still);
   const candidate = page.getByRole('gridcell', { name: /^Store 2, Region 1, candidate/ });
   await expect(page.getByRole('gridcell', { name: /^Store 1/ })).toContainText('on disk');
-  await expect(candidate).toContainText('needs 1 vote');
+  await expect(candidate).toContainText('needs 1 more vote');
   await expect(candidate).not.toContainText('term');
 
   await fromPanels(page, 'Logs');

@@ -69,6 +69,9 @@ function finishSecond(world: Own<World>): void {
   const counts = { ...traffic.current, wanted: Math.round(traffic.current.wanted) };
   traffic.recent = [...traffic.recent.slice(1 - RECENT_KEPT), counts];
   traffic.current = newCounts(next);
+  for (const [store, region] of traffic.arriving)
+    ownReplicaCounts(world, store, region).served += 1;
+  traffic.arriving = [];
   if (counts.wanted + counts.times.length + counts.failed > 0)
     traffic.seconds = [...traffic.seconds.slice(1 - SECONDS_KEPT), summaryOf(counts)];
   foldVerdict(world);
@@ -116,13 +119,19 @@ export function foldProcessor(world: World, at: Micros, store: NodeId, event: Cp
   foldQueue(world, at, store, (world.traffic.queues[store]?.length ?? 1) - 1);
 }
 
-export function countAnswer(world: World, { from, message }: EventOf<'network/sent'>): void {
+export function countAnswer(
+  world: World,
+  { from, message, arrivesAt }: EventOf<'network/sent'>,
+): void {
   if (message.type !== 'kv-response' && message.type !== 'txn-response') return;
   const { result, regionId } = message;
   if (!result.ok) {
     if (result.error.type === 'ServerIsBusy') ownStore(world, from).refused += 1;
-  } else if (world.replicas[from]?.[regionId] !== undefined)
-    ownReplicaCounts(world, from, regionId).served += 1;
+  } else if (world.replicas[from]?.[regionId] !== undefined) {
+    if ((arrivesAt ?? 0) < (world.traffic.current.second + 1) * SECOND)
+      ownReplicaCounts(world, from, regionId).served += 1;
+    else own(world, own(world, world, 'traffic'), 'arriving').push([from, regionId]);
+  }
 }
 
 export function countCopies(

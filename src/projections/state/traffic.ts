@@ -14,6 +14,8 @@ export interface Traffic {
   readonly queues: Readonly<Record<NodeId, Queue>>;
   /** How many operations a second the loads want now, and up to when `current` has counted them. */
   readonly demand: { readonly rate: number; readonly countedTo: Micros };
+  /** These answers arrive after `current` ends. They count in the next second, as their operations do. */
+  readonly arriving: readonly (readonly [NodeId, RegionId])[];
   /** The `load traffic` that runs, or else the one that ran last. */
   readonly lastLoad: { readonly client: NodeId; readonly load: Load } | null;
 }
@@ -60,7 +62,7 @@ export interface StoreCounts {
 }
 
 export interface ReplicaCounts {
-  /** Requests that it answered without a Region error. */
+  /** Requests that it answered without a Region error. An answer that is still traveling when its second ends counts in the next. */
   readonly served: number;
   /** Entries with data that it appended as a follower or learner. */
   readonly copied: number;
@@ -86,5 +88,6 @@ export const newTraffic = (second = 0): Traffic => ({
   current: newCounts(second),
   queues: {},
   demand: { rate: 0, countedTo: 0 },
+  arriving: [],
   lastLoad: null,
 });

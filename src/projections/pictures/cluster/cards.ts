@@ -365,7 +365,9 @@ function notesOf(
   const count = lagOf(replica, leaderOf(world, region));
   return [
     campaign !== null &&
-      t('needs {count, plural, one {# vote} other {# votes}}', { count: votesMissing(campaign) }),
+      t('needs {count, plural, one {# more vote} other {# more votes}}', {
+        count: votesMissing(campaign),
+      }),
     replica.mergingInto !== undefined && t('frozen'),
     rangeNote(world, replica),
     detail === 'logs' && hasSteppedDown(world, replica) && t('was the leader'),

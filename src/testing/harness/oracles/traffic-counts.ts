@@ -95,7 +95,14 @@ export class TrafficCounts {
     if (event.type !== 'network/sent') return;
     const { from, message } = event;
     if (message.type !== 'kv-response' && message.type !== 'txn-response') return;
-    if (message.result.ok) note('served', 1, message.regionId, from);
+    const second = Math.floor(Math.min(event.arrivesAt ?? at, at + SECOND) / SECOND);
+    if (message.result.ok)
+      (this.#notes[second] ??= []).push({
+        what: 'served',
+        node: from,
+        amount: 1,
+        id: message.regionId,
+      });
     else if (message.result.error.type === 'ServerIsBusy') note('refused', 1, 0, from);
   }
 

@@ -1,9 +1,11 @@
+import { sum } from 'd3';
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../../testing/harness/drivers/lab-of.ts';
 import type { World } from '../../../state/world.ts';
 import { TRAFFIC_CLUSTER } from '../../../topics/traffic/traffic-cluster.ts';
 import { openRowsOf } from '../cards.ts';
-import { rowsOn } from '../topics/topic.ts';
+import { overviewOf } from '../overview.ts';
+import { overviewOn, rowsOn } from '../topics/topic.ts';
 import { showsTraffic } from './shown.ts';
 import { trafficPicture } from '../traffic-picture.ts';
 import { TRAFFIC } from './traffic-topic.ts';
@@ -55,4 +57,26 @@ test('where work costs nothing, there are no bars, and the tiles come back', asy
   expect(await shownAfter('load traffic 1/s')).toBe(true);
   expect(await shownAfter('load stop')).toBe(true);
   expect(await shownAfter('put ann 1')).toBe(false);
+});
+
+test('the stores’ rates add up to what was done in every second', async () => {
+  const lab = await labOf(7, TRAFFIC_CLUSTER);
+  await runAll(lab, ['wait 4s', 'load traffic 37/s', 'wait 100ms']);
+  for (let second = 0; second < 4; second++) {
+    await runAll(lab, ['wait 1s']);
+    const served = sum(Object.values(trafficPicture(lab.world).stores), (store) => store.served);
+    expect(served).toBe(lab.world.traffic.seconds.at(-1)?.done);
+  }
+});
+
+test('a store that began to work within this second is not called idle', async () => {
+  const lab = await labOf(7, TRAFFIC_CLUSTER);
+  const workAfter = async (...lines: string[]) => {
+    await runAll(lab, lines);
+    const { heads } = overviewOn(TRAFFIC, lab.world, overviewOf(lab.world, lab.world.at, null));
+    return heads.map(({ work }) => work?.[0]?.words).join(', ');
+  };
+  expect(await workAfter('wait 4s', 'load traffic 30/s')).toBe('idle, idle, idle');
+  expect(await workAfter('wait 700ms')).toBe('starts copying, starts copying, starts serving');
+  expect(await workAfter('wait 1s')).toBe('copying, copying, serving');
 });

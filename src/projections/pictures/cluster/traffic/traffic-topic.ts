@@ -61,7 +61,8 @@ export const TRAFFIC: Topic = {
       traffic,
       heads: usual.heads.map((head) => {
         const store = traffic.stores[head.node];
-        return store ? { ...head, work: workRemarks(store, traffic.cost > 0) } : head;
+        const current = world.traffic.current.stores[head.node];
+        return store ? { ...head, work: workRemarks(store, traffic.cost > 0, current) } : head;
       }),
       clients: usual.clients.filter(({ node }) => node !== traffic.sender?.client),
       pd: usual.pd?.tone === 'plain' ? { ...usual.pd, doing: t('no moves under way') } : usual.pd,

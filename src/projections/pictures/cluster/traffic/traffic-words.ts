@@ -2,6 +2,7 @@
 
 import { t } from '../../../../language/translate.ts';
 import { nodeName, series } from '../../../state/format.ts';
+import type { StoreCounts } from '../../../state/traffic.ts';
 import { loadWords } from '../../../topics/clients/request-words.ts';
 import type { Remark } from '../parts.ts';
 import type { Sender, StoreTraffic, TrafficPicture } from '../traffic-picture.ts';
@@ -28,12 +29,23 @@ export const copiesWordings = (rate: number): string[] => [
 ];
 
 /** They name the two parts of a store's bar. Without a bar, they have the store's rate. */
-export function workRemarks({ served, copied, refused }: StoreTraffic, hasBar: boolean): Remark[] {
+export function workRemarks(
+  { served, copied, refused }: StoreTraffic,
+  hasBar: boolean,
+  current: StoreCounts | undefined,
+): Remark[] {
   if (refused > 0)
     return ['ServerIsBusy', t('full')].map((words) => ({ kind: 'refused', words, tone: 'fault' }));
   const parts = [...(served > 0 ? [t('serving')] : []), ...(copied > 0 ? [t('copying')] : [])];
-  const wordings = hasBar ? [series(parts) || t('idle')] : servesWordings(served).slice(1);
+  const work = parts.length > 0 ? [series(parts)] : afterIdleSecond(current);
+  const wordings = hasBar ? work : servesWordings(served).slice(1);
   return wordings.map((words) => ({ kind: hasBar ? 'work' : 'rate', words, tone: 'plain' }));
+}
+
+/** The rates are about the last finished second, but the store may have begun to work in the current one. */
+function afterIdleSecond(current: StoreCounts | undefined): string[] {
+  if (current?.serving) return [t('starts serving'), t('serving')];
+  return current?.copying ? [t('starts copying'), t('copying')] : [t('idle')];
 }
 
 export function senderWords({ client, status, load, isRunning }: Sender): string {
