@@ -1,6 +1,7 @@
 // Finds the thing that carries a step's action, and a spot for its button. It reads the document, so it serves every picture.
 // Untranslated file: these are selectors.
 
+import { pairs, range } from 'd3';
 import type { Size } from '../../components/use-size.ts';
 import {
   around,
@@ -10,15 +11,19 @@ import {
   within,
   type Box,
   type Point,
+  type Segment,
 } from '../../drawing/geometry.ts';
 import { beside, either, inside, Placer } from '../../drawing/placer.ts';
 import { selectorOf } from './mark-places.ts';
 
 const CONTROLS = 'input, select, [role="slider"], [role="switch"]';
+const LINES = '.wire > path:first-child, .cluster-tear, .figure-arrow > line';
 const SHAPES = '[data-names]:not(g), .store-card, .figure-tile, .key-tile, button';
 /** The gap between a thing and its button, and the farthest that the button may stray. */
 const GAP = 8;
 const REACH = 60;
+/** A line is followed in straight pieces of at most this length. */
+const PIECE = 16;
 
 export function boxOf(element: Element | Range): Box {
   const { x, y, width, height } = element.getBoundingClientRect();
@@ -80,15 +85,26 @@ export function isClickOn(ref: string, stage: Element, event: MouseEvent): boole
 
 function wordsIn(stage: Element): Box[] {
   const texts = document.createTreeWalker(stage, NodeFilter.SHOW_TEXT);
-  const range = document.createRange();
+  const text = document.createRange();
   const boxes: Box[] = [];
   while (texts.nextNode() !== null) {
     if (texts.currentNode.parentElement?.closest('.step-target, .unseen')) continue;
-    range.selectNode(texts.currentNode);
-    boxes.push(grown(boxOf(range), 2));
+    text.selectNode(texts.currentNode);
+    boxes.push(grown(boxOf(text), 2));
   }
   return boxes;
 }
+
+/** The picture's links, cuts and tears, in the window's coordinates. */
+const linesIn = (stage: Element): Segment[] =>
+  [...stage.querySelectorAll<SVGGeometryElement>(LINES)].flatMap((path) => {
+    const length = path.getTotalLength();
+    const matrix = path.getScreenCTM() ?? undefined;
+    const points = range(0, length + PIECE, PIECE).map((at) =>
+      path.getPointAtLength(at).matrixTransform(matrix),
+    );
+    return pairs(points, (from, to) => ({ from, to }));
+  });
 
 /** Where there is no thing to stand beside, the button takes the lowest spot along an edge that is free of words. */
 export function spotAtEdge(size: Size, stage: Element): Point {
@@ -97,22 +113,37 @@ export function spotAtEdge(size: Size, stage: Element): Point {
   const spots: Point[] = [];
   for (let { y } = corner; y >= area.y; y -= GAP) spots.push({ x: corner.x, y }, { x: area.x, y });
   const words = wordsIn(stage);
-  const clearOf = (boxes: readonly Box[]) => new Placer(area, boxes).place([size], () => spots);
-  return clearOf([...words, ...boxesIn(stage, SHAPES)]) ?? clearOf(words) ?? corner;
+  const clearOf = (boxes: readonly Box[], lines?: Segment[]) =>
+    new Placer(area, boxes, lines).place([size], () => spots);
+  return clearOf([...words, ...boxesIn(stage, SHAPES)], linesIn(stage)) ?? clearOf(words) ?? corner;
 }
 
 const boxesIn = (stage: Element, selector: string): Box[] =>
   [...stage.querySelectorAll(`:is(${selector}):not(.step-target *)`)].map(boxOf);
 
-/** The button prefers empty space, and never covers words or a control. It is null if there is no such spot. */
+/** The button prefers empty space, and never covers words, a control or a line. It is null if there is no such spot. */
 export function spotBeside(thing: Box, size: Size, stage: Element): Point | null {
   const kept = [...wordsIn(stage), ...boxesIn(stage, CONTROLS)];
   // What surrounds the thing is its background.
   const shapes = boxesIn(stage, SHAPES).filter((box) => !within(thing, box));
   const sides = beside(grown(thing, GAP / 2, GAP), 'above', 'below', 'right', 'left');
   const near = inside(grown(thing, size.width + GAP, REACH));
+  const corners = beside(
+    grown(thing, GAP / 2),
+    'above-right',
+    'above-left',
+    'below-right',
+    'below-left',
+  );
+  const lines = linesIn(stage);
   return (
-    new Placer(boxOf(stage), [thing, ...kept, ...shapes]).place([size], either(sides, near)) ??
-    new Placer(boxOf(stage), kept).place([size], either(inside(grown(thing, -4)), sides, near))
+    new Placer(boxOf(stage), [thing, ...kept, ...shapes], lines).place(
+      [size],
+      either(sides, near, corners),
+    ) ??
+    new Placer(boxOf(stage), kept, lines).place(
+      [size],
+      either(inside(grown(thing, -4)), sides, near),
+    )
   );
 }

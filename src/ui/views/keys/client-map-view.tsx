@@ -66,16 +66,26 @@ function cacheWords({ isUp, cache }: ClientMap): string {
 }
 
 /** Each true Region has a row of the grid. The type is the largest at which all rows fit; beyond the smallest, the list scrolls. */
-function measuresOf({ width, height, tools }: PictureProps, count: number) {
+function measuresOf({ width, height, tools }: PictureProps, { regions, calls }: ClientMap) {
+  const count = regions.length;
   const wide = width >= 800;
   const low = height < 680;
   const room = height - (wide ? (low ? 124 : 170) : 64) - (tools ? 44 : 0);
   // A rejection and its retry make two rows taller, and the calls take width from the keys.
   const fits = (size: number): boolean => size * 54 <= width && size * (7.4 * count + 4) <= room;
   const type = wide ? ([20, 17, 15].find(fits) ?? 14) : 13;
+  // A phone lists the calls below the rows. If both do not fit, only the request's own row keeps its details.
+  const isBrief = !wide && !tools && calls.length > 0 && count * 90 + calls.length * 40 > room;
   // A row is at least `pitch` high, and grows with its keys and its calls.
-  const pitch = wide ? type * 7 : 76;
-  return { wide, low, type, pitch, least: wide ? Math.min(room, type * (8 * count + 6)) : 0 };
+  const pitch = wide ? type * 7 : isBrief ? 48 : 76;
+  return {
+    wide,
+    low,
+    isBrief,
+    type,
+    pitch,
+    least: wide ? Math.min(room, type * (8 * count + 6)) : 0,
+  };
 }
 
 type Cell = { from: number; to: number; entries: CacheEntry[] };
@@ -105,7 +115,7 @@ export function ClientMapView(props: PictureProps): ReactNode {
   const model = useModel((world) => clientMapOf(world, client, hasEpoch), [client, hasEpoch]);
   const [picked, pick] = useState<MapKey | null>(null);
   const { sought, regions, calls } = model;
-  const { wide, low, type, pitch, least } = measuresOf(props, regions.length);
+  const { wide, low, isBrief, type, pitch, least } = measuresOf(props, model);
   const verdict = clientMapVerdict(model);
   useSaying({ what: verdict.parts.map(({ text }) => text).join(''), then: cacheWords(model) });
   const home = sought?.row ?? 0;
@@ -113,7 +123,10 @@ export function ClientMapView(props: PictureProps): ReactNode {
   const callRows = calls.map(({ row }, i) => row ?? calls[i - 1]?.row ?? home);
   const sight = useSight(
     props.height,
-    sought && [home * pitch, (Math.max(home, ...callRows) + (wide ? 2.5 : 1.1)) * pitch],
+    sought && [
+      home * pitch,
+      (Math.max(home, ...callRows) + (wide ? 2.5 : isBrief ? 1.7 : 1.1)) * pitch,
+    ],
     `${client} ${sought?.op} ${calls.length} ${props.height}`,
   );
   const shows = (from: number, to = from): boolean => sight.shows(from * pitch, (to + 4) * pitch);
@@ -127,6 +140,7 @@ export function ClientMapView(props: PictureProps): ReactNode {
       className="routes"
       data-wide={wide || undefined}
       data-low={low || undefined}
+      data-brief={isBrief || undefined}
       data-calls={calls.length > 0 || undefined}
       style={{ fontSize: type }}
     >
@@ -146,7 +160,11 @@ export function ClientMapView(props: PictureProps): ReactNode {
       >
         <ul className="routes-side" aria-label={t('{client}’s map', { client })}>
           {cells.map(({ from, to, entries }) => (
-            <li key={from} style={rowsOf(from, to)}>
+            <li
+              key={from}
+              style={rowsOf(from, to)}
+              data-aside={home < from || home > to || undefined}
+            >
               {entries.length === 0 && <p className="routes-unknown">{t('not known yet')}</p>}
               {entries.map((entry) => (
                 <Cached key={`${entry.id} ${entry.version}`} entry={entry} model={model} />
@@ -158,7 +176,7 @@ export function ClientMapView(props: PictureProps): ReactNode {
           {regions.map(
             (region, row) =>
               shows(row) && (
-                <li key={region.id} style={rowsOf(row)}>
+                <li key={region.id} style={rowsOf(row)} data-aside={row !== home || undefined}>
                   <Real
                     region={region}
                     row={row}
@@ -199,7 +217,11 @@ export function ClientMapView(props: PictureProps): ReactNode {
         )}
       </ScrollingList>
       {!wide && (
-        <Calls model={model} only={numbers.slice(-3)} aria-label={t('The newest request')} />
+        <Calls
+          model={model}
+          only={numbers.slice(isBrief ? -2 : -3)}
+          aria-label={t('The newest request')}
+        />
       )}
       {props.tools && <Tools {...whose} pick={pick} picked={picked ?? firstKey} />}
     </div>

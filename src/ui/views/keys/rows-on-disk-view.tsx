@@ -131,7 +131,8 @@ export function RowsOnDiskView(props: PictureProps) {
         : model.rows.find((each) => each.key > key);
     if (row !== undefined) choose({ key: row.key, at: position });
   };
-  const keyEnd = (tops[rows.findLastIndex((row) => row.key === key)] ?? 0) + at.pitch;
+  // A longer read line would seem to point at the safe point's label below the rows.
+  const lineEnd = (tops.at(-1) ?? 0) + at.rowHeight / 2;
   useSaying({
     what: t('Each version of a key is a row on disk.'),
     then: landing?.sentence ?? t('Only transactions write versions. A raw key has just one value.'),
@@ -171,7 +172,7 @@ export function RowsOnDiskView(props: PictureProps) {
       </div>
       <ScrollingList sight={sight} name={t('Versions, by key and newest first')} style={{ height }}>
         {bars && <SafeGround axis={axis} safePoint={safePoint} />}
-        {bars && line !== null && <ReadLine {...line} height={keyEnd} />}
+        {bars && line !== null && <ReadLine {...line} height={lineEnd} />}
         <ul aria-label={t('Versions')}>
           {rows.map(
             (row, i) =>
@@ -185,6 +186,7 @@ export function RowsOnDiskView(props: PictureProps) {
                   top={tops[i] ?? 0}
                   startsKey={i > 0 && rows[i - 1]?.key !== row.key}
                   readAt={row.id === landing?.row ? position : null}
+                  lineAt={reading?.at ?? null}
                   onPick={reading === null ? undefined : () => choose(readingOf(row, reading))}
                 />
               ),
@@ -222,6 +224,9 @@ function topsOf(rows: readonly VersionRow[], pitch: number): number[] {
 const readingOf = ({ key, from }: VersionRow, now: Reading): Reading =>
   key === now.key ? { key, at: Math.max(1, Math.ceil(from)) } : { key, at: now.at };
 
+/** A note needs this width without its reason. */
+const SHORT_NOTE = 80;
+
 interface ItemProps {
   readonly row: VersionRow;
   readonly top: number;
@@ -231,6 +236,8 @@ interface ItemProps {
   readonly safePoint: number | null;
   /** The position of the read that this row answers; null: it answers none. */
   readonly readAt: number | null;
+  /** The position of the read line, which runs through all rows. */
+  readonly lineAt: number | null;
   readonly onPick: (() => void) | undefined;
 }
 
@@ -242,6 +249,7 @@ function VersionItem({
   startsKey,
   safePoint,
   readAt,
+  lineAt,
   onPick,
 }: ItemProps): ReactNode {
   const { axis } = at;
@@ -251,10 +259,12 @@ function VersionItem({
   const bar = bars && hasBar(row);
   const plate = readAt !== null && row.kind === 'value' ? { at: readAt, word: row.value } : null;
   const end = Math.min(axis.right, axis.x(row.to ?? Infinity));
-  // A note stands clear of the plate and of the safe point's line.
-  const noteFrom =
-    Math.max(end, axis.x(safePoint ?? 0), readAt === null ? 0 : axis.x(readAt) + 20) + 8;
-  const noteRoom = bar ? axis.right + at.margin - noteFrom : 0;
+  // A note stands clear of the plate, the safe point's line and the read line.
+  const free = Math.max(end, axis.x(safePoint ?? 0), readAt === null ? 0 : axis.x(readAt) + 20) + 8;
+  const line = lineAt === null ? -Infinity : axis.x(lineAt);
+  const noteFrom = line < free + SHORT_NOTE ? Math.max(free, line + 12) : free;
+  const noteEnd = line > noteFrom ? line : axis.right + at.margin;
+  const noteRoom = bar ? noteEnd - noteFrom : 0;
   return (
     <li className="keys-line" style={{ top }} onClick={onPick}>
       {startsKey && (

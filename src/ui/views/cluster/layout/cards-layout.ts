@@ -34,7 +34,7 @@ const widthOn = ({ boxes, card }: Plan, store: NodeId): number =>
 export function cardRoom(plan: Plan, store?: NodeId): CardRoom {
   const { height } = plan.card;
   const width = store === undefined ? plan.card.width : widthOn(plan, store);
-  const isLow = height < 74;
+  const isLow = height < (plan.detail === 'logs' ? 86 : 74);
   const high = plan.shape === 'ring' && height >= 130 ? 40 : 31;
   const head = isLow ? 22 : height < (plan.detail === 'plain' ? 100 : 110) ? 26 : high;
   const padding = isLow || width < 186 || (plan.detail === 'logs' && height < 110) ? 4 : 8;

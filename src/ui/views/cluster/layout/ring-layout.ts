@@ -69,13 +69,13 @@ export function planRing(overview: Overview, room: Room): Plan | null {
       : clamp(room.height < 480 && !hasFault ? 16 : 34, room.height / levels - 280, 64);
   const foot = RING_FOOT + (isTorn ? CAPTION : 0);
   const free = room.height - actors.bottom - lane - caption - foot;
-  const least = isTorn ? 10 : clamp(18, (free * 0.7) / levels ** 2, 110);
+  const least = isTorn ? (narrow ? 4 : 10) : clamp(18, (free * 0.7) / levels ** 2, 110);
   const fitting = (free - (levels - 1) * least) / levels;
   // A phone keeps its ring and scrolls, because a bar of actions takes some of its height with every tap.
   if (fitting < LOWEST && !narrow) return null;
   const height = Math.floor(
     clamp(
-      detail === 'logs' ? LOWEST + 8 : LOWEST,
+      detail === 'logs' ? LOWEST + 4 : LOWEST,
       fitting,
       detail === 'plain' ? 0.3 * width + 46 : 180,
     ),

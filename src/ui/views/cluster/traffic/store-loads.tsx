@@ -24,8 +24,12 @@ const LONG = 10;
 /** A reader counts fewer dots than this at a glance. */
 const COUNTED = 3;
 const COUNT_WIDTH = 60;
+const COUNT_HEIGHT = 20;
 
-export function StoreLoads({ overview: { traffic }, layout: { plan, boxes } }: Drawn): ReactNode {
+export function StoreLoads({
+  overview: { traffic, faults },
+  layout: { plan, boxes },
+}: Drawn): ReactNode {
   if (!traffic?.cost) return null;
   const x = marginOf(plan.width);
   const queues = around(plan.stores.map((store) => boxIn(boxes, queueId(store))));
@@ -46,6 +50,7 @@ export function StoreLoads({ overview: { traffic }, layout: { plan, boxes } }: D
           <Queue
             store={store}
             hasMargin={plan.gutter > 0}
+            isLaneTaken={faults.length > 0}
             count={own.waiting}
             isMarked={own.waiting >= Math.min(LONG, longest)}
             box={boxIn(boxes, queueId(store))}
@@ -83,6 +88,8 @@ interface QueueProps extends Props {
   readonly isMarked: boolean;
   /** The last store's count can reach into the picture's margin. */
   readonly hasMargin: boolean;
+  /** The labels of faulty links stand above the queues, so the pile leaves room for its count below them. */
+  readonly isLaneTaken: boolean;
 }
 
 function Queue(props: QueueProps): ReactNode {
@@ -90,7 +97,7 @@ function Queue(props: QueueProps): ReactNode {
   const isBeside = isCountBeside(props.hasMargin, box);
   const { dots, pitch, width, height } = isBeside
     ? pileOf(count, box.width - COUNT_WIDTH - 8, PILE)
-    : pileOf(count, box.width - 4, box.height);
+    : pileOf(count, box.width - 4, box.height - (props.isLaneTaken ? COUNT_HEIGHT : 0));
   const middle = box.width / 2;
   const place = isBeside
     ? { left: middle + width / 2 + 4, bottom: 4 }

@@ -1,0 +1,72 @@
+// At the most crowded moments of the course, nothing in the picture is covered or cut off.
+
+import { grown, overlaps, within, type Box } from '../src/ui/drawing/geometry.ts';
+import { stepEnded } from './support/lesson.ts';
+import { openStopped, run } from './support/live-page.ts';
+import { settled } from './support/settled.ts';
+import { expect, test, type Page } from './support/test.ts';
+
+const FAST = 'host=one&storage=memory';
+
+async function open(page: Page, scene: string, step: number): Promise<void> {
+  await page.goto(`/?scene=${scene}&step=${step}&${FAST}`);
+  await stepEnded(page);
+  await settled(page);
+}
+
+async function boxesOf(page: Page, selector: string): Promise<Box[]> {
+  const shown = page.locator(selector).filter({ visible: true });
+  await shown.first().waitFor();
+  return shown.evaluateAll((all) => all.map((each) => each.getBoundingClientRect().toJSON()));
+}
+
+async function expectApart(page: Page, one: string, other: string): Promise<void> {
+  const others = await boxesOf(page, other);
+  const touching = (await boxesOf(page, one)).filter((a) => others.some((b) => overlaps(a, b)));
+  expect.soft(touching, `${one} is clear of ${other}`).toEqual([]);
+}
+
+async function expectInside(page: Page, inner: string, outer: string): Promise<void> {
+  const frames = (await boxesOf(page, outer)).map((box) => grown(box, 1));
+  const outside = (await boxesOf(page, inner)).filter((a) => !frames.some((b) => within(a, b)));
+  expect.soft(outside, `${inner} is inside ${outer}`).toEqual([]);
+}
+
+test.use({ viewport: { width: 1366, height: 660 } });
+
+test('a phone shows every store of a partition, and every Region of the map', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 760 });
+  for (const step of [5, 6]) {
+    await open(page, 'partition', step);
+    await expectInside(page, '.replica-card, .store-group', '.cluster-scroll');
+    await open(page, 'client-map', step + 1);
+    await expectInside(page, '.routes-region', ':has(> .keys-sheet)');
+  }
+});
+
+test('buttons, names and notes keep clear of the picture’s lines', async ({ page }) => {
+  await open(page, 'partition', 2);
+  await expectApart(page, '.step-target button', '.cluster-tear');
+  await open(page, 'majorities-closing', 2);
+  await expectApart(page, '.step-target button', '.cluster-tear, .wire');
+  await open(page, 'regions-closing', 3);
+  await expectInside(page, '.design-picture .region-name', '.design-picture .store-frame');
+  await open(page, 'versions-seek', 6);
+  await expectApart(page, '.keys-stays', '.keys-read-line');
+  const [line] = await boxesOf(page, '.keys-read-line');
+  const lastRow = (await boxesOf(page, '.keys-row')).at(-1)!;
+  expect(line!.y + line!.height).toBeGreaterThan(lastRow.y);
+});
+
+test('in a talk, a cut’s label covers no queue’s count', async ({ page }) => {
+  await openStopped(page, `?traffic&present&${FAST}`);
+  const joins = ['join s4', 'join s5', 'join s6', 'join s7'];
+  for (const line of [...joins, 'transfer-leader r1 s2', 'load traffic 200/s', 'wait 2s'])
+    await run(page, line);
+  for (const cut of ['cut s1 s3', 'cut c1 s2']) {
+    await run(page, cut);
+    await settled(page);
+    await expectApart(page, 'g[data-link]:not(.wire)', '.store-queue span');
+    await run(page, 'heal');
+  }
+});
