@@ -6,7 +6,7 @@ import { type IDBPDatabase } from 'idb';
 import { must } from '../../base/assert.ts';
 import type { Opening } from '../../lab/first-writes.ts';
 import { t } from '../../language/translate.ts';
-import type { Plan } from '../../sim/recording.ts';
+import type { Plan, Recording } from '../../sim/recording.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { SessionDb, type Head } from './session-db.ts';
 import type { ClusterInfo, ClusterPlan } from '../protocol/session-types.ts';
@@ -64,6 +64,19 @@ export async function newEntry(plan: ClusterPlan, list: ClusterList | null): Pro
     last: 1,
     aside: null,
   };
+}
+
+/** The entry of a new cluster that replays a link or a file. */
+export async function entryForRecording(
+  { seed, cluster, commands }: Recording,
+  name: string,
+  list: ClusterList | null,
+): Promise<ClusterEntry> {
+  const entry = await newEntry({ ...cluster, seed, name }, list);
+  const hasTraffic = commands.some(
+    ({ command }) => command.type === 'load' && command.load.kind === 'traffic',
+  );
+  return hasTraffic ? { ...entry, resumesTraffic: true } : entry;
 }
 
 /** The cluster in a generation that it has never had. */

@@ -14,6 +14,7 @@ import {
   freshPlan,
   infoOf,
   LIST_NAME,
+  entryForRecording,
   newEntry,
   nextOf,
   openingOf,
@@ -635,14 +636,7 @@ export class ClusterSwitcher {
     from: 'end' | 'beginning',
     name = opened.build === undefined ? t('Opened recording') : t('From a link'),
   ): Promise<ImportAnswer> {
-    const { seed, cluster, commands } = opened.recording;
-    const resumesTraffic = commands.some(
-      ({ command }) => command.type === 'load' && command.load.kind === 'traffic',
-    );
-    const entry = {
-      ...(await newEntry({ ...cluster, seed, name }, this.#list)),
-      ...(resumesTraffic && { resumesTraffic }),
-    };
+    const entry = await entryForRecording(opened.recording, name, this.#list);
     const found: { differs?: Divergence } = {};
     const start = async (home: Home | null): Promise<void> => {
       const place = { cluster: this.#cluster, shelf: this.#shelf(entry.id), id: entry.id, home };
