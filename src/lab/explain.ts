@@ -34,7 +34,8 @@ export async function explain(lab: LabCore, action: Question): Promise<RunAnswer
     case 'why': {
       const subject = action.subject ??
         newestSubject(lab.world, []) ?? { type: 'client', client: 'c1' };
-      const answer = why(askedOf(lab.world, lab.journal, lab.conductor.now), subject);
+      const asked = askedOf(lab.world, lab.journal, lab.conductor.now);
+      const answer = why({ ...asked, firstEdition: lab.conductor.recording().edition }, subject);
       return { ok: true, kind: 'text', text: whyText(answer), look: { type: 'why', answer }, at };
     }
     case 'trace':

@@ -124,7 +124,7 @@ function changeStatus(node: Own<NodeState>, status: NodeStatus, at: Micros): voi
   node.since = at;
 }
 
-/** Memory is gone: what was under way to the disk, what waited, the leader's office, the client's operations. */
+/** The node loses everything in its memory: unfinished disk writes, waiting requests, its leadership, and a client's operations. */
 function powerOff(world: World, node: Own<NodeState>, status: NodeStatus, at: Micros): void {
   changeStatus(node, status, at);
   node.writes = [];
@@ -148,7 +148,7 @@ function powerOff(world: World, node: Own<NodeState>, status: NodeStatus, at: Mi
   for (const { op } of ended) endWrite(world, op, { endedAt: at, outcome: 'abandoned' });
 }
 
-/** Until its peer says what it has read, a store that has just started knows no office, no leader and no follower. */
+/** A store that has just started knows no role, leader or follower until its peer reports what it has read from disk. */
 function awaken(replica: Own<Replica>, at: Micros): void {
   if (replica.role !== 'follower') replica.since = at;
   const { term, vote } = replica.disk;

@@ -48,7 +48,7 @@ export function askedAt({ session }: Live, world: World, now: Micros): Asked {
   const kept = session.kept();
   const records = recordsOf(kept.slice(0, world.records - (kept[0]?.n ?? 0)));
   const violations = session.state().violations.map(({ violation }) => violation);
-  return { world, records, now, violations };
+  return { world, records, now, violations, firstEdition: session.state().edition };
 }
 
 /** An event or an operation is explained with all that is known by now. Anything else is, for the moment on the screen. */

@@ -78,6 +78,8 @@ import { regionAt } from '../../topics/raft/past-state.ts';
 import { led } from './answer/claims.ts';
 import { avoidance } from './clients/servers.ts';
 import { storeNode } from '../../../tikv/ids.ts';
+import { ruleAlone } from '../../topics/rules/decisions.ts';
+import { rulingBehind } from './causes/rulings.ts';
 
 export function whyMessage(asked: Asked, id: RecordId): Explanation {
   const sent = withId(asked, 'network/sent', asked.world.at, id);
@@ -107,9 +109,12 @@ function whyRecord(asked: Asked, record: JournalRecord): Explanation {
   }
   const own = causesOf(asked, record);
   const causes = own.length > 0 ? own : triggered(asked, record);
+  const root = explained(rootOf(asked, record, causes), () => causes);
+  const ruling = rulingBehind(asked, record);
   return explain(asked, {
     question: t('Why did this happen?'),
-    answer: explained(rootOf(asked, record, causes), () => causes),
+    answer: root,
+    roots: ruling === null ? [root] : [root, ruling],
     region: 'region' in event && typeof event.region === 'number' ? event.region : null,
     concerns: (violation) =>
       violation.record === n || violation.witnesses.some((each) => sameId(each, id)),
@@ -229,6 +234,11 @@ function snapshotFor(asked: Asked, record: OfRegion & { event: { to: number } })
 const membership = (asked: Asked, { id, at, event: { region } }: OfRegion): Cause[] =>
   whyMembership(asked, { store: id.node, region }, at);
 
+const SAFE_TS_RULES: Readonly<Record<string, string>> = {
+  merge: 'resolved-ts/merge-takes-minimum',
+  snapshot: 'resolved-ts/pause-for-snapshot',
+};
+
 const CAUSES: { readonly [Type in LoomEvent['type']]?: Find<Type> } = {
   'command/given': (_, record) => commandCause(record),
   'node/killed': (asked, record) => whyStopped(asked, record, record.event.node),
@@ -262,7 +272,13 @@ const CAUSES: { readonly [Type in LoomEvent['type']]?: Find<Type> } = {
       '{why, select, merge {A replica that gains keys keeps only the safe-ts that holds for all of them.} snapshot {A replica has no safe-ts while it installs a snapshot.} other {The replica had its leader’s resolved timestamp, and had applied the entry that goes with it.}}',
       { why: record.event.why },
     );
-    return [cause('routine', record, sentence, () => triggered(asked, record))];
+    const decision = ruleAlone(
+      asked,
+      SAFE_TS_RULES[record.event.why] ?? 'resolved-ts/wait-for-index',
+      record,
+    );
+    if (decision.override !== null) return triggered(asked, record);
+    return [{ ...cause('routine', record, sentence, () => triggered(asked, record)), decision }];
   },
 
   'raft/snapshot-sent': snapshotFor,

@@ -23,14 +23,15 @@ import { asSentence } from '../../topics/wording/line.ts';
 import { catchingUp, whyMembership, whyBehind } from './causes/catching-up.ts';
 import {
   answer,
+  claiming,
   decided,
   decisive,
   explained,
   isWhole,
   unexplained,
-  type Root,
-  claiming,
+  withDecision,
   type Cause,
+  type Root,
 } from './answer/cause.ts';
 import { gapEffect } from './waits/delay-words.ts';
 import { diskWaits, regionWaits } from './causes/disk-waits.ts';
@@ -59,6 +60,8 @@ import { regionAt } from '../../topics/raft/past-state.ts';
 import { stateIn } from '../../topics/cluster/replica-state.ts';
 import { led, was } from './answer/claims.ts';
 import { whyStarting } from './causes/starting.ts';
+import { ruleAlone } from '../../topics/rules/decisions.ts';
+import { voteRuling } from './causes/rulings.ts';
 
 export function whyStore(asked: Asked, member: Member): Explanation {
   const down = whyDown(asked, member.store);
@@ -161,7 +164,10 @@ function leaderTopic(asked: Asked, replica: Replica): Topic {
     ...(replica.mergingInto === undefined ? [] : freezeOf(asked, region)),
   ];
   const sentence = paragraph([victoryWords(asked, replica, won), outdatedWords(asked, replica)]);
-  const root = answer(won, sentence, () => [...(won ? [election(asked, won)] : []), ...holdUps]);
+  const root = withDecision(
+    asked,
+    answer(won, sentence, () => [...(won ? [election(asked, won)] : []), ...holdUps]),
+  );
   const claims = [
     { type: 'leads', region, store: replica.store, term, since: won?.at ?? null },
     led(leaderOf(asked.world, region) ?? replica, now.to),
@@ -295,7 +301,8 @@ function followerState(asked: Asked, replica: Replica): Root {
   const left =
     timer === null || sleep.asleep || !replica.initialized ? -1 : timer.endsAt - world.at;
   const next = left < 0 ? null : t('It will ask for votes in {time}.', { time: duration(left) });
-  return answer(null, paragraph([known, next]));
+  const decision = next === null ? null : ruleAlone(asked, 'raft/election-timeout');
+  return { ...answer(null, paragraph([known, next])), decision };
 }
 
 function victoryWords(asked: Asked, replica: Replica, won: Won | null): string {
@@ -374,8 +381,12 @@ function candidateState(asked: Asked, replica: Replica): Root {
   const silent = votersWho('coming')
     .filter((voter) => !failed.includes(voter))
     .map((voter) => silenceWords(asked.world, replica, voter));
-  if (silent.length === 0) return answer(null, asSentence(tally));
-  return answer(null, t('{tally}; {silences}.', { tally, silences: series(silent) }));
+  const sentence =
+    silent.length === 0
+      ? asSentence(tally)
+      : t('{tally}; {silences}.', { tally, silences: series(silent) });
+  const rule = order === null ? 'raft/vote-majority' : 'raftstore/force-needs-survivors';
+  return { ...answer(null, sentence), decision: ruleAlone(asked, rule) };
 }
 
 export function whyVote(asked: Asked, member: Member): Explanation {
@@ -393,13 +404,6 @@ export function whyVote(asked: Asked, member: Member): Explanation {
   const { term } = event;
   const candidate = peerName(asked.world, region, event.candidate);
   const isGranted = event.type === 'raft/voted' && event.granted;
-  const result = isGranted ? 'granted' : 'refused';
-  const deed = event.type !== 'raft/voted' ? 'ignored' : event.pre ? `pre${result}` : result;
-  const statement = t(
-    '{deed, select, ignored {{store} ignored {candidate}’s vote request for term {term}} granted {{store} voted for {candidate} in term {term}} refused {{store} refused to vote for {candidate} in term {term}} pregranted {{store} granted a pre-vote to {candidate} in term {term}} other {{store} refused {candidate} a pre-vote in term {term}}}',
-    { store, deed, candidate, term },
-  );
-  const verdict = event.type === 'raft/voted' ? decisive(event.verdicts, isGranted) : event.verdict;
   const claim = { region, store: member.store, candidate: event.candidate, term, isGranted, at };
   // A vote answers a request, so its causes are the candidate's.
   const request = withId(asked, 'network/sent', record, record.cause);
@@ -407,7 +411,7 @@ export function whyVote(asked: Asked, member: Member): Explanation {
   const effect = isGranted
     ? t('{store} voted for {candidate}', { store, candidate })
     : t('{store} did not vote for {candidate}', { store, candidate });
-  const root = explained(decided(asked, record, statement, verdict), () => causes);
+  const root = explained(voteRuling(asked, record), () => causes);
   const claims = [{ type: 'voted', ...claim }] as const;
   return explain(asked, { question, answer: root, effect, isDecided: true, region, claims });
 }

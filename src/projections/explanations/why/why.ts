@@ -24,10 +24,11 @@ import type { WhySubject } from './answer/subject.ts';
 import { whyTransaction } from './clients/transaction.ts';
 import { whyLink } from './replicas/why-down.ts';
 import type { Decision } from '../../topics/rules/decision.ts';
+import { originLines } from '../../topics/rules/source-words.ts';
 
 export interface WhyAnswer {
   readonly brief: Brief;
-  /** The roots. One without a record comes from the present state. */
+  /** The roots. One without a record comes from the present state, and one without a sentence only names a decision. */
   readonly reasons: readonly {
     readonly sentence: string;
     /** The rule that is the reason. It is null if that rule was switched off or replaced. */
@@ -78,7 +79,7 @@ export function why(question: Asked, subject: WhySubject): WhyAnswer {
   return {
     brief,
     reasons: roots
-      .filter(({ sentence }) => sentence !== '')
+      .filter(({ sentence, decision }) => sentence !== '' || decision)
       .map(({ sentence, decision = null, record, isInBrief }) => ({
         ...(isInBrief && { isInBrief }),
         sentence,
@@ -98,9 +99,9 @@ export function why(question: Asked, subject: WhySubject): WhyAnswer {
 
 /** As the console prints it: the one sentence, each reason with where to look it up, then the chain, indented by depth. */
 export function whyText({ brief, reasons, chain }: WhyAnswer): string {
-  const answer = reasons.flatMap(({ sentence, rule, record, at }) => {
+  const answer = reasons.flatMap(({ sentence, rule, decision, record, at }) => {
     const sources = [
-      ...(rule === null ? [] : [t('rule {rule}', { rule })]),
+      ...(decision === null ? [] : [t('rule {rule}', { rule: decision.rule })]),
       ...(record === null || at === null
         ? []
         : [t('record {id}, at {time}', { id: `${record.node}#${record.n}`, time: clock(at) })]),
@@ -108,15 +109,24 @@ export function whyText({ brief, reasons, chain }: WhyAnswer): string {
     return [
       sentence,
       ...(rule === null ? [] : [`  ${reasonedRule(rule)}`]),
+      ...(decision === null ? [] : originLines(decision)),
       ...(sources.length === 0 ? [] : [`  ${series(sources)}`]),
     ];
   });
-  const steps = chain.map(
-    ({ depth, at, sentence }) => `${'  '.repeat(depth + 1)}${clock(at)}  ${sentence}`,
-  );
+  // If no reason rests on a rule, the step that is nearest to the question names its own, as on the page.
+  const ruled = reasons.some(({ decision }) => decision !== null)
+    ? undefined
+    : chain.toSorted((a, b) => a.depth - b.depth).find(({ decision }) => decision !== null);
+  const steps = chain.flatMap((step) => {
+    const { depth, at, sentence, decision } = step;
+    const origin = step === ruled && decision !== null ? originLines(decision) : [];
+    return [`${clock(at)}  ${sentence}`, ...origin].map((line) => '  '.repeat(depth + 1) + line);
+  });
   const heading = steps.length > 0 && answer.length > 0 ? [t('Because:')] : [];
   const first = reasonSentence(brief.reason);
   const [opening] = reasons;
   const details = opening && isRepeat(brief, opening) ? answer.slice(1) : answer;
-  return [first, ...brief.remarks, ...details, ...heading, ...steps].join('\n');
+  return [first, ...brief.remarks, ...details, ...heading, ...steps]
+    .filter((line) => line !== '')
+    .join('\n');
 }

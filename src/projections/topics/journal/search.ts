@@ -28,6 +28,8 @@ export interface Asked {
   readonly now?: Micros;
   /** The edition that the cluster runs. The default is the newest. */
   readonly edition?: number;
+  /** The edition that its history began with. The default is `edition`. */
+  readonly firstEdition?: number;
   /** What the judges have found, if the reader knows it. */
   readonly violations?: readonly Violation[];
 }

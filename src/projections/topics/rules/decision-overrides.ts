@@ -25,8 +25,14 @@ function commandsAround<Type extends Command['type']>(
 }
 
 /** The edition that the cluster ran at record `n`. */
-export const editionAt = (asked: Asked, n: number): number =>
-  commandsAround(asked, 'upgrade', n).before.at(-1)?.edition ?? asked.edition ?? NEWEST_EDITION;
+function editionAt(asked: Asked, n: number): number {
+  const { edition = NEWEST_EDITION, firstEdition = edition, records } = asked;
+  const { before, since } = commandsAround(asked, 'upgrade', n);
+  // An upgrade may be older than the records that are kept.
+  return (
+    before.at(-1)?.edition ?? (since.length > 0 || records.wholeFrom === 0 ? firstEdition : edition)
+  );
+}
 
 /** The switches at record `n`, oldest first. It works back from the present, because old commands may no longer be kept. */
 function switchesAt(asked: Asked, n: number): string[] {
@@ -51,7 +57,7 @@ export function switchAt(asked: Asked, rule: AnyRule, n: number): Override | nul
 }
 
 /** The expression that was written under this name at record `n`, or null if there was none. */
-export function writtenAt(asked: Asked, name: string, n: number): Override | null {
+function writtenAt(asked: Asked, name: string, n: number): Override | null {
   const { before, since } = commandsAround(asked, 'write-rule', n);
   const text = since.some(({ rule }) => rule === name)
     ? before.findLast(({ rule }) => rule === name)?.text
@@ -63,7 +69,7 @@ export const exerciseOf = (rule: AnyRule): string | null =>
   rule.holds === undefined ? null : (rule.exercise?.name ?? null);
 
 /** In Raft, an expression under the rule's id wins over a switch. In the other layers the switch wins, as in `decide`. */
-export const isSwitchStronger = ({ id }: AnyRule): boolean => !id.startsWith('raft/');
+const isSwitchStronger = ({ id }: AnyRule): boolean => !id.startsWith('raft/');
 
 /** What decided in the rule's place at record `n`. The answer to an exercise wins over everything else. */
 export function overrideAt(asked: Asked, rule: AnyRule, n: number): Override | null {

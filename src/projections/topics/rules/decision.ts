@@ -24,9 +24,4 @@ export interface Decision {
    * timestamp is `'max'`.
    */
   readonly values: Readonly<Record<string, Plain>> | null;
-  /**
-   * The timestamps among the values as the rest of the page shows them: by position, such as `12`, or `12½` for one between
-   * the 12th and the 13th. It is missing unless the code compares the positions exactly as it compared the timestamps.
-   */
-  readonly positions?: Readonly<Record<string, string>>;
 }

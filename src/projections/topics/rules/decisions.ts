@@ -1,11 +1,16 @@
 // Reads the decisions of rules from the journal. Nothing is decided again here.
 
 import type { JournalRecord } from '../../../sim/record.ts';
-import { ruleById } from '../../../tikv/node/all-rules.ts';
-import type { Verdict } from '../../../tikv/rules/rule.ts';
-import type { Asked } from '../journal/search.ts';
-import { overrideAt } from './decision-overrides.ts';
-import type { Decision } from './decision.ts';
+import { ALL_RULES, ruleById } from '../../../tikv/node/all-rules.ts';
+import { type AnyRule, type Verdict } from '../../../tikv/rules/rule.ts';
+import { type Asked, type RecordOf } from '../journal/search.ts';
+import { exerciseOf, overrideAt, switchAt } from './decision-overrides.ts';
+import { type Decision, type Override } from './decision.ts';
+import { must } from '../../../base/assert.ts';
+import type { RuleAnswer } from '../../../tikv/rules/written-rules.ts';
+import { impliedVerdict } from './decision-implied.ts';
+import { valuesOf } from './decision-values.ts';
+import { answersBehind } from './decision-written.ts';
 
 /** A rule without a recorded verdict, as it was at this record, or else as it is now. */
 export function ruleAlone(asked: Asked, id: string, record: JournalRecord | null = null): Decision {
@@ -14,17 +19,84 @@ export function ruleAlone(asked: Asked, id: string, record: JournalRecord | null
   return { rule: id, record: record?.n ?? null, override, holds: null, values: null };
 }
 
-/** The decision behind one of a record's verdicts. */
-export function decisionOf(asked: Asked, record: JournalRecord, verdict: Verdict): Decision {
-  const values = 'written' in verdict.facts ? null : verdict.facts;
-  return { ...ruleAlone(asked, verdict.rule, record), holds: verdict.holds, values };
+export function verdictsIn({ event }: JournalRecord): readonly Verdict[] {
+  if ('verdicts' in event) return event.verdicts;
+  return 'verdict' in event && event.verdict ? [event.verdict] : [];
 }
 
-/** All decisions of one record, in the order in which they were made. */
+/** The decision behind one of a record's verdicts. */
+export function decisionOf(asked: Asked, record: JournalRecord, verdict: Verdict): Decision {
+  const rule = must(ruleById(verdict.rule), `the rule ${verdict.rule}`);
+  const override = switchAt(asked, rule, record.n);
+  // An exercise leaves special cases to the rule itself, so only the verdict's mark shows that a written rule was asked.
+  const written = 'written' in verdict.facts ? writtenDecision(asked, record, verdict, rule) : null;
+  const { holds } = verdict;
+  return written ?? { rule: rule.id, record: record.n, override, holds, values: valuesOf(verdict) };
+}
+
+/** The decision as a written rule made it, or null if none was in force. */
+function writtenDecision(
+  asked: Asked,
+  record: JournalRecord,
+  verdict: Verdict,
+  rule: AnyRule,
+): Decision | null {
+  const override = overrideAt(asked, rule, record.n);
+  if (override?.type === 'switch' || override?.type === 'edition') return null;
+  const decision = { rule: rule.id, record: record.n, holds: verdict.holds };
+  const [answer, ...others] =
+    [exerciseOf(rule) ?? rule.id, rule.id]
+      .map((name) => answersBehind(asked, record, verdict, name))
+      .find((answers) => answers.length > 0) ?? [];
+  if (answer === undefined) return override && { ...decision, override, values: null };
+  return {
+    ...decision,
+    override: overrideBy(answer),
+    values: others.length === 0 ? answer.facts : null,
+  };
+}
+
+const overrideBy = ({ rule: name, text }: RuleAnswer): Override => ({
+  type: 'written',
+  name,
+  text,
+});
+
+/** These exercises replace two rules each. Their answers are shown with the rule that counts the majority. */
+const MAIN_RULES: Readonly<Record<string, string>> = {
+  commit: 'raft/commit-quorum',
+  read: 'raft/read-index-quorum',
+};
+
+/** One answer of a written rule, as a decision of the rule that it replaces. */
+export function decisionOfAnswer({ n, event }: RecordOf<'node/rule-asked'>): Decision {
+  const name = event.rule;
+  const rule = MAIN_RULES[name] ?? ALL_RULES.find((each) => exerciseOf(each) === name)?.id ?? name;
+  return { rule, record: n, override: overrideBy(event), holds: event.said, values: event.facts };
+}
+
+/** The decision that an event proves without having its verdict, or null if there is none. */
+export function impliedDecision(asked: Asked, record: JournalRecord): Decision | null {
+  const implied = impliedVerdict(asked, record);
+  if (implied === null) return null;
+  const { rule: id, holds, assumesRule = false } = implied;
+  const rule = must(ruleById(id), `the rule ${id}`);
+  const override = overrideAt(asked, rule, record.n);
+  const values = assumesRule && override !== null ? null : implied.facts;
+  if (override?.type === 'written')
+    return writtenDecision(asked, record, { rule: id, holds, facts: values ?? {} }, rule);
+  // These rules refuse nothing while they are switched off, so the refusal then came from another check.
+  return override !== null && !holds
+    ? null
+    : { rule: id, record: record.n, override, holds, values };
+}
+
+/** All decisions of one record. */
 export function decisionsIn(asked: Asked, record: JournalRecord): Decision[] {
   const { event } = record;
-  const verdicts = 'verdicts' in event ? event.verdicts : 'verdict' in event ? [event.verdict] : [];
-  return verdicts.flatMap((verdict) => (verdict ? decisionOf(asked, record, verdict) : []));
+  if (event.type === 'node/rule-asked') return [decisionOfAnswer({ ...record, event })];
+  const recorded = verdictsIn(record).map((verdict) => decisionOf(asked, record, verdict));
+  return recorded.concat(impliedDecision(asked, record) ?? []);
 }
 
 /** The records from number `from` up to, but not including, number `to`. */

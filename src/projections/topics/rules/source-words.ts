@@ -1,10 +1,35 @@
-// Where a rule comes from, as the console and the page name it.
+// Says where a rule comes from, in the same words for the console and the page.
 
 import { t } from '../../../language/translate.ts';
 import type { AnyRule } from '../../../tikv/rules/rule.ts';
+import { must } from '../../../base/assert.ts';
+import { ruleById } from '../../../tikv/node/all-rules.ts';
+import type { Decision, Override } from './decision.ts';
+import { brokenName } from './mutation-words.ts';
 
 /** The place in a paper, if any, then the repository and function: `Raft §5.4.1 · raft-rs is_up_to_date`. */
 export function sourceWords({ paper, source }: Pick<AnyRule, 'paper' | 'source'>): string {
   const code = source === null ? t('Loom’s own rule') : source.split(' ').toSpliced(1, 1).join(' ');
   return paper === undefined ? code : `${paper} · ${code}`;
+}
+
+function overrideWords(rule: AnyRule, override: Override): string {
+  if (override.type === 'written')
+    return t('Replaced by your rule: {text}', { text: override.text });
+  if (override.type === 'edition')
+    return t('Switched off, because edition {edition} lacks this rule.', {
+      edition: override.edition,
+    });
+  const name = brokenName(override.name);
+  return rule.holds !== undefined && override.name in (rule.variants ?? {})
+    ? t('Weakened on purpose: {name}.', { name })
+    : t('Switched off on purpose: {name}.', { name });
+}
+
+/** The indented lines that the console prints under a rule: its source, and what took its place, if anything did. */
+export function originLines({ rule: id, override }: Pick<Decision, 'rule' | 'override'>): string[] {
+  const rule = must(ruleById(id), `the rule ${id}`);
+  return [sourceWords(rule), ...(override === null ? [] : [overrideWords(rule, override)])].map(
+    (line) => `  ${line}`,
+  );
 }

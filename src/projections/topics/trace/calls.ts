@@ -3,8 +3,9 @@
 import { sameId } from '../../../sim/record-id.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import type { PlainTxnError } from '../../../tikv/txn/error.ts';
-import { during, having, type Asked, type RecordOf, type Span } from '../journal/search.ts';
+import { during, having, last, type Asked, type RecordOf, type Span } from '../journal/search.ts';
 import { inputOf, recordsIn } from './inputs.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
 
 export type Sent = RecordOf<'network/sent'>;
 
@@ -18,6 +19,10 @@ export interface Call {
 
 export const callId = ({ event: { message } }: Sent): number | null =>
   'id' in message ? message.id : null;
+
+/** The message with which a client had made this call by the time of a record. */
+export const callSent = (asked: Asked, from: NodeId, id: number | null, { at }: JournalRecord) =>
+  last(asked, 'network/sent', at, (sent) => sent.event.from === from && callId(sent) === id);
 
 /** Any replica can answer such a call alone, so it waits for no leader. */
 export const needsNoLeader = ({ event: { message } }: Sent): boolean =>

@@ -105,7 +105,11 @@ function waiting(asked: Asked, visit: Visit, stage: Stage, wait: Wait): TraceSpa
     .filter((span) => span.from < span.to);
 }
 
-const OFFICE = ['raft/became-follower', 'raft/became-leader', 'raftstore/peer-destroyed'] as const;
+const LEADERSHIP_CHANGES = [
+  'raft/became-follower',
+  'raft/became-leader',
+  'raftstore/peer-destroyed',
+] as const;
 const PAUSE = ['node/paused', 'node/resumed'] as const;
 
 /** A store waits for its followers only while it runs and leads. These are the moments at which that changed. */
@@ -116,7 +120,7 @@ function turnsOf(
   wait: Wait,
 ): { since: Moment; wait: Wait }[] {
   const changes = [
-    ...OFFICE.flatMap((type) => during(asked, type, stage, isOf(visit))),
+    ...LEADERSHIP_CHANGES.flatMap((type) => during(asked, type, stage, isOf(visit))),
     ...PAUSE.flatMap((type) => during(asked, type, stage, having({ node: visit.store }))),
   ]
     .filter(({ n }) => n > stage.begun.n)

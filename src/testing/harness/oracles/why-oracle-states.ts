@@ -3,10 +3,10 @@
 import type { JournalRecord } from '../../../sim/record.ts';
 import type { Region } from '../../../tikv/raftstore/region.ts';
 
-/** A replica is in the state of its `office` if it has one, and otherwise in that of its `seat`. */
+/** A replica is in the state of its `raftRole` if it has one, and otherwise in that of its `seat`. */
 interface Place {
   readonly seat: 'absent' | 'empty' | 'learner' | 'follower';
-  readonly office: 'candidate' | 'leader' | 'transferring' | null;
+  readonly raftRole: 'candidate' | 'leader' | 'transferring' | null;
 }
 
 interface StoreState {
@@ -16,7 +16,7 @@ interface StoreState {
   readonly places: Readonly<Record<number, Place>>;
 }
 
-const NO_PLACE: Place = { seat: 'absent', office: null };
+const NO_PLACE: Place = { seat: 'absent', raftRole: null };
 
 function seatIn({ peers }: Region, store: string): Place['seat'] {
   if (peers.length === 0) return 'empty';
@@ -28,7 +28,7 @@ function seatIn({ peers }: Region, store: string): Place['seat'] {
 function changeIn({ id, event }: JournalRecord): [region: number, Partial<Place>] | null {
   switch (event.type) {
     case 'raftstore/peer-created':
-      return [event.region, { seat: 'empty', office: null }];
+      return [event.region, { seat: 'empty', raftRole: null }];
     case 'raftstore/peer-destroyed':
       return [event.region, NO_PLACE];
     case 'raftstore/peer-started':
@@ -37,16 +37,16 @@ function changeIn({ id, event }: JournalRecord): [region: number, Partial<Place>
     case 'raftstore/snapshot-installed':
       return [event.region, { seat: seatIn(event.to, id.node) }];
     case 'raft/became-follower':
-      return [event.region, { office: null }];
+      return [event.region, { raftRole: null }];
     case 'raft/became-pre-candidate':
     case 'raft/became-candidate':
-      return [event.region, { office: 'candidate' }];
+      return [event.region, { raftRole: 'candidate' }];
     case 'raft/became-leader':
-      return [event.region, { office: 'leader' }];
+      return [event.region, { raftRole: 'leader' }];
     case 'raft/transfer-started':
-      return [event.region, { office: 'transferring' }];
+      return [event.region, { raftRole: 'transferring' }];
     case 'raft/transfer-aborted':
-      return event.reason === 'role-changed' ? null : [event.region, { office: 'leader' }];
+      return event.reason === 'role-changed' ? null : [event.region, { raftRole: 'leader' }];
     default:
       return null;
   }
@@ -90,7 +90,7 @@ export class States {
     const then = this.#byStore
       .get(store)
       ?.findLast((each) => (n === null ? each.at <= at : each.n < n));
-    const { seat, office } = then?.places[region] ?? NO_PLACE;
-    return then?.outage ?? office ?? seat;
+    const { seat, raftRole } = then?.places[region] ?? NO_PLACE;
+    return then?.outage ?? raftRole ?? seat;
   }
 }

@@ -4,7 +4,7 @@
 import type { JournalRecord } from '../../../../sim/record.ts';
 import type { Act } from '../../../state/acts.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
-import { verdictWords, type AnyVerdict } from '../../../topics/rules/rule-words.ts';
+import { verdictWords } from '../../../topics/rules/rule-words.ts';
 import type { Asked } from '../../../topics/journal/search.ts';
 import { paragraph, t } from '../../../../language/translate.ts';
 import { capital } from '../../../state/format.ts';
@@ -13,9 +13,10 @@ import { actWords } from './deed-words.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import type { ElectionLink } from './brief.ts';
 import type { Decision } from '../../../topics/rules/decision.ts';
-import { decisionOf } from '../../../topics/rules/decisions.ts';
+import { decisionOf, impliedDecision } from '../../../topics/rules/decisions.ts';
 import type { World } from '../../../state/world.ts';
 import { tsWord } from '../../../topics/transactions/txn-words.ts';
+import type { Verdict } from '../../../../tikv/rules/rule.ts';
 
 export const CHANCE_KINDS = ['split-vote', 'timeout-drawn', 'messages-lost', 'pd-chance'] as const;
 
@@ -74,8 +75,8 @@ export interface Cause<Source extends JournalRecord | null = JournalRecord> {
   readonly details: readonly Detail[];
   readonly sentence: string;
   readonly record: Source;
-  /** The rule that blocks or decided. */
-  readonly decision?: Decision;
+  /** The decision of a rule that the sentence rests on. */
+  readonly decision?: Decision | null;
   readonly act?: Act;
   readonly claims?: readonly Claim[];
   /** The same for a brief: as a clause that says what a root led to. */
@@ -140,14 +141,21 @@ export function unexplained(asked: Asked, known: string | null): Root {
 /** Whether the records reach back to the start of the cluster. */
 export const isWhole = ({ records }: Asked): boolean => records.wholeFrom === 0;
 
+/** The findings of these rules only count stores, so they are true even while the rule is switched off. */
+const COUNTING_RULES: readonly string[] = ['raft/commit-quorum', 'raft/read-index-quorum'];
+
 /** An answer that ends with what a rule found. `statement` has no final period. */
 export function decided(
   asked: Asked,
   record: JournalRecord,
   statement: string,
-  verdict: AnyVerdict | null,
+  verdict: Verdict | null,
 ): Root {
   if (verdict === null) return answer(record, asSentence(statement));
+  const decision = decisionOf(asked, record, verdict);
+  // A finding would say that the rule was satisfied, although it was not asked.
+  if (decision.override?.type === 'switch' && !COUNTING_RULES.includes(verdict.rule))
+    return { ...answer(record, asSentence(statement)), decision };
   const root = answer(
     record,
     t('{statement}: {finding}.', {
@@ -155,11 +163,11 @@ export function decided(
       finding: verdictWords(withPositions(asked.world, verdict)),
     }),
   );
-  return { ...root, decision: decisionOf(asked, record, verdict) };
+  return { ...root, decision };
 }
 
 /** The same verdict with its timestamps as they are shown everywhere else: by their position. */
-export function withPositions(world: World, verdict: AnyVerdict): AnyVerdict {
+export function withPositions(world: World, verdict: Verdict): Verdict {
   const facts = Object.entries(verdict.facts).map(([name, value]) => [
     name,
     /^ts$|Ts$/.test(name) && typeof value === 'number' ? tsWord(world, value) : value,
@@ -167,9 +175,20 @@ export function withPositions(world: World, verdict: AnyVerdict): AnyVerdict {
   return { ...verdict, facts: Object.fromEntries(facts) };
 }
 
-/** The first verdict with this outcome, or else the last one. */
-export const decisive = (verdicts: readonly AnyVerdict[], holds: boolean): AnyVerdict | null =>
-  verdicts.find((verdict) => verdict.holds === holds) ?? verdicts.at(-1) ?? null;
+/** Whether a switch or a written rule has left its mark on the verdict. */
+export const isMarked = ({ facts }: Verdict): boolean => 'broken' in facts || 'written' in facts;
+
+/** The verdict that best explains this outcome: that of a changed rule, or else the first that agrees with it. */
+export function decisive(verdicts: readonly Verdict[], holds: boolean): Verdict | null {
+  const agreeing = verdicts.filter((verdict) => verdict.holds === holds);
+  return agreeing.find(isMarked) ?? agreeing[0] ?? verdicts.at(-1) ?? null;
+}
+
+/** The same cause, with the decision that its own record implies. */
+export const withDecision = <Told extends Root>(asked: Asked, told: Told): Told => ({
+  ...told,
+  decision: told.record && impliedDecision(asked, told.record),
+});
 
 /** The same answer with more causes, after those that it has. */
 export const explained = (root: Root, more: Cause['because']): Root => ({

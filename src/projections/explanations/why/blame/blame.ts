@@ -10,7 +10,7 @@ import { reasonOf, type BriefStep, type Reason } from '../answer/brief.ts';
 import { CHANCE_KINDS, type Cause, type CauseKind, claiming } from '../answer/cause.ts';
 import { switchedOff } from './rule-causes.ts';
 import type { Asked } from '../../../topics/journal/search.ts';
-import { longTimeout, settingAt, settingClause, settingRoot, timeoutClause } from './settings.ts';
+import { longTimeout, settingClause, settingRoot, timeoutClause } from './settings.ts';
 import {
   besides,
   commandOf,
@@ -22,6 +22,7 @@ import {
 } from './suspects.ts';
 import { treeOf } from '../answer/chain.ts';
 import { led } from '../answer/claims.ts';
+import { settingAt } from '../../../topics/cluster/past-settings.ts';
 
 export interface Blame {
   readonly reason: Reason;

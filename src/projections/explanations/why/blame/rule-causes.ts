@@ -16,7 +16,6 @@ import {
   type Span,
 } from '../../../topics/journal/search.ts';
 import { brokenClause } from '../../../topics/rules/broken-words.ts';
-import type { AnyVerdict } from '../../../topics/rules/rule-words.ts';
 import { answerWords, yesOrNo } from '../../../topics/rules/written-words.ts';
 import { capital, nodeName } from '../../../state/format.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
@@ -25,6 +24,7 @@ import type { BriefRoot, BriefStep } from '../answer/brief.ts';
 import { answer, type Cause, type Root } from '../answer/cause.ts';
 import { commandBehind, commandCause } from '../causes/obstacles.ts';
 import { commandRoot } from './suspects.ts';
+import { decisionOfAnswer, verdictsIn } from '../../../topics/rules/decisions.ts';
 
 type RuleAsked = RecordOf<'node/rule-asked'>;
 
@@ -57,11 +57,8 @@ export const mentions = ({ facts }: Violation, names: readonly string[], value: 
   names.some((name) => [facts[name]].flat().includes(value as never));
 
 /** Whether a record has a verdict that came out otherwise than TiKV's rule would have it. */
-export function isOverturned({ event }: JournalRecord): boolean {
-  const verdicts = ('verdicts' in event ? event.verdicts : []) as readonly AnyVerdict[];
-  const own = ('verdict' in event ? [event.verdict] : []) as readonly (AnyVerdict | null)[];
-  return [...verdicts, ...own].some((verdict) => verdict?.facts['broken'] === true);
-}
+export const isOverturned = (record: JournalRecord): boolean =>
+  verdictsIn(record).some(({ facts }) => facts['broken'] === true);
 
 const commanded = (asked: Asked, command: Cause, more = 0): Culprit => ({
   root: commandRoot(asked, command, null),
@@ -154,5 +151,5 @@ export function writtenAnswer(record: RuleAsked): Root {
     'On {store}, your rule said {said}{differs, select, true {, where TiKV says {tikvSays}} other {}}: {reason}.',
     { store, said, differs: isStray(record), tikvSays, reason },
   );
-  return answer(record, sentence);
+  return { ...answer(record, sentence), decision: decisionOfAnswer(record) };
 }

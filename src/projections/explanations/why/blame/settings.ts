@@ -14,24 +14,12 @@ import type { BriefRoot } from '../answer/brief.ts';
 import { settingValue } from '../answer/deed-words.ts';
 import type { Asked } from '../../../topics/journal/search.ts';
 import { commandRoot } from './suspects.ts';
-import { changeOf, whySet } from '../causes/scheduling.ts';
+import { whySet } from '../causes/scheduling.ts';
+import { settingAt } from '../../../topics/cluster/past-settings.ts';
 
 type NumberName = {
   [Name in SettingName]: Settings[Name] extends number ? Name : never;
 }[SettingName];
-
-export function settingAt<Name extends SettingName>(
-  asked: Asked,
-  name: Name,
-  at: Micros,
-): Settings[Name] {
-  const { world } = asked;
-  if (changeOf(asked, name, world.at) === null) return world.settings[name];
-  const command = changeOf(asked, name, at)?.event.command;
-  return command?.type === 'config-set'
-    ? (command.value as Settings[Name])
-    : settingsFrom(world.cluster.settings)[name];
-}
 
 /** A setting explains a wait if it is at least twice what Loom starts with. */
 export const isRaised = (asked: Asked, name: NumberName, at: Micros): boolean =>

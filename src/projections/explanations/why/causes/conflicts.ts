@@ -3,13 +3,23 @@
 import { t } from '../../../../language/translate.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
 import type { PessimisticLockNotFoundReason, PlainTxnError } from '../../../../tikv/txn/error.ts';
-import { during, having, last, type Asked, type RecordOf } from '../../../topics/journal/search.ts';
+import {
+  during,
+  having,
+  last,
+  latest,
+  type Asked,
+  type RecordOf,
+} from '../../../topics/journal/search.ts';
 import { shown } from '../../../state/format.ts';
 import { conflictKind } from '../../../topics/transactions/conflict-kind.ts';
 import { tsWord, txnLabel } from '../../../topics/transactions/txn-words.ts';
 import { cause, type Cause } from '../answer/cause.ts';
 import type { Claim } from '../answer/claims.ts';
 import { requestOf } from './requests.ts';
+import type { Verdict } from '../../../../tikv/rules/rule.ts';
+import type { Decision } from '../../../topics/rules/decision.ts';
+import { decisionOf } from '../../../topics/rules/decisions.ts';
 
 /** Empty unless the error is about another transaction's write. */
 export function cameFirst(asked: Asked, error: PlainTxnError, before: JournalRecord): Cause[] {
@@ -37,7 +47,32 @@ export function cameFirst(asked: Asked, error: PlainTxnError, before: JournalRec
         ? t('transaction {txn} wrote {key} first', { txn, key: name })
         : t('transaction {txn} got to {key} first', { txn, key: name });
   const because = (): Cause[] => (prewriting === null ? [] : requestOf(asked, prewriting.event.op));
-  return [{ ...cause(['conflict', key], record, sentence, because), effect }];
+  const decision = error.kind === 'WriteConflict' ? conflictDecision(asked, error, before) : null;
+  return [{ ...cause(['conflict', key], record, sentence, because), effect, decision }];
+}
+
+function conflictDecision(
+  asked: Asked,
+  { startTs, key, conflictStartTs }: Extract<PlainTxnError, { kind: 'WriteConflict' }>,
+  before: JournalRecord,
+): Decision | null {
+  const isConflict = ({ rule, holds, facts }: Verdict): boolean =>
+    rule === 'txn/write-conflict' &&
+    holds &&
+    facts['key'] === key &&
+    facts['conflictStartTs'] === conflictStartTs;
+  const rejected = latest(
+    (['txn/prewrite-rejected', 'txn/lock-rejected'] as const).map((type) =>
+      last(
+        asked,
+        type,
+        before,
+        ({ event }) => event.startTs === startTs && event.verdicts.some(isConflict),
+      ),
+    ),
+  );
+  const verdict = rejected?.event.verdicts.find(isConflict);
+  return rejected && verdict ? decisionOf(asked, rejected, verdict) : null;
 }
 
 type Kind = PessimisticLockNotFoundReason | ReturnType<typeof conflictKind>;

@@ -23,7 +23,7 @@ import {
 } from '../../../topics/journal/search.ts';
 import { duration, nodeName, nodeNames } from '../../../state/format.ts';
 import { whyMembership } from './catching-up.ts';
-import { cause, isWhole, type Cause, claiming } from '../answer/cause.ts';
+import { cause, claiming, isWhole, withDecision, type Cause } from '../answer/cause.ts';
 import { messagesFor, noMajority } from './majority.ts';
 import {
   clockTroubles,
@@ -42,6 +42,7 @@ import { forcedLeadership, forceEndedAt, forceOrder, lastPlanFor, stageCause } f
 import { whyMerged, whyOrdered, whySlow } from './scheduling.ts';
 import { lastRole, regionAt, stateAt, stateBehind } from '../../../topics/raft/past-state.ts';
 import { led, was, type Claim } from '../answer/claims.ts';
+import { impliedDecision, ruleAlone } from '../../../topics/rules/decisions.ts';
 
 export type Won = RecordOf<'raft/became-leader'>;
 type Campaign = RecordOf<'raft/became-candidate' | 'raft/became-pre-candidate'>;
@@ -92,7 +93,11 @@ export function election(asked: Asked, won: Won): Cause {
     ...failed,
   ]);
   const unwon = rounds.map(([{ event }]) => event.term);
-  return { ...elected, effect, claims: [{ type: 'won', ...member, term, voters: others, unwon }] };
+  return {
+    ...withDecision(asked, elected),
+    effect,
+    claims: [{ type: 'won', ...member, term, voters: others, unwon }],
+  };
 }
 
 /** The other stores whose votes the winner had counted when it won. */
@@ -143,7 +148,7 @@ export function campaign(asked: Asked, round: Campaign): Cause {
   const store = nodeName(asking.id.node);
   const [reason, because, ...claims] = occasionOf(asked, asking) ?? timedOut(asked, asking);
   const sentence = t('{store} started an election, because {reason}.', { store, reason });
-  return claiming(cause('campaign', asking, sentence, because), ...claims);
+  return claiming(withDecision(asked, cause('campaign', asking, sentence, because)), ...claims);
 }
 
 /** Why something happened, as a clause, and the causes behind that. */
@@ -327,6 +332,7 @@ function noWinner(asked: Asked, round: Round): Cause {
   const [next] = during(asked, 'raft/became-leader', since, having({ region }));
   return {
     ...cause('unwon', first, sentence),
+    decision: ruleAlone(asked, 'raft/vote-majority', first),
     election: { region, at: next?.at ?? since.to },
     claims: [{ type: 'unwon', region, term, stores }],
   };
@@ -380,8 +386,8 @@ function whyFirst(asked: Asked, asking: Campaign, since: Micros): Cause[] {
   return [cause('timeout-drawn', set.at < since ? asking : set, sentence)];
 }
 
-/** The record with which the winner of an election left its office, if it did by then. */
-function officeLeft(asked: Asked, won: Won, to: Micros): JournalRecord | undefined {
+/** The record with which the winner of an election stopped leading, if it did by then. */
+function leadershipEnd(asked: Asked, won: Won, to: Micros): JournalRecord | undefined {
   const member = memberOf(won);
   const term = { from: won.at, to };
   return [
@@ -393,14 +399,14 @@ function officeLeft(asked: Asked, won: Won, to: Micros): JournalRecord | undefin
     .toSorted((a, b) => a.n - b.n)[0];
 }
 
-export const officeEnd = (asked: Asked, won: Won, to: Micros): Micros | null =>
-  officeLeft(asked, won, to)?.at ?? null;
+export const ledUntil = (asked: Asked, won: Won, to: Micros): Micros | null =>
+  leadershipEnd(asked, won, to)?.at ?? null;
 
 /** Why the winner of that election stopped acting as the leader during this time. Empty if it did not. */
 export function leaderLost(asked: Asked, won: Won, span: Span): Cause[] {
   const member = memberOf(won);
   const { store, region } = member;
-  const ended = officeLeft(asked, won, span.to);
+  const ended = leadershipEnd(asked, won, span.to);
   const until = ended?.at ?? span.to;
   // A stop at the very end counts, because this time may end with it.
   const stops = stopsOf(asked, store, { from: Math.min(span.from, until), to: until });
@@ -422,7 +428,7 @@ export function stepDown(asked: Asked, record: RecordOf<'raft/became-follower'>)
   const store = nodeName(record.id.node);
   const released = forceEndedAt(asked, memberOf(record), record.at);
   if (released !== null) return released;
-  const [reason, because] = whyFollower(asked, record) ?? [];
+  const [reason, because, rule] = whyFollower(asked, record) ?? [];
   const after = stateAt(asked, memberOf(record), record.at);
   const { state } = after;
   const sentence =
@@ -437,10 +443,19 @@ export function stepDown(asked: Asked, record: RecordOf<'raft/became-follower'>)
         );
   const given = (): Cause[] =>
     commandBehind(asked, record).filter((each) => each.record.at === record.at);
-  return claiming(cause('stepped-down', record, sentence, because ?? given), was(after));
+  const decision =
+    rule === undefined ? impliedDecision(asked, record) : ruleAlone(asked, rule, record);
+  return claiming(
+    { ...cause('stepped-down', record, sentence, because ?? given), decision },
+    was(after),
+  );
 }
 
-function whyFollower(asked: Asked, record: RecordOf<'raft/became-follower'>): Grounds | null {
+/** The reason as a clause, its causes, and the rule that decided if the record itself does not imply it. */
+function whyFollower(
+  asked: Asked,
+  record: RecordOf<'raft/became-follower'>,
+): readonly [reason: string, because: Cause['because'], rule?: string] | null {
   const member = memberOf(record);
   const { region, term, leader } = record.event;
   const before = lastRole(asked, member, record)?.event;
@@ -454,17 +469,22 @@ function whyFollower(asked: Asked, record: RecordOf<'raft/became-follower'>): Gr
   }
   const instant = instantAt(record.at);
   if (during(asked, 'raft/vote-received', instant, isOf(member)).length > 0)
-    return [t('too many voters had refused'), () => lastCampaign(asked, member, record)];
+    return [
+      t('too many voters had refused'),
+      () => lastCampaign(asked, member, record),
+      'raft/vote-majority',
+    ];
   if (!isSameTerm || before.type !== 'raft/became-leader') return null;
   const [changed] = during(asked, 'raftstore/region-changed', instant, isOf(member));
   if (changed) return [t('it was no longer a voter'), () => whyOrdered(asked, region, changed)];
-  // Apart from a merge and a recovery, only the check of its majority takes a leader's office within its term.
+  // Apart from a merge and a recovery, only the check of its majority makes a leader step down within its term.
   const isMerging = during(asked, 'raftstore/merge-catching-up', instant, isOf(member)).length > 0;
   if (isMerging || forceOrder(asked, member, record.at) !== null) return null;
   const span = { from: record.at - electionTimeout(asked), to: record.at };
   return [
     t('no majority had answered it for an election timeout'),
     () => [...outages(asked, member.store, span), ...noMajority(asked, member, span, 'answers')],
+    'raft/check-quorum',
   ];
 }
 

@@ -26,6 +26,7 @@ import {
   type RecordOf,
   type Span,
 } from '../../../topics/journal/search.ts';
+import { ruleAlone } from '../../../topics/rules/decisions.ts';
 
 type Elected = RecordOf<'pd/became-leader'>;
 
@@ -43,7 +44,7 @@ export function pdStepDown(asked: Asked, record: RecordOf<'pd/stepped-down'>): C
     member: nameIn(asked.world, node),
     reason: stepDownReason(why),
   });
-  return cause('stepped-down', record, sentence, () => {
+  const steppedDown = cause('stepped-down', record, sentence, () => {
     if (why === 'resigned') return commandBehind(asked, record);
     const { at } = record;
     if (why === 'slow-disk') return diskTroubles(asked, node, instantAt(at), SLOW_DISK);
@@ -61,6 +62,8 @@ export function pdStepDown(asked: Asked, record: RecordOf<'pd/stepped-down'>): C
     const rival = why === 'lost-raft' ? withId(asked, 'network/sent', record, record.cause) : null;
     return lost.length > 0 || rival === null ? lost : troubles(rival.event.from);
   });
+  const decision = why === 'lease-expired' ? ruleAlone(asked, 'pd/leader-lease', record) : null;
+  return { ...steppedDown, decision };
 }
 
 /** How the leadership that began with this record ended. A pause that was over before this time did not end it. */
@@ -95,7 +98,10 @@ export function pdElection(asked: Asked, record: Elected): Cause {
         holder: nameIn(asked.world, wait.event.holder),
       },
     );
-    return cause('fact', wait, sentence);
+    return {
+      ...cause('fact', wait, sentence),
+      decision: ruleAlone(asked, 'pd/wait-out-lease', wait),
+    };
   });
   const { term } = record.event;
   const effect = t('{member} became PD’s leader in term {term}', { member, term });

@@ -14,7 +14,7 @@ import {
 } from '../../../topics/journal/search.ts';
 import { counted, nodeName } from '../../../state/format.ts';
 import type { TraceSpan } from '../../../topics/trace/trace.ts';
-import { cause, type Cause, claiming } from '../answer/cause.ts';
+import { cause, claiming, withDecision, type Cause } from '../answer/cause.ts';
 import { fullQueue, latchLine } from './crowds.ts';
 import { regionWaits } from './disk-waits.ts';
 import { lastElection, vacancy } from './elections.ts';
@@ -22,7 +22,7 @@ import { noMajority } from './majority.ts';
 import { whyChanged } from './scheduling.ts';
 import { cuts, diskTroubles, FULL_DISK } from './obstacles.ts';
 import { whyRecovering } from './recovery.ts';
-import { handled, callSent, requestsOf } from './requests.ts';
+import { handled, requestsOf } from './requests.ts';
 import { staleRoute } from './routes.ts';
 import { isLeading } from '../../../topics/cluster/replica-state.ts';
 import { was } from '../answer/claims.ts';
@@ -30,7 +30,7 @@ import { transferAt } from './transfers.ts';
 import { whyStarting } from './starting.ts';
 import { whyBehind } from './catching-up.ts';
 import { refusalFacts, type RefusalFacts } from '../../../topics/trace/refusal-facts.ts';
-import type { Sent } from '../../../topics/trace/calls.ts';
+import { callSent, type Sent } from '../../../topics/trace/calls.ts';
 
 type Refused = RecordOf<'raftstore/request-refused'>;
 
@@ -178,7 +178,10 @@ export function refusal(asked: Asked, alike: readonly Refused[]): Cause {
         return [];
     }
   };
-  return claiming(cause(['refused', alike.length], first, sentence, because), was(past));
+  return claiming(
+    withDecision(asked, cause(['refused', alike.length], first, sentence, because)),
+    was(past),
+  );
 }
 
 function whyNotLeader(asked: Asked, { store, region }: Member, refused: Refused): Cause[] {

@@ -12,7 +12,7 @@ import {
   type Asked,
   type RecordOf,
 } from '../../../topics/journal/search.ts';
-import { callId, routeOf, type Sent } from '../../../topics/trace/calls.ts';
+import { callId, callSent, routeOf, type Sent } from '../../../topics/trace/calls.ts';
 import { originOf } from '../../../topics/trace/path.ts';
 import type { TraceSpan } from '../../../topics/trace/trace.ts';
 import type { Cause } from '../answer/cause.ts';
@@ -58,9 +58,6 @@ export function requestOf(
       : last(asked, 'command/given', started.at, ({ event }) => event.op === op),
   );
 }
-
-export const callSent = (asked: Asked, from: NodeId, id: number | null, { at }: JournalRecord) =>
-  last(asked, 'network/sent', at, (sent) => sent.event.from === from && callId(sent) === id);
 
 export function operationOfCall(
   asked: Asked,

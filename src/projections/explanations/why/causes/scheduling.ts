@@ -26,7 +26,7 @@ import {
   type RecordOf,
 } from '../../../topics/journal/search.ts';
 import { nodeName } from '../../../state/format.ts';
-import { acted, cause, outcome, type Cause } from '../answer/cause.ts';
+import { acted, cause, outcome, withDecision, type Cause } from '../answer/cause.ts';
 import {
   commandBehind,
   commandCause,
@@ -36,6 +36,8 @@ import {
   SLOW_DISK,
 } from './obstacles.ts';
 import { lastPlanFor, stageCause } from './recovery.ts';
+import { changeOf } from '../../../topics/cluster/past-settings.ts';
+import { ruleAlone } from '../../../topics/rules/decisions.ts';
 
 /** The newest command that PD carried out and that has these fields. One that leaves a field open, such as the store, counts too. */
 export function whyConfigured(
@@ -56,9 +58,6 @@ export function whyConfigured(
   });
   return commandCause(given);
 }
-
-export const changeOf = (asked: Asked, name: SettingName, at: Limit) =>
-  lastCommand(asked, at, (command) => command.type === 'config-set' && command.name === name);
 
 export const whySet = (asked: Asked, at: Limit, name: SettingName): Cause[] =>
   commandCause(changeOf(asked, name, at));
@@ -110,11 +109,14 @@ export function whyOrdered(asked: Asked, region: RegionId, record: JournalRecord
 
 export function operator(asked: Asked, created: RecordOf<'pd/operator-created'>): Cause {
   const plan = created.event.operator;
-  return acted(created, { type: 'operator', plan }, () =>
+  const planned = acted(created, { type: 'operator', plan }, () =>
     plan.reason.type === 'asked'
       ? commandBehind(asked, created)
       : whyPlanned(asked, plan, created.at),
   );
+  return plan.reason.type === 'store-down'
+    ? { ...planned, decision: ruleAlone(asked, 'pd/store-down', created) }
+    : planned;
 }
 
 /** What lies behind the reason that PD gives for a plan. A load or a learner is a reason by itself. */
@@ -221,7 +223,7 @@ function whyUneven(
     : [];
 }
 
-/** A split is proposed when PD answers the store's call for ids, and that call has the same cause as the wish to split. */
+/** A split is proposed when PD answers the store's call for ids, and that call has the same cause as the request to split. */
 function whyAskedToSplit(asked: Asked, region: RegionId, proposed: JournalRecord): Cause[] {
   const { node } = proposed.id;
   const answer = withId(asked, 'network/sent', proposed, proposed.cause);
@@ -245,7 +247,7 @@ export function whySplitWanted(asked: Asked, wanted: RecordOf<'raftstore/split-a
           'Region {region} had grown to {why, select, size {{size, plural, one {# byte} other {# bytes}}} other {{count, plural, one {# key} other {# keys}}}}, so {store} asked to split it.',
           { region, why, size, count, store: nodeName(node) },
         );
-  return [cause('grown', wanted, sentence)];
+  return [withDecision(asked, cause('grown', wanted, sentence))];
 }
 
 /** The newest PrepareMerge of a source before that record, and the order behind it. */
@@ -283,7 +285,10 @@ export function whyRolledBack(asked: Asked, source: RegionId, before: JournalRec
     target,
     source,
   });
-  return [outcome('fact', doubted, effect, () => whyChanged(asked, target, doubted))];
+  const decision = ruleAlone(asked, 'raftstore/merge-target-unchanged', doubted);
+  return [
+    { ...outcome('fact', doubted, effect, () => whyChanged(asked, target, doubted)), decision },
+  ];
 }
 
 /** The newest change of a Region's epoch before that record, or its end in a merge. */
@@ -322,7 +327,11 @@ function firstOf<Change extends Applied>(asked: Asked, own: Change) {
 function frozenCause(asked: Asked, frozen: RecordOf<'raftstore/merge-prepared'>): Cause {
   const { region } = frozen.event;
   const effect = t('Region {region} was frozen for a merge', { region });
-  return outcome('frozen', firstOf(asked, frozen), effect, () => whyFrozen(asked, region, frozen));
+  const decision = ruleAlone(asked, 'raftstore/merge-freezes-source', frozen);
+  return {
+    ...outcome('frozen', firstOf(asked, frozen), effect, () => whyFrozen(asked, region, frozen)),
+    decision,
+  };
 }
 
 /** Why a Region that is frozen now is so. */

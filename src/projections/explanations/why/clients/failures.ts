@@ -14,6 +14,8 @@ import { whyLost } from '../causes/recovery.ts';
 import { operationOfMessage, requestOf } from '../causes/requests.ts';
 import { longestFirst } from '../waits/stretches.ts';
 import { whySet } from '../causes/scheduling.ts';
+import { impliedDecision, ruleAlone } from '../../../topics/rules/decisions.ts';
+import { expiryOf } from '../causes/rulings.ts';
 
 type Ended = RecordOf<'client/op-ended'>;
 type Deadlock = Extract<PlainTxnError, { kind: 'Deadlock' }>;
@@ -81,7 +83,8 @@ function heldSafePoint(asked: Asked, ended: Ended): Cause[] {
     { client: nodeName(begun.id.node), txn },
   );
   const effect = t('the safe point had to stay below the start of transaction {txn}', { txn });
-  return [{ ...cause('held-up', begun, sentence, () => requestOf(asked, op)), effect }];
+  const decision = ruleAlone(asked, 'txn/safe-point-behind-readers', ended);
+  return [{ ...cause('held-up', begun, sentence, () => requestOf(asked, op)), effect, decision }];
 }
 
 /** A statement found no open transaction, because its client lost its memory, or the `begin` before it had failed. */
@@ -117,6 +120,13 @@ function waitsIn(asked: Asked, { waitChain }: Deadlock, ended: JournalRecord): C
     .map(({ txn, key }) => t('{txn} held {key}', { txn, key }))
     .reduce((before, next) => t('{before}; {next}', { before, next }));
   const effect = t('there was a deadlock: {holdings}', { holdings });
+  const found = last(
+    asked,
+    'txn/deadlock-found',
+    ended,
+    ({ event }) => event.startTs === waitChain.at(-1)?.txn,
+  );
+  const decision = found && impliedDecision(asked, found);
   return circle.slice(0, -1).map(({ wait: { txn: startTs, key: wanted }, txn, key }) => {
     const waiting = last(asked, 'txn/lock-wait-started', ended, having({ startTs, key: wanted }));
     const sentence = t('Transaction {txn} held {key}, and was waiting for {wanted}.', {
@@ -126,7 +136,7 @@ function waitsIn(asked: Asked, { waitChain }: Deadlock, ended: JournalRecord): C
     });
     const because = (): Cause[] =>
       ofKind(whyLocked(asked, startTs, { from: ended.at, to: ended.at }, wanted), 'action');
-    return { ...cause('conflict', waiting ?? ended, sentence, because), effect };
+    return { ...cause('conflict', waiting ?? ended, sentence, because), effect, decision };
   });
 }
 
@@ -141,10 +151,10 @@ function rolledBack(asked: Asked, startTs: number | 'max', before: JournalRecord
     client: nodeName(settled.id.node),
     key: shown(key),
   });
-  return [
-    cause('rolled-back', settled, sentence, () => [
-      ...ofKind(whyLocked(asked, startTs, { from: settled.at, to: settled.at }, key), 'held-up'),
-      ...requestOf(asked, op),
-    ]),
+  const because = (): Cause[] => [
+    ...ofKind(whyLocked(asked, startTs, { from: settled.at, to: settled.at }, key), 'held-up'),
+    ...requestOf(asked, op),
   ];
+  const decision = expiryOf(asked, startTs, settled)?.decision ?? null;
+  return [{ ...cause('rolled-back', settled, sentence, because), decision }];
 }

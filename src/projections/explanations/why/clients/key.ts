@@ -31,23 +31,18 @@ import { isVersion, type LockRow } from '../../../state/mvcc.ts';
 import { writesIn } from '../../../state/recovery.ts';
 import type { World } from '../../../state/world.ts';
 import { txnOf } from '../../../topics/transactions/transaction.ts';
-import { tsWord, txnLabel } from '../../../topics/transactions/txn-words.ts';
-import {
-  answer,
-  cause,
-  decided,
-  decisive,
-  isWhole,
-  type Cause,
-  type Root,
-} from '../answer/cause.ts';
+import { txnLabel } from '../../../topics/transactions/txn-words.ts';
+import { answer, cause, isWhole, type Cause, type Root } from '../answer/cause.ts';
 import type { Claim } from '../answer/claims.ts';
 import { whyLocked } from '../waits/delays.ts';
 import { explain, type Explanation, type Topic } from '../blame/explanation.ts';
 import { commandBehind } from '../causes/obstacles.ts';
 import { whyLost } from '../causes/recovery.ts';
-import { callSent, operationOfCall, requestOf } from '../causes/requests.ts';
+import { operationOfCall, requestOf } from '../causes/requests.ts';
 import { mentions } from '../blame/rule-causes.ts';
+import { callSent } from '../../../topics/trace/calls.ts';
+import { ruleAlone } from '../../../topics/rules/decisions.ts';
+import { expiryOf, rulingIn } from '../causes/rulings.ts';
 
 /** What is known of a key in one key space. */
 interface Findings {
@@ -71,7 +66,7 @@ export function whyKey(asked: Asked, key: Bytes, space?: 'raw'): Explanation {
   const roots = [
     topic.answer,
     ...collection(asked, main),
-    ...(lock === null ? [] : blockedRead(asked, key, lock)),
+    ...blockedRead(asked, main),
     ...(hasTwin ? [valueTopic(asked, raw).answer] : []),
   ];
   return explain(asked, { ...topic, roots, concerns: (each) => mentions(each, ['key'], key) });
@@ -182,7 +177,10 @@ function collection(asked: Asked, { space, key }: Findings): Root[] {
   const root = answer(applied, sentence, () =>
     askerOf(asked, callBehind(asked, applied)?.op ?? null),
   );
-  return [{ ...root, claims: [{ type: 'collected', key, count: removed.size, hasNewest }] }];
+  const decision = ruleAlone(asked, 'txn/gc-removes-version', applied);
+  return [
+    { ...root, decision, claims: [{ type: 'collected', key, count: removed.size, hasNewest }] },
+  ];
 }
 
 /** Empty unless an unsafe recovery lost the key's last write, or a lock that was still on it. */
@@ -388,20 +386,15 @@ function primaryWords(world: World, key: Bytes, own: LockRow): string {
   );
 }
 
-/** The newest read that this very lock has blocked. */
-function blockedRead(asked: Asked, key: Bytes, lock: LockRow): Root[] {
-  const { world } = asked;
-  const blocked = soFar(asked, 'mvcc/read-blocked', having({ key, lockTs: lock.startTs })).at(-1);
-  if (blocked === undefined) return [];
-  const { readTs, lockTs, verdicts } = blocked.event;
-  const statement = t(
-    'A read at {readTs} met lock {lockTs} and could not pass it without checking on its owner',
-    {
-      readTs: tsWord(world, readTs),
-      lockTs: tsWord(world, lockTs),
-    },
+/** The newest read that the key's lock has blocked. If the key is free again, this is about the last lock that it had. */
+function blockedRead(asked: Asked, found: Findings): Root[] {
+  const { key, locks } = found;
+  const lockTs = (lockIn(found) ?? locks.findLast(({ lock }) => lock !== null)?.lock)?.startTs;
+  if (lockTs === undefined) return [];
+  const blocked = soFar(asked, 'mvcc/read-blocked', having({ key, lockTs })).at(-1);
+  return [blocked && rulingIn(asked, blocked), expiryOf(asked, lockTs, asked.world.at)].flatMap(
+    (root) => root ?? [],
   );
-  return [decided(asked, blocked, statement, decisive(verdicts, true))];
 }
 
 // ---- the entries that changed a key --------------------------------------------------------------------------

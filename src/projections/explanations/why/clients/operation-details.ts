@@ -21,6 +21,7 @@ import { journeyCauses } from './failures.ts';
 import { howRead, servingsOf } from './servers.ts';
 import { was, type Claim } from '../answer/claims.ts';
 import { stateBehind } from '../../../topics/raft/past-state.ts';
+import { obstaclesTo } from '../causes/rulings.ts';
 
 export function operationDetails(asked: Asked, journey: Journey): Root[] {
   const { op, client, ended, trace } = journey;
@@ -39,7 +40,12 @@ export function operationDetails(asked: Asked, journey: Journey): Root[] {
   const isAsked = having({ client, region: fallback?.region }, fallback?.asked);
   for (const refused of during(asked, 'raftstore/request-refused', trace, isAsked))
     claims.push(was(stateBehind(asked, refused)));
-  return [{ ...root, claims }, ...howServed(asked, journey), ...(time === 0 ? [] : [took])];
+  return [
+    { ...root, claims },
+    ...obstaclesTo(asked, journey),
+    ...howServed(asked, journey),
+    ...(time === 0 ? [] : [took]),
+  ];
 }
 
 const named = ({ label, where }: TraceSpan): string =>

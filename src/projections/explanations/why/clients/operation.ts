@@ -33,7 +33,7 @@ import { endOf, servedStep, symptomOf, turnsOf } from './operation-steps.ts';
 import { requestOf } from '../causes/requests.ts';
 import { culpritFor, harmStep, strayIn } from '../blame/rule-causes.ts';
 import { missedSafeTs } from '../safe-ts/safe-ts.ts';
-import { isRaised, settingAt, settingClause, settingRoot } from '../blame/settings.ts';
+import { isRaised, settingClause, settingRoot } from '../blame/settings.ts';
 import { causedBy, repairOf, commandOf, isFault } from '../blame/suspects.ts';
 import {
   calmWords,
@@ -44,6 +44,7 @@ import {
 } from './time-words.ts';
 import { shiftOf } from '../safe-ts/read-moment.ts';
 import { detourOf, servingsOf } from './servers.ts';
+import { settingAt } from '../../../topics/cluster/past-settings.ts';
 
 export function whyClient(asked: Asked, id: NodeId): Explanation {
   const state = asked.world.clients[id];

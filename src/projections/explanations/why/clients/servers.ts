@@ -6,7 +6,7 @@ import { operation } from '../../../topics/cluster/questions.ts';
 import { during, having, last, type Asked, type RecordOf } from '../../../topics/journal/search.ts';
 import { stateBehind, regionAt } from '../../../topics/raft/past-state.ts';
 import { readWay, type ReadWay } from '../../../topics/cluster/replica-state.ts';
-import { claiming, decided, type Root, type Cause, cause } from '../answer/cause.ts';
+import { answer, cause, claiming, decided, type Cause, type Root } from '../answer/cause.ts';
 import type { Claim } from '../answer/claims.ts';
 import { handled } from '../causes/requests.ts';
 import type { Journey } from '../waits/delays.ts';
@@ -14,6 +14,7 @@ import { zoneOf } from '../../../topics/cluster/zone.ts';
 import { withZonesAt } from '../causes/past-zones.ts';
 import { silence } from '../causes/obstacles.ts';
 import { storeNode, type Micros } from '../../../../tikv/ids.ts';
+import { decisionOf, impliedDecision } from '../../../topics/rules/decisions.ts';
 
 export interface Serving {
   readonly read: RecordOf<'raftstore/read-served'>;
@@ -46,13 +47,24 @@ export function howRead(asked: Asked, { read, way, claim }: Serving, isPart: boo
     '{store} answered {isPart, select, true {for Region {region}} other {it}} at {time} with everything up to entry {index}, {way, select, stale {as a stale read, without asking any other node} local {from its lease, which ends before its followers’ election timeouts do} follower {as a follower, after its leader had told it how far to apply} learner {as a learner, after its leader had told it how far to apply} other {after checking that it was still the leader}}',
     { store: nodeName(read.id.node), isPart, region, time: clock(read.at), index, way },
   );
-  const isOurs = having({ region, index }, read.id.node);
-  const verdict =
-    way === 'local'
-      ? ({ rule: 'raftstore/lease-valid', holds: true, facts: {} } as const)
-      : way === 'confirmed' &&
-        last(asked, 'raft/read-index-confirmed', read, isOurs)?.event.verdict;
-  return claiming(decided(asked, read, statement, verdict || null), claim);
+  const confirmed =
+    way === 'confirmed'
+      ? last(asked, 'raft/read-index-confirmed', read, having({ region, index }, read.id.node))
+      : null;
+  const decision = confirmed
+    ? decisionOf(asked, confirmed, confirmed.event.verdict)
+    : impliedDecision(asked, read);
+  // If the rule was changed, the store may have had neither a lease nor a confirmation.
+  if (decision?.override && way !== 'stale') {
+    const sentence = t('{store} answered at {time} with everything up to entry {index}.', {
+      store: nodeName(read.id.node),
+      time: clock(read.at),
+      index,
+    });
+    return claiming({ ...answer(read, sentence), decision }, claim);
+  }
+  const root = decided(asked, read, statement, confirmed?.event.verdict ?? null);
+  return claiming({ ...root, decision }, claim);
 }
 
 /** Why a read that may go to any replica passed over one: it could not serve yet, or its client had stopped asking it. */

@@ -2,17 +2,19 @@
 
 import { paragraph, t } from '../../../../language/translate.ts';
 import { requestWords } from '../../../topics/clients/request-words.ts';
-import { having, newest, type Asked } from '../../../topics/journal/search.ts';
+import { latest, newest, type Asked } from '../../../topics/journal/search.ts';
 import { nodeName } from '../../../state/format.ts';
 import type { Transaction } from '../../../state/mvcc.ts';
 import { lockedKeys } from '../../../topics/transactions/transaction.ts';
 import { keysWord } from '../../../topics/transactions/txn-words.ts';
-import { answer, decided, type Root } from '../answer/cause.ts';
+import { answer, ofKind, type Root } from '../answer/cause.ts';
 import { deathOf, transactionJourney, type Journey } from '../waits/delays.ts';
 import { explain, type Explanation } from '../blame/explanation.ts';
 import { journeyCauses } from './failures.ts';
 import { whyJourney, whyOperation, whyTook } from './operation.ts';
 import { mentions } from '../blame/rule-causes.ts';
+import type { JournalRecord } from '../../../../sim/record.ts';
+import { expiryOf, obstaclesTo, rulingIn } from '../causes/rulings.ts';
 
 export const transactionNamed = ({ world }: Asked, name: string): Transaction | undefined =>
   world.transactions.list.findLast((each) => each.name === name);
@@ -45,7 +47,7 @@ export function whyTransaction(asked: Asked, name: string): Explanation {
       ({ kind, record }) => kind !== 'committed' || record.n < (ended?.n ?? Infinity),
     ),
   );
-  const roots = [root, ...rejection(asked, txn)];
+  const roots = [root, ...rulingsOn(asked, txn, step)];
   if (request.type === 'move') return { ...whyJourney(asked, step), roots };
   // A request that failed, or that is held up now, matters more than the time before it.
   const status = step.ended?.event.outcome.status;
@@ -69,9 +71,12 @@ function whyLeft(asked: Asked, txn: Transaction): Explanation {
   const client = nodeName(txn.client);
   const life = { from: begunAt, to: asked.world.at };
   const causes = phase === 'abandoned' ? deathOf(asked, txn.client, life) : [];
+  const root = answer(null, stateWords(asked, txn, null), () => causes);
+  const expiry = expiryOf(asked, startTs, life.to);
   return explain(asked, {
     question: t('What became of transaction {txn}?', { txn: name }),
-    answer: answer(null, stateWords(asked, txn, null), () => causes),
+    answer: root,
+    roots: expiry === null ? [root] : [root, expiry],
     concerns: (violation) => mentions(violation, ['startTs', 'readTs'], startTs),
     ...(phase === 'abandoned' && {
       question: t('Why did transaction {txn} never end?', { txn: name }),
@@ -92,17 +97,28 @@ function whyLeft(asked: Asked, txn: Transaction): Explanation {
   });
 }
 
-/** The rule by which a store found a write conflict. Any other error is explained by its own sentence. */
-function rejection(asked: Asked, { phase, startTs }: Transaction): Root[] {
-  if (phase !== 'failed') return [];
-  const refused = newest(asked, 'txn/prewrite-rejected', having({ startTs }));
-  const verdict = refused?.event.verdicts.find(
-    (each) => each.holds && each.rule === 'txn/write-conflict',
+/** The decisions that made the transaction fail or commit, or else those that held up its latest request. */
+function rulingsOn(asked: Asked, { phase, startTs }: Transaction, step: Journey): Root[] {
+  if (phase === 'committed') return commitRuling(step);
+  if (phase !== 'failed') return obstaclesTo(asked, step);
+  // A transfer may have started over since, so the rejection is found by this attempt's timestamp.
+  const types = ['txn/prewrite-rejected', 'txn/commit-rejected'] as const;
+  const hasRuling = (record: JournalRecord): boolean => rulingIn(asked, record) !== null;
+  const refused = latest(
+    types.map((type) =>
+      newest(asked, type, (each) => each.event.startTs === startTs && hasRuling(each)),
+    ),
   );
-  if (refused === null || verdict === undefined) return [];
-  const statement = t('{store} rejected it', { store: nodeName(refused.id.node) });
-  return [decided(asked, refused, statement, verdict)];
+  return [expiryOf(asked, startTs, asked.world.at), refused && rulingIn(asked, refused)].flatMap(
+    (root) => root ?? [],
+  );
 }
+
+const commitRuling = ({ causes }: Journey): Root[] =>
+  ofKind(causes, 'committed').map(({ record, decision = null }) => ({
+    ...answer(record, ''),
+    decision,
+  }));
 
 /** Its phase, the locks that it holds, and for an attempt of a transfer, the attempt that took its place. */
 function stateWords(asked: Asked, txn: Transaction, step: Journey | null): string {

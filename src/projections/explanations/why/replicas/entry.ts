@@ -46,7 +46,7 @@ import {
   lastElection,
   leaderLost,
   leadership,
-  officeEnd,
+  ledUntil,
   raftTrigger,
 } from '../causes/elections.ts';
 import { explain, type Explanation, type Topic } from '../blame/explanation.ts';
@@ -59,7 +59,8 @@ import { silenceWords } from './why-down.ts';
 import { longestWay } from '../../../topics/cluster/zone.ts';
 import { regionAt } from '../../../topics/raft/past-state.ts';
 import { led } from '../answer/claims.ts';
-import { ruleAlone } from '../../../topics/rules/decisions.ts';
+import { decisionsIn, ruleAlone } from '../../../topics/rules/decisions.ts';
+import type { Decision } from '../../../topics/rules/decision.ts';
 
 export function whyEntry(asked: Asked, entry: Entry): Explanation {
   const { region, index } = entry;
@@ -114,16 +115,17 @@ function entryTopic(asked: Asked, entry: Entry): Topic {
     'Entry {index} is from term {older}, so its own copies did not count in term {term}.',
     { index, older: older ?? 0, term: event.term },
   );
-  const termRule = {
-    ...answer(committed, uncounted),
-    decision: ruleAlone(asked, 'raft/commit-current-term'),
-  };
+  const decisions = decisionsIn(asked, committed);
+  const decision = decisions.find(({ rule }) => rule === 'raft/commit-current-term') ?? null;
+  const termRule = { ...answer(committed, decision?.override ? '' : uncounted), decision };
   const claims = [{ type: 'committed', region, index, store: id.node, at }] as const;
   const topic = { ...inLog, roots: older === null ? [root] : [root, termRule], claims, until: at };
-  const effect = t(
-    '{store} committed it {isOwn, select, true {once a majority had it on disk} other {only along with entry {own}, which is from its own term}}',
-    { store: nodeName(id.node), isOwn: older === null, own: event.index },
-  );
+  const effect = isChanged(decisions)
+    ? t('{node} committed {entry}', { node: nodeName(id.node), entry: name })
+    : t(
+        '{store} committed it {isOwn, select, true {once a majority had it on disk} other {only along with entry {own}, which is from its own term}}',
+        { store: nodeName(id.node), isOwn: older === null, own: event.index },
+      );
   return isRequested ? { ...topic, effect, isDecided: event.by === 'force' } : topic;
 }
 
@@ -188,7 +190,9 @@ function absent(asked: Asked, { store, log: { lastIndex } }: Replica, wanted: En
           '{store} deleted {entry}: it was not committed, and it conflicted with the leader’s log.',
           { store: name, entry },
         );
-  return answer(cut, sentence);
+  const decision = cut && ruleAlone(asked, 'raft/append-truncate', cut);
+  const bare = t('{store} deleted {entry}.', { store: name, entry });
+  return { ...answer(cut, decision?.override ? bare : sentence), decision };
 }
 
 function commitState(asked: Asked, wanted: Entry): Root {
@@ -203,8 +207,7 @@ function commitState(asked: Asked, wanted: Entry): Root {
     '{store} committed {entry} at {time} in term {term}{by, select, force { by force, for an unsafe recovery} other {}}{isLast, select, true {} other {, along with everything up to entry {highest}}}',
     { store, entry, time, term, by, isLast: highest === wanted.index, highest },
   );
-  const quorum = verdicts.find(({ rule }) => rule === 'raft/commit-quorum');
-  return decided(asked, committed, statement, quorum ?? decisive(verdicts, true));
+  return decided(asked, committed, statement, decisive(verdicts, true));
 }
 
 function uncommitted(asked: Asked, best: Replica, wanted: Entry): Root {
@@ -227,14 +230,21 @@ function uncommitted(asked: Asked, best: Replica, wanted: Entry): Root {
     )
     .map(({ store }) => store);
   const needed = neededWords(majoritiesOf(membersIn(world, region)));
-  const copies = t(
-    '{entry}, from term {term}, is not committed: it is on {count, plural, =0 {no disk, and needs} other {the disk of {stores}, and the leader must hear that from}} {needed}.',
-    { entry, term, count: holders.length, stores: nodeNames(holders), needed },
-  );
+  const decision = ruleAlone(asked, 'raft/commit-quorum');
+  const copies =
+    decision.override !== null
+      ? t(
+          '{entry}, from term {term}, is not committed: it is on {count, plural, =0 {no disk} other {the disk of {stores}}}.',
+          { entry, term, count: holders.length, stores: nodeNames(holders) },
+        )
+      : t(
+          '{entry}, from term {term}, is not committed: it is on {count, plural, =0 {no disk, and needs} other {the disk of {stores}, and the leader must hear that from}} {needed}.',
+          { entry, term, count: holders.length, stores: nodeNames(holders), needed },
+        );
   const sentence = paragraph([copies, missingWords(world, best, index)]);
   const leader = leaderOf(world, region);
   const claims = leader === null ? [] : [led(leader, world.at)];
-  return { ...answer(null, sentence), decision: ruleAlone(asked, 'raft/commit-quorum'), claims };
+  return { ...answer(null, sentence), decision, claims };
 }
 
 /** What the replica that has an entry still lacks to commit it. */
@@ -278,8 +288,7 @@ function lastAppend(asked: Asked, { region, index, term }: Entry, at: Micros): A
     if (won === null) return raftTrigger(asked, record) !== 'MsgAppend';
     // A leader that died before it had saved its own entry appends it again as a follower.
     return (
-      won.id.node === record.id.node &&
-      (officeEnd(asked, won, record.at) ?? record.at) === record.at
+      won.id.node === record.id.node && (ledUntil(asked, won, record.at) ?? record.at) === record.at
     );
   });
 }
@@ -303,6 +312,10 @@ function olderTerm(appended: Appended | null, { event }: Committed): number | nu
   return term < event.term && event.by === 'quorum' ? term : null;
 }
 
+/** If a commit rule was switched off or replaced, Raft's usual reason for a commit may be untrue. */
+const isChanged = (decisions: readonly Decision[]): boolean =>
+  decisions.some(({ override }) => override !== null);
+
 /** How an entry was committed, or what has kept it from being committed up to `at`. */
 export function commitOf(asked: Asked, entry: Entry, at: Micros): Cause[] {
   const { region, index } = entry;
@@ -314,7 +327,7 @@ export function commitOf(asked: Asked, entry: Entry, at: Micros): Cause[] {
   const span = { from: appended.at, to: (isReplaced ? successor.at : committed?.at) ?? at };
   const won = lastElection(asked, region, appended.at);
   const heir = lastElection(asked, region, span.to);
-  const left = (won && officeEnd(asked, won, span.to)) ?? span.to;
+  const left = (won && ledUntil(asked, won, span.to)) ?? span.to;
   const delays = (): Cause[] => [
     ...noMajority(asked, { store: appended.id.node, region }, { ...span, to: left }, { index }),
     ...(won === null ? [] : leaderLost(asked, won, span)),
@@ -340,16 +353,21 @@ export function commitOf(asked: Asked, entry: Entry, at: Micros): Cause[] {
   const isOlder = olderTerm(appended, committed) !== null;
   const own = isOlder ? committed.event.index : index;
   const by = isOlder ? 'term' : committed.event.by;
-  const sentence = t(
-    '{store} committed {entry}, because {by, select, force {an unsafe recovery let it do so without a majority} term {a majority had entry {own} from its own term on disk} other {a majority had it on disk}}.',
-    { store: nodeName(committed.id.node), entry: name, by, own },
-  );
+  const decisions = decisionsIn(asked, committed);
+  const verdict = decisive(committed.event.verdicts, true);
+  const decision = decisions.find(({ rule }) => rule === verdict?.rule) ?? null;
+  const sentence = isChanged(decisions)
+    ? asSentence(t('{node} committed {entry}', { node: nodeName(committed.id.node), entry: name }))
+    : t(
+        '{store} committed {entry}, because {by, select, force {an unsafe recovery let it do so without a majority} term {a majority had entry {own} from its own term on disk} other {a majority had it on disk}}.',
+        { store: nodeName(committed.id.node), entry: name, by, own },
+      );
   const because = (): Cause[] => [
     ...acknowledgments(asked, own, appended.at, committed),
     ...delays(),
     ...(by === 'force' ? whyRecovering(asked, committed) : []),
   ];
-  return [cause(['committed', index], committed, sentence, because)];
+  return [{ ...cause(['committed', index], committed, sentence, because), decision }];
 }
 
 /** The first word from each store that it had the entry, oldest first. */

@@ -20,7 +20,7 @@ import {
   lastElection,
   leaderLost,
   leadership,
-  officeEnd,
+  ledUntil,
   splitOff,
   type Won,
 } from '../causes/elections.ts';
@@ -33,7 +33,7 @@ import { treeOf } from '../answer/chain.ts';
 
 export interface LeaderGap extends Span {
   readonly region: RegionId;
-  /** At first a leader may still have been in office, but `disabled` itself or `alone` because its followers were. */
+  /** At first the Region may still have had a leader that was `disabled` by a fault, or `alone` because its followers were. */
   readonly kind: 'vacant' | 'disabled' | 'alone';
   /** The leader before it. */
   readonly leader: NodeId | null;
@@ -101,7 +101,7 @@ function gapAfter(asked: Asked, won: Won, next: Won | null): LeaderGap | null {
   const { region } = won.event;
   const leader = won.id.node;
   const to = next?.at ?? asked.world.at;
-  const end = officeEnd(asked, won, to) ?? next?.at;
+  const end = ledUntil(asked, won, to) ?? next?.at;
   if (end === undefined) return null;
   const causes =
     next === null
@@ -117,7 +117,7 @@ function gapAfter(asked: Asked, won: Won, next: Won | null): LeaderGap | null {
   return { ...gap, kind: isOwn ? 'disabled' : 'alone', from };
 }
 
-/** The faults among these causes that kept a leader from working before it lost its office. */
+/** The faults among these causes that kept a leader from working before it lost its leadership. */
 function disablers(asked: Asked, won: Won, end: Micros, causes: readonly Cause[]): Cause[] {
   const member = { store: won.id.node, region: won.event.region };
   const before = { from: Math.max(won.at, end - electionTimeout(asked)), to: end - 1 };

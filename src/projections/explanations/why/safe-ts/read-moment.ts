@@ -12,10 +12,10 @@ import { fateOf, type Sent } from '../../../topics/trace/calls.ts';
 import type { Course } from '../../../topics/trace/path.ts';
 import { isStaleRead } from '../../../topics/transactions/staleness.ts';
 import { claiming, outcome, type Cause } from '../answer/cause.ts';
-import { settingAt } from '../blame/settings.ts';
 import { commandBehind, outages } from '../causes/obstacles.ts';
 import { pdOutages } from '../causes/pd-leadership.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
+import { settingAt } from '../../../topics/cluster/past-settings.ts';
 
 type Chosen = RecordOf<'client/stale-ts-chosen'>;
 

@@ -13,7 +13,7 @@ import { listed, nodeName, nodeNames, shown } from '../../../state/format.ts';
 import { callId, type Sent } from '../../../topics/trace/calls.ts';
 import { txnLabel } from '../../../topics/transactions/txn-words.ts';
 import { appliedAt, whyBehind } from '../causes/catching-up.ts';
-import { outcome, type Cause, claiming } from '../answer/cause.ts';
+import { claiming, outcome, withDecision, type Cause } from '../answer/cause.ts';
 import { led, type HoldKind } from '../answer/claims.ts';
 import { whyLocked } from '../waits/delays.ts';
 import { diskWaits, EPOCH_CHANGES, regionWaits } from '../causes/disk-waits.ts';
@@ -22,9 +22,10 @@ import { messagesFor, noMajority } from '../causes/majority.ts';
 import { clockTroubles, diskTroubles, outages, silence, SLOW_DISK } from '../causes/obstacles.ts';
 import { pdOutages } from '../causes/pd-leadership.ts';
 import { whyRecovering } from '../causes/recovery.ts';
-import { changeOf, whyFrozen, whySet } from '../causes/scheduling.ts';
+import { whyFrozen, whySet } from '../causes/scheduling.ts';
 import { withZonesAt } from '../causes/past-zones.ts';
-import { settingAt } from '../blame/settings.ts';
+import { changeOf, settingAt } from '../../../topics/cluster/past-settings.ts';
+import { ruleAlone } from '../../../topics/rules/decisions.ts';
 
 export const ENABLE = 'resolved-ts.enable';
 const INTERVAL = 'resolved-ts.advance-ts-interval';
@@ -144,8 +145,17 @@ export function roundHold(asked: Asked, round: Round): Hold | null {
     { isInMemory, txn, key: shown(key), leader: nodeName(id.node) },
   );
   const from = last(asked, 'client/txn-prewriting', round, having({ startTs }))?.at ?? at;
-  return held('lock', round, effect, whyLocked(asked, startTs, { from, to: at }, key));
+  return withDecision(
+    asked,
+    held('lock', round, effect, whyLocked(asked, startTs, { from, to: at }, key)),
+  );
 }
+
+const STALL_RULES: Readonly<Partial<Record<Stall['type'], string>>> = {
+  unconfirmed: 'resolved-ts/confirm-leader',
+  merging: 'resolved-ts/freeze-source',
+  'new-leader': 'resolved-ts/scan-before-resolving',
+};
 
 function stallHold(asked: Asked, round: Round, why: Stall): Hold {
   const { id, at, event } = round;
@@ -153,6 +163,8 @@ function stallHold(asked: Asked, round: Round, why: Stall): Hold {
   const member = { store: id.node, region };
   const leader = nodeName(id.node);
   const now = instantAt(at);
+  const rule = STALL_RULES[why.type];
+  const decision = rule === undefined ? null : ruleAlone(asked, rule, round);
   if (why.type !== 'unconfirmed') {
     const effect = t(
       '{why, select, merging {Region {region} was being merged into another} recovering {{leader} led only by force, for an unsafe recovery} changed {the leader or the epoch changed during {leader}’s round} other {{leader}, the new leader, had not applied an entry of its term}}',
@@ -165,7 +177,7 @@ function stallHold(asked: Asked, round: Round, why: Stall): Hold {
       'new-leader': () => [...noMajority(asked, member, now), ...leadership(asked, region, at)],
     };
     const hold = held(why.type, round, effect, causes[why.type]());
-    return why.type === 'changed' ? hold : claiming(hold, led(member, at));
+    return why.type === 'changed' ? hold : claiming({ ...hold, decision }, led(member, at));
   }
   const from = lastCheck(asked, member, round)?.at ?? at;
   const wait = { from, to: at, awaited: messagesFor(region, 'confirmations') };
@@ -184,7 +196,7 @@ function stallHold(asked: Asked, round: Round, why: Stall): Hold {
     ...(isHasty ? whySet(asked, at, INTERVAL) : causes),
     ...dissents.flatMap((each) => each.causes),
   ]);
-  return claiming(hold, led(member, from));
+  return claiming({ ...hold, decision }, led(member, from));
 }
 
 /** An answer lists only the Regions that it confirms, so the two stores' own records tell what differed. */

@@ -16,7 +16,7 @@ import {
 } from '../../../topics/journal/search.ts';
 import type { Asked, Limit, Member, Span } from '../../../topics/journal/search.ts';
 import { duration, nodeName } from '../../../state/format.ts';
-import type { Sent } from '../../../topics/trace/calls.ts';
+import { callSent, type Sent } from '../../../topics/trace/calls.ts';
 import { blameAmong } from '../blame/blame.ts';
 import { chosenSteps, stepAt, stepNow, stepOf } from '../blame/brief-steps.ts';
 import { reasonOf, reasonSentence } from '../answer/brief.ts';
@@ -35,7 +35,7 @@ import {
   stopsOf,
   whyStopped,
 } from '../causes/obstacles.ts';
-import { callSent, operationOfCall } from '../causes/requests.ts';
+import { operationOfCall } from '../causes/requests.ts';
 import {
   claimIn,
   ENABLE,
@@ -46,8 +46,7 @@ import {
   slowRound,
   type Hold,
 } from './rounds.ts';
-import { changeOf, mergeCause, whyOrdered } from '../causes/scheduling.ts';
-import { settingAt } from '../blame/settings.ts';
+import { mergeCause, whyOrdered } from '../causes/scheduling.ts';
 import { causedBy } from '../blame/suspects.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
 import { wordOf } from '../../../topics/wording/line-word.ts';
@@ -57,6 +56,8 @@ import { whyStarting } from '../causes/starting.ts';
 import { shiftOf, type Shift } from './read-moment.ts';
 import { isStaleRead } from '../../../topics/transactions/staleness.ts';
 import { mayAdvise } from '../../../topics/wording/advice.ts';
+import { changeOf, settingAt } from '../../../topics/cluster/past-settings.ts';
+import { ruleAlone } from '../../../topics/rules/decisions.ts';
 
 /** A remedy reads at most this many keys of a transaction. */
 const KEYS_NAMED = 8;
@@ -176,7 +177,8 @@ function unapplied(asked: Asked, lag: Lag, heard: readonly Sent[]): Hold | null 
     store: nodeName(lag.store),
     index: newsIn(sent, lag)?.index ?? 0,
   });
-  return held('unapplied', sent, effect, whyLagging(asked, lag, sent.at));
+  const decision = ruleAlone(asked, 'resolved-ts/wait-for-index', sent);
+  return { ...held('unapplied', sent, effect, whyLagging(asked, lag, sent.at)), decision };
 }
 
 function undelivered(asked: Asked, lag: Lag, missing: readonly Sent[]): Hold | null {

@@ -21,11 +21,12 @@ import {
 import { nodeName, shown } from '../../../state/format.ts';
 import {
   callId,
+  callSent,
   isRefusal,
   keyErrorsIn,
+  needsNoLeader,
   routeOf,
   type Sent,
-  needsNoLeader,
 } from '../../../topics/trace/calls.ts';
 import { traceOf } from '../../../topics/trace/operation-trace.ts';
 import { callsIn, type Leaf } from '../../../topics/trace/parts.ts';
@@ -58,23 +59,17 @@ import {
 import { pdOutages } from '../causes/pd-leadership.ts';
 import { recoveryOf } from '../causes/recovery-waits.ts';
 import { lostRoute, refusals } from '../causes/refusals.ts';
-import {
-  callSent,
-  handled,
-  ofCalls,
-  operationOfMessage,
-  requestOf,
-  requestsOf,
-} from '../causes/requests.ts';
+import { handled, ofCalls, operationOfMessage, requestOf, requestsOf } from '../causes/requests.ts';
 import { routeGaps } from '../causes/routes.ts';
 import { withZonesAt } from '../causes/past-zones.ts';
-import { settingAt } from '../blame/settings.ts';
 import { isHop, longestFirst, stretchesOf, type Stretch } from './stretches.ts';
 import { commandOf, isFault } from '../blame/suspects.ts';
 import { longestWay } from '../../../topics/cluster/zone.ts';
 import { newLink } from '../../../state/world.ts';
 import { stateAt } from '../../../topics/raft/past-state.ts';
 import { isLeading } from '../../../topics/cluster/replica-state.ts';
+import { settingAt } from '../../../topics/cluster/past-settings.ts';
+import { rulingBehind } from '../causes/rulings.ts';
 
 export interface Delay extends Stretch {
   /** It says what the time was spent on, and leads to the reasons. */
@@ -397,13 +392,15 @@ function lockCause(
     txn: txnLabel(asked.world, startTs),
   });
   // A client hears of a lock only when the store's answer arrives.
-  const { at } =
+  const reply =
     record.event.type === 'client/lock-met'
-      ? (withId(asked, 'network/sent', record, record.cause) ?? record)
-      : record;
+      ? withId(asked, 'network/sent', record, record.cause)
+      : null;
+  const { at } = reply ?? record;
   const op = lockingOf(asked, startTs, at, key)?.event.op ?? null;
   return {
     ...cause('locked', record, sentence, because),
+    decision: rulingBehind(asked, reply ?? record)?.decision ?? null,
     claims: [{ type: 'holds', key, startTs, op, at }],
   };
 }

@@ -23,7 +23,7 @@ export const TIMESTAMPS: Figure<TimestampsFacts> = {
     earlier: { hue: 'ink', about: () => t('The highest timestamp before the newest one.') },
     bound: { hue: 'ink', about: () => t('The saved bound.') },
     jump: { hue: 'commit', about: () => t('Where PD’s newest leader began.') },
-    leads: { hue: 'ink', about: () => t('The time in office of PD’s newest leader.') },
+    leads: { hue: 'ink', about: () => t('How long PD’s newest leader has led.') },
     'lease-left': { hue: 'ink', about: () => t('The lease of a member of PD that has died.') },
     'waits-out': { hue: 'lock', about: () => t('Its successor’s wait for that lease to end.') },
     lease: {

@@ -1,0 +1,182 @@
+// The reasons that say what a rule decided: in one record, in the answer to a message, or about an operation's calls.
+
+import { t } from '../../../../language/translate.ts';
+import type { JournalRecord } from '../../../../sim/record.ts';
+import type { PlainTs } from '../../../../tikv/mvcc/timestamp.ts';
+import type { Verdict } from '../../../../tikv/rules/rule.ts';
+import { nodeName, shown } from '../../../state/format.ts';
+import {
+  during,
+  having,
+  last,
+  withId,
+  type Asked,
+  type Limit,
+  type RecordOf,
+} from '../../../topics/journal/search.ts';
+import { decisionOf, impliedDecision, verdictsIn } from '../../../topics/rules/decisions.ts';
+import {
+  callId,
+  callSent,
+  callsOf,
+  keyErrorsIn,
+  routeOf,
+  type Sent,
+} from '../../../topics/trace/calls.ts';
+import { inputOf } from '../../../topics/trace/inputs.ts';
+import { tsWord, txnLabel } from '../../../topics/transactions/txn-words.ts';
+import { answer, decided, decisive, isMarked, type Root } from '../answer/cause.ts';
+import type { Course } from '../../../topics/trace/path.ts';
+import { peerName } from '../../../topics/cluster/region.ts';
+
+/** The verdicts with which a store turns a call away. Those that end a transaction come before those that delay it. */
+const OBSTACLES: readonly (readonly [rule: string, holds: boolean])[] = [
+  ['txn/write-conflict', true],
+  ['txn/self-rolled-back', true],
+  ['txn/own-lock-stands', false],
+  ['txn/amend-allowed', false],
+  ['mvcc/lock-blocks-read', true],
+  ['resolved-ts/read-within-safe-ts', false],
+  ['raftstore/epoch-current', false],
+];
+
+const isObstacle = (verdict: Verdict): boolean =>
+  OBSTACLES.some(([rule, holds]) => verdict.rule === rule && verdict.holds === holds);
+
+/** What a rule decided in this record, or null if none did. The sentence is empty if the event says enough. */
+export function rulingIn(asked: Asked, record: JournalRecord): Root | null {
+  const { id, event } = record;
+  const verdicts = verdictsIn(record);
+  // A command goes on after some obstacles, so the last one is what stopped it.
+  const obstacle = verdicts.findLast(isObstacle);
+  if (
+    obstacle !== undefined &&
+    (event.type === 'mvcc/read-blocked' || event.type === 'txn/read-rejected')
+  ) {
+    const statement = t(
+      'A read at {readTs} met lock {lockTs} and could not pass it without checking on its owner',
+      {
+        readTs: tsWord(asked.world, obstacle.facts['readTs'] as PlainTs),
+        lockTs: tsWord(asked.world, obstacle.facts['lockTs'] as PlainTs),
+      },
+    );
+    return decided(asked, record, statement, obstacle);
+  }
+  if ('errors' in event) {
+    const statement = t('{store} rejected it', { store: nodeName(id.node) });
+    const verdict =
+      obstacle ?? verdicts.find(({ rule, holds }) => holds && rule === 'txn/commit-ts-expired');
+    return verdict === undefined ? null : decided(asked, record, statement, verdict);
+  }
+  if (event.type === 'raft/voted' || event.type === 'raft/vote-ignored')
+    return voteRuling(asked, { ...record, event });
+  // Every read checks the GC fence, which explains less than the version that the read found.
+  const telling = verdicts.filter(({ rule, holds }) => rule !== 'mvcc/gc-fence-passed' || !holds);
+  const verdict = telling.find(isMarked) ?? telling[0];
+  const decision = verdict ? decisionOf(asked, record, verdict) : impliedDecision(asked, record);
+  return decision && { ...answer(record, ''), decision };
+}
+
+export function voteRuling(
+  asked: Asked,
+  record: RecordOf<'raft/voted' | 'raft/vote-ignored'>,
+): Root {
+  const { id, event } = record;
+  const { region, term } = event;
+  const store = nodeName(id.node);
+  const candidate = peerName(asked.world, region, event.candidate);
+  const isGranted = event.type === 'raft/voted' && event.granted;
+  const result = isGranted ? 'granted' : 'refused';
+  const deed = event.type !== 'raft/voted' ? 'ignored' : event.pre ? `pre${result}` : result;
+  const statement = t(
+    '{deed, select, ignored {{store} ignored {candidate}’s vote request for term {term}} granted {{store} voted for {candidate} in term {term}} refused {{store} refused to vote for {candidate} in term {term}} pregranted {{store} granted a pre-vote to {candidate} in term {term}} other {{store} refused {candidate} a pre-vote in term {term}}}',
+    { store, deed, candidate, term },
+  );
+  return decided(asked, record, statement, decisive(verdictsIn(record), isGranted));
+}
+
+/** The decision behind an event. For a reply and its arrival, that is the decision of the node that replied. */
+export function rulingBehind(asked: Asked, record: JournalRecord): Root | null {
+  const { event } = record;
+  if (event.type === 'network/sent') return rulingInReply(asked, { ...record, event });
+  const isArrival = event.type === 'network/delivered' || event.type === 'raft/vote-received';
+  const id = event.type === 'network/delivered' ? event.sent : record.cause;
+  const reply =
+    isArrival && !verdictsIn(record).some(isMarked)
+      ? withId(asked, 'network/sent', record, id)
+      : null;
+  return (reply && rulingInReply(asked, reply)) ?? rulingIn(asked, record);
+}
+
+/** A store may answer several requests in one step, so a record counts only if it is about this very request. */
+function rulingInReply(asked: Asked, reply: Sent): Root | null {
+  const { to, message } = reply.event;
+  const isAboutIt = ({ event }: JournalRecord): boolean => {
+    if (message.type === 'raft') {
+      const { msgType, to: peer } = message.message;
+      if (event.type === 'raft/voted')
+        return msgType.endsWith('VoteResponse') && event.candidate === peer;
+      return (
+        event.type === 'raft/append-rejected' &&
+        msgType === 'MsgAppendResponse' &&
+        event.leader === peer
+      );
+    }
+    if (event.type === 'raftstore/request-refused')
+      return event.client === to && event.request === callId(reply);
+    if (message.type !== 'txn-response') return false;
+    if ('errors' in event)
+      return JSON.stringify(event.errors) === JSON.stringify(keyErrorsIn(reply));
+    if (event.type !== 'mvcc/read-blocked') return false;
+    const call = callSent(asked, to, message.id, reply)?.event.message;
+    const request = call?.type === 'txn-request' ? call.request : {};
+    return (
+      'version' in request &&
+      request.version === event.readTs &&
+      (!('key' in request) || request.key === event.key)
+    );
+  };
+  const record = inputOf(asked, reply).find(isAboutIt);
+  return record === undefined ? null : rulingIn(asked, record);
+}
+
+/** The check that found a transaction's primary lock expired, or null if none had by then. */
+export function expiryOf(asked: Asked, startTs: PlainTs, limit: Limit): Root | null {
+  const isExpiry = ({ rule, holds }: Verdict): boolean => rule === 'txn/lock-expired' && holds;
+  const checked = last(
+    asked,
+    'txn/status-checked',
+    limit,
+    ({ event }) => event.startTs === startTs && event.verdicts.some(isExpiry),
+  );
+  if (checked === null) return null;
+  const { primary, verdicts } = checked.event;
+  const statement = t('{store} checked the lock of transaction {txn} on {key}', {
+    store: nodeName(checked.id.node),
+    txn: txnLabel(asked.world, startTs),
+    key: shown(primary),
+  });
+  return decided(asked, checked, statement, verdicts.find(isExpiry) ?? null);
+}
+
+/** The newest decision of each rule that stood in an operation's way, and the expiry of a lock that it met or lost. */
+export function obstaclesTo(asked: Asked, { op, client, started, ended, to }: Course): Root[] {
+  const span = { from: started.at, to };
+  const rulings = callsOf(asked, client, span).flatMap(({ sent, reply }) =>
+    reply !== null && routeOf(asked, sent)?.event.op === op
+      ? (rulingInReply(asked, reply) ?? [])
+      : [],
+  );
+  const obstacles = OBSTACLES.map(([rule]) =>
+    rulings.findLast(({ decision }) => decision?.rule === rule),
+  );
+  const outcome = ended?.event.outcome;
+  const error =
+    outcome?.status === 'failed' && outcome.why.type === 'txn-refused' ? outcome.why.error : null;
+  const lost = error !== null && 'startTs' in error ? expiryOf(asked, error.startTs, to) : null;
+  const settled = during(asked, 'client/lock-settled', span, having({ op })).findLast(({ event }) =>
+    ['rolled-back', 'unlocked'].includes(event.status),
+  );
+  const removed = settled && expiryOf(asked, settled.event.lockTs, settled);
+  return [lost, ...obstacles, removed].flatMap((root) => root ?? []);
+}

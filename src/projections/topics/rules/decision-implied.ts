@@ -1,0 +1,201 @@
+// Many rules record no verdict. Some events still prove what such a rule said, and often determine its facts exactly.
+
+import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
+import { sameId } from '../../../sim/record-id.ts';
+import { storeNode } from '../../../tikv/ids.ts';
+import type { Verdict } from '../../../tikv/rules/rule.ts';
+import { isJoint, membersOf } from '../../state/membership.ts';
+import { settingAt } from '../cluster/past-settings.ts';
+import {
+  during,
+  isOf,
+  last,
+  withId,
+  type Asked,
+  type Member,
+  type RecordOf,
+} from '../journal/search.ts';
+import { isSameInput, ownCause } from '../journal/turns.ts';
+import { lastRole, lastStart, regionAt } from '../raft/past-state.ts';
+import { callSent, type Sent } from '../trace/calls.ts';
+
+/** What a rule must have said for an event to happen. */
+export interface ImpliedVerdict {
+  readonly rule: string;
+  readonly holds: boolean;
+  /** This is null unless the journal determines the facts. */
+  readonly facts: Verdict['facts'] | null;
+  /** The facts were concluded from the outcome, so they are unknown if other code decided in the rule's place. */
+  readonly assumesRule?: true;
+}
+
+type Reader<Type extends LoomEvent['type']> = (
+  asked: Asked,
+  record: RecordOf<Type>,
+) => ImpliedVerdict | null;
+type OfReplica = JournalRecord & { readonly event: { readonly region: number } };
+
+const yes = (rule: string, facts: ImpliedVerdict['facts']): ImpliedVerdict => ({
+  rule,
+  holds: true,
+  facts,
+});
+const no = (rule: string, facts: ImpliedVerdict['facts']): ImpliedVerdict => ({
+  rule,
+  holds: false,
+  facts,
+});
+
+const READERS: { readonly [Type in LoomEvent['type']]?: Reader<Type> } = {
+  'raft/became-pre-candidate': electionTimeout,
+  // Becoming a candidate draws a new timeout, so the one that ran out is a record further back.
+  'raft/became-candidate': (asked, record) => {
+    const drawn = timerSetRightBefore(asked, record);
+    return drawn && electionTimeout(asked, drawn);
+  },
+  'raft/became-leader': winningVotes,
+  'raft/became-follower': higherTerm,
+  'raft/stale-ignored': (_, { event: { message, messageTerm, term } }) =>
+    message === 'MsgAppend' ? no('raft/append-term', { messageTerm, term }) : null,
+  'raftstore/request-refused': refusal,
+  'raftstore/read-served': readWithoutRaft,
+  'raftstore/split-asked': (asked, record) => {
+    const { why, size, count } = record.event;
+    if (why !== 'size' && why !== 'keys') return null;
+    const maxSize = settingAt(asked, 'coprocessor.region-max-size', record);
+    const maxKeys = settingAt(asked, 'coprocessor.region-max-keys', record);
+    return yes('raftstore/split-size', { size, maxSize, count, maxKeys });
+  },
+  'mvcc/key-read': (_, { event: { commitTs, readTs } }) =>
+    commitTs === null ? null : yes('mvcc/version-visible', { commitTs, readTs }),
+  'txn/deadlock-found': (_, { event: { startTs } }) =>
+    yes('txn/deadlock', { waiter: startTs, waitsFor: startTs }),
+  'resolved-ts/resolved': (_, { event: { lock } }) =>
+    lock &&
+    yes(lock.isInMemory ? 'resolved-ts/count-memory-locks' : 'resolved-ts/stop-at-locks', null),
+  'pd/store-changed': (_, { event }) =>
+    event.store.state === 'Down' ? yes('pd/store-down', null) : null,
+};
+
+export function impliedVerdict(asked: Asked, record: JournalRecord): ImpliedVerdict | null {
+  const read = READERS[record.event.type] as Reader<LoomEvent['type']> | undefined;
+  return read?.(asked, record) ?? null;
+}
+
+const replicaOf = ({ id, event }: OfReplica): Member => ({ store: id.node, region: event.region });
+
+/** Whether the replica has been running without a restart from `earlier` up to `record`. */
+const isSinceStart = (asked: Asked, earlier: JournalRecord, record: OfReplica): boolean =>
+  earlier.n > (lastStart(asked, replicaOf(record), record)?.n ?? -1);
+
+function timerSetRightBefore(asked: Asked, record: OfReplica): RecordOf<'raft/timeout-set'> | null {
+  const set = last(asked, 'raft/timeout-set', record, isOf(replicaOf(record)));
+  return set?.n === record.n - 1 && isSameInput(set, record) ? set : null;
+}
+
+/** A timer that runs out restarts just before the campaign. A campaign that has another cause does not restart it. */
+function electionTimeout(asked: Asked, record: OfReplica): ImpliedVerdict | null {
+  const restarted = timerSetRightBefore(asked, record);
+  if (restarted === null) return null;
+  const isOurs = isOf(replicaOf(record));
+  const set = last(asked, 'raft/timeout-set', restarted, isOurs);
+  // A learner's timer runs past its end, so the count is unknown if the replica may have been promoted meanwhile.
+  const changed = last(asked, 'raft/conf-changed', restarted, isOurs);
+  if (set === null || set.n < (changed?.n ?? -1)) return yes('raft/election-timeout', null);
+  const { randomizedElectionTimeout } = restarted.event;
+  const electionElapsed = Math.max(randomizedElectionTimeout, set.event.electionElapsed + 1);
+  return yes('raft/election-timeout', { electionElapsed, randomizedElectionTimeout });
+}
+
+function winningVotes(asked: Asked, won: RecordOf<'raft/became-leader'>): ImpliedVerdict | null {
+  const replica = replicaOf(won);
+  const isOurs = isOf(replica);
+  if (last(asked, 'raftstore/leader-forced', won, isOurs)?.at === won.at) return null;
+  const began = last(asked, 'raft/became-candidate', won, isOurs);
+  const region = lastStart(asked, replica, won) && regionAt(asked, replica, won);
+  const members = region && membersOf(region);
+  // In a joint configuration the rule is asked twice, so there is no single count.
+  if (!began || !members || isJoint(members)) return yes('raft/vote-majority', null);
+  const self = region.peers.find(({ storeId }) => storeNode(storeId) === replica.store)?.id;
+  const answers = during(asked, 'raft/vote-received', { from: began.at, to: won.at }, isOurs)
+    .filter(({ n }) => n > began.n && n < won.n)
+    .map(({ event }) => event)
+    .filter(({ from, granted, verdict }) => from !== self && granted && verdict.holds);
+  const votes = [self ?? 0, ...answers.map(({ from }) => from)].filter((peer) =>
+    members.incoming.includes(peer),
+  ).length;
+  return yes('raft/vote-majority', { votes, voters: members.incoming.length });
+}
+
+function higherTerm(asked: Asked, record: RecordOf<'raft/became-follower'>): ImpliedVerdict | null {
+  const { region, term: messageTerm } = record.event;
+  const before = lastRole(asked, replicaOf(record), record);
+  if (before === null || before.event.term >= messageTerm || !isSinceStart(asked, before, record))
+    return null;
+  const message = withId(asked, 'network/sent', record, record.cause)?.event.message;
+  return message?.type === 'raft' &&
+    message.regionId === region &&
+    message.message.term === messageTerm
+    ? yes('raft/higher-term', { messageTerm, term: before.event.term })
+    : null;
+}
+
+function refusal(
+  asked: Asked,
+  record: RecordOf<'raftstore/request-refused'>,
+): ImpliedVerdict | null {
+  const { client, request, region, error } = record.event;
+  if (error.type === 'KeyNotInRegion') return no('raftstore/key-in-region', null);
+  const sent = callSent(asked, client, request, record);
+  if (error.type === 'DataIsNotReady')
+    return no('resolved-ts/read-within-safe-ts', staleReadFacts(sent, error.safeTs));
+  if (sent === null || !('context' in sent.event.message)) return null;
+  const { regionEpoch, read } = sent.event.message.context;
+  if (error.type === 'EpochNotMatch') {
+    const { version } = regionEpoch;
+    const currentVersion =
+      error.currentRegions.find(({ id }) => id === region)?.epoch.version ?? version;
+    return currentVersion === version
+      ? null
+      : no('raftstore/epoch-current', { version, currentVersion });
+  }
+  if (error.type !== 'NotLeader' || read === 'replica' || read === 'stale') return null;
+  // A leader gives the same error during a transfer, and for the requests that it still holds when it steps down.
+  const role = lastRole(asked, replicaOf(record), record);
+  const trigger = ownCause(record, (n) => asked.records.numbered(n));
+  const isOnArrival = trigger !== null && sameId(trigger, sent.id);
+  return isOnArrival &&
+    role !== null &&
+    role.event.type !== 'raft/became-leader' &&
+    role.at < record.at
+    ? no('raftstore/leader-only', { isLeader: false, isReplicaRead: false, isStaleRead: false })
+    : null;
+}
+
+function staleReadFacts(sent: Sent | null, safeTs: number): ImpliedVerdict['facts'] {
+  const message = sent?.event.message;
+  return message?.type === 'txn-request' && 'version' in message.request
+    ? { readTs: message.request.version, safeTs }
+    : null;
+}
+
+/** A replica answers a read by itself if its lease or its safe-ts allows that. */
+function readWithoutRaft(
+  asked: Asked,
+  record: RecordOf<'raftstore/read-served'>,
+): ImpliedVerdict | null {
+  const { path, client, request } = record.event;
+  if (path === 'local') {
+    const term = lastRole(asked, replicaOf(record), record)?.event.term;
+    const facts = term === undefined ? null : { lease: 'valid', appliedTerm: term, term };
+    return { ...yes('raftstore/lease-valid', facts), assumesRule: true };
+  }
+  if (path !== 'stale') return null;
+  const changed = last(asked, 'raftstore/safe-ts-changed', record, isOf(replicaOf(record)));
+  const isKnown = changed !== null && isSinceStart(asked, changed, record);
+  const sent = callSent(asked, client, request, record);
+  return yes(
+    'resolved-ts/read-within-safe-ts',
+    isKnown ? staleReadFacts(sent, changed.event.safeTs) : null,
+  );
+}

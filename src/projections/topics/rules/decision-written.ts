@@ -1,0 +1,41 @@
+// A written rule reports its own facts in a separate record. This finds the record that belongs to a verdict.
+
+import type { JournalRecord } from '../../../sim/record.ts';
+import type { Verdict } from '../../../tikv/rules/rule.ts';
+import type { RuleAnswer } from '../../../tikv/rules/written-rules.ts';
+import type { Asked } from '../journal/search.ts';
+import { inputOf, recordsIn } from '../trace/inputs.ts';
+
+/** Exercises give these facts simpler names. Each pair has the exercise's name for a fact, and then the verdict's. */
+const RENAMED: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  fit: { prevIndex: 'index', prevTerm: 'logTerm', myLastIndex: 'lastIndex' },
+  accept: { senderTerm: 'messageTerm', myTerm: 'term' },
+  commit: { copies: 'holders', myTerm: 'term' },
+  conflict: { myStart: 'ts', theirStart: 'conflictStartTs', theirCommit: 'conflictCommitTs' },
+  lock: { lockStart: 'lockTs', readAt: 'readTs' },
+  'commit-key': { lockStart: 'lockTs', myStart: 'startTs' },
+};
+
+/** Whether an answer and a verdict agree on the result, and on every fact that both have. */
+const agrees = ({ rule, said, facts }: RuleAnswer, verdict: Verdict): boolean =>
+  said === verdict.holds &&
+  Object.entries(facts).every(([name, value]) => {
+    const recorded = verdict.facts[RENAMED[rule]?.[name] ?? name];
+    return recorded === undefined || recorded === value;
+  });
+
+/**
+ * The distinct answers that may have decided this verdict, from the rule that was written under `name`. One step of a
+ * node can ask a rule many times, so the facts are certain only if there is exactly one.
+ */
+export function answersBehind(
+  asked: Asked,
+  record: JournalRecord,
+  verdict: Verdict,
+  name: string,
+): RuleAnswer[] {
+  const answers = recordsIn(inputOf(asked, record), 'node/rule-asked')
+    .filter(({ n, event }) => n < record.n && event.rule === name && agrees(event, verdict))
+    .map(({ event }) => [JSON.stringify(event.facts), event] as const);
+  return [...new Map(answers).values()];
+}
