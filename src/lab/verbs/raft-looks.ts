@@ -10,6 +10,7 @@ import {
 import { rulesText } from '../../projections/topics/rules/rules-text.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { looks, type Verb } from './verb.ts';
+import { ruleById } from '../../tikv/node/all-rules.ts';
 
 /** tikv-ctl names its arguments: `raft log -r 1 -i 8`. */
 function optional(args: Args, name: string): Args {
@@ -17,11 +18,20 @@ function optional(args: Args, name: string): Args {
   return args;
 }
 
-/** The id of the rule that comes next in the line. */
-export const ruleNamed = (args: Args): string =>
+/** Reads the name of any rule or mutation. */
+const ruleNamed = (args: Args): string =>
+  args.value({ type: 'rule' }, (word) => ruleById(word)?.id ?? ruleIdOf(word), notARule);
+
+/** Reads the name of a mutation, or of a rule that can be switched off. */
+export const switchNamed = (args: Args): string =>
   args.value({ type: 'rule' }, ruleIdOf, (word) =>
-    paragraph([t('`{word}` is not a rule.', { word }), ruleNaming()]),
+    ruleById(word) === undefined
+      ? notARule(word)
+      : paragraph([t('The rule `{word}` cannot be switched off.', { word }), ruleNaming()]),
   );
+
+const notARule = (word: string): string =>
+  paragraph([t('`{word}` is not a rule.', { word }), ruleNaming()]);
 
 /** How rules are named. */
 export const ruleNaming = (): string =>

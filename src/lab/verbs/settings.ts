@@ -16,7 +16,7 @@ import { configJson } from '../pd-ctl/pd-config-json.ts';
 import { settingsText } from '../pd-ctl/pd-text.ts';
 import { pdConfig, placementRules, regionLabel } from './pd-config.ts';
 import { wholeName } from './pd.ts';
-import { ruleNamed } from './raft-looks.ts';
+import { switchNamed } from './raft-looks.ts';
 import { does, looks, type Action, type Verb } from './verb.ts';
 
 export const SETTING_VERBS: readonly Verb[] = [
@@ -28,7 +28,7 @@ export const SETTING_VERBS: readonly Verb[] = [
       ),
     example: 'mutate M03 on',
     read(args) {
-      const rule = ruleNamed(args);
+      const rule = switchNamed(args);
       return does({ type: 'mutate', rule, on: args.oneOf(['on', 'off'], 'on-or-off') === 'on' });
     },
   },

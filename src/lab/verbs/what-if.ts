@@ -4,7 +4,7 @@ import { t } from '../../language/translate.ts';
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
 import type { Args } from '../syntax/line-args.ts';
 import type { Change, Verb } from './verb.ts';
-import { ruleNamed } from './raft-looks.ts';
+import { switchNamed } from './raft-looks.ts';
 
 const indexOf = (args: Args): number => args.count('command-number', 999_999) - 1;
 
@@ -12,7 +12,7 @@ function readChange(args: Args): Change {
   if (args.has('without', t('leave a command out')))
     return { type: 'remove', index: indexOf(args) };
   if (args.has('mutate', t('switch a rule off'))) {
-    const rule = ruleNamed(args);
+    const rule = switchNamed(args);
     args.oneOf(['at'], 'at-and-time');
     return { type: 'rule-off', rule, at: args.duration() };
   }

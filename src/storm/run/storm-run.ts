@@ -22,6 +22,7 @@ import type { Region } from '../../tikv/raftstore/region.ts';
 import { isTombstone, operationsLeft } from './progress.ts';
 import { replayProblem } from './replays.ts';
 import { shortcutProblem } from './shortcuts.ts';
+import { NEWEST_EDITION } from '../../tikv/editions.ts';
 
 /** A broken promise, in one sentence. */
 export type Breach = string;
@@ -149,6 +150,7 @@ export class Storm {
     seed: number,
     cluster: ClusterConfig,
     watch: (records: readonly JournalRecord[]) => void = () => undefined,
+    edition: number = NEWEST_EDITION,
   ): Promise<Storm> {
     const storm = new Storm();
     const take = (records: readonly JournalRecord[]): void => {
@@ -158,6 +160,7 @@ export class Storm {
     storm.#lab = await startInMemory({
       seed,
       cluster,
+      edition,
       onRecords: take,
       hosts: storm.#hosts,
     });

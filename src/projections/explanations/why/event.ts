@@ -109,17 +109,19 @@ function whyRecord(asked: Asked, record: JournalRecord): Explanation {
   }
   const own = causesOf(asked, record);
   const causes = own.length > 0 ? own : triggered(asked, record);
-  const root = explained(rootOf(asked, record, causes), () => causes);
-  const ruling = rulingBehind(asked, record);
+  const ruling = event.type === 'node/rule-asked' ? null : rulingBehind(asked, record);
+  // If a rule decided this very event, that is a better answer than the message that triggered it.
+  const isDecided = ruling?.record === record && ruling.sentence !== '';
+  const root = explained(isDecided ? ruling : rootOf(asked, record, causes), () => causes);
   return explain(asked, {
     question: t('Why did this happen?'),
     answer: root,
-    roots: ruling === null ? [root] : [root, ruling],
+    roots: ruling === null || isDecided ? [root] : [root, ruling],
     region: 'region' in event && typeof event.region === 'number' ? event.region : null,
     concerns: (violation) =>
       violation.record === n || violation.witnesses.some((each) => sameId(each, id)),
     until: record.at,
-    ...reaction(asked, record, causes),
+    ...(isDecided ? { isDecided } : reaction(asked, record, causes)),
     ...ownQuestion(asked, record),
   });
 }

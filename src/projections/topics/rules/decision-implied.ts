@@ -8,6 +8,7 @@ import { isJoint, membersOf } from '../../state/membership.ts';
 import { settingAt } from '../cluster/past-settings.ts';
 import {
   during,
+  having,
   isOf,
   last,
   withId,
@@ -18,6 +19,7 @@ import {
 import { isSameInput, ownCause } from '../journal/turns.ts';
 import { lastRole, lastStart, regionAt } from '../raft/past-state.ts';
 import { callSent, type Sent } from '../trace/calls.ts';
+import type { Peer } from '../../../tikv/raftstore/region.ts';
 
 /** What a rule must have said for an event to happen. */
 export interface ImpliedVerdict {
@@ -55,6 +57,19 @@ const READERS: { readonly [Type in LoomEvent['type']]?: Reader<Type> } = {
   },
   'raft/became-leader': winningVotes,
   'raft/became-follower': higherTerm,
+  'raft/persisted': (asked, record) => tooFewCopies(asked, record, record.event.index),
+  'raft/progress-changed': (asked, record) => {
+    const { region, peer, matched } = record.event;
+    const before = last(
+      asked,
+      'raft/progress-changed',
+      record,
+      having({ region, peer }, record.id.node),
+    );
+    return matched > (before?.event.matched ?? matched)
+      ? tooFewCopies(asked, record, matched)
+      : null;
+  },
   'raft/stale-ignored': (_, { event: { message, messageTerm, term } }) =>
     message === 'MsgAppend' ? no('raft/append-term', { messageTerm, term }) : null,
   'raftstore/request-refused': refusal,
@@ -107,24 +122,68 @@ function electionTimeout(asked: Asked, record: OfReplica): ImpliedVerdict | null
   return yes('raft/election-timeout', { electionElapsed, randomizedElectionTimeout });
 }
 
+/** Null if the voters are unknown, or in a joint configuration, where a rule counts the old and the new ones separately. */
+function votersAt(asked: Asked, record: OfReplica): Peer[] | null {
+  const replica = replicaOf(record);
+  const region = lastStart(asked, replica, record) && regionAt(asked, replica, record);
+  return !region || isJoint(membersOf(region))
+    ? null
+    : region.peers.filter(({ role }) => role === 'Voter');
+}
+
 function winningVotes(asked: Asked, won: RecordOf<'raft/became-leader'>): ImpliedVerdict | null {
   const replica = replicaOf(won);
   const isOurs = isOf(replica);
   if (last(asked, 'raftstore/leader-forced', won, isOurs)?.at === won.at) return null;
   const began = last(asked, 'raft/became-candidate', won, isOurs);
-  const region = lastStart(asked, replica, won) && regionAt(asked, replica, won);
-  const members = region && membersOf(region);
-  // In a joint configuration the rule is asked twice, so there is no single count.
-  if (!began || !members || isJoint(members)) return yes('raft/vote-majority', null);
-  const self = region.peers.find(({ storeId }) => storeNode(storeId) === replica.store)?.id;
+  const voters = votersAt(asked, won);
+  if (began === null || voters === null) return yes('raft/vote-majority', null);
+  const self = voters.find(({ storeId }) => storeNode(storeId) === replica.store)?.id;
   const answers = during(asked, 'raft/vote-received', { from: began.at, to: won.at }, isOurs)
     .filter(({ n }) => n > began.n && n < won.n)
     .map(({ event }) => event)
     .filter(({ from, granted, verdict }) => from !== self && granted && verdict.holds);
-  const votes = [self ?? 0, ...answers.map(({ from }) => from)].filter((peer) =>
-    members.incoming.includes(peer),
+  const votes = [self, ...answers.map(({ from }) => from)].filter((peer) =>
+    voters.some(({ id }) => id === peer),
   ).length;
-  return yes('raft/vote-majority', { votes, voters: members.incoming.length });
+  return yes('raft/vote-majority', { votes, voters: voters.length });
+}
+
+/** A leader counts an entry's copies whenever it learns of one. If it does not commit its own entry then, they were too few. */
+function tooFewCopies(asked: Asked, record: OfReplica, index: number): ImpliedVerdict | null {
+  const replica = replicaOf(record);
+  const isOurs = isOf(replica);
+  const won = lastRole(asked, replica, record);
+  if (won?.event.type !== 'raft/became-leader' || index <= won.event.lastIndex) return null;
+  if (
+    won.n < asked.records.wholeFrom ||
+    (last(asked, 'raft/committed', record.at, isOurs)?.event.index ?? 0) >= index
+  )
+    return null;
+  const voters = votersAt(asked, record);
+  if (voters === null) return null;
+  const hasEntry = ({ id: peer, storeId }: Peer): boolean => {
+    const isSoFar = (each: OfReplica): boolean => isOurs(each) && each.n <= record.n;
+    const news =
+      storeNode(storeId) === replica.store
+        ? last(asked, 'raft/persisted', record.at, isSoFar)
+        : last(
+            asked,
+            'raft/progress-changed',
+            record.at,
+            (each) => isSoFar(each) && each.event.peer === peer,
+          );
+    return (
+      news !== null &&
+      news.n > won.n &&
+      ('index' in news.event ? news.event.index : news.event.matched) >= index
+    );
+  };
+  return no('raft/commit-quorum', {
+    index,
+    holders: voters.filter(hasEntry).length,
+    voters: voters.length,
+  });
 }
 
 function higherTerm(asked: Asked, record: RecordOf<'raft/became-follower'>): ImpliedVerdict | null {

@@ -3,7 +3,7 @@
 import type { JournalRecord } from '../../../sim/record.ts';
 import type { Verdict } from '../../../tikv/rules/rule.ts';
 import type { RuleAnswer } from '../../../tikv/rules/written-rules.ts';
-import type { Asked } from '../journal/search.ts';
+import { last, type Asked, type RecordOf } from '../journal/search.ts';
 import { inputOf, recordsIn } from '../trace/inputs.ts';
 
 /** Exercises give these facts simpler names. Each pair has the exercise's name for a fact, and then the verdict's. */
@@ -34,8 +34,14 @@ export function answersBehind(
   verdict: Verdict,
   name: string,
 ): RuleAnswer[] {
-  const answers = recordsIn(inputOf(asked, record), 'node/rule-asked')
-    .filter(({ n, event }) => n < record.n && event.rule === name && agrees(event, verdict))
+  const isCandidate = ({ n, id, event }: RecordOf<'node/rule-asked'>): boolean =>
+    n < record.n && id.node === record.id.node && event.rule === name && agrees(event, verdict);
+  // A transaction's command is recorded only after its write, some steps after it asked the rules.
+  const asking = record.event.type.startsWith('txn/')
+    ? last(asked, 'node/rule-asked', record, isCandidate)
+    : record;
+  const answers = recordsIn(asking && inputOf(asked, asking), 'node/rule-asked')
+    .filter(isCandidate)
     .map(({ event }) => [JSON.stringify(event.facts), event] as const);
   return [...new Map(answers).values()];
 }

@@ -11,6 +11,7 @@ import type { RuleAnswer } from '../../../tikv/rules/written-rules.ts';
 import { impliedVerdict } from './decision-implied.ts';
 import { valuesOf } from './decision-values.ts';
 import { answersBehind } from './decision-written.ts';
+import { predicateUnder } from '../../../tikv/rules/switches.ts';
 
 /** A rule without a recorded verdict, as it was at this record, or else as it is now. */
 export function ruleAlone(asked: Asked, id: string, record: JournalRecord | null = null): Decision {
@@ -27,12 +28,40 @@ export function verdictsIn({ event }: JournalRecord): readonly Verdict[] {
 /** The decision behind one of a record's verdicts. */
 export function decisionOf(asked: Asked, record: JournalRecord, verdict: Verdict): Decision {
   const rule = must(ruleById(verdict.rule), `the rule ${verdict.rule}`);
-  const override = switchAt(asked, rule, record.n);
+  const override = switchBehind(asked, record, verdict, rule);
   // An exercise leaves special cases to the rule itself, so only the verdict's mark shows that a written rule was asked.
   const written = 'written' in verdict.facts ? writtenDecision(asked, record, verdict, rule) : null;
   const { holds } = verdict;
-  return written ?? { rule: rule.id, record: record.n, override, holds, values: valuesOf(verdict) };
+  return (
+    written ?? {
+      rule: rule.id,
+      record: record.n,
+      override,
+      holds,
+      values: valuesOf(verdict) ?? noValuesNeeded(rule, override),
+    }
+  );
 }
+
+/** A transaction's rules name their switch in the verdict. Their record comes later, when the switch may have changed. */
+function switchBehind(
+  asked: Asked,
+  { n }: JournalRecord,
+  { facts }: Verdict,
+  rule: AnyRule,
+): Override | null {
+  if (!/^(txn|mvcc)\//.test(rule.id)) return switchAt(asked, rule, n);
+  const { broken: name } = facts;
+  return typeof name === 'string' ? { type: 'switch', name } : null;
+}
+
+/** Most switches leave a constant in the rule's place, which needs no facts. For any other code this returns null. */
+const noValuesNeeded = (rule: AnyRule, override: Override | null): Decision['values'] =>
+  override?.type === 'switch' &&
+  rule.holds !== undefined &&
+  predicateUnder(rule, override.name).length === 0
+    ? {}
+    : null;
 
 /** The decision as a written rule made it, or null if none was in force. */
 function writtenDecision(
@@ -42,13 +71,15 @@ function writtenDecision(
   rule: AnyRule,
 ): Decision | null {
   const override = overrideAt(asked, rule, record.n);
-  if (override?.type === 'switch' || override?.type === 'edition') return null;
   const decision = { rule: rule.id, record: record.n, holds: verdict.holds };
   const [answer, ...others] =
     [exerciseOf(rule) ?? rule.id, rule.id]
       .map((name) => answersBehind(asked, record, verdict, name))
       .find((answers) => answers.length > 0) ?? [];
-  if (answer === undefined) return override && { ...decision, override, values: null };
+  if (answer === undefined)
+    return override?.type === 'written' ? { ...decision, override, values: null } : null;
+  // A store or PD still asks an expression that was written under the rule's id, even if a switch then overrules it.
+  if (answer.rule === rule.id && override?.type === 'switch') return null;
   return {
     ...decision,
     override: overrideBy(answer),
@@ -82,10 +113,10 @@ export function impliedDecision(asked: Asked, record: JournalRecord): Decision |
   const { rule: id, holds, assumesRule = false } = implied;
   const rule = must(ruleById(id), `the rule ${id}`);
   const override = overrideAt(asked, rule, record.n);
-  const values = assumesRule && override !== null ? null : implied.facts;
+  const values = assumesRule && override !== null ? noValuesNeeded(rule, override) : implied.facts;
   if (override?.type === 'written')
     return writtenDecision(asked, record, { rule: id, holds, facts: values ?? {} }, rule);
-  // These rules refuse nothing while they are switched off, so the refusal then came from another check.
+  // While a rule is switched off, a refusal may have come from another check.
   return override !== null && !holds
     ? null
     : { rule: id, record: record.n, override, holds, values };

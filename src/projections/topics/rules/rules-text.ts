@@ -1,24 +1,24 @@
 // The answer to `rules`: the rules that nodes decide by, and which of them are broken on purpose.
 
 import { paragraph, t } from '../../../language/translate.ts';
-import { RULE_NAMES } from '../../../sim/broken-rules.ts';
 import type { World } from '../../state/world.ts';
 import { brokenName, brokenWords } from './mutation-words.ts';
 import { ruleWords } from './rule-words.ts';
+import { ALL_RULES } from '../../../tikv/node/all-rules.ts';
+import { switchesOf } from '../../../tikv/rules/switches.ts';
+import { overrideAt } from './decision-overrides.ts';
+import { originLines } from './source-words.ts';
+import type { Asked } from '../journal/search.ts';
 
 // Untranslated: this is a console line.
 const ruleOff = (name: string): string => `rule ${name} off`;
 // Untranslated: this is a console line.
 const mutateOff = (id: string): string => `mutate ${brokenName(id)} off`;
 
-/** All rules with their sentences, broken ones first; or one of them. `rule` is its id. */
-export function rulesText(
-  { broken, written }: Pick<World, 'broken' | 'written'>,
-  rule: string | null,
-): string {
-  if (rule !== null)
-    return [ruleLine(rule), ...brokenLines(broken.filter((id) => id === rule))].join('\n');
-  const rules = RULE_NAMES.filter((id) => !id.startsWith('mut:'));
+/** Lists all rules with their sentences, after those that are changed. With the id of a rule or a mutation, it describes only that. */
+export function rulesText({ broken, written }: World, id: string | null, asked: Asked): string {
+  if (id !== null) return oneRuleText(asked, id);
+  const rules = ALL_RULES.map((rule) => rule.id).filter((each) => !each.startsWith('mut:'));
   const yours = Object.entries(written).map(([name, text]) =>
     t('Your rule for {name}: {text}. To restore TiKV’s: {line}', {
       name,
@@ -27,6 +27,23 @@ export function rulesText(
     }),
   );
   return [...yours, ...brokenLines(broken), ...rules.map(ruleLine)].join('\n');
+}
+
+/** A mutation is followed by the rules that it changes. */
+function oneRuleText(asked: Asked, id: string): string {
+  const { broken, records } = asked.world;
+  const rules = ALL_RULES.filter((rule) => rule.id === id || switchesOf(rule).includes(id));
+  const origins = rules.flatMap((rule) => {
+    const override = overrideAt(asked, rule, records);
+    // The last lines describe each switch, and say how to restore the rule.
+    const lines = originLines({
+      rule: rule.id,
+      override: override?.type === 'switch' ? null : override,
+    });
+    return rule.id === id ? lines : [ruleLine(rule.id), ...lines];
+  });
+  const switches = broken.filter((name) => rules.some((rule) => switchesOf(rule).includes(name)));
+  return [ruleLine(id), ...origins, ...brokenLines(switches)].join('\n');
 }
 
 const ruleLine = (id: string): string =>

@@ -25,6 +25,7 @@ import {
 } from './obstacles.ts';
 import { forceOrder, stageCause, type Stage } from './recovery.ts';
 import { regionAt, stateAt } from '../../../topics/raft/past-state.ts';
+import { ruleAlone } from '../../../topics/rules/decisions.ts';
 
 /** What a store needs from a majority: that it has the log up to an index, that it answers Raft or CheckLeader, or its votes. */
 type Need = Logged | 'answers' | 'confirmations' | 'votes';
@@ -121,8 +122,21 @@ export function noMajority(
     '{count, plural, =0 {{store} had to wait for its own disk.} one {{store} needed a majority, and {others} was slow or silent.} other {{store} needed a majority, and {others} were slow or silent.}}{isOwnToo, select, true { Its own disk was behind too.} other {}}',
     { isOwnToo, count: others.length, store: nodeName(store), others: nodeNames(others) },
   );
-  return [cause(['no-majority', store, ...others], record, sentence, () => causes)];
+  const rule = typeof need === 'object' ? 'raft/commit-quorum' : MAJORITY_RULES[need];
+  // The cause borrows a fault's record, but the rule matters as it was when the wait ended.
+  const end = latest([record, last(asked, 'network/sent', span.to)]);
+  const decision = rule === null ? null : ruleAlone(asked, rule, end);
+  return [
+    { ...cause(['no-majority', store, ...others], record, sentence, () => causes), decision },
+  ];
 }
+
+/** Plain answers serve both reads and the leader's check of its quorum, so they belong to no single rule. */
+const MAJORITY_RULES = {
+  votes: 'raft/vote-majority',
+  confirmations: 'resolved-ts/confirm-leader',
+  answers: null,
+} as const;
 
 interface Troubled {
   readonly peer: Peer;

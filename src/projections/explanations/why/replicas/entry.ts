@@ -230,7 +230,7 @@ function uncommitted(asked: Asked, best: Replica, wanted: Entry): Root {
     )
     .map(({ store }) => store);
   const needed = neededWords(majoritiesOf(membersIn(world, region)));
-  const decision = ruleAlone(asked, 'raft/commit-quorum');
+  const decision = lastCount(asked, best, index) ?? ruleAlone(asked, 'raft/commit-quorum');
   const copies =
     decision.override !== null
       ? t(
@@ -245,6 +245,20 @@ function uncommitted(asked: Asked, best: Replica, wanted: Entry): Root {
   const leader = leaderOf(world, region);
   const claims = leader === null ? [] : [led(leader, world.at)];
   return { ...answer(null, sentence), decision, claims };
+}
+
+/** The last time that this leader counted the entry's copies and found too few. */
+function lastCount(asked: Asked, replica: Replica, index: number): Decision | null {
+  if (replica.role !== 'leader') return null;
+  const { store, region, since } = replica;
+  const span = { from: since, to: asked.world.at };
+  const news = [
+    ...during(asked, 'raft/persisted', span, having({ region, index }, store)),
+    ...during(asked, 'raft/progress-changed', span, having({ region, matched: index }, store)),
+  ];
+  return (
+    news.toSorted((a, b) => b.n - a.n).flatMap((record) => decisionsIn(asked, record))[0] ?? null
+  );
 }
 
 /** What the replica that has an entry still lacks to commit it. */

@@ -1,0 +1,164 @@
+import { expect, test } from 'vitest';
+import type { Lab } from '../../../lab/lab.ts';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { whyOf } from '../../../testing/harness/drivers/why-of.ts';
+import { ALL_RULES } from '../../../tikv/node/all-rules.ts';
+import type { Decision } from '../../topics/rules/decision.ts';
+import { latestDecision, ruleAlone } from '../../topics/rules/decisions.ts';
+import { sourceWords } from '../../topics/rules/source-words.ts';
+
+const run = (lab: Lab, lines: string): Promise<void> => runAll(lab, lines.split('; '));
+
+/** S1 leads, and the accounts ann and bob exist. */
+async function after(lines: string): Promise<Lab> {
+  const lab = await labOf();
+  await run(
+    lab,
+    `wait 3s; transfer-leader s1; wait 1s; begin; put ann 90; put bob 90; commit; wait 1s; ${lines}`,
+  );
+  return lab;
+}
+
+const lastEvent = (lab: Lab, type: string): string => `event ${lab.journal.ofType(type).at(-1)?.n}`;
+
+async function decisionsOn(lab: Lab, subject: string): Promise<Decision[]> {
+  const { reasons } = await whyOf(lab, `why ${subject}`);
+  return reasons.flatMap(({ decision }) => decision ?? []);
+}
+
+/** Each answer must begin with this decision, and have its values. */
+async function expectFirst(
+  lab: Lab,
+  subjects: readonly string[],
+  wanted: Partial<Decision>,
+): Promise<void> {
+  for (const subject of subjects) {
+    const [first] = await decisionsOn(lab, subject);
+    expect.soft(first, subject).toMatchObject({ override: null, ...wanted });
+    expect.soft(first?.values, subject).toBeTruthy();
+  }
+}
+
+const STALE_CANDIDATE =
+  'isolate s3; put a 1; wait 500ms; kill s1; wait 3s; heal; campaign s3; wait 90ms';
+
+test('a refused vote rests on the comparison of the logs', async () => {
+  const lab = await after(STALE_CANDIDATE);
+  const [voted, heard] = ['raft/voted', 'raft/vote-received'].map((type) =>
+    lab.journal.ofType(type).findLast(({ event }) => 'granted' in event && !event.granted),
+  );
+  const subjects = [
+    'vote s2',
+    `event ${voted?.n}`,
+    `event ${heard?.n}`,
+    `message s2#${heard?.cause?.n}`,
+  ];
+  await expectFirst(lab, subjects, { rule: 'raft/vote-log', holds: false });
+  expect((await whyOf(lab, 'why vote s2')).text).toContain('Raft §5.4.1 · raft-rs is_up_to_date');
+});
+
+test.each([
+  ['mutate M01 on', 'mutate M01 off', { type: 'switch', name: 'mut:M01' }, 'Switched off'],
+  [
+    'rule vote {term >= myTerm}',
+    'rule vote off',
+    { type: 'written', name: 'vote', text: 'term >= myTerm' },
+    'Replaced',
+  ],
+] as const)(
+  'a vote under `%s` says so after the rule is restored',
+  async (change, undo, override, words) => {
+    const lab = await after(`${change}; ${STALE_CANDIDATE}; ${undo}`);
+    await expectFirst(lab, ['vote s2'], { rule: 'raft/vote-log', holds: true, override });
+    const { text, reasons } = await whyOf(lab, 'why vote s2');
+    expect(reasons[0]?.rule).toBeNull();
+    expect(text).toContain(words);
+    expect(text).not.toContain('at least as');
+  },
+);
+
+test('a commit rests on the count of copies', async () => {
+  const lab = await after('put a 1; wait 1s');
+  const entry = (): string => `entry ${lab.world.replicas['s1']?.[1]?.log.lastIndex}`;
+  const rule = 'raft/commit-quorum';
+  const quorum = { rule, holds: true, values: { voters: 3 } };
+  await expectFirst(lab, ['c1', 'op 4', entry()], quorum);
+  for (const mode of ['', 'pessimistic', 'async', '1pc']) {
+    await run(lab, `move 1 ann bob ${mode} as T; wait 2s`);
+    await expectFirst(lab, ['c1', 'txn T'], quorum);
+  }
+  await run(lab, 'kill s2; kill s3; put a 2; wait 200ms');
+  await expectFirst(lab, ['c1', entry()], { rule, holds: false, values: { holders: 1 } });
+  await run(lab, 'mutate M10 on; c2: put b 3; wait 300ms');
+  const override = { type: 'switch', name: 'mut:M10' } as const;
+  await expectFirst(lab, ['c2', entry()], {
+    rule,
+    override,
+    values: { holders: 1, leaderHasIt: true },
+  });
+  expect((await whyOf(lab, `why ${entry()}`)).text).not.toContain('a majority had');
+});
+
+test('a write conflict is found from the operation, the transaction and the event', async () => {
+  const lab = await after(
+    'begin as T; put ann 1; wait 1s; c2: move 1 ann bob; wait 2s; commit; wait 1s',
+  );
+  const conflict = { rule: 'txn/write-conflict', holds: true };
+  await expectFirst(lab, ['c1', 'txn T', lastEvent(lab, 'txn/prewrite-rejected')], conflict);
+  const asked = { world: lab.world, records: lab.journal };
+  const latest = (to: number): Decision =>
+    latestDecision(asked, conflict.rule, { from: 0, to }, true);
+  expect(latest(Infinity)).toEqual((await decisionsOn(lab, 'c1'))[0]);
+  expect(latest(latest(Infinity).record!)).toMatchObject({ record: null, values: null });
+});
+
+test.each(['read ann bob', 'begin; c2: get bob', 'begin; c2: scan a z'])(
+  '`%s` at a lock names the rule while it waits, and afterward',
+  async (read) => {
+    const lab = await after(
+      `kill c1 at before-primary-commit; move 1 ann bob as T; wait 1s; c2: ${read}`,
+    );
+    for (const wait of ['wait 500ms', 'wait 8s']) {
+      await run(lab, wait);
+      const subjects = ['c2', 'key bob', lastEvent(lab, 'mvcc/read-blocked')];
+      await expectFirst(lab, subjects, {
+        rule: 'mvcc/lock-blocks-read',
+        holds: true,
+        values: { isBypassed: false },
+      });
+    }
+  },
+);
+
+test('a writer removes an expired lock', async () => {
+  const lab = await after(
+    'kill c1 at before-primary-commit; move 1 ann bob as T; wait 9s; c2: begin; c2: put ann 1; c2: commit; wait 2s',
+  );
+  await expectFirst(lab, ['c2', 'txn T', lastEvent(lab, 'txn/status-checked')], {
+    rule: 'txn/lock-expired',
+    holds: true,
+  });
+});
+
+test.each([
+  [
+    'config set resolved-ts.enable true; wait 3s; read ann --stale 0s --store s2',
+    'resolved-ts/read-within-safe-ts',
+  ],
+  ['put a 1; wait 1s; split m; wait 2s; put a 2', 'raftstore/epoch-current'],
+])('after `%s`, the refusal rests on %s', async (lines, rule) => {
+  const lab = await after(`${lines}; wait 1s`);
+  await expectFirst(lab, ['c1'], { rule, holds: false });
+});
+
+test('`rules` knows every rule, its source, and what has taken its place', async () => {
+  const lab = await after('mutate M02 on; rule commit {copies > 1}');
+  const answerTo = async (line: string): Promise<string> => JSON.stringify(await lab.run(line));
+  for (const rule of ALL_RULES)
+    expect(await answerTo(`rules ${rule.id}`)).toContain(sourceWords(rule));
+  expect(await answerTo('rules raft/vote-log')).toContain('mutate M02 off');
+  expect(await answerTo('rules raft/commit-quorum')).toContain('copies > 1');
+  expect(await answerTo('mutate txn/lock-expired on')).toContain('cannot be switched off');
+  const old = { world: lab.world, records: lab.journal, firstEdition: 2 };
+  expect(ruleAlone(old, 'client/bound-retries').override).toEqual({ type: 'edition', edition: 2 });
+});

@@ -1,0 +1,243 @@
+// Checks every decision in the journals of storms: the code that the page shows, run on the values that it shows, must give
+// the recorded verdict. LOOM_DECISION_STORMS sets the number of storms, and LOOM_DECISION_SEED the first seed.
+
+import { createContext, runInContext } from 'node:vm';
+import { RULE_CODE } from 'virtual:rule-code';
+import { expect, onTestFinished, test } from 'vitest';
+import { recordsOf, type Asked } from '../projections/topics/journal/search.ts';
+import type { Decision } from '../projections/topics/rules/decision.ts';
+import { decisionsIn, verdictsIn } from '../projections/topics/rules/decisions.ts';
+import { shownCode, type Piece } from '../projections/topics/rules/rule-code.ts';
+import type { Command } from '../sim/command.ts';
+import type { JournalRecord } from '../sim/record.ts';
+import { RULE_ANSWERS } from '../testing/fixtures/rule-answers.ts';
+import { sampled } from '../testing/harness/whole-matrix.ts';
+import { NEWEST_EDITION } from '../tikv/editions.ts';
+import { ruleById } from '../tikv/node/all-rules.ts';
+import type { Rule } from '../tikv/rules/rule.ts';
+import { kindOf } from './profiles/kinds.ts';
+import { BANKS, PROFILES, STORES_IN_TURN } from './profiles/profiles.ts';
+import { Storm } from './run/storm-run.ts';
+
+const STORMS = Number(process.env['LOOM_DECISION_STORMS'] ?? sampled(6, 20));
+const FIRST_SEED = Number(process.env['LOOM_DECISION_SEED'] ?? 0);
+/** A wrong rule can make stores exchange messages without end. */
+const RECORDS_MAX = 100_000;
+
+/** The first few are enough to meet all the main rules. */
+const ALL_PROFILES = [
+  ...new Set([
+    'bank',
+    'elections',
+    'late',
+    'readers',
+    'regions',
+    'garbage',
+    'splits',
+    'generic',
+    'liars',
+    ...PROFILES,
+  ] as const),
+];
+
+const SWITCHES = [
+  ['mut:M02', 'mut:M10', 'mut:M19', 'mut:M13'],
+  ['mut:M01', 'mut:M02', 'mut:D5', 'mut:M20', 'mut:M18', 'mut:M12'],
+  ['mut:M02', 'raft/vote-log', 'mut:M03', 'mut:M25', 'mut:M26', 'resolved-ts/read-within-safe-ts'],
+  ['raft/vote-once', 'mut:M07', 'mut:M15', 'txn/write-conflict', 'mut:M06', 'mut:M09'],
+];
+
+const WRITTEN_BY_ID = {
+  'raft/vote-log': 'term >= myTerm',
+  'raft/vote-once': 'vote == 0 || vote == candidate || pre',
+  'raft/commit-current-term': 'entryTerm >= term',
+  'raftstore/epoch-current': 'version >= currentVersion',
+  'raftstore/lease-valid': "lease == 'valid'",
+  'pd/heartbeat-fresh': 'knownTerm == null || term > knownTerm',
+};
+
+/** A storm runs with switches, written rules, both or neither. */
+function changesOf(seed: number, on: boolean): Command[] {
+  const turn = Math.floor(seed / 4);
+  const switches = seed % 2 === 1 ? SWITCHES[turn % SWITCHES.length]! : [];
+  const answers = [...new Set(RULE_ANSWERS.map(({ exercise }) => exercise))].map((name, i) => {
+    const wanted = i === turn % 10 ? 'unsafe' : 'right';
+    const texts = RULE_ANSWERS.filter(({ exercise, kind }) => exercise === name && kind === wanted);
+    return [name, texts[turn % texts.length]!.text] as const;
+  });
+  const byId = Object.entries(WRITTEN_BY_ID);
+  const written = [[], [], answers, turn % 2 === 0 ? byId : [...byId, ...answers]][seed % 4]!;
+  return [
+    ...switches.map((rule): Command => ({ type: 'mutate', rule, on })),
+    ...written.map(([rule, text]): Command => ({
+      type: 'write-rule',
+      rule,
+      text: on ? text : null,
+    })),
+  ];
+}
+
+/** The rules are changed only for the middle of the storm, so the present state does not tell what decided. */
+async function play(
+  seed: number,
+  watch: (batch: readonly JournalRecord[]) => void,
+): Promise<Pick<Asked, 'world' | 'edition'>> {
+  const profile = ALL_PROFILES[seed % ALL_PROFILES.length]!;
+  const stores = STORES_IN_TURN[seed % 3]!;
+  // Locks take a while to expire.
+  const seconds = profile === 'readers' || BANKS.some((bank) => bank === profile) ? 60 : 20;
+  const kind = kindOf({ seed, profile, seconds, stores });
+  const edition = seed % 5 === 4 ? 1 + (seed % (NEWEST_EDITION - 1)) : NEWEST_EDITION;
+  const watchBoth = (batch: readonly JournalRecord[]): void => {
+    kind.watch?.(batch);
+    watch(batch);
+  };
+  const storm = await Storm.start(seed, kind.cluster, watchBoth, edition);
+  storm.recordsMax = RECORDS_MAX;
+  const { conductor } = storm;
+  for (const [share, commands] of [
+    [0.3, changesOf(seed, true)],
+    [0.8, changesOf(seed, false)],
+    [1, []],
+  ] as const) {
+    while (conductor.now < share * seconds * 1_000_000 && !storm.isCutOff) await kind.act(storm);
+    for (const command of commands)
+      expect(await conductor.give(command)).toMatchObject({ ok: true });
+  }
+  return { world: storm.world, edition };
+}
+
+const CONTEXT = createContext({ TS_MAX: Infinity });
+const results = new Map<string, boolean | string>();
+
+/** Runs the code with each shown value in place of its name. It returns an error's text if it reaches a name without a value. */
+function evaluate(pieces: readonly Piece[], isWritten: boolean): boolean | string {
+  const shown = pieces
+    .map(({ text, value }) => (value === null ? text : `(${value.replace(/(?<=^\d+)½$/, '.5')})`))
+    .join('');
+  // In a written rule, null is neither less nor greater than a number. JavaScript treats only undefined that way.
+  const code = isWritten ? shown.replaceAll('null', 'undefined') : shown;
+  try {
+    if (!results.has(code)) results.set(code, Boolean(runInContext(code, CONTEXT)));
+  } catch (error) {
+    results.set(code, `${code}: ${String(error)}`);
+  }
+  return results.get(code)!;
+}
+
+/** Some values of these rules are derived from other events. Wrong ones could still give the right verdict. */
+const DERIVED = [
+  'raft/election-timeout',
+  'raft/vote-majority',
+  'raft/higher-term',
+  'raft/append-term',
+  'raft/commit-quorum',
+  'raft/read-index-quorum',
+  'raftstore/leader-only',
+  'raftstore/epoch-current',
+  'raftstore/lease-valid',
+  'raftstore/split-size',
+  'resolved-ts/read-within-safe-ts',
+  'mvcc/version-visible',
+  'mvcc/lock-blocks-read',
+  'txn/deadlock',
+  'txn/self-rolled-back',
+];
+
+type Facts = Readonly<Record<string, unknown>>;
+type Question = readonly [rule: string, facts: Facts];
+
+/** Returns a list that receives the facts with which the engine really asks those rules. */
+function listenToRules(): Question[] {
+  const questions: Question[] = [];
+  for (const id of DERIVED) {
+    const rule = ruleById(id) as Rule<Facts>;
+    const { holds } = rule;
+    const listening = (facts: Facts): boolean => {
+      questions.push([id, { ...facts }]);
+      return holds(facts);
+    };
+    Object.assign(rule, { holds: listening });
+    onTestFinished(() => void Object.assign(rule, { holds }));
+  }
+  return questions;
+}
+
+const wasAsked = ({ rule, values }: Decision, questions: readonly Question[]): boolean =>
+  questions.some(
+    ([id, facts]) =>
+      id === rule &&
+      Object.entries(values ?? {}).every(
+        ([name, value]) =>
+          !(name in facts) || value === (facts[name] === Infinity ? 'max' : facts[name]),
+      ),
+  );
+
+const MAIN_OUTCOMES = [
+  'raft/vote-log true',
+  'raft/vote-log false',
+  'raft/vote-once false',
+  'raft/election-timeout true',
+  'raft/vote-majority true',
+  'raft/commit-quorum true',
+  'raft/commit-quorum false',
+  'raft/commit-current-term true',
+  'raft/append-match false',
+  'raftstore/epoch-current false',
+  'resolved-ts/read-within-safe-ts false',
+  'txn/write-conflict true',
+  'txn/write-conflict false',
+  'txn/lock-expired true',
+  'mvcc/lock-blocks-read true',
+  'mvcc/lock-blocks-read false',
+  'raft/vote-log switch',
+  'raft/commit-quorum switch',
+  'raft/commit-quorum written',
+  'txn/write-conflict written',
+];
+
+test('the shown code gives the recorded verdict on the shown values', async () => {
+  const counts: Record<string, Record<string, number>> = {};
+  const count = (rule: string, column: string): void => {
+    const row = (counts[rule] ??= {});
+    row[column] = (row[column] ?? 0) + 1;
+  };
+  const wrong: string[] = [];
+  const questions = listenToRules();
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + STORMS; seed++) {
+    const journal: (readonly [record: JournalRecord, from: number, to: number])[] = [];
+    questions.length = 0;
+    const end = await play(seed, (batch) => {
+      const from = journal.at(-1)?.[2] ?? 0;
+      for (const record of batch) journal.push([record, from, questions.length]);
+    });
+    const asked = { ...end, records: recordsOf(journal.map(([record]) => record)) };
+    for (const [record, from, to] of journal)
+      for (const [i, decision] of decisionsIn(asked, record).entries()) {
+        const { rule, holds, values, override } = decision;
+        count(rule, values === null ? 'no values' : String(holds));
+        if (values === null) continue;
+        if (override !== null) count(rule, override.type);
+        const { pieces, result } = shownCode(RULE_CODE[rule]!, decision, asked.world.transactions)!;
+        const recorded = verdictsIn(record)[i]?.holds ?? holds;
+        const found = evaluate(pieces, override?.type === 'written');
+        // A store reports a command's result only after its disk write. All other records follow their decision at once.
+        const isLate = record.event.type.startsWith('txn/') || rule === 'raftstore/epoch-current';
+        const isReal =
+          !DERIVED.includes(rule) ||
+          override?.type === 'written' ||
+          wasAsked(decision, questions.slice(isLate ? 0 : from, to));
+        if (found !== recorded || result !== recorded || !isReal)
+          wrong.push(
+            `Seed ${seed}, ${record.event.type}: ${JSON.stringify({ ...decision, found, isReal })}`,
+          );
+      }
+  }
+  if (process.env['LOOM_DECISION_STORMS']) console.table(counts);
+  (await import('node:fs')).writeFileSync('/tmp/why_wrong', wrong.join('\n')); //TMP
+  expect(wrong.slice(0, 20), `${wrong.length} wrong decisions`).toEqual([]);
+  const seen = Object.entries(counts).flatMap(([rule, row]) =>
+    Object.keys(row).map((column) => `${rule} ${column}`),
+  );
+  expect(MAIN_OUTCOMES.filter((outcome) => !seen.includes(outcome))).toEqual([]);
+}, 3_600_000);
