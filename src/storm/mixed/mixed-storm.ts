@@ -107,7 +107,7 @@ export const runSwarm = (
   broken: readonly string[] = [],
 ): Promise<StormResult> => playStorm(seed, new SwarmStorm(seed, mix, broken));
 
-class SwarmStorm implements StormKind {
+export class SwarmStorm implements StormKind {
   readonly cluster: ClusterConfig;
   readonly recordsMax: number;
   isRunOnce = false;

@@ -18,8 +18,8 @@ import {
 import { ownCause } from '../../topics/journal/turns.ts';
 import { rpcName } from '../../topics/network/rpc-name.ts';
 import { duration, nameIn, nodeName } from '../../state/format.ts';
-import type { Sent } from '../../topics/trace/calls.ts';
-import { inputOf, recordsIn } from '../../topics/trace/inputs.ts';
+import type { Sent } from '../../topics/journal/calls.ts';
+import { inputOf, recordsIn } from '../../topics/journal/inputs.ts';
 import { withoutStop } from '../../topics/wording/line.ts';
 import { whyBehind, whyMembership } from './causes/catching-up.ts';
 import {

@@ -4,7 +4,7 @@ import { outsideCall } from '../../../tikv/client/outside.ts';
 import type { Asked } from '../journal/search.ts';
 import type { Exchange } from '../../state/program.ts';
 import { callSpan } from '../trace/call-span.ts';
-import { callId, callsOf } from '../trace/calls.ts';
+import { callId, callsOf } from '../journal/calls.ts';
 import { callKind } from '../trace/span-words.ts';
 import type { SpanKind, TraceSpan } from '../trace/trace.ts';
 

@@ -18,7 +18,7 @@ import {
 } from '../journal/search.ts';
 import { isSameInput, ownCause } from '../journal/turns.ts';
 import { lastRole, lastStart, regionAt } from '../raft/past-state.ts';
-import { callSent, type Sent } from '../trace/calls.ts';
+import { callSent, type Sent } from '../journal/calls.ts';
 import type { Peer } from '../../../tikv/raftstore/region.ts';
 
 /** What a rule must have said for an event to happen. */
@@ -211,6 +211,10 @@ function refusal(
   if (sent === null || !('context' in sent.event.message)) return null;
   const { regionEpoch, read } = sent.event.message.context;
   if (error.type === 'EpochNotMatch') {
+    // A write that waited behind a split or a merge is refused as soon as that is applied, without asking the rule.
+    const applied = last(asked, 'raftstore/applied', record.at, isOf(replicaOf(record)));
+    const proposals = during(asked, 'raftstore/proposed', { from: sent.at, to: record.at });
+    if (applied?.at === record.at && !proposals.some(having({ client, request }))) return null;
     const { version } = regionEpoch;
     const currentVersion =
       error.currentRegions.find(({ id }) => id === region)?.epoch.version ?? version;

@@ -4,7 +4,7 @@ import type { JournalRecord } from '../../../sim/record.ts';
 import type { Verdict } from '../../../tikv/rules/rule.ts';
 import type { RuleAnswer } from '../../../tikv/rules/written-rules.ts';
 import { last, type Asked, type RecordOf } from '../journal/search.ts';
-import { inputOf, recordsIn } from '../trace/inputs.ts';
+import { inputOf, recordsIn } from '../journal/inputs.ts';
 
 /** Exercises give these facts simpler names. Each pair has the exercise's name for a fact, and then the verdict's. */
 const RENAMED: Readonly<Record<string, Readonly<Record<string, string>>>> = {

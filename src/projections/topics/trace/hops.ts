@@ -6,8 +6,8 @@ import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import type { Message } from '../../../tikv/node/message.ts';
 import { during, type Asked } from '../journal/search.ts';
 import { nameIn } from '../../state/format.ts';
-import { fateOf, type Sent } from './calls.ts';
-import { inputOf, triggerOf, type Input } from './inputs.ts';
+import { fateOf, type Sent } from '../journal/calls.ts';
+import { inputOf, triggerOf, type Input } from '../journal/inputs.ts';
 import { spanOf, waitSpan, type Moment } from './spans.ts';
 import type { SpanFacts, SpanKind, TraceSpan } from './trace.ts';
 

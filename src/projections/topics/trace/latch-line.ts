@@ -5,7 +5,7 @@ import { microsOf } from '../../../tikv/config.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { isRawWrite } from '../../../tikv/raftstore/message.ts';
 import { having, last, type Asked } from '../journal/search.ts';
-import { callId, fateOf, type Sent } from './calls.ts';
+import { callId, fateOf, type Sent } from '../journal/calls.ts';
 
 /** Null unless the call is a raw write of one key. */
 export const keyWritten = ({ event: { message } }: Sent): Bytes | null =>

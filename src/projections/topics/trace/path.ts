@@ -16,8 +16,8 @@ import {
   type RecordOf,
 } from '../journal/search.ts';
 import { pauseAt } from './call-span.ts';
-import { callId, callsOf, fateOf, routeOf, type Call, type Sent } from './calls.ts';
-import { inputOf, recordsIn, triggerOf, type Input } from './inputs.ts';
+import { callId, callsOf, fateOf, routeOf, type Call, type Sent } from '../journal/calls.ts';
+import { inputOf, recordsIn, triggerOf, type Input } from '../journal/inputs.ts';
 import { requestType } from './span-words.ts';
 
 type Ended = RecordOf<'client/op-ended'>;

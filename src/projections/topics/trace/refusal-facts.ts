@@ -6,7 +6,7 @@ import { having, last, type Asked, type RecordOf } from '../journal/search.ts';
 import { STORE_REASONS } from '../journal/store-reasons.ts';
 import { regionAt, stateAt, stateBehind, type PastState } from '../raft/past-state.ts';
 import { isLeading, hasOlderEpoch } from '../cluster/replica-state.ts';
-import type { Sent } from './calls.ts';
+import type { Sent } from '../journal/calls.ts';
 
 type Refused = RecordOf<'raftstore/request-refused'>;
 

@@ -5,7 +5,7 @@ import { t } from '../../../language/translate.ts';
 import type { Message } from '../../../tikv/node/message.ts';
 import { keysOf } from '../../../tikv/txn/request.ts';
 import { keysOrCount } from '../clients/request-words.ts';
-import type { Call } from './calls.ts';
+import type { Call } from '../journal/calls.ts';
 import type { Cost, SpanKind, Wait } from './trace.ts';
 
 type Action = readonly [kind: SpanKind, label: (keys: string) => string];

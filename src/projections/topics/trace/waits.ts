@@ -12,7 +12,7 @@ import { groupOf } from './spans.ts';
 import type { Cost, SpanFacts, TraceSpan, Wait } from './trace.ts';
 import { stateAt } from '../raft/past-state.ts';
 import { isLeading } from '../cluster/replica-state.ts';
-import { needsNoLeader, type Sent } from './calls.ts';
+import { needsNoLeader, type Sent } from '../journal/calls.ts';
 
 /** A span on the deciding path, with what its client made of it. */
 export interface Row {

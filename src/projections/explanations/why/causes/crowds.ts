@@ -16,8 +16,8 @@ import {
   type Span,
 } from '../../../topics/journal/search.ts';
 import type { Turn } from '../../../topics/journal/turns.ts';
-import { routeOf, type Sent } from '../../../topics/trace/calls.ts';
-import { inputOf, recordsIn } from '../../../topics/trace/inputs.ts';
+import { routeOf, type Sent } from '../../../topics/journal/calls.ts';
+import { inputOf, recordsIn } from '../../../topics/journal/inputs.ts';
 import { keyWritten, writesAhead } from '../../../topics/trace/latch-line.ts';
 import { frontOf, startOf, turnAfter, type Queued } from '../../../topics/trace/queue-spans.ts';
 import { lengthOf } from '../../../topics/trace/spans.ts';

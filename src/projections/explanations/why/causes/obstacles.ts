@@ -10,7 +10,7 @@ import type { Micros, NodeId, RegionId } from '../../../../tikv/ids.ts';
 import type { Message } from '../../../../tikv/node/message.ts';
 import { withMark, givenAlone } from '../../../topics/commands/given.ts';
 import { LONE_PD, nodeName, type WithPds } from '../../../state/format.ts';
-import type { Sent } from '../../../topics/trace/calls.ts';
+import type { Sent } from '../../../topics/journal/calls.ts';
 import { acted, cause, type Cause } from '../answer/cause.ts';
 import {
   during,

@@ -30,7 +30,7 @@ import { transferAt } from './transfers.ts';
 import { whyStarting } from './starting.ts';
 import { whyBehind } from './catching-up.ts';
 import { refusalFacts, type RefusalFacts } from '../../../topics/trace/refusal-facts.ts';
-import { callSent, type Sent } from '../../../topics/trace/calls.ts';
+import { callSent, type Sent } from '../../../topics/journal/calls.ts';
 
 type Refused = RecordOf<'raftstore/request-refused'>;
 

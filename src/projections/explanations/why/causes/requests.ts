@@ -12,7 +12,7 @@ import {
   type Asked,
   type RecordOf,
 } from '../../../topics/journal/search.ts';
-import { callId, callSent, routeOf, type Sent } from '../../../topics/trace/calls.ts';
+import { callId, callSent, routeOf, type Sent } from '../../../topics/journal/calls.ts';
 import { originOf } from '../../../topics/trace/path.ts';
 import type { TraceSpan } from '../../../topics/trace/trace.ts';
 import type { Cause } from '../answer/cause.ts';

@@ -22,8 +22,8 @@ import {
   keyErrorsIn,
   routeOf,
   type Sent,
-} from '../../../topics/trace/calls.ts';
-import { inputOf } from '../../../topics/trace/inputs.ts';
+} from '../../../topics/journal/calls.ts';
+import { inputOf } from '../../../topics/journal/inputs.ts';
 import { tsWord, txnLabel } from '../../../topics/transactions/txn-words.ts';
 import { answer, decided, decisive, isMarked, type Root } from '../answer/cause.ts';
 import type { Course } from '../../../topics/trace/path.ts';

@@ -40,7 +40,7 @@ import { commandBehind } from '../causes/obstacles.ts';
 import { whyLost } from '../causes/recovery.ts';
 import { operationOfCall, requestOf } from '../causes/requests.ts';
 import { mentions } from '../blame/rule-causes.ts';
-import { callSent } from '../../../topics/trace/calls.ts';
+import { callSent } from '../../../topics/journal/calls.ts';
 import { ruleAlone } from '../../../topics/rules/decisions.ts';
 import { expiryOf, rulingIn } from '../causes/rulings.ts';
 

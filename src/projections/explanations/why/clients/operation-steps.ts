@@ -4,7 +4,7 @@ import { t } from '../../../../language/translate.ts';
 import { endedHeadline } from '../../../topics/clients/outcome-words.ts';
 import { during, having, instantAt, type Asked } from '../../../topics/journal/search.ts';
 import { nameIn, nodeName } from '../../../state/format.ts';
-import { isRefusal } from '../../../topics/trace/calls.ts';
+import { isRefusal } from '../../../topics/journal/calls.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
 import { stepAt, stepNow, stepOf } from '../blame/brief-steps.ts';
 import type { BriefStep } from '../answer/brief.ts';

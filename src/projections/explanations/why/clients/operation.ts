@@ -9,7 +9,7 @@ import { endedWords } from '../../../topics/clients/outcome-words.ts';
 import { operation as operationIn } from '../../../topics/cluster/questions.ts';
 import { last, type Asked, type RecordOf } from '../../../topics/journal/search.ts';
 import { nodeName, seconds } from '../../../state/format.ts';
-import { hasFailedCall } from '../../../topics/trace/calls.ts';
+import { hasFailedCall } from '../../../topics/journal/calls.ts';
 import { partsOf } from '../../../topics/trace/parts.ts';
 import { lengthOf, timeOf } from '../../../topics/trace/spans.ts';
 import { asSentence, withoutStop } from '../../../topics/wording/line.ts';

@@ -8,7 +8,7 @@ import { physicalOf } from '../../../../tikv/mvcc/timestamp.ts';
 import { duration, nameIn } from '../../../state/format.ts';
 import { during, having, last, latest } from '../../../topics/journal/search.ts';
 import type { Asked, Limit, RecordOf } from '../../../topics/journal/search.ts';
-import { fateOf, type Sent } from '../../../topics/trace/calls.ts';
+import { fateOf, type Sent } from '../../../topics/journal/calls.ts';
 import type { Course } from '../../../topics/trace/path.ts';
 import { isStaleRead } from '../../../topics/transactions/staleness.ts';
 import { claiming, outcome, type Cause } from '../answer/cause.ts';

@@ -10,7 +10,7 @@ import { longestWay } from '../../../topics/cluster/zone.ts';
 import { having, instantAt, isOf, last, latest } from '../../../topics/journal/search.ts';
 import type { Asked, Limit, Member, RecordOf, Span } from '../../../topics/journal/search.ts';
 import { listed, nodeName, nodeNames, shown } from '../../../state/format.ts';
-import { callId, type Sent } from '../../../topics/trace/calls.ts';
+import { callId, type Sent } from '../../../topics/journal/calls.ts';
 import { txnLabel } from '../../../topics/transactions/txn-words.ts';
 import { appliedAt, whyBehind } from '../causes/catching-up.ts';
 import { claiming, outcome, withDecision, type Cause } from '../answer/cause.ts';

@@ -16,7 +16,7 @@ import {
 } from '../../../topics/journal/search.ts';
 import type { Asked, Limit, Member, Span } from '../../../topics/journal/search.ts';
 import { duration, nodeName } from '../../../state/format.ts';
-import { callSent, type Sent } from '../../../topics/trace/calls.ts';
+import { callSent, type Sent } from '../../../topics/journal/calls.ts';
 import { blameAmong } from '../blame/blame.ts';
 import { chosenSteps, stepAt, stepNow, stepOf } from '../blame/brief-steps.ts';
 import { reasonOf, reasonSentence } from '../answer/brief.ts';

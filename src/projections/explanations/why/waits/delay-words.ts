@@ -11,7 +11,7 @@ import type { Cost, Wait } from '../../../topics/trace/trace.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
 import type { LeaderGap } from '../replicas/leader-gaps.ts';
 import type { Stretch } from './stretches.ts';
-import { fateOf, type Sent } from '../../../topics/trace/calls.ts';
+import { fateOf, type Sent } from '../../../topics/journal/calls.ts';
 
 export const regionWords = ({ world }: Asked, region: RegionId): string =>
   hasManyRegions(world) ? t('Region {region}', { region }) : t('the Region');

@@ -27,7 +27,7 @@ import {
   needsNoLeader,
   routeOf,
   type Sent,
-} from '../../../topics/trace/calls.ts';
+} from '../../../topics/journal/calls.ts';
 import { traceOf } from '../../../topics/trace/operation-trace.ts';
 import { callsIn, type Leaf } from '../../../topics/trace/parts.ts';
 import { courseOf, isRoutine, type Course } from '../../../topics/trace/path.ts';

@@ -3,7 +3,7 @@
 import { sameId } from '../../../sim/record-id.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import type { PlainTxnError } from '../../../tikv/txn/error.ts';
-import { during, having, last, type Asked, type RecordOf, type Span } from '../journal/search.ts';
+import { during, having, last, type Asked, type RecordOf, type Span } from './search.ts';
 import { inputOf, recordsIn } from './inputs.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 

@@ -2,8 +2,8 @@
 
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import { sameId, WORLD } from '../../../sim/record-id.ts';
-import type { Asked, RecordOf } from '../journal/search.ts';
-import { isSameInput } from '../journal/turns.ts';
+import type { Asked, RecordOf } from './search.ts';
+import { isSameInput } from './turns.ts';
 
 /** The records share their node, instant and cause. Timers and disk writes name the first as their cause. */
 export type Input = readonly [JournalRecord, ...JournalRecord[]];

@@ -4,20 +4,22 @@
 import { createContext, runInContext } from 'node:vm';
 import { RULE_CODE } from 'virtual:rule-code';
 import { expect, onTestFinished, test } from 'vitest';
-import { recordsOf, type Asked } from '../projections/topics/journal/search.ts';
-import type { Decision } from '../projections/topics/rules/decision.ts';
-import { decisionsIn, verdictsIn } from '../projections/topics/rules/decisions.ts';
-import { shownCode, type Piece } from '../projections/topics/rules/rule-code.ts';
-import type { Command } from '../sim/command.ts';
-import type { JournalRecord } from '../sim/record.ts';
-import { RULE_ANSWERS } from '../testing/fixtures/rule-answers.ts';
-import { sampled } from '../testing/harness/whole-matrix.ts';
-import { NEWEST_EDITION } from '../tikv/editions.ts';
-import { ruleById } from '../tikv/node/all-rules.ts';
-import type { Rule } from '../tikv/rules/rule.ts';
-import { kindOf } from './profiles/kinds.ts';
-import { BANKS, PROFILES, STORES_IN_TURN } from './profiles/profiles.ts';
-import { Storm } from './run/storm-run.ts';
+import { recordsOf, type Asked } from '../../projections/topics/journal/search.ts';
+import type { Decision } from '../../projections/topics/rules/decision.ts';
+import { decisionsIn, verdictsIn } from '../../projections/topics/rules/decisions.ts';
+import { shownCode, type Piece } from '../../projections/topics/rules/rule-code.ts';
+import type { Command } from '../../sim/command.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import { RULE_ANSWERS } from '../../testing/fixtures/rule-answers.ts';
+import { sampled } from '../../testing/harness/whole-matrix.ts';
+import { NEWEST_EDITION } from '../../tikv/editions.ts';
+import { ruleById } from '../../tikv/node/all-rules.ts';
+import type { Rule } from '../../tikv/rules/rule.ts';
+import { kindOf } from '../profiles/kinds.ts';
+import { BANKS, PROFILES, STORES_IN_TURN } from '../profiles/profiles.ts';
+import { Storm, type StormKind } from '../run/storm-run.ts';
+import { SwarmStorm } from './mixed-storm.ts';
+import { drawMix } from './mix.ts';
 
 const STORMS = Number(process.env['LOOM_DECISION_STORMS'] ?? sampled(6, 20));
 const FIRST_SEED = Number(process.env['LOOM_DECISION_SEED'] ?? 0);
@@ -26,19 +28,21 @@ const RECORDS_MAX = 100_000;
 
 /** The first few are enough to meet all the main rules. */
 const ALL_PROFILES = [
-  ...new Set([
-    'bank',
-    'elections',
-    'late',
-    'readers',
-    'regions',
-    'garbage',
-    'splits',
-    'generic',
-    'liars',
-    ...PROFILES,
-  ] as const),
-];
+  'swarm',
+  'elections',
+  'bank',
+  'regions',
+  'garbage',
+  'swarm',
+  'late',
+  'readers',
+  'splits',
+  'generic',
+  'liars',
+  'swarm',
+  'swarm',
+  ...PROFILES.filter((profile) => profile !== 'elections' && profile !== 'regions'),
+] as const;
 
 const SWITCHES = [
   ['mut:M02', 'mut:M10', 'mut:M19', 'mut:M13'],
@@ -86,7 +90,14 @@ async function play(
   const stores = STORES_IN_TURN[seed % 3]!;
   // Locks take a while to expire.
   const seconds = profile === 'readers' || BANKS.some((bank) => bank === profile) ? 60 : 20;
-  const kind = kindOf({ seed, profile, seconds, stores });
+  const kind: StormKind =
+    profile === 'swarm'
+      ? new SwarmStorm(
+          seed,
+          { ...drawMix(seed, { 'stale-reads': true, '2pc': true }), seconds },
+          [],
+        )
+      : kindOf({ seed, profile, seconds, stores });
   const edition = seed % 5 === 4 ? 1 + (seed % (NEWEST_EDITION - 1)) : NEWEST_EDITION;
   const watchBoth = (batch: readonly JournalRecord[]): void => {
     kind.watch?.(batch);
@@ -222,7 +233,7 @@ test('the shown code gives the recorded verdict on the shown values', async () =
         const recorded = verdictsIn(record)[i]?.holds ?? holds;
         const found = evaluate(pieces, override?.type === 'written');
         // A store reports a command's result only after its disk write. All other records follow their decision at once.
-        const isLate = record.event.type.startsWith('txn/') || rule === 'raftstore/epoch-current';
+        const isLate = record.event.type.startsWith('txn/');
         const isReal =
           !DERIVED.includes(rule) ||
           override?.type === 'written' ||
