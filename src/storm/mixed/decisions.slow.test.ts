@@ -94,7 +94,7 @@ async function play(
     profile === 'swarm'
       ? new SwarmStorm(
           seed,
-          { ...drawMix(seed, { 'stale-reads': true, '2pc': true }), seconds },
+          { ...drawMix(seed, { 'resolved-ts': true, 'stale-reads': true, '2pc': true }), seconds },
           [],
         )
       : kindOf({ seed, profile, seconds, stores });
@@ -149,7 +149,6 @@ const DERIVED = [
   'raftstore/lease-valid',
   'raftstore/split-size',
   'resolved-ts/read-within-safe-ts',
-  'mvcc/version-visible',
   'mvcc/lock-blocks-read',
   'txn/deadlock',
   'txn/self-rolled-back',

@@ -109,8 +109,8 @@ export function whyText({ brief, reasons, chain }: WhyAnswer): string {
     return [
       sentence,
       ...(rule === null ? [] : [`  ${reasonedRule(rule)}`]),
-      ...(decision === null ? [] : originLines(decision)),
       ...(sources.length === 0 ? [] : [`  ${series(sources)}`]),
+      ...(decision === null ? [] : originLines(decision)),
     ];
   });
   // If no reason rests on a rule, the step that is nearest to the question names its own, as on the page.

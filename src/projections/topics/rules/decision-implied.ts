@@ -179,11 +179,11 @@ function tooFewCopies(asked: Asked, record: OfReplica, index: number): ImpliedVe
       ('index' in news.event ? news.event.index : news.event.matched) >= index
     );
   };
-  return no('raft/commit-quorum', {
-    index,
-    holders: voters.filter(hasEntry).length,
-    voters: voters.length,
-  });
+  const holders = voters.filter(hasEntry).length;
+  // After a broken rule has damaged the logs, a leader can be stuck even though it has enough copies.
+  return 2 * holders > voters.length
+    ? null
+    : no('raft/commit-quorum', { index, holders, voters: voters.length });
 }
 
 function higherTerm(asked: Asked, record: RecordOf<'raft/became-follower'>): ImpliedVerdict | null {
@@ -210,23 +210,21 @@ function refusal(
     return no('resolved-ts/read-within-safe-ts', staleReadFacts(sent, error.safeTs));
   if (sent === null || !('context' in sent.event.message)) return null;
   const { regionEpoch, read } = sent.event.message.context;
+  const trigger = ownCause(record, (n) => asked.records.numbered(n));
+  const isOnArrival = trigger !== null && sameId(trigger, sent.id);
   if (error.type === 'EpochNotMatch') {
-    // A write that waited behind a split or a merge is refused as soon as that is applied, without asking the rule.
-    const applied = last(asked, 'raftstore/applied', record.at, isOf(replicaOf(record)));
-    const proposals = during(asked, 'raftstore/proposed', { from: sent.at, to: record.at });
-    if (applied?.at === record.at && !proposals.some(having({ client, request }))) return null;
     const { version } = regionEpoch;
     const currentVersion =
       error.currentRegions.find(({ id }) => id === region)?.epoch.version ?? version;
-    return currentVersion === version
-      ? null
-      : no('raftstore/epoch-current', { version, currentVersion });
+    if (currentVersion === version) return null;
+    // A write that waited behind a split or a merge is refused as soon as that is done, without a comparison of versions.
+    const proposals = during(asked, 'raftstore/proposed', { from: sent.at, to: record.at });
+    const wasCompared = isOnArrival || proposals.some(having({ client, request }));
+    return no('raftstore/epoch-current', wasCompared ? { version, currentVersion } : null);
   }
   if (error.type !== 'NotLeader' || read === 'replica' || read === 'stale') return null;
   // A leader gives the same error during a transfer, and for the requests that it still holds when it steps down.
   const role = lastRole(asked, replicaOf(record), record);
-  const trigger = ownCause(record, (n) => asked.records.numbered(n));
-  const isOnArrival = trigger !== null && sameId(trigger, sent.id);
   return isOnArrival &&
     role !== null &&
     role.event.type !== 'raft/became-leader' &&
