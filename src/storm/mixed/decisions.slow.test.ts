@@ -244,7 +244,6 @@ test('the shown code gives the recorded verdict on the shown values', async () =
       }
   }
   if (process.env['LOOM_DECISION_STORMS']) console.table(counts);
-  (await import('node:fs')).writeFileSync('/tmp/why_wrong', wrong.join('\n')); //TMP
   expect(wrong.slice(0, 20), `${wrong.length} wrong decisions`).toEqual([]);
   const seen = Object.entries(counts).flatMap(([rule, row]) =>
     Object.keys(row).map((column) => `${rule} ${column}`),
