@@ -129,7 +129,7 @@ describe('answers', () => {
     });
   });
 
-  test('a store may be named by its office; what is recorded is its own name', async () => {
+  test('a store may be named by its role; what is recorded is its own name', async () => {
     const lab = await labOf();
     expect(await lab.run('kill leader')).toMatchObject({
       ok: false,

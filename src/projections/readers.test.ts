@@ -158,7 +158,7 @@ describe('the list', () => {
   });
 });
 
-test('every rule of Raft has words', () => {
+test('every rule has words', () => {
   const ids = ALL_RULES.map(({ id }) => id).filter((id) => !id.startsWith('mut:'));
   expect(ids.filter((id) => ruleWords(id) === id)).toEqual([]);
 });

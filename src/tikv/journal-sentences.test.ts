@@ -10,7 +10,8 @@ const PINNED = 'testdata/journal-sentences.txt';
 const read = (path: string): string => readFileSync(join(import.meta.dirname, path), 'utf8');
 
 /** These files describe settings and rules to people, and none of that enters the journal. */
-const NOT_IN_JOURNAL = /(\.test|(^|[/\\])(config|rules|mutations))\.ts$|testdata/;
+const NOT_IN_JOURNAL =
+  /(\.test|(^|[/\\])(config|(?!placement|written)([\w-]+-)?rules))\.ts$|testdata/;
 /** These calls report a bug in Loom. */
 const THROWS = /^(assert|must|\w*Error)$/;
 

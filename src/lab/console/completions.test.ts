@@ -55,7 +55,7 @@ describe('in context', () => {
     expect(completions('kill ', 5, world).options[1]?.means).toBe('store, paused');
   });
 
-  test('the store that leads, by its office', async () => {
+  test('the store that leads, by its role', async () => {
     const other = await labOf(7);
     await runAll(other, ["wait until {leader('r1')}"]);
     const options = (line: string) =>

@@ -25,7 +25,7 @@ async function ended(lab: Lab, line: string, within: string): Promise<unknown> {
   return lab.world.clients['c1']?.ended.find(({ op }) => op === answer.op)?.outcome;
 }
 
-test('a leader without room gives its office away, and the write goes on there', async () => {
+test('a leader without room transfers its leadership, and the write goes on there', async () => {
   const lab = await start();
   const full = leader(lab);
   await runAll(lab, [`disk ${full} full`]);

@@ -48,7 +48,7 @@ export const oracle: TrueStory = {
         do: ['disk pd1 slow 300ms', 'member leader transfer pd1'],
         until: "pdLeader() == 'pd1'",
         highlight: ['mark:leads', 'pd1'],
-        title: 'PD1 is back in office.',
+        title: 'PD1 is the leader again.',
         say: 'The leadership moves back. [PD1 leads](mark:leads) again, although its disk is a little slow today.',
       },
       {
@@ -84,7 +84,7 @@ export const oracle: TrueStory = {
         },
         highlight: ['mark:newest', 'mark:earlier'],
         title: 'Its timestamp was too old.',
-        say: '[c1’s timestamp](mark:newest) lies below [c2’s commit](mark:earlier). PD1 cleared its timestamp when it resigned, but a background update filled it again. Back in office, PD1 took that value for a current one.',
+        say: '[c1’s timestamp](mark:newest) lies below [c2’s commit](mark:earlier). PD1 cleared its timestamp when it resigned, but a background update filled it again. As the leader again, PD1 took that value for a current one.',
         try: {
           say: 'Drag the start of c1’s transaction to the right, until it sees the 130.',
           from: 'stale',

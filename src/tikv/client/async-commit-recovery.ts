@@ -4,7 +4,7 @@
 
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
-import { decide, isOn } from '../rules/decide.ts';
+import { holds, isOn } from '../rules/decide.ts';
 import type { TxnAnswer } from '../txn/message.ts';
 import { asyncAllLocked } from '../txn/protocol-rules.ts';
 import { batchesOf, sendBatch, type Batch } from './batches.ts';
@@ -76,7 +76,7 @@ function* checkBatch(
   const { locks } = response;
   tally.keys.push(...keys);
   const facts = { lockedKeys: locks.length, checkedKeys: keys.length };
-  if (!decide(asyncAllLocked, facts, calls.broken).holds) {
+  if (!holds(asyncAllLocked, facts, calls.broken)) {
     const commitTs = response.commitTs as number;
     if (commitTs === 0) tally.rolledBack.push(...keys);
     // Only an unsafe recovery can leave one key committed and another rolled back. The commit wins, because reporting

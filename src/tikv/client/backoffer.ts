@@ -3,7 +3,7 @@
 
 import { assert } from '../../base/assert.ts';
 import type { Broken } from '../rules/rule.ts';
-import { decide } from '../rules/decide.ts';
+import { holds } from '../rules/decide.ts';
 import type { BackoffKind } from './backoff.ts';
 import type { CallError } from './failure.ts';
 import { RETRIES_AT_ONCE } from './limits.ts';
@@ -63,7 +63,7 @@ export class Backoffer {
   ): Part<void> {
     const count = (this.#retries.get(obstacle) ?? 0) + 1;
     this.#retries.set(obstacle, count);
-    if (decide(boundRetries, { retries: count, maxImmediate: atOnce }, this.broken).holds)
+    if (holds(boundRetries, { retries: count, maxImmediate: atOnce }, this.broken))
       yield* this.backOff(kind, error);
   }
 

@@ -26,7 +26,7 @@ import {
   type RequestContext,
 } from '../raftstore/message.ts';
 import type { Region } from '../raftstore/region.ts';
-import { decide, isOn } from '../rules/decide.ts';
+import { holds, isOn } from '../rules/decide.ts';
 import type { TxnKvRequest, TxnKvResponse } from '../txn/message.ts';
 import { waitMs } from './backoff.ts';
 import { ClientMemory } from './client-memory.ts';
@@ -422,7 +422,7 @@ export class Client {
   #onWriteTimedOut(store: NodeId): void {
     const count = (this.#timeouts.get(store) ?? 0) + 1;
     this.#timeouts.set(store, count);
-    if (!decide(leaveSilentLeader, { timeouts: count }, this.#options.broken.rules).holds) return;
+    if (!holds(leaveSilentLeader, { timeouts: count }, this.#options.broken.rules)) return;
     for (const regionId of this.#cache.ledBy(store)) {
       this.#cache.remove(regionId);
       this.#emit({ type: 'client/region-invalidated', regionId, reason: 'its leader is silent' });

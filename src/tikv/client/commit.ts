@@ -7,7 +7,7 @@ import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { encodeKey } from '../mvcc/key.ts';
 import { composeTs, physicalOf } from '../mvcc/timestamp.ts';
-import { decide } from '../rules/decide.ts';
+import { holds } from '../rules/decide.ts';
 import { batchesOf, forAllKeys, sendBatch, type Batch } from './batches.ts';
 import { keepAlive } from './keep-alive.ts';
 import {
@@ -49,7 +49,7 @@ export function* commit(calls: Calls, open: OpenTxn): Part<Committed> {
   yield { type: 'tell', event };
   // No key is locked yet, so the rule forbids getting the commit timestamp here, unless it is switched off or replaced.
   const progress = { prewritten: 0, keys: keys.length };
-  const isEarly = path === '2pc' && decide(commitTsAfterPrewrite, progress, calls.broken).holds;
+  const isEarly = path === '2pc' && holds(commitTsAfterPrewrite, progress, calls.broken);
   const earlyTs = isEarly ? yield* calls.anew().timestamp() : null;
   try {
     return yield* prewriteAndCommit(trackUnanswered(calls, txn), txn, earlyTs);
@@ -164,11 +164,11 @@ function* commitInTwoPhases(
   };
   const firstTs = earlyTs ?? (yield* calls.anew().timestamp());
   // The primary is not committed yet, so the secondaries have to wait, unless the rule is switched off.
-  const secondariesGoFirst = decide(
+  const secondariesGoFirst = holds(
     primaryFirst,
     { keys, primary, primaryCommitted: false },
     calls.broken,
-  ).holds;
+  );
   if (secondariesGoFirst) yield* startSecondaries(firstTs);
   const { commitTs, left } = yield* commitPrimary(calls, txn, { batch, firstTs });
   if (!secondariesGoFirst) yield* startSecondaries(commitTs);

@@ -7,7 +7,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import { decodeKey, encodeKey, TXN_RANGE } from '../mvcc/key.ts';
 import { composeTs } from '../mvcc/timestamp.ts';
 import { safePointBehindReaders } from '../pd/gc-rules.ts';
-import { decide } from '../rules/decide.ts';
+import { holds } from '../rules/decide.ts';
 import { resolvedBeforeGc } from '../txn/protocol-rules.ts';
 import { GC_LIFE_TIME, SAFE_POINT_GOOD_FOR } from './limits.ts';
 import { LOCKED, resolveLocksForGc } from './lock-resolver.ts';
@@ -30,11 +30,11 @@ export function* collectGarbage(
     // objects, it has PD check the real readers, which only PD knows.
     behindReaders:
       wanted === null &&
-      !decide(safePointBehindReaders, { safePoint: target, oldestReader: 0 }, calls.broken).holds,
+      !holds(safePointBehindReaders, { safePoint: target, oldestReader: 0 }, calls.broken),
   });
   const safePoint = granted.txnSafePoint;
   // The client has not scanned for locks yet, so it must assume that one is left.
-  if (!decide(resolvedBeforeGc, { locksLeft: 1 }, calls.broken).holds)
+  if (!holds(resolvedBeforeGc, { locksLeft: 1 }, calls.broken))
     yield* everyRegion((region) => resolveRegion(calls.anew(), region, safePoint));
   // Clients cache the safe point. This pause lets those caches expire, even if both clocks drift by a tenth.
   const { goodFor } = (yield* recall()).heard;

@@ -6,7 +6,7 @@ import { assert, must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import { encodeKey } from '../mvcc/key.ts';
 import { physicalOf, plainTs, TS_MAX, tsOf, type PlainTs, type Ts } from '../mvcc/timestamp.ts';
-import { decide, isOn } from '../rules/decide.ts';
+import { holds, isOn } from '../rules/decide.ts';
 import type { PlainTxnError } from '../txn/error.ts';
 import type { TxnAnswer } from '../txn/message.ts';
 import { primaryDecides } from '../txn/protocol-rules.ts';
@@ -184,7 +184,7 @@ function* cachedOutcome(calls: Calls, lock: MetLock): Part<Fate | null> {
 function skipsPrimary(calls: Calls, lock: MetLock, now: Ts): boolean {
   const expiresAt = physicalOf(lock.lockVersion as number) + (lock.lockTtl as number);
   if (lock.key === lock.primary || expiresAt > physicalOf(now)) return false;
-  return decide(primaryDecides, { decided: false }, calls.broken).holds;
+  return holds(primaryDecides, { decided: false }, calls.broken);
 }
 
 function* cacheOutcome(fate: Fate, keys: readonly Bytes[]): Part<Status> {

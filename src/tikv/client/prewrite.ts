@@ -4,7 +4,7 @@
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { RegionId } from '../ids.ts';
-import { decide } from '../rules/decide.ts';
+import { holds } from '../rules/decide.ts';
 import type { PlainTxnError } from '../txn/error.ts';
 import { certainOutcome } from '../txn/protocol-rules.ts';
 import type { PrewriteRequest } from '../txn/request.ts';
@@ -231,12 +231,11 @@ function* fallBack(txn: Committing, to: CommitPath, why: 'several-requests' | 's
 /** An async commit is decided by its locks alone, so a request that only checks keys has to pass before they are written. */
 function goesFirst(calls: Calls, txn: Committing, { items }: Batch<KeyMutation>): boolean {
   const hasPendingCheck = txn.path === 'async' && items.every(({ op }) => op === 'CheckNotExists');
-  return !decide(certainOutcome, { hasPendingCheck }, calls.broken).holds;
+  return !holds(certainOutcome, { hasPendingCheck }, calls.broken);
 }
 
 /** When keys are regrouped after a split, the client may forget its earlier attempts only if none can have committed. */
 function reviewDoubts(calls: Calls, { unanswered }: Committing, keys: readonly Bytes[]): void {
   const hasUnansweredPrewrite = unanswered.hasPrewriteOf(keys);
-  if (decide(certainOutcome, { hasUnansweredPrewrite }, calls.broken).holds)
-    unanswered.forget(keys);
+  if (holds(certainOutcome, { hasUnansweredPrewrite }, calls.broken)) unanswered.forget(keys);
 }

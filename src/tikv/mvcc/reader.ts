@@ -91,7 +91,7 @@ export class MvccReader {
     for (const [at, record] of this.snapshot.range('write', appendTs(encoded, TS_MAX))) {
       if (!isVersionOf(at, encoded)) return;
       const commitTs = tsOfKey(at, 'write');
-      if (decide(versionVisible, { commitTs, readTs }, []).holds)
+      if (versionVisible.holds({ commitTs, readTs }))
         yield { commitTs, write: decodeWrite(record, at) };
       else if (++skipped === SEEK_BOUND) return yield* this.writes(key, readTs);
     }

@@ -9,7 +9,7 @@ import { putOp, type DiskKey, type DiskOp } from '../disk.ts';
 import type { PeerId, RegionId, StoreId } from '../ids.ts';
 import { ignoreFailedStores } from '../raftstore/recovery-rules.ts';
 import { partsOutside, type Region } from '../raftstore/region.ts';
-import { decide, isOn } from '../rules/decide.ts';
+import { holds, isOn } from '../rules/decide.ts';
 import type { ConfigCommand, PdCommand, SchedulerCommand } from './command.ts';
 import { Coordinator } from './coordinator.ts';
 import type { PdEvent } from './event.ts';
@@ -218,7 +218,7 @@ export class RaftCluster {
       unknownRanges: partsOutside(ALL_KEYS, known).length,
       isRecovering: this.recovery.isRunning,
     };
-    return decide(buryWithWholeMap, facts, this.#parts.broken.rules).holds;
+    return holds(buryWithWholeMap, facts, this.#parts.broken.rules);
   }
 
   // ---- Regions ---------------------------------------------------------------------------------------------

@@ -13,7 +13,6 @@ import { RaftError } from '../raft/error.ts';
 import type { Message } from '../raft/message.ts';
 import { loadRawNode, newRawNode, type RawNode, type Ready } from '../raft/raw-node.ts';
 import { raftConfigOf } from '../raftstore/raft-config.ts';
-import { decide } from '../rules/decide.ts';
 import { EtcdStorage } from './etcd-storage.ts';
 import type { PdEvent } from './event.ts';
 import { deleteByRevision } from './group-rules.ts';
@@ -284,7 +283,7 @@ export function changesOf(
   const seenRevision = request.revision;
   const mayDelete =
     seenRevision === null ||
-    decide(deleteByRevision, { seenRevision, currentRevision: key.revision }, []).holds;
+    deleteByRevision.holds({ seenRevision, currentRevision: key.revision });
   return mayDelete ? [{ type: 'delete', store: 'meta', key: LEADER_KEY }] : null;
 }
 

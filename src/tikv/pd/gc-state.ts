@@ -4,7 +4,6 @@
 import type { Plain } from '../../base/plain.ts';
 import { putOp, type DiskKey, type DiskOp } from '../disk.ts';
 import type { Micros, NodeId } from '../ids.ts';
-import { decide } from '../rules/decide.ts';
 import { safePointBehindReaders } from './gc-rules.ts';
 import type { PdAnswer, PdCall } from './message.ts';
 
@@ -91,7 +90,7 @@ export class GcState {
     const alive = [...this.#readers.values()].filter(([, at]) => now - at < READER_GOOD_FOR);
     const oldestReader = alive.length === 0 ? null : Math.min(...alive.map(([startTs]) => startTs));
     // The client has already applied any switch or written rule, when it set `behindReaders`.
-    const isBehind = decide(safePointBehindReaders, { safePoint: target, oldestReader }, []).holds;
+    const isBehind = safePointBehindReaders.holds({ safePoint: target, oldestReader });
     return isBehind ? target : (oldestReader ?? 0) - 1;
   }
 

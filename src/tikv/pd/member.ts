@@ -7,7 +7,7 @@ import { microsOf, type SettingName, type Settings } from '../config.ts';
 import type { DiskImage } from '../disk.ts';
 import { PD_NODE, pdNodes, type Micros, type NodeId } from '../ids.ts';
 import type { Sink } from '../outbox.ts';
-import { decide } from '../rules/decide.ts';
+import { holds } from '../rules/decide.ts';
 import type { PdCommand } from './command.ts';
 import { Etcd, type Applied, type EtcdRequest } from './etcd.ts';
 import type { PdEvent, StepDownReason } from './event.ts';
@@ -97,7 +97,7 @@ export class Member {
 
   #hasLease(): boolean {
     const { sink, broken } = this.#options;
-    return decide(leaderLease, { now: sink.now, leaseEnd: this.#leaseEnd() }, broken.rules).holds;
+    return holds(leaderLease, { now: sink.now, leaseEnd: this.#leaseEnd() }, broken.rules);
   }
 
   onRaftMessage(message: PdRaftMessage): void {
@@ -222,7 +222,7 @@ export class Member {
     if (!etcd.isInCharge) return;
     if (leader === null) return this.#campaign();
     const times = { now: sink.now, electedAt: etcd.electedAt, leaseWait: leaseWaitOf(settings) };
-    if (decide(waitOutLease, times, broken.rules).holds) return this.#deleteKey(revision);
+    if (holds(waitOutLease, times, broken.rules)) return this.#deleteKey(revision);
     const wait = times.electedAt + times.leaseWait - times.now;
     const awaited = `await/${etcd.term}`;
     if (this.#state.asked !== awaited)
@@ -234,7 +234,7 @@ export class Member {
   #deleteKey(revision: number): void {
     // All members must apply the request in the same way, so the sender settles whether it may delete a newer key.
     const newerKey = { seenRevision: revision, currentRevision: revision + 1 };
-    const isExact = !decide(deleteByRevision, newerKey, this.#options.broken.rules).holds;
+    const isExact = !holds(deleteByRevision, newerKey, this.#options.broken.rules);
     this.#propose(`delete/${revision}`, {
       type: 'delete-leader',
       revision: isExact ? revision : null,
@@ -287,7 +287,7 @@ export class Member {
     const unanswered = this.#leadership?.close() ?? [];
     this.#leadership = null;
     // Without the rule, the background update fills the cleared timestamp with the time of day.
-    const isCleared = decide(tsoStaysCleared, { physicalMs: 0 }, broken.rules).holds;
+    const isCleared = holds(tsoStaysCleared, { physicalMs: 0 }, broken.rules);
     this.#state.leftover = isCleared ? 0 : Math.floor(wall() / 1000) * LOGICAL_MAX;
     sink.timer(LEASE_TIMER, null);
     sink.emit({ type: 'pd/stepped-down', why });

@@ -4,7 +4,7 @@ import type { RegionId, StoreId } from '../ids.ts';
 import { cancelOwnRemoval, countComingVoters } from '../raftstore/recovery-rules.ts';
 import { canElect, type PeerReport } from '../raftstore/recovery.ts';
 import { epochStale, peerOn, regionsOverlap, type Peer, type Region } from '../raftstore/region.ts';
-import { decide, isOn } from '../rules/decide.ts';
+import { holds, isOn } from '../rules/decide.ts';
 import { forceAboveTerms } from './recovery-rules.ts';
 
 export interface Survivor extends PeerReport {
@@ -173,5 +173,5 @@ export function termAbove(chosen: Survivor, { survivors, broken = [] }: Reports)
     .filter((one) => one.region.id === chosen.region.id)
     .map(({ term }) => term);
   const facts = { highestTerm: Math.max(...terms), chosenTerm: chosen.term };
-  return decide(forceAboveTerms, facts, broken).holds ? facts.highestTerm : null;
+  return holds(forceAboveTerms, facts, broken) ? facts.highestTerm : null;
 }

@@ -6,7 +6,6 @@ import { countWhile } from '../../base/sorted.ts';
 import type { Plain } from '../../base/plain.ts';
 import type { Micros, StoreId } from '../ids.ts';
 import { storeNode } from '../ids.ts';
-import { decide } from '../rules/decide.ts';
 import type { StoreInfo, StoreLabel, StoreState, StoreStats } from './message.ts';
 import { storeDown } from './rules.ts';
 
@@ -163,7 +162,7 @@ export class StoreList {
   /** Returns whether the store has been silent long enough to count as down, whether or not it has been deleted. */
   isDown(store: KnownStore, now: Micros): boolean {
     const facts = { silentFor: this.silence(store, now), maxDownTime: this.#timeouts().down };
-    return decide(storeDown, facts, []).holds;
+    return storeDown.holds(facts);
   }
 
   /** Returns all stores, sorted by id. */

@@ -4,7 +4,7 @@
 // its clock says. (PD: pkg/tso/tso.go)
 
 import { assert } from '../../base/assert.ts';
-import { decide } from '../rules/decide.ts';
+import { holds } from '../rules/decide.ts';
 import type { Broken } from '../rules/rule.ts';
 import { tsoAboveSavedBound, tsoStaysCleared } from './group-rules.ts';
 
@@ -64,7 +64,7 @@ export class Tso {
   /** Moves the physical part toward the clock. If that needs a higher bound, returns the bound to save first. */
   update(nowMs: number): number | null {
     const { physical, logical, bound, saving } = this.#state;
-    if (decide(tsoStaysCleared, { physicalMs: physical }, []).holds || saving !== null) return null;
+    if (tsoStaysCleared.holds({ physicalMs: physical }) || saving !== null) return null;
     const behind = nowMs - physical > GUARD_MS;
     const crowded = logical > LOGICAL_MAX / 2;
     if (!behind && !crowded) return null;
@@ -85,7 +85,7 @@ export class Tso {
 
   /** Chooses where timestamps resume after a start. Returns the bound that must be saved before any are handed out. */
   begin(savedBoundMs: number, clockMs: number, broken: Broken = []): number {
-    const usesClock = decide(tsoAboveSavedBound, { clockMs, savedBoundMs }, broken).holds;
+    const usesClock = holds(tsoAboveSavedBound, { clockMs, savedBoundMs }, broken);
     // The physical part starts at 1 or later, because 0 marks a cleared timestamp.
     return this.#save(usesClock ? Math.max(clockMs, 1) : savedBoundMs + GUARD_MS);
   }

@@ -62,7 +62,7 @@ const keepsLeading: Scenario = () => {
 const followsNewLeader: Scenario = () => () => {
   const node = new BenchNode(1, { log: [1], term: 1 });
   node.step(message('MsgAppend', { term: 2, entries: entries([2]) }));
-  return node.raw.raft.log.lastTerm() === 2;
+  return node.raw.raft.term === 2 && node.raw.raft.log.lastTerm() === 2;
 };
 
 const CASES: readonly (readonly [Rule<never>, Scenario])[] = [

@@ -40,7 +40,7 @@ export function step(raft: Raft, message: Message): void {
 
 /** Compares the message's term with the peer's own. Returns true if the peer should go on to handle the message. */
 function checkTerm(raft: Raft, message: Message): boolean {
-  if (isWritten(raft, 'accept') && message.msgType === 'MsgAppend') {
+  if (message.msgType === 'MsgAppend' && isWritten(raft, 'accept')) {
     const accepted = overrideTermCheck(raft, message);
     if (accepted !== null) return accepted;
   }

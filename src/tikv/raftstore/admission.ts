@@ -3,7 +3,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { RegionId, StoreId } from '../ids.ts';
-import { decide } from '../rules/decide.ts';
+import { holds } from '../rules/decide.ts';
 import type { RegionError, RequestContext } from './message.ts';
 import type { PeerFsm } from './peer.ts';
 import type { Region } from './region.ts';
@@ -44,7 +44,7 @@ export function admit(
   const { broken } = store;
   const { isLeader, term, region } = peer;
   const isReplicaRead = context.read === 'replica';
-  if (!decide(leaderOnly, { isLeader, isReplicaRead, isStaleRead }, broken).holds) {
+  if (!holds(leaderOnly, { isLeader, isReplicaRead, isStaleRead }, broken)) {
     peer.wakeRegion();
     return reject({ type: 'NotLeader', regionId, leader: peer.leader });
   }
@@ -52,10 +52,10 @@ export function admit(
   if (!peer.storage.initialized) return reject({ type: 'RegionNotInitialized', regionId });
   if (peer.installing && !isStaleRead)
     return reject({ type: 'ServerIsBusy', reason: 'a snapshot is being installed', backoffMs: 0 });
-  if (!decide(termRecent, { known: context.term, term }, broken).holds)
+  if (!holds(termRecent, { known: context.term, term }, broken))
     return reject({ type: 'StaleCommand' });
   const { version } = context.regionEpoch;
-  if (!decide(epochCurrent, { version, currentVersion: region.epoch.version }, broken).holds)
+  if (!holds(epochCurrent, { version, currentVersion: region.epoch.version }, broken))
     return reject({ type: 'EpochNotMatch', currentRegions: withSiblings(region, version, store) });
   if (peer.merge.isFrozen && !isStaleRead)
     return reject({ type: 'ProposalInMergingMode', regionId });

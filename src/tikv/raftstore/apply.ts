@@ -11,7 +11,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import type { PeerId, RegionId, StoreId } from '../ids.ts';
 import type { Sink } from '../outbox.ts';
 import { entryDigest, type Entry } from '../raft/entry.ts';
-import { decide, wasOverruled } from '../rules/decide.ts';
+import { decide, holds, wasOverruled } from '../rules/decide.ts';
 import type { AdminCommand, PeerChange } from './admin-command.ts';
 import { confVerCurrent } from './admin-rules.ts';
 import { applyMerge, type MergeExec } from './apply-merge.ts';
@@ -333,7 +333,7 @@ export class Applier {
     const region = this.#engines.region(regionId);
     const facts = { confVer: epoch.confVer, currentConfVer: region.epoch.confVer };
     const counts =
-      decide(confVerCurrent, facts, this.#broken.rules).holds &&
+      holds(confVerCurrent, facts, this.#broken.rules) &&
       !isCanceled(this.#engines.log(regionId), this.#state.appliedIndex);
     const changed = counts ? regionAfter(region, changes) : '';
     if (typeof changed === 'string')

@@ -6,7 +6,7 @@
 
 import type { PeerId, StoreId } from '../ids.ts';
 import type { RawNode } from '../raft/raw-node.ts';
-import { decide, isOn } from '../rules/decide.ts';
+import { holds, isOn } from '../rules/decide.ts';
 import { forceFeedsSurvivors, reportFullDisk, roomAmongAnswering } from './disk-rules.ts';
 import type { RaftMessage, RegionError, Usage } from './message.ts';
 import type { Force } from './recovery.ts';
@@ -55,7 +55,7 @@ export class DiskUsage {
   /** The usage that shows in this store's heartbeats to PD. */
   get reported(): Usage {
     const { usage } = this;
-    return decide(reportFullDisk, { usage }, this.#broken.rules).holds ? usage : 'Normal';
+    return holds(reportFullDisk, { usage }, this.#broken.rules) ? usage : 'Normal';
   }
 
   /** Records the sender's disk usage, which every Raft message carries. */
@@ -73,7 +73,7 @@ export class DiskUsage {
     if (this.#others.size === 0 || !this.#others.has(store)) return true;
     // Even a learner may be needed, because the forced leader's log may promote it.
     const isForcedLeader = group.force !== null;
-    if (decide(forceFeedsSurvivors, { isForcedLeader }, this.#broken.rules).holds) return true;
+    if (holds(forceFeedsSurvivors, { isForcedLeader }, this.#broken.rules)) return true;
     return this.#isShort(group) && this.#potentialQuorum(group).some((p) => p.storeId === store);
   }
 

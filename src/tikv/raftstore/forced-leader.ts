@@ -7,7 +7,7 @@ import { microsOf, type Settings } from '../config.ts';
 import type { Micros, StoreId } from '../ids.ts';
 import { campaignByForce, commitByForce, leadByForce, restoreByForce } from '../raft/force.ts';
 import { becomeFollower, hasPendingConf } from '../raft/raft.ts';
-import { decide, isOn } from '../rules/decide.ts';
+import { holds, isOn } from '../rules/decide.ts';
 import type { Broken } from '../rules/rule.ts';
 import type { PeerChange } from './admin-command.ts';
 import { cancellationOf, changesIn, removes } from './canceled-removal.ts';
@@ -65,7 +65,7 @@ function survivorsOf(
   broken: Broken,
 ): number[] {
   const isNeeded = ({ role, storeId }: Peer): boolean =>
-    decide(forceNeedsSurvivors, { role, hasFailed: failed.includes(storeId) }, broken).holds;
+    holds(forceNeedsSurvivors, { role, hasFailed: failed.includes(storeId) }, broken);
   return region.peers.filter((peer) => peer.id !== peerId && isNeeded(peer)).map(({ id }) => id);
 }
 
@@ -131,7 +131,7 @@ function seekVotes(peer: PeerFsm, force: Force, parts: ForceParts): void {
     if (peer.applied < raft.log.committed && peer.merge.held === null) return;
     peer.wake('request');
     const indexes = { applied: peer.applied, lastIndex: raft.log.lastIndex() };
-    if (decide(forceFromApplied, indexes, broken.rules).holds) return replaceLog(peer, parts);
+    if (holds(forceFromApplied, indexes, broken.rules)) return replaceLog(peer, parts);
     campaignByForce(raft, force.above);
     force.asked = { term: raft.term, at: sink.now };
     peer.handleReady();

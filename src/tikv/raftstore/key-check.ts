@@ -1,15 +1,13 @@
 // Checks that a request stays within its Region's keys. This happens when the keys are actually read or written.
 
 import type { Bytes } from '../../base/bytes.ts';
-import { NONE } from '../../base/lists.ts';
 import type { WriteBatch } from '../kv/engine.ts';
-import { decide } from '../rules/decide.ts';
 import type { Region } from './region.ts';
 import { keyInRegion } from './rules.ts';
 
 /** Returns whether a request to this Region may use the encoded key. */
 export const admitsKey = ({ startKey, endKey }: Region, key: Bytes): boolean =>
-  decide(keyInRegion, { key, startKey, endKey }, NONE).holds;
+  keyInRegion.holds({ key, startKey, endKey });
 
 /** Returns the key of the first operation that reaches outside the Region, or null if there is none. */
 export function firstKeyOutside(region: Region, ops: WriteBatch): Bytes | null {

@@ -1,7 +1,7 @@
 // Finds replicas that no leader will ever remove, because their Region no longer exists. A store discovers them by
 // asking PD after a long time without a leader. PD's side is in pd/leftovers.ts.
 
-import { decide, isOn } from '../rules/decide.ts';
+import { holds, isOn } from '../rules/decide.ts';
 import { dropLeftovers, dropUnusedPeers } from './lifecycle-rules.ts';
 import type { PeerFsm } from './peer.ts';
 import { peerById, type Region } from './region.ts';
@@ -28,5 +28,5 @@ export function isUnused(
   const { initialized } = peer.storage;
   const isListed = described !== null && peerById(described, peer.peerId) !== undefined;
   const isWriting = peer.lastWrite !== undefined;
-  return decide(dropUnusedPeers, { initialized, isListed, isWriting }, broken).holds;
+  return holds(dropUnusedPeers, { initialized, isListed, isWriting }, broken);
 }

@@ -2,13 +2,11 @@
 // method that can refuse a request returns the reason as a string, or null on success. (TiKV:
 // raftstore/src/store/fsm/peer.rs on_raft_gc_log_tick, peer.rs pre_transfer_leader, check_conf_change)
 
-import { NONE } from '../../base/lists.ts';
 import { microsOf, type Settings } from '../config.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros, PeerId, RegionId, StoreId } from '../ids.ts';
 import { newMessage, type Message } from '../raft/message.ts';
 import type { RawNode } from '../raft/raw-node.ts';
-import { decide } from '../rules/decide.ts';
 import {
   adminWords,
   type AdminCommand,
@@ -219,7 +217,7 @@ export class PeerAdmin {
   /** Proposes the membership changes that PD ordered, unless the members have changed since PD planned them. */
   changePeersAt(changes: readonly PeerChange[], { confVer }: RegionEpoch): string | null {
     const currentConfVer = this.#peer.region.epoch.confVer;
-    if (!decide(confVerCurrent, { confVer, currentConfVer }, NONE).holds)
+    if (!confVerCurrent.holds({ confVer, currentConfVer }))
       return `the Region is in conf_ver ${currentConfVer}, not ${confVer}`;
     return this.#checkChanges(changes);
   }
@@ -256,7 +254,7 @@ export class PeerAdmin {
     const { bytes: size, versions: count } = stats;
     if (!isLeader || installing || isSplitting || this.#peer.merge.isFrozen) return;
     const { maxSize, maxKeys } = limits;
-    if (!decide(splitSize, { size, maxSize, count, maxKeys }, NONE).holds) return;
+    if (!splitSize.holds({ size, maxSize, count, maxKeys })) return;
     // A split would invalidate the snapshot, so it waits. The wait is limited, because the Region's size may be what
     // makes the snapshot slow.
     if (storage.isMakingSnapshot && this.#skippedSplits < SPLIT_SKIPS_MAX) {
@@ -359,7 +357,7 @@ export class PeerAdmin {
       lastIndex: raft.log.lastIndex(),
       maxLag: this.#settings['raftstore.leader-transfer-max-log-lag'],
     };
-    if (decide(transferReady, facts, NONE).holds) peer.raw.transferLeader(message.from);
+    if (transferReady.holds(facts)) peer.raw.transferLeader(message.from);
     else this.#refuseTransfer(transferWords(facts));
     peer.handleReady();
   }

@@ -9,7 +9,7 @@ import { isConfChange, payloadSize, type Entry } from '../raft/entry.ts';
 import { newMessage } from '../raft/message.ts';
 import { becomeFollower } from '../raft/raft.ts';
 import { writeEntries } from '../raft/write-log.ts';
-import { decide } from '../rules/decide.ts';
+import { holds } from '../rules/decide.ts';
 import { commandOf } from './command.ts';
 import {
   mergeFreezesSource,
@@ -66,7 +66,7 @@ export class PeerMerge {
   /** A frozen source rejects reads, writes and every admin command except RollbackMerge. */
   get isFrozen(): boolean {
     const prepareApplied = this.state !== null;
-    return decide(mergeFreezesSource, { prepareApplied }, this.#options.broken.rules).holds;
+    return holds(mergeFreezesSource, { prepareApplied }, this.#options.broken.rules);
   }
 
   /** The progress of the PrepareMerge that this peer has proposed or applied, or null if there is none. */
@@ -80,7 +80,7 @@ export class PeerMerge {
 
   get distrustsLease(): boolean {
     const facts = this.preparation;
-    return facts !== null && decide(mergeSuspectsLease, facts, this.#options.broken.rules).holds;
+    return facts !== null && holds(mergeSuspectsLease, facts, this.#options.broken.rules);
   }
 
   get isUnderWay(): boolean {
@@ -214,7 +214,7 @@ export class PeerMerge {
     const isAgreed = enoughVotersAgree(
       raw.raft.tracker.members,
       (id) => this.#wantRollback.includes(id),
-      (requests, voters) => decide(mergeRollbackQuorum, { requests, voters }, broken.rules).holds,
+      (requests, voters) => holds(mergeRollbackQuorum, { requests, voters }, broken.rules),
     );
     if (appliedOwnTerm && isAgreed) admin.propose({ type: 'rollback-merge', commit });
   }

@@ -9,7 +9,7 @@ import type { Micros, RegionId, StoreId } from '../ids.ts';
 import { newMessage, type Message, type ReadState } from '../raft/message.ts';
 import type { RawNode } from '../raft/raw-node.ts';
 import { readsEarly } from '../raft/reads.ts';
-import { decide } from '../rules/decide.ts';
+import { holds } from '../rules/decide.ts';
 import type { ApplyObserver } from './apply.ts';
 import type { DiskUsage } from './disk-usage.ts';
 import { Lease } from './lease.ts';
@@ -145,13 +145,13 @@ export class PeerReads {
     const { term, storage } = this.#peer;
     const lease = this.#lease.inspect(sink.now);
     const appliedTerm = storage.applyState.commitTerm;
-    return decide(leaseValid, { lease, appliedTerm, term }, broken.rules).holds;
+    return holds(leaseValid, { lease, appliedTerm, term }, broken.rules);
   }
 
   #knowsCommitted(): boolean {
     const { storage, term } = this.#peer;
     const committedTerm = storage.term(storage.hardState.commit);
-    return decide(readOwnTerm, { committedTerm, term }, this.#options.broken.rules).holds;
+    return holds(readOwnTerm, { committedTerm, term }, this.#options.broken.rules);
   }
 
   #begin(tag: number, path: PendingRead['path'], version: number, lockCheck: Bytes = ''): void {
@@ -207,7 +207,7 @@ export class PeerReads {
       const { tag, readIndex, term, path, version } = read;
       if (tag === 0) continue;
       const currentVersion = region.epoch.version;
-      if (decide(epochCurrent, { version, currentVersion }, broken.rules).holds)
+      if (holds(epochCurrent, { version, currentVersion }, broken.rules))
         results.push({
           type: 'readable',
           tag,

@@ -2,14 +2,12 @@
 // later when it is durable. (TiKV: raftstore/src/store/peer_storage.rs, entry_storage.rs)
 
 import { assert, must } from '../../base/assert.ts';
-import { NONE } from '../../base/lists.ts';
 import { ascending } from '../../base/sorted.ts';
 import type { Micros, PeerId, RegionId } from '../ids.ts';
 import { limitSize, type Entry } from '../raft/entry.ts';
 import { StorageError } from '../raft/error.ts';
 import type { ConfState, HardState, Snapshot } from '../raft/message.ts';
 import type { RaftState, Storage } from '../raft/storage.ts';
-import { decide } from '../rules/decide.ts';
 import {
   INITIAL_RAFT_STATE,
   UNINITIALIZED_APPLY_STATE,
@@ -134,7 +132,7 @@ export class PeerStorage implements Storage {
         confVer: state.confVer,
         regionConfVer: this.region.epoch.confVer,
       };
-      if (decide(snapshotValid, facts, NONE).holds) return state.snapshot;
+      if (snapshotValid.holds(facts)) return state.snapshot;
     }
     const { type } = this.#snapshot;
     const isNew = type === 'none' || (type === 'wanted' && this.wantedBy !== to);

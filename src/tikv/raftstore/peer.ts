@@ -13,7 +13,7 @@ import { RaftError } from '../raft/error.ts';
 import { becomeFollower } from '../raft/raft.ts';
 import { isOfALeader, type Snapshot, type SoftState } from '../raft/message.ts';
 import type { Ready } from '../raft/ready.ts';
-import { decide } from '../rules/decide.ts';
+import { holds } from '../rules/decide.ts';
 import { covers } from './merge.ts';
 import type { RaftMessage, RegionError } from './message.ts';
 import { confStateOf } from './peer-storage.ts';
@@ -141,7 +141,7 @@ export class PeerFsm extends PeerState {
     while (this.unpersisted.length > 0) {
       const done = this.unpersisted[0] as Unpersisted;
       const facts = { promised: done.write, durable: write };
-      if (!decide(persistedBeforeSend, facts, this.options.broken.rules).holds) break;
+      if (!holds(persistedBeforeSend, facts, this.options.broken.rules)) break;
       this.unpersisted.shift();
       if (done.event !== null) this.options.sink.emit(done.event);
       this.post(done.envelopes);

@@ -4,7 +4,6 @@
 
 import { newList, NONE, pushed } from '../../base/lists.ts';
 import type { Micros } from '../ids.ts';
-import { decide } from '../rules/decide.ts';
 import { proposalAlive } from './rules.ts';
 
 export interface Proposal {
@@ -65,7 +64,7 @@ export class ProposalQueue {
       }
       const { index, term } = first;
       const facts = { index, term, committedIndex: entry.index, committedTerm: entry.term };
-      if (decide(proposalAlive, facts, NONE).holds) break;
+      if (proposalAlive.holds(facts)) break;
       this.#proposals.shift();
       stale = pushed(stale, first);
     }

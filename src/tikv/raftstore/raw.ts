@@ -3,10 +3,8 @@
 // `for_cas`. (TiKV: src/storage/mod.rs raw_*, src/storage/txn/commands/compare_and_swap.rs)
 
 import { assert, must } from '../../base/assert.ts';
-import { NONE } from '../../base/lists.ts';
 import type { NodeId } from '../ids.ts';
 import type { Sink } from '../outbox.ts';
-import { decide } from '../rules/decide.ts';
 import type { RaftstoreEvent } from './event.ts';
 import { admitsKey } from './key-check.ts';
 import { Latches } from './latches.ts';
@@ -150,7 +148,7 @@ export class RawCommands {
       return this.#finish(tag, done({ type: 'raw-cas', succeeded: false, previous }));
     const admission = this.#store.admit(this.#command(tag).context);
     if (!admission.ok) return this.#finish(tag, admission);
-    if (!decide(writeInTermOfRead, { readTerm, term: admission.peer.term }, NONE).holds)
+    if (!writeInTermOfRead.holds({ readTerm, term: admission.peer.term }))
       return this.#finish(tag, refused({ type: 'StaleCommand' }));
     this.#write(tag, request);
   }

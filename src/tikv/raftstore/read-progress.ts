@@ -3,7 +3,7 @@
 
 import { NONE } from '../../base/lists.ts';
 import type { RegionId } from '../ids.ts';
-import { decide, isOn } from '../rules/decide.ts';
+import { holds, isOn } from '../rules/decide.ts';
 import type { SafeTsCause } from './event.ts';
 import type { PeerOptions } from './peer-context.ts';
 import {
@@ -79,7 +79,7 @@ export class ReadProgress {
     const { applied } = this.#replica;
     const from = this.safeTs;
     for (const { index, ts } of this.#pending)
-      if (decide(waitForIndex, { applied, index }, rules).holds) this.#ts = Math.max(this.#ts, ts);
+      if (holds(waitForIndex, { applied, index }, rules)) this.#ts = Math.max(this.#ts, ts);
     this.#pending = this.#pending.filter(({ ts }) => ts > this.#ts);
     this.#report(from, 'resolved');
   }
@@ -88,7 +88,7 @@ export class ReadProgress {
   grow(index: number, sourceSafeTs: number): void {
     const { rules } = this.#options.broken;
     const from = this.safeTs;
-    if (decide(mergeTakesMinimum, { sourceSafeTs, targetSafeTs: this.#ts }, rules).holds)
+    if (holds(mergeTakesMinimum, { sourceSafeTs, targetSafeTs: this.#ts }, rules))
       this.#ts = sourceSafeTs;
     // A timestamp that was resolved before the merge must not raise the safe-ts again.
     if (isOn(mergeTakesMinimum, rules)) {
@@ -101,7 +101,7 @@ export class ReadProgress {
   /** Pauses or resumes stale reads. While a snapshot is being installed, the applied index is ahead of the data. */
   setInstalling(isInstalling: boolean): void {
     const from = this.safeTs;
-    this.#isPaused = decide(pauseForSnapshot, { isInstalling }, this.#options.broken.rules).holds;
+    this.#isPaused = holds(pauseForSnapshot, { isInstalling }, this.#options.broken.rules);
     this.#report(from, 'snapshot');
     this.onApplied();
   }
@@ -109,7 +109,7 @@ export class ReadProgress {
   /** Discards the waiting timestamps, because an unsafe recovery may put different entries at their indexes. */
   forgetPending(): void {
     const waitingTimestamps = this.#pending.length;
-    if (decide(forgetLostIndexes, { waitingTimestamps }, this.#options.broken.rules).holds)
+    if (holds(forgetLostIndexes, { waitingTimestamps }, this.#options.broken.rules))
       this.#pending = NONE;
   }
 

@@ -6,7 +6,6 @@ import type { Bytes } from '../../base/bytes.ts';
 import { mapped, newList, NONE, pushed } from '../../base/lists.ts';
 import type { ReadState } from '../raft/message.ts';
 import type { Micros } from '../ids.ts';
-import { decide } from '../rules/decide.ts';
 import { readApplied } from './read-rules.ts';
 
 /** The length in bytes of the id at the start of a read's context. */
@@ -86,9 +85,7 @@ export class ReadIndexQueue {
 
   /** Removes and returns the reads whose read index has been applied. */
   takeServable(applied: number): readonly ConfirmedRead[] {
-    return this.#takeConfirmed(
-      (readIndex) => decide(readApplied, { applied, readIndex }, NONE).holds,
-    );
+    return this.#takeConfirmed((readIndex) => readApplied.holds({ applied, readIndex }));
   }
 
   /** Removes and returns the reads whose read index is at least `index`. */

@@ -6,7 +6,7 @@
 import { drain, newList } from '../../base/lists.ts';
 import { microsOf, type Settings } from '../config.ts';
 import type { RegionId, StoreId } from '../ids.ts';
-import { decide } from '../rules/decide.ts';
+import { holds } from '../rules/decide.ts';
 import { commandOf } from './command.ts';
 import type { Engines, RegionLocalState } from './engines.ts';
 import { mergeCatchesUp, mergeSyncsMaxTs, mergeTargetUnchanged } from './merge-rules.ts';
@@ -147,7 +147,7 @@ export class StoreMerges implements MergeCoordinator {
     const { version, confVer } = target.epoch;
     const { version: expectedVersion, confVer: expectedConfVer } = expected.epoch;
     const facts = { version, confVer, expectedVersion, expectedConfVer };
-    return decide(mergeTargetUnchanged, facts, this.#parts.broken.rules).holds;
+    return holds(mergeTargetUnchanged, facts, this.#parts.broken.rules);
   }
 
   /** Records that the merge is committed, which the source has learned from a tombstone on another store. */
@@ -215,8 +215,7 @@ export class StoreMerges implements MergeCoordinator {
     const peer = this.#store.peers.get(source.id);
     if (peer === undefined || !peer.storage.initialized || !peer.settled || peer.installing)
       return false;
-    return decide(mergeCatchesUp, { applied: peer.applied, commit }, this.#parts.broken.rules)
-      .holds;
+    return holds(mergeCatchesUp, { applied: peer.applied, commit }, this.#parts.broken.rules);
   }
 
   stop(source: RegionId): number {
@@ -236,7 +235,7 @@ export class StoreMerges implements MergeCoordinator {
       this.#store.tombstones.add(region, me, broken.rules);
     }
     const leadsTarget = this.#store.peers.get(target)?.isLeader === true;
-    if (decide(mergeSyncsMaxTs, { leadsTarget }, broken.rules).holds) this.#grown.push(target);
+    if (holds(mergeSyncsMaxTs, { leadsTarget }, broken.rules)) this.#grown.push(target);
   }
 
   takeGrown(): readonly RegionId[] {

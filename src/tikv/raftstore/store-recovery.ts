@@ -4,7 +4,7 @@
 
 import { clonePlain } from '../../base/plain.ts';
 import type { Micros, RegionId, StoreId } from '../ids.ts';
-import { decide, isOn } from '../rules/decide.ts';
+import { holds, isOn } from '../rules/decide.ts';
 import { INITIAL_APPLY_STATE } from './bootstrap.ts';
 import { recoverThroughLog } from './forced-leader-rules.ts';
 import {
@@ -196,7 +196,7 @@ export class StoreRecovery {
       if (!hasMajority) peer.wake('doubt');
       if (peer.force !== null) continue;
       const isChosen = order.force?.includes(peer.regionId) === true;
-      if (!decide(recoverThroughLog, { hasMajority, isChosen }, broken.rules).holds) continue;
+      if (!holds(recoverThroughLog, { hasMajority, isChosen }, broken.rules)) continue;
       const [, above = 0] = order.terms?.find(([id]) => id === peer.regionId) ?? [];
       peer.force = {
         failed,

@@ -17,7 +17,7 @@ import {
 } from '../ids.ts';
 import { CFS, type KvSnapshot, type WriteBatch } from '../kv/engine.ts';
 import { isReplication } from '../raft/message.ts';
-import { decide } from '../rules/decide.ts';
+import { decide, holds } from '../rules/decide.ts';
 import { admit, isKnown, type Admission } from './admission.ts';
 import type { ApplyObserver } from './apply.ts';
 import { isUnused, mayBeLeftover } from './leftovers.ts';
@@ -351,14 +351,14 @@ export class Store {
     const waited = sink.now - this.#startedAt;
     const electionTimeout = settings['raftstore.raft-election-timeout-ticks'] * this.#tick;
     const arrival = { message: message.msgType, waited, electionTimeout };
-    if (!decide(voteAfterStart, arrival, broken.rules).holds) return;
+    if (!holds(voteAfterStart, arrival, broken.rules)) return;
     if (message.snapshot !== undefined) {
       const { regionId: region } = peer;
       const facts = snapshotFacts(message.snapshot, peer, this.#regions(), (coming) =>
         this.merges.sourcesUnder(peer.region, coming),
       );
       const { index } = message.snapshot.metadata;
-      if (!decide(snapshotAcceptable, facts, broken.rules).holds) {
+      if (!holds(snapshotAcceptable, facts, broken.rules)) {
         // Stored journals have TiKV's own verdict here, even if a written rule refused the snapshot.
         const verdict = decide(snapshotAcceptable, facts, NONE);
         return sink.emit({ type: 'raftstore/snapshot-refused', region, index, verdict });
@@ -415,7 +415,7 @@ export class Store {
    */
   #wouldAcceptOverlap(): boolean {
     const onlyOverlaps = { member: true, stale: false, overlaps: 1 };
-    return decide(snapshotAcceptable, onlyOverlaps, this.#options.broken.rules).holds;
+    return holds(snapshotAcceptable, onlyOverlaps, this.#options.broken.rules);
   }
 
   #replyToStalePeer(

@@ -3,7 +3,7 @@
 // peer.rs destroy, peer_storage.rs clear_meta)
 
 import type { RegionId } from '../ids.ts';
-import { decide } from '../rules/decide.ts';
+import { holds } from '../rules/decide.ts';
 import { unknownRegion } from './bootstrap.ts';
 import type { Engines } from './engines.ts';
 import { tombstoneKeepsId } from './lifecycle-rules.ts';
@@ -32,7 +32,7 @@ export class Tombstones {
     const kept = this.#engines.regionState(regionId);
     const region = kept?.region ?? unknownRegion(regionId);
     const initialized = this.#engines.applyState(regionId) !== null;
-    if (!decide(tombstoneKeepsId, { initialized }, broken).holds)
+    if (!holds(tombstoneKeepsId, { initialized }, broken))
       return this.#write(initialized ? region : unknownRegion(regionId), initialized);
     const others = region.peers.filter(({ storeId }) => storeId !== me.storeId);
     this.#write({ ...region, peers: [...others, me] }, initialized);

@@ -11,7 +11,7 @@ import type { PeerFsm } from '../raftstore/peer.ts';
 import { peerById, peerOn, sameEpoch } from '../raftstore/region.ts';
 import type { Store } from '../raftstore/store.ts';
 import { enoughVotersAgree } from '../raftstore/voter-sets.ts';
-import { decide } from '../rules/decide.ts';
+import { holds } from '../rules/decide.ts';
 import type { ConcurrencyManager } from '../txn/concurrency.ts';
 import type { OldestLock, ResolvedTsEvent, Stall } from './event.ts';
 import { older, oldestMemoryLock, oldestStoredLock } from './locks.ts';
@@ -74,7 +74,7 @@ export class AdvanceTsWorker {
     if (!settings['resolved-ts.enable'] || ts === this.#round?.ts) return;
     this.#endRound();
     // An async commit either has its lock in memory by now, or will compute its commit timestamp from this max_ts.
-    if (decide(raiseMaxTs, { roundTs: ts, maxTs: concurrency.maxTs }, broken.rules).holds)
+    if (holds(raiseMaxTs, { roundTs: ts, maxTs: concurrency.maxTs }, broken.rules))
       concurrency.maxTs = ts;
     const memoryLock = this.#limitingLock(
       countMemoryLocks,
@@ -141,10 +141,10 @@ export class AdvanceTsWorker {
     if (peer.force !== null) return { type: 'recovering' };
     const { isLeader, term, storage, merge } = peer;
     const appliedTerm = storage.applyState.commitTerm;
-    if (!decide(scanBeforeResolving, { isLeader, appliedTerm, term }, broken.rules).holds)
+    if (!holds(scanBeforeResolving, { isLeader, appliedTerm, term }, broken.rules))
       return { type: 'new-leader' };
     const { preparation } = merge;
-    const isFrozen = preparation !== null && decide(freezeSource, preparation, broken.rules).holds;
+    const isFrozen = preparation !== null && holds(freezeSource, preparation, broken.rules);
     return isFrozen ? { type: 'merging' } : null;
   }
 
@@ -154,7 +154,7 @@ export class AdvanceTsWorker {
     return enoughVotersAgree(
       raw.raft.tracker.members,
       (id) => stores.includes(peerById(region, id)?.storeId ?? 0),
-      (confirmations, voters) => decide(confirmLeader, { confirmations, voters }, rules).holds,
+      (confirmations, voters) => holds(confirmLeader, { confirmations, voters }, rules),
     );
   }
 
@@ -166,7 +166,7 @@ export class AdvanceTsWorker {
   ): OldestLock | null {
     if (lock === null) return null;
     const { rules } = this.#options.broken;
-    return decide(rule, { lockTs: lock.startTs, roundTs }, rules).holds ? lock : null;
+    return holds(rule, { lockTs: lock.startTs, roundTs }, rules) ? lock : null;
   }
 
   #resolve({ region, applied: index, readProgress }: PeerFsm, round: Round): void {

@@ -4,7 +4,6 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Ts } from '../mvcc/timestamp.ts';
-import { decide } from '../rules/decide.ts';
 import type { Deadlock, WaitForEntry } from './error.ts';
 import { keyHash } from './latch.ts';
 import { deadlock } from './rules.ts';
@@ -69,7 +68,7 @@ function forget(detector: DeadlockDetector, matches: (edge: WaitEdge) => boolean
 
 /** Searches depth first for a chain of waits from the holder back to the waiter. Returns null if there is none. */
 function findCycle(detector: DeadlockDetector, holder: Ts, waiter: Ts): WaitEdge[] | null {
-  const closesCycle = (waitsFor: Ts): boolean => decide(deadlock, { waiter, waitsFor }, []).holds;
+  const closesCycle = (waitsFor: Ts): boolean => deadlock.holds({ waiter, waitsFor });
   if (closesCycle(holder)) return [];
   const reachedBy = new Map<Ts, WaitEdge | null>([[holder, null]]);
   const stack = [holder];

@@ -7,7 +7,7 @@ import type { Bytes } from '../../base/bytes.ts';
 import { lockCheckFacts } from '../mvcc/point-getter.ts';
 import { lockBlocksRead } from '../mvcc/rules.ts';
 import { tsOf, type PlainTs } from '../mvcc/timestamp.ts';
-import { decide } from '../rules/decide.ts';
+import { holds } from '../rules/decide.ts';
 import type { Broken } from '../rules/rule.ts';
 import {
   loadConcurrencyManager,
@@ -52,7 +52,7 @@ export function answerLockCheck(leader: ConcurrencyManager, asked: Bytes, broken
     ([key, lock]) =>
       key >= check.from &&
       (check.to === null || key < check.to) &&
-      decide(lockBlocksRead, lockCheckFacts(key, lock, { ts, isReplicaRead: true }), broken).holds,
+      holds(lockBlocksRead, lockCheckFacts(key, lock, { ts, isReplicaRead: true }), broken),
   );
   const { locks } = saveConcurrencyManager({ maxTs: 0, lockTable: new Map(inTheWay) });
   return JSON.stringify({ ...check, locks } satisfies LockCheck);

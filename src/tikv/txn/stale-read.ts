@@ -8,7 +8,7 @@ import type { Admission } from '../raftstore/admission.ts';
 import { regionsOverlap } from '../raftstore/region.ts';
 import { readWithinSafeTs } from '../raftstore/safe-ts-rules.ts';
 import type { Store } from '../raftstore/store.ts';
-import { decide } from '../rules/decide.ts';
+import { holds } from '../rules/decide.ts';
 import type { StoreSafeTsRequest } from './request.ts';
 
 /**
@@ -26,7 +26,7 @@ export function admitStaleRead(
   const { regionId, readProgress, reads, isLeader } = admission.peer;
   const { safeTs } = readProgress;
   const readTs = tsOf(version);
-  if (decide(readWithinSafeTs, { readTs, safeTs }, broken.rules).holds) return admission;
+  if (holds(readWithinSafeTs, { readTs, safeTs }, broken.rules)) return admission;
   if (isLeader && !context.isUnchecked && reads.mayReadLocally()) return null;
   return { ok: false, error: { type: 'DataIsNotReady', regionId, safeTs } };
 }

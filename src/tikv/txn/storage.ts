@@ -19,7 +19,7 @@ import type { PeerResult } from '../raftstore/peer-context.ts';
 import { regionHolds, type Region } from '../raftstore/region.ts';
 import { writeInTermOfRead } from '../raftstore/rules.ts';
 import type { Store } from '../raftstore/store.ts';
-import { decide } from '../rules/decide.ts';
+import { holds } from '../rules/decide.ts';
 import {
   loadConcurrencyManager,
   newConcurrencyManager,
@@ -391,9 +391,7 @@ export class TxnStorage {
     const { client, call, context } = this.#owner(pending.cookie);
     const admission = this.#store.admit(context);
     if (!admission.ok) return this.#writeFailed(pending, admission.error);
-    if (
-      !decide(writeInTermOfRead, { readTerm, term: admission.peer.term }, this.#broken.rules).holds
-    )
+    if (!holds(writeInTermOfRead, { readTerm, term: admission.peer.term }, this.#broken.rules))
       return this.#writeFailed(pending, { type: 'StaleCommand' });
     const tag = this.#store.nextTag();
     this.#pending.set(tag, pending);

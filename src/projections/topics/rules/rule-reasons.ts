@@ -53,6 +53,22 @@ export const REASONS: Readonly<Record<string, () => string>> = {
   'raft/snapshot-member': () => t('It may have been removed while the snapshot was on its way.'),
   'raft/transfer-caught-up': () =>
     t('Otherwise the others would refuse their votes, and nobody would lead.'),
+  'raftstore/leader-only': () =>
+    t('One store must put all writes in order, and a follower may lack the latest ones.'),
+  'raftstore/key-in-region': () =>
+    t('Otherwise two Regions could hold different values for one key.'),
+  'raftstore/split-size': () => t('A small Region can be copied or moved quickly.'),
+  'raftstore/merge-target-unchanged': () =>
+    t('The two Regions might no longer be neighbors, or be on the same stores.'),
+  'raftstore/proposal-alive': () =>
+    t('Its entry can never be committed, so the client can safely try again.'),
+  'raftstore/write-in-term-of-read': () => t('Another leader may have changed the key in between.'),
+  'raftstore/change-keeps-log': () => t('Otherwise every write would have to wait for a snapshot.'),
+  'raftstore/transfer-ready': () =>
+    t('The Region accepts no writes during a transfer, so it must be short.'),
+  'raftstore/snapshot-valid': () =>
+    t('Otherwise the follower would need another snapshot right away.'),
+  'txn/amend-allowed': () => t('The value that the transaction read is then still the latest.'),
   'raftstore/epoch-current': () => t('After a split, the key may belong to another Region.'),
   'raftstore/conf-ver-current': () => t('The members may have changed since then.'),
   'raftstore/term-recent': () => t('The client’s knowledge is too old to trust.'),

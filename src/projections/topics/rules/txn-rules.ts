@@ -114,7 +114,7 @@ export const TXN_RULES: Readonly<Record<string, RuleWords>> = {
   'mvcc/version-visible': {
     rule: () =>
       t(
-        'A read sees only versions that were committed at or before its timestamp, so its snapshot never changes.',
+        'A read sees only versions that were committed at or before its timestamp, so that its snapshot never changes.',
       ),
   },
   'mvcc/gc-fence-passed': {
@@ -138,7 +138,7 @@ export const TXN_RULES: Readonly<Record<string, RuleWords>> = {
   'txn/async-all-locked': {
     rule: () =>
       t(
-        'An async commit is committed once all its keys are locked, so any client can tell its outcome from those keys.',
+        'An async commit is committed once all its keys are locked, because any client can then tell its outcome from those keys.',
       ),
   },
   'txn/gc-removes-version': {
