@@ -65,7 +65,7 @@ function candidatesIn(asked: Asked, record: JournalRecord, link: RuleLink): Cand
     .map((decision) => {
       const { key = 'key' in event ? event.key : null, index } = decision.values ?? {};
       if (typeof key === 'string') return { decision, subjects: [`key:${key}`] };
-      const isCommit = event.type === 'raft/committed' || event.type === 'raft/commit-held';
+      const isCommit = link.rule.startsWith('raft/commit-');
       const subjects = [
         ...('region' in event && typeof event.region === 'number'
           ? [`region:r${event.region}`]

@@ -80,7 +80,8 @@ export const txnReader = defineScene({
         ],
         answer: "op(8).value == '100' ? 'old' : 'new'",
         rule: 'All reads of a transaction see the same moment.',
-        decidedBy: 'mvcc/version-visible',
+        // The client answers from its cache, so only the first read asked the rule.
+        decidedBy: { rule: 'mvcc/version-visible', step: 'reads' },
       },
       do: ['c2: get ann'],
       until: 'op(8).ended',
