@@ -11,6 +11,11 @@ import { linkKey, newLink, type World } from '../../state/world.ts';
 import type { Remark, StoreRemark, Tone } from './parts.ts';
 import { storeRemark } from './remarks.ts';
 import { replicasOn } from './rows.ts';
+import { commitQuorum } from '../../../tikv/raft/replication-rules.ts';
+import { holds } from '../../../tikv/rules/decide.ts';
+
+/** A leader commits an entry with these facts only if it has been told to do without a majority. */
+const LEADER_ALONE = { holders: 1, voters: 3, leaderHasIt: true };
 
 export interface StoreHead {
   readonly node: NodeId;
@@ -121,7 +126,7 @@ function abilityOf(
   if (holdsMajority(world, region, stores))
     return { wordings: [t('Can elect a leader, write and read'), t('Can go on')], tone: 'commit' };
   const leaders = leadersOf(world, region).filter(({ store }) => stores.includes(store));
-  if (leaders.length > 0 && world.broken.includes('raft/commit-quorum'))
+  if (leaders.length > 0 && holds(commitQuorum, LEADER_ALONE, world.broken))
     return { wordings: [t('Goes on anyway')], tone: 'fault' };
   const isLeased = leaders.some((leader) => leaseOf(world, leader, now)?.state === 'valid');
   return isLeased && world.settings['client.lease-reads']

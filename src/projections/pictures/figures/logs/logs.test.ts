@@ -128,3 +128,14 @@ test('a cluster without a Region has no rows', () => {
   expect([facts.rows, facts.columns, LOGS.text(facts, false)]).toEqual([[], [], []]);
   expect(verdictOf(facts)).toBe('No log has an entry yet.');
 });
+
+test('the forecast of votes follows the vote rule that the stores follow', async () => {
+  const seen = { weakened: false, written: false };
+  await atEachStep(sceneOf(figure8), 'logs', ({ run, ask }) => {
+    const votesUnder = (change: Partial<typeof run.world>) =>
+      votesIn(LOGS.facts({ ...run, world: { ...run.world, ...change } }, ask)).join();
+    seen.weakened ||= votesUnder({ broken: ['mut:M02'] }) !== votesUnder({});
+    seen.written ||= votesUnder({ written: { 'raft/vote-log': 'true' } }) !== '';
+  });
+  expect(seen).toEqual({ weakened: true, written: false });
+});

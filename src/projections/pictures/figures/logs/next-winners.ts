@@ -1,6 +1,9 @@
 // Who could win the next election: the vote rule, applied to every pair of logs. A store that is down may come back.
 
 import type { NodeId } from '../../../../tikv/ids.ts';
+import { voteLog } from '../../../../tikv/raft/election-rules.ts';
+import { decide } from '../../../../tikv/rules/decide.ts';
+import type { Broken } from '../../../../tikv/rules/rule.ts';
 import { canDecide } from '../../../topics/cluster/questions.ts';
 import type { Fate, Group } from './entry-fate.ts';
 import { holds, type ReplicaLog } from './replica-logs.ts';
@@ -14,19 +17,20 @@ export interface Prospect {
   readonly keeps: boolean;
 }
 
-const isAsNew = (candidate: ReplicaLog, voter: ReplicaLog): boolean =>
-  candidate.lastTerm > voter.lastTerm ||
-  (candidate.lastTerm === voter.lastTerm && candidate.last >= voter.last);
+function wouldVote(voter: ReplicaLog, candidate: ReplicaLog, broken: Broken): boolean {
+  const { lastTerm: term, last: index } = candidate;
+  return decide(voteLog, { term, index, myTerm: voter.lastTerm, myIndex: voter.last }, broken)
+    .holds;
+}
 
 /** If a learner has written the vote rule, only the engine can apply it, so there is no forecast. */
 export function prospectsOf({ world, region, logs }: Group, subject: Fate | null): Prospect[] {
-  if ('vote' in world.written) return [];
-  const ignoresLogs = world.broken.some((rule) => rule === 'raft/vote-log' || rule === 'mut:M01');
+  if ('vote' in world.written || voteLog.id in world.written) return [];
   const voters = logs.filter(({ isVoter, isDestroyed }) => isVoter && !isDestroyed);
   return voters
     .filter(({ replica }) => replica.initialized)
     .map((log) => {
-      const others = voters.filter((each) => each !== log && (ignoresLogs || isAsNew(log, each)));
+      const others = voters.filter((each) => each !== log && wouldVote(each, log, world.broken));
       const votes = [log, ...others].map(({ store }) => store);
       return {
         store: log.store,
