@@ -1,7 +1,6 @@
 // A question's `decidedBy`: how it is read and stored, and which decision it finds.
 
 import { expect, test } from 'vitest';
-import { lessonRevisionOf } from '../grading/lesson-revision.ts';
 import { askedOf } from '../lab/why-asked.ts';
 import { examineDraft } from './draft-mistakes.ts';
 import { forStudents } from './for-students.ts';
@@ -62,13 +61,12 @@ test.each<[string, RegExp, string?]>([
 });
 
 test.each(['raft/vote-log', '{ rule: raft/vote-log, holds: false, step: leads }'])(
-  '%s survives YAML, keeps the revision, and is hidden with the answers',
+  '%s survives YAML, has no default, and is hidden with the answers',
   (link) => {
     const linked = sceneIn(textOf(link));
     const plain = sceneIn(textOf(null));
     expect(sceneIn(writeSceneText(linked))).toEqual(linked);
     expect(writeScene(plain)).not.toContain('decidedBy');
-    expect(lessonRevisionOf(linked)).toBe(lessonRevisionOf(plain));
     expect(forStudents(linked, 'hidden')).toStrictEqual(forStudents(plain, 'hidden'));
   },
 );
@@ -81,7 +79,7 @@ test('a link finds the step’s own decision, and never guesses', async () => {
     return stepDecision(asked, { rule: 'raft/commit-quorum', ...link }, done).values?.['index'];
   };
   expect(entryAt(2)).toBe(7);
-  expect(entryAt(2, { holds: false })).toBeUndefined();
+  expect(entryAt(2, { rule: 'raft/commit-current-term', holds: false })).toBeUndefined();
   expect(entryAt(2, {}, ['entry:8'])).toBeUndefined();
   expect(entryAt(3)).toBeUndefined();
   expect(entryAt(3, {}, ['entry:s2/8', 'region:r1'])).toBe(8);

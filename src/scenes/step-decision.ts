@@ -44,13 +44,19 @@ export function stepDecision(asked: Asked, link: RuleLink, steps: readonly StepD
     .flatMap((record) => candidatesIn(asked, record, link))
     .filter(({ subjects }) => !subjects.some(isUnrelated));
   const cases = candidates.map(({ decision, subjects }) =>
-    [decision.holds, ...subjects.filter((subject) => !isHighlighted(subject))].join(),
+    [
+      isCommitRule(link) || decision.holds,
+      ...subjects.filter((subject) => !isHighlighted(subject)),
+    ].join(),
   );
   const last = candidates.at(-1);
   return last !== undefined && new Set(cases).size === 1
     ? last.decision
     : ruleAlone(asked, link.rule);
 }
+
+/** A leader asks these rules about an entry again and again until it commits, so the last outcome replaces earlier ones. */
+const isCommitRule = ({ rule }: RuleLink): boolean => rule.startsWith('raft/commit-');
 
 /** A lock stands for its key, and one store's copy of an entry stands for the entry. */
 const asSubject = (highlight: string): string =>
@@ -65,12 +71,11 @@ function candidatesIn(asked: Asked, record: JournalRecord, link: RuleLink): Cand
     .map((decision) => {
       const { key = 'key' in event ? event.key : null, index } = decision.values ?? {};
       if (typeof key === 'string') return { decision, subjects: [`key:${key}`] };
-      const isCommit = link.rule.startsWith('raft/commit-');
       const subjects = [
         ...('region' in event && typeof event.region === 'number'
           ? [`region:r${event.region}`]
           : []),
-        ...(isCommit && typeof index === 'number' ? [`entry:${index}`] : []),
+        ...(isCommitRule(link) && typeof index === 'number' ? [`entry:${index}`] : []),
       ];
       return { decision, subjects };
     });

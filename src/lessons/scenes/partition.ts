@@ -99,7 +99,7 @@ export const partition = defineScene({
         ],
         answer: "key('ann').value == '3' ? 'three' : key('ann').value == '2' ? 'two' : 'neither'",
         rule: 'At most one side has a majority, so at most one side can commit.',
-        decidedBy: { rule: 'raft/commit-quorum', holds: true },
+        decidedBy: 'raft/commit-quorum',
       },
       action: { label: 'Write ann = 3 from c2', on: 'client:c2' },
       do: ['c2: put ann 3'],

@@ -105,7 +105,7 @@ export const threeZones = defineScene({
         ],
         answer: "$near < 80 ? 'near' : 'far'",
         rule: 'A write waits for the nearest majority, not for the slowest store.',
-        decidedBy: { rule: 'raft/commit-quorum', holds: true },
+        decidedBy: 'raft/commit-quorum',
       },
       do: ['put ann 2'],
       until: 'op(2).ended',

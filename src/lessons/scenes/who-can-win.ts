@@ -45,7 +45,7 @@ export const whoCanWin = defineScene({
         ],
         answer: "op(3).ok ? 'yes' : 'no'",
         rule: 'A write is done when the leader that accepted it knows that a majority has it on disk.',
-        decidedBy: { rule: 'raft/commit-quorum', holds: true },
+        decidedBy: 'raft/commit-quorum',
       },
       do: ['put joe 30'],
       until: "op(3).ended && peer('s2').applied == region('r1').commit",

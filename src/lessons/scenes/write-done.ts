@@ -60,7 +60,7 @@ export const writeDone = defineScene({
         answer:
           "['none', 'one', 'two', 'three'].at(stores().filter(s => peer(s.id).persisted >= region('r1').commit).length)",
         rule: 'A write is done when its leader knows that a majority has it on disk.',
-        decidedBy: { rule: 'raft/commit-quorum', holds: true },
+        decidedBy: 'raft/commit-quorum',
       },
       action: { label: 'Write joe = 30', on: 'client:c1' },
       do: ['put joe 30'],

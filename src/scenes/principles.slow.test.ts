@@ -5,13 +5,13 @@ import { expect, test } from 'vitest';
 import { mainText } from '../language/authored.ts';
 import { recordsOf } from '../projections/topics/journal/search.ts';
 import type { Decision } from '../projections/topics/rules/decision.ts';
-import { playScene } from '../scenes/play-scene.ts';
-import { ruleLinkOf } from '../scenes/rule-link.ts';
-import type { OtherWorld, RuleLink, Scene } from '../scenes/scene-format.ts';
-import { stepDecision, worldLinkOf } from '../scenes/step-decision.ts';
+import { playScene } from './play-scene.ts';
+import { ruleLinkOf } from './rule-link.ts';
+import type { OtherWorld, RuleLink, Scene } from './scene-format.ts';
+import { stepDecision, worldLinkOf } from './step-decision.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import { readBuiltIn } from './read-built-in.ts';
-import { STORIES } from './stories/all.ts';
+import { readBuiltIn } from '../lessons/read-built-in.ts';
+import { STORIES } from '../lessons/stories/all.ts';
 
 async function decisionAt(
   scene: Scene,

@@ -15,7 +15,7 @@ import type { JournalRecord } from '../sim/record.ts';
 import type { Recording } from '../sim/recording.ts';
 import { ALL_RULES, ruleById } from '../tikv/node/all-rules.ts';
 import type { Rule } from '../tikv/rules/rule.ts';
-import { readBuiltIn } from './read-built-in.ts';
+import { readBuiltIn } from '../lessons/read-built-in.ts';
 
 interface Run {
   readonly teaches: readonly string[];
