@@ -1,5 +1,5 @@
-// Checks whether a Region needs a repair, in this order: a joint configuration that it is stuck in, placement rules
-// that begin or end inside its range, and its replicas. A Region that needs none may be merged.
+// Checks whether a Region needs a repair. PD first ends a joint configuration, then splits the Region if a placement
+// rule begins or ends inside it, and then checks its replicas. A Region that needs no repair may be merged.
 // (PD: pkg/schedule/checker/{checker_controller,joint_state_checker,split_checker}.go)
 
 import type { StoreId } from '../ids.ts';

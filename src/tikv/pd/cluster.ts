@@ -130,7 +130,7 @@ export class RaftCluster {
     this.#watchStores();
   }
 
-  /** Returns the event in which a group's new leader reports the state that it has loaded. */
+  /** Builds the event that a new PD leader emits to record the stores, Regions and configuration that it loaded. */
   loaded(): PdEvent {
     const { placement, limits } = this.#config;
     return {
@@ -141,7 +141,10 @@ export class RaftCluster {
     };
   }
 
-  /** Registers the first Region. Its number of replicas becomes PD's target, unless the settings ask for fewer. */
+  /**
+   * Registers the first Region. PD then keeps as many replicas of every Region as this one has, up to
+   * `replication.max-replicas`.
+   */
   bootstrap(region: Region): DiskOp[] {
     this.regions.learn({ region, leader: null, term: 0 });
     const { settings } = this.#parts;
@@ -230,7 +233,8 @@ export class RaftCluster {
   onRegionHeartbeat(beat: RegionHeartbeat): string | null {
     const { region, leader, term } = beat;
     const { sink, broken } = this.#parts;
-    // A late heartbeat of a failed store would bring back a Region that a recovery has discarded.
+    // An unsafe recovery turns failed stores into tombstones. A delayed heartbeat from such a store is refused, because
+    // it could restore a Region that the recovery has discarded.
     const isTombstone = this.stores.get(leader.storeId)?.membership === 'Removed';
     if (isTombstone && isOn(ignoreFailedStores, broken.rules)) return tombstone(leader.storeId);
     const learned = this.regions.learn({ region, leader, term }, broken.rules);
@@ -319,7 +323,7 @@ export class RaftCluster {
         return this.coordinator.operators.cancel(command.region, 'you canceled it')
           ? null
           : `Region ${command.region} has no operator.`;
-      // In a group, the leader handles this command itself, so only a single PD gets here.
+      // In a PD group, `Member` handles this command, so it arrives here only if PD has a single member.
       case 'transfer-pd-leader':
         return 'PD has only one member, so no other can lead. Start a cluster with: pds 3';
       case 'remove-failed-stores':

@@ -28,7 +28,8 @@ export type EtcdRequest =
   /** Deletes the leader key if it still has this revision. A null revision deletes it unconditionally. */
   | { readonly type: 'delete-leader'; readonly revision: number | null }
   /**
-   * Carries the leader's writes up to number `write`. They take effect only if the leader key still has this revision.
+   * Carries a batch of the PD leader's writes, and `write` is the sequence number of the last one. The batch takes
+   * effect only if the leader key still has this revision, so a deposed leader cannot change anything.
    */
   | {
       readonly type: 'txn';
@@ -72,8 +73,8 @@ export class Etcd {
   /** When this member last won a Raft election. */
   electedAt: Micros;
   /**
-   * The latest time at which a majority is known to have followed this member in its current term. The lease runs from
-   * here.
+   * The last time at which a majority is known to have accepted this member as its leader, or null if none has in the
+   * current term. The member's lease is measured from this time.
    */
   confirmedAt: Micros | null;
 
@@ -144,7 +145,7 @@ export class Etcd {
     this.#node.campaign();
   }
 
-  /** Asks the followers whether this member still leads. */
+  /** Sends heartbeats to the followers. If this member is in charge, answers from a majority renew its lease. */
   keepAlive(): void {
     if (this.isInCharge) this.#node.readIndex(`${this.term}/${this.#sink.now}`);
     else this.#node.ping();
@@ -206,7 +207,8 @@ export class Etcd {
     }
     const applied = ready.committedEntries.flatMap((entry) => this.#apply(entry));
     node.advanceApplyTo(this.#storage.applied);
-    // A snapshot is one message here. If it is lost, the follower rejects the next append and gets another.
+    // A snapshot travels as a single message, so it is reported as finished at once. If the message is lost, the
+    // follower rejects the next append, and the leader sends another snapshot.
     for (const { msgType, to } of [...ready.messages, ...ready.persistedMessages])
       if (msgType === 'MsgSnapshot') node.reportSnapshot(to, 'Finish');
     return applied;
@@ -223,7 +225,10 @@ export class Etcd {
     this.#sink.emit({ type: 'pd/member-changed', role, term });
   }
 
-  /** Returns the number of the write if it is synced. All writes share one queue, so the disk keeps their order. */
+  /**
+   * Writes a Ready to disk. Returns the write's sequence number if it needs a sync, and null otherwise. All writes
+   * share one queue, so they reach the disk in order.
+   */
   #store({ snapshot, entries, hs, mustSync }: Ready): number | null {
     const storage = this.#storage;
     const ops = [

@@ -2,7 +2,7 @@
 
 import type { Rule } from '../rules/rule.ts';
 
-/** The page shows facts of this type as timestamps. */
+/** A rule's inputs that have this type are displayed as timestamps rather than as plain numbers. */
 type Ts = number;
 
 /**

@@ -17,11 +17,11 @@ export class GcState {
   #txnSafePoint: number;
   #gcSafePoint: number;
   /**
-   * The time since which PD has been reachable. Its list of readers may be incomplete until all have had time to
-   * report.
+   * When PD started, or came back from its last outage. For `READER_GOOD_FOR` after this time, there may be readers
+   * that have not reported yet.
    */
   #startedAt: Micros;
-  /** The time of the last call, both on PD's clock and on the timestamp oracle's. */
+  /** When PD last received a call. The first value is from PD's clock, and the second from the timestamp oracle. */
   #calledAt: readonly Micros[];
   /** Each reader's start timestamp, and the time of its last report. */
   readonly #readers: Map<string, readonly [startTs: number, at: Micros]>;
@@ -89,7 +89,8 @@ export class GcState {
     if (now - this.#startedAt < READER_GOOD_FOR) return 0;
     const alive = [...this.#readers.values()].filter(([, at]) => now - at < READER_GOOD_FOR);
     const oldestReader = alive.length === 0 ? null : Math.min(...alive.map(([startTs]) => startTs));
-    // The client has already applied any switch or written rule, when it set `behindReaders`.
+    // The user may have switched this rule off or rewritten it. The client took that into account when it set
+    // `behindReaders`, so PD uses the original rule here.
     const isBehind = safePointBehindReaders.holds({ safePoint: target, oldestReader });
     return isBehind ? target : (oldestReader ?? 0) - 1;
   }

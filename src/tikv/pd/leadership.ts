@@ -11,7 +11,10 @@ import type { PdSink } from './operator-controller.ts';
 import { PlacementDriver, type PdOptions } from './pd.ts';
 import { syncOps } from './region-syncer.ts';
 
-/** How long a timestamp request may wait for a new leader to save its first bound. PD tries 10 times, 50 ms apart. */
+/**
+ * How long a timestamp request may wait for a new leader to save its first timestamp bound. This matches the real PD,
+ * which tries 10 times at intervals of 50 ms.
+ */
 const EARLY_WAIT: Micros = 500_000;
 /** At most this many requests wait for the first bound. Any more are rejected. */
 const EARLY_MAX = 1024;
@@ -86,7 +89,8 @@ export class Leadership {
   }
 
   /**
-   * Passes a request to the driver, or queues it until timestamps are available. Returns false if the queue is full.
+   * Passes a request to the driver. A timestamp request is queued instead if the driver cannot issue timestamps yet.
+   * Returns false if that queue is full.
    */
   onRequest(from: NodeId, request: PdRequest): boolean {
     const state = this.#state;

@@ -57,7 +57,10 @@ interface MemberState {
   askedAt: Micros;
   /** The times at which this member has won the leader key since another member last held it. */
   wins: readonly Micros[];
-  /** The timestamp that the member holds after stepping down. It is 0 as long as `pd/tso-stays-cleared` is on. */
+  /**
+   * The timestamp that stays in the member's memory after it steps down. This is 0 unless the rule
+   * `pd/tso-stays-cleared` is switched off.
+   */
   leftover: number;
 }
 
@@ -211,7 +214,10 @@ export class Member {
     if (proposal !== null) etcd.propose(proposal);
   }
 
-  /** Takes the next step toward the leader key: waits out the old lease, deletes the old key, or campaigns. */
+  /**
+   * Tries to acquire the leader key. The member waits for the old leader's lease to end, deletes the old key, and then
+   * campaigns. Each call takes one of these steps.
+   */
   #seekKey(): void {
     const { id, sink, settings, broken } = this.#options;
     const etcd = this.#etcd;
@@ -232,7 +238,8 @@ export class Member {
   }
 
   #deleteKey(revision: number): void {
-    // All members must apply the request in the same way, so the sender settles whether it may delete a newer key.
+    // If `pd/delete-by-revision` is switched off, the request names no revision and deletes any leader's key. The
+    // sender checks the rule, because all members must get the same result when they apply the request.
     const newerKey = { seenRevision: revision, currentRevision: revision + 1 };
     const isExact = !holds(deleteByRevision, newerKey, this.#options.broken.rules);
     this.#propose(`delete/${revision}`, {
@@ -268,7 +275,8 @@ export class Member {
       this.#leadership.onCommitted(request.write);
     if (request.type !== 'campaign' || request.member !== this.#options.id) return;
     if (!etcd.isInCharge || term !== etcd.term || etcd.key.revision !== index) return;
-    // A majority stored the entry after it was proposed, so the lease can start at the time of the proposal.
+    // The campaign is committed, so a majority still followed this member after it made the proposal. It is therefore
+    // safe to count the lease from the time of the proposal.
     etcd.confirm(request.at);
     if (this.#hasLease()) this.#becomeLeader(term, index);
   }
@@ -286,7 +294,8 @@ export class Member {
     const { sink, wall, broken } = this.#options;
     const unanswered = this.#leadership?.close() ?? [];
     this.#leadership = null;
-    // Without the rule, the background update fills the cleared timestamp with the time of day.
+    // If `pd/tso-stays-cleared` is switched off, simulate the bug that it prevents: the periodic update sets the
+    // cleared timestamp to the time of day.
     const isCleared = holds(tsoStaysCleared, { physicalMs: 0 }, broken.rules);
     this.#state.leftover = isCleared ? 0 : Math.floor(wall() / 1000) * LOGICAL_MAX;
     sink.timer(LEASE_TIMER, null);

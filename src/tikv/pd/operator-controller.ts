@@ -55,8 +55,8 @@ export type SavedOperators = ReturnType<OperatorController['save']>;
 type Ending = Extract<PdEvent, { type: 'pd/operator-ended' }>['status'];
 
 /**
- * How long a step has made no progress. PD adds up the intervals of its own checks, so that clock jumps and pauses do
- * not count.
+ * Tracks how long an operator's current step has gone without progress. PD adds up the intervals between its periodic
+ * checks instead of reading the clock, so a clock jump or a pause does not make a step look stuck.
  */
 export interface Wait {
   readonly length: Micros;
@@ -241,8 +241,8 @@ export class OperatorController {
   }
 
   /**
-   * Adds `passed` to the time spent on the current step. If that is now too long, cancels the operator and returns
-   * true.
+   * Adds `passed` to the time spent on the current step. If the step has now taken too long, this cancels the operator
+   * and returns true.
    */
   #givesUp(operator: Operator, known: KnownRegion, passed: Micros): boolean {
     const { regionId, desc } = operator;

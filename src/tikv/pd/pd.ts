@@ -33,7 +33,7 @@ import { infoOf } from './stores.ts';
 import { newTsoState, Tso, type TsoState } from './tso.ts';
 
 const TSO_TIMER = 'tso-update';
-/** The limit for each queue of calls that wait for the disk or for a timestamp. Any more calls are refused. */
+/** At most this many calls may wait for the disk, and the same number for a timestamp. PD refuses any more. */
 const WAITING_MAX = 4096;
 const CROWDED = 'too many calls wait';
 /** The maximum number of new Regions in one split. */
@@ -207,7 +207,10 @@ export class PlacementDriver {
     }
   }
 
-  /** Looks up a Region and its leader. The answer is only as fresh as the last heartbeat, so stores check it again. */
+  /**
+   * Looks up a Region and its leader. The answer comes from the last heartbeat and may be outdated, which is safe
+   * because a store checks the leader and epoch of each request.
+   */
   #answerRegion(
     from: NodeId,
     call: PdCall & { type: 'get-region' | 'get-region-by-id' },
@@ -255,8 +258,8 @@ export class PlacementDriver {
       ...(stranded.length > 0 && { stranded }),
     };
     const recovery = this.#cluster.recovery.onHeartbeat(store, report, heldUpBy);
-    // The plan waits until the failed stores' tombstones are durable. Otherwise PD could forget them in a power loss
-    // after a store had acted on the plan.
+    // PD sends a recovery plan only after it has durably marked the failed stores as tombstones. Otherwise a store
+    // could act on the plan, and a power loss could then make PD accept the failed stores again.
     return recovery === null
       ? now(answer)
       : { answer: { ...answer, recovery }, write: this.#lastWrite };
@@ -320,7 +323,10 @@ export class PlacementDriver {
     return { answer, write: this.#lastWrite };
   }
 
-  /** Records the time of each call, because a long gap between calls means that readers could not report either. */
+  /**
+   * Watches for a long gap between calls. Such a gap suggests that PD was unreachable, so it may have missed the
+   * reports of open transactions that hold back the safe point.
+   */
   #detectOutage(): void {
     if (this.isReady && isOn(awaitReaders, this.#broken.rules)) {
       const gap = microsOf(this.#settings['pd.max-store-disconnect']);
@@ -378,7 +384,10 @@ export class PlacementDriver {
 
   // ---- startup and administration -------------------------------------------------------------------------
 
-  /** Loads PD's state. Only a group passes `brokenInGroup`, because a single PD always respects its saved bound. */
+  /**
+   * Loads PD's state from disk. `brokenInGroup` lists the rules that are switched off, and only a PD group passes it. A
+   * standalone PD always resumes its timestamps above the saved bound.
+   */
   boot(disk: DiskImage, brokenInGroup: Broken = []): void {
     const rows = new Map(disk.meta ?? []);
     this.#bootstrapped = rows.has('bootstrapped');

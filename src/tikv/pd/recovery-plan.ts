@@ -49,7 +49,7 @@ export interface StorePlan extends RecoveryPlan {
 }
 
 export interface Planning extends Reports {
-  /** The highest version that each Region may have reached in the lost history. */
+  /** The highest version that each Region may have reached before the stores failed, even if no survivor saw it. */
   readonly versions?: Readonly<Record<RegionId, number>>;
   readonly newId: () => number | null;
 }
@@ -103,7 +103,8 @@ export function nextStage(planning: Planning): Planned | string {
   const merging = chosen.filter(({ hasCommitMerge }) => hasCommitMerge);
   if (merging.length > 0) return stage('ForceLeaderForCommitMerge', forcing(merging));
   if (chosen.length > 0) return stage('ForceLeader', forcing(chosen));
-  // Nothing is destroyed or created until these replicas have caught up, so PD asks again.
+  // Some keys exist only on outdated replicas that may still catch up. PD must not destroy or create anything yet, so
+  // it sends a plan with nothing to salvage, which just makes the stores report again.
   if (remnants.length > 0) return salvaging;
   const newest = newestRegions(survivors);
   const demoting = forced.filter(({ region }) => lost.some(({ id }) => id === region.id));
@@ -136,7 +137,8 @@ const idsOn = (store: StoreId, survivors: readonly Survivor[]): RegionId[] =>
   survivors.filter((one) => one.store === store).map(({ region }) => region.id);
 
 /**
- * Returns the Region's epoch, raised above any later epoch in a tombstone of this Region or of one that overlaps it.
+ * Returns an epoch for the Region that no tombstone makes look stale. If a tombstone of this Region or of an
+ * overlapping one has a later epoch, the result is higher than that epoch.
  */
 function epochAbove(region: Region, tombstones: readonly Tombstone[]): RegionEpoch {
   let { epoch } = region;
@@ -154,12 +156,13 @@ function epochAbove(region: Region, tombstones: readonly Tombstone[]): RegionEpo
 }
 
 /**
- * Returns the changes to the Region's epoch and members that the lost history makes necessary, or null if there are
- * none.
+ * The log entries that a recovery loses may already have raised the Region's epoch or destroyed some of its members.
+ * Returns the amendment that accounts for those effects, or null if none is needed.
  */
 function amendmentOf(region: Region, { tombstones, versions = {} }: Planning): Amendment | null {
   let floor = epochAbove(region, tombstones);
-  // Clients may have cached a lost version. If a later split used it again, stores would accept it for other keys.
+  // A client may have cached a version that only the failed stores reached, so the Region skips past it. If a later
+  // split reused that version for a different key range, the client's outdated requests would pass the epoch check.
   const possible = versions[region.id] ?? 0;
   if (possible > region.epoch.version)
     floor = highestEpoch(floor, { confVer: 0, version: possible + 1 });

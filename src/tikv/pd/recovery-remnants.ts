@@ -40,8 +40,8 @@ export interface Remnant {
 }
 
 /**
- * Divides the gaps between the newest Regions into remnants, which an outdated replica holds, and holes, which no
- * replica holds.
+ * Finds the key ranges that none of the newest Regions covers. Such a range is a remnant if an outdated replica still
+ * has its data, and a hole otherwise.
  */
 export function remnantsOf(reports: Reports): { remnants: Remnant[]; holes: Bounds[] } {
   const { survivors, failed, broken = [] } = reports;
@@ -49,7 +49,8 @@ export function remnantsOf(reports: Reports): { remnants: Remnant[]; holes: Boun
   let holes = partsOutside(ALL_KEYS, newest);
   const remnants: Remnant[] = [];
   if (!isOn(salvageKeys, broken)) return { remnants, holes };
-  // A chosen survivor has the split in its log, and will create the missing Regions itself when it applies that entry.
+  // A replica that is chosen as a forced leader may cover a gap because it has not applied a split yet. It will create
+  // the missing Regions when it applies that entry, so its keys do not need to be salvaged.
   const chosen = lostRegions(reports).flatMap(
     (region) => bestSurvivor(region, survivors, broken) ?? [],
   );

@@ -1,4 +1,5 @@
-// Reads the stores' reports for an unsafe recovery: which Regions have lost their majority, and which survivor leads each.
+// Analyzes the stores' reports during an unsafe recovery. It finds the Regions that have lost their majority, and
+// chooses a surviving replica to lead each of them.
 
 import type { RegionId, StoreId } from '../ids.ts';
 import { cancelOwnRemoval, countComingVoters } from '../raftstore/recovery-rules.ts';
@@ -67,9 +68,10 @@ export interface Tombstone {
 }
 
 /**
- * Returns the stores that the Region still lists although their replicas were removed, and so can never vote. The
- * tombstone's epoch usually does not matter, because a removed replica only records the last epoch that it knew. But if
- * the store has created a new peer since, the tombstone must show that the listed peer is the removed one.
+ * Returns the stores that the Region still lists as members, but that cannot vote because their replicas were
+ * destroyed. Normally a tombstone with any epoch proves this, because a replica may be destroyed before it learns the
+ * latest epoch. If the store has since created a new peer, the Region may be listing that one, so the tombstone counts
+ * only if `endedPeers` confirms it.
  */
 const removedFrom = (region: Region, tombstones: readonly Tombstone[]): StoreId[] =>
   tombstones
@@ -126,8 +128,8 @@ export function withoutReplica(
 }
 
 /**
- * Returns the members that a tombstone shows to be destroyed. Such a tombstone has a later epoch, or names the same
- * peer or a newer one.
+ * Returns the Region's members that are known to be destroyed. The proof is a tombstone on the member's store that
+ * either has a later epoch than the Region, or lists a peer id at least as high as the member's.
  */
 export function endedPeers(region: Region, tombstones: readonly Tombstone[]): Peer[] {
   return region.peers.filter(({ id, storeId }) =>
@@ -144,13 +146,15 @@ const votersOf = ({ peers }: Region): Peer[] => peers.filter(({ role }) => role 
 
 /** The running stores that a forced leader must not wait for, because they cannot answer it. */
 export function absentFor({ region, ahead, store }: Survivor, reports: Reports): StoreId[] {
-  // A leader that cancels its own removal waits for the learners too.
+  // A forced leader normally waits only for voters. If its log contains its own removal, it must cancel that removal,
+  // and then it waits for the learners too.
   const isLeaving = ahead !== undefined && peerOn(ahead, store) === undefined;
   const awaited = (isLeaving ? region.peers : votersOf(region)).concat(
     ahead ? votersOf(ahead) : [],
   );
-  // A store may hold a different peer from the listed one. Contacting it would replace an older peer with an empty one,
-  // which might never receive any data.
+  // A store may hold a different peer from the one that the Region lists, so the forced leader skips that store. If the
+  // store's peer is the older one, a message would make the store replace it with an empty peer, which might never
+  // receive any data.
   const isReplaced = ({ id, storeId }: Peer): boolean =>
     reports.survivors.some(
       (one) =>

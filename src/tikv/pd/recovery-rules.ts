@@ -42,14 +42,14 @@ export const forceAboveTerms: Rule<{
 };
 
 /**
- * A PD that has restarted gives a recovered Region a version above any that it may have allowed before. It no longer
- * remembers which splits and merges it approved, but a client may still have their results in its cache.
+ * After a restart, PD no longer knows which splits and merges it approved, but clients may have cached the resulting
+ * versions. A recovery therefore gives a Region a version above any that those splits and merges could have produced.
  */
 export const outrankForgotten: Procedure = { id: 'pd/outrank-forgotten', source: null, edition: 4 };
 
 /**
- * Salvaged keys get a version above that of any split that an outdated survivor may still apply. Otherwise the Regions
- * from that split could look newer, and displace the salvaged Region.
+ * An outdated survivor may still apply a split that it missed. A Region that is created from salvaged keys gets a
+ * higher version than such a split can produce. Otherwise the Regions from the split could look newer and displace it.
  */
 export const outrankMissedSplit: Procedure = {
   id: 'pd/outrank-missed-split',

@@ -95,7 +95,7 @@ export class RegionTree {
     this.#totalRates.read += times * rates.readBytes;
   }
 
-  /** Returns the average load of a Region. */
+  /** Returns the read and write rates, averaged across all Regions. */
   average(): Average {
     return averageOf(this.#totalRates, this.size);
   }

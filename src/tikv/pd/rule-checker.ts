@@ -44,7 +44,7 @@ export function checkRules(view: ClusterView, known: KnownRegion): Proposal | nu
   return null;
 }
 
-/** Returns the first repair that is possible and not paused. It is used when the most urgent repair cannot be repair. */
+/** Returns the first repair that is possible and not paused. PD uses it when the most urgent one is blocked. */
 export function otherRepair(view: ClusterView, known: KnownRegion): Proposal | null {
   const paused = view.pausedOn(known);
   for (const repair of new RuleChecker(view, known, view.fitOf(known)).everyRepair())
@@ -101,8 +101,8 @@ class RuleChecker {
     const unhealthy = rules.every(isMet)
       ? rules.flatMap(({ peers }) => peers).find((peer) => !this.#isHealthy(peer))
       : null;
-    // An unhealthy orphan goes first, because TiKV may refuse to remove another voter while that one counts toward the
-    // quorum.
+    // Remove an unhealthy orphan before a healthy one. While an unhealthy voter counts toward the quorum, TiKV may
+    // refuse to remove any other voter.
     if (unhealthy === undefined)
       return this.#remove(
         orphans.find((peer) => !this.#isHealthy(peer)) ?? first,
@@ -180,7 +180,8 @@ class RuleChecker {
       const spares = this.#fit.orphans.filter(isFit);
       for (const orphan of spares) yield this.#takePlace(peer, orphan, why);
       yield this.#replace(fit, peer, why);
-      // If no store is free, a poorly isolated orphan is still better than a lost replica.
+      // If no free store can take a new replica, use one of the Region's surplus replicas as the replacement. That may
+      // leave the replicas less widely spread, but it is better than keeping one on a dead or deleted store.
       if (hasFreeStore(this.#view, this.#known, fit.rule)) continue;
       for (const orphan of spares)
         if (this.#mayServe(fit, orphan, peer)) yield this.#swap(peer, orphan, why);
@@ -199,8 +200,8 @@ class RuleChecker {
   }
 
   /**
-   * Removes orphans on dead or deleted stores. `removeOrphan` keeps them as spares while another replica is unhealthy,
-   * but they could never replace it.
+   * Removes orphans that are on dead or deleted stores. While a required replica is unhealthy, `removeOrphan` keeps
+   * orphans as possible replacements, but an orphan on such a store is of no use for that.
    */
   *#removalsOfLostOrphans(): Generator<Repair> {
     const { orphans, rules } = this.#fit;
@@ -288,7 +289,10 @@ class RuleChecker {
     return this.#propose(peers, `replace-rule-${word}-${leads}peer`, reason);
   }
 
-  /** Plans all replicas together if a rule needs another store and no free store qualifies. */
+  /**
+   * If a placement rule needs another store and no free store qualifies, this plans the stores and roles of all of the
+   * Region's replicas again.
+   */
   refit(): Repair {
     const view = this.#view;
     const known = this.#known;
@@ -300,7 +304,10 @@ class RuleChecker {
     return null;
   }
 
-  /** The leader may refuse to demote a voter while another one is dead, so both changes are planned together. */
+  /**
+   * Handles a Region that must both demote a voter and replace a dead replica. The leader may refuse the demotion while
+   * another voter is dead, so this plans both changes in one operator.
+   */
   refitBeforeDemotion(): Repair {
     const { rules } = this.#fit;
     const demotes = rules.some(
@@ -322,7 +329,8 @@ class RuleChecker {
     const { settings } = this.#view;
     if (peers.length < rule.count)
       return settings['schedule.enable-make-up-replica'] ? this.#tooFew() : null;
-    // A replica on a store that still answers can wait until `removeOrphan` has freed a store.
+    // If every rule is met and the Region has an orphan, `removeOrphan` will free that orphan's store. A replica that
+    // must move can wait for that, unless its own store has stopped responding.
     const canWait = this.#fit.orphans.length > 0 && this.#fit.rules.every(isMet);
     const urgent = peers.filter((peer) => !canWait || this.#isSilent(peer));
     return urgent.map((peer) => this.#whyReplaced(peer)).find((why) => why !== null)?.[1] ?? null;

@@ -7,7 +7,7 @@ import type { Procedure, Rule } from '../rules/rule.ts';
 /** The id of the Region that a heartbeat describes, its leader's term, and the two parts of its epoch. */
 type Reported = { region: number; term: number; version: number; confVer: number };
 
-/** The same facts about the Region in PD's map that the heartbeat is compared with. They are null if there is none. */
+/** The id, term and epoch that PD has on record for the heartbeat's keys. All are null if PD has no such record. */
 type Known =
   | { knownRegion: number; knownTerm: number; knownVersion: number; knownConfVer: number }
   | { knownRegion: null; knownTerm: null; knownVersion: null; knownConfVer: null };

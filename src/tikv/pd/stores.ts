@@ -79,7 +79,7 @@ export const rowOf = ({ id, membership, labels }: KnownStore): StoredStore => ({
   labels,
 });
 
-/** Reads a store's record from disk. Older releases saved only the store's id. */
+/** Decodes a store's record from disk. A record that is just an id describes a serving store without labels. */
 export function storeFromRow(row: Plain, now: Micros): KnownStore {
   const { id, state, labels }: StoredStore =
     typeof row === 'number'

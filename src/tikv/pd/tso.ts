@@ -11,8 +11,8 @@ import { tsoAboveSavedBound, tsoStaysCleared } from './group-rules.ts';
 /** The number of timestamps that fit into one millisecond. */
 export const LOGICAL_MAX = 2 ** 18;
 /**
- * The physical part follows the clock once it lags by more than this margin. A new bound is saved when the physical
- * part would come within the same margin of the old one.
+ * A margin with two uses. PD advances the physical part of its timestamps when that part is more than this far behind
+ * the clock. It first saves a new bound if the physical part would come this close to the current bound.
  */
 const GUARD_MS = 1;
 /** A request that finds the current millisecond used up is retried this many times before it is refused. */

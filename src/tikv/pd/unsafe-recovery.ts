@@ -80,8 +80,9 @@ export class UnsafeRecovery {
   }
 
   /**
-   * Returns whether a recovery may need this node's replica, in which case PD must not tell it that it was removed. It
-   * may be the last copy of a Region without a majority, or a running recovery may already rely on it.
+   * Returns whether a recovery may need the replica on `node`. The replica may be the last copy of a Region that has
+   * lost its majority, or a running recovery may already rely on it. PD must then not tell the store that the replica
+   * was removed.
    */
   mayNeedReplica(node: NodeId, regionId: RegionId): boolean {
     const asker = parseNodeId(node);
@@ -92,8 +93,8 @@ export class UnsafeRecovery {
   }
 
   /**
-   * Returns the key ranges that may lack a majority. The store must keep even outdated replicas of them, which could be
-   * the last copies.
+   * Returns the key ranges whose Regions may have lost their majority. The store must keep its replicas in these ranges
+   * even if they are outdated, because they could be the last copies.
    */
   strandedFor(store: StoreId): Stranded[] {
     const { broken, settings } = this.#parts;
@@ -211,8 +212,8 @@ export class UnsafeRecovery {
   }
 
   /**
-   * Forgets the Region states that only the failed stores had reached. They would make PD reject the survivors'
-   * heartbeats as stale. (PD: ResetRegionCache)
+   * Removes a Region from PD's map if its recorded epoch or term was reached only by the failed stores. Otherwise PD
+   * would reject the survivors' heartbeats as stale. (PD: ResetRegionCache)
    */
   #forgetLost(survivors: readonly Survivor[], failed: readonly StoreId[]): void {
     const isKnown = ({ region, term }: KnownRegion): boolean =>
@@ -222,7 +223,8 @@ export class UnsafeRecovery {
           sameEpoch(one.region.epoch, region.epoch) &&
           one.term >= term,
       );
-    // The stores that a Region lists may be alive, but have an older replica of it, or none.
+    // Even if most of a Region's voters are on running stores, it is possible that none has reached the epoch that PD
+    // knows. Each of those stores may have an older replica, or no replica at all.
     const isUnheld = ({ region: { id, epoch } }: KnownRegion): boolean =>
       isOn(forgetUnheldRegions, this.#parts.broken.rules) &&
       !survivors.some(({ region }) => region.id === id && !epochStale(region.epoch, epoch));
@@ -244,8 +246,8 @@ export class UnsafeRecovery {
   }
 
   /**
-   * Returns the stores that are holding up the recovery. These are the ones that have not reported, except that a
-   * running store that is waiting for others is replaced by those others.
+   * Returns the stores that are holding up the recovery, which are normally those that have not reported. If such a
+   * store is running and says that it is waiting for other stores, the result names those stores instead.
    */
   #holdups({ plans, reports, heldUpBy }: Running): StoreId[] {
     const silent = this.#silentStores();

@@ -69,7 +69,7 @@ export class ClusterView {
   readonly isGranted: (store: StoreId) => boolean;
   readonly limits: StoreLimits;
   readonly broken: readonly string[];
-  /** When the Region was last split, or else when PD started. */
+  /** Returns when the Region was last split. If PD has seen no split of it, this is the time at which PD started. */
   readonly splitAt: (region: RegionId) => Micros;
   readonly all: readonly KnownRegion[];
   readonly #setbacks: Setbacks;
@@ -131,7 +131,7 @@ export class ClusterView {
     return Math.max(this.settings['pd.min-region-size'], flow.size);
   }
 
-  /** The average size of a Region, in bytes. */
+  /** The size in bytes, averaged across all Regions. */
   get averageSize(): number {
     const sum = this.all.reduce((total, known) => total + this.sizeOf(known), 0);
     return this.all.length === 0
@@ -156,7 +156,7 @@ export class ClusterView {
     return this.#on(store).bytes + this.#influence.bytes(store);
   }
 
-  /** Whether the Region has a label that limits PD to repairing it. (PD: ScheduleDisabled) */
+  /** Whether a label disables scheduling for the Region, so that PD only repairs it. (PD: ScheduleDisabled) */
   isPinned = ({ region }: KnownRegion): boolean => isPinned(this.placement, region);
 
   isHot({ flow }: KnownRegion): boolean {
@@ -174,8 +174,9 @@ export class ClusterView {
   }
 
   /**
-   * Returns whether one more operator of this kind may run. Each operator counts against the limit of its first kind.
-   * Operators of recently stuck Regions do not count, because a few of them could keep all other Regions waiting.
+   * Returns whether one more operator of this kind may run. An operator with several kinds counts only toward the first
+   * one. It does not count at all if its Region recently had a stuck operator, because a few such Regions could
+   * otherwise use up the limit.
    */
   hasSlot(kind: LimitedKind): boolean {
     let count = 0;
@@ -185,8 +186,8 @@ export class ClusterView {
   }
 
   /**
-   * Returns 0 unless an operator of this Region got stuck on the store. The more recently that happened, the higher the
-   * result.
+   * Returns how strongly PD should avoid the store when it plans for this Region. The result is 0 if none of the
+   * Region's operators got stuck on the store, and is highest for the store on which one got stuck most recently.
    */
   distrust({ region }: KnownRegion, store: StoreId): number {
     return (this.#setbacks.get(region.id)?.stores.indexOf(store) ?? -1) + 1;
@@ -251,8 +252,8 @@ export class ClusterView {
     this.isTriviallyReplicated(known) || isSatisfied(this.fitOf(known));
 
   /**
-   * This is the fast path for the common case. Without placement rules or labels, a Region only needs the right number
-   * of live voters.
+   * A quick check that avoids matching replicas to rules in the common case. Without placement rules or store labels, a
+   * Region only needs the right number of live voters.
    */
   isTriviallyReplicated({ region, down }: KnownRegion): boolean {
     const { rules, maxReplicas } = this.placement;

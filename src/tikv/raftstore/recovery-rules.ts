@@ -1,5 +1,6 @@
-// The rules that stores follow in an unsafe recovery, some of them together with PD. Most of them keep the history
-// that a recovery discards from damaging the replicas that it saves.
+// The rules that stores follow in an unsafe recovery. PD takes part in some of them. A recovery discards the log
+// entries that no survivor has, but messages and tombstones may still reflect those entries. Most of these rules
+// protect the surviving replicas from such leftovers.
 
 import type { Procedure, Rule } from '../rules/rule.ts';
 
@@ -39,9 +40,9 @@ export const distrustLostNews: Procedure = {
 };
 
 /**
- * A recovered Region gets an epoch above those of its tombstones and of PD's old route, and drops the members that
- * those tombstones replaced. Otherwise stores and clients that remember the lost history would reject the Region as
- * stale.
+ * A recovery may lose log entries whose effects other nodes have already seen. So the recovered Region gets a higher
+ * epoch than any tombstone or cached route has, and drops the members that were already destroyed. Otherwise those
+ * stores and clients would reject the Region as stale.
  */
 export const outrankTombstones: Procedure = {
   id: 'raftstore/outrank-tombstones',

@@ -23,17 +23,24 @@ export interface StoreReport {
   readonly step: number;
   readonly peers: readonly PeerReport[];
   readonly tombstones: readonly RegionId[];
-  /** The Regions as the store's tombstones describe them, even if an empty peer has been created since. */
+  /**
+   * The Region recorded in each of the store's tombstones. Unlike `tombstones`, this includes Regions for which the
+   * store has since created a new, empty peer.
+   */
   readonly buried?: readonly Region[];
 }
 
-/** Extra changes that go with a demotion, because tombstones or clients may remember entries that the recovery lost. */
+/**
+ * Additional changes that a forced leader makes when it demotes the failed voters. They are needed if tombstones or
+ * clients' caches may reflect log entries that the recovery lost.
+ */
 export interface Amendment {
   readonly region: RegionId;
   /** The Region's epoch is raised to at least this value. */
   readonly floor: RegionEpoch;
   /**
-   * The members that lost entries had already destroyed. They are removed, so that PD can give their stores new peers.
+   * The members whose replicas were destroyed by log entries that the recovery lost. The Region drops these members, so
+   * that PD can add new peers on their stores.
    */
   readonly gone: readonly PeerId[];
 }
@@ -47,7 +54,10 @@ export interface Salvage {
 /** What one store has to do before it reports. A plan without `force` also ends all forced leadership. */
 export interface RecoveryPlan {
   readonly force?: readonly RegionId[];
-  /** For each Region in `force`, this lists the running stores that count as its voters but have no replica of it. */
+  /**
+   * For each Region in `force`, this lists the running stores that the forced leader must not wait for, because they do
+   * not have the peer that it expects.
+   */
   readonly removed?: readonly (readonly [RegionId, readonly StoreId[]])[];
   /**
    * For each Region in `force`, this gives the highest term among its survivors, if the chosen replica's term is lower.
@@ -137,8 +147,9 @@ export type RecoveryEvent =
 /** A key range for which PD cannot confirm that a majority of the replicas is alive. */
 export interface Stranded extends Bounds {
   /**
-   * This is set if PD knows no Region for the range. Only replicas that lie entirely inside it are then protected. A
-   * wider replica has missed a split, and may have to make way before the new Region can elect a leader.
+   * This is set if PD knows no Region for the range. The store then protects only replicas that lie entirely inside the
+   * range. A replica that extends beyond it has missed a split, and may have to be destroyed before the Region from
+   * that split can elect a leader.
    */
   readonly isUnknown?: true;
 }

@@ -4,9 +4,9 @@ import { microsOf, type Settings } from '../config.ts';
 import type { Micros } from '../ids.ts';
 
 /**
- * PD counts a store toward a majority for this long after its last heartbeat, and other stores trust PD's answer for
- * the same time again. Both periods are over by the time PD shows the store as Disconnected, which is when a recovery
- * may begin.
+ * Returns the length of the lease, which is half the time after which PD shows a silent store as Disconnected. PD
+ * counts a store toward a majority for one lease after its last heartbeat. A store that hears of this majority may then
+ * delete replicas for one more lease. So the deletions stop by the time a recovery can declare the silent store failed.
  */
 export const removalLeaseOf = (settings: Settings): Micros =>
   microsOf(settings['pd.max-store-disconnect']) / 2;

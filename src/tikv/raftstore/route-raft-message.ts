@@ -42,7 +42,10 @@ const TELL_MEMBERS: MessageRoute = { type: 'tell-members' };
 export const tellsOfRemoval = ({ isTombstone, extra }: RaftMessage): boolean =>
   isTombstone === true || extra === 'check-stale-peer-response';
 
-/** A merge destroys its source, so the source can have a later epoch only if an unsafe recovery discarded that merge. */
+/**
+ * Returns whether an unsafe recovery has undone a merge. A merge destroys its source Region, so a source whose epoch is
+ * later than it was at the merge must have been revived by a recovery.
+ */
 const isMergeUndone = (
   merged: RegionEpoch,
   source: RegionEpoch,
@@ -71,8 +74,9 @@ export function routeToPeer(
   if (stale && peerOn(region, fromPeer.storeId) === undefined) return TELL_GONE;
   if (toPeer.id < peer) return DROP;
   if (toPeer.id === peer) return TAKE;
-  // The sender may have learned the newer peer's id from a tombstone, and an unsafe recovery may have discarded that
-  // peer.
+  // The message is addressed to a newer peer, which normally proves that the local peer has been replaced. A
+  // `check-stale-peer` message does not prove that. Its sender may have taken the id from a tombstone, and an unsafe
+  // recovery may since have discarded the newer peer.
   const isSecondhand = envelope.extra === 'check-stale-peer' && isOn(distrustLostNews, broken);
   return isSecondhand ? DROP : { type: 'destroy', why: 'replaced' };
 }

@@ -1,6 +1,7 @@
-// Implements the rule `raftstore/safe-removal`, which keeps a Region from getting stuck when a peer is destroyed. When
-// one of two voters is removed, the other still needs its vote until it knows that the removal is committed. A power
-// loss can erase that knowledge, or strike before it arrives.
+// Implements the rule `raftstore/safe-removal`. Suppose that a Region has two voters, A and B, and that B is removed.
+// Until A has stored the fact that the removal is committed, A cannot win an election without B. If B is destroyed and
+// A then loses power, the Region is stuck. So A announces the commit only after it has applied the removal, and A can
+// also learn of the commit from B's tombstone.
 
 import { decodeConfChange } from '../raft/conf-change.ts';
 import type { Message } from '../raft/message.ts';
@@ -21,8 +22,8 @@ function onlyOtherVoter({ peers }: Region, me: number): number | null {
 }
 
 /**
- * Returns whether the message would announce the other voter's removal before the sender has stored it. Such a message
- * is dropped.
+ * Returns whether the message's commit index covers the removal of the only other voter, although the sender has not
+ * applied that removal yet. The caller drops such a message, so that the other voter is not destroyed too early.
  */
 export function revealsRemovalEarly(
   { from: sender, commit }: Message,
@@ -43,8 +44,10 @@ export function revealsRemovalEarly(
 }
 
 /**
- * Commits a pending membership change if the other voter's tombstone has a later configuration, and returns whether it
- * did. With two voters, nothing commits without this peer, so that change must be the first unapplied one in its log.
+ * Handles a reply from the store of the only other voter, which has been destroyed. If that voter's tombstone has a
+ * higher `confVer`, a membership change was committed without this peer learning of it. With two voters, every
+ * committed entry is in both logs, so this peer can commit the first unapplied change in its own log. Returns whether
+ * there was such a change to commit.
  */
 export function learnRemoval(
   { fromPeer, toPeer, regionEpoch }: RaftMessage,

@@ -1,7 +1,8 @@
-// Coordinates a merge between the source and the target on the same store. A frozen source has the target propose
-// CommitMerge, or asks for a rollback if the target has changed. The target applies CommitMerge once the source has
-// caught up. A source that missed the merge is destroyed when the target no longer needs it. (TiKV: fsm/peer.rs
-// on_check_merge, schedule_merge, on_catch_up_logs_for_merge, need_gc_merge, on_merge_result)
+// Coordinates a merge between the source and target peers on one store. After the source has applied PrepareMerge, it
+// asks the target to propose CommitMerge, or asks for a rollback if the target has changed. The target applies
+// CommitMerge once the source has caught up. A source that missed the merge is destroyed when the target no longer
+// needs it. (TiKV: fsm/peer.rs on_check_merge, schedule_merge, on_catch_up_logs_for_merge, need_gc_merge,
+// on_merge_result)
 
 import { drain, newList } from '../../base/lists.ts';
 import { microsOf, type Settings } from '../config.ts';
@@ -157,8 +158,8 @@ export class StoreMerges implements MergeCoordinator {
   }
 
   /**
-   * Destroys a merged source, unless the local target may still need it to apply CommitMerge. That includes a target
-   * that a pending split has yet to create.
+   * Destroys the source peer of a committed merge, unless the target on this store may still need its data to apply
+   * CommitMerge. The source also waits if the target does not exist here yet, but a pending split may create it.
    */
   #awaitTarget(source: PeerFsm, expected: Region): void {
     const { peers } = this.#store;
@@ -198,8 +199,8 @@ export class StoreMerges implements MergeCoordinator {
     const command = this.#awaited(target);
     if (command === null) return;
     const source = this.#store.peers.get(command.source.id);
-    // The source was destroyed while the target had no data, and then a snapshot from before the merge arrived. Only a
-    // newer snapshot can supply the source's keys.
+    // The source peer can be missing if it was destroyed while the target had no data, and the target then received a
+    // snapshot from before the merge. The target can now get the source's keys only from a newer snapshot.
     if (source?.storage.initialized !== true) return void target.requestSnapshot();
     source.wake('message');
     source.merge.catchUp(command, target.region);
@@ -245,8 +246,8 @@ export class StoreMerges implements MergeCoordinator {
   // ---- snapshots -------------------------------------------------------------------------------------------
 
   /**
-   * Returns the local peers that the target's snapshot replaces. A Region grows only by merges, so any older Region in
-   * its new keys must have been merged into it.
+   * Returns the local peers that the target's snapshot replaces. A Region grows only by merges. So if the snapshot
+   * extends the target's range, any older Region in the added part must have been merged into the target.
    */
   sourcesUnder(target: Region, snapshot: Region): PeerFsm[] {
     if (target.peers.length === 0) return [];

@@ -41,8 +41,8 @@ import { writeSalvage } from './salvage.ts';
 import { stageClear } from './stale-data.ts';
 
 /**
- * PD does not announce the end of a recovery, so a store assumes that it continues for this long after its own last
- * step.
+ * PD does not announce the end of a recovery. A store considers the recovery over once it has had no plan and no forced
+ * leader for this long.
  */
 const QUIET_AFTER: Micros = 5_000_000;
 /** If a plan is still unfinished after this long, the store tells PD which stores it is waiting for. */
@@ -57,7 +57,7 @@ export interface RecoveringStore {
   readonly sweep: () => void;
 }
 
-/** A peer that starts once this write of the kv engine is durable. */
+/** A peer that is waiting to be started until `write`, which saves its state to the kv engine, is durable. */
 interface Coming {
   readonly event: Extract<RecoveryEvent, { described: Region }>;
   readonly write: number;
@@ -65,11 +65,11 @@ interface Coming {
 
 export interface SavedRecovery {
   order: RecoveryOrder | null;
-  /** When the plan for this step first arrived. */
+  /** When the current plan first arrived. It does not change if PD sends the same plan again. */
   orderedAt: Micros;
   /** The last time that the store had a plan or a forced leader. */
   activeAt: Micros | null;
-  /** The index that each replica must apply before the store reports. It is null until the plan has been carried out. */
+  /** The index that each replica must apply before the store reports, or null until the plan has been carried out. */
   targets: (readonly [RegionId, number])[] | null;
   coming: Coming[];
   /** The Regions whose local replica is a forced leader or is trying to become one. */
@@ -125,8 +125,8 @@ export class StoreRecovery {
   }
 
   /**
-   * Returns whether to ignore removals in this range. That also applies to ranges without a majority, because a
-   * recovery may begin at any moment.
+   * Returns whether the store must ignore reports that a replica in this range was removed. It ignores them during a
+   * recovery, and also while the range may have lost its majority, because a recovery could then begin at any moment.
    */
   spares(range: Bounds | null): boolean {
     if (this.sparesReplicas) return true;
@@ -137,21 +137,22 @@ export class StoreRecovery {
   }
 
   /**
-   * Returns whether to keep a replica even though another node says that it was removed. Without a recent answer from
-   * PD, the store cannot know whether a recovery needs it. The replica keeps asking, so it can still be destroyed
-   * later.
+   * Returns whether to keep a replica even though another node says that it was removed. Unless PD has recently
+   * answered a heartbeat, the store cannot know whether a recovery needs the replica. A removed replica keeps asking
+   * whether it is still a member, so there will be another chance to destroy it.
    */
   keeps(peer: PeerFsm | undefined): boolean {
     const { sink, settings, broken } = this.#parts;
     if (peer?.storage.initialized !== true || !isOn(removalLease, broken.rules)) return false;
-    // A deletion that had to wait for the disk could happen long after PD's answer has expired.
+    // A peer that is busy with the disk could only be destroyed later, when the removal lease may have expired.
     if (peer.installing || !peer.settled) return true;
     const age = sink.now - (this.#state.vouchedAt ?? -Infinity);
     return age < 0 || age >= removalLeaseOf(settings) || this.spares(peer.region);
   }
 
   /**
-   * Records the ranges that PD reports as lacking a majority. `askedAt` is null if the answer is late or out of order.
+   * Records the ranges that may have lost their majority, from PD's answer to a heartbeat. `askedAt` is the time at
+   * which the store sent that heartbeat, or null if the answer is late or out of order.
    */
   onStranded(stranded: readonly Stranded[], askedAt: Micros | null): void {
     if (askedAt === null && isOn(removalLease, this.#parts.broken.rules)) return;
@@ -185,7 +186,8 @@ export class StoreRecovery {
       state.failed = engines.failedStores;
     }
     for (const peer of this.#store.peers.values()) {
-      // The recovery may discard the merge. If it does not, the local target or PD's plan will destroy the source.
+      // Forget any report that this peer's Region was merged, because the recovery may undo the merge. If the merge
+      // survives, either the target on this store or a plan from PD will destroy the peer.
       if (isOn(distrustLostNews, broken.rules)) peer.merge.mergedInto = null;
       peer.readProgress.forgetPending();
       if (peer.force !== null) peer.force.orderedAt = now;

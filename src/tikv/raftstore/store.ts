@@ -167,7 +167,9 @@ export class Store {
     return admit(context, here, isStaleRead);
   }
 
-  /** Proposes a write. A result with its tag follows once the write is applied or rejected. (TiKV: raftkv async_write) */
+  /**
+   * Proposes a write. A result with its tag follows once the write is applied or rejected. (TiKV: raftkv async_write)
+   */
   asyncWrite(
     context: RequestContext,
     ops: WriteBatch,
@@ -236,8 +238,8 @@ export class Store {
   }
 
   /**
-   * The fields are listed one by one because in Node 20 a spread gives each copy its own hidden class, which slows down
-   * every access.
+   * Builds the options for a new peer. The fields are listed one by one, because in Node 20 a spread gives each copy
+   * its own hidden class, which slows down every access.
    */
   #peerOptions(regionId: RegionId) {
     const { sink, engines, storeId, incarnation, settings, rng, observer, broken, disk } =
@@ -359,7 +361,8 @@ export class Store {
       );
       const { index } = message.snapshot.metadata;
       if (!holds(snapshotAcceptable, facts, broken.rules)) {
-        // Stored journals have TiKV's own verdict here, even if a written rule refused the snapshot.
+        // The event records the verdict of the built-in rule, even if a student's version of the rule refused the
+        // snapshot. Recording any other verdict would change the hashes of stored journals.
         const verdict = decide(snapshotAcceptable, facts, NONE);
         return sink.emit({ type: 'raftstore/snapshot-refused', region, index, verdict });
       }
@@ -367,7 +370,7 @@ export class Store {
     peer.step(envelope);
   }
 
-  /** Handles a message that no running peer can take, by creating or destroying a peer, or by replying to the sender. */
+  /** Handles a message that no running peer can take. The store may create a peer, destroy one, or send a reply. */
   #divert(envelope: RaftMessage, route: MessageRoute, peer: PeerFsm | undefined): void {
     const { regionId, toPeer } = envelope;
     if ((route.type === 'destroy' || route.type === 'merged') && this.recovery.keeps(peer)) return;
@@ -410,8 +413,8 @@ export class Store {
   }
 
   /**
-   * Returns whether this store would accept a snapshot whose only flaw is that it overlaps another Region. If so, it also
-   * creates overlapping peers, because such a snapshot would otherwise have no peer to go to.
+   * Returns whether the snapshot rule has been switched off or rewritten to allow a snapshot that overlaps another
+   * Region. If so, the store also creates overlapping peers, because such a snapshot needs a peer to receive it.
    */
   #wouldAcceptOverlap(): boolean {
     const onlyOverlaps = { member: true, stale: false, overlaps: 1 };
@@ -422,15 +425,16 @@ export class Store {
     { fromPeer, regionId, startKey, endKey }: RaftMessage,
     answer: RaftMessage | undefined,
   ): void {
-    // The store announces no removal for keys that a recovery may need, because the other store may not know about that
-    // recovery yet. It prefers the range in the message, which may be wider than the one it remembers.
+    // The reply could make the sender destroy its replica. If a recovery may need those keys, this store does not
+    // reply, because the sender may not know about the recovery yet. The check uses the range in the message if there
+    // is one, because the sender's replica may cover more keys than this store knows of.
     const isRangeNamed = startKey !== undefined && endKey !== undefined;
     const range = isRangeNamed ? { startKey, endKey } : this.region(regionId);
     if (answer === undefined || this.recovery.spares(range)) return;
     this.#options.sink.send(storeNode(fromPeer.storeId), answer);
   }
 
-  /** Does the follow-up work that peers have queued, such as starting the peers of a split or destroying removed ones. */
+  /** Does the work that peers have queued, such as starting the peers of a split or destroying removed ones. */
   #sweep(): void {
     this.merges.sweep();
     const reports = this.#snapshots.takeReports();
@@ -522,8 +526,8 @@ export class Store {
   }
 
   /**
-   * Returns what PD needs to decide whether a replica of an unknown Region is obsolete, or null if the replica must
-   * stay.
+   * Called when PD does not know a replica's Region. Returns that Region and the store's other Regions, from which PD
+   * decides whether the replica is obsolete. Returns null if the replica must stay in any case.
    */
   possibleLeftover(regionId: RegionId): { region: Region; others: Region[] } | null {
     const peer = this.#peers.get(regionId);
