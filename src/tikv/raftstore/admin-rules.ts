@@ -80,7 +80,7 @@ export interface TransferFacts {
   voter: boolean;
   /** The number of peers that are waiting for a snapshot from the leader. */
   snapshots: number;
-  /** The index of the latest entry that may be a membership change. */
+  /** Raft's `pendingConfIndex`. No entry after this index is a membership change. */
   pendingConf: number;
   /** The last index that the target has applied. */
   index: number;

@@ -65,7 +65,10 @@ export function admit(
 /** An EpochNotMatch error describes at most this many neighboring Regions. */
 const SIBLINGS_MAX = 10;
 
-/** Returns the Region and the neighbors that were split off since `version`, so that the client need not ask PD. */
+/**
+ * Returns the Region, followed by the neighbors that were split off from it since the client's `version`. The client
+ * can update its cache from this list without asking PD.
+ */
 function withSiblings(region: Region, version: number, store: AdmittingStore): Region[] {
   const found = [region];
   let newest = region.epoch.version;

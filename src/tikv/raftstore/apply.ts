@@ -44,7 +44,10 @@ export interface DataStats {
  * raftstore/src/coprocessor)
  */
 export interface ApplyObserver {
-  /** Checks the leader's in-memory locks for a follower's read. Only the transaction layer can decode the bytes. */
+  /**
+   * Checks whether one of the leader's in-memory locks blocks a follower's read. The request and the result are opaque
+   * bytes that only the transaction layer decodes.
+   */
   readonly checkLocks?: (regionId: RegionId, check: Bytes) => Bytes;
   /** Describes the entry for the journal. */
   readonly describe: (entry: Entry) => DescribedEntry;
@@ -73,7 +76,7 @@ export type Exec =
       readonly type: 'region-split';
       /** The resulting Regions in key order, including the one that keeps the original id. */
       readonly regions: readonly Region[];
-      /** The new Regions that the split does not create, because this store has or had another peer for them. */
+      /** The new Regions for which the split creates no peer here, because this store already has or once had one. */
       readonly skipped: readonly RegionId[];
       readonly write: number;
     };
@@ -104,7 +107,9 @@ export function measure(kv: KvSnapshot, region: Region): DataStats {
   return stats;
 }
 
-/** Caches the hash of each key, because the fingerprints of its old and new values both start from it. */
+/**
+ * Caches the hash of each key. The fingerprint of a key-value pair continues from that hash, so every write needs it.
+ */
 const HEADS = CFS.map((cf) => remembering((key) => hashOfHead(3, [cf, key])));
 
 function fingerprint({ a, b }: Readonly<Hash>, value: Bytes | undefined): number {
@@ -181,9 +186,9 @@ export class Applier {
   }
 
   /**
-   * Applies committed entries in order, and returns a result for each one that it applied. It stops after an entry that
-   * changes the Region, which must become durable first, and before a CommitMerge whose source is not ready.
-   * `persisted` is the last durable index of the log.
+   * Applies committed entries in order, and returns a result for each one that it applied. It can stop early in two
+   * cases: after an entry that changes the Region, because that change must become durable first, and before a
+   * CommitMerge whose source has not caught up. `persisted` is the last durable index of the log.
    */
   apply(entries: readonly Entry[], persisted: number): readonly ApplyResult[] {
     if (entries.length === 0) return NONE;
@@ -239,15 +244,16 @@ export class Applier {
   }
 
   /**
-   * Applies a batch of writes, either completely or not at all. The epoch is checked again here, because an earlier entry
-   * may have split or merged the Region since the batch was proposed.
+   * Applies a batch of writes, either completely or not at all. The epoch is checked again here, because an earlier
+   * entry may have split or merged the Region since the batch was proposed.
    */
   #executeWrite({ version }: RegionEpoch, ops: WriteBatch): ApplyResult {
     const region = this.#engines.region(this.#regionId);
     const currentVersion = region.epoch.version;
     const verdict = decide(epochCurrent, { version, currentVersion }, this.#broken.rules);
     if (!verdict.holds) return { error: { type: 'EpochNotMatch', currentRegions: [region] } };
-    // Switching the epoch rule off also skips the range check, which would otherwise hide the damage.
+    // If the write got this far only because the epoch rule is switched off, skip the range check too. That check would
+    // reject the write, and the user would never see what the rule prevents.
     const key = wasOverruled(verdict) ? null : firstKeyOutside(region, ops);
     if (key !== null) return { error: { type: 'KeyNotInRegion', key, region } };
     for (let i = 0; i < ops.length; i++) this.#stage(ops[i]!);
@@ -392,7 +398,10 @@ export class Applier {
     return { error: null, exec };
   }
 
-  /** Returns whether this store already has a record of the new Region, or is creating a different peer for it. */
+  /**
+   * Returns whether a split must skip this new Region, because the store already has a record of the Region or holds an
+   * uninitialized peer for it with a different peer id.
+   */
   #hasOther({ id, peers }: Region): boolean {
     if (id === this.#regionId) return false;
     if (this.#engines.regionState(id) !== null) return true;

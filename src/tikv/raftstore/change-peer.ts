@@ -24,7 +24,10 @@ const ADDS: readonly WantedChange['do'][] = ['join', 'add-peer', 'add-learner'];
 const addsPeer = (region: Region, { do: kind, store }: WantedChange): boolean =>
   ADDS.includes(kind) && peerOn(region, store) === undefined;
 
-/** Converts requested changes into their form in the log, or returns why they are invalid. New peers get `ids`. */
+/**
+ * Converts the requested changes to the format of a log entry, or returns why they are invalid. New peers take their
+ * ids from `ids`.
+ */
 export function changesOf(
   region: Region,
   wanted: readonly WantedChange[],

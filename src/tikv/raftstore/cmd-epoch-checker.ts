@@ -86,7 +86,10 @@ export class CmdEpochChecker {
     );
   }
 
-  /** Returns the index of the first such command that was proposed in this term and is not applied yet, or null. */
+  /**
+   * Returns the index of the first unapplied command of this type that was proposed in `term`, or null if there is
+   * none.
+   */
   pendingIndex(type: AdminCommand['type'], term: number): number | null {
     if (this.#proposed.length === 0 || term !== this.#term) return null;
     return this.#proposed.find((each) => each.type === type)?.index ?? null;

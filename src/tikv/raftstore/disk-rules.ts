@@ -4,8 +4,9 @@ import type { Procedure, Rule } from '../rules/rule.ts';
 import type { Usage } from './message.ts';
 
 /**
- * When a leader looks for a majority with free disk space, it counts only the replicas that respond. Otherwise it would
- * rely on a dead store, and hold back entries from the almost full store that it really needs.
+ * When a leader looks for a majority with free disk space, it counts only the replicas that respond. Otherwise it could
+ * count a dead store toward that majority, and stop sending entries to an almost full store without which it cannot
+ * commit.
  */
 export const roomAmongAnswering: Procedure = {
   id: 'raftstore/room-among-answering',

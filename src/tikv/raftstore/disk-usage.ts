@@ -52,7 +52,7 @@ export class DiskUsage {
     this.#others = new Map(saved.others);
   }
 
-  /** The usage that shows in this store's heartbeats to PD. */
+  /** The disk usage that this store reports in its heartbeats to PD. */
   get reported(): Usage {
     const { usage } = this;
     return holds(reportFullDisk, { usage }, this.#broken.rules) ? usage : 'Normal';
@@ -71,7 +71,7 @@ export class DiskUsage {
   /** Returns whether the leader may send log entries to this store. */
   takesEntries(store: StoreId, group: Group): boolean {
     if (this.#others.size === 0 || !this.#others.has(store)) return true;
-    // Even a learner may be needed, because the forced leader's log may promote it.
+    // A forced leader sends entries to learners too, because an entry in its log may promote one of them to a voter.
     const isForcedLeader = group.force !== null;
     if (holds(forceFeedsSurvivors, { isForcedLeader }, this.#broken.rules)) return true;
     return this.#isShort(group) && this.#potentialQuorum(group).some((p) => p.storeId === store);
@@ -100,8 +100,8 @@ export class DiskUsage {
   }
 
   /**
-   * Returns the peers that respond to the leader. If they are not a majority, it returns all peers, so that an outage
-   * is not reported as a full disk.
+   * Returns the peers among which the leader looks for a majority with free space. Normally these are the peers that
+   * respond. If too few respond to form a majority, all peers count, so that an outage is not reported as a full disk.
    */
   #counted(group: Group): readonly Peer[] {
     const { peers } = group.region;

@@ -52,7 +52,7 @@ export interface RegionLocalState {
   readonly region: Region;
   /** This is present only while the state is `Merging`. */
   readonly mergeState?: MergeState;
-  /** The tombstone of a merged source records the target as it was before the merge. */
+  /** If this is the tombstone of a merge's source, this field describes the target as it was before the merge. */
   readonly mergedInto?: Region;
   /** The stores that unsafe recoveries had declared failed when this row was written. */
   readonly failedStores?: readonly StoreId[];
@@ -115,7 +115,10 @@ export class Engines {
   readonly #meta = new Map<MetaName, Plain>();
   readonly #regions = new Map<RegionId, RegionRows>();
   #staged: readonly DiskOp[] = NONE;
-  /** This list is stored with every Region state, so it is durable by the time the failed stores are demoted. */
+  /**
+   * This list has no record of its own, but is included in every Region state that the store writes. So the write that
+   * demotes the failed stores' peers also makes the list durable.
+   */
   #failedStores: readonly StoreId[] = NONE;
 
   /** Loads both engines from a disk, or from a copy that `image()` returned. */
@@ -172,7 +175,7 @@ export class Engines {
       .toSorted((a, b) => a - b);
   }
 
-  /** Returns an object that is updated in place, so a peer can keep a reference to it. */
+  /** Returns the Region's records. The object is updated in place, so a peer can keep a reference to it. */
   rowsOf(regionId: RegionId): Readonly<RegionRows> {
     return this.#rows(regionId);
   }

@@ -63,7 +63,7 @@ export type RaftstoreEvent =
    * upper bound.
    */
   | { readonly type: 'raftstore/range-destroyed'; readonly from: Bytes; readonly to: Bytes }
-  /** A store could not start, because PD refused it or knows another disk under its id. */
+  /** A store could not start, because PD refused it, or because its disk is empty although PD knows its id. */
   | {
       readonly type: 'raftstore/start-refused';
       readonly store: StoreId;
@@ -96,15 +96,15 @@ export type RaftstoreEvent =
       readonly client: string;
       readonly request: number;
     }
-  /** Entries reached a log in memory. This event carries their content. */
+  /** A replica appended entries to its log in memory. This event carries their content. */
   | {
       readonly type: 'raftstore/entries-taken';
       readonly region: RegionId;
       readonly entries: readonly DescribedEntry[];
     }
   /**
-   * A new term or vote is being written. It is durable once `disk/durable` names this write or a later one of
-   * the raft queue.
+   * A peer began to write a new term or vote. They are durable once a `disk/durable` event reports this write, or a
+   * later write in the raft queue.
    */
   | {
       readonly type: 'raftstore/hard-state-written';
@@ -206,8 +206,8 @@ export type RaftstoreEvent =
       readonly count: number;
     }
   /**
-   * A replica applied a split. `regions` are the parts in key order. `raftstore/peer-started` follows for each
-   * new one, except those in `skipped`, which the store already had.
+   * A replica applied a split. `regions` lists the resulting Regions in key order. A `raftstore/peer-started` event
+   * follows for each new Region, except those in `skipped`, for which the store already had a peer.
    */
   | {
       readonly type: 'raftstore/region-split';
@@ -226,7 +226,10 @@ export type RaftstoreEvent =
       readonly to: Region;
       readonly target: Region;
     }
-  /** The target’s CommitMerge completed the source’s log up to `commit`. `missing` entries were new to it. */
+  /**
+   * The source of a merge filled in its log up to `commit` from the target’s CommitMerge. `missing` is the number of
+   * entries that the source lacked.
+   */
   | {
       readonly type: 'raftstore/merge-catching-up';
       readonly region: RegionId;
@@ -234,7 +237,10 @@ export type RaftstoreEvent =
       readonly commit: number;
       readonly missing: number;
     }
-  /** A replica applied CommitMerge, and holds the keys of `source` too. `commit` is the index of its PrepareMerge. */
+  /**
+   * A replica applied CommitMerge and took over the keys of `source`. `commit` is the index of PrepareMerge in the
+   * source’s log.
+   */
   | {
       readonly type: 'raftstore/region-merged';
       readonly region: RegionId;
@@ -244,13 +250,13 @@ export type RaftstoreEvent =
       readonly commit: number;
       readonly to: Region;
     }
-  /** A frozen replica found that the target has changed on its store, and asks for a rollback. */
+  /** The frozen source of a merge found that the target on the same store has changed, and asks for a rollback. */
   | {
       readonly type: 'raftstore/merge-doubted';
       readonly region: RegionId;
       readonly target: RegionId;
     }
-  /** A replica applied RollbackMerge for the PrepareMerge in entry `commit`, and serves again. */
+  /** A replica applied RollbackMerge and serves requests again. `commit` is the index of the canceled PrepareMerge. */
   | {
       readonly type: 'raftstore/merge-rolled-back';
       readonly region: RegionId;
@@ -258,7 +264,10 @@ export type RaftstoreEvent =
       readonly commit: number;
       readonly to: Region;
     }
-  /** A store that PD has evicted as slow began to hand over a Region that it cannot report to PD. */
+  /**
+   * A store that PD has evicted as slow began a leader transfer on its own. It cannot report the Region to PD, because
+   * a change to the Region is still waiting for the disk.
+   */
   | {
       readonly type: 'raftstore/slow-leader-resigning';
       readonly region: RegionId;
@@ -273,8 +282,8 @@ export type RaftstoreEvent =
       readonly refused: FixedText | null;
     }
   /**
-   * A peer has heard from no leader since `since`, on its own clock. It asks the stores in `asked` whether it
-   * is still a member, and in the state `ToValidate` also PD.
+   * A peer has not heard from a leader for a long time, so it asks the stores in `asked` whether it is still a member.
+   * If `state` is `ToValidate`, it also asks PD. `since` is when the wait began, on the store’s own clock.
    */
   | {
       readonly type: 'raftstore/leader-missing';
@@ -290,7 +299,10 @@ export type RaftstoreEvent =
       readonly peer: PeerId;
       readonly verdict: Verdict;
     }
-  /** A peer was destroyed. Its id is never used again, unless it was `unused`: such a peer had no data, and may be created again. */
+  /**
+   * A peer was destroyed. Its id is never used again, unless the reason is `unused`. An unused peer had no data, and a
+   * later message may create it again.
+   */
   | {
       readonly type: 'raftstore/peer-destroyed';
       readonly region: RegionId;
@@ -349,7 +361,7 @@ export type RaftstoreEvent =
       readonly chunk: number;
       readonly chunks: number;
     }
-  /** A snapshot stream ended early. What had arrived is discarded. */
+  /** A snapshot stream ended early. The receiver discards the chunks that had arrived. */
   | {
       readonly type: 'raftstore/snapshot-broken';
       readonly region: RegionId;

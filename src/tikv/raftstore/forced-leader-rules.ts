@@ -21,8 +21,9 @@ export const recoverThroughLog: Rule<{
 };
 
 /**
- * A forced leader needs every surviving voter, both to be elected and to commit an entry. No majority is left to protect
- * the log, so only agreement among all survivors keeps it from overwriting an entry that one of them has applied.
+ * A forced leader needs every surviving voter, both to be elected and to commit an entry. Raft normally protects
+ * committed entries with overlapping majorities, but no majority is left. If the leader ignored a survivor, it could
+ * overwrite an entry which that survivor has already applied.
  */
 export const forceNeedsSurvivors: Rule<{
   /** The role of another peer of the Region. */

@@ -30,10 +30,15 @@ import {
 import { peerById, type Peer, type Region } from './region.ts';
 import { collectData, encodeSnapshotData } from './snapshot-data.ts';
 
-/** A forced leader steps down if it gets no plan from PD for this long. (TiKV: peer-stale-state-check-interval, 5 min) */
+/**
+ * A forced leader steps down if it gets no plan from PD for this long. (TiKV: peer-stale-state-check-interval, 5 min)
+ */
 const FORCE_LIMIT: Micros = 30_000_000;
 
-/** If a forced leader's own disk has been busy for longer than this, it does not blame other stores for the delay. */
+/**
+ * The longest time that a healthy disk is expected to stay busy. If a forced leader's own disk takes longer, the leader
+ * does not report other stores as holding up the recovery.
+ */
 const USUAL_WRITE: Micros = 300_000;
 
 export interface ForceParts {
@@ -45,7 +50,9 @@ export interface ForceParts {
 
 type Why = Extract<RecoveryEvent, { type: 'raftstore/force-ended' }>['why'];
 
-/** Takes the next steps that are possible now: first winning the forced election, then committing entries. */
+/**
+ * Advances a forced leader as far as it can go now. The peer first has to win its election, and then commits entries.
+ */
 export function driveForce(peer: PeerFsm, force: Force, parts: ForceParts): void {
   const { raft } = peer.raw;
   if (parts.sink.now - force.orderedAt > FORCE_LIMIT) return endForce(peer, 'timed-out', parts);
@@ -70,8 +77,9 @@ function survivorsOf(
 }
 
 /**
- * Returns the peers that must have an entry before it is committed. While the leader is canceling its own removal, this
- * includes learners, which would otherwise apply the removal.
+ * Returns the peers that must have an entry before the forced leader commits it. These are normally the surviving
+ * voters. While the leader is canceling its own removal, it also waits for the surviving learners, because a learner
+ * without the canceling entry would apply the removal.
  */
 function needed(peer: PeerFsm, { failed, cancellation }: Force, { broken }: ForceParts): number[] {
   if (cancellation <= peer.raw.raft.log.committed) return survivorsOf(peer, failed, broken.rules);
@@ -80,7 +88,10 @@ function needed(peer: PeerFsm, { failed, cancellation }: Force, { broken }: Forc
     .map(({ id }) => id);
 }
 
-/** Returns the stores whose votes or acknowledgments are missing, unless the peer's own disk is causing the delay. */
+/**
+ * Returns the stores whose votes or acknowledgments the forced leader is waiting for. The list is empty if the leader's
+ * own disk is slow, because the delay may then be its own fault.
+ */
 export function awaitedBy(peer: PeerFsm, force: Force, parts: ForceParts): StoreId[] {
   if (force.asked === null || parts.sink.now - force.idleAt > USUAL_WRITE) return [];
   const { log, tracker } = peer.raw.raft;
@@ -106,7 +117,7 @@ export function lacksMajority(
 
 /** Returns the Region as it will be after the peer's unapplied membership changes, or null if there are none. */
 function regionAhead(peer: PeerFsm, { broken }: ForceParts): Region | null {
-  // If survivors edit their member lists directly, the recovery ignores their logs.
+  // With `recoverThroughLog` off, the survivors edit their member lists directly, and the recovery ignores their logs.
   if (!isOn(countComingVoters, broken.rules) || !isOn(recoverThroughLog, broken.rules)) return null;
   let { region } = peer;
   for (const changes of unapplied(peer).map(changesIn)) {
@@ -122,9 +133,11 @@ function seekVotes(peer: PeerFsm, force: Force, parts: ForceParts): void {
   if (!lacksMajority(peer, force.failed, parts)) return endForce(peer, 'refused', parts);
   const tick = microsOf(settings['raftstore.raft-base-tick-interval']);
   const patience = settings['raftstore.raft-election-timeout-ticks'] * tick;
-  // A survivor that still trusts its old leader ignores the request, so it is repeated.
+  // A survivor ignores vote requests while it still trusts its old leader, so the peer campaigns again after each
+  // election timeout.
   if (force.asked === null || sink.now - force.asked.at >= patience) {
-    // The peer waits while it follows a leader, which is either another survivor or may still hold a lease.
+    // A voter does not campaign while it still follows a leader. That leader may be another survivor, or it may be on a
+    // failed store and still hold a lease.
     if (raft.leaderId !== 0 && raft.promotable && raft.leaderId !== raft.id)
       return peer.wake('doubt');
     if (!peer.settled || peer.installing || raft.log.unstable.snapshot !== null) return;
@@ -161,8 +174,9 @@ function seekVotes(peer: PeerFsm, force: Force, parts: ForceParts): void {
 }
 
 /**
- * Replaces the peer's log with a snapshot of its own data. A leader may apply entries before they are durable and then
- * lose them in a power loss, and no other replica is left to send them again. (TiKV: UnsafeForceCompact)
+ * Replaces the peer's log with a snapshot of its own data. A leader may apply entries before they are durable, so after
+ * a power loss its log can end before its applied index. Normally the next leader sends the missing entries again, but
+ * here the replicas that had them are lost. (TiKV: UnsafeForceCompact)
  */
 function replaceLog(peer: PeerFsm, { engines }: ForceParts): void {
   const { region, storage, raw } = peer;

@@ -6,7 +6,11 @@ import { dropLeftovers, dropUnusedPeers } from './lifecycle-rules.ts';
 import type { PeerFsm } from './peer.ts';
 import { peerById, type Region } from './region.ts';
 
-/** PD's answer may be late, so the peer must still be without a leader, and have no change on its way to the disk. */
+/**
+ * Returns whether the store may destroy this peer based on what PD says about its Region. PD's reply can arrive late,
+ * so this checks that the peer has not heard from a leader since it asked. The peer must also not be a forced leader,
+ * or be in the middle of a snapshot, split, merge or membership change.
+ */
 const isAbandoned = (peer: PeerFsm): boolean =>
   peer.stale.hasAskedPd &&
   peer.force === null &&

@@ -4,8 +4,9 @@ import type { MessageType } from '../raft/message.ts';
 import type { Procedure, Rule } from '../rules/rule.ts';
 
 /**
- * A store creates a peer for an unknown Region only when it gets a vote request or a leader's first heartbeat. The Region
- * must not overlap one that the store already has, because a split of that Region may be about to create the same peer.
+ * A store creates a peer for an unknown Region only when it gets a vote request or a leader's first heartbeat. The
+ * Region must not overlap one that the store already has, because a split of that Region may be about to create the
+ * same peer.
  */
 export const createsPeer: Rule<{
   message: MessageType;
@@ -24,8 +25,8 @@ export const createsPeer: Rule<{
 };
 
 /**
- * A leader sends a snapshot that it built earlier only if that snapshot is still useful. The receiver must be able to
- * continue from it with the leader's log, and must find the current members in it.
+ * A snapshot can become outdated before it is sent, so the leader checks it first. The leader's log must still have
+ * every entry after the snapshot, and the snapshot must list the Region's current members.
  */
 export const snapshotValid: Rule<{
   /** The last index that the snapshot includes. */
@@ -66,8 +67,9 @@ export interface SnapshotFacts {
 }
 
 /**
- * A peer that is destroyed before its first snapshot adds its own id to its tombstone. It has no list of members to
- * leave behind, so without the id a late message could create the removed peer again.
+ * A tombstone normally lists the Region's members, which tells the store which peer was destroyed. A peer that never
+ * received a snapshot knows no members, so it adds its own id to the tombstone. Otherwise a late message could create
+ * the removed peer again.
  */
 export const tombstoneKeepsId: Rule<{
   /** Whether the peer has received its Region's data and members. */
@@ -80,14 +82,16 @@ export const tombstoneKeepsId: Rule<{
 };
 
 /**
- * A peer is destroyed only when its Region can go on without it. If one of two voters disappears before the other has
- * stored its removal, the other can never win an election again. The steps are in safe-removal.ts.
+ * A peer is destroyed only when its Region can go on without it. Suppose that a Region has two voters, and one is
+ * removed. Until the remaining voter has stored that change, it needs the removed peer's vote to win an election. The
+ * steps are in safe-removal.ts.
  */
 export const safeRemoval: Procedure = { id: 'raftstore/safe-removal', source: null, edition: 2 };
 
 /**
- * If PD no longer knows a replica's Region, the store asks which Regions hold those keys now, and destroys the replica
- * if all of them are newer. No leader is left to remove it, so it would otherwise stay forever.
+ * If PD no longer knows a replica's Region, the store asks PD which Regions hold the replica's keys now. If all of
+ * those Regions are newer, the store destroys the replica. It would otherwise stay forever, because its Region has no
+ * leader left to remove it.
  */
 export const dropLeftovers: Procedure = {
   id: 'raftstore/drop-leftovers',

@@ -69,8 +69,9 @@ export const mergeCatchesUp: Rule<{
 };
 
 /**
- * The source's leader proposes RollbackMerge only after a majority has seen the target change. One store is not enough,
- * because its replica of the target may have skipped a successful merge by installing a snapshot.
+ * The source's leader proposes RollbackMerge only after a majority of its voters has seen the target's epoch change.
+ * One report is not enough, because a successful merge changes that epoch too. A store whose target caught up from a
+ * snapshot sees the new epoch without ever applying CommitMerge.
  */
 export const mergeRollbackQuorum: Rule<{
   /** The number of voters that have asked for a rollback. */
@@ -85,7 +86,8 @@ export const mergeRollbackQuorum: Rule<{
 
 /**
  * After a merge, the target's leader gets a fresh timestamp from PD to raise its `max_ts`. The source's leader may have
- * served later reads on another store, and an async commit must get a timestamp above all of them.
+ * been on another store, and served reads with timestamps that this store never saw. An async commit must get a
+ * timestamp above all of those reads.
  */
 export const mergeSyncsMaxTs: Rule<{ leadsTarget: boolean }> = {
   id: 'raftstore/merge-syncs-max-ts',

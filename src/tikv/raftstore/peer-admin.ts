@@ -149,7 +149,10 @@ export class PeerAdmin {
     return this.#peer.logBytes >= limit;
   }
 
-  /** Compacts the log on request, up to and including `index`. Null selects the entries that every peer already has. */
+  /**
+   * Compacts the log on request, up to and including `index`. If `index` is null, it removes only applied entries that
+   * every peer already has.
+   */
   compact(index: number | null): string | null {
     const { storage, raw, applied } = this.#peer;
     const first = storage.firstIndex();
@@ -177,8 +180,8 @@ export class PeerAdmin {
       return 'an unsafe recovery is under way';
     const conflict = peer.epochChecker.conflict(epochNeeds(admin.type), peer.term);
     if (conflict !== null) return `entry ${conflict} will change the Region first`;
-    // A full disk still allows membership changes, which may free space, and the commands that end a frozen Region's
-    // merge.
+    // These commands are allowed even on a full disk. A membership change may free space, and the source of a merge
+    // stays frozen until the merge is committed or rolled back.
     const isVital = ['change-peer', 'commit-merge', 'rollback-merge'].includes(admin.type);
     const full = isVital ? null : this.#disk.refuses(peer, 'AllowedOnAlmostFull');
     if (full !== null)
@@ -247,7 +250,9 @@ export class PeerAdmin {
 
   // ---- splits ------------------------------------------------------------------------------------------------
 
-  /** Starts a split if the Region has too many bytes or too many keys. (TiKV: fsm/peer.rs on_split_region_check_tick) */
+  /**
+   * Starts a split if the Region has too many bytes or too many keys. (TiKV: fsm/peer.rs on_split_region_check_tick)
+   */
   checkSplit(): void {
     const { isLeader, installing, isSplitting, region, storage, stats } = this.#peer;
     const limits = splitLimits(this.#settings);
@@ -255,8 +260,8 @@ export class PeerAdmin {
     if (!isLeader || installing || isSplitting || this.#peer.merge.isFrozen) return;
     const { maxSize, maxKeys } = limits;
     if (!splitSize.holds({ size, maxSize, count, maxKeys })) return;
-    // A split would invalidate the snapshot, so it waits. The wait is limited, because the Region's size may be what
-    // makes the snapshot slow.
+    // A split would make the snapshot that is being built outdated, so the leader postpones the split. It does so only
+    // a few times, because the Region's size may be what makes the snapshot slow.
     if (storage.isMakingSnapshot && this.#skippedSplits < SPLIT_SKIPS_MAX) {
       this.#skippedSplits += 1;
       return;
@@ -340,8 +345,8 @@ export class PeerAdmin {
   }
 
   /**
-   * Handles the handshake before a transfer. The leader and the target use MsgTransferLeader for the question and the
-   * answer, and neither message is passed to Raft.
+   * Handles the handshake before a leader transfer, in which the leader asks for the target's applied index. Both the
+   * request and the reply are MsgTransferLeader messages, and neither is passed to Raft.
    */
   onTransferMessage(message: Message): void {
     const peer = this.#peer;

@@ -37,7 +37,7 @@ export type PeerResult =
       readonly readIndex: number;
       readonly term: number;
       readonly path: 'local' | 'read-index' | 'replica' | 'stale';
-      /** For a follower's read, this is the result of the leader's check for in-memory locks, if one was requested. */
+      /** If a follower asked the leader to check its in-memory locks for this read, this is the leader's answer. */
       readonly lockCheck?: Bytes;
     }
   /** The request failed. It had no effect, unless the error is UndeterminedResult. */
@@ -54,11 +54,15 @@ export interface PeerOptions {
   readonly broken: { readonly rules: readonly string[] };
   /** Tracks which stores are low on disk space. */
   readonly disk: DiskUsage;
-  /** The peer itself, if a message created it and its store has no record of the peer. */
+  /**
+   * This is set if a Raft message created the peer. The store has no record of such a peer, so its identity comes from
+   * the message.
+   */
   readonly created?: { readonly peer: Peer; readonly verdict: Verdict };
   /**
-   * If this peer replaces an uninitialized one, this is the disk write that stores that peer's term and vote. Messages
-   * that depend on them must wait for it.
+   * A new peer can replace an uninitialized one whose term and vote are still being written. This is the sequence
+   * number of that write. The new peer inherits the term and vote, so its messages that depend on them must wait for
+   * the write.
    */
   readonly inherited?: number;
   /** The Raft configuration, except for the fields that the peer fills in. */
@@ -92,7 +96,11 @@ export interface MergeCoordinator {
   stop(source: RegionId): number;
   /** Cleans up the source once the merge is durable. */
   finish(target: RegionId, source: Region): void;
-  /** Returns false while a source that the target's snapshot would replace is still waiting for its own disk write. */
+  /**
+   * A snapshot of the target can cover source Regions that were merged into it, but still have peers on this store.
+   * Returns whether those peers can be destroyed now, which requires that none is writing a snapshot or a change to its
+   * Region.
+   */
   mayReplaceSources(target: Region, snapshot: Region): boolean;
   /** Destroys the sources that the snapshot replaces. `install` must include their tombstones in its first write. */
   replaceSources<T>(
@@ -121,18 +129,27 @@ export interface RegionSplit {
 
 /** A Ready whose disk write is in progress, together with the messages that are waiting for it. */
 export interface Unpersisted {
-  /** The number of this Ready, or of a later one that had nothing to write. */
+  /**
+   * The Ready number to report to Raft once the write is durable. Later Readies that need no sync share this record,
+   * and raise the number.
+   */
   number: number;
   readonly write: number;
   /** The event to record once the write is durable, or null if the Ready has no entries. */
   readonly event: RaftstoreEvent | null;
   /** The messages to send once the write is durable. */
   readonly envelopes: readonly RaftMessage[];
-  /** The messages of later Readies that had nothing to write. As in TiKV, they are addressed when they are sent. */
+  /**
+   * The messages of later Readies that needed no sync, but must not overtake this write. As in TiKV, they get their
+   * envelopes only when they are sent.
+   */
   messages: readonly Message[];
 }
 
-/** Entries up to `index` leave the raft engine once the kv engine's record of the compaction is durable. */
+/**
+ * A log compaction that is waiting for the disk. Once `write` is durable in the kv engine, the entries up to `index`
+ * are deleted from the raft engine.
+ */
 export interface Compacted {
   readonly write: number;
   readonly index: number;
@@ -142,7 +159,7 @@ export interface Compacted {
 export interface Changing {
   readonly entry: Entry;
   readonly exec: SlowExec;
-  /** The Region before the change, which is what the peer reports until then. */
+  /** The Region before the change. The peer keeps reporting this description until the change is durable. */
   readonly before: Region;
   /** The later committed entries, which are applied once the change is durable. */
   readonly rest: Entry[];

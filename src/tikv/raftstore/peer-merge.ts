@@ -42,7 +42,7 @@ export class PeerMerge {
    * want_rollback_merge_peers)
    */
   #wantRollback: readonly PeerId[];
-  /** The index of the newest snapshot that this peer has sent. (last_sent_snapshot_idx) */
+  /** The index of the last snapshot that this peer sent. (TiKV: last_sent_snapshot_idx) */
   sentSnapshot: number;
 
   constructor(peer: AdministeredPeer, options: PeerOptions, saved?: Saved) {
@@ -57,7 +57,8 @@ export class PeerMerge {
   /** The source's merge state. It is set from when PrepareMerge is durable until a rollback is applied. */
   get state(): MergeState | null {
     const { storage, region } = this.#peer;
-    // While the write is under way, the peer still reports the Region as it was before.
+    // The storage has the merge state as soon as PrepareMerge is applied, but the peer reports the old epoch until that
+    // write is durable. So the two versions match only once the merge state is on disk.
     return storage.mergeState !== null && storage.region.epoch.version === region.epoch.version
       ? storage.mergeState
       : null;
@@ -108,7 +109,10 @@ export class PeerMerge {
     );
   }
 
-  /** Checks the entries that the slowest peer lacks. They must fit into one CommitMerge and contain no admin command. */
+  /**
+   * Returns why a peer is too far behind for a merge to begin, or null if none is. The entries that some peer does not
+   * know to be committed must fit into one CommitMerge, and must not include an admin command.
+   */
   #gapProblem(matched: number, committed: number): string | null {
     const { log } = this.#peer.raw.raft;
     const { settings } = this.#options;

@@ -60,7 +60,7 @@ export class PeerReads {
   readonly #lease: Lease;
   /** Counts the read-index requests, so that each gets a unique id. */
   #rounds: number;
-  /** The ticks for which unanswered replica reads have waited since the last retry. */
+  /** The number of ticks that unanswered replica reads have waited since the last retry. */
   #ticks: number;
   /** The last time that this replica sent a wake-up message to find its leader. */
   #calledAt: Micros | null;
@@ -104,8 +104,8 @@ export class PeerReads {
     const error = peer.isLeader ? this.#leaderProblem() : this.#replicaProblem();
     if (error !== null) return error;
     this.#begin(tag, mode === 'replica' ? 'replica' : 'read-index', version, lockCheck);
-    // After a failed leader transfer, only a committed entry can restore the lease, so the leader proposes an empty
-    // one.
+    // A failed leader transfer leaves the lease suspect. Only a committed entry can make it valid again, so the leader
+    // proposes an empty entry.
     if (this.#lease.inspect(sink.now) === 'suspect') peer.propose('', 0);
     return null;
   }
@@ -131,7 +131,9 @@ export class PeerReads {
     return { type: 'NotLeader', regionId, leader: null };
   }
 
-  /** Wakes up the other peers, at most once per tick, in case the leader is hibernating. (TiKV: bcast_wake_up_message) */
+  /**
+   * Wakes up the other peers, at most once per tick, in case the leader is hibernating. (TiKV: bcast_wake_up_message)
+   */
   #callLeader(): void {
     const { sink, settings } = this.#options;
     const tick = microsOf(settings['raftstore.raft-base-tick-interval']);
@@ -270,8 +272,8 @@ export class PeerReads {
   }
 
   /**
-   * Uses the lease to answer a follower's request for a read index. Returns null if a majority must confirm it. (TiKV:
-   * peer.rs step)
+   * Answers a follower's request for a read index directly, if the leader's lease allows it. Otherwise it returns null,
+   * and the request must go through Raft. (TiKV: peer.rs step)
    */
   answerFromLease(asked: Message): Message | null {
     const { isLeader, storage, term, raw } = this.#peer;
@@ -301,7 +303,10 @@ export class PeerReads {
     this.#emitLease();
   }
 
-  /** Suspends the lease once PrepareMerge is committed. This must happen before any message announces that commit. */
+  /**
+   * Marks the lease as suspect once PrepareMerge is committed. This must happen before the leader announces that
+   * commit, because other stores can then finish the merge and accept writes.
+   */
   watchMerge(): void {
     if (this.#lease.bound?.type === 'valid' && this.#peer.merge.distrustsLease) this.suspectLease();
   }

@@ -79,8 +79,8 @@ export abstract class PeerState {
   /** Until this entry is applied, the leader announces each commit immediately instead of with its next message. */
   protected urgentIndex: number | null;
   /**
-   * The leader's `changeCountOf` when the store last found nothing to report to PD. At 0, the store checks after every
-   * step.
+   * The value of `changeCountOf` when the store last found that this leader had nothing to report to PD. While the
+   * current value differs, `handleReady` asks the store to check again. Setting this to 0 forces that check.
    */
   seenAt: number;
   /** This is set while an unsafe recovery forces the peer to be the leader. */
@@ -163,7 +163,10 @@ export abstract class PeerState {
     return { type: 'EpochNotMatch', currentRegions: [this.region] };
   }
 
-  /** While a change to the Region or a snapshot is on its way to the disk, this is the Region as it was before. */
+  /**
+   * The Region as the peer reports it. A split, merge, membership change or snapshot shows here only once the new
+   * description is durable.
+   */
   get region(): Region {
     if (this.installation?.stage === 'kv')
       return this.installation.before ?? unknownRegion(this.regionId);
@@ -204,8 +207,8 @@ export abstract class PeerState {
   }
 
   /**
-   * Whether a split is committed but not applied yet. If so, the new Regions may soon elect leaders on other stores.
-   * (TiKV: is_splitting)
+   * Whether this leader has committed a split that it has not applied yet. Other stores may apply the split first, and
+   * elect leaders for the new Regions. (TiKV: is_splitting)
    */
   get isSplitting(): boolean {
     const index = this.epochChecker.pendingIndex('batch-split', this.term);
@@ -293,13 +296,19 @@ export abstract class PeerState {
       .filter(({ silence }) => silence >= patience);
   }
 
-  /** Peers that have not answered this leader for an election timeout. The leader is one of them if its own disk hangs. */
+  /**
+   * The peers that have not answered this leader for an election timeout. This includes the leader itself if its own
+   * log write has been stuck for that long.
+   */
   get unanswering(): readonly Peer[] {
     const patience = this.options.settings['raftstore.raft-election-timeout-ticks'];
     return this.region.peers.filter((peer) => this.heartbeats.ticksWithoutAnswer(peer) >= patience);
   }
 
-  /** Whether the peer has computed a consistency hash that its next tick still has to handle. */
+  /**
+   * Whether the peer has computed a hash for a consistency check since its last tick. If so, a leader proposes
+   * VerifyHash on the next tick.
+   */
   get hasNewHash(): boolean {
     return this.applier.computed?.isNew === true;
   }
@@ -310,7 +319,10 @@ export abstract class PeerState {
     return !this.waits && !isWriting && this.storage.initialized && !this.merge.isUnderWay;
   }
 
-  /** This is false while a split, merge or membership change is being written, and must not be reported yet. */
+  /**
+   * Whether every split, merge or membership change that the peer has applied is durable. A change must not be reported
+   * before then.
+   */
   get settled(): boolean {
     return this.changing === null;
   }
@@ -374,7 +386,8 @@ export abstract class PeerState {
   }
 
   /**
-   * Handles the last known members that a destroyed peer's store sends. They may prove that its removal was committed.
+   * Handles the reply from a store whose peer of this Region was destroyed. The reply carries the epoch and members
+   * from the tombstone, which may prove that the destroyed peer's removal was committed.
    */
   protected learnFromTombstone(answer: RaftMessage): void {
     const { raw, region, options } = this;
@@ -400,8 +413,9 @@ export abstract class PeerState {
   }
 
   /**
-   * This checks Raft's own role, because `isLeader` can be out of date while a snapshot is being installed. A follower
-   * would forward the proposal, and the peer would then wait for the wrong entry. (TiKV: peer.rs propose_normal)
+   * Whether the peer may propose entries. This checks Raft's own role, because `isLeader` can be out of date while a
+   * snapshot is being installed. As a follower, Raft would forward the proposal instead of appending it, and the peer
+   * would wait for the wrong entry. (TiKV: peer.rs propose_normal)
    */
   get #takesProposals(): boolean {
     return this.raw.raft.role === 'Leader';
@@ -480,9 +494,9 @@ export abstract class PeerState {
   }
 
   /**
-   * Wraps each message in an envelope with the current peers and epoch. A message that waits for the disk keeps its
-   * envelope, because with a newer epoch it could recreate a peer that was removed in the meantime. (TiKV:
-   * build_raft_messages)
+   * Wraps each message in an envelope with the sender, the recipient and the current epoch. A Ready's messages are
+   * wrapped before they wait for its disk write. The recipient may be removed during that wait, and a message with the
+   * newer epoch could then create it again. (TiKV: build_raft_messages)
    */
   protected address(messages: readonly Message[]): readonly RaftMessage[] {
     if (messages.length === 0) return NONE;

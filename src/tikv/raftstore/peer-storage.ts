@@ -19,10 +19,13 @@ import { snapshotValid } from './lifecycle-rules.ts';
 import type { MergeState } from './merge.ts';
 import type { PeerRole, Region } from './region.ts';
 
-/** A snapshot is built after Raft asks for one and the receiver has a free slot. Raft gets it the next time it asks. */
+/**
+ * The progress of an outgoing snapshot. When Raft first asks for one, the leader reserves a slot at the receiver and
+ * then builds the snapshot. Raft gets the result when it asks again.
+ */
 type SnapshotState =
   | { readonly type: 'none' }
-  /** The leader is waiting for a slot at the receiver, which it last requested at `askedAt`. */
+  /** The leader is waiting for the receiver to reserve a slot. `askedAt` is the time of its last request. */
   | { readonly type: 'wanted'; readonly to: PeerId; readonly askedAt: Micros | null }
   | { readonly type: 'generating'; readonly to: PeerId }
   | { readonly type: 'ready'; readonly confVer: number; readonly snapshot: Snapshot };
@@ -118,7 +121,9 @@ export class PeerStorage implements Storage {
 
   // ---- sending snapshots ----------------------------------------------------------------------------------
 
-  /** Returns the finished snapshot if it is still valid. Otherwise it requests a new one and tells Raft to try later. */
+  /**
+   * Returns the finished snapshot if it is still valid. Otherwise it requests a new one and tells Raft to try later.
+   */
   snapshot(requestIndex: number, to: PeerId): Snapshot {
     const state = this.#snapshot;
     if (state.type === 'ready') {
@@ -207,9 +212,9 @@ export const isJoint = (region: Region): boolean =>
   region.peers.some(({ role }) => role === 'IncomingVoter' || role === 'DemotingVoter');
 
 /**
- * A power loss during the installation of a snapshot can leave it in the kv engine while the raft engine still has the
- * old log. This brings the raft engine up to date. Returns the write, or 0 if there is nothing to do. (peer_storage.rs
- * recover_from_applying_state)
+ * Brings the raft engine up to date after a power loss interrupted the installation of a snapshot. The kv engine may
+ * have recorded the snapshot while the raft engine still has the old log. Returns the sequence number of the write, or
+ * 0 if none is needed. (TiKV: peer_storage.rs recover_from_applying_state)
  */
 export function recoverSnapshot(engines: Engines, regionId: RegionId): number {
   if (engines.regionState(regionId)?.state !== 'Applying') return 0;
@@ -225,8 +230,9 @@ export function recoverSnapshot(engines: Engines, regionId: RegionId): number {
 }
 
 /**
- * A peer can vote before the split that initializes it is applied. This gives it the initial log position of a new
- * Region, but keeps its term and vote so that it cannot vote twice.
+ * A peer of a new Region can vote before its store applies the split, which leaves a Raft state with no log. This
+ * function moves such a state to the initial log position of a new Region. It keeps a later term and its vote, so that
+ * the peer cannot vote twice in that term.
  */
 function afterVoting(kept: RaftLocalState): RaftLocalState {
   if (kept.lastIndex > 0) return kept;

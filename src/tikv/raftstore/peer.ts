@@ -135,7 +135,10 @@ export class PeerFsm extends PeerState {
     if (this.unpersisted.length > 0) this.#sendDurable(write);
   }
 
-  /** Sends the messages that waited for this write, and tells Raft that the entries are durable, which may commit them. */
+  /**
+   * Sends the messages that waited for this write, and tells Raft that the entries are durable. A leader may then be
+   * able to commit them.
+   */
   #sendDurable(write: number): void {
     let latest: number | null = null;
     while (this.unpersisted.length > 0) {
@@ -224,7 +227,10 @@ export class PeerFsm extends PeerState {
     this.#advanceApplied();
   }
 
-  /** Queues the result for the request behind an applied entry. A majority has accepted it, so it also renews the lease. */
+  /**
+   * Queues the result of a proposal whose entry was applied. If the entry is from the current term, this also renews
+   * the lease, because a majority has acknowledged the entry.
+   */
   #completeProposal({ term, at, tag }: Proposal, error: RegionError | null): void {
     if (term === this.term) this.reads.renewLease(at);
     if (tag === 0) return;
@@ -236,8 +242,8 @@ export class PeerFsm extends PeerState {
   /** Reports the applied index to Raft, and releases the requests that were waiting for it. */
   #advanceApplied(): void {
     this.raw.advanceApplyTo(this.applied);
-    // Entries of the leader's own term cannot replace older ones on its disk, so it may apply them before they are
-    // durable.
+    // Once a leader has applied an entry of its own term, it may apply later entries before they are on its own disk.
+    // Those entries only extend its log, so a power loss cannot bring back different entries at the same indexes.
     if (this.appliedOwnTerm) {
       const limit = this.options.settings['raftstore.max-apply-unpersisted-log-limit'];
       this.raw.setMaxApplyUnpersistedLogLimit(limit);
@@ -282,7 +288,8 @@ export class PeerFsm extends PeerState {
   }
 
   /**
-   * Advances the peer's timers by one tick. Keep `idle-ticks.ts` in sync, because it skips ticks that would do nothing.
+   * Advances the peer's timers by one tick. If you add work here, update `idle-ticks.ts` too, which predicts the ticks
+   * that do nothing so that they can be skipped.
    */
   tick(): void {
     if (this.hibernation.asleep) return;
@@ -307,13 +314,18 @@ export class PeerFsm extends PeerState {
     if (this.unpersisted.length === 0) this.heartbeats.answered(this.peerId);
   }
 
-  /** The leader proposes its own hash, so that every replica can compare it with the one that it computed. */
+  /**
+   * Continues a consistency check. The leader proposes the hash of its data, and each replica compares that hash with
+   * its own.
+   */
   #verifyHash({ index, hash }: Computed): void {
     this.applier.computed = { index, hash, isNew: false };
     if (this.isLeader) this.admin.propose({ type: 'verify-hash', index, hash });
   }
 
-  /** Runs periodically during hibernation. The leader pings its followers, and a follower that hears nothing wakes up. */
+  /**
+   * Runs periodically during hibernation. The leader pings its followers, and a follower that hears nothing wakes up.
+   */
   checkHibernation(): void {
     const next = this.hibernation.onStaleTick();
     if (next === 'ping') this.raw.ping();
@@ -351,7 +363,8 @@ export class PeerFsm extends PeerState {
 
   /**
    * Asks the leader for a full snapshot. Returns null on success, or the reason for refusing. The peer acknowledges no
-   * entries until the snapshot arrives, so it refuses if the leader may still need it to commit one.
+   * entries until the snapshot arrives. So it refuses while its log has uncommitted entries, for which the leader may
+   * still need its acknowledgment.
    */
   requestSnapshot(): string | null {
     const { log } = this.raw.raft;
@@ -464,8 +477,8 @@ export class PeerFsm extends PeerState {
   }
 
   /**
-   * If Raft needs a snapshot, asks the receiver to reserve a slot first, so that the work is not wasted. (TiKV:
-   * handle_gen_snap_task)
+   * If Raft wants to send a snapshot, asks the receiver to reserve a slot for it. The leader builds the snapshot only
+   * after that, so it wastes no work on a busy receiver. (TiKV: handle_gen_snap_task)
    */
   #askForRoom(): void {
     const { wantedBy } = this.storage;
@@ -521,8 +534,8 @@ export class PeerFsm extends PeerState {
     this.refuse(this.epochChecker.leave(this.term), { type: 'StaleCommand' });
     if (led === this.isLeader) return;
     this.touch();
-    // Entries of earlier terms commit together with the new leader's first one, so followers should learn of that right
-    // away.
+    // Committing a new leader's first entry also commits the entries of earlier terms. The leader announces that commit
+    // immediately, so that the followers can apply them.
     if (this.isLeader) this.markUrgent(this.raw.raft.log.lastIndex());
     const { now } = this.options.sink;
     if (this.isLeader) {
@@ -561,8 +574,8 @@ export class PeerFsm extends PeerState {
   #endPeerChange({ entry }: Changing, { changes }: ExecOf<'peers-changed'>): void {
     const to = this.options.engines.region(this.regionId);
     this.emit({ type: 'raftstore/region-changed', index: entry.index, to });
-    // Raft may have accepted a newer snapshot in the meantime, whose members already include this change. (TiKV:
-    // fsm/peer.rs on_ready_change_peer)
+    // While the change was being written, Raft may have accepted a newer snapshot. That snapshot's configuration
+    // already includes the change, so Raft must not apply it again. (TiKV: fsm/peer.rs on_ready_change_peer)
     const { raft } = this.raw;
     if (entry.index >= raft.log.firstIndex()) this.raw.applyConfChange(decodeConfChange(entry));
     if (this.isLeader) this.heartbeats.follow(to, this.options.sink.now);

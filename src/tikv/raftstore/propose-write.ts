@@ -11,7 +11,8 @@ import type { PeerFsm } from './peer.ts';
 
 export type Proposed =
   /**
-   * `place` is the entry's position. It is null if the write waits for a pending split or merge, which will reject it.
+   * `place` is the entry's position in the log. It is null if a pending split or merge is about to change the epoch.
+   * The write is then not proposed, and is rejected once that command is applied.
    */
   | { readonly ok: true; readonly place: { readonly index: number; readonly term: number } | null }
   | { readonly ok: false; readonly error: RegionError };

@@ -13,7 +13,10 @@ import {
   waitForIndex,
 } from './safe-ts-rules.ts';
 
-/** A leader's promise: a replica that has applied `index` has every commit at or below `ts`. (kvrpcpb: ReadState) */
+/**
+ * A timestamp that a leader has resolved. A replica that has applied its log up to `index` has every write with a
+ * commit timestamp at or below `ts`. (kvrpcpb: ReadState)
+ */
 export interface ResolvedState {
   readonly index: number;
   readonly ts: number;
@@ -33,12 +36,15 @@ export class ReadProgress {
   #ts: number;
   #pending: readonly ResolvedState[];
   /**
-   * Timestamps that were resolved before this index are ignored, because the Region may have gained keys since. (TiKV:
-   * last_merge_index)
+   * The last index at which the Region may have gained keys. A timestamp that was resolved at an earlier index says
+   * nothing about those keys, so it is ignored. (TiKV: last_merge_index)
    */
   #floor: number;
   #isPaused: boolean;
-  /** The last timestamp that this replica resolved as the leader. Followers receive it in the next round. */
+  /**
+   * The last timestamp that this replica resolved as the leader. The next CheckLeader message carries it to the
+   * followers.
+   */
   published: ResolvedState | null;
 
   constructor(
@@ -60,7 +66,10 @@ export class ReadProgress {
     return this.#isPaused ? 0 : this.#ts;
   }
 
-  /** Accepts a resolved timestamp. It stays valid after its leader is deposed, so the sender does not matter. */
+  /**
+   * Accepts a resolved timestamp, which raises the safe-ts once its index is applied. The sender need not still be the
+   * leader, because a resolved timestamp stays valid after an election.
+   */
   take(state: ResolvedState): void {
     if (state.index < this.#floor || state.ts <= this.#ts) return;
     const pending = this.#pending;
@@ -84,7 +93,10 @@ export class ReadProgress {
     this.#report(from, 'resolved');
   }
 
-  /** Records that at `index` the Region gained keys whose commits are complete only up to `sourceSafeTs`. */
+  /**
+   * Records that the Region gained keys at `index`, through a merge or a snapshot. The new keys are safe to read only
+   * up to `sourceSafeTs`, so the Region's safe-ts drops to that value if it was higher.
+   */
   grow(index: number, sourceSafeTs: number): void {
     const { rules } = this.#options.broken;
     const from = this.safeTs;

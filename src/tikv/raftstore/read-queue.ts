@@ -12,7 +12,10 @@ import { readApplied } from './read-rules.ts';
 const ID_SIZE = 12;
 
 export const roundOf = (context: Bytes): Bytes => context.slice(0, ID_SIZE);
-/** Returns the lock check that a follower added to the context, or the leader's answer to it. Other reads have none. */
+/**
+ * Returns the part of a read's context after the id. For a follower's read, this can be a request to check the leader's
+ * in-memory locks, or the leader's answer. For other reads it is empty.
+ */
 export const lockCheckIn = (context: Bytes): Bytes => context.slice(ID_SIZE);
 
 export interface PendingRead {
