@@ -1,6 +1,6 @@
 // Editions of the engine. A recording can only be replayed by an engine that behaves as it did when the recording was
-// made. So a correction that changes journals is a rule with an `edition`, and older recordings run with it switched off.
-// A released edition never gains a rule: the next correction opens the next edition.
+// made. So any correction that changes journals is declared as a rule with an `edition`, and older recordings run with
+// that rule switched off. Once an edition is released, further corrections go into a new one.
 
 /** The engine without any corrections. */
 export const FIRST_EDITION = 1;

@@ -1,4 +1,5 @@
-// Every rule that a node follows. All lists of names are derived from this one.
+// Collects every rule that a node follows. Other lists, such as the names that can be switched off and the rules that
+// each edition lacks, are computed from `ALL_RULES`.
 
 import { FIRST_EDITION } from '../editions.ts';
 import * as client from '../client/rules.ts';
@@ -26,7 +27,7 @@ import * as mvcc from '../mvcc/rules.ts';
 import * as txnProtocol from '../txn/protocol-rules.ts';
 import * as txn from '../txn/rules.ts';
 
-/** A file of rules exports nothing but its declarations and their types. */
+/** Every value that these modules export is treated as a rule, so they must not export helpers. */
 const FILES: readonly Readonly<Record<string, AnyRule>>[] = [
   // Raft
   raftElection,
@@ -59,7 +60,7 @@ const FILES: readonly Readonly<Record<string, AnyRule>>[] = [
   client,
 ];
 
-/** Hosts list a module's exports in different orders, so each file's rules are sorted by id. */
+/** Each file's rules are sorted by id, because runtimes and bundlers list a module's exports in different orders. */
 export const ALL_RULES: readonly AnyRule[] = FILES.flatMap((file) =>
   Object.values(file).toSorted((a, b) => (a.id < b.id ? -1 : 1)),
 );
@@ -72,5 +73,5 @@ export const ruleById = (id: string): AnyRule | undefined => BY_ID.get(id);
 export const lackedBy = (edition: number): readonly string[] =>
   ALL_RULES.filter((rule) => (rule.edition ?? FIRST_EDITION) > edition).map(({ id }) => id);
 
-/** The ids of all corrections. Each can also be switched off by its id, like any other rule. */
+/** The ids of the rules that were added after the first edition. Each can also be switched off by its id. */
 export const CORRECTIONS: readonly string[] = lackedBy(FIRST_EDITION);

@@ -96,9 +96,7 @@ interface Progress {
   /** The disk write that the startup is waiting for, or 0 if there is none. */
   write: number;
   nextCall: number;
-  /**
-   * The election timeouts, in ticks, that were set before the store was running. They are applied when its peers start.
-   */
+  /** The election timeouts, in ticks, that commands set during the startup. They take effect when the peers start. */
   timeouts: readonly (readonly [RegionId, number])[];
 }
 
@@ -220,7 +218,10 @@ export class StoreNode implements Node {
     if (this.#progress.stage !== 'running') this.#continueBootstrap(queue, n);
   }
 
-  /** Passes each result to the command that is waiting for it. That can produce more results, which are delivered too. */
+  /**
+   * Passes each result to the command that is waiting for it. A command may produce further results when it resumes, so
+   * this continues until none are left.
+   */
   #deliverResults(): void {
     for (let result = this.#store.takeResult(); result; result = this.#store.takeResult())
       (this.#txn.owns(result.tag) ? this.#txn : this.#raw).onResult(result);
@@ -308,8 +309,8 @@ export class StoreNode implements Node {
   }
 
   /**
-   * Ignores CheckLeader messages from stores that an unsafe recovery declared failed, because their logs were
-   * discarded.
+   * Handles a CheckLeader request or response, unless an unsafe recovery has declared its sender failed. The recovery
+   * continued without that store's logs, so what the store says about its Regions can no longer be trusted.
    */
   #onCheckLeader(from: NodeId, message: CheckLeaderMessage): void {
     const sender = must(parseNodeId(from), 'the sender of a CheckLeader').number;
@@ -466,7 +467,10 @@ export class StoreNode implements Node {
     this.#out.emit({ type: 'raftstore/start-refused', store: this.#storeId, reason });
   }
 
-  /** Writes the store's identity and the first Region to the kv engine. The Raft state follows once they are durable. */
+  /**
+   * Writes the store's identity to the kv engine, along with the first Region if this store has a replica of it. The
+   * Region's Raft state is written later, once these writes are durable.
+   */
   #writeFirstRegion(): void {
     const storeId = this.#storeId;
     this.#progress.write = this.#engines.writeKv(

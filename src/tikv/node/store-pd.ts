@@ -108,12 +108,13 @@ export class StorePd {
     }
   }
 
-  /** Handles an answer from PD. Returns false if the caller should still check whether it belongs to the startup. */
+  /** Handles an answer from PD. Returns false if the answer may belong to a call that the store made while starting. */
   onAnswer(call: number, answer: PdAnswer): boolean {
     const place = this.#beats.findIndex((beat) => beat.call === call);
     const askedAt = this.#beats[place]?.at ?? null;
     this.#beats = this.#beats.slice(place + 1);
-    // No recovery depends on a store that PD has marked as a tombstone, so its replicas need no protection.
+    // PD has marked this store as a tombstone. No unsafe recovery will use its replicas, so the store no longer has to
+    // protect any key range from deletion.
     if (answer.type === 'refused' && answer.isBuried)
       this.#options.store.recovery.onStranded([], askedAt);
     if (answer.type === 'store-heartbeat') {
@@ -123,7 +124,8 @@ export class StorePd {
     if (answer.type === 'store-heartbeat' && answer.recovery !== undefined) {
       const { recovery } = this.#options.store;
       recovery.onOrder(answer.recovery);
-      // An answer that is still on its way may describe a Region that PD is about to forget.
+      // During an unsafe recovery, PD may discard what it knows about a Region. The answers to pending membership
+      // checks could then be outdated, so the store abandons those checks.
       if (recovery.sparesReplicas) this.#memberChecks.clear();
       return true;
     }
@@ -161,8 +163,9 @@ export class StorePd {
   }
 
   /**
-   * A leader sends no Region heartbeats while a split or a membership change waits for its disk, so PD cannot move it
-   * if that disk hangs. A store that PD has evicted as slow therefore transfers those leaders by itself.
+   * Reacts to PD's assessment of whether this store is slow. PD normally moves leaders off a slow store by answering
+   * their Region heartbeats. But a leader sends none while it writes a split, merge or membership change, and a slow
+   * disk may never finish that write. So once PD has evicted the store, the store transfers those leaders itself.
    */
   #onSlowness(standing: 'watched' | 'evicted' | undefined): void {
     const { out, store, storeId, slowness } = this.#options;

@@ -1,4 +1,4 @@
-// The decisions that a written expression can take over, each with the facts that the expression may use.
+// Lists the exercises and rules for which a user can write an expression, and the facts that each expression may use.
 
 import { must } from '../../base/assert.ts';
 import {
@@ -12,7 +12,7 @@ import { ALL_RULES } from './all-rules.ts';
 const numbers = (...names: string[]): FactTypes =>
   Object.fromEntries(names.map((name) => [name, 'number']));
 
-/** The facts of each exercise. They are fewer than the rule's own, and are named for learners. */
+/** The facts that a student may use in each exercise. They are a simplified form of the facts of the engine's rule. */
 export const EXERCISE_RULES = {
   vote: numbers('index', 'term', 'myIndex', 'myTerm'),
   'vote-again': { candidate: 'number', votedFor: NUMBER_OR_NULL, longerLog: 'boolean' },

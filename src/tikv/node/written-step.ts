@@ -1,12 +1,15 @@
-// Runs one step of a node that uses, or has used, a learner's rule. The rule's answers go into the journal first, even
-// if the node then crashes. A wrong rule can make stores exchange messages forever, so a store that keeps sending
-// without making progress is stopped.
+// Runs one step of a node that uses, or has used, a student's rule. The rule's answers enter the journal before the
+// step's other events, even if the step crashes. A wrong rule can make stores exchange messages forever, so a store
+// that keeps sending appends without committing anything is stopped.
 
 import type { Micros, RegionId } from '../ids.ts';
 import { hearingAnswers, type RuleAnswer } from '../rules/written-rules.ts';
 import type { Node, NodeInput, NodeOutput } from './node.ts';
 
-/** Counts the appends that each Region has sent since its last commit, within the period that began at `since`. */
+/**
+ * Counts the appends that a store has sent for each Region. A commit resets that Region's count, and a new period
+ * resets all counts. `since` is the start of the current period.
+ */
 export interface Talk {
   since: Micros;
   appends: Record<RegionId, number>;

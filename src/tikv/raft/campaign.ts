@@ -82,7 +82,8 @@ export function poll(raft: Raft, from: number, granted: boolean): 'Won' | 'Lost'
   const { tracker } = raft;
   const counted = tracker.votes.has(from);
   const verdict = decide(voteCountOnce, { from, counted }, raft.broken);
-  // A switch or a written rule can make a duplicate count, but cannot discard a first response.
+  // The rule is asked twice. Raft's own predicate identifies a voter's first response, which is always recorded. The
+  // verdict also reflects switches and written rules, and decides only whether a duplicate counts as an extra vote.
   if (voteCountOnce.holds({ from, counted })) tracker.recordVote(from, granted);
   else if (verdict.holds && granted) tracker.surplusGrants++;
   if (raft.trace) {

@@ -28,8 +28,8 @@ export function maybeCommit(raft: Raft): boolean {
 }
 
 /**
- * Returns the highest index that enough voters have on disk, searching only above `floor`. The number of copies changes
- * only where some peer's log ends, so no other index needs to be tried.
+ * Returns the highest index that enough voters have on disk, or `floor` if that is higher. Only each peer's last
+ * acknowledged index is tried, because the number of copies cannot change anywhere else.
  */
 function replicatedIndex(raft: Raft, floor: number, leaderIndex: number): number {
   const { tracker } = raft;
@@ -42,7 +42,10 @@ function replicatedIndex(raft: Raft, floor: number, leaderIndex: number): number
   return tracker.groupCommit ? Math.min(index, tracker.committedIndex()) : index;
 }
 
-/** Counts the copies of an entry. In a joint configuration, the old and the new voters must each have enough. */
+/**
+ * Returns true if enough voters have the entry. In a joint configuration, the old and the new voters are counted
+ * separately, and both sets must have enough copies.
+ */
 function isReplicated({ tracker, broken }: Raft, index: number, leaderHasIt: boolean): boolean {
   for (let set = 0; set < tracker.voterSets.length; set++) {
     const voters = tracker.voterSets[set]!;
@@ -96,12 +99,15 @@ export function maybeCommitAt(
   return true;
 }
 
-/** The journal marks a commit as broken only if the rule is switched off entirely, and not under its safe variant. */
+/**
+ * The quorum rule without its variant, which accepts exactly half of the voters. The journal marks a commit as broken
+ * only if the rule is switched off entirely, so `quorumVerdict` looks for the switches of this copy.
+ */
 const WITHOUT_VARIANTS: typeof commitQuorum = { ...commitQuorum, variants: {} };
 
 /**
- * Summarizes the search for a commit index as one verdict for the journal. In a joint configuration, it gives the counts
- * of the new voters.
+ * Builds the verdict that the journal shows for a commit. The search for the index may have asked the quorum rule many
+ * times, so this summarizes the result. In a joint configuration, the counts refer to the new voters.
  */
 function quorumVerdict(raft: Raft, index: number): Verdict {
   const { tracker, broken } = raft;
@@ -118,7 +124,7 @@ function quorumVerdict(raft: Raft, index: number): Verdict {
   };
 }
 
-/** Takes the place of `maybeCommit` when a learner has written the rule of the `commit` exercise. */
+/** Takes the place of `maybeCommit` when a student has written a rule for the `commit` exercise. */
 function commitAsWritten(raft: Raft): boolean {
   const { log, tracker } = raft;
   const entry = entryToCommit(raft);

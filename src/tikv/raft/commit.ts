@@ -24,8 +24,8 @@ export function onPersistSnapshot(raft: Raft, index: number): void {
 }
 
 /**
- * Records that the host has applied the log up to `applied`. If this entered a joint configuration that ends
- * automatically, the leader proposes to leave it.
+ * Records that the host has applied the log up to `applied`. If those entries began a joint configuration with
+ * `autoLeave` set, the leader now proposes the change that leaves it.
  */
 export function commitApply(raft: Raft, applied: number): void {
   const { log, pendingConfIndex } = raft;

@@ -37,8 +37,8 @@ export const voteMajority: Rule<{
 
 /**
  * A peer votes for at most one candidate in a term, because otherwise two candidates could both win a majority. It may
- * repeat its vote, or cast it if it has not voted and knows no leader. A pre-vote for a later term promises nothing,
- * so this rule always allows one.
+ * vote if it has already chosen the same candidate, or if it has not voted and knows no leader. A pre-vote for a later
+ * term promises nothing, so this rule always allows one.
  */
 export const voteOnce: Rule<{
   candidate: number;
@@ -50,7 +50,7 @@ export const voteOnce: Rule<{
   pre: boolean;
   term: number;
   messageTerm: number;
-  /** True if the candidate's log is longer. Raft ignores this here, but a learner's rule may use it. */
+  /** True if the candidate's log is longer than the voter's. Only a student's rule uses this fact. */
   longerLog: boolean;
 }> = {
   id: 'raft/vote-once',

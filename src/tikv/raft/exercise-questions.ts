@@ -1,4 +1,4 @@
-// Restates Raft's decisions in the simpler terms of the exercises, in which learners write the rules themselves.
+// Restates Raft's decisions in the simpler terms of the exercises, in which students write the rules themselves.
 // Exercises that replace a whole step of the protocol are in written.ts.
 
 import type { ExerciseLink } from '../rules/rule.ts';
@@ -10,8 +10,8 @@ export const VOTE: ExerciseLink<{ term: number; index: number; myTerm: number; m
   };
 
 /**
- * The exercise leaves two cases to Raft. A pre-vote for a later term is always allowed, and a peer that follows a leader
- * without having voted refuses every candidate of that term.
+ * The student's rule is not asked in two cases. A pre-vote for a later term is always allowed, and a peer that follows
+ * a leader without having voted refuses every candidate of that term.
  */
 export const VOTE_AGAIN: ExerciseLink<{
   candidate: number;

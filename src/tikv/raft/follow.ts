@@ -4,6 +4,7 @@ import { decide, holds, isOn } from '../rules/decide.ts';
 import type { Verdict } from '../rules/rule.ts';
 import { commitTo } from './commit-rule.ts';
 import { membershipOf } from './configuration.ts';
+import type { Entry } from './entry.ts';
 import { snapshotMember } from './membership-rules.ts';
 import { newMessage, type Draft, type Message, type Snapshot } from './message.ts';
 import { postConfChange } from './membership.ts';
@@ -37,7 +38,8 @@ export function handleAppend(raft: Raft, message: Message): void {
     // Committed entries are known to match, so the leader can continue after them.
     answer.index = log.committed;
   }
-  // An append from an older term gets here only under a broken rule. The response then uses the sender's term.
+  // An append from an older term gets here only if a switch or a written rule let it through. The response then carries
+  // that older term, because a newer one would make the sender step down.
   if (message.term < raft.term) answer.term = message.term;
   answer.commit = log.committed;
   send(raft, answer);
@@ -55,23 +57,41 @@ function acceptAppend(raft: Raft, message: Message): number {
   return lastNew;
 }
 
-/** Writes the entries that the log lacks. They usually just extend it, but they may replace an old leader's entries. */
+/**
+ * Writes the entries that the log lacks. The message may extend the log, conflict with entries from another leader, or
+ * contain nothing new.
+ */
 function mergeEntries(raft: Raft, { index, entries }: Message): void {
   const lastIndex = raft.log.lastIndex();
+  // Usually the entries start right after the end of the log, so there is nothing to compare.
   if (index === lastIndex) return writeEntries(raft, entries);
+
+  // Find the first entry that the log lacks or has with another term. The result is 0 if all entries match.
+  const firstUnmatched = raft.log.findConflict(entries);
+  const onlyExtendsLog = firstUnmatched > lastIndex;
+  if (onlyExtendsLog) return writeEntries(raft, startingAt(firstUnmatched, entries));
+
+  // Conflicting entries are replaced whatever a switch or a written rule says, so this asks Raft's own predicate.
   const lastNew = index + entries.length;
-  const conflict = raft.log.findConflict(entries);
-  const facts = { conflict, lastNew, lastIndex };
-  if (conflict > lastIndex || appendTruncate.holds(facts)) {
-    writeEntries(
-      raft,
-      entries.filter((entry) => entry.index >= conflict),
-    );
-  } else if (lastNew < lastIndex && holds(appendTruncate, facts, raft.broken)) {
-    // Only a switch or a written rule deletes entries that do not conflict.
-    cutAfter(raft, lastNew);
-  }
+  const facts = { conflict: firstUnmatched, lastNew, lastIndex };
+  const hasConflict = appendTruncate.holds(facts);
+  if (hasConflict) return replaceLogFrom(raft, firstUnmatched, entries);
+
+  // The log already has every entry in the message, so Raft leaves it alone. The rule is asked again with
+  // `raft.broken`, because a switch or a written rule may still delete the entries that follow the message's.
+  if (lastNew < lastIndex && holds(appendTruncate, facts, raft.broken)) cutAfter(raft, lastNew);
 }
+
+/**
+ * Deletes the follower's entries from `index` onward, and stores the leader's in their place. One write does both,
+ * because writing an entry at an occupied index truncates the log there.
+ */
+function replaceLogFrom(raft: Raft, index: number, entries: readonly Entry[]): void {
+  writeEntries(raft, startingAt(index, entries));
+}
+
+const startingAt = (index: number, entries: readonly Entry[]): readonly Entry[] =>
+  entries.filter((entry) => entry.index >= index);
 
 /** Fills in a rejection. Its hint tells the leader the last index at which the two logs might still match. */
 function rejectAppend(

@@ -38,8 +38,7 @@ export function postConfChange(raft: Raft): ConfState {
   // A leader that is no longer a voter keeps its role for now, and skips the steps below.
   if (!raft.promotable) return confState;
   if (maybeCommit(raft)) {
-    // The new voters already have entries that were not committed before, so the leader announces the new commit
-    // index.
+    // Under the new membership, more entries have reached a quorum. The leader announces the new commit index.
     bcastAppend(raft);
   } else {
     // The leader contacts new peers right away, instead of waiting for the next heartbeat.

@@ -4,8 +4,9 @@ import type { Rule } from '../rules/rule.ts';
 import type { MessageType } from './message.ts';
 
 /**
- * Only a leader may send a message before its own disk write has finished, and only if its term and vote are already
- * on disk. Other peers must wait, because a vote or an acknowledgment is a promise that has to survive a power cut.
+ * This rule holds if a message may be sent at once, without waiting for the disk. That is true only for a leader whose
+ * term and vote are already on disk, because other peers' votes and acknowledgments must survive a power loss. For a
+ * message that has to wait, `raftstore/persisted-before-send` decides when the wait is over.
  */
 export const persistBeforeSend: Rule<{
   message: MessageType;

@@ -67,7 +67,8 @@ const EMPTY: Entry = { entryType: 'EntryNormal', term: 0, index: 0, data: '' };
 function admitConfChange(raft: Raft, entry: Entry, index: number): Entry {
   const change = readConfChange(raft, entry);
   const joint = raft.tracker.isJoint();
-  // Outside a joint configuration, every empty change counts as an attempt to leave one, so that it is refused.
+  // An empty change is only valid as a way to leave a joint configuration. If the group is not in one, any empty change
+  // is treated as an attempt to leave, so that `confChangeJoint` refuses it.
   const leaving = joint ? leavesJoint(change) : change.changes.length === 0;
   const applied = raft.log.applied;
   const pending = decide(

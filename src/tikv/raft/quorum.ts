@@ -1,11 +1,11 @@
 // Computes what a majority of the voters has agreed on. A joint configuration has two sets of voters, and needs a
-// majority of each. An empty set agrees with everything. (TiKV: raft-rs quorum/majority.rs, joint.rs)
+// majority of each. An empty set never blocks a decision. (TiKV: raft-rs quorum/majority.rs, joint.rs)
 
 import { voteMajority } from './election-rules.ts';
 
 export type VoteResult = 'Won' | 'Lost' | 'Pending';
 
-/** Looks up the last index that a voter has acknowledged, and its commit group, which is 0 if it has none. */
+/** Looks up a voter's last acknowledged index and its commit group. Group 0 means that the voter is in no group. */
 export interface Acked {
   indexOf(id: number): number;
   groupOf(id: number): number;
@@ -36,7 +36,8 @@ export function jointCommitted(
 
 /**
  * Returns the highest index that has reached both a majority and two commit groups. If all voters are in the same
- * group, a majority is enough. If there is no second group and some voters have none, every voter must have the entry.
+ * group, a majority is enough. If there are fewer than two groups and some voters belong to no group, every voter must
+ * have the entry.
  */
 function groupIndex(voters: readonly number[], acked: Acked): number {
   if (voters.length === 0) return Infinity;
@@ -64,7 +65,7 @@ export function jointGroupCommitted(
 
 /**
  * Tallies the votes of one set of voters. `surplus` is the number of duplicate votes to include, which is 0 unless
- * `voteCountOnce` is broken.
+ * `voteCountOnce` is switched off or replaced.
  */
 function majorityVote(
   voters: readonly number[],

@@ -1,6 +1,6 @@
-// One peer of one Raft group: its state, and the functions that change its role. The role is data, and the step files
-// switch on it. Nothing here waits, sends, stores or reads a clock: ticks, messages and disk completions come in, and
-// the work to do goes out through a Ready. (TiKV: raft-rs raft.rs)
+// The state of one Raft peer, and the functions that change its role. step.ts chooses a message handler by that role.
+// The peer does no I/O and reads no clock. Its host passes in ticks, messages and finished disk writes, and collects
+// the resulting work as a Ready. (TiKV: raft-rs raft.rs)
 
 import { assert } from '../../base/assert.ts';
 import { newList, NONE, pushed } from '../../base/lists.ts';
@@ -33,10 +33,10 @@ export class Raft {
   vote = 0;
   role: StateRole = 'Follower';
   leaderId = 0;
-  /** True if this peer is a voter, among either the old or the new ones. Only voters start elections. */
+  /** True if this peer is a voter, and so may start an election. In a joint configuration, old voters count too. */
   promotable = false;
   leadTransferee = 0;
-  /** The log contains no membership change above this index. */
+  /** On a leader, this is the highest index at which the log may contain a membership change. */
   pendingConfIndex = 0;
   /** If this is not 0, the follower is waiting for a snapshot that reaches at least this index. */
   pendingRequestSnapshot = 0;
@@ -45,7 +45,7 @@ export class Raft {
   heartbeatElapsed = 0;
   randomizedElectionTimeout = 0;
 
-  /** The total size in bytes of this term's proposals that are not yet committed and handed to the host. */
+  /** The total size in bytes of this term's proposals that the host has not yet received as committed entries. */
   uncommittedSize = 0;
   /** The last index in the log when this peer became leader. Entries up to it do not count toward `uncommittedSize`. */
   inheritedIndex = 0;

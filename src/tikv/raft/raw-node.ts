@@ -363,7 +363,10 @@ export class RawNode {
     this.raft.broken = broken;
   }
 
-  /** Sets the election timeout for a test or a lesson. It lasts until a change of role or term picks a new one. */
+  /**
+   * Sets the election timeout for a test or a lesson. The peer picks a random one again when it next becomes a
+   * follower, a candidate or the leader.
+   */
   setRandomizedElectionTimeout(ticks: number): void {
     setElectionTimeout(this.raft, ticks);
   }

@@ -28,7 +28,7 @@ export const readIndexOwnTerm: Rule<{
  */
 export const readIndexQuorum: Rule<{
   by: 'acks' | 'alone' | 'lease';
-  /** The number of peers that have confirmed the leader since the read arrived, including itself and learners. */
+  /** The number of peers that have confirmed the leader since the read arrived. The leader and learners count too. */
   acks: number;
   /** The number of those peers that are voters. */
   voterAcks: number;

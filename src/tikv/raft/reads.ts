@@ -65,13 +65,14 @@ function knowsCommitIndex(raft: Raft): boolean {
   const { log, term } = raft;
   const facts = { term, committed: log.committed, committedTerm: log.term(log.committed) };
   if (readIndexOwnTerm.holds(facts)) return true;
-  // A switch or a written rule is consulted only about a read that Raft would drop.
+  // Raft's own predicate is asked first, so that a switch or a written rule cannot drop a read that Raft allows. Here
+  // Raft would drop the read, so the rule is asked again with `raft.broken`, which may let the read through.
   return readsEarly(raft) || holds(readIndexOwnTerm, facts, raft.broken);
 }
 
 /**
- * Records that `from` responded to the heartbeat with this token. Once a quorum has, the leader answers the token's
- * read and all earlier ones.
+ * Records that `from` responded to the heartbeat with this token. Once a quorum has responded, the leader answers the
+ * read that the token identifies, and all earlier reads.
  */
 export function confirmReads(raft: Raft, from: number, token: Bytes): void {
   const acks = raft.readOnly.acknowledge(from, token);
@@ -90,8 +91,9 @@ export function confirmReads(raft: Raft, from: number, token: Bytes): void {
   const confirmed = isAsked ? mayAnswerRead(raft, acks, verdict) : verdict;
   if (!confirmed.holds) return;
   for (const read of raft.readOnly.advance(token)) {
-    // A learner's rule was asked about the current commit index. A read that arrived before the term's first commit
-    // must therefore use that index instead of the one that it noted.
+    // A student's rule can admit a read before the leader's first commit in its term, when the commit index may be
+    // outdated. The rule has just approved the current commit index, so such a read uses that index instead of the one
+    // recorded when the read arrived.
     const isEarly = isAsked && read.index <= raft.inheritedIndex;
     answer(raft, isEarly ? { ...read, index: raft.log.committed } : read, confirmed);
   }
@@ -124,5 +126,5 @@ function answer(
   send(raft, response);
 }
 
-/** Returns true if a learner's rule could answer a read even before the leader has committed an entry of its term. */
+/** Returns true if a student's rule could answer a read even before the leader has committed an entry of its term. */
 export const readsEarly = (raft: Raft): boolean => isWritten(raft, 'read') && couldAnswerRead(raft);

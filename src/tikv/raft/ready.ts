@@ -105,7 +105,9 @@ export function takeMessages(
   let maySend = false;
   for (let i = 0; i < msgs.length; i++) {
     const message = msgs[i]!;
-    // Messages of the same type share a verdict, but the journal expects a written rule to be asked about each one.
+    // Consecutive messages of the same type get the same answer, so the rule is normally asked only once for them. If
+    // any rule is switched off or replaced, each message is checked, because the journal records every answer that a
+    // written rule gives.
     if (i === 0 || message.msgType !== msgs[i - 1]!.msgType || broken.length > 0) {
       const facts = { message: message.msgType, leader, hardStateChanged };
       maySend = holds(persistBeforeSend, facts, broken);

@@ -48,7 +48,10 @@ export function maybeSendAppend(raft: Raft, peer: Progress, allowEmpty: boolean)
   return true;
 }
 
-/** Adds the entries to an append that is still in the outbox, provided that they directly follow its entries. */
+/**
+ * Adds the entries to an unsent append for the same peer. Returns false if the outbox has no such append, or if the new
+ * entries do not start where that append ends.
+ */
 function joinWaitingAppend(raft: Raft, peer: Progress, entries: readonly Entry[]): boolean {
   const { msgs } = raft;
   const at = msgs.findIndex((m) => m.msgType === 'MsgAppend' && m.to === peer.id);
@@ -101,7 +104,7 @@ function readSnapshot(raft: Raft, peer: Progress): Snapshot | null {
   }
 }
 
-/** A heartbeat carries the commit index only as far as the peer's log is known to match. */
+/** Sends a heartbeat. Its commit index is capped at the last entry that the peer has acknowledged. */
 function sendHeartbeat(raft: Raft, peer: Progress, token: Bytes | null): void {
   const message = newMessage('MsgHeartbeat', peer.id);
   const { committed } = raft.log;

@@ -21,7 +21,8 @@ export const commitQuorum: Rule<{
   holds: ({ holders, voters }) => holders > voters / 2,
   off: ({ holders, voters, leaderHasIt }) => holders > voters / 2 || leaderHasIt,
   mutation: 'mut:M10',
-  // Exactly half of the voters still overlaps every majority, so this is safe until the voters change.
+  // This variant commits with exactly half of the voters. Any half overlaps every majority that could elect a leader,
+  // so the variant is safe as long as the voters do not change.
   variants: { 'mut:D5': ({ holders, voters }) => holders >= voters / 2 },
   exercise: { name: 'commit' },
 };
@@ -84,7 +85,10 @@ export const appendMatch: Rule<{
  * out of order, and a late append must not remove newer entries that the follower has already acknowledged.
  */
 export const appendTruncate: Rule<{
-  /** The index of the first entry in the message that the follower does not have, or 0 if it has them all. */
+  /**
+   * The index of the first entry in the message that the follower lacks or has with another term, or 0 if all entries
+   * match. An index above `lastIndex` is not a real conflict, because that entry only extends the log.
+   */
   conflict: number;
   /** The index of the last entry in the message. */
   lastNew: number;

@@ -78,7 +78,8 @@ function handleAppendResponse(raft: Raft, message: Message, peer: Progress): voi
 /** Retries a rejected append from an earlier index, to find the last entry that both logs share. */
 function handleRejection(raft: Raft, message: Message, peer: Progress): void {
   const hint = message.rejectHint ?? 0;
-  // Entries with a higher term than the follower's hint cannot match, so the leader skips them all at once.
+  // The rejection includes the term of the follower's entry at `hint`. Up to that index, none of the leader's entries
+  // with a higher term can match, so the leader skips them all at once.
   const probe =
     message.logTerm > 0 ? raft.log.findConflictByTerm(hint, message.logTerm).index : hint;
   if (!peer.reject(message.index, probe, message.requestSnapshot ?? 0)) return;
@@ -90,14 +91,15 @@ function handleHeartbeatResponse(raft: Raft, message: Message, peer: Progress): 
   peer.sawCommitted(message.commit);
   peer.recentActive = true;
   peer.resume();
-  // The follower is reachable, but the appends in flight may all be lost. Freeing one slot lets the leader try again.
+  // The follower is reachable, but the appends in flight may all have been lost. If the leader has reached its limit on
+  // such appends, it stops counting the oldest, so that it can send another.
   if (peer.state === 'Replicate' && peer.inflights.full()) peer.inflights.freeFirst();
   if (peer.matched < raft.log.lastIndex() || peer.pendingRequestSnapshot !== 0)
     sendAppend(raft, peer);
   if (message.context !== undefined) confirmReads(raft, peer.id, message.context);
 }
 
-/** Runs once per election timeout, and checks that a quorum has responded since the previous time. */
+/** Makes the leader step down unless a quorum has responded since the last check, one election timeout ago. */
 function stepDownIfCutOff(raft: Raft): void {
   const { tracker } = raft;
   const hasQuorum = tracker.voterSets.every((voters) => {

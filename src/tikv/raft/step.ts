@@ -101,7 +101,10 @@ function ignoresVoteRequest(raft: Raft, message: Message): boolean {
   return !verdict.holds;
 }
 
-/** Handles a message from an older term. Returns false to drop it, unless a broken rule lets an append through. */
+/**
+ * Handles a message from an older term. Returns false, which drops the message, unless a switch or a written rule lets
+ * an append through.
+ */
 function handleStale(raft: Raft, message: Message): boolean {
   const { msgType } = message;
   let answered = false;
@@ -109,7 +112,9 @@ function handleStale(raft: Raft, message: Message): boolean {
     const { term: messageTerm } = message;
     const taken = decide(appendTerm, { messageTerm, term: raft.term }, raft.broken);
     if (taken.holds && msgType === 'MsgAppend' && raft.role === 'Follower') return true;
-    // Without this answer, a peer whose term ran ahead could never rejoin, and a stale leader would never find out.
+    // This peer may have raised its term while it was cut off. With check-quorum or pre-vote, its vote requests do not
+    // make the leader adopt that term, so the peer could never rejoin. This response carries the higher term, which
+    // makes the leader step down.
     answered = raft.checkQuorum || raft.preVote;
     if (answered) send(raft, newMessage('MsgAppendResponse', message.from));
   } else if (msgType === 'MsgRequestPreVote') {

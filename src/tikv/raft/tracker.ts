@@ -28,7 +28,7 @@ export class Tracker implements Acked {
   peers: readonly Progress[] = [];
   groupCommit = false;
   readonly votes = new Map<number, boolean>();
-  /** The number of duplicate votes that were counted. It stays 0 unless `voteCountOnce` is broken. */
+  /** The number of duplicate votes that were counted. It stays 0 unless `voteCountOnce` is switched off or replaced. */
   surplusGrants = 0;
   readonly window: number;
   /** The progress of the voters. There is one set, or two in a joint configuration. */
@@ -132,7 +132,7 @@ export class Tracker implements Acked {
     return isQuorum(this.members, has);
   }
 
-  /** Returns the highest index that a quorum has acknowledged, regardless of any broken rules. */
+  /** Returns the highest index that a quorum has acknowledged. Switches and written rules do not affect it. */
   committedIndex(): number {
     const { incoming, outgoing } = this.members;
     return this.groupCommit

@@ -1,4 +1,4 @@
-// Handles a vote request, and learns from the commit index that it carries.
+// Handles vote requests, and advances the commit index when a vote message reports a higher one.
 
 import { decide } from '../rules/decide.ts';
 import type { Verdict } from '../rules/rule.ts';
@@ -66,7 +66,8 @@ export function maybeCommitByVote(
   const before = raft.log.committed;
   if (!maybeCommitAt(raft, { index: commit, term: commitTerm, by: 'vote' })) return;
   if (raft.role !== 'Candidate' && raft.role !== 'PreCandidate') return;
-  // The voters may be about to change, so stop campaigning until they have.
+  // If the newly committed entries include a membership change, this candidate may be asking an outdated set of voters.
+  // It gives up the election, and can start another after it has applied the change.
   if (raft.log.findConfChange(before + 1, raft.log.committed + 1) !== 0)
     becomeFollower(raft, raft.term, 0);
 }

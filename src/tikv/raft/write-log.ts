@@ -5,7 +5,7 @@ import { entryDigest, onceForEntry, type Entry } from './entry.ts';
 import type { LoggedEntry } from './event.ts';
 import type { Raft } from './raft.ts';
 
-/** Writes entries at their indexes, replacing whatever the log had from the first of them onward. */
+/** Writes entries at their indexes. If the first index is already occupied, the log is truncated there first. */
 export function writeEntries(raft: Raft, entries: readonly Entry[]): void {
   const head = entries[0];
   if (head === undefined) return;

@@ -1,5 +1,5 @@
-// Runs the exercises in which a learner's rule replaces a whole step of Raft. These steps run only while such a rule
-// is installed, and with a correct rule they decide exactly as Raft does.
+// Runs the exercises in which a student's rule replaces a whole step of Raft. These steps run only while such a rule is
+// installed, and with a correct rule they decide exactly as Raft does.
 
 import { assert, must } from '../../base/assert.ts';
 import { ruleSays, type Facts, type FlatRule } from '../../base/flat-rule.ts';
@@ -17,8 +17,9 @@ const writtenOf = (raft: Raft): WrittenRules => must(writtenIn(raft.broken), 'wr
 const ruleOf = (raft: Raft, rule: string): FlatRule => must(writtenOf(raft).get(rule), rule);
 
 /**
- * Asks the `accept` rule about an append, before the append can raise the peer's term. Returns its answer if that differs
- * from Raft's, and otherwise null. Only a follower can be made to accept an older leader's entries.
+ * Asks the student's `accept` rule about an append, before the append can raise the peer's term. Returns the rule's
+ * answer if Raft would decide differently, and null if the normal term check should run. A leader or a candidate always
+ * drops an append from an older term, without asking the rule.
  */
 export function overrideTermCheck(raft: Raft, { term }: Message): boolean | null {
   const tikvSays = term >= raft.term;
@@ -33,8 +34,9 @@ export function assertNoHole({ log }: Raft, { index }: Message): void {
 }
 
 /**
- * Asks the `truncate` rule about an append. If it says yes, the log ends with the message's entries. Otherwise the log
- * keeps all its entries, and gains only those beyond its end.
+ * Stores an append as the student's `truncate` rule decides. If the rule says yes, the follower replaces conflicting
+ * entries, and deletes any uncommitted ones that follow the message's. Otherwise the follower keeps all its entries,
+ * even conflicting ones, and appends only those that lie beyond the end of its log.
  */
 export function appendOrKeep(raft: Raft, { index, entries }: Message): void {
   const lastSent = index + entries.length;
@@ -47,7 +49,7 @@ export function appendOrKeep(raft: Raft, { index, entries }: Message): void {
   if (deletes) cutAfter(raft, lastSent);
 }
 
-/** In a joint configuration, the rule must say yes for the old voters and for the new ones. */
+/** Asks the student's rule. In a joint configuration, it must say yes for both the old and the new voters. */
 function askBothHalves(
   raft: Raft,
   rule: 'commit' | 'read',
@@ -68,8 +70,8 @@ function askBothHalves(
 }
 
 /**
- * Finds the highest entry that the learner's rule commits, or returns null. `explain` marks a verdict as decided by
- * that rule.
+ * Finds the highest entry that the student's rule allows the leader to commit, or returns null if there is none. The
+ * returned `explain` function marks a verdict as decided by that rule.
  */
 export function entryToCommit(
   raft: Raft,
@@ -78,8 +80,8 @@ export function entryToCommit(
   const ends = new Set(tracker.peers.map(({ matched }) => matched));
   for (let index = log.lastIndex(); index > log.committed; index--) {
     const entryTerm = log.term(index);
-    // Unless a peer's log or a term ends here, this entry has the same facts as the next one, which the rule has
-    // refused.
+    // The search runs backward, so the entry at `index + 1` has already been refused. If this entry has the same copies
+    // and the same term, the rule would refuse it too.
     if (!ends.has(index) && entryTerm === log.term(index + 1)) continue;
     const { holds, facts } = askBothHalves(
       raft,

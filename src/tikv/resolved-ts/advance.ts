@@ -1,7 +1,8 @@
 // Advances the resolved timestamps of the Regions that a store leads. In each round, the store gets a timestamp from PD
-// and has a majority confirm its leadership. It then promises that nothing more will commit at or below that timestamp,
-// or the start of the oldest lock if that is earlier. None of this goes through Raft, so hibernating Regions stay
-// asleep. (TiKV: components/resolved_ts/src/advance.rs, raftstore/src/store/worker/check_leader.rs)
+// and has a majority confirm its leadership. It then promises that nothing more will commit at or below that timestamp.
+// If a lock is older, the promise reaches only to that lock's start timestamp. None of this goes through Raft, so
+// hibernating Regions stay asleep. (TiKV: components/resolved_ts/src/advance.rs,
+// raftstore/src/store/worker/check_leader.rs)
 
 import { clonePlain } from '../../base/plain.ts';
 import { microsOf, type Settings } from '../config.ts';
@@ -73,7 +74,8 @@ export class AdvanceTsWorker {
     const { store, storeId, settings, concurrency, broken } = this.#options;
     if (!settings['resolved-ts.enable'] || ts === this.#round?.ts) return;
     this.#endRound();
-    // An async commit either has its lock in memory by now, or will compute its commit timestamp from this max_ts.
+    // An async commit must not choose a commit timestamp at or below the resolved one. Raising max_ts ensures that for
+    // future prewrites. Those that are already under way hold in-memory locks, which are checked next.
     if (holds(raiseMaxTs, { roundTs: ts, maxTs: concurrency.maxTs }, broken.rules))
       concurrency.maxTs = ts;
     const memoryLock = this.#limitingLock(
@@ -124,7 +126,10 @@ export class AdvanceTsWorker {
     return sameEpoch(peer.region.epoch, epoch) ? peer : null;
   }
 
-  /** Each Region is resolved as soon as it has its majority, so a slow store delays only those that need its vote. */
+  /**
+   * Resolves the timestamp of each Region whose leader a majority has confirmed, and gives up on Regions that cannot
+   * advance in this round. The others keep waiting, so a slow store delays only the Regions that need its answer.
+   */
   #settle(round: Round): void {
     round.open = round.open.filter(({ info, confirmedBy }) => {
       const peer = this.#agreeingPeer(info);
@@ -173,8 +178,8 @@ export class AdvanceTsWorker {
     const { sink, store } = this.#options;
     const stored = this.#limitingLock(stopAtLocks, oldestStoredLock(store.data, region), round.ts);
     const lock = older(stored, round.memoryLock);
-    // The timestamp never moves backward. A transaction that began below the safe-ts may prewrite late, but it will
-    // commit above it.
+    // A transaction that prewrites late can leave a lock whose start timestamp is below the safe-ts. It will still
+    // commit above the safe-ts, so the resolved timestamp does not have to move backward.
     const ts = Math.max(readProgress.safeTs, lock?.startTs ?? round.ts);
     sink.emit({ type: 'resolved-ts/resolved', region: region.id, index, ts, lock });
     readProgress.published = { index, ts };

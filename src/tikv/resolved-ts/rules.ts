@@ -1,5 +1,5 @@
-// The rules that a leader follows to resolve a timestamp, which is a promise that nothing more will commit at or below
-// it. The rules for the replicas that rely on this promise are in raftstore/safe-ts-rules.ts.
+// The rules by which a leader advances its resolved timestamp. The leader promises that nothing more will commit at or
+// below that timestamp. The rules for the replicas that rely on this promise are in raftstore/safe-ts-rules.ts.
 
 import type { PrepareFacts } from '../raftstore/merge-rules.ts';
 import type { Rule } from '../rules/rule.ts';
@@ -34,8 +34,8 @@ export const stopAtLocks: Rule<LockFacts> = {
 };
 
 /**
- * A resolved timestamp also stops at locks that exist only in memory. They belong to async and one-phase commits that are
- * still being replicated, and may already have chosen their commit timestamps.
+ * A resolved timestamp also stops at locks that exist only in memory. These locks belong to async and one-phase commits
+ * that are still being replicated, and whose commit timestamps may already be chosen.
  */
 export const countMemoryLocks: Rule<LockFacts> = {
   id: 'resolved-ts/count-memory-locks',
@@ -45,8 +45,8 @@ export const countMemoryLocks: Rule<LockFacts> = {
 };
 
 /**
- * A leader resolves a timestamp only after a majority confirms that it is still the leader. It asks after it gets the
- * timestamp from PD, so the answers prove that no newer leader has committed anything below it.
+ * A leader resolves a timestamp only after a majority confirms that it is still the leader. It gets the timestamp from
+ * PD before it asks, so the answers prove that no newer leader has committed anything below that timestamp.
  */
 export const confirmLeader: Rule<{
   /** The number of voters that know the same leader, term and epoch, including the leader. */

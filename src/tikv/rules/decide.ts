@@ -1,11 +1,12 @@
-// Asks a rule. This is the only place where a switch, an edition or a written rule takes the place of a predicate.
+// Evaluates rules. A rule's own predicate normally decides, but the rule may be switched off, missing from the node's
+// edition, or replaced by an expression that a user wrote. This file applies those overrides.
 
 import type { FactValue } from '../../base/flat-rule.ts';
 import type { AnyRule, Broken, Rule, Verdict } from './rule.ts';
 import { predicateUnder, switchOf } from './switches.ts';
 import { ask, decidedBy, writtenIn } from './written-rules.ts';
 
-/** The rule's verdict on these facts. The caller acts on it, and may put it into the journal. */
+/** Returns the rule's verdict on these facts. The caller acts on the verdict, and may record it in the journal. */
 export function decide<Facts>(rule: Rule<Facts>, facts: NoInfer<Facts>, broken: Broken): Verdict {
   const recorded = rule.recorded?.(facts) ?? (facts as Verdict['facts']);
   const verdict = { rule: rule.id, holds: rule.holds(facts), facts: recorded };
@@ -13,20 +14,22 @@ export function decide<Facts>(rule: Rule<Facts>, facts: NoInfer<Facts>, broken: 
   return askLearner(rule, facts, overridden(rule, facts, verdict, broken), broken);
 }
 
-/** The same decision as a plain yes or no. It is faster in an ordinary cluster, because it builds no verdict. */
+/** Like `decide`, but returns only yes or no. While `broken` is empty, this saves the cost of building a verdict. */
 export const holds = <Facts>(rule: Rule<Facts>, facts: NoInfer<Facts>, broken: Broken): boolean =>
   broken.length === 0 ? rule.holds(facts) : decide(rule, facts, broken).holds;
 
-/** Whether a node carries out a procedure, or the further steps that belong to a rule. */
+/** Returns true unless the rule is switched off or weakened. It guards steps that have no predicate to ask. */
 export const isOn = (rule: AnyRule, broken: Broken): boolean =>
   switchOf(rule, broken) === undefined;
 
-/** Whether a switch reversed this verdict of a store's rule. */
+/** Returns true if a switch reversed the verdict. This does not work for `txn` and `mvcc` rules (see `overridden`). */
 export const wasOverruled = ({ facts }: Verdict): boolean => facts['broken'] === true;
 
 /**
- * Applies the rule's switch, and an expression that was written under its id. The layers differ in how they mark a
- * verdict, and in what wins if a rule is both switched off and written. Stored journals depend on these differences.
+ * Overrides the verdict if the rule is switched off, or if a user wrote an expression under its id. If both apply, the
+ * expression wins for `raft` rules, and the switch wins for all others. A `txn` or `mvcc` verdict always records the
+ * name of the switch, while other verdicts get `broken: true` only if the switch changed the answer. Stored journals
+ * depend on these differences.
  */
 function overridden<Facts>(
   rule: Rule<Facts>,
@@ -50,13 +53,13 @@ function overridden<Facts>(
   }
 }
 
-/** Marks the verdict only if the switch changed it. */
+/** Replaces the verdict's answer with the switch's, and adds `broken: true` if the two differ. */
 const overruled = (verdict: Verdict, answer: boolean): Verdict =>
   verdict.holds === answer
     ? verdict
     : { ...verdict, holds: answer, facts: { ...verdict.facts, broken: true } };
 
-/** Lets an expression that was written under the rule's id decide. Without one, the verdict is unchanged. */
+/** If a user wrote an expression under the rule's id, returns that expression's verdict instead of the given one. */
 function rewritten({ id, writable = {} }: Rule<never>, verdict: Verdict, broken: Broken): Verdict {
   const written = writtenIn(broken);
   const expression = written?.get(id);
@@ -67,7 +70,10 @@ function rewritten({ id, writable = {} }: Rule<never>, verdict: Verdict, broken:
   return decidedBy(verdict, expression, facts, ask(written, id, facts, verdict.holds));
 }
 
-/** Lets a learner's answer to the rule's exercise decide, unless the exercise leaves this case to TiKV. */
+/**
+ * If a student wrote an expression for the rule's exercise, returns that expression's verdict. In the special cases
+ * that the exercise does not cover, the given verdict is returned unchanged.
+ */
 function askLearner<Facts>(
   { exercise }: Rule<Facts>,
   facts: Facts,

@@ -1,10 +1,11 @@
-// The shape of a rule: a named decision of the engine, declared once in a file of rules beside the code that asks it.
-// A declaration knows nothing about the cluster that it runs in. Switches and written rules are applied in decide.ts.
+// The types that describe rules. A rule is a named decision of the engine, declared once in a file beside the code that
+// asks it. Declarations are the same in every cluster. A user can switch a rule off or replace it with an expression (a
+// written rule), and decide.ts applies those overrides.
 
 import type { Facts as FlatFacts, FactType } from '../../base/flat-rule.ts';
 import type { Plain } from '../../base/plain.ts';
 
-/** A repository, a file in it, and the function or type in that file, such as `raft-rs src/raft_log.rs is_up_to_date`. */
+/** Names a repository, a file, and a function or type, such as `raft-rs src/raft_log.rs is_up_to_date`. */
 export type SourcePlace =
   `${'raft-rs' | 'tikv' | 'pd' | 'client-go' | 'tidb' | 'etcd'} ${string} ${string}`;
 
@@ -12,8 +13,8 @@ export type SourcePlace =
 export type MutationId = `mut:${string}`;
 
 /**
- * One pure expression over the facts that its parameter destructures. The page shows its text, so it must make sense
- * without the code around it.
+ * A pure function that destructures its facts and consists of a single expression. The UI shows its source text, so it
+ * must make sense without the code around it.
  */
 export type Predicate<Facts> = (facts: Facts) => boolean;
 
@@ -26,30 +27,36 @@ interface Declaration {
   readonly source: SourcePlace | null;
   /** The edition that added the rule. Recordings of earlier editions run with it switched off. */
   readonly edition?: number;
-  /** This mutation is another name for switching the rule off. */
+  /** The numbered bug that has the same effect as switching this rule off. */
   readonly mutation?: MutationId;
 }
 
 /** A rule that answers a question with yes or no. */
 export interface Rule<Facts> extends Declaration {
   readonly holds: Predicate<Facts>;
-  /** What decides while the rule is switched off. A rule without this cannot be switched off. */
+  /**
+   * The predicate that replaces `holds` while the rule is switched off. Without it, the rule cannot be switched off.
+   */
   readonly off?: Predicate<Facts>;
-  /** Mutations that weaken the rule without removing it, each with what decides instead. */
+  /** Weaker predicates that can replace `holds`, keyed by the mutation that selects each one. */
   readonly variants?: Readonly<Record<MutationId, Predicate<Facts>>>;
-  /** The recorded facts that an expression may use, if one can be written under the rule's id. */
+  /** If a user may replace this rule with an expression, these are the recorded facts that the expression can use. */
   readonly writable?: Readonly<Record<string, FactType>>;
   readonly exercise?: ExerciseLink<Facts>;
-  /** The facts as the journal has them, if that differs. A fact that keeps its name must keep its meaning. */
+  /**
+   * Converts the facts to the form that the journal records. By default, they are recorded unchanged. A fact that has
+   * the same name in both forms must mean the same in both.
+   */
   readonly recorded?: (facts: Facts) => Verdict['facts'];
 }
 
-/** The exercise in which a learner writes the rule, over simpler facts. */
+/** Links a rule to the exercise in which a student writes it, using simpler facts. */
 export interface ExerciseLink<Facts> {
   readonly name: string;
   /**
-   * Restates a decision in the exercise's terms, or returns null for a special case that stays with TiKV. It is missing
-   * if the exercise replaces a whole step of the protocol, because that step then asks the learner's expression itself.
+   * Restates a decision in the exercise's terms, or returns null for a special case that the engine's rule decides. An
+   * exercise that replaces a whole step of the protocol has no such function, because that step asks the student's
+   * expression directly.
    */
   readonly question?: (facts: Facts) => ExerciseQuestion | null;
 }
@@ -58,7 +65,7 @@ export interface ExerciseQuestion {
   readonly facts: FlatFacts;
   /** The right answer to the simpler question, if it can differ from the rule's verdict. */
   readonly tikvSays?: boolean;
-  /** True if the rule says no here for a reason that the exercise leaves out. */
+  /** True if a yes from the student is ignored, because the engine says no for a reason that the exercise omits. */
   readonly ignoresYes?: boolean;
 }
 
@@ -70,8 +77,10 @@ export interface Procedure extends Declaration {
 export type AnyRule = Rule<never> | Procedure;
 
 /**
- * What a rule said, and what it looked at. `holds` means that the rule's name is true of the facts: `txn/write-conflict`
- * holds if there is a conflict. A switch adds the fact `broken`, and a written rule adds the fact `written`.
+ * A rule's answer, and the facts that it was based on. `holds` is true if the answer was yes. Each rule's declaration
+ * says what a yes means, which the name alone does not tell you: `txn/write-conflict` holds if there is a conflict, but
+ * `raft/persist-before-send` holds if a message need not wait. A switch can add the fact `broken`, and a written rule
+ * adds the fact `written`.
  */
 export interface Verdict {
   readonly rule: string;
@@ -80,7 +89,7 @@ export interface Verdict {
 }
 
 /**
- * How a node departs from the rules: the ids and mutations that are switched off, the rules that its edition lacks, and
- * the written rules. It is empty in an ordinary cluster.
+ * The overrides that apply to a node's rules. The list contains the ids of rules that are switched off or missing from
+ * the node's edition, the active mutations, and the written rules. It is empty in an ordinary cluster.
  */
 export type Broken = readonly string[];

@@ -1,10 +1,11 @@
-// The names that switch a rule off, and what decides under each of them.
+// A switch is a name that turns a rule off or weakens it: either the rule's id or a mutation. This file finds a rule's
+// switches, and the predicate that each one selects.
 
 import type { AnyRule, Broken, MutationId, Predicate, Rule } from './rule.ts';
 
 const known = new WeakMap<AnyRule, readonly string[]>();
 
-/** Every name that switches the rule off or weakens it. There is none for a rule that always decides. */
+/** Returns every name that switches the rule off or weakens it. Some rules have no such name. */
 export function switchesOf(rule: AnyRule): readonly string[] {
   let names = known.get(rule);
   if (names === undefined) {
@@ -19,7 +20,7 @@ export function switchesOf(rule: AnyRule): readonly string[] {
   return names;
 }
 
-/** The name under which the rule is switched off, if it is. Of several, the latest counts. */
+/** Returns the rule's active switch, if it has one. If `broken` contains several, the last one wins. */
 export function switchOf(rule: AnyRule, broken: Broken): string | undefined {
   if (broken.length === 0) return undefined;
   const names = switchesOf(rule);

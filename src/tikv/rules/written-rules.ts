@@ -1,5 +1,5 @@
-// Rules that somebody wrote as expressions, which decide in place of TiKV's. They reach a node as entries of its list
-// of rules that are switched off, so every part of the engine that has that list can ask them.
+// A written rule is an expression that a user wrote to replace one of TiKV's rules. It is stored in the node's `Broken`
+// list, along with the rules that are switched off, so any code that has that list can evaluate it.
 
 import { must } from '../../base/assert.ts';
 import {
@@ -79,7 +79,10 @@ export function ask(written: WrittenRules, rule: string, facts: Facts, tikvSays:
   return said;
 }
 
-/** The verdict as a written rule decided it. `why` shows its fact `written` in place of TiKV's reason. */
+/**
+ * Returns the verdict with a written rule's answer. The added fact `written` holds the expression and its values, which
+ * the `why` command shows in place of TiKV's reason.
+ */
 export function decidedBy(
   verdict: Verdict,
   { text }: FlatRule,
