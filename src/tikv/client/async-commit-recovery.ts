@@ -47,7 +47,8 @@ export function* recoverAsyncCommit(calls: Calls, primary: PrimaryLock): Part<Re
   yield* check(calls, primary.secondaries, tally);
   if (tally.isOrdinary) return null;
   const { startTs, commitTs, rolledBack } = tally;
-  // A store refuses to commit any of a request's keys if one of them has no lock.
+  // If the transaction committed, the keys of Regions that reported a rollback are left out. A store would refuse a
+  // whole commit request because of one rolled-back key.
   const keys = tally.keys.filter((key) => commitTs === 0 || !rolledBack.includes(key));
   const fate = { startTs, commitTs: commitTs === 0 ? null : commitTs };
   return { fate, keys: [...keys, primary.primary] };

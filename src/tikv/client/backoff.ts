@@ -38,7 +38,7 @@ export const BACKOFF: Readonly<Record<BackoffKind, Kind>> = {
   txnLock: { baseMs: 50, capMs: 600, equalJitter: true },
   txnLockFast: { baseMs: 20, capMs: 600, equalJitter: true },
   txnNotFound: { baseMs: 20, capMs: 200, equalJitter: false },
-  /** This delay comes before a transaction or a statement starts over. (TiDB: pkg/kv/txn.go BackOff) */
+  /** The delay before a transaction or a statement starts over. (TiDB: pkg/kv/txn.go BackOff) */
   txnRestart: { baseMs: 20, capMs: 400, equalJitter: true },
   maxTsNotSynced: { baseMs: 20, capMs: 200, equalJitter: false },
 };

@@ -52,8 +52,8 @@ export class Backoffer {
   }
 
   /**
-   * Counts a retry that should need no backoff, because its cause has just been dealt with. If the same obstacle comes
-   * back more than `atOnce` times, the operation backs off after all.
+   * Counts a retry after the client has removed an obstacle, for example by resolving a lock. The first `atOnce`
+   * retries for the same obstacle are immediate, and later ones back off.
    */
   *retry(
     obstacle: string,

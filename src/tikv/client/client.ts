@@ -256,7 +256,8 @@ export class Client {
     const { running } = asker;
     const { region, peer, request, attempt, cached } = wait;
     const { settings, broken } = this.#options;
-    // Transactional writes may use the lease too, because the store reads before it writes.
+    // A store reads a snapshot before it executes a transactional write, and that read can use the leader's lease too.
+    // Only raw writes go without this option.
     const usesLease = settings['client.lease-reads'] && !isRawWrite(request);
     const to = storeNode(peer.storeId);
     const context: RequestContext = {
@@ -416,8 +417,9 @@ export class Client {
   }
 
   /**
-   * Forgets the Regions that a store leads if raw writes keep timing out there, so that the next write asks PD for the
-   * leader. (client-go calls invalidateReplicaStore after a failed health check.)
+   * Counts a raw write that timed out. After repeated timeouts, the client drops the cached Regions that this store
+   * leads, so that the next write asks PD for the leader. (client-go calls invalidateReplicaStore after a failed health
+   * check.)
    */
   #onWriteTimedOut(store: NodeId): void {
     const count = (this.#timeouts.get(store) ?? 0) + 1;
@@ -436,7 +438,10 @@ export class Client {
       if (storeNode(store) === node) this.#health.onAnswer(store);
   }
 
-  /** Only stale and follower reads can avoid a store, so a client that makes neither needs no health checks. */
+  /**
+   * Returns whether the client should remember unreachable stores and probe them. That helps only stale reads and
+   * follower reads, because all other requests must go to the leader anyway.
+   */
   #tracksHealth(request: ClientRequest): boolean {
     const { settings, broken } = this.#options;
     const isFollowerRead = 'read' in request && request.read?.type === 'replica';
@@ -500,8 +505,9 @@ export class Client {
   }
 
   /**
-   * Lets a commit pass a step, unless the trap is set there. In that case it returns null, and either kills the client
-   * or holds this part back until the rest of the commit has caught up.
+   * Called when a commit reaches a step at which the user can have the client killed. Without a trap at this step, the
+   * commit continues. With one, the client loses power, unless it has yet to lock the primary or report the outcome. In
+   * that case, this part of the commit is paused.
    */
   #reach({ running, part }: Asker, wait: Extract<Wait, { type: 'reach' }>): Answer | null {
     const { step, startTs, follows = false } = wait;

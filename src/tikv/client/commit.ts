@@ -26,7 +26,8 @@ import { Unanswered } from './unanswered.ts';
 import { Ended, failed, inBackground, quietly, type Part } from './wait.ts';
 
 /**
- * The client gives up if a lock's min_commit_ts is more than this many milliseconds ahead, because that is implausible.
+ * If the primary's min_commit_ts is more than this many milliseconds ahead of the commit timestamp, the client
+ * considers it implausible and does not retry the commit.
  */
 const COMMIT_TS_GAP_MAX = 3_600_000;
 
@@ -58,7 +59,7 @@ export function* commit(calls: Calls, open: OpenTxn): Part<Committed> {
     if (!(end instanceof Ended) || end.outcome.status === 'undetermined') throw end;
     const { doubt } = txn.unanswered;
     if (doubt !== null) throw new Ended({ status: 'undetermined', why: doubt });
-    if (!txn.isLocating) yield* inBackground(rollBack(calls.anew(), txn));
+    if (!txn.lacksRegions) yield* inBackground(rollBack(calls.anew(), txn));
     throw end;
   }
 }
@@ -107,8 +108,9 @@ function* prepare(
     path === '2pc' ? 0 : startTs + composeTs(elapsedMs + ASYNC_COMMIT_SAFE_WINDOW, 0);
   const isPessimistic = mode.pessimistic === true;
   const lockTtl = lockTtlOf(sizeOfAll(mutations)) + elapsedMs;
-  // The locks must outlive maxCommitTs. A client that finds one expired then raises the store's max_ts past that limit,
-  // so a delayed prewrite there can no longer complete an async commit.
+  // The locks of a pessimistic async commit must not expire before maxCommitTs. Another client that finds them expired
+  // then has a later timestamp, and its status check raises max_ts on the primary's store past maxCommitTs. A delayed
+  // prewrite on that store can therefore no longer complete the async commit.
   const safeTtl = physicalOf(maxCommitTs) - physicalOf(startTs) + 1;
   return {
     startTs,
@@ -124,7 +126,7 @@ function* prepare(
     minCommitTs,
     onePcCommitTs: 0,
     unanswered: new Unanswered(primary),
-    isLocating: false,
+    lacksRegions: false,
     isSpread: false,
     isPrimaryLocked: false,
     keepAlive: () => keepAlive(calls.anew(), { startTs, primary, heartbeat: startTs }),
@@ -152,29 +154,45 @@ function* commitInTwoPhases(
   txn: Committing,
   { locked, earlyTs }: Prewritten,
 ): Part<number> {
-  const { primary } = txn;
-  txn.isLocating = true;
-  const [first, ...others] = yield* batchesOf(calls, locked, { primary });
-  txn.isLocating = false;
-  const batch = must(first, 'the request with the primary');
-  const keys = others.flatMap(({ items }) => keysOf(items));
-  const startSecondaries = function* (commitTs: number): Part<void> {
-    if (keys.length > 0)
-      yield* inBackground(commitSecondaries(calls.anew(), txn, { keys, commitTs }));
-  };
+  const { batch, secondaries } = yield* groupForCommit(calls, txn, locked);
   const firstTs = earlyTs ?? (yield* calls.anew().timestamp());
-  // The primary is not committed yet, so the secondaries have to wait, unless the rule is switched off.
-  const secondariesGoFirst = holds(
-    primaryFirst,
-    { keys, primary, primaryCommitted: false },
-    calls.broken,
-  );
-  if (secondariesGoFirst) yield* startSecondaries(firstTs);
-  const { commitTs, left } = yield* commitPrimary(calls, txn, { batch, firstTs });
-  if (!secondariesGoFirst) yield* startSecondaries(commitTs);
-  // Errors no longer matter here, because readers will resolve any locks that remain.
-  for (const own of left) yield* quietly(commitKeys(calls.anew(), txn, { keys: own, commitTs }));
+  // The rule says whether the secondaries may commit before the primary. It refuses, unless it is switched off.
+  const facts = { keys: secondaries, primary: txn.primary, primaryCommitted: false };
+  const secondariesMustWait = !holds(primaryFirst, facts, calls.broken);
+  let committed: PrimaryCommitted;
+  if (secondariesMustWait) {
+    committed = yield* commitPrimary(calls, txn, { batch, firstTs });
+    yield* startSecondaries(calls, txn, { keys: secondaries, commitTs: committed.commitTs });
+  } else {
+    yield* startSecondaries(calls, txn, { keys: secondaries, commitTs: firstTs });
+    committed = yield* commitPrimary(calls, txn, { batch, firstTs });
+  }
+  const { commitTs, splitOff } = committed;
+  // The transaction is committed, so errors no longer matter. Readers will resolve any locks that remain.
+  for (const keys of splitOff) yield* quietly(commitKeys(calls.anew(), txn, { keys, commitTs }));
   return commitTs;
+}
+
+/** Looks up the Regions of the locked keys, and separates the primary's batch from all other keys. */
+function* groupForCommit(
+  calls: Calls,
+  txn: Committing,
+  locked: readonly KeyMutation[],
+): Part<{ readonly batch: Batch<KeyMutation>; readonly secondaries: readonly Bytes[] }> {
+  // If the lookup throws, this flag stays set. `commit` then skips the rollback, which would need the same Regions.
+  txn.lacksRegions = true;
+  const [first, ...others] = yield* batchesOf(calls, locked, { primary: txn.primary });
+  txn.lacksRegions = false;
+  return {
+    batch: must(first, 'the request with the primary'),
+    secondaries: others.flatMap(({ items }) => keysOf(items)),
+  };
+}
+
+interface PrimaryCommitted {
+  readonly commitTs: number;
+  /** The groups of keys that a split took out of the primary's batch. They still have to be committed. */
+  readonly splitOff: readonly (readonly Bytes[])[];
 }
 
 /**
@@ -185,14 +203,13 @@ function* commitPrimary(
   calls: Calls,
   txn: Committing,
   { batch, firstTs }: { readonly batch: Batch<KeyMutation>; readonly firstTs: number },
-): Part<{ readonly commitTs: number; readonly left: readonly (readonly Bytes[])[] }> {
+): Part<PrimaryCommitted> {
   const { startTs, primary } = txn;
   calls.decides = () => true;
   let commitTs = firstTs;
   yield { type: 'reach', step: 'before-primary-commit', startTs };
   let own = keysOf(batch.items);
-  /** These keys left the primary's batch because of a split. The caller commits them before it reports success. */
-  let left: Bytes[][] = [];
+  let splitOff: Bytes[][] = [];
   for (;;) {
     const event = { type: 'client/txn-committing', startTs, commitTs, primary, keys: own } as const;
     yield { type: 'tell', event };
@@ -204,16 +221,17 @@ function* commitPrimary(
       const parts = yield* batchesOf(calls, items, { primary });
       const [first = [], ...others] = parts.map((part) => keysOf(part.items));
       own = first;
-      left = [...others, ...left];
+      splitOff = [...others, ...splitOff];
       continue;
     }
     if (response.type === 'commit') {
       yield { type: 'reach', step: 'before-answer', startTs };
-      return { commitTs, left };
+      return { commitTs, splitOff };
     }
     assert(response.type === 'refused', 'a commit is answered or refused');
     const error = must(response.errors[0], 'why the commit is refused');
-    // An earlier attempt would be refused for the same reason, unless it succeeded and its record has been collected.
+    // A refusal normally proves that no earlier, unanswered attempt committed the primary. It proves nothing if the
+    // store has no record of the transaction, because garbage collection may have removed the commit record.
     const isForgotten = error.kind === 'TxnLockNotFound' && error.hasNoRecord === true;
     if (!isForgotten) txn.unanswered.settlePrimaryCommit();
     const isPushed =
@@ -221,13 +239,17 @@ function* commitPrimary(
       error.key === primary &&
       physicalOf(error.minCommitTs as number) - physicalOf(commitTs) <= COMMIT_TS_GAP_MAX;
     if (!isPushed) throw failed({ type: 'txn-refused', error });
-    // A reader has pushed the lock past its own timestamp; the next timestamp is late enough.
+    // A reader has raised the lock's min_commit_ts above this commit timestamp, so the client retries with a fresh one.
     yield* calls.backoffer.retry('commit-ts', 'txnLockFast', {
       type: 'refused',
       error: error.kind,
     });
     commitTs = yield* calls.timestamp();
   }
+}
+
+function* startSecondaries(calls: Calls, txn: Committing, rest: Rest): Part<void> {
+  if (rest.keys.length > 0) yield* inBackground(commitSecondaries(calls.anew(), txn, rest));
 }
 
 /** Commits the remaining keys of a committed transaction. If this fails, readers will resolve their locks. */
@@ -266,15 +288,16 @@ function* rollBack(calls: Calls, txn: Committing): Part<void> {
   yield* forAllKeys(calls, keys, { primary, make });
 }
 
-/** Records each unanswered request of these calls in the transaction, because it may still have taken effect. */
+/** Makes `calls` record its unanswered requests in the transaction, because a store may have executed them. */
 function trackUnanswered(calls: Calls, { unanswered }: Committing): Calls {
   calls.onUnanswered = (request, doubt) => unanswered.add(request, doubt);
   return calls;
 }
 
 /**
- * Asks the primary whether an unanswered one-phase prewrite committed the transaction. The client has since repeated
- * the prewrite for two phases, but stores accept that in either case, so its success does not answer the question.
+ * Asks the primary whether an unanswered one-phase prewrite committed the transaction. The client has since fallen back
+ * to two phases and prewritten the keys again. That success proves nothing, because a store also accepts a repeated
+ * prewrite of a committed transaction.
  */
 function* checkOnePhaseOutcome(calls: Calls, txn: Committing): Part<void> {
   const { primary, startTs } = txn;
@@ -282,7 +305,7 @@ function* checkOnePhaseOutcome(calls: Calls, txn: Committing): Part<void> {
     type: 'check-txn-status',
     primary,
     lockTs: startTs,
-    // With these timestamps the check neither pushes the lock nor finds it expired.
+    // Timestamps of 0 keep the check from raising the lock's min_commit_ts or rolling the lock back as expired.
     callerStartTs: 0,
     currentTs: 0,
     rollbackIfNotExist: false,

@@ -26,8 +26,9 @@ export function* collectGarbage(
   const granted = yield* calls.gcState({
     type: 'advance-txn-safe-point',
     target: Math.min(target, now),
-    // An explicit safe point is used as given. Otherwise the client assumes the oldest possible reader, and if the rule
-    // objects, it has PD check the real readers, which only PD knows.
+    // Unless the user chose the safe point, it must stay behind all active readers, which only PD knows. The client
+    // therefore asks the rule about the worst case, a reader at timestamp 0. If the rule forbids passing that reader,
+    // the client tells PD to check the real ones.
     behindReaders:
       wanted === null &&
       !holds(safePointBehindReaders, { safePoint: target, oldestReader: 0 }, calls.broken),
@@ -36,7 +37,8 @@ export function* collectGarbage(
   // The client has not scanned for locks yet, so it must assume that one is left.
   if (!holds(resolvedBeforeGc, { locksLeft: 1 }, calls.broken))
     yield* everyRegion((region) => resolveRegion(calls.anew(), region, safePoint));
-  // Clients cache the safe point. This pause lets those caches expire, even if both clocks drift by a tenth.
+  // Other clients may have cached the old safe point. This pause lets their caches expire, even if their clocks run 10%
+  // slow and this client's clock runs 10% fast.
   const { goodFor } = (yield* recall()).heard;
   yield { type: 'rest', ms: Math.max(2 * SAFE_POINT_GOOD_FOR, Math.ceil(1.3 * goodFor)) };
   yield* calls.gcState({ type: 'advance-gc-safe-point', target: safePoint });

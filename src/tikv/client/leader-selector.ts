@@ -116,7 +116,8 @@ export class LeaderSelector implements Selector {
   }
 
   /**
-   * Replaces the cached Region with the store's newer ones. If it is the store that is behind, the client waits for it.
+   * Replaces the cached Region with the newer Regions that the store reports. If the store's epoch is older than the
+   * cached one, the client backs off instead, so that the store can catch up.
    */
   *#onEpochNotMatch(current: readonly Region[]): Part<boolean> {
     if (isBehind(current, this.#region)) {

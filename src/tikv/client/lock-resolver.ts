@@ -39,7 +39,10 @@ type Status =
 /** The transaction that met the locks. */
 interface Caller {
   readonly startTs: number;
-  /** The timestamp that running transactions are pushed past. A locking statement passes 0, which pushes none. */
+  /**
+   * If a lock's transaction is still running, the store tries to make it commit after this timestamp. A statement that
+   * takes pessimistic locks passes 0, which has no such effect.
+   */
   readonly callerStartTs: PlainTs;
 }
 
@@ -49,7 +52,8 @@ interface Resolution {
   /** The milliseconds until the first lock that still blocks the caller expires, or null if it can retry at once. */
   readonly waitMs: number | null;
   /**
-   * A read may ignore the locks of the `passed` transactions, and take the values from those of the `committed` ones.
+   * These two lists identify transactions by their start timestamps. A read may ignore a lock whose transaction is in
+   * `passed`, and must use the lock's value if the transaction is in `committed`.
    */
   readonly passed: readonly number[];
   readonly committed: readonly number[];
@@ -61,8 +65,8 @@ interface Found {
 }
 
 /**
- * Looks up the transaction of each lock, resolves the locks of those that have ended, and says whether to wait for the
- * rest.
+ * Checks the status of each lock's transaction, and resolves the lock if the transaction has ended. The result tells
+ * the caller whether it must wait for any remaining locks.
  */
 export function* resolveLocks(
   calls: Calls,
@@ -97,7 +101,7 @@ function settledEvent(by: Resolver, lock: MetLock, status: Status): ClientTxnEve
   const commitTs = status.type === 'over' ? status.fate.commitTs : null;
   const outcome = commitTs === null ? 'rolled-back' : 'committed';
   const what = eventFields(by, lock.key, lock.lockVersion as number);
-  // Pushing a commit only helps readers. A writer still has to wait until the lock is released.
+  // Forcing a transaction to commit later lets a reader ignore its lock, but a writer still has to wait for the lock.
   const running = status.type === 'pushed' && !by.forRead ? 'alive' : status.type;
   const found = running === 'over' ? outcome : running;
   return { type: 'client/lock-settled', ...what, status: found, commitTs };
@@ -132,71 +136,27 @@ interface StatusQuery {
 
 /** Returns the status of the lock's transaction, from the client's cache or by asking the primary key. */
 function* statusOf(calls: Calls, lock: MetLock, query: StatusQuery): Part<Status> {
-  const lockTs = lock.lockVersion as number;
+  const status = yield* lookUpStatus(calls, lock, query);
+  if (status !== null) return status;
+  // The transaction began an async commit but fell back to two phases, so its primary alone decides after all.
+  const twoPhaseStatus = yield* lookUpStatus(calls, lock, { ...query, forceSyncCommit: true });
+  return must(twoPhaseStatus, 'the status of a two-phase commit');
+}
+
+/** Makes one attempt to find the status. Returns null if an async commit has fallen back to two phases. */
+function* lookUpStatus(calls: Calls, lock: MetLock, query: StatusQuery): Part<Status | null> {
   const known = yield* cachedOutcome(calls, lock);
   if (known !== null) return { type: 'over', fate: known, keys: [lock.key] };
-  if (skipsPrimary(calls, lock, query.now))
-    return yield* cacheOutcome({ startTs: lockTs, commitTs: null }, [lock.key]);
-  const checked = yield* checkTxnStatus(calls, lock, query);
-  if (!('lockTtl' in checked)) return checked;
-  const ttl = checked.lockTtl as number;
-  const left = physicalOf(lockTs) + ttl - physicalOf(query.now);
-  if (ttl > 0) {
-    const mustRecover = checked.lock?.useAsyncCommit === true && query.forceSyncCommit !== true;
-    if (mustRecover && left <= 0) {
-      const primary = must(checked.lock, 'the lock of the primary');
-      const recovered = yield* recoverAsyncCommit(calls, primary);
-      if (recovered === null)
-        return yield* statusOf(calls, lock, { ...query, forceSyncCommit: true });
-      return yield* cacheOutcome(recovered.fate, recovered.keys);
-    }
-    return { type: checked.minCommitTsPushed ? 'pushed' : 'alive', ttlMs: Math.max(1, left) };
-  }
-  const commitTs = checked.commitTs as number;
-  const isUndecided =
-    checked.action === 'TTLExpirePessimisticRollback' || checked.action === 'LockNotExistDoNothing';
-  if (commitTs === 0 && isUndecided) return { type: 'unlocked' };
-  const fate = { startTs: lockTs, commitTs: commitTs === 0 ? null : commitTs };
-  // The primary has no lock left after the check, so only a secondary still needs to be resolved.
-  return yield* cacheOutcome(fate, lock.key === lock.primary ? [] : [lock.key]);
-}
-
-/**
- * Returns the transaction's cached outcome, unless the lock contradicts it. An unsafe recovery can lose a commit that
- * this client has seen. The client suspects that if the lock can no longer commit at the cached timestamp, or is still
- * there after being resolved.
- */
-function* cachedOutcome(calls: Calls, lock: MetLock): Part<Fate | null> {
-  const startTs = lock.lockVersion as number;
-  const answer = yield { type: 'recall-fate', startTs };
-  const fate = answer.type === 'fate' ? answer.fate : null;
-  if (fate === null || fate.commitTs === null || !isOn(recheckOutcome, calls.broken)) return fate;
-  const isPushed = lock.lockType !== 'PessimisticLock' && tsOf(lock.minCommitTs) > fate.commitTs;
-  if (!isPushed && !calls.backoffer.hasRetried(obstacleOf(lock))) return fate;
-  yield { type: 'forget-fate', startTs };
-  return null;
-}
-
-/**
- * Returns whether the client rolls back an expired secondary lock without asking its primary. The rule forbids that,
- * unless it is switched off or replaced.
- */
-function skipsPrimary(calls: Calls, lock: MetLock, now: Ts): boolean {
-  const expiresAt = physicalOf(lock.lockVersion as number) + (lock.lockTtl as number);
-  if (lock.key === lock.primary || expiresAt > physicalOf(now)) return false;
-  return holds(primaryDecides, { decided: false }, calls.broken);
-}
-
-function* cacheOutcome(fate: Fate, keys: readonly Bytes[]): Part<Status> {
-  yield { type: 'learn-fate', fate };
-  return { type: 'over', fate, keys };
+  if (mustAskPrimary(calls, lock, query.now)) return yield* checkTxnStatus(calls, lock, query);
+  const rolledBack = { startTs: lock.lockVersion as number, commitTs: null };
+  return yield* cacheOutcome(rolledBack, [lock.key]);
 }
 
 /**
  * Asks the primary for the transaction's status. If the primary's prewrite has not arrived, the client retries until
  * the lock that it met expires, and then has the primary rolled back.
  */
-function* checkTxnStatus(calls: Calls, lock: MetLock, query: StatusQuery): Part<Checked | Status> {
+function* checkTxnStatus(calls: Calls, lock: MetLock, query: StatusQuery): Part<Status | null> {
   const { by, now, forceSyncCommit = false } = query;
   const lockTs = lock.lockVersion as number;
   const ttl = lock.lockTtl as number;
@@ -215,7 +175,12 @@ function* checkTxnStatus(calls: Calls, lock: MetLock, query: StatusQuery): Part<
       resolvingPessimisticLock: isPessimistic,
       verifyIsPrimary: true,
     });
-    if (response.type === 'check-txn-status') return response;
+    if (response.type === 'check-txn-status') {
+      // A store reports a time to live only while the primary is locked.
+      const isPrimaryLocked = (response.lockTtl as number) > 0;
+      if (isPrimaryLocked) return yield* statusOfLockedPrimary(calls, lock, response, query);
+      return yield* statusOfUnlockedPrimary(lock, response);
+    }
     assert(response.type === 'refused', 'a check is answered or refused');
     const error = must(response.errors[0], 'why the check is refused');
     if (error.kind === 'PrimaryMismatch' && isPessimistic) return { type: 'unlocked' };
@@ -231,11 +196,79 @@ function* checkTxnStatus(calls: Calls, lock: MetLock, query: StatusQuery): Part<
   }
 }
 
+/**
+ * A locked primary normally means that the transaction is still running. The exception is an expired async commit,
+ * whose outcome depends on its secondary keys. Returns null if those keys show that it fell back to two phases.
+ */
+function* statusOfLockedPrimary(
+  calls: Calls,
+  lock: MetLock,
+  checked: Checked,
+  { now, forceSyncCommit }: StatusQuery,
+): Part<Status | null> {
+  const expiresAt = physicalOf(lock.lockVersion as number) + (checked.lockTtl as number);
+  const leftMs = expiresAt - physicalOf(now);
+  const isAsyncCommit = checked.lock?.useAsyncCommit === true && forceSyncCommit !== true;
+  if (leftMs > 0 || !isAsyncCommit)
+    return { type: checked.minCommitTsPushed ? 'pushed' : 'alive', ttlMs: Math.max(1, leftMs) };
+  const recovered = yield* recoverAsyncCommit(calls, must(checked.lock, 'the lock of the primary'));
+  return recovered === null ? null : yield* cacheOutcome(recovered.fate, recovered.keys);
+}
+
+/**
+ * A primary without a lock normally means that the transaction has committed or rolled back. If the client met only a
+ * pessimistic lock, however, the store may have left the outcome open.
+ */
+function* statusOfUnlockedPrimary(lock: MetLock, checked: Checked): Part<Status> {
+  const { action } = checked;
+  const isCommitted = checked.commitTs !== 0;
+  const isLeftOpen =
+    action === 'TTLExpirePessimisticRollback' || action === 'LockNotExistDoNothing';
+  if (isCommitted || !isLeftOpen) {
+    const commitTs = isCommitted ? (checked.commitTs as number) : null;
+    const keysToResolve = lock.key === lock.primary ? [] : [lock.key];
+    return yield* cacheOutcome({ startTs: lock.lockVersion as number, commitTs }, keysToResolve);
+  }
+  return { type: 'unlocked' };
+}
+
+/**
+ * Returns the transaction's cached outcome, or null if there is none. An unsafe recovery can lose a commit that this
+ * client has cached. The client therefore discards a cached commit if the lock's min_commit_ts is above the commit
+ * timestamp, or if the lock is still there after an attempt to resolve it.
+ */
+function* cachedOutcome(calls: Calls, lock: MetLock): Part<Fate | null> {
+  const startTs = lock.lockVersion as number;
+  const answer = yield { type: 'recall-fate', startTs };
+  const fate = answer.type === 'fate' ? answer.fate : null;
+  if (fate === null || fate.commitTs === null || !isOn(recheckOutcome, calls.broken)) return fate;
+  const isPushed = lock.lockType !== 'PessimisticLock' && tsOf(lock.minCommitTs) > fate.commitTs;
+  if (!isPushed && !calls.backoffer.hasRetried(obstacleOf(lock))) return fate;
+  yield { type: 'forget-fate', startTs };
+  return null;
+}
+
+/**
+ * Returns true unless `primaryDecides` is switched off or replaced. Without that rule, the client assumes that the
+ * transaction of an expired secondary lock has been rolled back.
+ */
+function mustAskPrimary(calls: Calls, lock: MetLock, now: Ts): boolean {
+  const expiresAt = physicalOf(lock.lockVersion as number) + (lock.lockTtl as number);
+  if (lock.key === lock.primary || expiresAt > physicalOf(now)) return true;
+  const mayResolveNow = holds(primaryDecides, { decided: false }, calls.broken);
+  return !mayResolveNow;
+}
+
+function* cacheOutcome(fate: Fate, keys: readonly Bytes[]): Part<Status> {
+  yield { type: 'learn-fate', fate };
+  return { type: 'over', fate, keys };
+}
+
 // ---- resolving the locks -------------------------------------------------------------------------------------
 
 /**
- * Resolves the locks of transactions that have ended. For a small transaction, it resolves only the known keys. For a
- * large one, it has the store resolve all its locks in the Region.
+ * Resolves the locks of transactions that have ended. For a small transaction, the client names the keys to resolve.
+ * For a large one, it asks the store to resolve all of that transaction's locks in the Region.
  */
 function* cleanUp(calls: Calls, found: readonly Found[]): Part<void> {
   const small = new Map<Fate['startTs'], { readonly fate: Fate; readonly keys: Bytes[] }>();
@@ -293,8 +326,8 @@ function* unlock(calls: Calls, lock: MetLock): Part<void> {
 type ScannedLock = Extract<TxnAnswer, { type: 'scan-lock' }>['locks'][number];
 
 /**
- * Resolves locks even if their owners are alive. An ordinary transaction is rolled back, and an async commit is decided
- * by its locks.
+ * Resolves locks even if they have not expired. A two-phase transaction that is still running is rolled back. An async
+ * commit is completed if all its keys are locked.
  */
 export function* resolveLocksForGc(calls: Calls, locks: readonly ScannedLock[]): Part<void> {
   const by = { startTs: 0, callerStartTs: 0 };

@@ -50,8 +50,8 @@ function* askInTurn(parent: Calls, request: StoreSafeTsRequest, path: StalePath)
       } else if (answer > 0) return answer;
       else answered.push(peer.id);
     }
-    // No replica has a safe-ts yet, which happens after a split. The leader must serve the read, so it may as well use
-    // a recent timestamp.
+    // None of the replicas that answered has a safe-ts yet, which happens after a split. If the leader is among them,
+    // it can serve an ordinary read instead, so the client uses the latest timestamp that it has from PD.
     if (answered.some((id) => id === located.leader?.id)) return (yield* recall()).heard.timestamp;
     if (answered.length > 0) return 0;
     if (yield* endPass(read, located.region, failure)) located = yield* calls.locate(key);

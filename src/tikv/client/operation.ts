@@ -92,8 +92,8 @@ function* runTransactional(
 }
 
 /**
- * Returns a function that runs one step of a whole transaction, such as a `move`. The session treats each step as a
- * separate request.
+ * Some operations, such as `move`, run a whole transaction. This returns the function with which they run each
+ * statement. It reports the statement's outcome to the session, as if the user had requested that statement.
  */
 function stepOf(calls: Calls): Step {
   let txn: OpenTxn | null = null;
@@ -137,7 +137,10 @@ function* runInTxn(
   }
 }
 
-/** Hides the transaction's cached values from a read with an explicit path, so that the read really goes to a store. */
+/**
+ * If the user chose how to read, for example from a follower, the read must really go to a store. In that case, this
+ * returns the transaction without its cached values.
+ */
 const forPath = ({ path }: Calls, txn: OpenTxn): OpenTxn =>
   path === null ? txn : { ...txn, snapshot: { ...txn.snapshot, values: [] } };
 
@@ -155,8 +158,8 @@ function* readNow(
   const start = yield* startReader(calls, at);
   const reading = new Reader(calls, newSnapshot(start.startTs), null).getAll(keys);
   if (!isOn(keepReporting, calls.broken)) return yield* reading;
-  // The first report is delayed, because most reads finish quickly and each report holds up garbage collection until it
-  // expires.
+  // A long read reports its timestamp to PD, so that garbage collection keeps the versions that it needs. The first
+  // report is delayed, because most reads finish quickly and a report holds up garbage collection until it expires.
   return yield* alongside(reading, reportReader(calls, { ...start, isOld: false }, 'read'));
 }
 

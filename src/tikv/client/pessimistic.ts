@@ -78,8 +78,8 @@ export function* lockKeys(
       yield* calls.backoffer.retry('statement', 'txnRestart', locked, STATEMENT_RETRIES_AT_ONCE);
     }
   } catch (end) {
-    // The statement has tried to release its keys, but that request could be lost or overtake the lock request. The
-    // transaction remembers the keys, and releases them again when it ends.
+    // An unanswered lock request may have succeeded. The statement has tried to release its keys, but the release could
+    // be lost or arrive before the lock request. The transaction therefore releases these keys again when it ends.
     if (end instanceof Ended && unanswered.size > 0 && isOn(releaseUnansweredLocks, calls.broken)) {
       const strays = {
         keys: [...new Set([...(txn.strays?.keys ?? []), ...unanswered])],
@@ -91,7 +91,7 @@ export function* lockKeys(
   }
 }
 
-/** When a transaction ends, it releases what its failed statements may have locked. */
+/** Releases any locks that unanswered requests of failed statements left behind. Called when the transaction ends. */
 export function* releaseStrays(calls: Calls, txn: OpenTxn): Part<void> {
   const { startTs, strays, locks, writes } = txn;
   if (strays === undefined) return;
@@ -103,8 +103,8 @@ export function* releaseStrays(calls: Calls, txn: OpenTxn): Part<void> {
 }
 
 /**
- * Returns the minimum timeout for a request. If the store may queue it for a lock, the timeout must cover that wait and
- * a round trip, even if `client.rpc-timeout` is shorter.
+ * Returns the minimum timeout for a request. A store may hold a lock request until the key is free, so its timeout must
+ * cover that wait and a round trip, even if `client.rpc-timeout` is shorter.
  */
 export function leastTimeout(request: StoreRequest, broken: Broken): Micros {
   const mayWait = request.type === 'acquire-pessimistic-lock' && request.waitTimeoutMs !== null;
@@ -209,8 +209,8 @@ class Attempt {
   }
 
   /**
-   * Returns how many milliseconds the store may queue the request. Null forbids waiting, and 0 selects the store's
-   * limit.
+   * Returns how many milliseconds the request may wait at the store. In a request, null means not to wait, and 0 means
+   * to wait as long as the store allows. This is the reverse of their meaning in `Statement.waitMs`.
    */
   #waitLeft(now: Micros): number | null {
     const { waitMs } = this.#statement;
@@ -226,8 +226,8 @@ class Attempt {
   }
 
   /**
-   * Resolves the locks that blocked a request. If their owner is still running and the statement's wait is used up, it
-   * fails.
+   * Tries to resolve the locks that blocked a request. Fails the statement if a lock's transaction is still running and
+   * the statement may not wait any longer.
    */
   *#resolve(calls: Calls, errors: readonly PlainTxnError[]): Part<void> {
     const locks: MetLock[] = [];

@@ -18,8 +18,8 @@ import type { Unanswered } from './unanswered.ts';
 import { Ended, failed, together, type Part } from './wait.ts';
 
 /**
- * Regrouped batches report this as their transaction's size. Other clients then resolve all its locks in a Region at
- * once.
+ * The client counts its keys per Region only once, so a batch that is regrouped after a split reports this size
+ * instead. Other clients then treat the transaction as large, and resolve all its locks in a Region at once.
  */
 const UNKNOWN_TXN_SIZE = Number.MAX_SAFE_INTEGER;
 
@@ -42,12 +42,15 @@ export interface Committing {
   /** The timestamp of a successful one-phase commit, or 0 if there was none. */
   onePcCommitTs: number;
   readonly unanswered: Unanswered;
-  /** The client is looking up the Regions of its keys. If that fails, it has nowhere to send rollbacks. */
-  isLocating: boolean;
+  /**
+   * True while the second phase looks up the Regions of its keys, and after that lookup has failed. Without the
+   * Regions, the client cannot send rollbacks, so it leaves its locks for other clients to resolve.
+   */
+  lacksRegions: boolean;
   /** True if the prewrite needs more than one request. */
   isSpread: boolean;
   isPrimaryLocked: boolean;
-  /** Keeps the primary's lock alive. */
+  /** Starts the heartbeats that keep the primary's lock from expiring. */
   readonly keepAlive: () => Part<void>;
 }
 
@@ -200,7 +203,8 @@ function* handleErrors(
     if (error.kind === 'MaxTimestampNotSynced')
       return yield* calls.backOff('maxTsNotSynced', { type: 'refused', error: error.kind });
     if (error.kind !== 'KeyIsLocked') throw failed({ type: 'txn-refused', error });
-    // The lock's owner began later, so if it commits, its write conflicts in any case.
+    // The lock belongs to a transaction that began after this one. If that transaction commits, this one gets a write
+    // conflict, so the client reports the conflict now instead of waiting.
     if (!txn.isPessimistic && (error.lockVersion as number) > startTs)
       throw failed({ type: 'txn-refused', error: newerLock(startTs, error) });
     locks.push(error);
@@ -228,13 +232,20 @@ function* fallBack(txn: Committing, to: CommitPath, why: 'several-requests' | 's
   yield { type: 'tell', event: { type: 'client/txn-fell-back', startTs, from, to, why } };
 }
 
-/** An async commit is decided by its locks alone, so a request that only checks keys has to pass before they are written. */
+/**
+ * Returns whether this batch must succeed before the others are sent. An async commit takes effect as soon as all its
+ * locks are written. A batch of uniqueness checks writes no locks, so if it ran in parallel, it could fail after the
+ * transaction had already committed.
+ */
 function goesFirst(calls: Calls, txn: Committing, { items }: Batch<KeyMutation>): boolean {
   const hasPendingCheck = txn.path === 'async' && items.every(({ op }) => op === 'CheckNotExists');
   return !holds(certainOutcome, { hasPendingCheck }, calls.broken);
 }
 
-/** When keys are regrouped after a split, the client may forget its earlier attempts only if none can have committed. */
+/**
+ * Called when keys are regrouped after a split. An earlier, unanswered prewrite of these keys may have committed the
+ * transaction, so the client keeps its record of that prewrite unless `certainOutcome` is switched off.
+ */
 function reviewDoubts(calls: Calls, { unanswered }: Committing, keys: readonly Bytes[]): void {
   const hasUnansweredPrewrite = unanswered.hasPrewriteOf(keys);
   if (holds(certainOutcome, { hasUnansweredPrewrite }, calls.broken)) unanswered.forget(keys);

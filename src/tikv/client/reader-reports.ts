@@ -10,7 +10,10 @@ import { clock, failed, isKept, type Part } from './wait.ts';
 
 export interface ReaderStart {
   readonly startTs: number;
-  /** The timestamp at which the reader began, which serves as its id. Two historical reads may share a `startTs`. */
+  /**
+   * The timestamp that PD issued when the reader began. It serves as the reader's id, because `startTs` is not unique:
+   * two readers can ask for the same moment in the past.
+   */
   readonly reader: number;
   /** True if `startTs` is already old, in which case the first report must be sent immediately. */
   readonly isOld: boolean;
@@ -26,7 +29,10 @@ export function* startReader(calls: Calls, at: number | null): Part<ReaderStart>
   return { startTs: at ?? now, reader: now, isOld };
 }
 
-/** Keeps reporting a transaction until it ends. For a single read, the reports go on until the caller cancels them. */
+/**
+ * Reports the reader's timestamp to PD at regular intervals. The reports for a transaction stop when it ends. For a
+ * read outside a transaction, the caller must cancel them.
+ */
 export function* reportReader(
   calls: Calls,
   { startTs, reader, isOld }: ReaderStart,

@@ -25,7 +25,10 @@ export class RegionCache {
     return null;
   }
 
-  /** Adds a Region and evicts those that it overlaps. If one of them is newer, it changes nothing and returns false. */
+  /**
+   * Adds a Region and evicts the cached Regions that overlap it. If any of those has a newer epoch, the cache stays
+   * unchanged and the result is false.
+   */
   insert(cached: CachedRegion): boolean {
     const { region } = cached;
     const others = [...this.#regions.values()].filter((other) =>

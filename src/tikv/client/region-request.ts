@@ -51,11 +51,11 @@ export type Located = Extract<Answer, { type: 'located' }>;
 export class Calls {
   readonly backoffer: Backoffer;
   #attempts = 0;
-  /** True once an attempt has ended without showing whether it was executed. */
+  /** True if a store may have executed an earlier attempt, for example one that timed out. */
   isRetry = false;
   /**
-   * Called for each attempt whose outcome is unknown. Forks inherit it, so that it still applies after keys are
-   * regrouped by Region.
+   * Called for each attempt whose outcome is unknown. `fork` copies this callback, so it also covers the batches that
+   * are created after a split.
    */
   onUnanswered: (request: StoreRequest, doubt: Doubt) => void = () => undefined;
   /** The read path that the operation asked for, or null for the default. */

@@ -40,7 +40,10 @@ export const sharedLabels = (labels: readonly StoreLabel[], store: StoreInfo | u
     store?.labels.some((label) => label.key === key && label.value === value),
   ).length;
 
-/** Gets the stores' labels from PD, unless the client refreshes them anyway or the read names its store. */
+/**
+ * Gets the stores' labels from PD, so that the client can find the nearest replica. This is skipped if the read asks
+ * for a specific store, or if a periodic refresh has already provided the labels.
+ */
 export function* loadLabels({ store }: ReplicaPath): Part<void> {
   const { stores, refreshedSince } = (yield* recall()).heard;
   if (store === null && (stores.length === 0 || refreshedSince === null))
@@ -66,7 +69,8 @@ export function* rankReplicas(
     const leads = peer.id === leader?.id;
     return {
       peer,
-      // A store may be back before its next health check, so it is tried if the read names it or is about to give up.
+      // A store that is marked unreachable may have recovered since its last health check. It still gets a try if the
+      // user asked for that store, or if the read has used up its backoff time.
       isCandidate: !unreachable.includes(storeId) || isNamed || (answers && backoffer.isSpent),
       trust: Number(answers) + Number(isNamed),
       nearness: sharedLabels(labels, store),
@@ -85,8 +89,9 @@ export function* noteSilence(read: ReplicaRead, peer: Peer, error: CallError): P
 }
 
 /**
- * Backs off and reloads a Region whose replicas have all failed. If PD does not answer, this returns false and keeps
- * the cached Region. Otherwise PD's answer wins even if its epoch is older, which can happen after an unsafe recovery.
+ * Backs off and reloads a Region after all its replicas have failed. Returns false, and keeps the cached Region, if PD
+ * does not provide one. After an unsafe recovery, PD's Region can have an older epoch than the cached one. The cache
+ * would reject it, so the cached Region is dropped.
  */
 export function* endPass(
   { backoffer }: ReplicaRead,
@@ -108,7 +113,7 @@ export function* endPass(
 export class ReplicaSelector implements Selector {
   readonly #read: ReplicaRead;
   readonly #region: Region;
-  /** The timestamp of a stale read. A follower read has 0, because it needs no check. */
+  /** The timestamp of a stale read, which `#check` compares with PD's time. It is 0 and unused for a follower read. */
   readonly #at: Ts;
   #leader: Peer | null;
   /** The attempts made so far in the current pass. */
@@ -174,8 +179,10 @@ export class ReplicaSelector implements Selector {
   *#contextFor({ peer, way }: Attempt): Part<ReadContext | null> {
     const { path } = this.#read;
     if (path.type === 'replica') return { read: way === 'leader' ? 'read-index' : 'replica' };
-    // A leader may serve a stale read under its lease, which raises max_ts. A read with bounded staleness rarely needs
-    // that, because its timestamp is usually a safe-ts.
+    // A read that raises a store's max_ts must not have a timestamp in the future, so the client checks with PD first.
+    // Ordinary reads always raise max_ts. A stale read does so only if it is above the leader's safe-ts and the leader
+    // serves it under its lease. With bounded staleness, the timestamp is usually within the safe-ts, so the client
+    // skips the check and sends `isUnchecked`, which forbids the leader to use its lease.
     const mayRaiseMaxTs = way !== 'stale' || (peer.id === this.#leader?.id && !path.isBound);
     const isChecked =
       this.#at <= (yield* recall()).heard.timestamp || (mayRaiseMaxTs && (yield* this.#check()));
@@ -185,8 +192,9 @@ export class ReplicaSelector implements Selector {
   }
 
   /**
-   * Checks with PD that the read's timestamp is not in the future, since it may raise max_ts. After a failure, PD is
-   * not asked again in this pass, because another replica may not need the check. (client-go: oracle ValidateReadTS)
+   * Asks PD for a timestamp, and fails the read if its own timestamp is in the future. Returns false if PD is
+   * unavailable. PD is then not asked again in this pass, because another replica may be able to serve the read without
+   * the check. (client-go: oracle ValidateReadTS)
    */
   *#check(): Part<boolean> {
     if (this.#pdFailure !== null) return false;
@@ -211,8 +219,8 @@ export class ReplicaSelector implements Selector {
   }
 
   /**
-   * A stale read is repeated only if it met a lock. The repeat goes to the leader, which is the first to see that lock
-   * resolved.
+   * After a stale read or a read at the leader, the operation's next read of this Region starts at the leader. A stale
+   * read is repeated only if it met a lock, and the leader is the first replica to see that lock resolved.
    */
   // oxlint-disable-next-line require-yield
   *onResponse(): Part<void> {
@@ -253,14 +261,16 @@ export class ReplicaSelector implements Selector {
         yield { type: 'insert', regions, leaderStore: (this.#leader ?? peer).storeId };
         return false;
       }
-      // The next operation asks PD, while this one goes on to the other replicas. (client-go: onRegionNotFound)
+      // The cached Region may be outdated, so it is dropped and the next operation will ask PD. This read still tries
+      // the remaining replicas. (client-go: onRegionNotFound)
       case 'RegionNotFound':
       case 'KeyNotInRegion':
       case 'StoreNotMatch':
       case 'MismatchPeerId':
         yield { type: 'invalidate', regionId, reason: error.type };
         break;
-      // The long backoff is put off until no other replica has answered. (client-go: addPendingBackoff)
+      // A busy store calls for a long backoff, so the client tries the other replicas first, and backs off only if they
+      // all fail. (client-go: addPendingBackoff)
       case 'ServerIsBusy':
         this.#isBusy = true;
         break;

@@ -38,7 +38,10 @@ export class RunningOperation {
   readonly calls: Map<number, number>;
   /** Maps each sleeping part to the length of its sleep in milliseconds. */
   readonly sleeps: Map<number, number>;
-  /** The parts that are held at the commit step where the client is to be killed. */
+  /**
+   * The parts that reached a trap too early. They are paused until the rest of the commit arrives at the step where the
+   * client is to be killed.
+   */
   readonly held: Map<number, Reach>;
   /** True once the caller has been given the outcome. Any remaining work is cleanup in the background. */
   isReported = false;

@@ -66,7 +66,8 @@ export function* singleChoiceSelector(
     *next() {
       const peer = search.pick();
       if (peer !== null) return { peer, how: yield* contextFor(peer) };
-      // Older stale reads still work with the cached Region, so the client keeps it until PD can replace it.
+      // `onExhausted` drops the cached Region, which stale reads at older timestamps could still use while PD is down.
+      // Asking for a timestamp first ensures that the Region is dropped only if PD is reachable.
       if (isStale) yield* timestamp();
       return yield* search.onExhausted();
     },
@@ -78,7 +79,7 @@ export function* singleChoiceSelector(
     onSendFailure: (error) => search.onSendFailure(error),
     *onRegionError(error) {
       if (yield* search.onRegionError(error)) return true;
-      // Only the cache was wrong, so the chosen replica may still be able to answer.
+      // The replica refused only because the cached Region was outdated, so the retry need not start at the leader.
       if (isStale && search.wasFirst && error.type === 'EpochNotMatch') atLeader.delete(regionId);
       return false;
     },

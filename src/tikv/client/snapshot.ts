@@ -183,8 +183,8 @@ export class Reader {
   }
 
   /**
-   * Fails the read if the safe point has passed its timestamp, because versions that it needed may have been removed.
-   * (client-go: tikv/kv.go CheckVisibility)
+   * Fails the read if its timestamp is below the safe point, because garbage collection may have removed versions that
+   * the read needed. (client-go: tikv/kv.go CheckVisibility)
    */
   *#checkVisibility(): Part<void> {
     const version = tsOf(this.#version);

@@ -83,7 +83,10 @@ export function withRows<T extends { readonly key: Bytes }>(
   return [...rows.filter(({ key }) => !keys.has(key)), ...added].toSorted(byKey);
 }
 
-/** Adds a write to the buffer. Overwriting an insert keeps its requirement that the key did not exist before. */
+/**
+ * Returns the buffer with this write added. If the transaction inserted the key earlier, the new write also counts as
+ * an insert, so the commit still checks that the key did not exist.
+ */
 export function withWrite(txn: OpenTxn, write: Write): readonly Write[] {
   const before = txn.writes.find(({ key }) => key === write.key);
   return withRows(txn.writes, [

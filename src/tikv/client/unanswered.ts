@@ -41,8 +41,8 @@ export class Unanswered {
   }
 
   /**
-   * Records that the client gave up on a prewrite. Only the first one counts, because the others are canceled as a
-   * result.
+   * Records that the client gave up on a prewrite. Only the first failure is kept, because it cancels the transaction's
+   * other prewrites.
    */
   abandon(keys: readonly Bytes[]): void {
     this.#abandoned ??= keys;
@@ -60,8 +60,9 @@ export class Unanswered {
   }
 
   /**
-   * The reason why the transaction may have committed, or null if it certainly has not. An async commit needs every
-   * lock, so it is ruled out if the abandoned prewrite is known not to have been executed.
+   * The reason why the transaction may have committed, or null if it certainly has not. An async commit needs a lock on
+   * every key, including the keys that the client gave up on. Those can be locked only if one of their prewrites went
+   * unanswered.
    */
   get doubt(): Doubt | null {
     if (this.#primaryCommit !== null || this.#hasOrdinaryLock) return this.#primaryCommit;

@@ -1,10 +1,10 @@
-// Restates the check of a lock in the simpler terms of the exercise in which a learner writes that rule.
+// Restates `lockBlocksRead` in simpler terms, for the exercise in which a student writes that rule.
 
 import type { ExerciseLink } from '../rules/rule.ts';
 import { whyHarmless, type LockCheckFacts } from './recorded-facts.ts';
 import { physicalOf, TS_MAX } from './timestamp.ts';
 
-/** The learner's rule is asked only when a read with an ordinary timestamp meets another transaction's lock. */
+/** The student's rule is asked only about other transactions' locks, and never for a read at `TS_MAX`. */
 export const LOCK: ExerciseLink<LockCheckFacts> = {
   name: 'lock',
   question(facts) {

@@ -22,7 +22,7 @@ export interface ReadOptions {
   /** The client knows that these transactions cannot commit at or before `ts`, so the read ignores their locks. */
   readonly bypassLocks: readonly Ts[];
   /**
-   * The client knows that these transactions committed at or before `ts`, so the read takes the value from their locks.
+   * The client knows that these transactions committed at or before `ts`, so the read uses the values in their locks.
    */
   readonly accessLocks: readonly Ts[];
   readonly isReplicaRead: boolean;

@@ -29,8 +29,9 @@ export type TxnCommitRecord =
   | { readonly type: 'none'; readonly overlappedWrite: OverlappedWrite | null };
 
 /**
- * Another transaction's commit record at the timestamp that a rollback needs. `gcFence` is the timestamp of the next
- * newer version, or 0 if there is none.
+ * A rollback record is stored under its transaction's start timestamp, but another transaction may have committed at
+ * exactly that timestamp. `write` is that commit record. `gcFence` is the commit timestamp of the next newer version,
+ * or 0 if there is none.
  */
 export interface OverlappedWrite {
   readonly write: Write;

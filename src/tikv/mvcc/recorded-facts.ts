@@ -1,4 +1,5 @@
-// Converts the facts of the read rules to the form that the journal stores. Journals are hashed, so it cannot change.
+// Converts the facts of the read rules to the form that the journal stores. Changing that form would change the hashes
+// of stored journals.
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Plain } from '../../base/plain.ts';
@@ -36,7 +37,10 @@ export const recordedLockCheck = (facts: LockCheckFacts): Verdict['facts'] => ({
   passed: facts.lockTs > facts.readTs ? 'later-transaction' : whyHarmless(facts),
 });
 
-/** Returns why the lock cannot affect the read even if its transaction began first, or null if it can. */
+/**
+ * Returns a reason why the read may ignore the lock, or null if there is none. Whether the lock's transaction began
+ * after the read is left for the caller to check.
+ */
 export function whyHarmless(facts: LockCheckFacts): string | null {
   if (facts.lockType === 'Lock' || facts.lockType === 'Pessimistic') return 'changes-no-data';
   if (facts.minCommitTs > facts.readTs) return 'commits-later';

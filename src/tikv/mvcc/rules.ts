@@ -37,9 +37,9 @@ export const lockBlocksRead: Rule<{
   lockType: LockType;
   /** The earliest timestamp at which the lock may be committed. */
   minCommitTs: Ts;
-  /** The client has already checked this lock, or it reads the latest value of the lock's primary key. */
+  /** The read may skip the lock: either `isResolved` is true, or it reads the latest value of a two-phase primary. */
   isBypassed: boolean;
-  /** The client has already checked this lock. The journal distinguishes this reason for a bypass from the other. */
+  /** The client has learned that the lock's transaction cannot commit at or before the read's timestamp. */
   isResolved: boolean;
   /** The exercise uses the lock's time to live and the store's max_ts to say whether the lock has expired. */
   ttl: number;

@@ -97,8 +97,8 @@ export class MvccTxn {
   }
 
   /**
-   * Sets a lock aside to become a one-phase commit record. `wasLocked` is true if the key has a pessimistic lock to
-   * release.
+   * Holds back a lock of a one-phase commit, which writes a commit record in its place once all keys have passed their
+   * checks. `wasLocked` is true if the key has a pessimistic lock that must then be released.
    */
   putLockForOnePc(key: Bytes, lock: Lock, wasLocked: boolean): void {
     this.#locksForOnePc.push({ key, lock, wasLocked });
@@ -122,7 +122,8 @@ export class MvccTxn {
 
   /**
    * Notes this rollback in another transaction's async-commit lock. That transaction could commit at exactly the
-   * rollback's timestamp and overwrite its record, so the commit has to preserve the rollback as a flag.
+   * rollback's timestamp, and its commit record would then overwrite the rollback record. The note makes the commit
+   * record carry a flag for the rollback.
    */
   markRollbackOnMismatchingLock(key: Bytes, lock: Lock, isProtected: boolean): void {
     if (!isProtected || !lock.useAsyncCommit || this.startTs < lock.minCommitTs) return;

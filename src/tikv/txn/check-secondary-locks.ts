@@ -52,7 +52,8 @@ export function checkSecondaryLocks(work: Work, request: CheckSecondaryLocksRequ
 }
 
 /**
- * Returns the transaction's outcome on a key that has no prewrite lock. If there is none yet, it rolls the key back.
+ * Returns the transaction's outcome on a key where it has no prewrite lock. If the key records no outcome yet, the
+ * transaction is rolled back there.
  */
 function outcomeOfKey(work: Work, key: Bytes, lock: Lock | null): { status: Status; commitTs: Ts } {
   const { reader, txn } = work;

@@ -65,7 +65,10 @@ export function checkTxnStatus(work: Work, request: CheckTxnStatusRequest): Done
   };
 }
 
-/** Handles a primary that is still locked. An expired lock is rolled back, and a live one is pushed past the reader. */
+/**
+ * Handles a primary that is still locked. An expired lock is rolled back. Otherwise its min_commit_ts is raised above
+ * the reader's timestamp, so that the reader need not wait.
+ */
 function checkLockExists(
   work: Work,
   request: CheckTxnStatusRequest,
@@ -112,7 +115,10 @@ function checkLockMissing(
   );
 }
 
-/** Handles async-commit locks and leftover locks, whose time to live does not decide. Returns null for any other lock. */
+/**
+ * Handles the cases in which it does not matter whether the lock has expired: the lock names another primary, belongs
+ * to an async commit, or was taken after its transaction ended. Returns null for any other lock.
+ */
 function checkSpecialLock(
   work: Work,
   request: CheckTxnStatusRequest,

@@ -58,8 +58,8 @@ function answerMissingLock(work: Work, key: Bytes, commitTs: Ts): Refusable<null
 }
 
 /**
- * This runs only if `ownLockStands` is switched off or replaced. The new value disappeared with the lock, so the commit
- * record changes no data.
+ * Commits a key on which the transaction has no lock, which is possible only if `ownLockStands` is switched off or
+ * replaced. The new value disappeared with the lock, so the commit record changes no data.
  */
 function commitWithoutLock({ reader, txn }: Work, key: Bytes, commitTs: Ts): Refusable<null> {
   if (!isCommit(reader.getTxnCommitRecord(key, txn.startTs)))

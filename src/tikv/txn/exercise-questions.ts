@@ -1,10 +1,13 @@
-// Restates two decisions of a transaction in the simpler terms of the exercises in which a learner writes their rules.
+// Restates `writeConflict` and `ownLockStands` in simpler terms, for the exercises in which a student writes them.
 
 import type { Ts } from '../mvcc/timestamp.ts';
 import type { WriteType } from '../mvcc/write.ts';
 import type { ExerciseLink } from '../rules/rule.ts';
 
-/** The learner's rule is asked about other transactions' commits. The built-in rule handles rollbacks and ties. */
+/**
+ * The student's rule is asked about other transactions' commits. The built-in rule still handles rollback records, and
+ * records whose start or commit timestamp equals the writer's timestamp.
+ */
 export const CONFLICT: ExerciseLink<{
   ts: Ts;
   conflictStartTs: Ts;

@@ -105,7 +105,7 @@ function lockFreeKey(work: Work, at: LockKey): Refusable<PessimisticLockResult> 
   return granted(resultOf(request, isForced && newest !== null ? newest.commitTs : 0, read));
 }
 
-/** Returns whether this transaction was rolled back on the key. Its rollback need not be the newest record. */
+/** Returns whether this transaction was rolled back on the key, even if newer records have been written since. */
 function wasRolledBack(work: Work, { request, key }: LockKey, newest: WriteAt): boolean {
   const { startTs } = request;
   if (newest.commitTs < startTs) return false;

@@ -74,7 +74,8 @@ export function prewriteKey(work: Work, at: PrewriteKey): Refusable<Ts> {
 }
 
 /**
- * Refuses the prewrite if another transaction has locked the key. Otherwise reports which lock this one already has.
+ * Refuses the prewrite if another transaction has locked the key. Otherwise returns the kind of lock, if any, that the
+ * prewriting transaction already holds.
  */
 function checkLock(lock: Lock | null, at: PrewriteKey): Refusable<LockStatus> {
   if (lock === null) return granted({ type: 'none' });
@@ -87,8 +88,9 @@ function checkLock(lock: Lock | null, at: PrewriteKey): Refusable<LockStatus> {
       return refused({ kind: 'PessimisticLockNotFound', startTs, key, reason });
     }
     const info = lockInfoOf(key, lock);
-    // A pessimistic transaction already holds the locks that guard this key, so this lock must be left over. A time to
-    // live of 0 tells the client to resolve it without waiting.
+    // A pessimistic transaction may write a key without locking it first, and rely on its other locks to keep writers
+    // away. Another transaction's lock on such a key is assumed to be abandoned. Reporting a time to live of 0 tells
+    // the client to resolve that lock without waiting.
     return refused({ kind: 'KeyIsLocked', ...info, ...(isPessimistic(request) && { lockTtl: 0 }) });
   }
   if (lock.type !== 'Pessimistic') {
@@ -125,7 +127,8 @@ function checkForNewerVersion(work: Work, at: PrewriteKey): Refusable<WriteAt | 
       }
     }
     if (isPessimistic(request) && found.commitTs > forUpdateTs) {
-      // Another transaction can leave a rollback record even on a guarded key. It changes no data, so it is skipped.
+      // Pessimistic locks do not keep other transactions from writing rollback records. Such a record changes no data,
+      // so it is not a conflict.
       if (found.write.type === 'Rollback') continue;
       const reason = 'NonLockKeyConflict';
       return refused({ kind: 'PessimisticLockNotFound', startTs, key, reason });
@@ -191,8 +194,8 @@ function minCommitTsOf(work: Work, { request, commitKind }: PrewriteKey, lock: L
 }
 
 /**
- * Writes the lock of an async or one-phase commit. Its timestamp is already chosen, so the lock is also published in
- * memory, where it blocks later reads until Raft has applied the write.
+ * Writes the lock of an async or one-phase commit. Its min_commit_ts accounts only for the reads served so far, so
+ * later reads must see the lock at once. It is therefore also kept in memory until Raft has applied the write.
  */
 function writeCommittingLock(
   { txn }: Work,
@@ -277,8 +280,9 @@ function checkAssertion(
 }
 
 /**
- * Returns the newest commit below a rollback record, so that a learner's conflict rule is asked about it too. The
- * built-in rule does not need this, because a commit that is older than a harmless rollback is also harmless.
+ * If the key's newest record is a rollback, returns the newest commit before it, so that a student's conflict rule is
+ * asked about that commit. The built-in rule does not need this: if the rollback is too old to conflict, so is every
+ * record before it.
  */
 function commitUnderRollback(work: Work, key: Bytes, newest: WriteAt): WriteAt | null {
   if (newest.write.type !== 'Rollback' || writtenIn(work.broken)?.has(CONFLICT.name) !== true)

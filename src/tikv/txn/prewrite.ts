@@ -24,7 +24,8 @@ interface Progress {
 }
 
 /**
- * Prewrites the keys in order. It reports all locks in its way together, so the client can resolve them in one round.
+ * Prewrites the keys in order. If other transactions have locked several of them, the response lists all those locks,
+ * so that the client can resolve them in one round.
  */
 export function prewrite(work: Work, request: PrewriteRequest): Done {
   const { tryOnePc, useAsyncCommit } = request;
@@ -95,7 +96,9 @@ function prewriteOne(
   return null;
 }
 
-/** Returns whether a delayed duplicate could get this error after its transaction has committed. */
+/**
+ * Returns whether this error could mean that the prewrite is a late duplicate, and its transaction already committed.
+ */
 function mayBeRetry(error: TxnError): boolean {
   if (error.kind === 'WriteConflict') return error.conflictCommitTs > error.startTs;
   return (

@@ -76,9 +76,9 @@ export const asyncAllLocked: Rule<{
 };
 
 /**
- * A client may treat an error as proof of failure only if the transaction cannot have committed anyway. Otherwise it
- * could roll back some keys of a committed transaction. Three steps of a commit can leave such a doubt, and each of them
- * asks this rule about its own fact.
+ * A client may treat an error as proof of failure only if the transaction cannot have committed despite the error.
+ * Otherwise it could roll back some keys of a committed transaction. This doubt can arise at three steps of a commit,
+ * and each step supplies one of the three facts.
  */
 export const certainOutcome: Rule<{
   /** An async or one-phase prewrite got no answer, so it may have committed the transaction. */

@@ -1,4 +1,5 @@
-// The journal stores only some facts of these rules. Journals are hashed, so the selection cannot change.
+// Selects the facts that the journal stores for three of the transaction rules. Changing the selection would change the
+// hashes of stored journals.
 
 import { plainFacts } from '../mvcc/recorded-facts.ts';
 import type { Verdict } from '../rules/rule.ts';

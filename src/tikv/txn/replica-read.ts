@@ -39,7 +39,8 @@ function rangeOf(request: TxnRequest): Pick<LockCheck, 'from' | 'to'> | null {
   if (request.type === 'get') return { from: request.key, to: `${request.key}\0` };
   if (request.type === 'scan' && !request.reverse)
     return { from: request.startKey, to: request.endKey };
-  // Checking too much is safe, because the follower only looks at the keys that it reads.
+  // For a reverse scan or a batch get, the leader checks all keys. Any extra locks that it returns are harmless,
+  // because the follower looks only at the keys that it reads.
   return request.type === 'scan' || request.type === 'batch-get' ? { from: '', to: null } : null;
 }
 

@@ -16,8 +16,8 @@ import { lockExpired, rollbackLeavesMark, rollbackProtected } from './rules.ts';
 import type { Work } from './work.ts';
 
 /**
- * Builds the rollback record. If another transaction committed at the same timestamp, a protected rollback becomes a
- * flag on that commit record, and an unprotected one is left out (null).
+ * Builds the rollback record. Another transaction's commit record may already occupy the same timestamp. A protected
+ * rollback then becomes a flag on that record. An unprotected rollback is not recorded, and the result is null.
  */
 export function makeRollback(
   startTs: Ts,
@@ -81,8 +81,8 @@ export function outcomeOf(
 export type MissingLockAction = 'rollback' | 'protected-rollback' | 'return-error';
 
 /**
- * Returns the outcome of a transaction that has no lock on the key. If it has none yet, `how` says whether to roll it
- * back now.
+ * Returns the outcome of a transaction that has no lock on the key. If the key has no commit or rollback record for it
+ * either, `how` says whether to roll the transaction back now.
  */
 export function missingLock(
   work: Work,
@@ -121,8 +121,8 @@ export const overlappedWriteOf = (record: TxnCommitRecord): OverlappedWrite | nu
   record.type === 'none' ? record.overlappedWrite : null;
 
 /**
- * Rolls the transaction back on one key, unless it is committed. Its lock must have expired, except if `currentTs` is
- * 0.
+ * Rolls the transaction back on one key. Refuses if the key is committed, or if its lock has not expired by
+ * `currentTs`. A `currentTs` of 0 skips the check for expiration.
  */
 export function cleanupKey(
   work: Work,

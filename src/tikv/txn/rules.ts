@@ -78,7 +78,7 @@ export const lockExpired: Rule<{
  */
 export const pushMinCommitTs: Rule<{
   key: Bytes;
-  /** The reader's timestamp. Nothing can be pushed above `TS_MAX`. */
+  /** The reader's timestamp. A reader at `TS_MAX` leaves the lock unchanged, because no later timestamp exists. */
   callerStartTs: Ts;
   /** The earliest timestamp at which the lock may be committed, or 0 if its client does not support pushing. */
   minCommitTs: Ts;
@@ -167,8 +167,8 @@ export const minCommitTsAboveReads: Rule<{ maxTs: Ts; startTs: Ts; commitKind: C
 };
 
 /**
- * A new leader accepts only two-phase prewrites until it has raised its max_ts to a fresh timestamp from PD. It does not
- * know which reads the previous leader served, so a commit timestamp that it chose could fall below one of them.
+ * A new leader accepts only two-phase prewrites until it has raised its max_ts to a fresh timestamp from PD. It does
+ * not know which reads the previous leader served, so a commit timestamp that it chose could fall below one of them.
  */
 export const maxTsSynced: Rule<{
   /** PD has sent a timestamp since this peer became the leader, or since its Region last merged. */

@@ -45,9 +45,9 @@ import type { CommandResult, TxnContext } from './work.ts';
 
 export interface SchedulerConfig {
   readonly latchSlots: number;
-  /** How many writing commands may run at once. Further ones are rejected as busy. */
+  /** A new write is rejected as busy if this many commands, including reads, are already queued or running. */
   readonly pendingWritesMax: number;
-  /** This timeout and the delay below are in microseconds. */
+  /** The longest that a request may wait for a lock. Like `wakeUpDelay`, it is in microseconds. */
   readonly waitForLockTimeout: number;
   readonly wakeUpDelay: number;
 }
@@ -218,7 +218,8 @@ export function commandOf(
 }
 
 /**
- * Releases the command's latches. If its batch was applied, also answers or continues it, and wakes up lock waiters.
+ * Releases the command's latches. If the batch was applied, this also answers the client or starts the follow-up
+ * command, and wakes the requests that were waiting for the released locks.
  */
 function completeTask(
   scheduler: Scheduler,

@@ -12,8 +12,9 @@ import { holds } from '../rules/decide.ts';
 import type { StoreSafeTsRequest } from './request.ts';
 
 /**
- * Admits or rejects a stale read. Returns null if the read is too recent but a leader can serve it from its lease.
- * Unlike in TiKV, that read raises max_ts, because an async commit could otherwise land below a read that has finished.
+ * Admits or rejects a stale read. Returns null if the timestamp is above the safe-ts but this replica is a leader with
+ * a valid lease, and can serve an ordinary read instead. Unlike in TiKV, such a read raises max_ts. Otherwise a later
+ * async commit could get a timestamp below the read's, and change what the read should have returned.
  */
 export function admitStaleRead(
   store: Store,

@@ -83,7 +83,10 @@ const SCHEDULER: Omit<SchedulerConfig, 'pendingWritesMax'> = {
   waitForLockTimeout: WAIT_FOR_LOCK_TIMEOUT,
   wakeUpDelay: 20_000,
 };
-/** The limit on all open requests, including reads and lock waiters, is this multiple of the limit on writes. */
+/**
+ * A store holds at most this many times `pendingCommandsMax` open requests, including reads and those that wait for a
+ * lock.
+ */
 const HELD_PER_WRITE = 8;
 
 export type TxnSink = Sink<
@@ -194,7 +197,10 @@ export class TxnStorage {
     this.#carryOut(step, context.regionId);
   }
 
-  /** Checks whether this replica can serve a stale read. Returns null for any other kind of request. */
+  /**
+   * Admits or rejects a stale read. Returns null if the request must go through ordinary admission, because it is not a
+   * stale read or because the leader will serve it under its lease.
+   */
   #admitStale(context: RequestContext, request: TxnRequest): Admission | null {
     if (context.read !== 'stale' || !('version' in request)) return null;
     return admitStaleRead(this.#store, context, request.version, this.#broken);
@@ -204,7 +210,7 @@ export class TxnStorage {
     return this.#concurrency;
   }
 
-  /** True if the result with this tag is for a command of this layer. */
+  /** Returns whether a transactional command is waiting for the raftstore result with this tag. */
   owns(tag: number): boolean {
     return this.#pending.has(tag);
   }
@@ -223,7 +229,7 @@ export class TxnStorage {
     this.#gcWorker.onKvPersisted(write);
   }
 
-  /** True if the timer belongs to this layer. */
+  /** Handles a timer of the transaction layer. Returns false if the timer belongs to another layer. */
   onTimer(name: string): boolean {
     if (this.#maxTs.onTimer(name)) return true;
     if (name !== WAIT_TIMER) return false;
@@ -246,8 +252,8 @@ export class TxnStorage {
   }
 
   /**
-   * In-memory locks inherited in a split are valid only in the new Region's first elected term. In any later term,
-   * another store may have been the leader in between.
+   * Returns whether a new leader may keep the in-memory locks that its Region inherited in a split. That is safe only
+   * if it won the Region's first election. In a later term, another leader may have changed the keys in between.
    */
   #inherits(regionId: RegionId, term: number | null): boolean {
     return this.#memoryLocks.has(regionId) && term === RAFT_INIT_LOG_TERM + 1;
@@ -353,7 +359,8 @@ export class TxnStorage {
     this.#sink.emit({ type: 'raftstore/read-served', ...served, request: call });
     const snapshot = this.#store.data;
     let own = this.#concurrency;
-    // Nothing commits at or below a safe-ts anyway, so a stale read raises only a copy of max_ts.
+    // A stale read need not raise the store's max_ts, because no new commit can fall at or below the safe-ts. The
+    // command gets a copy with max_ts already raised, so it neither changes the real value nor reports a change.
     if (path === 'stale' && 'version' in request)
       own = { ...own, maxTs: raisedMaxTs(own.maxTs, tsOf(request.version)) };
     const concurrency = read.lockCheck ? withLeaderLocks(own, read.lockCheck) : own;
@@ -438,7 +445,10 @@ export class TxnStorage {
     this.#carryOut(step, regionId);
   }
 
-  /** Lock waiters are redirected to the new leader, and in-memory locks are dropped. */
+  /**
+   * Cleans up after this store stops leading a Region. It drops the in-memory pessimistic locks, and answers requests
+   * that are waiting for a lock with NotLeader, so that their clients look for the new leader.
+   */
   #stepDown(regionId: RegionId): void {
     this.#memoryLocks.delete(regionId);
     const region = this.#store.region(regionId);
