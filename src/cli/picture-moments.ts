@@ -48,8 +48,9 @@ const ACCOUNTS = [
 const TWO_REGIONS = [...ACCOUNTS, 'try split', SETTLE];
 const TRANSFER = 'move 30 ann zoe';
 const LOCKED = [TRANSFER, 'wait until {locks().length == 2}'];
+const REFUSED_VOTE = [SETTLE, 'isolate s3', 'put ann 1', 'wait 500ms', 'kill leader', 'heal', 'set-timer s3 1100ms s1 1900ms', 'wait 1500ms'];
 
-export const MOMENTS: Readonly<Record<ViewName | 'bank' | 'traffic', Moment>> = {
+export const MOMENTS: Readonly<Record<ViewName | 'bank' | 'traffic' | 'rule', Moment>> = {
   logs: inLesson('figure-8', 6),
   election: inLesson('elect', 5),
   majority: inLesson('four-stores', 6),
@@ -84,5 +85,14 @@ export const MOMENTS: Readonly<Record<ViewName | 'bank' | 'traffic', Moment>> = 
   },
   calls: inLesson('first-program', 6),
   trace: onBench('region', [...TWO_REGIONS, `${TRANSFER} as T`, SETTLE], 'trace txn T'),
+  rule: async (demo) => {
+    await demo.open('?bench&seed=2&present=0', EXACT);
+    for (const line of REFUSED_VOTE) await demo.run(line);
+    await demo.loom.locator('[data-node="s3"]').first().click();
+    await demo.loom.getByRole('button', { name: 'Why?' }).click();
+    await demo.loom.getByRole('button', { name: 'Show the rule' }).click();
+    await demo.loom.locator('.rule-expression').waitFor();
+    return demo.loom.locator('.rule-cover');
+  },
   compare: onBench('regions', [], 'compare move 30 ann bob'),
 };

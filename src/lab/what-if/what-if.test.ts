@@ -123,3 +123,14 @@ test('under traffic, the rate comes before the values', async () => {
     /The cluster would now do 10 a second instead of 5\.\n.* would be /,
   );
 });
+
+test('with a rule off, a store that lacks a write is elected', async () => {
+  const lab = await after('isolate s3', 'put ann 1', 'wait 1s', 'kill s1', 'heal', 'set-timer s3 1400ms s2 1900ms', 'wait 4s');
+  const text = await ask(lab, 'what-if mutate raft/vote-log at 2s');
+  expect(text).toContain('With one more command at 2.000 s (mutate raft/vote-log on)');
+  expect(text).toMatch(/a leader lacks a committed entry/i);
+  expect(await ask(lab, 'what-if mutate raft/vote-log at 6s')).not.toMatch(/lacks/);
+  expect(await ask(lab, 'what-if mutate raft/vote-log at 60s')).toMatch(/^This run ends at/);
+  await runAll(lab, ['mutate M02 on', 'wait 3s']);
+  expect(await ask(lab, 'what-if mutate M02 at 8s')).toMatch(/^M02 is already switched off/);
+});

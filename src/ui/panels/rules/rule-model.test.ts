@@ -1,0 +1,144 @@
+import { RULE_CODE } from 'virtual:rule-code';
+import { expect, test, vi } from 'vitest';
+import { must } from '../../../base/assert.ts';
+import { builtInExercises } from '../../../exercises/catalog.ts';
+import { readOwnRule } from '../../../grading/own-rule.ts';
+import { recordsOf, type Asked } from '../../../projections/topics/journal/search.ts';
+import type { Decision } from '../../../projections/topics/rules/decision.ts';
+import { latestDecision, ruleAlone } from '../../../projections/topics/rules/decisions.ts';
+import type { ShownCode } from '../../../projections/topics/rules/rule-code.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { ALL_RULES } from '../../../tikv/node/all-rules.ts';
+import { keepExercise } from '../../state/library/own-exercises.ts';
+import { noteWork } from '../../state/library/rule-work.ts';
+import { noteAssignment } from '../../state/library/unsolved-rules.ts';
+import { clausesOf, type Clause } from './clauses.ts';
+import { ruleModel, type RuleModel } from './rule-model.ts';
+
+// The stores of a learner's work listen to other tabs as soon as they are imported.
+vi.hoisted(() => vi.stubGlobal('addEventListener', () => undefined));
+
+const VOTE_LOG = 'term > myTerm || (term === myTerm && index >= myIndex)';
+
+async function after(...lines: string[]): Promise<Asked> {
+  const records: JournalRecord[] = [];
+  const lab = await labOf(2, {}, (more) => void records.push(...more));
+  await runAll(lab, lines);
+  return { world: lab.world, records: recordsOf(records), now: lab.conductor.now };
+}
+
+function modelOf(asked: Asked, id: string, change: Partial<Decision> = {}): RuleModel {
+  const decision = latestDecision(asked, id, { from: 0, to: Infinity });
+  return ruleModel(asked, must(RULE_CODE[id], id), { ...decision, ...change });
+}
+
+const textOf = (code: ShownCode | null) => code?.pieces.map(({ text }) => text).join('');
+const filled = (code: ShownCode | null) => code?.pieces.map(({ text, value }) => value ?? text).join('');
+
+const hiddenIn = (asked: Asked): string[] =>
+  ALL_RULES.map(({ id }) => id)
+    .filter((id) => ruleModel(asked, must(RULE_CODE[id], id), ruleAlone(asked, id)).declared === null)
+    .toSorted();
+
+test('a decision shows its values, and a rule without one says why it has none', async () => {
+  const asked = await after('wait 3s');
+  const { ran, finding, note } = modelOf(asked, 'raft/vote-log');
+  expect([textOf(ran), filled(ran)]).toEqual([VOTE_LOG, '5 > 5 || (5 === 5 && 5 >= 5)']);
+  expect([ran?.result, note]).toEqual([true, null]);
+  expect(finding).toMatch(/^S\d decided this at .*entry 5 of term 5/);
+  const bare = modelOf(asked, 'raft/vote-log', { values: null });
+  expect([filled(bare.ran), bare.ran?.result]).toEqual([VOTE_LOG, null]);
+  expect(bare.note).toMatch(/did not record/);
+  const procedure = must(ALL_RULES.find(({ holds }) => holds === undefined), 'a procedure');
+  expect(modelOf(asked, procedure.id).note).toMatch(/series of steps/);
+  const old = modelOf(asked, 'client/bound-retries', { override: { type: 'edition', edition: 1 } });
+  expect([textOf(old.ran), old.change]).toEqual(['false', expect.stringContaining('edition 1')]);
+});
+
+test.each([
+  ['mutate raft/vote-log on', 'true', /switched off/],
+  ['mutate M01 on', 'true', /switched off/],
+  ['mutate M02 on', '5 >= 5', /M02 weakens/],
+  ['rule raft/vote-log {term>=myTerm}', '5>=5', /Your rule/],
+])('after `%s`, the panel shows what ran and what normally does', async (line, code, words) => {
+  const { ran, usual, change } = modelOf(await after(line, 'wait 3s'), 'raft/vote-log');
+  expect([filled(ran), filled(usual)]).toEqual([code, VOTE_LOG]);
+  expect(change).toMatch(words);
+});
+
+test('timestamps have the page’s numbers, unless those would change the result', async () => {
+  const asked = await after('wait 3s', 'begin', 'wait 1s');
+  const { timestamp: ts, n } = must(asked.world.transactions.given.at(-1), 'a timestamp');
+  const conflict = (values: Decision['values'], override: Decision['override'] = null) =>
+    filled(modelOf(asked, 'txn/write-conflict', { holds: true, values, override }).ran);
+  expect(conflict({ conflictCommitTs: ts + 1, ts })).toBe(`${n}½ > ${n}`);
+  expect(conflict({ conflictCommitTs: 'max', ts })).toBe(`TS_MAX > ${n}`);
+  expect(conflict({ conflictCommitTs: ts + 2, ts: ts + 1 })).toBe(`${ts + 2} > ${ts + 1}`);
+  const written = (text: string) => conflict({ myStart: ts }, { type: 'written', name: 'conflict', text });
+  expect(written('myStart > 0')).toBe(`${n} > 0`);
+  expect(written('myStart > 100')).toBe(`${ts} > 100`);
+  const values = { lockTs: 7 * 2 ** 18, ttl: 30, currentTs: 50 * 2 ** 18 + 1 };
+  expect(filled(modelOf(asked, 'txn/lock-expired', { holds: true, values }).ran)).toBe('7 + 30 < 50');
+});
+
+test('a line breaks at the weakest operator first', async () => {
+  const { ran } = modelOf(await after(), 'raft/vote-log');
+  const flat = (clause: Clause): string => (Array.isArray(clause) ? clause.map(flat).join('') : clause.text);
+  const clauses = clausesOf(ran?.pieces ?? []);
+  expect(clauses.map(flat)).toEqual(['term > myTerm || ', '(term === myTerm && index >= myIndex)']);
+  expect((clauses[1] as Clause[]).map(flat)).toEqual(['(term === myTerm && ', 'index >= myIndex)']);
+});
+
+test('a cluster that ran an answer shows only that answer, until the exercise is solved', async () => {
+  const lines = ['rule vote {index >= myIndex}', 'wait 3s'];
+  const asked = await after(...lines);
+  const model = modelOf(asked, 'raft/vote-log');
+  expect(filled(model.ran)).toBe('5 >= 5');
+  expect(JSON.stringify(model)).not.toMatch(/myTerm|up to date/);
+  expect(hiddenIn(await after(...lines, 'rule vote off'))).toEqual(['raft/vote-log']);
+  noteWork('vote', { solved: VOTE_LOG });
+  expect(textOf(modelOf(asked, 'raft/vote-log').usual)).toBe(VOTE_LOG);
+});
+
+test('an assignment hides the rules that it asks for, with their twins and their mutations', async () => {
+  const asked = await after('mutate M02 on', 'wait 3s');
+  const assign = (id: string): void => noteAssignment({ tasks: [{ kind: 'rule', id, own: null }] });
+  expect(hiddenIn(asked)).toEqual([]);
+  for (const { name } of builtInExercises()) {
+    assign(name);
+    const hidden = hiddenIn(asked);
+    const answers = hidden.map((id) => RULE_CODE[id]?.holds?.text);
+    const twins = Object.keys(RULE_CODE).filter((id) => answers.includes(RULE_CODE[id]?.holds?.text));
+    expect(hidden, name).not.toEqual([]);
+    expect(twins.toSorted()).toEqual(hidden);
+  }
+  assign('vote');
+  expect(modelOf(asked, 'raft/vote-log')).toMatchObject({ ran: null, usual: null, words: null, finding: null, meanings: [] });
+});
+
+const OWN = JSON.stringify({
+  format: 'loom-rule/1',
+  name: 'epochs',
+  title: 'Is the route current?',
+  intro: 'Regions split.',
+  prompt: 'Serve the request if',
+  rule: 'raftstore/epoch-current',
+  answer: 'version == currentVersion',
+  facts: { version: 'the request’s version', currentVersion: 'the Region’s version' },
+});
+
+test.each<[string, () => unknown]>([
+  ['stored', () => keepExercise(OWN)],
+  ['tested before a reload', () => noteWork('epochs-1', { rule: 'raftstore/epoch-current' })],
+  ['assigned', () => {
+    const read = readOwnRule(OWN);
+    if (!read.ok) throw new Error(read.reason);
+    noteAssignment({ tasks: [read.task] });
+  }],
+])('a teacher’s exercise that was %s hides its rule', async (_, pose) => {
+  const asked = await after('rule raftstore/epoch-current {true}');
+  expect(hiddenIn(asked)).toEqual([]);
+  pose();
+  expect(hiddenIn(asked)).toEqual(['raftstore/epoch-current']);
+});
