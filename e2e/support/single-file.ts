@@ -13,7 +13,7 @@ import { experimentWith } from '../../src/testing/fixtures/experiment-fields.ts'
 import { graded, markerOf } from '../../src/testing/fixtures/graded.ts';
 import { mainText } from '../../src/language/authored.ts';
 import type { Driver } from './drivers.ts';
-import { click, tourOf, until } from './tour.ts';
+import { click, complete, tourOf, until } from './tour.ts';
 
 // The grader asks for it, and only a build defines it.
 Object.assign(globalThis, { __BUILD_ID__: 'test' });
@@ -62,6 +62,16 @@ export async function tourOfSingleFile(page: Driver, folder: string, query: stri
   await test.step('a closing shows both designs', async () => {
     await page.goto(`${plain}${query}&scene=leaders-closing&step=9`);
     await until(page, `document.querySelectorAll('.design-side .replica-card').length === 4`);
+  });
+  await test.step('a commit leads to its rule in three clicks', async () => {
+    await page.goto(`${plain}${query}&bench`);
+    await shows(page, 'Write a key');
+    await complete(page, 'put ann 7');
+    await page.evaluate('window.lab.stop()');
+    await until(page, `(document.querySelector('.story-moment[aria-label*="ann"]').click(), true)`);
+    await until(page, `(document.querySelector('.story [aria-current] .story-links button').click(), true)`);
+    await click(page, 'Show the rule');
+    await shows(page, '→ true');
   });
   await test.step('an experiment runs', async () => {
     await page.goto(plain + query + experimentFragment(experimentWith({ seeds: 3 })));

@@ -10,7 +10,7 @@ import { ruleLinkOf } from '../../../scenes/rule-link.ts';
 import type { RuleLink, Scene } from '../../../scenes/scene-format.ts';
 import type { StepDone } from '../../../scenes/scene-run.ts';
 import { forkOf } from '../../../scenes/scene-try.ts';
-import { stepWords } from '../../../scenes/scene-words.ts';
+import { sayerOf, stepWords } from '../../../scenes/scene-words.ts';
 import { stepDecision } from '../../../scenes/step-decision.ts';
 import { askedAt } from '../../actions/why-answer.ts';
 import { useScreenKind } from '../../components/use-size.ts';
@@ -81,14 +81,23 @@ function linkNamedAt({ id, cluster, script }: Scene, step: number): RuleLink | n
   return ask ? ruleLinkOf(ask) : null;
 }
 
-function RuleButton({ text, link }: Props): ReactNode {
+/** A talk does not print the principle, so its button is among the talk's own while the answer is on the wall. */
+export function RuleInTalk(): ReactNode {
+  const { scene, steps, phase, asking, world } = useScene();
+  const ask = scene?.script[steps.length - 1]?.ask;
+  if (scene === null || !ask?.rule || phase !== 'standing' || asking || world !== null) return null;
+  const say = sayerOf(scene, steps.at(-1)?.bound ?? {});
+  return <RuleButton text={say(ask.rule)} link={ruleLinkOf(ask)} look="small" />;
+}
+
+function RuleButton({ text, link, look = 'text' }: Props & { readonly look?: string }): ReactNode {
   const live = useLive();
   if (link === null) return null;
   const decision = (): Decision => {
     const asked = askedAt(live, live.source.live, live.source.liveAt());
     return stepDecision(asked, link, stepsPlayed(useScene.getState()));
   };
-  return <ShowRule decision={decision} sentence={text} />;
+  return <ShowRule decision={decision} sentence={text} look={look} />;
 }
 
 /** The steps as the cluster has played them. A world replaces the last one, and a try may replace several. */

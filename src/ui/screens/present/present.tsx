@@ -49,6 +49,9 @@ import { demoViewOf, useViewer } from '../../state/selection/viewer-store.ts';
 import { View } from '../../views/view-components.tsx';
 import { wallClock, type Cancel } from '../../clock/wall-clock.ts';
 import { useDoing } from '../../state/lesson/step-doing.ts';
+import { RuleCover } from '../../panels/rules/rule-cover.tsx';
+import { useIsRuleShown } from '../../state/selection/shown-rule.ts';
+import { RuleInTalk } from '../lesson/lesson-rule.tsx';
 
 /** How long the buttons stay after the mouse has rested. */
 const BUTTONS_MS = 3000;
@@ -57,6 +60,7 @@ export function Present() {
   const live = useLive();
   const [ref, size] = useSize<HTMLDivElement>();
   const { black, spot } = useTalk();
+  const isRule = useIsRuleShown();
   const { scene, phase, hastens } = useScene();
   useLearnTime(phase === 'running');
   useEffect(() => listenInTalk(live), [live]);
@@ -72,6 +76,7 @@ export function Present() {
       <SceneMarks isAlone />
       {size !== null && size.height > 0 && <Wall size={size} />}
       <Foot />
+{isRule && <div className="present-rule"><RuleCover /></div>}
       <TalkButtons />
       {spot && <Spotlight />}
       {black && (
@@ -196,6 +201,7 @@ function TalkButtons() {
       >
         {t('Next')}
       </Button>
+      <RuleInTalk />
       {kill && <ActionButton look="small" aria-keyshortcuts={kill.shortcut} action={kill} />}
       <Button look="small" aria-keyshortcuts="." onClick={toggleBlack}>
         {t('Black screen')}

@@ -1,0 +1,66 @@
+// From what happened to the line of code that decided it, and on to What if and the rule's exercise.
+
+import { nodeOf, story } from './support/bench.ts';
+import { openStopped, run } from './support/live-page.ts';
+import { axeFindings } from './support/screen-page.ts';
+import { settled } from './support/settled.ts';
+import { expect, test, type Locator, type Page } from './support/test.ts';
+
+const REST = '&host=one&storage=memory';
+
+const panel = (page: Page): Locator => page.getByRole('region', { name: 'The rule' });
+
+const button = (within: Page | Locator, name: string | RegExp): Locator =>
+  within.getByRole('button', { name, exact: true });
+
+async function runAll(page: Page, ...lines: string[]): Promise<void> {
+  for (const line of lines) await run(page, line);
+  await settled(page);
+}
+
+/** The three clicks are on the thing, on its Why, and on Show the rule. */
+async function expectCode(thing: Locator, code: RegExp, around?: Locator): Promise<void> {
+  const page = thing.page();
+  for (const target of [thing, button(around ?? page, 'Why?'), button(page, 'Show the rule')]) {
+    await target.click();
+    await settled(page);
+  }
+  await expect(panel(page).getByRole('img')).toHaveAccessibleName(code);
+}
+
+async function leave(page: Page): Promise<void> {
+  await page.keyboard.press('Escape');
+  await expect(button(page, 'Show the rule')).toBeFocused();
+  await button(page, 'Close Why').click();
+  await settled(page);
+}
+
+test('a refused vote, a commit, a write conflict and a reader at a lock are three clicks from their code', async ({ page }) => {
+  const fromStory = (row: RegExp, code: RegExp) => expectCode(button(story(page), row), code, story(page));
+  await openStopped(page, `?bench&seed=2&clients=2${REST}`);
+  await runAll(page, 'wait 3s', 'isolate s3', 'put ann 1', 'wait 500ms', 'kill leader', 'heal');
+  await runAll(page, 'set-timer s3 1100ms s1 1900ms', 'wait 1500ms');
+  await expectCode(nodeOf(page, 's3'), /^term > myTerm .*; index = 6; myIndex = 7; Result: false$/);
+  await expect(panel(page).getByRole('heading')).toBeFocused();
+  await expect(panel(page)).toContainText('Raft §5.4.1 · raft-rs is_up_to_date');
+  expect(await axeFindings(page)).toEqual([]);
+  await button(page, 'What if this rule were off?').click();
+  await expect(page.getByRole('dialog')).toContainText(/a leader lacks a committed entry/i);
+  await page.keyboard.press('Escape');
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await leave(page);
+
+  await fromStory(/c1 wrote ann/, /^holders > voters \/ 2; holders = 2; voters = 3; Result: true$/);
+  await leave(page);
+
+  await runAll(page, 'restart s2', 'wait 3s', 'begin', 'c2: begin', 'wait 1s', 'put x 1');
+  await runAll(page, 'c2: put x 2', 'commit', 'wait 2s', 'c2: commit', 'wait 2s');
+  await runAll(page, 'begin', 'put x 3', 'kill c1 at before-primary-commit', 'commit', 'wait 1s');
+  await runAll(page, 'c2: begin', 'c2: get x', 'wait 1s');
+  await fromStory(/c2 could not commit/, /^conflictCommitTs > ts; \w+ = \d; ts = \d; Result: true$/);
+  await leave(page);
+
+  await fromStory(/You asked to read x/, /^lockTs <= readTs .*; lockTs = \d;.*Result: true$/);
+  await button(page, 'Write it yourself').click();
+  await expect(page).toHaveURL(/\?rule=lock/);
+});
