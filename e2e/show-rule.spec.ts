@@ -35,8 +35,11 @@ async function leave(page: Page): Promise<void> {
   await settled(page);
 }
 
-test('a refused vote, a commit, a write conflict and a reader at a lock are three clicks from their code', async ({ page }) => {
-  const fromStory = (row: RegExp, code: RegExp) => expectCode(button(story(page), row), code, story(page));
+test('a refused vote, a commit, a write conflict and a reader at a lock are three clicks from their code', async ({
+  page,
+}) => {
+  const fromStory = (row: RegExp, code: RegExp) =>
+    expectCode(button(story(page), row), code, story(page));
   await openStopped(page, `?bench&seed=2&clients=2${REST}`);
   await runAll(page, 'wait 3s', 'isolate s3', 'put ann 1', 'wait 500ms', 'kill leader', 'heal');
   await runAll(page, 'set-timer s3 1100ms s1 1900ms', 'wait 1500ms');
@@ -57,7 +60,10 @@ test('a refused vote, a commit, a write conflict and a reader at a lock are thre
   await runAll(page, 'c2: put x 2', 'commit', 'wait 2s', 'c2: commit', 'wait 2s');
   await runAll(page, 'begin', 'put x 3', 'kill c1 at before-primary-commit', 'commit', 'wait 1s');
   await runAll(page, 'c2: begin', 'c2: get x', 'wait 1s');
-  await fromStory(/c2 could not commit/, /^conflictCommitTs > ts; \w+ = \d; ts = \d; Result: true$/);
+  await fromStory(
+    /c2 could not commit/,
+    /^conflictCommitTs > ts; \w+ = \d; ts = \d; Result: true$/,
+  );
   await leave(page);
 
   await fromStory(/You asked to read x/, /^lockTs <= readTs .*; lockTs = \d;.*Result: true$/);

@@ -118,7 +118,9 @@ test('the other verdicts, a stopped test, a shared rule, and the rule in a clust
   await expect(page.getByRole('region', { name: 'Why' })).toContainText('your rule said no');
   await button(page, 'Show the rule').click();
   const rule = page.getByRole('region', { name: 'The rule' });
-  await expect(rule.getByRole('img')).toHaveAccessibleName(/^term >= myTerm && index >= myIndex;.*false$/);
+  await expect(rule.getByRole('img')).toHaveAccessibleName(
+    /^term >= myTerm && index >= myIndex;.*false$/,
+  );
   await expect(rule).toContainText('stays hidden until you have solved');
   await page.locator('.invariants-chip').click();
   await button(page, 'Open the exercise').click();

@@ -69,7 +69,10 @@ export async function tourOfSingleFile(page: Driver, folder: string, query: stri
     await complete(page, 'put ann 7');
     await page.evaluate('window.lab.stop()');
     await until(page, `(document.querySelector('.story-moment[aria-label*="ann"]').click(), true)`);
-    await until(page, `(document.querySelector('.story [aria-current] .story-links button').click(), true)`);
+    await until(
+      page,
+      `(document.querySelector('.story [aria-current] .story-links button').click(), true)`,
+    );
     await click(page, 'Show the rule');
     await shows(page, '→ true');
   });

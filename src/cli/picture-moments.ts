@@ -48,7 +48,16 @@ const ACCOUNTS = [
 const TWO_REGIONS = [...ACCOUNTS, 'try split', SETTLE];
 const TRANSFER = 'move 30 ann zoe';
 const LOCKED = [TRANSFER, 'wait until {locks().length == 2}'];
-const REFUSED_VOTE = [SETTLE, 'isolate s3', 'put ann 1', 'wait 500ms', 'kill leader', 'heal', 'set-timer s3 1100ms s1 1900ms', 'wait 1500ms'];
+const REFUSED_VOTE = [
+  SETTLE,
+  'isolate s3',
+  'put ann 1',
+  'wait 500ms',
+  'kill leader',
+  'heal',
+  'set-timer s3 1100ms s1 1900ms',
+  'wait 1500ms',
+];
 
 export const MOMENTS: Readonly<Record<ViewName | 'bank' | 'traffic' | 'rule', Moment>> = {
   logs: inLesson('figure-8', 6),

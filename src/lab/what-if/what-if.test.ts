@@ -125,7 +125,15 @@ test('under traffic, the rate comes before the values', async () => {
 });
 
 test('with a rule off, a store that lacks a write is elected', async () => {
-  const lab = await after('isolate s3', 'put ann 1', 'wait 1s', 'kill s1', 'heal', 'set-timer s3 1400ms s2 1900ms', 'wait 4s');
+  const lab = await after(
+    'isolate s3',
+    'put ann 1',
+    'wait 1s',
+    'kill s1',
+    'heal',
+    'set-timer s3 1400ms s2 1900ms',
+    'wait 4s',
+  );
   const text = await ask(lab, 'what-if mutate raft/vote-log at 2s');
   expect(text).toContain('With one more command at 2.000 s (mutate raft/vote-log on)');
   expect(text).toMatch(/a leader lacks a committed entry/i);

@@ -46,6 +46,8 @@ export function verdictWords(verdict: AnyVerdict): string {
     : words.found((name) => factText(verdict.facts[name]), verdict.holds);
 }
 
+export const hasFinding = (rule: string): boolean => RULES[rule]?.found !== undefined;
+
 /** The rule as a sentence; its id where it has no words yet. */
 export function ruleWords(rule: string): string {
   return RULES[rule]?.rule() ?? rule;

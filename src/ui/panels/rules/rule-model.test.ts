@@ -34,11 +34,14 @@ function modelOf(asked: Asked, id: string, change: Partial<Decision> = {}): Rule
 }
 
 const textOf = (code: ShownCode | null) => code?.pieces.map(({ text }) => text).join('');
-const filled = (code: ShownCode | null) => code?.pieces.map(({ text, value }) => value ?? text).join('');
+const filled = (code: ShownCode | null) =>
+  code?.pieces.map(({ text, value }) => value ?? text).join('');
 
 const hiddenIn = (asked: Asked): string[] =>
   ALL_RULES.map(({ id }) => id)
-    .filter((id) => ruleModel(asked, must(RULE_CODE[id], id), ruleAlone(asked, id)).declared === null)
+    .filter(
+      (id) => ruleModel(asked, must(RULE_CODE[id], id), ruleAlone(asked, id)).declared === null,
+    )
     .toSorted();
 
 test('a decision shows its values, and a rule without one says why it has none', async () => {
@@ -50,7 +53,10 @@ test('a decision shows its values, and a rule without one says why it has none',
   const bare = modelOf(asked, 'raft/vote-log', { values: null });
   expect([filled(bare.ran), bare.ran?.result]).toEqual([VOTE_LOG, null]);
   expect(bare.note).toMatch(/did not record/);
-  const procedure = must(ALL_RULES.find(({ holds }) => holds === undefined), 'a procedure');
+  const procedure = must(
+    ALL_RULES.find(({ holds }) => holds === undefined),
+    'a procedure',
+  );
   expect(modelOf(asked, procedure.id).note).toMatch(/series of steps/);
   const old = modelOf(asked, 'client/bound-retries', { override: { type: 'edition', edition: 1 } });
   expect([textOf(old.ran), old.change]).toEqual(['false', expect.stringContaining('edition 1')]);
@@ -75,16 +81,20 @@ test('timestamps have the page’s numbers, unless those would change the result
   expect(conflict({ conflictCommitTs: ts + 1, ts })).toBe(`${n}½ > ${n}`);
   expect(conflict({ conflictCommitTs: 'max', ts })).toBe(`TS_MAX > ${n}`);
   expect(conflict({ conflictCommitTs: ts + 2, ts: ts + 1 })).toBe(`${ts + 2} > ${ts + 1}`);
-  const written = (text: string) => conflict({ myStart: ts }, { type: 'written', name: 'conflict', text });
+  const written = (text: string) =>
+    conflict({ myStart: ts }, { type: 'written', name: 'conflict', text });
   expect(written('myStart > 0')).toBe(`${n} > 0`);
   expect(written('myStart > 100')).toBe(`${ts} > 100`);
   const values = { lockTs: 7 * 2 ** 18, ttl: 30, currentTs: 50 * 2 ** 18 + 1 };
-  expect(filled(modelOf(asked, 'txn/lock-expired', { holds: true, values }).ran)).toBe('7 + 30 < 50');
+  expect(filled(modelOf(asked, 'txn/lock-expired', { holds: true, values }).ran)).toBe(
+    '7 + 30 < 50',
+  );
 });
 
 test('a line breaks at the weakest operator first', async () => {
   const { ran } = modelOf(await after(), 'raft/vote-log');
-  const flat = (clause: Clause): string => (Array.isArray(clause) ? clause.map(flat).join('') : clause.text);
+  const flat = (clause: Clause): string =>
+    Array.isArray(clause) ? clause.map(flat).join('') : clause.text;
   const clauses = clausesOf(ran?.pieces ?? []);
   expect(clauses.map(flat)).toEqual(['term > myTerm || ', '(term === myTerm && index >= myIndex)']);
   expect((clauses[1] as Clause[]).map(flat)).toEqual(['(term === myTerm && ', 'index >= myIndex)']);
@@ -109,12 +119,20 @@ test('an assignment hides the rules that it asks for, with their twins and their
     assign(name);
     const hidden = hiddenIn(asked);
     const answers = hidden.map((id) => RULE_CODE[id]?.holds?.text);
-    const twins = Object.keys(RULE_CODE).filter((id) => answers.includes(RULE_CODE[id]?.holds?.text));
+    const twins = Object.keys(RULE_CODE).filter((id) =>
+      answers.includes(RULE_CODE[id]?.holds?.text),
+    );
     expect(hidden, name).not.toEqual([]);
     expect(twins.toSorted()).toEqual(hidden);
   }
   assign('vote');
-  expect(modelOf(asked, 'raft/vote-log')).toMatchObject({ ran: null, usual: null, words: null, finding: null, meanings: [] });
+  expect(modelOf(asked, 'raft/vote-log')).toMatchObject({
+    ran: null,
+    usual: null,
+    words: null,
+    finding: null,
+    meanings: [],
+  });
 });
 
 const OWN = JSON.stringify({
@@ -131,11 +149,14 @@ const OWN = JSON.stringify({
 test.each<[string, () => unknown]>([
   ['stored', () => keepExercise(OWN)],
   ['tested before a reload', () => noteWork('epochs-1', { rule: 'raftstore/epoch-current' })],
-  ['assigned', () => {
-    const read = readOwnRule(OWN);
-    if (!read.ok) throw new Error(read.reason);
-    noteAssignment({ tasks: [read.task] });
-  }],
+  [
+    'assigned',
+    () => {
+      const read = readOwnRule(OWN);
+      if (!read.ok) throw new Error(read.reason);
+      noteAssignment({ tasks: [read.task] });
+    },
+  ],
 ])('a teacher’s exercise that was %s hides its rule', async (_, pose) => {
   const asked = await after('rule raftstore/epoch-current {true}');
   expect(hiddenIn(asked)).toEqual([]);

@@ -11,10 +11,11 @@ import {
   type RuleCode,
   type ShownCode,
 } from '../../../projections/topics/rules/rule-code.ts';
-import { reasonedRule, verdictWords } from '../../../projections/topics/rules/rule-words.ts';
+import { hasFinding, reasonedRule, verdictWords } from '../../../projections/topics/rules/rule-words.ts';
 import { withPositions } from '../../../projections/explanations/why/answer/cause.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { isUnsolved } from '../../state/library/unsolved-rules.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
 
 export interface Meaning {
   readonly name: string;
@@ -48,7 +49,6 @@ export function ruleModel(asked: Asked, code: RuleCode, decision: Decision): Rul
   const usual = isHidden || override === null ? null : shownCode(code, plain);
   const record =
     holds === null || decision.record === null ? null : asked.records.numbered(decision.record);
-  const found = isHidden ? null : findingOf(asked, decision);
   const used = [ran, usual].flatMap((each) => each?.pieces ?? []).map(({ fact }) => fact);
   return {
     words: isHidden ? null : reasonedRule(rule),
@@ -59,14 +59,7 @@ export function ruleModel(asked: Asked, code: RuleCode, decision: Decision): Rul
     note: isHidden
       ? t('This rule’s code stays hidden until you have solved its exercise.')
       : noteOn(ran, decision),
-    finding:
-      record === null || found === null
-        ? null
-        : t('{node} decided this at {time}: {finding}.', {
-            node: nodeName(record.id.node),
-            time: seconds(record.at),
-            finding: found,
-          }),
+    finding: isHidden || record === null ? null : findingOf(asked, record, decision),
     decidedAt: record?.at ?? null,
     meanings: (exerciseMeanings(decision) ?? (isHidden ? [] : meaningsIn(code))).filter(
       ({ name }) => used.includes(name),
@@ -85,9 +78,14 @@ function everWritten(asked: Asked): string[] {
   ];
 }
 
-function findingOf({ world }: Asked, { rule, override, holds, values }: Decision): string | null {
-  if (override !== null || holds === null || values === null) return null;
-  return verdictWords(withPositions(world, { rule, holds, facts: values }));
+function findingOf({ world }: Asked, { id, at }: JournalRecord, decision: Decision): string {
+  const { rule, override, holds, values } = decision;
+  const node = nodeName(id.node);
+  const time = seconds(at);
+  if (override !== null || holds === null || values === null || !hasFinding(rule))
+    return t('{node} decided this at {time}.', { node, time });
+  const finding = verdictWords(withPositions(world, { rule, holds, facts: values }));
+  return t('{node} decided this at {time}: {finding}.', { node, time, finding });
 }
 
 function changeWords({ variants }: RuleCode, { override }: Decision): string | null {

@@ -76,7 +76,11 @@ export function Present() {
       <SceneMarks isAlone />
       {size !== null && size.height > 0 && <Wall size={size} />}
       <Foot />
-{isRule && <div className="present-rule"><RuleCover /></div>}
+      {isRule && (
+        <div className="present-rule">
+          <RuleCover />
+        </div>
+      )}
       <TalkButtons />
       {spot && <Spotlight />}
       {black && (
