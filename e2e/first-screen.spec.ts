@@ -159,6 +159,7 @@ test('a kill needs only the first files, which stay within their budget', async 
   const bytes = [...asked]
     .filter((path) => !next.test(path))
     .reduce((sum, path) => sum + gzipSync(readFileSync(join(root, 'dist', path))).length, 0);
+  console.log(`The first screen: ${bytes / 1000} kB`);
   expect(bytes / 1000, [...asked].join('\n')).toBeLessThan(BUDGET_KB);
 
   await page.evaluate(() => window.lab.stop());

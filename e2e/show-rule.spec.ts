@@ -1,6 +1,6 @@
 // From what happened to the line of code that decided it, and on to What if and the rule's exercise.
 
-import { nodeOf, story } from './support/bench.ts';
+import { story } from './support/bench.ts';
 import { openStopped, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { settled } from './support/settled.ts';
@@ -42,8 +42,11 @@ test('a refused vote, a commit, a write conflict and a reader at a lock are thre
     expectCode(button(story(page), row), code, story(page));
   await openStopped(page, `?bench&seed=2&clients=2${REST}`);
   await runAll(page, 'wait 3s', 'isolate s3', 'put ann 1', 'wait 500ms', 'kill leader', 'heal');
-  await runAll(page, 'set-timer s3 1100ms s1 1900ms', 'wait 1500ms');
-  await expectCode(nodeOf(page, 's3'), /^term > myTerm .*; index = 6; myIndex = 7; Result: false$/);
+  await runAll(page, 'set-timer s1 1900ms', 'wait 1200ms', 'campaign s3', 'wait 55ms');
+  await expectCode(
+    page.locator('main [data-message^="s1#"]').last(),
+    /^term > myTerm .*; index = 6; myIndex = 7; Result: false$/,
+  );
   await expect(panel(page).getByRole('heading')).toBeFocused();
   await expect(panel(page)).toContainText('Raft §5.4.1 · raft-rs is_up_to_date');
   expect(await axeFindings(page)).toEqual([]);
@@ -69,4 +72,13 @@ test('a refused vote, a commit, a write conflict and a reader at a lock are thre
   await fromStory(/You asked to read x/, /^lockTs <= readTs .*; lockTs = \d;.*Result: true$/);
   await button(page, 'Write it yourself').click();
   await expect(page).toHaveURL(/\?rule=lock/);
+});
+
+test('in a talk the rule is a slide, and Esc returns to the talk', async ({ page }) => {
+  await openStopped(page, `?scene=who-can-win&step=5&present${REST}`);
+  await button(page, 'Show the rule').press('Enter');
+  await expect(panel(page).getByRole('img')).toHaveAccessibleName(/^term > myTerm .*false$/);
+  await page.keyboard.press('Escape');
+  await expect(panel(page)).toBeHidden();
+  await expect(page).toHaveURL(/&present/);
 });

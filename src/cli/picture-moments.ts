@@ -55,8 +55,10 @@ const REFUSED_VOTE = [
   'wait 500ms',
   'kill leader',
   'heal',
-  'set-timer s3 1100ms s1 1900ms',
-  'wait 1500ms',
+  'set-timer s1 1900ms',
+  'wait 1200ms',
+  'campaign s3',
+  'wait 55ms',
 ];
 
 export const MOMENTS: Readonly<Record<ViewName | 'bank' | 'traffic' | 'rule', Moment>> = {
@@ -97,7 +99,7 @@ export const MOMENTS: Readonly<Record<ViewName | 'bank' | 'traffic' | 'rule', Mo
   rule: async (demo) => {
     await demo.open('?bench&seed=2&present=0', EXACT);
     for (const line of REFUSED_VOTE) await demo.run(line);
-    await demo.loom.locator('[data-node="s3"]').first().click();
+    await demo.loom.locator('main [data-message^="s1#"]').last().click();
     await demo.loom.getByRole('button', { name: 'Why?' }).click();
     await demo.loom.getByRole('button', { name: 'Show the rule' }).click();
     await demo.loom.locator('.rule-expression').waitFor();

@@ -41,7 +41,7 @@ function OpenRule({ decision, sentence, isAboutDecision = false }: ShownRule): R
           <Icon name="left" />
           {t('Back')}
         </button>
-        <span>{sourceWords(rule)}</span>
+        <small>{sourceWords(rule)}</small>
       </p>
       <WholeLines className="rule-body">
         <h2 ref={heading} tabIndex={-1}>

@@ -55,6 +55,12 @@ const firstChange = (subject: Subject): Change =>
     ? { type: 'remove', index: subject - 1 }
     : { type: 'rule-off', ...subject };
 
+/** A reader often stops time at the very decision, before a missing rule could make any difference. */
+function longEnough(recording: Recording, subject: Subject): Recording {
+  const at = typeof subject === 'number' ? 0 : Math.min(TIME_MAX, subject.at + LONGER);
+  return at > (recording.end?.at ?? 0) ? { ...recording, end: { at, after: null } } : recording;
+}
+
 /** An address may name a command or a time that this run does not have. */
 function openingProblem(recording: Recording, subject: Subject): string | null {
   const problem = changeProblem(recording, firstChange(subject));
@@ -98,7 +104,7 @@ export function WhatIfView({ subject }: { subject: Subject }) {
 }
 
 function Comparison({ given, subject }: { given: Recording; subject: Subject }) {
-  const [recording, setRecording] = useState(given);
+  const [recording, setRecording] = useState(() => longEnough(given, subject));
   const ownTitle = useAskedWhatIf(({ asked }) =>
     asked?.number === subject && isCurrent(asked.visit) ? asked.question : null,
   );
