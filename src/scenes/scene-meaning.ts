@@ -17,6 +17,7 @@ import type { FieldPath, FieldProblem } from '../lab/syntax/field-path.ts';
 import { mainText, type Text } from '../language/authored.ts';
 import { t } from '../language/translate.ts';
 import { named, type Picture } from '../projections/pictures/views/names.ts';
+import { steerLines } from './steer-lines.ts';
 
 type Problem = FieldProblem | null;
 
@@ -73,24 +74,6 @@ function steerWrong(scene: Scene): Problem {
     }
   }
   return null;
-}
-
-/** The console lines that carry out one entry of `steer`. */
-// Untranslated: these are console lines.
-export function steerLines(steer: Scene['steer'][number]): string[] {
-  if ('electionTimeout' in steer) {
-    const timers = Object.entries(steer.electionTimeout).map(([node, wait]) => `${node} ${wait}`);
-    return [`set-timer r1 ${timers.join(' ')}`];
-  }
-  if ('latency' in steer) {
-    const { from, to, ms } = steer.latency;
-    return [`link ${from} ${to} ${ms}ms`];
-  }
-  if ('drop' in steer) return [`cut ${steer.drop.from} ${steer.drop.to}`];
-  const { kind, from, to } = steer.hold;
-  return [
-    `hold ${kind}${from === undefined ? '' : ` from ${from}`}${to === undefined ? '' : ` to ${to}`}`,
-  ];
 }
 
 function scriptWrong(scene: Scene): Problem {

@@ -10,7 +10,7 @@ import { ruleIdOf } from '../sim/broken-rules.ts';
 import { t, paragraph } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
 import { WITHHELD, type Ask, type OtherWorld, type Scene, type Step } from './scene-format.ts';
-import { steerLines } from './scene-meaning.ts';
+import { steerLines } from './steer-lines.ts';
 import { plainText, type StepTexts } from './scene-words.ts';
 import {
   bindValues,

@@ -12,6 +12,8 @@ const LANGUAGE = /([\w-]+)\.language\.js$/;
 const SCRAMBLED = 'scrambled';
 /** No message may have a skeleton (message-check.mjs), so the first download does without their parser. */
 const SKELETON_PARSER = /@formatjs[\\/]icu-skeleton-parser/;
+/** Only a skeleton reaches this call, which would bring along a table of every country's time format. */
+const TIME_FORMATS = 'getBestPattern(skeleton, this.locale)';
 const NO_SKELETONS = `const refuse = () => { throw new Error('A message has a skeleton.'); };
 export { refuse as parseDateTimeSkeleton, refuse as parseNumberSkeleton, refuse as parseNumberSkeletonFromString };`;
 
@@ -66,6 +68,10 @@ export const languages = () => ({
       if (code !== SCRAMBLED) this.addWatchFile(translationsPath(code));
       return { code: await languageModule(code), map: { mappings: '' } };
     },
+  },
+  transform: {
+    filter: { id: /icu-messageformat-parser/ },
+    handler: (code) => ({ code: code.replace(TIME_FORMATS, 'skeleton'), map: null }),
   },
   transformIndexHtml: () => [
     {

@@ -1,8 +1,7 @@
 // Which storms show that a rule is needed: each rule is switched off under the profile for its chapter.
 
 import { t } from '../language/translate.ts';
-import { equivalentMutation } from '../projections/topics/rules/mutation-words.ts';
-import { HARMLESS_ALONE } from '../projections/topics/rules/rule-reasons.ts';
+import { equivalentMutation, HARMLESS_ALONE } from '../projections/topics/rules/mutation-words.ts';
 import { ALL_RULES, CORRECTIONS, lackedBy } from '../tikv/node/all-rules.ts';
 import * as pdGroupRules from '../tikv/pd/group-rules.ts';
 import * as forcedLeaderRules from '../tikv/raftstore/forced-leader-rules.ts';

@@ -25,7 +25,7 @@ import {
 } from '../storage/cluster-list.ts';
 import { DatabaseWatch, type Interruption } from '../storage/database-watch.ts';
 import { isAllStored } from '../protocol/storage-advice.ts';
-import { persistently, storeAgain } from './store-again.ts';
+import { persistently } from './persistently.ts';
 import type { ClusterHistories } from './cluster-histories.ts';
 import { listClusters } from './cluster-rows.ts';
 import { RerunEnded, openElsewhere, refusalOf } from './switch-refusals.ts';
@@ -192,7 +192,10 @@ export class ClusterSwitcher {
         const entry = must(this.#entry, 'an open cluster');
         const reconnect = (): Promise<SessionDb> => this.#reconnect(entry);
         const keep = (next: ClusterEntry): Promise<void> => this.#keep(next);
-        await running.lab.serve(() => storeAgain(cluster, running, { entry, reconnect, keep }));
+        await running.lab.serve(async () => {
+          const { storeAgain } = await cluster.loadSoon();
+          await storeAgain(cluster, running, { entry, reconnect, keep });
+        });
         // The lock may have gone with the databases.
         if (this.#held !== null) await this.#claim(entry);
       }

@@ -1,5 +1,5 @@
-// What the first screen's cluster can do without for a moment: the judges, conditions, links, histories, and the other
-// ways to start. Every other cluster waits for them.
+// What the first screen's cluster can do without for a moment: the judges, conditions, links, histories, restoring lost
+// databases, and the other ways to start. Every other cluster waits for them.
 
 export * from '../../lab/lab-parts.ts';
 export { ProgramCalls } from '../../lab/client/program-calls.ts';
@@ -9,6 +9,7 @@ export { readLink } from '../../lab/recording/moment-link.ts';
 export { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 export { divergenceOf } from '../../lab/recording/divergence.ts';
 export { startFromDisks, withoutRecording } from './from-disks.ts';
+export { storeAgain } from './store-again.ts';
 export { startRecording } from './start-recording.ts';
 export { disksOf, isAsLeft, startAgain } from './start-again.ts';
 export { dataOn, lostAmong, withPd } from '../storage/lost-disks.ts';

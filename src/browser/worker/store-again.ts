@@ -3,7 +3,6 @@
 // (architecture.md#losing-the-databases)
 
 import { assert } from '../../base/assert.ts';
-import { DamagedData, isQuotaExceeded } from '../protocol/stored.ts';
 import { nextOf, type ClusterEntry } from '../storage/cluster-list.ts';
 import type { SessionDb } from '../storage/session-db.ts';
 import { dropGeneration } from './generations.ts';
@@ -12,6 +11,7 @@ import { goOnInMemory, storeAndGoOn, storeRecording, whole } from './live-cluste
 import { QUIET_MS, rehearse, type Rehearsal } from './rehearsal.ts';
 import type { RunningCluster } from './running-cluster.ts';
 import { type Running, replaceLive } from './running.ts';
+import { persistently } from './persistently.ts';
 
 interface Keeping {
   readonly entry: ClusterEntry;
@@ -19,21 +19,6 @@ interface Keeping {
   reconnect(): Promise<SessionDb>;
   /** Stores and shows the cluster's row. */
   keep(entry: ClusterEntry): Promise<void>;
-}
-
-const TRIES = 5;
-const AGAIN_MS = 100;
-
-/** The browser may still be deleting databases, so the first failures are not final. */
-export async function persistently<T>(work: () => Promise<T>): Promise<T> {
-  for (let tries = 1; ; tries++)
-    try {
-      return await work();
-    } catch (error) {
-      const isFinal = isQuotaExceeded(error) || (error instanceof DamagedData && error.later);
-      if (isFinal || tries === TRIES) throw error;
-      await new Promise((again) => setTimeout(again, tries * AGAIN_MS));
-    }
 }
 
 /** Call it in the lab's turn. If it throws, the cluster goes on in memory. */

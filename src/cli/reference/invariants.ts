@@ -1,8 +1,11 @@
 // The tables of invariants.md, taken from the judges and the rules themselves.
 
 import { invariantWords } from '../../projections/topics/rules/invariant-words.ts';
-import { brokenName, mutations } from '../../projections/topics/rules/mutation-words.ts';
-import { HARMLESS_ALONE } from '../../projections/topics/rules/rule-reasons.ts';
+import {
+  brokenName,
+  mutations,
+  HARMLESS_ALONE,
+} from '../../projections/topics/rules/mutation-words.ts';
 import { ruleWords } from '../../projections/topics/rules/rule-words.ts';
 import { RULE_NAMES } from '../../sim/broken-rules.ts';
 import { allJudges } from '../../sim/judges/invariant-monitor.ts';

@@ -1,7 +1,7 @@
 // The picture for those who listen: the cluster as lists, and the headline, politely and not too often.
 
 import { memo, useEffect, useEffectEvent, useState } from 'react';
-import { transactionsInSight } from '../../projections/topics/transactions/transaction.ts';
+import { transactionsInSight } from '../../projections/topics/transactions/in-sight.ts';
 import type { World } from '../../projections/state/world.ts';
 import { isBackground, isHeartbeat } from '../../projections/topics/network/message-kind.ts';
 import { doomWords } from '../../projections/topics/network/loss-words.ts';

@@ -15,7 +15,8 @@ import { toggleDrawer, type DrawerPart } from '../state/selection/panels.ts';
 import { logBounds } from '../views/logs/log-model.ts';
 import { LogView } from '../views/logs/log-view.tsx';
 import { useModel } from '../state/cluster/live.ts';
-import { useManyRegions, useRegionShown } from '../state/view/use-view.ts';
+import { useManyRegions } from '../state/view/use-view.ts';
+import { useRegionShown } from '../state/view/regions-shown.ts';
 
 interface PartProps {
   readonly part: DrawerPart;

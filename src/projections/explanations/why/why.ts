@@ -6,7 +6,7 @@ import { t } from '../../../language/translate.ts';
 import type { RecordId } from '../../../sim/record-id.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { atNow, type Asked } from '../../topics/journal/search.ts';
-import { reasonedRule } from '../../topics/rules/rule-words.ts';
+import { reasonedRule } from '../../topics/rules/rule-reasons.ts';
 import { clock, series } from '../../state/format.ts';
 import { isRepeat, reasonSentence, type Brief } from './answer/brief.ts';
 import { chainOf, type Step } from './answer/chain.ts';

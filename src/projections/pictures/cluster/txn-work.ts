@@ -10,12 +10,8 @@ import type { Operation } from '../../state/clients.ts';
 import { capital, listed } from '../../state/format.ts';
 import type { Transaction } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
-import {
-  attemptsOf,
-  keysEnded,
-  lockedKeys,
-  valuesRead,
-} from '../../topics/transactions/transaction.ts';
+import { attemptsOf, keysEnded, lockedKeys } from '../../topics/transactions/transaction.ts';
+import { valuesRead } from '../../topics/transactions/values-read.ts';
 import {
   lacksLeader,
   lockWaits,

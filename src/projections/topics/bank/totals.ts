@@ -3,8 +3,8 @@
 import { t } from '../../../language/translate.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
-import { valuesRead } from '../transactions/transaction.ts';
 import { type Bank, totalBefore } from './bank.ts';
+import { valuesRead } from '../transactions/values-read.ts';
 
 export interface Totals {
   /** Both are sums with their terms, such as `70 + 130 = 200`. */

@@ -3,7 +3,6 @@
 import { paragraph, t } from '../../../language/translate.ts';
 import { ruleIdOf } from '../../../sim/broken-rules.ts';
 import { ruleById } from '../../../tikv/node/all-rules.ts';
-import { HARMLESS_ALONE } from './rule-reasons.ts';
 import { ruleWords } from './rule-words.ts';
 
 const MUTATIONS: Readonly<Record<string, () => string>> = {
@@ -73,3 +72,19 @@ export const mutations = (): (readonly [id: string, words: string])[] =>
   Object.entries(MUTATIONS)
     .filter(([id]) => ruleIdOf(id) !== null)
     .map(([id, words]) => [id, words()]);
+
+/** Rules that do no harm when they alone are broken, and why. */
+export const HARMLESS_ALONE: Readonly<Record<string, () => string>> = {
+  'client/options-in-transactions': () => t('The leader gives the same answer as a follower.'),
+  'client/release-unanswered-locks': () => t('A lock that is left behind expires.'),
+  'pd/name-holdup': () => t('It changes only which store a failed recovery names.'),
+  'raft/append-commit-bound': () =>
+    t('Appends begin where two logs part, so they leave nothing wrong behind.'),
+  'raft/conf-change-joint': () => t('The store refuses such a change before Raft sees it.'),
+  'raft/conf-change-pending': () => t('The store refuses such a change before Raft sees it.'),
+  'raft/snapshot-member': () => t('The store refuses such a snapshot before Raft sees it.'),
+  'raft/snapshot-newer': () => t('Snapshots arrive in the order in which they were sent.'),
+  'raft/transfer-caught-up': () => t('A peer that lacks entries loses the election.'),
+  'raft/vote-priority': () => t('All peers have the same priority.'),
+  'raftstore/read-own-term': () => t('Raft checks the same before it answers.'),
+};

@@ -1,6 +1,7 @@
 // Why a rule is there: what would go wrong without it. Rules that give their reason themselves are not here.
 
-import { t } from '../../../language/translate.ts';
+import { t, paragraph } from '../../../language/translate.ts';
+import { ruleWords } from './rule-words.ts';
 
 export const REASONS: Readonly<Record<string, () => string>> = {
   'raft/election-timeout': () => t('A leader that crashes cannot announce it.'),
@@ -219,18 +220,7 @@ export const REASONS: Readonly<Record<string, () => string>> = {
     t('It would delete versions that a transaction still reads.'),
 };
 
-/** Rules that do no harm when they alone are broken, and why. */
-export const HARMLESS_ALONE: Readonly<Record<string, () => string>> = {
-  'client/options-in-transactions': () => t('The leader gives the same answer as a follower.'),
-  'client/release-unanswered-locks': () => t('A lock that is left behind expires.'),
-  'pd/name-holdup': () => t('It changes only which store a failed recovery names.'),
-  'raft/append-commit-bound': () =>
-    t('Appends begin where two logs part, so they leave nothing wrong behind.'),
-  'raft/conf-change-joint': () => t('The store refuses such a change before Raft sees it.'),
-  'raft/conf-change-pending': () => t('The store refuses such a change before Raft sees it.'),
-  'raft/snapshot-member': () => t('The store refuses such a snapshot before Raft sees it.'),
-  'raft/snapshot-newer': () => t('Snapshots arrive in the order in which they were sent.'),
-  'raft/transfer-caught-up': () => t('A peer that lacks entries loses the election.'),
-  'raft/vote-priority': () => t('All peers have the same priority.'),
-  'raftstore/read-own-term': () => t('Raft checks the same before it answers.'),
-};
+/** The rule with what would go wrong without it. */
+export function reasonedRule(rule: string): string {
+  return paragraph([ruleWords(rule), REASONS[rule]?.() ?? null]);
+}

@@ -1,11 +1,10 @@
 // The rules by name: what each says, and what a verdict found. The numbers are the verdict's facts.
 
 import type { Plain } from '../../../base/plain.ts';
-import { paragraph, t } from '../../../language/translate.ts';
+import { t } from '../../../language/translate.ts';
 import { journalWords } from '../journal/journal-sentences.ts';
 import { CLIENT_RULES } from './client-rules.ts';
 import { RAFT_RULES } from './raft-rules.ts';
-import { REASONS } from './rule-reasons.ts';
 import type { RuleWords } from './rule-entry.ts';
 import { STALE_READ_RULES } from './stale-read-rules.ts';
 import { STORE_RULES } from './store-rules.ts';
@@ -51,11 +50,6 @@ export const hasFinding = (rule: string): boolean => RULES[rule]?.found !== unde
 /** The rule as a sentence; its id where it has no words yet. */
 export function ruleWords(rule: string): string {
   return RULES[rule]?.rule() ?? rule;
-}
-
-/** The rule with what would go wrong without it. */
-export function reasonedRule(rule: string): string {
-  return paragraph([ruleWords(rule), REASONS[rule]?.() ?? null]);
 }
 
 export const KNOWN_RULES: readonly string[] = Object.keys(RULES);

@@ -48,7 +48,7 @@ export function txnState(txn: Transaction): TxnState {
 }
 
 /** Until it locks something, or ends. */
-function isDeadlocked({ deadlock, keys, endedAt }: Transaction): boolean {
+export function isDeadlocked({ deadlock, keys, endedAt }: Transaction): boolean {
   if (deadlock === null || endedAt !== null) return false;
   return keys.every(({ lockedAt }) => (lockedAt ?? 0) <= deadlock.at);
 }
@@ -110,73 +110,8 @@ export function expiryOf(world: World, { startTs, ttl }: Pick<LockRow, 'startTs'
   return physicalOf(world.pd.timestamp) > dueMs ? Math.min(due, world.at) : due;
 }
 
-/** How long a transaction that is over stays in sight. */
-const STAYS: Micros = 500_000;
-
 /** When nothing was left of it; null: its client is at it, or a lock of it is still there. */
 export function overAt(txn: Transaction): Micros | null {
   if (txn.endedAt === null || lockedKeys(txn).length > 0) return null;
   return Math.max(txn.endedAt, ...txn.keys.map(({ endedAt }) => endedAt ?? 0));
-}
-
-/** Transactions that are under way or were a moment ago, those first that hold up others or are held up. */
-export function transactionsInSight(world: World, now: Micros): Transaction[] {
-  const { list } = world.transactions;
-  const blocking = new Set(list.flatMap(({ waits }) => (waits === null ? [] : [waits.lockTs])));
-  const rankOf = (txn: Transaction): number | null => {
-    const over = overAt(txn);
-    // Of one that only read, nothing is left to see.
-    if (over !== null) return txn.keys.length > 0 && over + STAYS > now ? 4 : null;
-    if (txn.waits !== null || blocking.has(txn.startTs) || isDeadlocked(txn)) return 0;
-    if (lockedKeys(txn).length > 0) return 1;
-    return txn.phase === 'open' ? 3 : 2;
-  };
-  return list
-    .flatMap((txn) => {
-      const rank = rankOf(txn);
-      return rank === null ? [] : [{ txn, rank }];
-    })
-    .toSorted((a, b) => a.rank - b.rank || b.txn.startTs - a.txn.startTs)
-    .map(({ txn }) => txn);
-}
-
-/** In the order in which they began, but who waits stands behind the one it waits for. */
-export function besideBlockers<Row extends Waiting>(rows: readonly Row[]): Row[] {
-  const left = new Set(rows.toSorted((a, b) => a.startTs - b.startTs));
-  const placed: Row[] = [];
-  const place = (row: Row) => {
-    if (!left.delete(row)) return;
-    placed.push(row);
-    for (const other of [...left]) if (other.waits?.lockTs === row.startTs) place(other);
-  };
-  const here = new Set(rows.map(({ startTs }) => startTs));
-  for (const row of [...left]) if (row.waits === null || !here.has(row.waits.lockTs)) place(row);
-  for (const row of [...left]) place(row);
-  return placed;
-}
-
-interface Waiting {
-  readonly startTs: number;
-  readonly waits: { readonly lockTs: number } | null;
-}
-
-/** The values that its client was given for single keys. */
-export function valuesRead(
-  world: World,
-  { client, begunAt, lastOp, reads }: Transaction,
-): Map<Bytes, Bytes> {
-  const got = new Map<Bytes, Bytes>();
-  for (const { op, request, outcome, endedAt } of world.clients[client]?.ended ?? []) {
-    if (op > lastOp) continue;
-    if (request.type !== 'txn-get' || outcome?.status !== 'ok' || (endedAt ?? 0) <= begunAt)
-      continue;
-    const { result } = outcome;
-    if (
-      result.type === 'get' &&
-      result.value !== null &&
-      reads.some(({ key }) => key === request.key)
-    )
-      got.set(request.key, result.value);
-  }
-  return got;
 }

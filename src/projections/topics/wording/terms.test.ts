@@ -3,7 +3,8 @@ import { ENGLISH, setLanguage } from '../../../language/translate.ts';
 import { allJudges } from '../../../sim/judges/invariant-monitor.ts';
 import { brokenWords } from '../rules/broken-words.ts';
 import { invariantWords } from '../rules/invariant-words.ts';
-import { KNOWN_RULES, reasonedRule, ruleWords } from '../rules/rule-words.ts';
+import { KNOWN_RULES, ruleWords } from '../rules/rule-words.ts';
+import { reasonedRule } from '../rules/rule-reasons.ts';
 import { TERMS, termsIn, termsOf } from './terms.ts';
 
 test('a term is explained in two short lines, and not with itself', () => {

@@ -22,9 +22,8 @@ import { showSelection, toggleEventColumns, usePanels } from '../../state/select
 import { select, useViewer, type Selection } from '../../state/selection/viewer-store.ts';
 import { useTempo } from '../../state/cluster/tempo.ts';
 import { useLines, useLive, useModel, useSessionState } from '../../state/cluster/live.ts';
-import { usePinned } from '../../state/view/pins.ts';
 import { useInSceneVoice } from '../../state/lesson/scene-lines.ts';
-import { useManyRegions } from '../../state/view/use-view.ts';
+import { usePinned, useManyRegions } from '../../state/view/use-view.ts';
 import { EventLog } from './event-log.tsx';
 import { GlyphMark } from '../job-frame/glyph.tsx';
 import { JobHead } from '../job-frame/job-frame.tsx';

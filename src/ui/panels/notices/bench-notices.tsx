@@ -8,8 +8,7 @@ import { useLive } from '../../state/cluster/live.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useScreenKind } from '../../components/use-size.ts';
 import { usePanels } from '../../state/selection/panels.ts';
-import { usePinned } from '../../state/view/pins.ts';
-import { useView } from '../../state/view/use-view.ts';
+import { usePinned, useView } from '../../state/view/use-view.ts';
 import { useHandLine } from '../action-bar/hand-line.ts';
 import { PictureNotices } from './picture-notices.tsx';
 

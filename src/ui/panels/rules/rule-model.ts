@@ -11,11 +11,8 @@ import {
   type RuleCode,
   type ShownCode,
 } from '../../../projections/topics/rules/rule-code.ts';
-import {
-  hasFinding,
-  reasonedRule,
-  verdictWords,
-} from '../../../projections/topics/rules/rule-words.ts';
+import { hasFinding, verdictWords } from '../../../projections/topics/rules/rule-words.ts';
+import { reasonedRule } from '../../../projections/topics/rules/rule-reasons.ts';
 import { withPositions } from '../../../projections/explanations/why/answer/cause.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { isUnsolved } from '../../state/library/unsolved-rules.ts';

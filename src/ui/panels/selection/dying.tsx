@@ -13,7 +13,7 @@ import { accountsFor, killAt } from '../../actions/kill-at.ts';
 import { focusByArrows } from '../../components/arrow-focus.ts';
 import { Icon } from '../../components/icon.tsx';
 import { useLive, useModel } from '../../state/cluster/live.ts';
-import { usePinned } from '../../state/view/pins.ts';
+import { usePinned } from '../../state/view/use-view.ts';
 
 type Place = readonly [step: CommitStep, ends: 'dropped' | 'undone' | 'finished', when: string];
 

@@ -7,7 +7,7 @@ import { offerKillSteps } from '../../actions/offer-kill-steps.ts';
 import { Button } from '../../components/button.tsx';
 import { useModel } from '../../state/cluster/live.ts';
 import { select } from '../../state/selection/viewer-store.ts';
-import { usePinned } from '../../state/view/pins.ts';
+import { usePinned } from '../../state/view/use-view.ts';
 import { Totals } from '../../views/cluster/totals.tsx';
 import { CompareButton } from '../../views/commit-paths/compare-button.tsx';
 import { Rows } from './fact-parts.tsx';

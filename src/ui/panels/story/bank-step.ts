@@ -11,7 +11,7 @@ import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { type Live, useLive, useSessionState, useStageModel } from '../../state/cluster/live.ts';
-import { usePinned } from '../../state/view/pins.ts';
+import { usePinned } from '../../state/view/use-view.ts';
 import { moveTogether, startTransfer, tellersOf } from '../../actions/move-money.ts';
 import { openBank, useOpening } from '../../actions/open-bank.ts';
 import { runLine } from '../../actions/tools.ts';

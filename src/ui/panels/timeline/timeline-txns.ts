@@ -4,7 +4,8 @@
 import { t } from '../../../language/translate.ts';
 import type { Transaction } from '../../../projections/state/mvcc.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { besideBlockers, txnOf } from '../../../projections/topics/transactions/transaction.ts';
+import { besideBlockers } from '../../../projections/topics/transactions/in-sight.ts';
+import { txnOf } from '../../../projections/topics/transactions/transaction.ts';
 import { txnName } from '../../../projections/topics/transactions/txn-words.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { txnStateWords } from '../../../projections/topics/transactions/progress-words.ts';

@@ -13,7 +13,7 @@ import { useFittingScale } from '../../components/use-fitting-scale.ts';
 import { useSize } from '../../components/use-size.ts';
 import { navigate, routeNow } from '../../navigation/navigate.ts';
 import { regionShown } from '../../state/cluster/readings.ts';
-import { needsColumns } from '../../state/view/use-view.ts';
+import { needsColumns } from '../../state/view/regions-shown.ts';
 import { DetachedPicture } from '../../views/cluster/detached-picture.tsx';
 import { useEndings, type FindScene } from './use-endings.ts';
 

@@ -24,7 +24,7 @@ import { useSessionState, useStageModel } from '../../state/cluster/live.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { useWhy } from '../../state/selection/why-store.ts';
 import { PictureNotices } from '../../panels/notices/picture-notices.tsx';
-import { useNeedsColumns, useRegionShown } from '../../state/view/use-view.ts';
+import { useNeedsColumns, useRegionShown } from '../../state/view/regions-shown.ts';
 import { FittedPicture } from '../../views/cluster/fitted-picture.tsx';
 import { FirstVisit } from '../first-visit/first-visit.tsx';
 import { LearnBar } from '../bars/learn-bar.tsx';

@@ -10,8 +10,7 @@ import {
   replacesCluster,
 } from '../../../projections/pictures/views/names.ts';
 import { toolActions } from '../../actions/table/hand-actions.ts';
-import { usePinned } from '../../state/view/pins.ts';
-import { useView } from '../../state/view/use-view.ts';
+import { usePinned, useView } from '../../state/view/use-view.ts';
 import { Button } from '../../components/button.tsx';
 import type { Box } from '../../drawing/geometry.ts';
 import { useSize, type Size } from '../../components/use-size.ts';

@@ -10,7 +10,7 @@ import { capital } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { regionShown } from '../../state/cluster/readings.ts';
-import { needsColumns } from '../../state/view/use-view.ts';
+import { needsColumns } from '../../state/view/regions-shown.ts';
 import { DetachedPicture } from '../../views/cluster/detached-picture.tsx';
 import { tileIds } from '../../views/cluster/layout/glide.ts';
 import { idOf } from '../../views/cluster/layout/layout.ts';

@@ -3,20 +3,10 @@
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { recall, remember } from '../../platform/memory.ts';
-import { isApart, usePins } from './use-view.ts';
 import { setViewer, useViewer, type ViewerState } from '../selection/viewer-store.ts';
 
 /** More have no room. */
 export const PINS_MAX = 4;
-
-const NONE: readonly Bytes[] = [];
-
-/** None where something else is shown: other views have every key or none. A scene has accounts of its own. */
-export function usePinned(): readonly Bytes[] {
-  const pinned = usePins();
-  const apart = useViewer((viewer) => isApart(viewer.view));
-  return apart ? NONE : pinned;
-}
 
 /** The view with these keys pinned too, in the order of keys, as the Regions are. */
 export function withPins(...keys: readonly Bytes[]): Partial<ViewerState> {

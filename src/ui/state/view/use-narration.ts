@@ -3,7 +3,7 @@
 import { invitation } from '../../../projections/explanations/narrator/accounts.ts';
 import { narration, useSpeaker } from './narration.ts';
 import { useModel } from '../cluster/live.ts';
-import { usePinned } from './pins.ts';
+import { usePinned } from './use-view.ts';
 import { useBrokenInvariants } from './use-violations.ts';
 import { useViewWords } from '../selection/view-words.ts';
 import type { Told } from '../../../projections/explanations/narrator/told.ts';

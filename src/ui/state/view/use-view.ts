@@ -4,9 +4,7 @@ import { useMemo } from 'react';
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { hasManyRegions } from '../../../projections/topics/cluster/questions.ts';
-import { showsTraffic } from '../../../projections/pictures/cluster/traffic/shown.ts';
-import type { World } from '../../../projections/state/world.ts';
-import type { Micros, RegionId } from '../../../tikv/ids.ts';
+import type { RegionId } from '../../../tikv/ids.ts';
 import {
   familyOf,
   named,
@@ -17,29 +15,21 @@ import {
 } from '../../../projections/pictures/views/names.ts';
 import { routeNow, useRoute } from '../../navigation/navigate.ts';
 import { pictureShown, useScene } from '../lesson/scene-store.ts';
-import { type Live, usePacedModel, useShown, useStageModel } from '../cluster/live.ts';
+import { type Live, usePacedModel, useShown } from '../cluster/live.ts';
 import { regionShown } from '../cluster/readings.ts';
 import { demoViewOf, useViewer } from '../selection/viewer-store.ts';
 import { hasCalls, useHasCalls } from '../cluster/program.ts';
+import { needsColumns, useNeedsColumns } from './regions-shown.ts';
 
 /** When a key or button is pressed: the Region that all views look at. */
 export const regionNow = ({ source }: Live): RegionId =>
   regionShown(source.world, useViewer.getState().region);
-
-const givenRegion = (_world: World, _now: Micros, region: RegionId): RegionId => region;
-
-export const useRegionShown = (): RegionId => useStageModel(givenRegion);
 
 /** The first split must be noticed in the frame that draws it. Otherwise the picture of one Region would lose half of its keys. */
 export function useManyRegions(): boolean {
   const isCalm = hasManyRegions(useShown().world);
   return usePacedModel(isCalm, hasManyRegions, []);
 }
-
-export const needsColumns = (world: World): boolean => hasManyRegions(world) || showsTraffic(world);
-
-export const useNeedsColumns = (): boolean =>
-  usePacedModel(needsColumns(useShown().world), needsColumns, []);
 
 const NONE: readonly Bytes[] = [];
 
@@ -142,4 +132,11 @@ export function useOfAllRegions(): boolean {
   const view = useView();
   const chosen = useViewer((viewer) => viewer.region);
   return view === 'weave' && chosen === null;
+}
+
+/** None where something else is shown: other views have every key or none. A scene has accounts of its own. */
+export function usePinned(): readonly Bytes[] {
+  const pinned = usePins();
+  const apart = useViewer((viewer) => isApart(viewer.view));
+  return apart ? NONE : pinned;
 }

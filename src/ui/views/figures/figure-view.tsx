@@ -20,7 +20,7 @@ import {
   stepShown,
   useScene,
 } from '../../state/lesson/scene-store.ts';
-import { useRegionShown } from '../../state/view/use-view.ts';
+import { useRegionShown } from '../../state/view/regions-shown.ts';
 import type { ViewProps } from '../../drawing/view-props.ts';
 import type { DrawingProps } from './kit/drawing.ts';
 import { Track, TRACK } from './kit/handle.tsx';

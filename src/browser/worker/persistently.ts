@@ -1,0 +1,18 @@
+// Retries work on the databases after the browser has closed or deleted them.
+
+import { DamagedData, isQuotaExceeded } from '../protocol/stored.ts';
+
+const TRIES = 5;
+const AGAIN_MS = 100;
+
+/** The browser may still be deleting databases, so the first failures are not final. */
+export async function persistently<T>(work: () => Promise<T>): Promise<T> {
+  for (let tries = 1; ; tries++)
+    try {
+      return await work();
+    } catch (error) {
+      const isFinal = isQuotaExceeded(error) || (error instanceof DamagedData && error.later);
+      if (isFinal || tries === TRIES) throw error;
+      await new Promise((again) => setTimeout(again, tries * AGAIN_MS));
+    }
+}

@@ -1,0 +1,50 @@
+// Which transactions a picture or a list shows, and in what order.
+
+import type { Micros } from '../../../tikv/ids.ts';
+import type { Transaction } from '../../state/mvcc.ts';
+import type { World } from '../../state/world.ts';
+import { isDeadlocked, lockedKeys, overAt } from './transaction.ts';
+
+/** How long a transaction that is over stays in sight. */
+const STAYS: Micros = 500_000;
+
+/** Transactions that are under way or were a moment ago, those first that hold up others or are held up. */
+export function transactionsInSight(world: World, now: Micros): Transaction[] {
+  const { list } = world.transactions;
+  const blocking = new Set(list.flatMap(({ waits }) => (waits === null ? [] : [waits.lockTs])));
+  const rankOf = (txn: Transaction): number | null => {
+    const over = overAt(txn);
+    // Of one that only read, nothing is left to see.
+    if (over !== null) return txn.keys.length > 0 && over + STAYS > now ? 4 : null;
+    if (txn.waits !== null || blocking.has(txn.startTs) || isDeadlocked(txn)) return 0;
+    if (lockedKeys(txn).length > 0) return 1;
+    return txn.phase === 'open' ? 3 : 2;
+  };
+  return list
+    .flatMap((txn) => {
+      const rank = rankOf(txn);
+      return rank === null ? [] : [{ txn, rank }];
+    })
+    .toSorted((a, b) => a.rank - b.rank || b.txn.startTs - a.txn.startTs)
+    .map(({ txn }) => txn);
+}
+
+/** In the order in which they began, but who waits stands behind the one it waits for. */
+export function besideBlockers<Row extends Waiting>(rows: readonly Row[]): Row[] {
+  const left = new Set(rows.toSorted((a, b) => a.startTs - b.startTs));
+  const placed: Row[] = [];
+  const place = (row: Row) => {
+    if (!left.delete(row)) return;
+    placed.push(row);
+    for (const other of [...left]) if (other.waits?.lockTs === row.startTs) place(other);
+  };
+  const here = new Set(rows.map(({ startTs }) => startTs));
+  for (const row of [...left]) if (row.waits === null || !here.has(row.waits.lockTs)) place(row);
+  for (const row of [...left]) place(row);
+  return placed;
+}
+
+interface Waiting {
+  readonly startTs: number;
+  readonly waits: { readonly lockTs: number } | null;
+}

@@ -1,0 +1,26 @@
+// What a transaction has read, according to the answers that its client got.
+
+import type { World } from '../../state/world.ts';
+import type { Bytes } from '../../../base/bytes.ts';
+import type { Transaction } from '../../state/mvcc.ts';
+
+/** The values that its client was given for single keys. */
+export function valuesRead(
+  world: World,
+  { client, begunAt, lastOp, reads }: Transaction,
+): Map<Bytes, Bytes> {
+  const got = new Map<Bytes, Bytes>();
+  for (const { op, request, outcome, endedAt } of world.clients[client]?.ended ?? []) {
+    if (op > lastOp) continue;
+    if (request.type !== 'txn-get' || outcome?.status !== 'ok' || (endedAt ?? 0) <= begunAt)
+      continue;
+    const { result } = outcome;
+    if (
+      result.type === 'get' &&
+      result.value !== null &&
+      reads.some(({ key }) => key === request.key)
+    )
+      got.set(request.key, result.value);
+  }
+  return got;
+}

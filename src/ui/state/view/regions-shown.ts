@@ -1,0 +1,16 @@
+// Which Region the picture shows, and whether it has to show them all. The first screen needs only this much of the views.
+
+import { hasManyRegions } from '../../../projections/topics/cluster/questions.ts';
+import { showsTraffic } from '../../../projections/pictures/cluster/traffic/shown.ts';
+import type { World } from '../../../projections/state/world.ts';
+import type { Micros, RegionId } from '../../../tikv/ids.ts';
+import { usePacedModel, useShown, useStageModel } from '../cluster/live.ts';
+
+const givenRegion = (_world: World, _now: Micros, region: RegionId): RegionId => region;
+
+export const useRegionShown = (): RegionId => useStageModel(givenRegion);
+
+export const needsColumns = (world: World): boolean => hasManyRegions(world) || showsTraffic(world);
+
+export const useNeedsColumns = (): boolean =>
+  usePacedModel(needsColumns(useShown().world), needsColumns, []);
