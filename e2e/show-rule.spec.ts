@@ -1,10 +1,13 @@
 // From what happened to the line of code that decided it, and on to What if and the rule's exercise.
 
-import { story } from './support/bench.ts';
+import { nodeOf, story } from './support/bench.ts';
 import { openStopped, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { settled } from './support/settled.ts';
 import { expect, test, type Locator, type Page } from './support/test.ts';
+import { assignmentBody } from '../src/grading/assignment-link.ts';
+import { assignmentWith } from '../src/testing/fixtures/class.ts';
+import { playUntil, stepEnded } from './support/lesson.ts';
 
 const REST = '&host=one&storage=memory';
 
@@ -81,4 +84,26 @@ test('in a talk the rule is a slide, and Esc returns to the talk', async ({ page
   await page.keyboard.press('Escape');
   await expect(panel(page)).toBeHidden();
   await expect(page).toHaveURL(/&present/);
+});
+
+test('an assignment’s lesson and an open true story give no rule away', async ({ page }) => {
+  const week = assignmentWith([{ lesson: 'who-can-win' }, { rule: 'vote' }]);
+  await openStopped(page, `?seed=1${REST}#a=${assignmentBody(week)}`);
+  await page.getByRole('textbox').fill('Ann');
+  await button(page, 'Start').click();
+  await button(page, /Who can win/).click();
+  await playUntil(page, page.getByText('never votes for a log'));
+  await button(page, 'Show the rule').click();
+  await expect(panel(page)).toContainText('stays hidden until you have solved');
+  expect(await panel(page).innerHTML()).not.toMatch(/myTerm|up to date/);
+  await button(page, 'Write it yourself').click();
+  await expect(page.getByRole('heading', { name: 'Who gets a vote?' })).toBeVisible();
+  await expect(page).toHaveURL(/#a=/);
+
+  await openStopped(page, `?scene=story-witness&question=1&tools${REST}`);
+  await stepEnded(page);
+  await nodeOf(page, 's1').click();
+  await button(page, 'Why?').click();
+  await expect(button(page, 'Close Why')).toBeVisible();
+  await expect(page.locator('.show-rule, .why-rule')).toHaveCount(0);
 });

@@ -8,10 +8,15 @@ import type { SessionDb } from '../storage/session-db.ts';
 import { dropGeneration } from './generations.ts';
 import { rowsOn, storedShelf } from './kept-histories.ts';
 import { goOnInMemory, storeAndGoOn, storeRecording, whole } from './live-cluster.ts';
-import { QUIET_MS, rehearse, type Rehearsal } from './rehearsal.ts';
-import type { RunningCluster } from './running-cluster.ts';
+import { QUIET_MS, rehearse, type Rehearsal, type Rehearser } from './rehearsal.ts';
+import type { NoticeFacts } from '../protocol/session-types.ts';
 import { type Running, replaceLive } from './running.ts';
 import { persistently } from './persistently.ts';
+
+/** What this file needs of the `RunningCluster`, whose import would form a cycle. */
+interface Cluster extends Rehearser {
+  notice(facts: NoticeFacts): void;
+}
 
 interface Keeping {
   readonly entry: ClusterEntry;
@@ -23,7 +28,7 @@ interface Keeping {
 
 /** Call it in the lab's turn. If it throws, the cluster goes on in memory. */
 export async function storeAgain(
-  cluster: RunningCluster,
+  cluster: Cluster,
   running: Running,
   keeping: Keeping,
 ): Promise<void> {
@@ -52,7 +57,7 @@ export async function storeAgain(
   });
 }
 
-async function replay(cluster: RunningCluster, running: Running): Promise<Rehearsal> {
+async function replay(cluster: Cluster, running: Running): Promise<Rehearsal> {
   const { conductor } = running.lab;
   const beganMs = performance.now();
   const onProgress = async (): Promise<void> => {

@@ -25,11 +25,10 @@ import {
   liveRow,
   nothingToUndo,
   type HistoryPlace,
-  begunWords,
-  historiesText,
   historyName,
   type History,
 } from './history.ts';
+import { begunWords, historiesText } from './history-words.ts';
 import {
   fixNumbers,
   nextNumber,

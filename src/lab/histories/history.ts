@@ -1,11 +1,11 @@
 // A history as people and programs see it, and the words for it.
 
 import { t } from '../../language/translate.ts';
-import { clock } from '../../projections/state/format.ts';
 import { nextNumber, numberedRows, type WithShelf, type NumberedHistory } from './shelf.ts';
 import type { Conductor } from '../../sim/conductor.ts';
 import { refuse } from '../recording/recording-format.ts';
 import type { Refused } from '../verbs/refusals.ts';
+import { historyFacts } from './history-words.ts';
 
 /** `live` marks the one that runs. Its `commands` and `until` are those of the moment at which it was listed. */
 export type History = NumberedHistory & { readonly live: boolean };
@@ -59,41 +59,10 @@ export function historyName({ name, kind, number }: NumberedHistory): string {
   return kind === 'original' ? t('Original recording') : t('Unreadable history');
 }
 
-/** What sets it apart, such as `from 5.000 s: kill s1`. The page hides the lines while one of them may name a secret rule. */
-export function originWords({ undone, from, line }: NumberedHistory, hidesLines = false): string {
-  if (undone !== undefined && !hidesLines) return t('before you undid {line}', { line: undone });
-  if (from === undefined) return t('from the beginning');
-  const time = clock(from);
-  return line === undefined || hidesLines
-    ? t('from {time} s', { time })
-    : t('from {time} s: {line}', { time, line });
-}
-
-export const historyFacts = (history: NumberedHistory, hidesLines = false): string =>
-  history.kind === 'unreadable'
-    ? history.problem
-    : t('{origin}; {count, plural, one {# command} other {# commands}} in {time} s', {
-        origin: originWords(history, hidesLines),
-        count: history.commands,
-        time: clock(history.until),
-      });
-
-/** The answer to `histories`. */
-export const historiesText = (histories: readonly History[]): string =>
-  histories.map(listLine).join('\n');
-
 const listLine = (history: History): string =>
   t('{number}  {name}{isLive, select, true { (current)} other {}}, {facts}', {
     number: history.number,
     name: historyName(history),
     isLive: history.live,
     facts: historyFacts(history),
-  });
-
-/** What is said when a history begins. */
-export const begunWords = (history: History, left: History): string =>
-  t('{history} begins at {time} s. {left} is kept.', {
-    history: historyName(history),
-    time: clock(history.from ?? 0),
-    left: historyName(left),
   });

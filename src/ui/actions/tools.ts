@@ -8,7 +8,7 @@ import { paragraph, t } from '../../language/translate.ts';
 import { asSentence } from '../../projections/topics/wording/line.ts';
 import { clock, shortClock } from '../../projections/state/format.ts';
 import { isCaseOpen, useScene } from '../state/lesson/scene-store.ts';
-import { secondWords } from '../state/selection/speed.ts';
+import { secondWords } from '../state/selection/speed-words.ts';
 import { showSnapshot } from '../state/selection/versions-store.ts';
 import { showComparison } from '../state/selection/compare-store.ts';
 import { openTrace } from './open-trace.ts';

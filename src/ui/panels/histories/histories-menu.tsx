@@ -1,7 +1,8 @@
 // The menu of a cluster's histories, which appears once there are two. It switches between them, and opens their list.
 
 import { t } from '../../../language/translate.ts';
-import { historyName, originWords } from '../../../lab/histories/history.ts';
+import { historyName } from '../../../lab/histories/history.ts';
+import { originWords } from '../../../lab/histories/history-words.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu, MenuItem, MenuLine } from '../../components/menu.tsx';
 import { openHistory } from '../../actions/history-note.ts';

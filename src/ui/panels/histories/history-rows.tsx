@@ -3,12 +3,8 @@
 import { useState, type FormEvent } from 'react';
 import type { Done } from '../../../browser/protocol/session-types.ts';
 import { t } from '../../../language/translate.ts';
-import {
-  historyFacts,
-  historyName,
-  originWords,
-  type History,
-} from '../../../lab/histories/history.ts';
+import { historyFacts, originWords } from '../../../lab/histories/history-words.ts';
+import { historyName, type History } from '../../../lab/histories/history.ts';
 import { HISTORY_NAME_MAX } from '../../../lab/recording/limits.ts';
 import { Button } from '../../components/button.tsx';
 import { RowActions } from '../../components/row-actions.tsx';

@@ -21,7 +21,7 @@ import { ruleModel, type Meaning } from './rule-model.ts';
 
 export function RulePanel(): ReactNode {
   const shown = useShownRule((state) => state.shown);
-  return shown && <OpenRule {...shown} />;
+  return shown && <OpenRule key={shown.sentence} {...shown} />;
 }
 
 function OpenRule({ decision, sentence, isAboutDecision = false }: ShownRule): ReactNode {
@@ -33,7 +33,7 @@ function OpenRule({ decision, sentence, isAboutDecision = false }: ShownRule): R
   }, [live, decision]);
   const { change, ran, usual, note, finding, words, meanings, declared } = model;
   const heading = useRef<HTMLHeadingElement>(null);
-  useEffect(() => heading.current?.focus({ preventScroll: true }), [decision]);
+  useEffect(() => heading.current?.focus({ preventScroll: true }), []);
   return (
     <>
       <p className="job-back rule-top">

@@ -10,7 +10,8 @@ import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { Slider } from '../../components/slider.tsx';
-import { secondWords, speedName, SPEEDS, stepped, stopOf } from '../../state/selection/speed.ts';
+import { secondWords, speedName } from '../../state/selection/speed-words.ts';
+import { SPEEDS, stepped, stopOf } from '../../state/selection/speed.ts';
 import { useSession, useSessionState, type Live } from '../../state/cluster/live.ts';
 
 export function SpeedMenu() {

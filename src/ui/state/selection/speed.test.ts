@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { secondWords, speedName, SPEEDS, stepped, stopOf } from './speed.ts';
+import { secondWords, speedName } from './speed-words.ts';
+import { SPEEDS, stepped, stopOf } from './speed.ts';
 
 describe('the speeds of time', () => {
   test('every stop is its own nearest stop', () => {

@@ -1,0 +1,37 @@
+// Describes a cluster’s histories, for the console and the page.
+
+import { t } from '../../language/translate.ts';
+import { clock } from '../../projections/state/format.ts';
+import type { NumberedHistory } from './shelf.ts';
+import { type History, historyName } from './history.ts';
+
+/** What sets it apart, such as `from 5.000 s: kill s1`. The page hides the lines while one of them may name a secret rule. */
+export function originWords({ undone, from, line }: NumberedHistory, hidesLines = false): string {
+  if (undone !== undefined && !hidesLines) return t('before you undid {line}', { line: undone });
+  if (from === undefined) return t('from the beginning');
+  const time = clock(from);
+  return line === undefined || hidesLines
+    ? t('from {time} s', { time })
+    : t('from {time} s: {line}', { time, line });
+}
+
+export const historyFacts = (history: NumberedHistory, hidesLines = false): string =>
+  history.kind === 'unreadable'
+    ? history.problem
+    : t('{origin}; {count, plural, one {# command} other {# commands}} in {time} s', {
+        origin: originWords(history, hidesLines),
+        count: history.commands,
+        time: clock(history.until),
+      });
+
+/** The answer to `histories`. */
+export const historiesText = (histories: readonly History[]): string =>
+  histories.map(listLine).join('\n');
+
+/** What is said when a history begins. */
+export const begunWords = (history: History, left: History): string =>
+  t('{history} begins at {time} s. {left} is kept.', {
+    history: historyName(history),
+    time: clock(history.from ?? 0),
+    left: historyName(left),
+  });
