@@ -9,13 +9,12 @@ import { dropGeneration } from './generations.ts';
 import { rowsOn, storedShelf } from './kept-histories.ts';
 import { goOnInMemory, storeAndGoOn, storeRecording, whole } from './live-cluster.ts';
 import { QUIET_MS, rehearse, type Rehearsal, type Rehearser } from './rehearsal.ts';
-import type { NoticeFacts } from '../protocol/session-types.ts';
 import { type Running, replaceLive } from './running.ts';
 import { persistently } from './persistently.ts';
 
 /** What this file needs of the `RunningCluster`, whose import would form a cycle. */
 interface Cluster extends Rehearser {
-  notice(facts: NoticeFacts): void;
+  notice(facts: { kind: 'storage-lost'; cluster: 'storing' }): void;
 }
 
 interface Keeping {

@@ -35,3 +35,11 @@ export const begunWords = (history: History, left: History): string =>
     time: clock(history.from ?? 0),
     left: historyName(left),
   });
+
+const listLine = (history: History): string =>
+  t('{number}  {name}{isLive, select, true { (current)} other {}}, {facts}', {
+    number: history.number,
+    name: historyName(history),
+    isLive: history.live,
+    facts: historyFacts(history),
+  });

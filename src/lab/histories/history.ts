@@ -5,7 +5,6 @@ import { nextNumber, numberedRows, type WithShelf, type NumberedHistory } from '
 import type { Conductor } from '../../sim/conductor.ts';
 import { refuse } from '../recording/recording-format.ts';
 import type { Refused } from '../verbs/refusals.ts';
-import { historyFacts } from './history-words.ts';
 
 /** `live` marks the one that runs. Its `commands` and `until` are those of the moment at which it was listed. */
 export type History = NumberedHistory & { readonly live: boolean };
@@ -58,11 +57,3 @@ export function historyName({ name, kind, number }: NumberedHistory): string {
   if (kind === 'earlier') return t('History {number}', { number });
   return kind === 'original' ? t('Original recording') : t('Unreadable history');
 }
-
-const listLine = (history: History): string =>
-  t('{number}  {name}{isLive, select, true { (current)} other {}}, {facts}', {
-    number: history.number,
-    name: historyName(history),
-    isLive: history.live,
-    facts: historyFacts(history),
-  });
