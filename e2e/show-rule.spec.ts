@@ -91,7 +91,7 @@ test('an assignment’s lesson and an open true story give no rule away', async 
   await openStopped(page, `?seed=1${REST}#a=${assignmentBody(week)}`);
   await page.getByRole('textbox').fill('Ann');
   await button(page, 'Start').click();
-  await button(page, /Who can win/).click();
+  await page.getByText('Who can be elected').click();
   await playUntil(page, page.getByText('never votes for a log'));
   await button(page, 'Show the rule').click();
   await expect(panel(page)).toContainText('stays hidden until you have solved');

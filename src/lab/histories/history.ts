@@ -1,4 +1,4 @@
-// A history as people and programs see it, and the words for it.
+// A history as people and programs see it.
 
 import { t } from '../../language/translate.ts';
 import { nextNumber, numberedRows, type WithShelf, type NumberedHistory } from './shelf.ts';

@@ -5,7 +5,7 @@ import { FIELDS, isInside, listenToKeys } from '../navigation/keys.ts';
 import { routeNow, useNavigation } from '../navigation/navigate.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { useScene } from '../state/lesson/scene-store.ts';
-import { closePalette, usePalette } from '../state/selection/palette-store.ts';
+import { closePalette, openPalette, usePalette } from '../state/selection/palette-store.ts';
 import { usePanels } from '../state/selection/panels.ts';
 import { closeRule, useShownRule, type ShownRule } from '../state/selection/shown-rule.ts';
 import { useViewer } from '../state/selection/viewer-store.ts';
@@ -52,5 +52,6 @@ function isEscapeFor(event: KeyboardEvent): boolean {
 export function leaveRule(): void {
   const { opener } = useShownRule.getState();
   closeRule();
-  inNextTask(() => opener?.focus());
+  if (opener?.closest('.palette')) openPalette();
+  else inNextTask(() => opener?.focus());
 }

@@ -125,7 +125,7 @@ function layersOf(query: URLSearchParams, screen: Route): Layers & Modes {
   const name = /^txn-(.{1,80})$/.exec(query.get('trace') ?? '')?.[1];
   const txn = name === undefined ? undefined : ({ type: 'transaction', name } as const);
   const trace = op === undefined ? txn : ({ type: 'operation', op } as const);
-  const [, rule, at] = /^([\w/-]{1,80})@(\d{1,15})$/.exec(query.get('what-if') ?? '') ?? [];
+  const [, rule, at] = /^([\w/:-]{1,80})@(\d{1,15})$/.exec(query.get('what-if') ?? '') ?? [];
   const whatIf = rule === undefined ? number('what-if', /^(\d{1,15})$/) : { rule, at: Number(at) };
   const tools = kind === 'scene' || kind === 'editor' ? isOn('tools') : undefined;
   return {
