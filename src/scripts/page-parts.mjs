@@ -35,7 +35,7 @@ const PARTS = {
   session: /\/browser\/page\/session\.ts$/,
   first: /\/ui\/app\/main\.tsx$/,
   // The next two parts both need these words, and neither should wait for the other.
-  'soon-reasons': /\/failure-words\.ts$/,
+  'soon-reasons': /\/(?:failure|history)-words\.ts$/,
   judges: /\/soon-code\.ts$/,
   'soon-scales': /\/d3-(?:scale|color|interpolate)\//,
   soon: /\/(?:tooltip|scene-picture|around-cluster|storage-notices|copy-dialog|cluster-list|new-cluster|tour-parts)\.tsx$|\/(?:event-list|extras|picture-tools)\.ts$/,
