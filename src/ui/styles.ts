@@ -1,4 +1,4 @@
-// Every style sheet, in the order in which one may override another of its layer. The build copies what the first
+// Imports every style sheet. Within a CSS layer, later sheets override earlier ones. The build copies what the first
 // screen needs into the HTML (scripts/first-screen.mjs), and all other screens wait for this module.
 
 import './tokens.css';

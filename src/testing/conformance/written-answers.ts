@@ -1,4 +1,5 @@
-// With LOOM_ANSWER=2, the outside cases run on the second right answer to each of the ten rule exercises.
+// Runs the conformance cases against answers to the rule exercises. For example, LOOM_ANSWER=2 replaces each exercise's
+// rule with its second correct answer.
 
 import { must } from '../../base/assert.ts';
 import { builtInExercises } from '../../exercises/catalog.ts';
@@ -15,5 +16,5 @@ export const ANSWERS: readonly (readonly [rule: string, text: string])[] =
         return [rule, must(rights[Number(which) - 1], `right answer ${which}`).text];
       });
 
-/** For a node's list of rules that are switched off. */
+/** The answers, encoded as entries for a node's `broken` list. */
 export const WRITTEN: readonly string[] = ANSWERS.map(([rule, text]) => writtenEntry(rule, text));

@@ -42,13 +42,16 @@ export function showRule({ source }: Live, shown: ShownRule, opener: HTMLElement
   ];
 }
 
-/** Esc first closes a dialog or a menu, or puts away the tool in hand. */
+/** Whether this key press should close the rule. If a field, dialog, menu or tool is active, Esc goes there instead. */
 function isEscapeFor(event: KeyboardEvent): boolean {
   const isCovered = routeNow().whatIf !== undefined || isInside(event, `${FIELDS},[role="menu"]`);
   return event.key === 'Escape' && !isCovered && useViewer.getState().tool === null;
 }
 
-/** Returns to what the rule covered. Its button can take the focus only after it is visible again. */
+/**
+ * Closes the rule and returns to the panel or palette that opened it. The opening button can only take the focus once
+ * it is visible again, so focusing waits for the next task.
+ */
 export function leaveRule(): void {
   const { opener } = useShownRule.getState();
   closeRule();

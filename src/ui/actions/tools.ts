@@ -1,5 +1,5 @@
-// The verbs behind buttons, keys and touches: each gives commands to the session. The story tells a command once it
-// is in the journal, so only refusals and other answers are said here.
+// Sends commands to the session on behalf of buttons, keys and touches. The story panel reports every command that
+// reaches the journal, so this file only shows refusals and other answers.
 
 import type { Session } from '../../browser/protocol/session-types.ts';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
@@ -23,7 +23,7 @@ import { addressOf } from '../platform/public-address.ts';
 
 export { act, actAll, giveLogged } from './act.ts';
 
-/** Runs a console line as it was typed, and says what came of it. */
+/** Runs a line as if it had been typed into the console, and shows the result. */
 export async function runLine(
   session: Session,
   line: string,
@@ -41,12 +41,12 @@ export async function runLine(
   return { said, answer };
 }
 
-/** An answer that is longer than this needs the palette's room. */
+/** A longer answer does not fit in a notice, so it appears only in the palette. */
 const LONGEST_ANSWER = 200;
 
 function needsNotice(answer: RunAnswer, said: SaidLine): boolean {
   if (!answer.ok) return true;
-  // The figure that has just opened has the same verdict.
+  // A notice would only repeat the verdict of the figure that has just opened.
   if (answer.kind === 'text' && answer.look?.type === 'figure' && isOnBench(routeNow()))
     return false;
   return (
@@ -63,7 +63,7 @@ async function withoutSecret(line: string, answer: RunAnswer): Promise<RunAnswer
   return keepSecret(line, answer, scene.live.source.world);
 }
 
-/** What the page can show better than as text. */
+/** Opens the view that illustrates a console answer. */
 function showLook(look: Look): void {
   if (look.type === 'versions' && isOnBench(routeNow())) lookAtRows({ type: 'key', key: look.key });
   if (look.type === 'inside') lookInside({ store: look.store, region: look.region });
@@ -77,7 +77,7 @@ function showLook(look: Look): void {
 function saidOf(line: string, answer: RunAnswer): SaidLine {
   const plain = { line, refused: false };
   if (!answer.ok && answer.kind === 'cannot-try') {
-    // The reason may soon cease to hold, and a notice keeps it.
+    // The notice may stay on the screen after the reason no longer applies, so it includes the time.
     const when = t('Not possible at {time}\u00a0s.', { time: shortClock(answer.at * 1000) });
     return { ...plain, answer: paragraph([when, answer.reason]), refused: true };
   }
@@ -122,11 +122,11 @@ function paceWords(pace: Pace): string {
   return asSentence(secondWords(pace.speed));
 }
 
-/** A key's versions open in Inside, and a snapshot opens in Versions. The rest is said as it is. */
+/** Shortens an answer to its first line, because a view shows the details. Help text is kept whole. */
 const lookWords = ({ text, look }: Extract<RunAnswer, { kind: 'text' }>): string =>
   look?.type === 'help' ? text : (text.split('\n')[0] ?? '').replace(/:$/, '.');
 
-/** Runs console lines, as if they were typed, until one is refused. After the last, it lets time run. */
+/** Runs console lines in order, and stops at the first that is refused. If all succeed, it lets time run. */
 export async function runLines(session: Session, lines: readonly string[]): Promise<void> {
   for (const line of lines) if (!(await runLine(session, line)).answer.ok) return;
   session.play();

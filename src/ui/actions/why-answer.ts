@@ -1,4 +1,4 @@
-// Turns a thing on the screen into a question for `why`, and answers it.
+// Turns a selection into a question for `why`, and returns the answer.
 
 import { isPdGroup } from '../../projections/topics/cluster/pd-group.ts';
 import type { World } from '../../projections/state/world.ts';
@@ -28,7 +28,7 @@ function subjectOf(selection: Selection, world: World, region: RegionId): WhySub
     case 'transaction':
       return { type: 'transaction', name: txnLabel(world, selection.startTs) };
     case 'message': {
-      // The id of a duplicate ends in `/2`.
+      // The id of a duplicated message has the suffix `/2`, which is ignored here.
       const [node = '', n] = selection.id.split(/[#/]/);
       return { type: 'message', sent: { node, n: Number(n) } };
     }
@@ -39,11 +39,11 @@ function subjectOf(selection: Selection, world: World, region: RegionId): WhySub
   }
 }
 
-/** Only a question about an operation has an address. */
+/** Returns the selected operation, or null. Operations are the only subjects of Why that the URL can name. */
 export const operationIn = (selection: Selection): number | null =>
   selection.type === 'operation' && selection.via === undefined ? selection.op : null;
 
-/** A moment of the page's cluster, with the records that led to it. */
+/** Builds the input for `why`: the given state of the cluster and the journal records that led to it. */
 export function askedAt({ session }: Live, world: World, now: Micros): Asked {
   const kept = session.kept();
   const records = recordsOf(kept.slice(0, world.records - (kept[0]?.n ?? 0)));
@@ -51,7 +51,10 @@ export function askedAt({ session }: Live, world: World, now: Micros): Asked {
   return { world, records, now, violations, firstEdition: session.state().edition };
 }
 
-/** An event or an operation is explained with all that is known by now. Anything else is, for the moment on the screen. */
+/**
+ * Explains a selection. For an event or an operation, the answer uses the whole history up to the present. For anything
+ * else, it describes the moment on the screen.
+ */
 export function answerAbout(live: Live, selection: Selection): WhyAnswer {
   const { source } = live;
   const isWhole = selection.via !== undefined || ['operation', 'event'].includes(selection.type);
@@ -65,11 +68,11 @@ export function answerAbout(live: Live, selection: Selection): WhyAnswer {
   const safeTs = why(asked, { ...subject, type: 'safe-ts' });
   const lag = safeTs.claims.find((claim) => claim.type === 'safe-ts');
   if (lag === undefined) return answer;
-  // A safe-ts that has fallen behind is more pressing than the replica's role.
+  // A lagging safe-ts matters more than the replica's role, so its explanation comes first.
   return lag.isLate ? joined(safeTs, answer) : joined(answer, safeTs);
 }
 
-/** The first answer, with the details of both. */
+/** Appends the second answer's reasons and steps to the first answer. */
 function joined(first: WhyAnswer, { reasons, chain }: WhyAnswer): WhyAnswer {
   const more = chain.filter((step) => !first.chain.some(({ n }) => n === step.n));
   return { ...first, reasons: [...first.reasons, ...reasons], chain: [...first.chain, ...more] };

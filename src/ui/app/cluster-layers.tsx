@@ -38,7 +38,7 @@ export function ClusterLayers(): ReactNode {
   const opened = useViewer((viewer) => viewer.opened?.what);
   const { why, whatIf } = useRoute((route) => route);
   const hasTrace = useRoute(tracedIn) !== undefined;
-  // A scene that is on its way to a step has not given all its commands yet.
+  // While a scene is still catching up to a step, some of its commands have not run yet, so What if has to wait.
   const isSettled = useScene(({ scene, phase }) => scene === null || phase !== 'coming');
   const hasDialog = useDialog(({ open }) => open !== null);
   const isProgram = useLiveModel(hasProgram);

@@ -1,4 +1,5 @@
-// The picture for those who listen: the cluster as lists, and the headline, politely and not too often.
+// Describes the picture for screen readers. It presents the cluster as lists, and announces the headline at most once a
+// second.
 
 import { memo, useEffect, useEffectEvent, useState } from 'react';
 import { transactionsInSight } from '../../projections/topics/transactions/in-sight.ts';
@@ -27,7 +28,7 @@ import { every } from '../clock/timers.ts';
 
 function tell(world: World, _now: Micros, region: RegionId) {
   const overview = overviewOf(world, world.at, region);
-  // Only the words that stay: a running clock would be read for ever.
+  // Leave out text that changes constantly, such as the clock. A screen reader would never finish reading it.
   return {
     moment: statusLabel(regionStatus(world, region)),
     stores: storeLines(world, overview, region),
@@ -45,7 +46,7 @@ function tell(world: World, _now: Micros, region: RegionId) {
   };
 }
 
-/** Of thousands of messages, only the oldest are listed. */
+/** Thousands of messages can be in flight, so the list is limited to the oldest ones. */
 const MOST_MESSAGES = 40;
 
 function inFlight(world: World, now: Micros): string[] {
@@ -87,7 +88,7 @@ export const Spoken = memo(function Spoken() {
   );
 });
 
-/** They change all the time, so they render apart from the rest. */
+/** The messages change constantly. They have their own component so that the other lists do not render with them. */
 function Messages() {
   const { playing } = useSessionState();
   return <ul aria-label={t('Messages in flight')}>{playing ? <Sampled /> : <Exact />}</ul>;
@@ -99,7 +100,7 @@ const Exact = () => items(useModel(inFlight));
 
 const SAMPLE_EVERY_MS = 1000;
 
-/** Nobody can listen to a list that changes twelve times a second. */
+/** Updates the list only once a second. A screen reader cannot keep up with twelve changes a second. */
 function Sampled() {
   const { source } = useLive();
   const [messages, setMessages] = useState(() => inFlight(source.world, source.shownAt()));
@@ -110,7 +111,10 @@ function Sampled() {
   return items(messages);
 }
 
-/** The headline on the screen cannot announce itself: other panels take its place, and at speed it changes too often. */
+/**
+ * Announces the headline. The visible headline cannot serve as the live region, because other panels replace it and it
+ * changes too often at high speeds.
+ */
 function SpokenHeadline() {
   const { what, then } = useNarration();
   const [said, setSaid] = useState({ what, words: '' });

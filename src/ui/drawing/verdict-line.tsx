@@ -2,7 +2,7 @@
 
 import type { FigureVerdict } from '../../projections/pictures/figures/kit/figure.ts';
 
-/** Without a verdict the line keeps its room, so that the picture does not jump when a question is answered. */
+/** The line keeps its height even without a verdict, so that the picture does not jump when a question is answered. */
 export function VerdictLine({ verdict }: { readonly verdict: FigureVerdict | null }) {
   const strong = verdict?.parts.filter(({ tone }) => tone === 'strong') ?? [];
   return (

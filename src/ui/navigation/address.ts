@@ -30,7 +30,7 @@ const pairsOf = (search: string): string[] => search.replace(/^\?/, '').split('&
 
 const nameOf = (pair: string): string => [...new URLSearchParams(pair).keys()][0] ?? '';
 
-/** `address` is a query and a fragment. Any text is some route. */
+/** Parses the query and fragment of a URL. It never fails: an unrecognized address opens the first screen. */
 export function parse(address: string): Route {
   const [, search = '', hash = ''] = /^([^#]*)(.*)$/s.exec(address) ?? [];
   const query = new URLSearchParams(search);
@@ -39,7 +39,7 @@ export function parse(address: string): Route {
   return { ...screen, ...layersOf(query, screen) };
 }
 
-/** A link carries what it opens, so it wins over the parameters that name a screen. */
+/** Returns the screen for a link whose fragment holds the content. Such a link overrides any screen in the query. */
 function linkedScreen(search: string, link: string): Route | null {
   const query = new URLSearchParams(search);
   const handIn = pairsOf(search).filter((pair) => HAND_IN_PARAMETERS.has(nameOf(pair)));

@@ -1,6 +1,8 @@
-// The one dispatcher for keys that act on the whole page. A key goes to the open scopes in order, until one takes it.
+// Dispatches all page-wide keyboard shortcuts. Each key is offered to the active scopes in order, until one handles it.
 
-/** These scopes get a key before the element that has the focus, and a key that they take never reaches it. */
+/**
+ * These scopes see a key before the focused element does. If one of them handles the key, the element never gets it.
+ */
 const BEFORE_FOCUS = [
   'palette',
   'rule',
@@ -13,7 +15,7 @@ const BEFORE_FOCUS = [
   'player',
   'time',
 ] as const;
-/** These scopes get what the element with the focus has let pass. */
+/** These scopes see a key only if the focused element lets it bubble up. */
 const AFTER_FOCUS = ['what-if', 'why', 'cluster', 'ended-talk'] as const;
 
 type Scope = (typeof BEFORE_FOCUS)[number] | (typeof AFTER_FOCUS)[number];
@@ -23,7 +25,7 @@ export type KeyHandler = (event: KeyboardEvent) => (() => unknown) | null;
 
 const handlers = new Map<Scope, KeyHandler>();
 
-/** Opens a scope until the returned function is called. */
+/** Registers the handler for a scope. Returns a function that removes it. */
 export function listenToKeys(scope: Scope, handler: KeyHandler): () => void {
   handlers.set(scope, handler);
   return () => void (handlers.get(scope) === handler && handlers.delete(scope));
@@ -41,21 +43,27 @@ function dispatch(scopes: readonly Scope[], event: KeyboardEvent): boolean {
   return false;
 }
 
-/** Safari ends the composition before it reports the key that ended it, and marks that key only with this code. */
+/**
+ * The key code of a key that an input method handled. Safari clears `isComposing` before it reports the key that ends a
+ * composition, so only this code identifies that key.
+ */
 const INPUT_METHOD_CODE = 229;
 
 const isComposing = (event: KeyboardEvent): boolean =>
   event.isComposing || event.keyCode === INPUT_METHOD_CODE;
 
-/** The controls that a pointer reached. A menu or a dialog that gives one of them the focus back does not change that. */
+/**
+ * The controls that the user reached with a pointer rather than the keyboard. A control stays in this set when a
+ * closing menu or dialog returns the focus to it.
+ */
 const clicked = new WeakSet<EventTarget>();
 
 function followFocus(): void {
-  /** It is null if a pointer was used last. */
+  /** The last key pressed, or null if a pointer has been used since. */
   let lastKey: string | null = '';
   const onPointer = ({ target }: Event): void => {
     lastKey = null;
-    // A menu's button gets the focus only when its menu closes.
+    // Record the control right away, because a menu's button does not get the focus until the menu closes.
     if (target instanceof Element) clicked.add(target.closest('button, [tabindex]') ?? target);
   };
   const onKey = ({ key, target }: KeyboardEvent): void => {
@@ -74,7 +82,10 @@ function followFocus(): void {
 const TEXT_FIELDS =
   'input:not([type="checkbox"], [type="radio"], [type="range"]), textarea, [contenteditable="true"]';
 
-/** Whether this is a Space that belongs to no control. Only a text field, or a control that the keyboard reached, keeps it. */
+/**
+ * Whether this is a press of Space that the page may use as a shortcut. Space keeps its usual meaning in a text field,
+ * and on a control that the user reached with the keyboard.
+ */
 export function isFreeSpace(event: KeyboardEvent): boolean {
   const { key, target } = event;
   if (key !== ' ' || hasModifier(event) || !(target instanceof Element)) return false;
@@ -84,14 +95,20 @@ export function isFreeSpace(event: KeyboardEvent): boolean {
   );
 }
 
-/** Gives Space to a player with a time of its own, until the returned function is called. No dialog but its `own` lets it through. */
+/**
+ * Makes Space call `toggle`, for a player that has its own clock. Space is ignored inside dialogs, except for the one
+ * that matches the selector `own`. Returns a function that stops listening.
+ */
 export const listenToSpace = (toggle: () => void, own = 'body'): (() => void) =>
   listenToKeys('player', (event) =>
     // Untranslated: it is a selector.
     isFreeSpace(event) && !isInside(event, `[role="dialog"]:not(${own})`) ? toggle : null,
   );
 
-/** Call it before anything else listens to keys: it hides those of an input method from every field, dialog and shortcut. */
+/**
+ * Starts the dispatcher. Call this before adding any other key listener, so that it can hide an input method's
+ * keystrokes from the handlers of fields, dialogs and shortcuts.
+ */
 export function startKeys(): void {
   const beforeFocus = (event: KeyboardEvent): void => {
     if (isComposing(event)) event.stopImmediatePropagation();
@@ -102,7 +119,7 @@ export function startKeys(): void {
   addEventListener('keydown', (event) => void dispatch(AFTER_FOCUS, event));
 }
 
-/** Shows every key to a listener that takes none away from the scopes, until the signal ends it. */
+/** Lets a listener observe keys without taking them from the scopes, until `signal` is aborted. */
 export const watchKeys = (listener: (event: KeyboardEvent) => void, signal: AbortSignal): void =>
   addEventListener('keydown', listener, { capture: true, signal });
 
@@ -113,11 +130,11 @@ export const hasModifier = ({ ctrlKey, metaKey, altKey }: KeyboardEvent): boolea
 export const isInside = ({ target }: KeyboardEvent, selector: string): boolean =>
   target instanceof Element && target.closest(selector) !== null;
 
-/** Where letters are text, or belong to a dialog. */
+/** Matches form fields and dialogs, where typed letters must not trigger the page's shortcuts. */
 // Untranslated: it is a selector.
 export const FIELDS = 'input, textarea, select, [contenteditable="true"], [role="dialog"]';
 
-/** A shortcut with Ctrl, as this keyboard labels it. */
+/** Returns a shortcut's label, with ⌘ on Apple devices and Ctrl elsewhere. */
 // Untranslated: it names keys.
 export const withCommandKey = (key: string): string =>
   /Mac|iPhone|iPad/.test(navigator.userAgent) ? `⌘${key}` : `Ctrl ${key}`;

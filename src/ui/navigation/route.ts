@@ -3,7 +3,7 @@
 import type { TraceSubject } from '../../projections/explanations/why/traced.ts';
 import type { ViewAddress } from '../../projections/pictures/views/names.ts';
 
-/** `hand-ins` is the gradebook with single challenges chosen. */
+/** The page `hand-ins` is the gradebook, opened on individual challenges. */
 export const TEACHERS_PAGES = [
   'run-sheet',
   'handouts',
@@ -18,7 +18,7 @@ export type TeachersPage = (typeof TEACHERS_PAGES)[number];
 export interface Place {
   readonly step?: number;
   readonly question?: number;
-  /** A sentence from the teacher, which is shown there. */
+  /** A note from the teacher, which is shown at that step or question. */
   readonly say?: string;
 }
 
@@ -30,9 +30,9 @@ export type ClusterScreen =
   | {
       readonly screen: 'bench';
       readonly view?: ViewAddress | undefined;
-      /** The view `inside` looks into this replica, such as `s4-r1`. */
+      /** The replica that the view `inside` shows, such as `s4-r1`. */
       readonly replica?: string | undefined;
-      /** It shows Traffic's cluster instead. */
+      /** If set, the workbench shows the Traffic cluster instead of the visitor's usual one. */
       readonly traffic?: true | undefined;
       readonly moment?: string | undefined;
     }
@@ -61,30 +61,36 @@ type Screen =
     }
   /** `source` is an experiment's name, the path of its file, or its `#e=` link. */
   | { readonly screen: 'experiment'; readonly source: string }
-  /** `link` is the run's `#m=` link. A run that is too long for one is only in this tab's memory. */
+  /** `link` is the run's `#m=` link. A run that is too long for a link exists only in this tab's memory. */
   | {
       readonly screen: 'odds';
       readonly outcome?: string | undefined;
       readonly link?: string | undefined;
     }
-  /** The workbench shows one run of the chart at `from`. Only this tab's memory has it. */
+  /** Shows one run from a chart in the workbench. `from` is the chart's route. The run exists only in memory. */
   | { readonly screen: 'watch'; readonly from: Route }
   /** `body` is the encoded assignment, which follows `#a=`. */
   | { readonly screen: 'assignment'; readonly body: string }
   /** `task` is the task's key, such as `lesson:elect`. */
   | { readonly screen: 'task'; readonly body: string; readonly task: string }
-  /** A challenge's hand-in (`#m=`), or the work for an assignment (`#w=`). `query` is kept as the student's link has it. */
+  /**
+   * A challenge's hand-in (`#m=`), or the work for an assignment (`#w=`). `query` holds the hand-in's parameters
+   * exactly as they appear in the student's link.
+   */
   | { readonly screen: 'hand-in' | 'work'; readonly query: string; readonly link: string }
-  /** A hand-in from one of the teacher's tables, or else from a file. Only this tab's memory has it. */
+  /** A hand-in opened from a teacher's table, or from a file if `table` is unset. It exists only in memory. */
   | { readonly screen: 'run'; readonly table?: 'hand-ins' | 'gradebook' | undefined };
 
-/** What covers a screen and has an entry of its own in the browser's history, so that Back closes it. */
+/** The overlays that can cover a screen. Each has its own entry in the browser's history, so that Back closes it. */
 export interface Layers {
-  /** A place in the manual, such as `views.md#keyboard`. Empty: where Help was closed. */
+  /** A place in the manual, such as `views.md#keyboard`. An empty string lets Help choose where to open. */
   readonly help?: string | undefined;
-  /** The number of an operation. */
+  /** The number of the operation that Why explains. */
   readonly why?: number | undefined;
-  /** The number of a command, from 1, or a rule to switch off at a time in microseconds. It is 0 for a run without commands. */
+  /**
+   * The change that What if explores: the number of a command (counted from 1), or a rule to switch off at a time in
+   * microseconds. The number is 0 if the run has no commands.
+   */
   readonly whatIf?: number | { readonly rule: string; readonly at: number } | undefined;
 }
 
@@ -93,9 +99,11 @@ export interface Modes {
   readonly present?: boolean | undefined;
   /** The scene is shown in the workbench. */
   readonly tools?: boolean | undefined;
-  /** The step of Why that was chosen, from 1. It means nothing while Why is closed. */
+  /** The selected step in Why, counted from 1. It is ignored while Why is closed. */
   readonly whyStep?: number | undefined;
-  /** The side panel explains this, and the view `trace` draws it. It means nothing outside the workbench. */
+  /**
+   * The operation or transaction that the side panel explains and the view `trace` draws. Only the workbench uses it.
+   */
   readonly trace?: TraceSubject | undefined;
 }
 
@@ -103,7 +111,10 @@ export type Route = Screen & Layers & Modes;
 
 export type RouteTo<Name extends Route['screen']> = Route & { readonly screen: Name };
 
-/** `cluster` draws the visitor's cluster, `scene` a cluster of its own, and `page` none. The editor draws either. */
+/**
+ * Says which cluster a route shows. A `cluster` route shows the visitor's cluster, a `scene` route has its own, and a
+ * `page` has none. The editor acts as either a scene or a page.
+ */
 type RouteKind = 'cluster' | 'scene' | 'editor' | 'page';
 
 const KINDS: Readonly<Record<Route['screen'], RouteKind>> = {

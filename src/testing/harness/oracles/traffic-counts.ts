@@ -1,5 +1,5 @@
-// Counts traffic from the journal's records. It keeps each event and adds up only when asked, unlike the fold, and takes only
-// types from `projections`.
+// Counts traffic from the journal's records, as an independent check of the projection. It keeps each event and adds
+// them up only when asked, and it imports only types from `projections`.
 
 import type { TrafficSecond } from '../../../projections/state/traffic.ts';
 import type { StoreMeasure, TrafficMeasure } from '../../../projections/topics/traffic/measure.ts';
@@ -27,7 +27,7 @@ interface Note {
     | 'copied';
   readonly node: string;
   readonly amount: number;
-  /** An operation or a Region. */
+  /** The id of the operation or Region that the note is about, or 0 if there is none. */
   readonly id: number;
 }
 
@@ -36,7 +36,7 @@ export const total = (values: readonly number[]): number => values.reduce((a, b)
 const amounts = (notes: readonly Note[], what: Note['what']): number[] =>
   notes.filter((note) => note.what === what).map(({ amount }) => amount);
 
-/** In seconds. */
+/** Returns how much of the span lies between `from` and `to`. Both bounds and the result are in seconds. */
 const overlap = (span: Span, from: number, to: number): number =>
   Math.max(0, Math.min(span.to, to * SECOND) - Math.max(span.from, from * SECOND)) / SECOND;
 
@@ -46,7 +46,7 @@ const rank = (times: readonly number[], percent: number): number | null =>
 
 export class TrafficCounts {
   readonly loads: (Span & { readonly load: Load })[] = [];
-  /** Each request's stay in a queue. */
+  /** The time that each request spent in a store's queue. */
   readonly #stays: (Span & { readonly call: string })[] = [];
   readonly #started = new Map<number, number>();
   readonly #notes: Note[][] = [];
@@ -117,7 +117,7 @@ export class TrafficCounts {
     return { second, wanted, done, failed, median, p99, slowest: slowest?.id ?? null };
   }
 
-  /** The `seconds` whole seconds before the second `to`. */
+  /** Measures the traffic in the window that is `seconds` long and ends when second `to` begins. */
   measure(to: number, seconds: number): TrafficMeasure {
     const from = to - seconds;
     const notes = this.#notes.slice(from, to).flat();
@@ -170,7 +170,7 @@ export class TrafficCounts {
   }
 }
 
-/** The places where two values differ by more than a rounding error. */
+/** Compares two values field by field, and describes each difference that is larger than a rounding error. */
 export function differences(shown: unknown, counted: unknown, path: string): string[] {
   if (shown instanceof Object && counted instanceof Object)
     return [...new Set([...Object.keys(shown), ...Object.keys(counted)])].flatMap((key) =>

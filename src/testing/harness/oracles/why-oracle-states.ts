@@ -1,9 +1,10 @@
-// What each store was to each Region, after every record. It follows the journal forward, while Why searches it backward.
+// Tracks each store's role in each Region after every record. It reads the journal forward, whereas Why searches it
+// backward.
 
 import type { JournalRecord } from '../../../sim/record.ts';
 import type { Region } from '../../../tikv/raftstore/region.ts';
 
-/** A replica is in the state of its `raftRole` if it has one, and otherwise in that of its `seat`. */
+/** The state of one replica. `raftRole` takes precedence over `seat` unless it is null. */
 interface Place {
   readonly seat: 'absent' | 'empty' | 'learner' | 'follower';
   readonly raftRole: 'candidate' | 'leader' | 'transferring' | null;
@@ -75,7 +76,7 @@ export class States {
     put(id.node, null, { ...places, [region]: { ...(places[region] ?? NO_PLACE), ...change } });
   }
 
-  /** The state just before record `n`, or else after the instant `at`. */
+  /** Returns the replica's state just before record `n`. If `n` is null, returns its state just after time `at`. */
   of({
     store,
     region,

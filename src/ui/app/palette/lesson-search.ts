@@ -20,9 +20,9 @@ import type { Searchable } from '../search/text-search.ts';
 export interface Lesson extends Searchable {
   readonly id: string;
   readonly kind: ItemKind;
-  /** It is null for one’s own. */
+  /** The item's place in the course, or null if it is one of the user's own. */
   readonly place: ItemPlace | null;
-  /** Such as “Stop 2” or “Challenge”. */
+  /** A short label, such as “Stop 2” or “Challenge”. */
   readonly label: string;
 }
 
@@ -75,7 +75,7 @@ function wordsAt(place: ItemPlace): Words {
     : exerciseWords(exercise);
 }
 
-/** A lesson explains a word, and a challenge or an exercise only uses it. */
+/** Lessons rank higher in the results, because they explain the terms that challenges and exercises only use. */
 const weightOf = ({ stop, kind }: ItemPlace): number =>
   stop !== null ? 2 : kind === 'lesson' ? 1.5 : 1;
 
@@ -88,7 +88,7 @@ function lessonAt(place: ItemPlace): Lesson {
   return { ...words, id, kind, place, label, keywords, context, weight: weightOf(place) };
 }
 
-/** Readers of every language know terms from English papers and from TiKV's code. */
+/** Makes a translated lesson searchable in English too, because readers know many terms from papers and TiKV's code. */
 function withEnglish(place: ItemPlace): Lesson {
   const lesson = lessonAt(place);
   const english = inEnglish(() => lessonAt(place));
@@ -99,7 +99,7 @@ function withEnglish(place: ItemPlace): Lesson {
   };
 }
 
-/** In the order of the road. */
+/** Returns the built-in items in course order. */
 export const builtInLessons = (): Lesson[] =>
   ITEMS.map(languageNow() === ENGLISH ? lessonAt : withEnglish);
 

@@ -1,4 +1,4 @@
-// Events: every line of the history, newest first. A line selects what it is about.
+// The Events panel, which lists the history newest first. Clicking a line selects its subject.
 
 import { memo, useMemo, useState, type CSSProperties } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -30,14 +30,17 @@ import { JobHead } from '../job-frame/job-frame.tsx';
 import { Kinds } from './log-filters.tsx';
 import { Slots } from './row-recycling.ts';
 
-/** Lines drawn; the console and `window.lab.events` have the rest. */
+/** The maximum number of lines in the list. Older ones are available in the console and from `window.lab.events`. */
 const MOST = 150;
-/** Rendered before you scroll. The list changes twelve times a second, so it has to be short. */
+/** The number of lines listed until the user scrolls. It is small because the list changes twelve times a second. */
 const AT_FIRST = 30;
-/** `row` is the least height of `.event-button`. One row below the edge is rendered, so that Tab reaches it and scrolls. */
+/**
+ * `row` is the minimum height of `.event-button`. One extra row is rendered below the visible area, so that Tab can
+ * reach it and scroll the list.
+ */
 const WINDOW = { row: 34, anchor: 'top', around: 1 } as const;
 
-/** In the bank, replication goes on in the background. */
+/** The kinds of events that the bank shows by default. Replication is only background activity there. */
 const OF_THE_BANK: readonly Family[] = ['clients', 'faults'];
 
 export function EventsJob() {
@@ -48,13 +51,13 @@ export function EventsJob() {
   return <EventsList key={`${isBank}`} first={isBank ? OF_THE_BANK : null} />;
 }
 
-/** A line, and the selection that it made. It stays chosen until something else is selected. */
+/** The line that the user clicked, and the resulting selection. The line stays chosen until the selection changes. */
 interface Chosen {
   readonly line: Line;
   readonly selection: Selection;
 }
 
-/** `first` has the kinds that are shown at first. Null shows all. */
+/** `first` lists the kinds of events to show initially. If it is null, all kinds are shown. */
 function EventsList({ first }: { readonly first: readonly Family[] | null }) {
   const [families, setFamilies] = useState(first);
   const [last, setLast] = useState<Chosen | null>(null);
@@ -85,7 +88,7 @@ function EventsList({ first }: { readonly first: readonly Family[] | null }) {
   );
 }
 
-/** It stays at the foot, because the row itself moves on while time runs. */
+/** Repeats the chosen line in the footer, because new events push its row out of view while time runs. */
 function ChosenLine({ line, selection }: Chosen) {
   const live = useLive();
   return (
@@ -136,7 +139,8 @@ function Rows({ lines, chosen, onChoose }: RowsProps) {
   const [room, setRoom] = useState(AT_FIRST);
   const listed = Math.min(room, lines.length);
   const { box, onScroll, top, to } = useRowWindow<HTMLDivElement>(listed, WINDOW);
-  // While time runs, rows below the edge would change twelve times a second, unseen. An empty space keeps their height.
+  // While time runs, rows below the visible area would render twelve times a second for nothing. Replace them with
+  // empty space of the same height.
   const drawn = playing && top === 0 ? to : listed;
   const shown = lines.slice(-drawn).toReversed();
   const [slots] = useState(() => new Slots());
@@ -176,7 +180,9 @@ interface HeadProps {
   readonly onChoose: (families: readonly Family[] | null) => void;
 }
 
-/** Its menu and tooltip are dozens of components, so it must not follow the lines. */
+/**
+ * The header is memoized, because its menu and tooltip are dozens of components that need not render for each event.
+ */
 const Head = memo(function Head({ families, onChoose }: HeadProps) {
   const { phone } = useScreenKind();
   return (
@@ -196,7 +202,7 @@ const Head = memo(function Head({ families, onChoose }: HeadProps) {
 
 interface EventRowProps {
   readonly line: Line;
-  /** There are several Regions: each line says which. */
+  /** Whether the cluster has several Regions, in which case a line names its Region. */
   readonly many: boolean;
   readonly witness: boolean;
   readonly chosen: boolean;

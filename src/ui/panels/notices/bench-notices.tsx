@@ -1,4 +1,4 @@
-// The workbench's notices. A tool in hand goes before the others.
+// The workbench's notices. The notice for the active tool takes priority over the others.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -17,7 +17,7 @@ export function BenchNotices(): ReactNode {
   const isCluster = ['ring', 'weave'].includes(useView());
   const isBank = usePinned().length > 0;
   const hasDrawer = usePanels(({ drawer }) => drawer.length > 0);
-  // Everywhere else, words or data reach down to the picture's edge.
+  // A notice may float over the picture only if it has an empty margin. In other layouts it would cover text or data.
   const hasMargin = isCluster && !narrow && !isBank && !hasDrawer;
   return <PictureNotices first={useToolNotice()} room={hasMargin ? 'floats' : undefined} />;
 }

@@ -1,4 +1,4 @@
-// The places in a commit at which a client can be killed, each with what would become of its transaction.
+// Lists the points in a commit at which a client can be killed, and what would happen to its transaction at each.
 
 import { Fragment, type ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -17,7 +17,10 @@ import { usePinned } from '../../state/view/use-view.ts';
 
 type Place = readonly [step: CommitStep, ends: 'dropped' | 'undone' | 'finished', when: string];
 
-/** Which places a commit has depends on its path, and on whether its keys share a Region. */
+/**
+ * Returns the points at which the client can be killed. They depend on the commit path, and on whether the keys share a
+ * Region.
+ */
 function placesOf(world: World, client: NodeId, accounts: readonly Bytes[]): Place[] {
   const last = world.transactions.list.findLast(
     (txn) => txn.client === client && (txn.buffer.length > 0 || txn.primary !== null),

@@ -1,4 +1,4 @@
-// The facts of a selected transaction: first its stages with the commit point, and what is stored right now.
+// The details of a selected transaction, starting with its stages, its commit point and what is currently stored.
 
 import { Fragment, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -1,4 +1,5 @@
-// The headline's step while keys are pinned: a transfer, two at once, or the wait for a dead client's locks.
+// Suggests the next step below the headline while keys are pinned: one transfer, two at once, or waiting for a dead
+// client's locks to expire.
 
 import { useEffect } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -22,7 +23,7 @@ interface BankStep {
   readonly run: (live: Live) => unknown;
 }
 
-/** Null leaves the step to the narrator. */
+/** Returns the bank's next step, or null to let the narrator suggest one. */
 export function useBankStep(): BankStep | null {
   const live = useLive();
   const { session, source } = live;
@@ -34,7 +35,8 @@ export function useBankStep(): BankStep | null {
     [keys],
   );
   const label = useStageModel((world, now) => stepAt(world, now, keys)?.label, [keys]);
-  // The two totals take longer to read than they last, so time stops when they first appear.
+  // The stored total differs from the total that a reader sees for only a moment. Pause the first time this happens, so
+  // that the visitor can compare them.
   useEffect(() => {
     if (!isHalf || hasStopped || !session.state().playing) return;
     hasStopped = true;
@@ -46,7 +48,7 @@ export function useBankStep(): BankStep | null {
   return { label, run: () => stepAt(source.world, source.shownAt(), keys)?.run(live) };
 }
 
-/** A client has heard “committed” while one of its keys is still locked. */
+/** Whether a client has learned that its transfer committed while one of the keys is still locked. */
 function isHalfway(world: World, now: Micros, keys: readonly Bytes[]): boolean {
   const bank = bankOf(world, now, keys);
   return (
@@ -57,7 +59,9 @@ function isHalfway(world: World, now: Micros, keys: readonly Bytes[]): boolean {
 
 let hasStopped = false;
 
-/** The visitor did not ask for this pause, so a new request ends it. */
+/**
+ * Pauses time until a client starts a request. The visitor did not ask for the pause, and should not have to end it.
+ */
 function stopUntilAsked({ session, source }: Live): void {
   session.stop();
   const check = (): void => {
@@ -77,7 +81,7 @@ function stepAt(world: World, now: Micros, keys: readonly Bytes[]): BankStep | n
   const alive = tellers.find(({ dead }) => !dead);
   if (alive === undefined || tellers.some(({ busy }) => busy)) return null;
   const expiries = accounts.flatMap(({ expiresAt }) => expiresAt ?? []);
-  // A reader has passed a dead client's locks while they were valid, so another read would change nothing.
+  // If a reader has already skipped a dead client's unexpired locks, another read would change nothing.
   const wasPassed = accounts.some(
     ({ state, txn }) =>
       state === 'locked' &&
@@ -105,7 +109,7 @@ function stepAt(world: World, now: Micros, keys: readonly Bytes[]): BankStep | n
   };
 }
 
-/** The wait is this much longer than the lock's life, because clocks differ. */
+/** How long to keep waiting after the locks expire, to allow for differences between clocks. */
 const AFTER_MS = 100;
 
 async function letExpire({ session }: Live, at: Micros): Promise<void> {

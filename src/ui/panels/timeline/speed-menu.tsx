@@ -39,7 +39,7 @@ const Entries = () => <ActionList actions={useActions(speedActions)} />;
 
 const ARROWS: Readonly<Record<string, 1 | -1>> = { ArrowLeft: -1, ArrowRight: 1 };
 
-/** A menu has no tab stops, so the slider is an entry that the left and right arrows move. */
+/** Tab cannot reach a control inside a menu, so the slider is wrapped in a menu item that handles the arrow keys. */
 function SpeedSlider() {
   const session = useSession();
   const { speed } = useSessionState();

@@ -1,5 +1,5 @@
-// The timeline of a chosen transaction: a row for it, and for those that it waits for, that wait for it, or that ran beside it.
-// It changes with every record, so it reads only the world, and leaves the rest to the transaction's trace.
+// The timeline rows for a selected transaction and those that ran at the same time, preferring any that it blocked or
+// waited for. The rows are rebuilt with every record, so they use only the world. The trace has the details.
 
 import { t } from '../../../language/translate.ts';
 import type { Transaction } from '../../../projections/state/mvcc.ts';
@@ -12,19 +12,22 @@ import { txnStateWords } from '../../../projections/topics/transactions/progress
 
 export interface TxnBar {
   readonly from: Micros;
-  /** It is null while the bar goes on. */
+  /** The end of the bar, or null if it has not ended yet. */
   readonly to: Micros | null;
   readonly words: string;
   readonly isWait: boolean;
 }
 
 export interface TimelineTxn extends Pick<Transaction, 'startTs' | 'name' | 'committedAt'> {
-  /** Its life, divided at its waits for locks. The last bar says how far it is. */
+  /** The transaction's lifetime, split at each wait for a lock. The last bar is labeled with its current state. */
   readonly bars: readonly TxnBar[];
 }
 
 const SECOND: Micros = 1_000_000;
-/** Once the transaction is too old for the longest of these, the timeline shows the cluster again. */
+/**
+ * The time spans that the timeline can show. Once the transaction is too old for the longest span, the timeline shows
+ * the cluster again.
+ */
 const STRETCHES: readonly Micros[] = [SECOND, 2 * SECOND, 4 * SECOND, 8 * SECOND];
 const ROWS = 3;
 

@@ -175,7 +175,7 @@ function RegionRows({ counts, phone, ...part }: RegionRowsProps) {
   );
 }
 
-/** Two slashes across the rows show where the squeezed time begins. */
+/** Draws the time axis. If part of it is compressed, two slashes mark where that part begins. */
 function Axis({ layout, rows }: Place) {
   const { axis, band, bandHeight } = rows;
   const { squeezedFrom } = layout.window;

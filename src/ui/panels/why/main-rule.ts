@@ -3,7 +3,9 @@
 import type { WhyAnswer } from '../../../projections/explanations/why/why.ts';
 import type { ShownRule } from '../../state/selection/shown-rule.ts';
 
-/** The decision that is nearest to the question: that of a reason, or else that of the shallowest step of the chain. */
+/**
+ * Returns the first decision among the answer's reasons. If they have none, returns the shallowest one in the chain.
+ */
 export function mainRule({ reasons, chain }: WhyAnswer): ShownRule | null {
   const steps = chain.toSorted((a, b) => a.depth - b.depth);
   for (const { decision, sentence } of [...reasons, ...steps])

@@ -1,4 +1,4 @@
-// The whole answer to “why”: the reasons, then the chain behind them. Each step of the chain leads to its moment.
+// Shows the full answer to “why”: the reasons, then the chain of causes. Clicking a step jumps to its moment.
 
 import type { CSSProperties, ReactNode } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -15,10 +15,10 @@ import { useLive, useLooking } from '../../state/cluster/live.ts';
 import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
 import { voiceAt, voiceOfAct } from '../../state/lesson/scene-voice.ts';
 
-/** A narrow panel has no room to indent a long chain further. */
+/** The maximum indentation level. A narrow panel has no room for more. */
 const DEEPEST = 5;
 
-/** The console's answer, which begins with the one sentence. */
+/** The answer as the console shows it, starting with the one-sentence summary. */
 export function WhyAnswerView({ answer }: { readonly answer: WhyAnswer }) {
   const scene = useScene();
   const sentence = reasonSentence(answer.brief.reason, (at, command) =>
@@ -34,7 +34,7 @@ export function WhyAnswerView({ answer }: { readonly answer: WhyAnswer }) {
   );
 }
 
-/** The way to the rule that the answer rests on most, with its source. */
+/** Shows a button that opens the answer's main rule, and names that rule's source. */
 export function MainRule({ answer }: { readonly answer: WhyAnswer }): ReactNode {
   const main = mainRule(answer);
   const rule = main && ruleById(main.decision.rule);
@@ -47,7 +47,7 @@ export function MainRule({ answer }: { readonly answer: WhyAnswer }): ReactNode 
   );
 }
 
-/** The reasons that go below the one sentence, without a first one that says the same. */
+/** Returns the reasons to list below the summary. The first reason is dropped if it repeats the summary. */
 export const reasonsBelow = ({ brief, reasons }: WhyAnswer): WhyAnswer['reasons'] =>
   reasons.filter((reason, i) => i > 0 || !isRepeat(brief, reason));
 

@@ -1,4 +1,5 @@
-// Why, with the reason first: the question, one sentence, where the time went, a few steps, and the whole chain folded away.
+// The Why panel. It shows the question, a one-sentence answer, where the time went and the main steps. The full chain
+// of causes is collapsed below them.
 
 import { useEffect, useRef, type SyntheticEvent } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -33,7 +34,7 @@ function showUnfolded({ currentTarget: fold }: SyntheticEvent<HTMLDetailsElement
 
 export function WhyPanel() {
   const open = useWhy((state) => state.open);
-  // Each question begins at the top, with its details folded.
+  // The key remounts the answer for each question, which resets its scroll position and collapses its details.
   return open && <Answer key={JSON.stringify(open.about)} open={open} />;
 }
 
@@ -97,7 +98,7 @@ function Steps({ brief }: { readonly brief: Brief }) {
   const list = useRef<HTMLOListElement>(null);
   const shown = useRef(current);
   useEffect(() => {
-    // An answer opens with its sentence in view. The list follows only when the reader goes to another step.
+    // Scroll only when the reader moves to another step. Scrolling a newly opened answer would hide its summary.
     if (shown.current !== null && shown.current !== current)
       list.current?.querySelector('[aria-current]')?.scrollIntoView({ block: 'nearest' });
     shown.current = current;
@@ -134,7 +135,9 @@ function Steps({ brief }: { readonly brief: Brief }) {
   );
 }
 
-/** It is absent unless somebody's command is the root. */
+/**
+ * Offers to replay the run without the command that was the root cause. Renders nothing if there is no such command.
+ */
 function WhatIfNot({ brief: { reason } }: { readonly brief: Brief }) {
   const session = useSession();
   const scene = useScene();

@@ -19,7 +19,7 @@ import { useEndings, type FindScene } from './use-endings.ts';
 
 interface Props {
   readonly closing: Scene;
-  /** An embed has neither the library nor other addresses, so it finds and plays the opening in its own way. */
+  /** An embed has no library and cannot navigate, so it overrides how the opening scene is found and replayed. */
   readonly find?: FindScene;
   readonly onReplay?: (opening: Scene) => void;
 }
@@ -84,7 +84,8 @@ function FinalPicture({ scene, world, at }: Ending): ReactNode {
       {size !== null && (
         <div style={{ width: size.width / scale, height: size.height / scale, scale: `${scale}` }}>
           <DetachedPicture
-            // Otherwise it would keep its old size for a frame, and seem to need a still smaller scale.
+            // Remount the picture when the scale changes. Otherwise it would overflow at its old size for one frame,
+            // and the scale would shrink again.
             key={scale}
             world={world}
             at={at}

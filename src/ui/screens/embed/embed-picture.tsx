@@ -27,7 +27,7 @@ import { useFittingScale } from '../../components/use-fitting-scale.ts';
 import { castOf } from '../../../projections/pictures/cluster/cast.ts';
 
 const PHONE_WIDTH = 700;
-/** Below this scale a figure gets its phone layout, which is lower and so keeps larger type. */
+/** Below this scale a figure switches to its phone layout, which needs less height and so allows larger text. */
 const COMPACT_BELOW = 0.8;
 const FOOT = 56;
 const UNTAGGED = { tags: {}, arrows: [] };
@@ -38,7 +38,7 @@ export function EmbedPicture(): ReactNode {
   const hasMany = useManyRegions();
   const own = useView();
   const isPast = useIsPast();
-  // The list of calls needs a whole window.
+  // The list of calls is too large for an embed, so show the cluster instead.
   const view = own === 'calls' ? (hasMany ? 'weave' : 'ring') : own;
   const scale = useFittingScale(ref, size, `${view} ${step}`);
   const widest = isFigure(view) && scale < COMPACT_BELOW ? PHONE_WIDTH - 1 : Infinity;
@@ -61,13 +61,16 @@ export function EmbedPicture(): ReactNode {
   );
 }
 
-/** Each step's words are about its own picture. */
+/** Switches back to the lesson's picture when the step changes, because the step's text refers to that picture. */
 const returnToFigure = (): (() => void) =>
   useScene.subscribe((state, before) => {
     if (state.steps !== before.steps && !isFree(state)) setScene({ shows: null });
   });
 
-/** The pictures of keys select what is clicked, and an embed has no panel for a selection. */
+/**
+ * Kills or restarts a store when it is selected. In the pictures of keys a click only selects the store, and an embed
+ * has no panel that could offer these actions.
+ */
 function useKillSelected(): void {
   const live = useLive();
   const selection = useViewer((viewer) => viewer.selection);
@@ -111,7 +114,8 @@ function Cluster({ name, width, height }: ViewProps): ReactNode {
   const tried = tryShown(state) && about.topic;
   const verdict = useModel((world) => tried?.verdict?.(world), [tried]);
   const isBank = accounts.length > 0 && about.topic === undefined;
-  // A lesson's tags belong to its own moment, and its stores are answers only while the question is on the screen.
+  // A lesson's tags are valid only at the moment of their step. While a question is open, clicking a store can answer
+  // it, so the tags also wait until the question is on the screen.
   const isTagged = !isPast && !isFree(state) && (!isQuestionOpen(state) || isQuestionShown(state));
   const onNode = (node: NodeId): boolean => {
     const isTaken = about.onNode?.(node) === true || (isTagged && lesson.onNode?.(node) === true);
@@ -119,7 +123,7 @@ function Cluster({ name, width, height }: ViewProps): ReactNode {
     return true;
   };
   const cast = useModel(castOf);
-  // Away from a step's own moment the narrator speaks, and may name whoever has a part.
+  // Outside a lesson's steps, the text comes from the narrator. It may mention any node involved, so draw them all.
   const isNarrated = state.scene === null || isFree(state) || isPast;
   const foot = isBank || verdict ? FOOT : 0;
   return (

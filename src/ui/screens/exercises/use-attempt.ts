@@ -1,4 +1,5 @@
-// One visit to an exercise: the text, the facts in the picture, and the referee's test in its own thread.
+// The state of an open exercise: the student's answer, the facts in the picture, and the referee's test, which runs in
+// its own thread.
 
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Compiled, Facts, FlatRule } from '../../../base/flat-rule.ts';
@@ -24,16 +25,16 @@ export interface Attempt {
   readonly exercise: Exercise;
   readonly work: RuleWork;
   readonly compiled: Compiled;
-  /** A rule that came with the link, while the learner has a different one. */
+  /** The answer that came with the link, if the student has already written a different one. */
   readonly offered: string | null;
   readonly facts: Facts;
-  /** How many cases have been loaded. The picture starts over with each. */
+  /** How many cases have been loaded. The picture resets whenever this number changes. */
   readonly loads: number;
-  /** Of the text as it is now. */
+  /** The state of the test for the text that is now in the editor. */
   readonly test: Test;
   /** Set while the reproduction is on the screen. */
   readonly refuted: Refutation | null;
-  /** The learner has just come back from the reproduction. */
+  /** Whether the student has just come back from the reproduction. */
   readonly isFixing: boolean;
   write(text: string): void;
   dismissOffer(): void;
@@ -60,7 +61,7 @@ interface Visit {
   readonly screen: 'write' | 'reproduction' | 'fix';
 }
 
-/** Whoever returns from a cluster finds the verdict and its reproduction as they were. */
+/** Remembers each exercise's state, so that a student who leaves to look at a cluster returns to the same verdict. */
 const visits = new WeakMap<Exercise, Visit>();
 
 export function useAttempt(exercise: Exercise, given: string | null): Attempt {
@@ -76,7 +77,7 @@ export function useAttempt(exercise: Exercise, given: string | null): Attempt {
     visits.set(exercise, { picture, screen, last: last?.test.type === 'done' ? last : null });
   }, [exercise, picture, screen, last]);
   const running = useRef<AbortController | null>(null);
-  // A test is about one text, so it ends when that text changes.
+  // Cancel a running test when the student edits the answer, because its result would no longer apply.
   useEffect(() => {
     const stop = useRuleWork.subscribe((now, old) => {
       if (workOn(name, now).text !== workOn(name, old).text) running.current?.abort();

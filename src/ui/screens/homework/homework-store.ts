@@ -1,5 +1,5 @@
-// The assignment that a student has open, and the student's sheet. Each name has a sheet of its own, because the seeds
-// follow from the name.
+// The assignment that a student has open, and the sheet that records their work. Each name has its own sheet, because
+// the seeds are derived from the name.
 
 import { create } from 'zustand';
 import type { Done } from '../../../browser/protocol/session-types.ts';
@@ -40,13 +40,13 @@ import { noteAssignment } from '../../state/library/unsolved-rules.ts';
 
 interface Homework {
   readonly assignment: Assignment | null;
-  /** The encoded assignment, as its link has it. */
+  /** The encoded assignment, exactly as it appears in the link. */
   readonly body: string;
   /** Null until the student has given a name. */
   readonly sheet: Sheet | null;
   /** Whether the browser keeps the sheet when this tab closes. */
   readonly isStored: boolean;
-  /** What became of the last report to a learning platform; null: this page is not a SCORM package. */
+  /** The result of the last report to the learning platform, or null if this page is not a SCORM package. */
   readonly platform: 'heard' | 'refused' | 'missing' | 'finished' | null;
 }
 
@@ -68,7 +68,7 @@ export const useTask = (body: string, key: string): Task | undefined =>
 
 let lms: Lms | null = null;
 
-/** Sheets that the browser has refused, by key. They last until this tab closes. */
+/** Sheets that the browser refused to store, by storage key. They are kept in memory until this tab closes. */
 const unstored = new Map<string, Sheet>();
 
 const sheetKey = ({ id }: Assignment, by: string): string => `sheet.${id}.${nameKey(by)}`;
@@ -106,7 +106,7 @@ export const namesWithWork = ({ id, tasks }: Assignment): string[] =>
     .map(({ by }) => by)
     .toSorted();
 
-/** Makes the encoded assignment the open one. */
+/** Decodes an assignment and opens it. */
 export function loadHomework(body: string): Done {
   if (useHomework.getState().body === body && body !== '') return { ok: true };
   const read = readAssignmentBody(body, LIBRARY);
@@ -129,7 +129,7 @@ export function homeworkTitle(route: RouteTo<'assignment' | 'task'>): string | n
   return task === undefined ? assignment && assignmentTitle(assignment) : taskTitle(task);
 }
 
-/** An empty name asks for one again. */
+/** Opens the sheet for this name. An empty name closes the sheet, so that the page asks for a name again. */
 export function signAs(name: string): void {
   const { assignment } = useHomework.getState();
   const by = tidyName(name);
@@ -144,7 +144,7 @@ function openSheet(assignment: Assignment, sheet: Sheet | null): void {
   if (platform === null) joined.put(JSON.stringify({ title, body, by }), { name: id });
 }
 
-/** Says what `correctName` would do, and changes nothing. */
+/** Previews the result of `correctName` without changing anything. */
 export const renamingTo = (assignment: Assignment, sheet: Sheet, name: string): Renaming =>
   renaming(assignment, sheet, sheetOf(assignment, tidyName(name)));
 
@@ -154,14 +154,17 @@ export function correctName(name: string): void {
   const { renamed, left } = renamingTo(assignment, sheet, name);
   const oldKey = sheetKey(assignment, sheet.work.by);
   openSheet(assignment, renamed);
-  // The old name gives up its work only once the new one has it in storage.
+  // Remove the work from the old name's sheet only after it has been stored under the new name.
   if (!storeSheet(assignment, renamed) || oldKey === sheetKey(assignment, renamed.work.by)) return;
   unstored.delete(oldKey);
   if (left === null) forget(oldKey);
   else storeSheet(assignment, left);
 }
 
-/** The platform's copy counts, because a teacher may have reset the attempt. */
+/**
+ * Connects to the learning platform and loads the student's sheet. The platform's copy takes precedence over the
+ * browser's, because a teacher may have reset the attempt.
+ */
 function joinPlatform(assignment: Assignment): void {
   lms = Lms.open(findApi());
   if (lms === null) return useHomework.setState({ platform: 'missing' });
@@ -176,7 +179,8 @@ function joinPlatform(assignment: Assignment): void {
     // A page in the back/forward cache may return, and a finished session cannot be opened again.
     if (!persisted) lms?.close();
   });
-  // The platform may have ended the session meanwhile, and the student should know before working on.
+  // The platform may have ended the session while the page was cached. Report again, so that the student finds out
+  // before doing more work.
   addEventListener('pageshow', ({ persisted }) => persisted && report());
 }
 
@@ -190,7 +194,7 @@ export function report(finishes = false): void {
   if (isTaken && finishes) lms.close();
 }
 
-/** Keeps this work unless the sheet has better. */
+/** Saves the work for a task, unless the sheet already has a better result. */
 export function keepWork(task: Task, work: TaskWork, standing: Standing): void {
   const { assignment, sheet: before } = useHomework.getState();
   if (assignment === null || before === null) return;
@@ -208,7 +212,7 @@ export const notStoredWords = (): string =>
     reason: noRoomWords(),
   });
 
-// Otherwise this tab's next task would overwrite what another tab has solved.
+// Reload the sheet when another tab changes it. Otherwise this tab's next save would overwrite that tab's work.
 watchOtherTabs('sheet.', () => {
   const { assignment, sheet, platform } = useHomework.getState();
   if (assignment === null || sheet === null || platform !== null) return;

@@ -1,5 +1,5 @@
-// The frame of lessons and of the plain cluster: words left, picture right, time below. Everything else is closed, and one
-// click away.
+// The layout for lessons and the plain cluster: text on the left, the picture on the right, and the timeline below. The
+// other panels start closed and open with one click.
 
 import { t } from '../../../language/translate.ts';
 import { hasManyRegions, storesOf } from '../../../projections/topics/cluster/questions.ts';
@@ -197,7 +197,7 @@ function Foot({ timeline, phone }: { readonly timeline: boolean; readonly phone:
   );
 }
 
-/** What happened, the thing that was chosen, or Why. The last two have close buttons of their own. */
+/** Shows the list of events, the selection's details, or Why. The last two have their own close buttons. */
 function Events() {
   const selection = useViewer((viewer) => viewer.selection);
   const isWhy = useWhy(({ open }) => open !== null);
@@ -208,7 +208,7 @@ function Events() {
       </div>
     );
   return (
-    // The list begins at its top, however far an answer was scrolled.
+    // The key resets the scroll position when the panel switches between the list and a selection.
     <div key={selection === null ? 'list' : 'chosen'} className="learn-events">
       {selection === null ? (
         <>
@@ -228,14 +228,14 @@ function Events() {
   );
 }
 
-/** The script has led to where the visitor takes over. */
+/** Returns the scene's challenge once the script has reached the point where the visitor takes over. */
 function useOpenChallenge(): Challenge | null {
   const attempt = useAttempt((state) => state.attempt);
   const challenge = useScene((state) => (isChallengeOpen(state) ? state.scene?.challenge : null));
   return attempt === null ? null : (challenge ?? null);
 }
 
-/** The words of a lesson, of its challenge, or of a run that was handed in. */
+/** The text column for a lesson, its challenge, or a run that was handed in. */
 export function SceneColumn() {
   const scene = useScene((state) => state.scene);
   const challenge = useOpenChallenge();
@@ -248,7 +248,7 @@ export function SceneColumn() {
   );
 }
 
-/** The tour has four keys, and none may give its tile to another. */
+/** The minimum number of tiles on a card. The tour uses four keys, and all four must stay visible. */
 const leastTilesOf = (world: World): number =>
   hasManyRegions(world) || storesOf(world).length > 3 ? 1 : 4;
 
@@ -293,7 +293,7 @@ function PlainBar() {
   );
 }
 
-/** What is closed, and one click away. */
+/** The buttons that switch the picture and open the timeline, the events and the workbench. */
 function Parts() {
   const scene = useInScene();
   const timeline = useViewer((viewer) => viewer.timelineOpen);

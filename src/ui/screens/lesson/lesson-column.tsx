@@ -1,5 +1,5 @@
-// The words of a lesson: what happens, the question before it is shown, the answer with its reason, and the world in which
-// another answer is right. One black button is always the next thing to do.
+// A lesson's text column. It describes each step, asks the reader to predict outcomes, explains the answers, and offers
+// a world in which another answer is right. The single black button is always the next thing to do.
 
 import { useEffect, useLayoutEffect, useRef, type ReactNode } from 'react';
 import type { Ask, Option, Scene, Step } from '../../../scenes/scene-format.ts';
@@ -51,7 +51,10 @@ export function LessonColumn() {
   );
 }
 
-/** While a step plays, its few words keep the room of the old ones, so that neither the picture nor the buttons jump. */
+/**
+ * While a step plays, a short caption replaces the text. The box keeps its previous height, so that neither the picture
+ * nor the buttons jump.
+ */
 function Said(state: SceneState): ReactNode {
   const doing = useDoing();
   const ref = useRef<HTMLDivElement>(null);
@@ -99,13 +102,13 @@ function Words(state: SceneState) {
   );
 }
 
-/** What was said last, unless it was an answer that has been read. */
+/** Returns the last step, whose text introduces the question. Returns null if that step was itself a question. */
 function premiseOf({ steps }: SceneState): StepDone | null {
   const step = steps.at(-1);
   return step === undefined || step.answer !== null ? null : step;
 }
 
-/** Texts with the values that were bound up to there. */
+/** Returns a function that fills in a text's placeholders with the values bound up to this step. */
 const sayer = (scene: Scene | null, step: StepDone | null | undefined) =>
   sayerOf(scene ?? { id: '' }, step?.bound);
 
@@ -168,7 +171,7 @@ function Question({ step, ask, premise }: { step: Step; ask: Ask; premise: StepD
   );
 }
 
-/** The keys beside the answers, before all others: 2 chooses S2. */
+/** Lets the reader answer with the key shown beside each option. These keys override the cluster's shortcuts. */
 function useAnswerKeys(ask: Ask, asking: boolean): void {
   useEffect(() => {
     if (!asking) return undefined;

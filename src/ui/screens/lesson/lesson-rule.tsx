@@ -1,4 +1,4 @@
-// A lesson's principle, and the button that opens the rule behind it with the decision of the step on the screen.
+// Shows a lesson's principle, with a button that opens the rule behind it and what that rule decided in this step.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -24,7 +24,7 @@ interface Props {
   readonly link: RuleLink | null;
 }
 
-/** On a phone it folds, if a tall picture leaves little room for words. */
+/** On a phone the principle is collapsed if a tall picture leaves little room for text. */
 export function Principle({ text, link }: Props): ReactNode {
   const { phone } = useScreenKind();
   const picture = useScene(pictureShown);
@@ -72,7 +72,10 @@ export function NamedRule(): ReactNode {
   );
 }
 
-/** A chapter's opening names that rule in its first step, and a true story in its last. */
+/**
+ * Returns the switched-off rule that this step names, if any. A chapter's opening names it in the first step, and a
+ * true story in the last.
+ */
 function linkNamedAt({ id, cluster, script }: Scene, step: number): RuleLink | null {
   const [rule] = cluster.mutations;
   if (step === 1 && rule !== undefined && placeOf(id)?.kind === 'opening') return { rule };
@@ -81,7 +84,7 @@ function linkNamedAt({ id, cluster, script }: Scene, step: number): RuleLink | n
   return ask ? ruleLinkOf(ask) : null;
 }
 
-/** A talk does not print the principle, so its button is among the talk's own while the answer is on the wall. */
+/** The rule button for a talk's toolbar, since a talk does not show the principle. It appears with an answer. */
 export function RuleInTalk(): ReactNode {
   const { scene, steps, phase, asking, world } = useScene();
   const ask = scene?.script[steps.length - 1]?.ask;
@@ -100,7 +103,10 @@ function RuleButton({ text, link, look = 'text' }: Props & { readonly look?: str
   return <ShowRule decision={decision} sentence={text} look={look} />;
 }
 
-/** The steps as the cluster has played them. A world replaces the last one, and a try may replace several. */
+/**
+ * Returns the steps that the cluster actually played. An alternative world replaces the last step, and the reader's
+ * moves in “Try it” may replace several.
+ */
 function stepsPlayed({ scene, steps, world, moves }: SceneState): readonly StepDone[] {
   if (world?.step) return steps.with(-1, world.step);
   const last = steps.at(-1);

@@ -1,5 +1,5 @@
-// The page on a projector: one sentence, a large picture, and nothing else. The buttons come when the mouse goes to the lower
-// edge, into the margin below the picture.
+// The page on a projector: one sentence and a large picture. When the mouse nears the bottom edge, buttons appear in
+// the margin below the picture.
 
 import { useEffect, useLayoutEffect, useRef, useState, type CSSProperties } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -52,7 +52,7 @@ import { RuleCover } from '../../panels/rules/rule-cover.tsx';
 import { useIsRuleShown } from '../../state/selection/shown-rule.ts';
 import { RuleInTalk } from '../lesson/lesson-rule.tsx';
 
-/** How long the buttons stay after the mouse has rested. */
+/** How long the buttons stay visible after the mouse stops moving. */
 const BUTTONS_MS = 3000;
 
 export function Present() {
@@ -131,7 +131,7 @@ function Wall({ size }: { size: Size }) {
 function Foot() {
   const state = useScene();
   const { scene, phase } = state;
-  // A lesson stops at every step, so only a free cluster says that time stands still.
+  // A lesson pauses at every step, so “Time is stopped” is only worth showing outside lessons.
   const isStopped = !useSessionState().playing && scene === null;
   return (
     <p className="present-foot">
@@ -143,7 +143,7 @@ function Foot() {
   );
 }
 
-/** In the largest type that fits. */
+/** Draws the text in the largest font size that fits the box. */
 function Words({ saying, unit, box }: { saying: Saying; unit: number; box: Box }) {
   const type = fitted(saying, box);
   const style = {
@@ -167,7 +167,7 @@ function Words({ saying, unit, box }: { saying: Saying; unit: number; box: Box }
   );
 }
 
-/** Shown for a moment when the mouse comes to the lower edge, or while one of them has the focus. */
+/** The toolbar appears briefly when the mouse nears the bottom edge, and stays while a button has the focus. */
 function TalkButtons() {
   const live = useLive();
   const [shown, setShown] = useState(false);
@@ -219,7 +219,7 @@ function TalkButtons() {
   );
 }
 
-/** All but a circle around the pointer is dimmed. */
+/** Dims everything except a circle around the pointer. */
 function Spotlight() {
   const ref = useRef<HTMLDivElement>(null);
   useEffect(() => {

@@ -1,4 +1,4 @@
-// The picture of the cluster on the wall, as large as it can be while nothing has to be scrolled.
+// Draws the cluster for a projector, at the largest size that needs no scrolling.
 
 import { useMemo, type ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -26,9 +26,9 @@ import { castOf } from '../../../projections/pictures/cluster/cast.ts';
 interface Props {
   readonly wall: Size;
   readonly accounts: readonly Bytes[];
-  /** The words would fit in a corner. */
+  /** Whether the text is short enough to fit in a corner. */
   readonly isBrief: boolean;
-  /** It draws the words in the room that the picture leaves. */
+  /** Draws the text in the box that the picture leaves free. */
   readonly children: (box: Box) => ReactNode;
 }
 
@@ -56,7 +56,7 @@ export function WallPicture({ wall, accounts, isBrief, children }: Props): React
   const { region, cast } = options;
   const traffic = useTraffic(options);
   const { topic } = traffic ?? options;
-  // The rows of the first split need their smaller scale at once, or a key would lose its tile.
+  // The first split adds a row, so the scale must shrink in the same frame. Otherwise a key would lose its tile.
   const { box, scale, isAcross } = usePacedModel(
     hasMany || traffic !== null,
     (world, now) =>

@@ -1,4 +1,4 @@
-// Chooses the command, and whether it is left out, earlier or later.
+// The form in which the user picks a command, and either leaves it out or moves it earlier or later.
 
 import { memo, useMemo } from 'react';
 import type { CommandChange } from '../../../lab/verbs/verb.ts';
@@ -46,7 +46,7 @@ export const ChangeForm = memo(function ChangeForm({ recording, change, onChange
   }, [recording, index, isRuleSecret]);
   const nudge = (by: 1 | -1, word: string) => {
     const next = nudged(recording, change, by);
-    // A disabled button would lose the focus in the middle of repeated presses.
+    // Use `aria-disabled`, because a button with `disabled` would lose the focus while the user keeps pressing it.
     return (
       <Button aria-disabled={next === null} onClick={() => next !== null && onChange(next)}>
         {word}

@@ -1,4 +1,4 @@
-// What "a moment earlier" means for a command.
+// Works out where the Earlier and Later buttons move a command.
 
 import type { CommandChange } from '../../../lab/verbs/verb.ts';
 import { closedAround, changedCommand, stepOf } from '../../../lab/what-if/change.ts';
@@ -9,7 +9,7 @@ import type { Micros } from '../../../tikv/ids.ts';
 /** About one round trip on the default network, so each press can change the order of two events. */
 const MOMENT: Micros = 50_000;
 
-/** The change that gives the command one moment earlier or later than `change` does; null if there is no room. */
+/** Returns a change that runs the command slightly earlier or later than `change` does, or null if it cannot move. */
 export function nudged(
   recording: Recording,
   change: CommandChange,

@@ -23,7 +23,7 @@ interface Props extends Required<Pick<PictureOptions, 'cast'>> {
   readonly world: World;
   /** The other history at the same instant. */
   readonly beside: World;
-  /** What tags call the other history. It is null if that is on the screen too. */
+  /** The other history's name, for use in tags. It is null if both histories are on the screen. */
   readonly besideName: string | null;
   readonly at: Micros;
   readonly chosen: NodeId | null;
@@ -46,7 +46,7 @@ export function HistoryPicture(props: Props): ReactNode {
         tone: 'replication',
         words: besideName && words && `${besideName}: ${words}`,
       };
-    // Without words, a frame around the card would only repeat the one around its key.
+    // When both histories are shown, tags are frames without text. A card needs no frame if one of its keys has one.
     for (const card of besideName === null ? cards : [])
       if (tileIds(card).some((id) => id in tags)) delete tags[idOf.card(card)];
     if (chosen !== null) tags[chosen] = { look: 'chosen', words: tags[chosen]?.words ?? null };

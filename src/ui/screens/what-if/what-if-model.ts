@@ -1,4 +1,4 @@
-// What the pictures and the bands show of a history.
+// Computes what the pictures and bands of What if show for each history.
 
 import { countWhile } from '../../../base/sorted.ts';
 import { must } from '../../../base/assert.ts';
@@ -37,7 +37,7 @@ export function nameOf(scene: SceneState, { name }: Playable, side: Side): strin
   return isOwnRun(scene) ? t('Your run') : t('The lesson’s run');
 }
 
-/** The lesson may have given the changed command, even if the run as a whole is the visitor's. */
+/** Describes a change and attributes the command. Even in the visitor's own run, the lesson may have issued it. */
 export const changeInScene = (
   scene: SceneState,
   recording: Recording,
@@ -57,7 +57,10 @@ const isOnlyRaft = ({ world }: Frame): boolean =>
   world.transactions.list.length === 0 &&
   Object.values(world.nodes).every(({ kind, status }) => kind === 'store' || status === 'up');
 
-/** The bands show the raw requests to one Region, so its stores get all the room. */
+/**
+ * Chooses the nodes to draw. With one Region and only raw requests, the bands already show what the clients did, so the
+ * picture needs only the stores, unless a client or PD goes down.
+ */
 export const castOf = ({ yours, other }: Playable): Cast =>
   [...yours.frames, ...other.frames].every(isOnlyRaft) ? 'stores' : 'all';
 
@@ -65,7 +68,7 @@ export interface Stretch {
   readonly from: Micros;
   readonly to: Micros;
   readonly words: string;
-  /** The same without the duration, for a narrow band. */
+  /** The label without the duration, for a narrow band. */
   readonly shortWords: string;
   readonly look: 'led' | 'nobody' | 'locked';
 }

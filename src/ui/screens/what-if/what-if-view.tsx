@@ -1,4 +1,5 @@
-// What if: words on the left, the picture on the right, and both histories below. It covers the page, whose time waits.
+// The What if dialog: text on the left, the picture on the right, and both histories below. The cluster is paused while
+// the dialog is open.
 
 import { useEffect, useMemo, useRef, useState, type ReactNode } from 'react';
 import { readRecording } from '../../../lab/recording/recording-format.ts';
@@ -45,7 +46,7 @@ import type { Layers } from '../../navigation/route.ts';
 const close = (): void => closeLayer('whatIf');
 
 const LONGER: Micros = 5_000_000;
-/** Of a long run, the bands first show only this much after the change. */
+/** In a long run, the bands initially show only this much time after the change. */
 const ZOOMED: Micros = 15_000_000;
 
 type Subject = NonNullable<Layers['whatIf']>;
@@ -55,13 +56,16 @@ const firstChange = (subject: Subject): Change =>
     ? { type: 'remove', index: subject - 1 }
     : { type: 'rule-off', ...subject };
 
-/** A reader often stops time at the very decision, before a missing rule could make any difference. */
+/**
+ * Extends the recording past the time at which a rule is switched off. Readers often pause right at the rule's
+ * decision, so the run would otherwise end before the missing rule had any effect.
+ */
 function longEnough(recording: Recording, subject: Subject): Recording {
   const at = typeof subject === 'number' ? 0 : Math.min(TIME_MAX, subject.at + LONGER);
   return at > (recording.end?.at ?? 0) ? { ...recording, end: { at, after: null } } : recording;
 }
 
-/** An address may name a command or a time that this run does not have. */
+/** Returns why What if cannot open, or null. The URL may name a command or a time that this run does not have. */
 function openingProblem(recording: Recording, subject: Subject): string | null {
   const problem = changeProblem(recording, firstChange(subject));
   if (typeof subject !== 'number') return problem;
@@ -260,7 +264,10 @@ interface KeepProps {
   readonly chosen: NodeId | null;
 }
 
-/** Makes the other history one of the cluster's own: as it is, or with one more command at the playhead. */
+/**
+ * The buttons that add the alternative history to the cluster, either as it is or with a kill or restart at the
+ * playhead.
+ */
 function Keep({ result, isStale, at, chosen }: KeepProps) {
   const session = useSession();
   const [isBusy, setBusy] = useState(false);
@@ -318,7 +325,7 @@ function Pictures({ result, shown, at, chosen, onChoose }: PicturesProps) {
   const runName = isOwnRun(scene) ? t('your run') : t('the lesson’s run');
   const cast = useMemo(() => castOf(result), [result]);
   const ref = useRef<HTMLDivElement>(null);
-  // On a phone, the button that plays both histories is below them.
+  // On a phone, the button that plays both histories is below the pictures, so scroll them back into view.
   useEffect(() => {
     if (shown === 'both') ref.current?.scrollIntoView({ block: 'nearest' });
   }, [shown]);

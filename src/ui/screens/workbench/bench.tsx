@@ -1,5 +1,5 @@
-// The workbench: the side panel, the picture with its drawer, the actions and the timeline. It is fetched after the first
-// screen, which needs none of it.
+// The workbench: the side panel, the picture with its drawer, the actions and the timeline. It is fetched after the
+// first screen, which needs none of it.
 
 import { useEffect, type CSSProperties, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -28,11 +28,11 @@ import { Side } from './side.tsx';
 import { Loading } from '../../components/loading.tsx';
 import { useIsRuleShown } from '../../state/selection/shown-rule.ts';
 
-/** The cursor carries the tool in hand. */
+/** Shows the active tool's icon as the cursor. */
 const cursorStyle = (tool: Tool) =>
   ({ '--tool-cursor': iconCursor(toolKind(tool).icon) }) as CSSProperties;
 
-/** What has the side of the workbench. On a phone, `closed` leaves only the headline. */
+/** Returns the state of the workbench's side panel. On a phone, a closed panel still shows the headline. */
 function useSideState(phone: boolean): 'palette' | 'open' | 'closed' {
   const isTyping = usePalette(({ opened }) => opened !== null);
   const isInScene = useInScene();
@@ -105,5 +105,5 @@ function LegendLink() {
   );
 }
 
-/** It is made once, so that the stage is not drawn again with the frame. */
+/** The element is created once, so that `Stage` gets the same prop and need not render whenever `Bench` does. */
 const LEGEND = <LegendLink />;

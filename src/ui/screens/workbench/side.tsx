@@ -1,4 +1,4 @@
-// The place of the side panel. On a phone it is a sheet, which its headline opens.
+// The container for the side panel. On a phone it is a sheet that opens when the user taps the headline.
 
 import { t } from '../../../language/translate.ts';
 import { Icon } from '../../components/icon.tsx';
@@ -58,7 +58,7 @@ export function Side({ isOpen }: { readonly isOpen: boolean }) {
   const isLesson = isInScene && job === 'now' && !isTrace;
   const usual = isInScene ? <SceneColumn /> : view === 'calls' ? PROGRAM : undefined;
   const invitesActions = job === 'messages' || (job === 'now' && usual !== undefined);
-  // A trace's panel is Why's brief, and is laid out as Why is.
+  // The trace panel shows the same summary as Why, so it uses Why's layout.
   const look = isLesson ? 'lesson' : isTrace && job === 'now' ? 'why' : job;
   return (
     <aside className="bench-side" aria-label={t('Side panel')} data-job={isRule ? 'rule' : look}>

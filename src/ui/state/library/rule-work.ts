@@ -1,4 +1,4 @@
-// What the learner has written and tried in each rule exercise. It is stored with every key press, one key per exercise.
+// The student's work on each rule exercise. It is saved on every keystroke, under one storage key per exercise.
 
 import { create } from 'zustand';
 import {
@@ -15,14 +15,17 @@ import { isRecord } from '../../../base/plain.ts';
 export interface RuleWork {
   /** What is in the editor, right or wrong. */
   readonly text: string;
-  /** How many tests have come to a verdict. */
+  /** How many tests have finished with a verdict. */
   readonly tries: number;
   readonly hints: number;
-  /** The last test. */
+  /** The text that was tested last, and its verdict. */
   readonly tested: { readonly text: string; readonly verdict: string } | null;
   /** The last text that was judged right. */
   readonly solved: string | null;
-  /** The rule that a tested answer replaced. An assignment's own exercises are not stored, so only this remembers it. */
+  /**
+   * The rule that the tested answer replaced. An assignment's custom exercises are not stored, so for them this field
+   * is the only record of the rule.
+   */
   readonly rule?: string;
 }
 
@@ -31,7 +34,7 @@ const NO_WORK: RuleWork = { text: '', tries: 0, hints: 0, tested: null, solved: 
 const textOf = (data: unknown): string | null => (typeof data === 'string' ? data : null);
 const countOf = (data: unknown): number => (typeof data === 'number' ? data : 0);
 
-/** A damaged field costs only itself. */
+/** Parses stored work. A damaged field falls back to its default, and the other fields are kept. */
 function readWork(stored: string, name: string): ItemRead<RuleWork> {
   const data = parseJson(stored);
   if (!isRecord(data))
@@ -61,7 +64,7 @@ export const storedRules = storedCollection('rule', readWork);
 const worksOf = ({ entries }: Contents<RuleWork>): Works =>
   Object.fromEntries(entries.map(({ name, value }) => [name, value]));
 
-/** By the id of the exercise. */
+/** The student's work, keyed by exercise id. */
 export const useRuleWork = create<Works>()(() => worksOf(storedRules.use.getState()));
 
 storedRules.use.subscribe((contents) => useRuleWork.setState(worksOf(contents), true));

@@ -1,4 +1,4 @@
-// Which rules the learner still has to write, so that the page does not show TiKV's code for them.
+// Tracks which rules the student still has to write, so that the page does not show TiKV's code for them.
 
 import { create } from 'zustand';
 import { builtInExercises } from '../../../exercises/catalog.ts';
@@ -9,10 +9,13 @@ import { ruleById } from '../../../tikv/node/all-rules.ts';
 import { storedExercises } from './own-exercises.ts';
 import { useRuleWork, workOn } from './rule-work.ts';
 
-/** The name under which the learner's work is stored, and the rule that the exercise asks for. */
+/** The name under which the student's work is stored, and the rule that the exercise asks for. */
 type Posed = Pick<Exercise, 'name' | 'rule'>;
 
-/** The exercises of the assignment that was opened last in this tab. They still count on the workbench and in the course. */
+/**
+ * The exercises of the last assignment opened in this tab. Their rules stay hidden when the student leaves the
+ * assignment for the workbench or the course.
+ */
 const useAssigned = create<{ readonly exercises: readonly Posed[] }>()(() => ({ exercises: [] }));
 
 export function noteAssignment({ tasks }: Pick<Assignment, 'tasks'>): void {
@@ -25,12 +28,12 @@ export function noteAssignment({ tasks }: Pick<Assignment, 'tasks'>): void {
 export const isAssigned = (name: string): boolean =>
   useAssigned.getState().exercises.some((exercise) => exercise.name === name);
 
-/** An exercise does not replace these rules, but their code has its answer. */
+/** Maps a rule to an exercise whose answer its code would reveal, although the exercise replaces a different rule. */
 const TWINS: Readonly<Record<string, string>> = {
   'raftstore/read-own-term': 'read',
 };
 
-/** Rules that would give each other away have the same topic. */
+/** Returns a rule's topic. Two rules share a topic if the code of one would reveal the other. */
 function topicOf(name: string): string {
   const rule = ruleById(name);
   return TWINS[name] ?? (rule?.holds && rule.exercise?.name) ?? name;
@@ -45,8 +48,8 @@ const knownExercises = (): Posed[] => [
 ];
 
 /**
- * Whether this rule answers an unsolved exercise that is assigned, or that the cluster has run an answer to. `written` has
- * the names under which rules were written in the cluster.
+ * Whether this rule's code would reveal the answer to an unsolved exercise. An exercise counts only if it is assigned,
+ * or if the student has tried an answer in the cluster. `written` names the rules that such answers have replaced.
  */
 export function isUnsolved(id: string, written: readonly string[]): boolean {
   const tried = knownExercises().filter(({ rule }) => written.includes(rule));

@@ -1,4 +1,5 @@
-// The verdict of a picture that is not a figure. The picture works it out, and a lesson offers the place below it.
+// Shows the verdict of a picture that is not a figure. The picture computes the verdict, and renders it into a slot
+// that the lesson provides below the picture.
 
 import { createContext, useContext } from 'react';
 import { createPortal } from 'react-dom';
@@ -8,16 +9,16 @@ import { unbroken } from '../../drawing/words.ts';
 
 export interface VerdictPlace {
   readonly element: HTMLElement | null;
-  /** A question is open, and the verdict might answer it. */
+  /** Whether to hide the verdict, because it could give away the answer to an open question. */
   readonly isSecret: boolean;
 }
 
-/** It is null on the workbench, in a challenge and in a talk. */
+/** Where to render the verdict. It is null on the workbench, in a challenge and in a talk. */
 export const VerdictSlot = createContext<VerdictPlace | null>(null);
 
 export const useHasVerdict = (): boolean => useContext(VerdictSlot) !== null;
 
-/** A sentence without strong parts may be given as it is. */
+/** A verdict that needs no emphasis can be passed as a plain string. */
 export function PictureVerdict({ verdict }: { readonly verdict: FigureVerdict | string }) {
   const slot = useContext(VerdictSlot);
   if (slot === null || slot.element === null) return null;

@@ -1,4 +1,4 @@
-// The decision whose rule the side panel shows. The rule covers whatever the panel had, so closing it leads back there.
+// The decision whose rule the side panel shows. The rule covers the panel's content, which reappears when it closes.
 
 import { create } from 'zustand';
 import { onLanguageChange } from '../../../language/translate.ts';
@@ -8,13 +8,13 @@ export interface ShownRule {
   readonly decision: Decision;
   /** What happened, or the principle that rests on the rule. */
   readonly sentence: string;
-  /** True if the sentence is about this very decision. Otherwise the panel adds who decided, when, and what they found. */
+  /** Whether the sentence describes this decision. If not, the panel adds who decided, when, and what they found. */
   readonly isAboutDecision?: boolean;
 }
 
 interface ShownRuleState {
   readonly shown: ShownRule | null;
-  /** The button that gets the focus back. */
+  /** The button that opened the rule. It gets the focus back when the reader leaves the rule. */
   readonly opener: HTMLElement | null;
 }
 
@@ -24,5 +24,5 @@ export const useIsRuleShown = (): boolean => useShownRule(({ shown }) => shown !
 
 export const closeRule = (): void => useShownRule.setState({ shown: null, opener: null });
 
-// The sentence is already worded, so it would stay in the old language.
+// Close the rule when the language changes, because its stored sentence would stay in the old language.
 onLanguageChange(closeRule);

@@ -1,4 +1,4 @@
-// The speeds of time in words.
+// Describes the simulation's speed in words.
 
 import type { Speed } from '../../../browser/protocol/session-types.ts';
 import { t } from '../../../language/translate.ts';
@@ -14,7 +14,7 @@ export function speedName(speed: Speed): string {
   return t('{fraction} speed', { fraction: { 2: '½', 4: '¼' }[parts] ?? `1/${parts}` });
 }
 
-/** `One real second is 250 ms`. */
+/** Describes a speed in a sentence, such as `One real second is 250 ms`. */
 export function secondWords(speed: Speed): string {
   if (speed === 'max') return t('Time runs as fast as possible');
   const ms = speed / MILLISECOND;

@@ -1,4 +1,4 @@
-// The speeds of time: how much virtual time passes in one second of the wall. A scale of stops, each about twice the last.
+// The speeds that the slider offers, in virtual time per real second. Each is about twice the previous one.
 
 import type { Speed } from '../../../browser/protocol/session-types.ts';
 
@@ -11,7 +11,7 @@ export const SPEEDS: readonly Speed[] = [
   'max',
 ];
 
-/** The stop nearest to a speed. */
+/** Returns the index of the entry in `SPEEDS` that is closest to this speed. */
 export function stopOf(speed: Speed): number {
   if (speed === 'max') return SPEEDS.length - 1;
   let best = 0;
@@ -25,7 +25,7 @@ export function stopOf(speed: Speed): number {
   return best;
 }
 
-/** One stop slower (−1) or faster (1). */
+/** Returns the next slower (−1) or faster (1) speed. */
 export function stepped(speed: Speed, by: 1 | -1): Speed {
   const stop = Math.min(SPEEDS.length - 1, Math.max(0, stopOf(speed) + by));
   return SPEEDS[stop] ?? speed;

@@ -1,14 +1,15 @@
-// The pinned keys, which stay in the picture and are added up as accounts. They belong to one cluster, and survive a reload of the tab.
+// The pinned keys, which stay in the picture and are added up as accounts. Each cluster has its own pins, and they
+// survive a reload of the tab.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { recall, remember } from '../../platform/memory.ts';
 import { setViewer, useViewer, type ViewerState } from '../selection/viewer-store.ts';
 
-/** More have no room. */
+/** The picture has no room for more pins than this. */
 export const PINS_MAX = 4;
 
-/** The view with these keys pinned too, in the order of keys, as the Regions are. */
+/** Returns the state update that adds these pins. Pins are sorted by key, to match the order of the Regions. */
 export function withPins(...keys: readonly Bytes[]): Partial<ViewerState> {
   const { pinned } = useViewer.getState();
   const all = [...new Set([...pinned, ...keys])].slice(-PINS_MAX);
@@ -22,7 +23,7 @@ export function withoutPin(key: Bytes): Partial<ViewerState> {
   return { pinned: pinned.filter((each) => each !== key), view: null };
 }
 
-/** Another cluster brings its own pins, and each change is noted for the next visit. */
+/** Restores a cluster's pins when it is opened, and saves them whenever they change. */
 export function keepPins(session: Session): void {
   let cluster: string | null = null;
   const follow = () => {

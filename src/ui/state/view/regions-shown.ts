@@ -1,4 +1,5 @@
-// Which Region the picture shows, and whether it has to show them all. The first screen needs only this much of the views.
+// Which Region the picture shows, and whether it has to show them all. This is separate from `use-view.ts` because the
+// first screen needs nothing else about views.
 
 import { hasManyRegions } from '../../../projections/topics/cluster/questions.ts';
 import { showsTraffic } from '../../../projections/pictures/cluster/traffic/shown.ts';

@@ -1,4 +1,4 @@
-// The headline at the moment on the screen. A view that has a headline of its own goes before the news of the cluster.
+// The headline for the moment on the screen. If the view has its own headline, that replaces the narrator's.
 
 import { invitation } from '../../../projections/explanations/narrator/accounts.ts';
 import { narration, useSpeaker } from './narration.ts';

@@ -1,4 +1,5 @@
-// Which picture the stage shows: what the viewer has chosen, or else the only Region, and from the first split on the whole cluster.
+// Decides which picture the stage shows. Unless the viewer or a lesson has chosen one, it shows the single Region until
+// the first split, and the whole cluster after that.
 
 import { useMemo } from 'react';
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
@@ -21,11 +22,14 @@ import { demoViewOf, useViewer } from '../selection/viewer-store.ts';
 import { hasCalls, useHasCalls } from '../cluster/program.ts';
 import { needsColumns, useNeedsColumns } from './regions-shown.ts';
 
-/** When a key or button is pressed: the Region that all views look at. */
+/** Returns the Region that all views show. Use this in event handlers, which cannot call hooks. */
 export const regionNow = ({ source }: Live): RegionId =>
   regionShown(source.world, useViewer.getState().region);
 
-/** The first split must be noticed in the frame that draws it. Otherwise the picture of one Region would lose half of its keys. */
+/**
+ * Whether the cluster has several Regions. Until the first split this is checked on every frame. If it lagged, the
+ * picture of one Region would briefly lose half of its keys.
+ */
 export function useManyRegions(): boolean {
   const isCalm = hasManyRegions(useShown().world);
   return usePacedModel(isCalm, hasManyRegions, []);
@@ -42,7 +46,7 @@ function pinsOf(
   return named(picture).pins === 'given' ? scene.cluster.accounts.map(bytesOf) : NONE;
 }
 
-/** The bank's accounts: what the viewer has pinned, or in a scene its own. */
+/** Returns the bank's accounts: the keys that the viewer has pinned, or the scene's accounts while a scene is open. */
 export function usePins(): readonly Bytes[] {
   const pinned = useViewer((viewer) => viewer.pinned);
   const scene = useScene((state) => state.scene);
@@ -50,19 +54,19 @@ export function usePins(): readonly Bytes[] {
   return useMemo(() => pinsOf(pinned, scene, picture), [scene, pinned, picture]);
 }
 
-/** The same, when a key or button is pressed. */
+/** Like `usePins`, but for event handlers. */
 export const pinsNow = (): readonly Bytes[] =>
   pinsOf(useViewer.getState().pinned, useScene.getState().scene, pictureShown(useScene.getState()));
 
 interface ViewFacts {
   readonly chosen: ViewName | null;
-  /** A demo's choice also replaces a lesson's picture of keys. */
+  /** Whether a demo chose the view. A demo's choice overrides even a lesson's picture of keys. */
   readonly isDemo: boolean;
   readonly scene: Scene | null;
   readonly picture: Picture | null;
   /** The workbench is open beside a lesson. */
   readonly tools: boolean;
-  /** Several Regions or traffic need the whole cluster. */
+  /** Whether the whole cluster must be shown, because it has several Regions or is under traffic. */
   readonly many: boolean;
   readonly calls: boolean;
   readonly isBank: boolean;
@@ -73,7 +77,8 @@ function viewOf(facts: ViewFacts): ViewName {
   const { view: own, isWhole, isPlain, topic } = named(picture);
   // A Region that was opened in one step must not hide the figure of the next.
   const yields = chosen === null || (!isDemo && !isApart(chosen));
-  // The workbench has a tab for the pictures of keys. Beside a lesson with any other picture, it opens on the cluster.
+  // A lesson's picture of keys stays when the workbench opens, because the workbench has a tab for it. Any other
+  // picture gives way to the cluster.
   const keepsOwn =
     familyOf(own) === 'keys' ? chosen === null || (!tools && !isDemo) : yields && !tools;
   if (replacesCluster(own) && keepsOwn) return own;
@@ -110,31 +115,34 @@ const factsNow = (live: Live): ViewFacts => ({
   isBank: pinsNow().length > 0,
 });
 
-/** The same as `useView`, when a key or button is pressed. */
+/** Like `useView`, but for event handlers. */
 export const viewNow = (live: Live): ViewName => viewOf(factsNow(live));
 
-/** The tab Cluster leaves the depth to the number of Regions. It names one only where another view would open otherwise. */
+/**
+ * Returns the view that the Cluster tab selects. This is usually null, so that the view follows the number of Regions.
+ * If the default view would not show the cluster, the tab has to select one explicitly.
+ */
 export function openedByClusterTab(live: Live): ViewName | null {
   const facts = { ...factsNow(live), chosen: null };
   if (!isApart(viewOf(facts))) return null;
   return facts.many ? 'weave' : 'ring';
 }
 
-/** Views that show something else than the replicas, and so never the bank. */
+/** Whether the view shows something other than the replicas. Such a view never shows the bank. */
 export const isApart = (view: ViewName | null): boolean => familyOf(view) !== 'cluster';
 
-/** In a lesson about keys, the tab Keys returns to the lesson's own picture. */
+/** Returns the view that a tab selects. In a lesson about keys, the Keys tab returns to the lesson's own picture. */
 export const openedByTab = (view: ViewName): ViewName | null =>
   familyOf(view) === 'keys' && familyOf(pictureShown(useScene.getState())) === 'keys' ? null : view;
 
-/** While the whole cluster is shown and no Region is chosen, the timeline and its legend are of all Regions. */
+/** Whether the timeline and its legend cover all Regions. They do if the whole cluster is shown and none is chosen. */
 export function useOfAllRegions(): boolean {
   const view = useView();
   const chosen = useViewer((viewer) => viewer.region);
   return view === 'weave' && chosen === null;
 }
 
-/** None where something else is shown: other views have every key or none. A scene has accounts of its own. */
+/** Like `usePins`, but empty if the viewer has chosen a view other than the cluster. Those views do not use pins. */
 export function usePinned(): readonly Bytes[] {
   const pinned = usePins();
   const apart = useViewer((viewer) => isApart(viewer.view));

@@ -1,4 +1,4 @@
-// The tab Cluster at both of its depths: the whole cluster, or one Region. With pinned keys, it is the bank.
+// The Cluster tab, which shows either the whole cluster or one Region. When keys are pinned, it shows the bank.
 
 import { useMemo, type ReactNode } from 'react';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
@@ -26,7 +26,8 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
   const lesson = useLessonOptions();
   const about = useTopicOptions();
   const hasNumbers = usePanels(({ drawer }) => drawer.includes('logs'));
-  // A phone has no room for a title that says nothing new, and the first lessons come before the word “Region”.
+  // With only one Region, omit the title on a phone to save space. Also omit it in the first lessons, which have not
+  // introduced the word “Region” yet.
   const hasTitle = hasMany || (!phone && lesson.cast !== 'clients');
   const isWhole = name === 'weave';
   const isInScene = useInScene();
@@ -52,7 +53,7 @@ export function ClusterView({ name, width, height, phone }: ViewProps): ReactNod
   );
   const usualHead = isWhole ? !lesson.hidesRegion && wholeHead : hasTitle && <RegionHead />;
   const bankHead = !isInScene && <BankHead keys={pinned} phone={phone} />;
-  // Both depths share one element, so that its cards glide from one layout to the other.
+  // The whole cluster and a single Region use the same element, so that the cards glide between the two layouts.
   return (
     <>
       {isBank && (isWhole || !hasMany) ? bankHead : usualHead}

@@ -29,7 +29,7 @@ import { demoViewOf, useViewer } from '../../state/selection/viewer-store.ts';
 
 /** Below this width a figure uses its narrow layout. */
 const WIDE = 700;
-/** Below this width it scrolls sideways. */
+/** Below this width a figure scrolls sideways. */
 const NARROWEST = 340;
 const WIDEST = 1100;
 
@@ -56,7 +56,7 @@ export function useAsk(name: FigureName): FigureAsk {
   );
 }
 
-/** Tells the sentence which hue each of its marks has here. */
+/** Publishes the colors of the figure's marks, so that the lesson's text can highlight its words to match. */
 function useHues(figure: Figure, facts: unknown): void {
   const marks = Object.entries(figure.marks).map(([word, { hue }]) => [`mark:${word}`, hue]);
   const hues = JSON.stringify({ ...Object.fromEntries(marks), ...figure.hues?.(facts) });
@@ -66,7 +66,10 @@ function useHues(figure: Figure, facts: unknown): void {
   }, [hues]);
 }
 
-/** Each drawing names its own facts, so that a page downloads only the figures that it shows. */
+/**
+ * Creates the view for a figure. Each drawing passes in its own `Figure`, so that a page downloads only the figures
+ * that it shows.
+ */
 export const figureView =
   (name: FigureName, figure: Figure, Drawing: FigureViewProps['Drawing']) => (props: ViewProps) => (
     <FigureView {...props} name={name} figure={figure} Drawing={Drawing} />

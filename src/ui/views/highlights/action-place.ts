@@ -1,4 +1,5 @@
-// Finds the thing that carries a step's action, and a spot for its button. It reads the document, so it serves every picture.
+// Finds the target of a step's action, and a spot for the action's button. It measures the DOM, so it works with every
+// picture.
 // Untranslated file: these are selectors.
 
 import { pairs, range } from 'd3';
@@ -19,10 +20,10 @@ import { selectorOf } from './mark-places.ts';
 const CONTROLS = 'input, select, [role="slider"], [role="switch"]';
 const LINES = '.wire > path:first-child, .cluster-tear, .figure-arrow > line';
 const SHAPES = '[data-names]:not(g), .store-card, .figure-tile, .key-tile, button';
-/** The gap between a thing and its button, and the farthest that the button may stray. */
+/** The gap between a target and its button, and how far the button may be from the target. */
 const GAP = 8;
 const REACH = 60;
-/** A line is followed in straight pieces of at most this length. */
+/** Curves are approximated by straight segments of at most this length. */
 const PIECE = 16;
 
 export function boxOf(element: Element | Range): Box {
@@ -30,7 +31,10 @@ export function boxOf(element: Element | Range): Box {
   return { x, y, width, height };
 }
 
-/** Only a link's middle counts. A figure's group would reach to the corner of the sheet if it holds HTML. */
+/**
+ * Returns an element's box. For a link, this is a small box around its midpoint. For a figure's group that contains
+ * HTML, it is the box of that HTML, because the group's own box extends to the figure's corner.
+ */
 function outlineOf(thing: Element): Box {
   const wire = thing.querySelector<SVGPathElement>('.wire-hit');
   if (wire === null) return boxOf(thing.querySelector('.figure-placed > div') ?? thing);
@@ -44,13 +48,13 @@ function elementsOf(ref: string, stage: Element): Element[] {
   return [...stage.querySelectorAll(`${selector}, .figure-thing[data-ref~='${ref}']`)];
 }
 
-/** Each place where the thing is in sight. */
+/** Returns a box for each visible occurrence of the target. */
 const boxesOf = (ref: string, stage: Element): Box[] =>
   elementsOf(ref, stage)
     .map(outlineOf)
     .filter((box) => box.width > 0 && within(around(centreOf(box), 0), boxOf(stage)));
 
-/** The thing's first place, with those that adjoin it, as a key's versions do. */
+/** Returns the box around the target's first occurrence and any adjacent ones, such as the versions of a key. */
 export function thingBox(ref: string, stage: Element): Box | null {
   const [first, ...others] = boxesOf(ref, stage);
   if (first === undefined) return null;
@@ -63,19 +67,25 @@ export function thingBox(ref: string, stage: Element): Box | null {
   }, first);
 }
 
-/** The ring leaves room for a highlight's mark, unless it would then cross words or leave the picture. */
+/**
+ * Returns the ring around a target. It leaves room for a highlight, unless it would then cross text or leave the
+ * picture.
+ */
 export function ringAround(thing: Box, stage: Element): Box {
   const wide = grown(thing, GAP - 1);
   const isCrowded = wordsIn(stage).some((box) => overlaps(box, wide) && !within(box, wide));
   return isCrowded || !within(wide, boxOf(stage)) ? grown(thing, 2) : wide;
 }
 
-/** A store's cards lie on its frame without being inside it, so the place of the click counts too. */
+/**
+ * Whether a click hit the target. A store's cards are drawn on top of its frame but are not its children in the DOM, so
+ * the click's position is checked too.
+ */
 export function isClickOn(ref: string, stage: Element, event: MouseEvent): boolean {
   const { target, detail } = event;
   if (!(target instanceof Element) || !stage.contains(target) || target.closest(CONTROLS))
     return false;
-  // A click from the keyboard has no place.
+  // A click from the keyboard has no coordinates, so use the element's center.
   const point = around(detail === 0 ? centreOf(boxOf(target)) : event, 0);
   return (
     elementsOf(ref, stage).some((thing) => thing.contains(target)) ||
@@ -106,7 +116,7 @@ const linesIn = (stage: Element): Segment[] =>
     return pairs(points, (from, to) => ({ from, to }));
   });
 
-/** Where there is no thing to stand beside, the button takes the lowest spot along an edge that is free of words. */
+/** Places a button that cannot go beside a target. It takes the lowest free spot along the right or left edge. */
 export function spotAtEdge(size: Size, stage: Element): Point {
   const area = grown(boxOf(stage), -GAP);
   const corner = { x: area.x + area.width - size.width, y: area.y + area.height - size.height };
@@ -121,10 +131,13 @@ export function spotAtEdge(size: Size, stage: Element): Point {
 const boxesIn = (stage: Element, selector: string): Box[] =>
   [...stage.querySelectorAll(`:is(${selector}):not(.step-target *)`)].map(boxOf);
 
-/** The button prefers empty space, and never covers words, a control or a line. It is null if there is no such spot. */
+/**
+ * Finds a spot for the button near its target, preferably in empty space. Returns null if every spot would cover text,
+ * a control or a line.
+ */
 export function spotBeside(thing: Box, size: Size, stage: Element): Point | null {
   const kept = [...wordsIn(stage), ...boxesIn(stage, CONTROLS)];
-  // What surrounds the thing is its background.
+  // A shape that contains the target is background, so the button may cover it.
   const shapes = boxesIn(stage, SHAPES).filter((box) => !within(thing, box));
   const sides = beside(grown(thing, GAP / 2, GAP), 'above', 'below', 'right', 'left');
   const near = inside(grown(thing, size.width + GAP, REACH));

@@ -1,4 +1,4 @@
-// The verdict of the picture of a client's map: one sentence, from the same model that the picture draws.
+// Says in one sentence whether a client's cached map is correct. It uses the same model as the picture.
 
 import { rich } from '../../../language/translate.ts';
 import { verdict, type FigureVerdict } from '../../../projections/pictures/figures/kit/figure.ts';

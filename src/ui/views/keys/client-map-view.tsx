@@ -46,7 +46,7 @@ import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 
 const clientsOf = (world: World): NodeId[] => Object.keys(world.clients);
 
-/** The client that the visitor chose, else the one that the lesson points at, else the first. */
+/** Picks the client to show. The visitor's choice comes first, then the lesson's highlight, then the first client. */
 function useClient(step: string) {
   const clients = useModel(clientsOf);
   const pointed = useScene(({ steps }) =>
@@ -65,7 +65,10 @@ function cacheWords({ isUp, cache }: ClientMap): string {
     : t('Nobody tells a client about a change. It finds out when a request fails.');
 }
 
-/** Each true Region has a row of the grid. The type is the largest at which all rows fit; beyond the smallest, the list scrolls. */
+/**
+ * Sizes the grid, which has one row for each actual Region. It picks the largest font at which all rows fit. If they do
+ * not fit even at the smallest, the list scrolls.
+ */
 function measuresOf({ width, height, tools }: PictureProps, { regions, calls }: ClientMap) {
   const count = regions.length;
   const wide = width >= 800;
@@ -119,7 +122,7 @@ export function ClientMapView(props: PictureProps): ReactNode {
   const verdict = clientMapVerdict(model);
   useSaying({ what: verdict.parts.map(({ text }) => text).join(''), then: cacheWords(model) });
   const home = sought?.row ?? 0;
-  // An outcome stands below the call that it answers.
+  // An outcome goes in the same row as the call that it answers.
   const callRows = calls.map(({ row }, i) => row ?? calls[i - 1]?.row ?? home);
   const sight = useSight(
     props.height,
@@ -242,7 +245,7 @@ const Directory = ({ model }: { model: ClientMap }): ReactNode => (
   </div>
 );
 
-/** Beside its range, a map has a Region's leader and its epoch. */
+/** Shows what a map records about a Region besides its key range: the leader and the epoch. */
 function Route({ region, isTrue }: { region: Described; isTrue?: boolean }): ReactNode {
   const { id, leader, version } = region;
   const hasEpoch = !useIsAhead('mark:epoch');
@@ -272,7 +275,7 @@ function Cached({ entry, model }: { entry: CacheEntry; model: ClientMap }): Reac
       className="routes-region"
       region={id}
       keys={name}
-      // A highlight of this Region means the true one.
+      // When a lesson highlights this Region, it should mark the actual Region and not this cached copy.
       data-band={undefined}
       data-state={state}
       data-tone={state === 'same' ? undefined : 'lock'}
@@ -331,7 +334,7 @@ function Real({ region, row, model: { sought, cache }, onPick }: RealProps): Rea
 
 const TONES = { request: 'replication', failure: 'fault', outcome: 'commit' } as const;
 
-/** `only` lists the calls by their places in the request. */
+/** Lists a request's calls. `only` holds the indexes of the calls to show. */
 function Calls({
   model: { calls },
   only,
@@ -369,7 +372,7 @@ interface ToolsProps extends ReturnType<typeof useClient> {
   readonly pick: (key: MapKey) => void;
 }
 
-/** Reading fills the map, and splitting makes it stale. */
+/** Lets the visitor read a key, which fills the client's map, or split a Region, which makes the map stale. */
 function Tools({ clients, client, choose, picked, pick }: ToolsProps) {
   const session = useSession();
   const { key, space } = picked;

@@ -1,4 +1,4 @@
-// The verdicts of the map of keys: one sentence each, from the same model that the picture draws.
+// Sums up the map of keys, or a scan over it, in one sentence. It uses the same model as the picture.
 
 import { rich } from '../../../language/translate.ts';
 import { verdict, type FigureVerdict } from '../../../projections/pictures/figures/kit/figure.ts';
@@ -6,7 +6,7 @@ import type { MapRegion, OrderedMap } from '../../../projections/topics/pd/order
 import { nodeNames, shown } from '../../../projections/state/format.ts';
 import type { Walk } from './map-model.ts';
 
-/** A scan asks every Region from that of its Seek to that of its last key, even one that has no key for it. */
+/** Returns the Regions that a scan contacts from its start to its last key, including any in which it finds nothing. */
 export function regionsAsked({ regions }: OrderedMap, { start, visited }: Walk): MapRegion[] {
   const placeOf = ({ id }: MapRegion) => regions.findIndex((each) => each.id === id);
   return regions.slice(placeOf(start.region), placeOf((visited.at(-1) ?? start).region) + 1);

@@ -43,7 +43,9 @@ import {
 import { useSaying } from '../../state/selection/view-words.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 
-/** A raw ann that is not a sample would get a twin. */
+/**
+ * Picks the key for the example. If the user has written a raw key `ann`, another name avoids two keys called `ann`.
+ */
 const nameToWrite = (world: World): string =>
   kindOfKey(world, 'ann') === 'raw' && !world.samples.raw.includes('ann')
     ? freeNames(world).next().value
@@ -131,7 +133,7 @@ export function RowsOnDiskView(props: PictureProps) {
         : model.rows.find((each) => each.key > key);
     if (row !== undefined) choose({ key: row.key, at: position });
   };
-  // A longer read line would seem to point at the safe point's label below the rows.
+  // End the read line at the last row. A longer line would seem to point at the safe point's label.
   const lineEnd = (tops.at(-1) ?? 0) + at.rowHeight / 2;
   useSaying({
     what: t('Each version of a key is a row on disk.'),
@@ -214,17 +216,20 @@ export function RowsOnDiskView(props: PictureProps) {
   );
 }
 
-/** Each key's rows stand a little apart from those of the key before. */
+/** Returns the top of each row, with a small extra gap between the rows of different keys. */
 function topsOf(rows: readonly VersionRow[], pitch: number): number[] {
   let top = 12 - pitch;
   return rows.map(({ key }, i) => (top += i > 0 && rows[i - 1]?.key !== key ? pitch * 1.3 : pitch));
 }
 
-/** A row of another key picks that key. One of the same key moves the read to where it sees that row. */
+/**
+ * Returns the read to show after a click on a row. A row of another key switches to that key. A row of the current key
+ * moves the read to a timestamp at which that row is visible.
+ */
 const readingOf = ({ key, from }: VersionRow, now: Reading): Reading =>
   key === now.key ? { key, at: Math.max(1, Math.ceil(from)) } : { key, at: now.at };
 
-/** A note needs this width without its reason. */
+/** The width of a note such as “Must stay” when its reason is hidden. */
 const SHORT_NOTE = 80;
 
 interface ItemProps {
@@ -234,7 +239,7 @@ interface ItemProps {
   readonly bars: boolean;
   readonly startsKey: boolean;
   readonly safePoint: number | null;
-  /** The position of the read that this row answers; null: it answers none. */
+  /** The read's position on the time axis if it finds this row, or null otherwise. */
   readonly readAt: number | null;
   /** The position of the read line, which runs through all rows. */
   readonly lineAt: number | null;
@@ -259,7 +264,7 @@ function VersionItem({
   const bar = bars && hasBar(row);
   const plate = readAt !== null && row.kind === 'value' ? { at: readAt, word: row.value } : null;
   const end = Math.min(axis.right, axis.x(row.to ?? Infinity));
-  // A note stands clear of the plate, the safe point's line and the read line.
+  // Keep the note clear of the value's label, the safe point's line and the read line.
   const free = Math.max(end, axis.x(safePoint ?? 0), readAt === null ? 0 : axis.x(readAt) + 20) + 8;
   const line = lineAt === null ? -Infinity : axis.x(lineAt);
   const noteFrom = line < free + SHORT_NOTE ? Math.max(free, line + 12) : free;
@@ -312,13 +317,13 @@ function VersionItem({
 interface MarksProps {
   readonly rows: readonly VersionRow[];
   readonly tops: readonly number[];
-  /** Of the row that was sought. */
+  /** The index of the row that Seek looks for. */
   readonly place: number;
   readonly landing: Landing;
   readonly at: Measures;
 }
 
-/** Left of the rows: Seek, where it lands, and brackets around the rows that it skips and those that are gone. */
+/** Draws the marks left of the rows: the Seek, where it lands, and brackets around skipped and removed rows. */
 function SeekMarks({ rows, tops, place, landing, at }: MarksProps) {
   const sought = rows[place];
   if (sought === undefined) return null;

@@ -1,4 +1,4 @@
-// Fills either plan with cards and their tiles.
+// Places the replicas' cards and their key tiles in a plan, which is either a ring or columns.
 
 import type { Card, OpenRow, OpenRows } from '../../../../projections/pictures/cluster/cards.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
@@ -18,19 +18,19 @@ const NAMED_CELL = 88;
 export interface CardRoom {
   readonly head: number;
   readonly padding: number;
-  /** The height of the log at the card's foot. It is 0 where the log is only marks in the head. */
+  /** The height of the log at the bottom of the card, or 0 if the log appears only as marks in the header. */
   readonly log: number;
   readonly perLine: number;
   readonly tiles: number;
   readonly cells: number;
-  /** Only among small tiles does a coming cut take room, which is that of this many. */
+  /** The space to reserve for each upcoming split point, measured in tiles. It is 0 unless the tiles are small. */
   readonly perCut: number;
 }
 
 const widthOn = ({ boxes, card }: Plan, store: NodeId): number =>
   boxIn(boxes, store).width - 2 * card.inset;
 
-/** Without a store, it is about the widest card. */
+/** Divides up the space in a card on this store. If no store is given, it uses the widest card. */
 export function cardRoom(plan: Plan, store?: NodeId): CardRoom {
   const { height } = plan.card;
   const width = store === undefined ? plan.card.width : widthOn(plan, store);
@@ -42,7 +42,7 @@ export function cardRoom(plan: Plan, store?: NodeId): CardRoom {
   const usual = isNarrow(plan.width)
     ? 50
     : clamp(54, width / (plan.detail === 'plain' ? 3.4 : 2.4), 84);
-  // A low tile has its name and its value side by side.
+  // A tile with little height shows its name and value side by side, so it has to be wider.
   const tile = height - head - padding - log < LOW_TILE || plan.hasLongKeys ? 88 : usual;
   const perLine = Math.max(1, Math.floor((width - 2 * padding + TILE_GAP) / tile));
   const lines = height - head - padding - log >= 96 && plan.detail !== 'plain' ? 2 : 1;
@@ -63,7 +63,7 @@ export function sharedRoom(plan: Plan): Pick<CardRoom, 'tiles' | 'perCut' | 'cel
   return { tiles: Math.min(tiles, ...fitting), perCut, cells };
 }
 
-/** The tiles and the log share the height `free`. */
+/** Returns the log's height, or 0 if there is no room for a log. `free` is the height that it shares with the tiles. */
 function logHeight({ detail, topic, hasLargeTiles }: Plan, width: number, free: number): number {
   if (detail === 'plain' || topic !== undefined || width < (detail === 'logs' ? 140 : 186))
     return 0;
@@ -76,14 +76,14 @@ export interface Layout {
   readonly plan: Plan;
   readonly cards: readonly Card[];
   readonly boxes: Boxes;
-  /** A row of each open Region whose last leader has a card. */
+  /** Maps each open Region to one of its rows, provided that the Region's last known leader has a card. */
   readonly led: ReadonlyMap<RegionId, OpenRow>;
 }
 
 export function layoutCards(plan: Plan, { rows, cards }: OpenRows): Layout {
   const boxes = new Map(plan.boxes);
   const { height, inset } = plan.card;
-  // A lone tile that filled a plain card would look like the card itself.
+  // Limit the width of tiles, because a single tile that filled a plain card would look like the card itself.
   const widest = plan.detail === 'plain' && plan.shape === 'ring' ? 160 : Infinity;
   const led = new Map<RegionId, OpenRow>();
   for (const card of cards) {
@@ -100,7 +100,8 @@ export function layoutCards(plan: Plan, { rows, cards }: OpenRows): Layout {
       boxes.set(idOf.leader(region), box);
       led.set(region, ledRow);
     }
-    // Small tiles form one run until their replica splits, unless the name of a row is in between.
+    // Small tiles flow across the whole card until the replica splits. Without a gutter, the rows' names are in the
+    // way, so each row is laid out separately.
     const isOneRun = plan.topic === 'sizes' && plan.gutter > 0;
     const runs = isOneRun
       ? [{ row: card.startKey, tiles: parts.flatMap((it) => it.tiles) }]
@@ -115,7 +116,7 @@ export function layoutCards(plan: Plan, { rows, cards }: OpenRows): Layout {
       };
       const size = rows[0]?.size;
       const small = size ? smallTiles(area, tiles, perLine, size.limit) : [];
-      // A line takes one more tile rather than leave it alone on a second, so that a split parts the card in one place.
+      // Squeeze in one extra tile rather than wrap to a second line, so that a split divides the card in one place.
       const isSnug =
         tiles.length === perLine + 1 &&
         area.width >= (plan.detail === 'plain' ? 36 : 60) * tiles.length &&

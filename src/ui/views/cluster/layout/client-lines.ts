@@ -1,4 +1,4 @@
-// The lines that lead away from clients. Like the clients themselves, they load after the first screen.
+// Lays out the lines from clients to stores. Like the code that draws clients, it loads after the first screen.
 
 import { cross } from 'd3';
 import { joins } from '../../../../projections/pictures/cluster/columns.ts';
@@ -10,7 +10,10 @@ import { boxIn, idOf, isNarrow } from './layout.ts';
 import type { Drawn, Line } from './lines.ts';
 import { across, curveThrough, topOf } from './routes.ts';
 
-/** A client is joined to the store that it asked last. If its side has no such store, it is joined to the leader there. */
+/**
+ * Returns the stores to connect a client to. This is the store that it asked last, if that store is on its side of any
+ * partition. Otherwise it is the leader on the client's side.
+ */
 function storesJoinedTo({ node, asked }: ClientCard, { overview, layout }: Drawn): NodeId[] {
   const { groups, groupedBy, rows, stripes } = overview;
   const near = layout.plan.stores.filter(
@@ -23,7 +26,7 @@ function storesJoinedTo({ node, asked }: ClientCard, { overview, layout }: Drawn
   return leaders.length === 0 && groupedBy === 'side' ? near.slice(0, 1) : leaders;
 }
 
-/** A ring joins each client to a store, unless that line would be hard to follow. */
+/** In the ring layout, returns a line from each client to its store. Lines that would be hard to follow are omitted. */
 export function requestLines(drawn: Drawn): Line[] {
   const { clients, faults, heads } = drawn.overview;
   const { plan, boxes } = drawn.layout;
@@ -73,9 +76,9 @@ export function waitLines({ overview, layout: { plan, boxes }, routes }: Drawn):
       const look = { id: `${client} ${i}`, tone: WAIT_TONES[kind], mark: 'wait', words } as const;
       const store = boxIn(boxes, node);
       if (kind === 'served') {
-        // Across PD's card, the line would suggest that the read went through PD.
+        // Omit a line that would cross PD's card, because it would suggest that the read went through PD.
         if (card.y + 2 * card.height < plan.laneY) return [];
-        // The link to the top of a ring is too short to be noticed.
+        // The usual link to the ring's top store is too short to notice, so that store gets a different route.
         const isOnTop = plan.stores.every((each) => boxIn(boxes, each).y >= store.y);
         const lane = isOnTop ? across(from, plan.laneY, topOf(store)) : link;
         return { ...look, mark: kind, lane, isDashed: false };
@@ -84,7 +87,7 @@ export function waitLines({ overview, layout: { plan, boxes }, routes }: Drawn):
         const lane = plan.shape === 'ring' ? link : across(from, plan.laneY, door);
         return { ...look, lane, isDashed: true };
       }
-      // The owner's line and the waiter's end side by side.
+      // Offset the lines of the lock's owner and its waiter, so that they end side by side.
       const side = kind === 'waits' ? 1 : -1;
       const end = { x: topOf(tile).x + 10 * side, y: tile.y };
       // A line to a lower row runs down the store's edge, where it crosses no other key.

@@ -1,5 +1,5 @@
-// The layout of one Region: its stores form a ring, with room for their messages between them. A partition pulls the ring
-// apart into two stacks.
+// The layout of one Region: its stores form a ring, with room for their messages between them. A partition pulls the
+// ring apart into two stacks.
 
 import { max, range } from 'd3';
 import type { Overview } from '../../../../projections/pictures/cluster/overview.ts';
@@ -18,14 +18,17 @@ import {
   type ActorsPlan,
 } from './layout.ts';
 
-/** A store is only a rim around its one card, and its name is on that card. */
+/** In the ring, a store is drawn as a border of this width around its only card, which carries the store's name. */
 const RIM = 3;
 const LOWEST = 84;
 
-/** A place goes from 0 at the left edge to 1 at the right, and its level counts from the top. */
+/** A store's position. `across` goes from 0 at the left edge to 1 at the right, and `level` counts from the top. */
 type Place = readonly [across: number, level: number];
 
-/** It is null where columns say it better: for zones, for both kinds of keys, at the first split, and in a low window. */
+/**
+ * Lays out the ring. Returns null if columns would be clearer: when there are zones or both raw and transactional keys,
+ * during the first split, or when the window is too short.
+ */
 export function planRing(overview: Overview, room: Room): Plan | null {
   const sides = sidesOf(overview, room);
   if (sides === null || sides.flat().length === 0) return null;
@@ -51,7 +54,7 @@ export function planRing(overview: Overview, room: Room): Plan | null {
     overview.groupedBy === 'side'
       ? actorsBySide(overview, area, narrow || overview.pd === null ? width : across / 2 - 40)
       : null;
-  // One client stands straight above the store at the top, so that its answer is read first.
+  // A single client goes directly above the top store, so that the reader sees its answer first.
   const isAbove = hasAnswers && overview.clients.length === 1 && !overview.pd;
   const line = isAbove && !narrow ? { ...area, x: left + (across - width) / 2, width } : area;
   const actors = parted ?? planActors(overview, line);
@@ -59,7 +62,7 @@ export function planRing(overview: Overview, room: Room): Plan | null {
   const caption = isTorn ? CAPTION * (hasCompany ? 2 : 1) : 0;
   const places = isTorn ? stacked(sides) : clockwise(stores.length);
   const levels = 1 + (max(places, ([, level]) => level) ?? 0);
-  // A client's faulty link needs room for its words.
+  // If a client's link has a fault, leave room for the fault's label.
   const hasFault = overview.clients.some(({ node }) =>
     overview.faults.some(({ from, to }) => from === node || to === node),
   );
@@ -71,7 +74,8 @@ export function planRing(overview: Overview, room: Room): Plan | null {
   const free = room.height - actors.bottom - lane - caption - foot;
   const least = isTorn ? (narrow ? 4 : 10) : clamp(18, (free * 0.7) / levels ** 2, 110);
   const fitting = (free - (levels - 1) * least) / levels;
-  // A phone keeps its ring and scrolls, because a bar of actions takes some of its height with every tap.
+  // A phone scrolls instead of switching to columns. The action bar takes up height whenever the user taps something,
+  // so the layout would otherwise keep switching.
   if (fitting < LOWEST && !narrow) return null;
   const height = Math.floor(
     clamp(
@@ -82,7 +86,7 @@ export function planRing(overview: Overview, room: Room): Plan | null {
   );
   const spare = Math.max(0, free - levels * height);
   const gap = clamp(least, spare / Math.max(1, levels - 1), isTorn ? 16 : across * 0.3);
-  // Without actors above it, the ring is centered. A lone store leaves room for the words on its link.
+  // Center the ring if there are no clients or PD above it. Move a single store down to make room for its link's label.
   const share = actors.boxes.length === 0 ? 1 / 2 : stores.length === 1 ? 1 / 3 : 0;
   const drop = Math.max(0, spare - (levels - 1) * gap) * share;
   const top = actors.bottom + lane + caption + drop;
@@ -115,7 +119,10 @@ export function planRing(overview: Overview, room: Room): Plan | null {
   };
 }
 
-/** The stores of the ring as one list, or as two in a partition. Many logs are always stacked, so that they line up. */
+/**
+ * Returns the stores as one list for a ring, two lists for two stacks, or null if neither fits. Stores are stacked
+ * during a partition, and also when more than three logs are shown, so that the logs line up.
+ */
 function sidesOf(overview: Overview, { detail }: Room): NodeId[][] | null {
   const { groups, stripes, rows, groupedBy, scope, remarks } = overview;
   const isSplitting = rows.some(({ region }) => remarks[region]?.kind === 'splitting');
@@ -145,7 +152,10 @@ function clockwise(count: number): Place[] {
 const stacked = (sides: readonly NodeId[][]): Place[] =>
   sides.flatMap((stores, side) => stores.map((_, level): Place => [side, level]));
 
-/** Each client is above its own side. It is null unless every actor is on exactly one side, in a single line. */
+/**
+ * Places the clients and PD above their own side of a partition. Returns null unless each is on exactly one side and
+ * they all fit in one row.
+ */
 function actorsBySide(
   { groups, clients, pd }: Overview,
   area: Box,

@@ -1,4 +1,4 @@
-// Each store's queue and the bar of its processor, with their names in the gutter and the note on Loom's costs.
+// Draws each store's queue and CPU bar, their labels in the gutter, and the note on Loom's simulated costs.
 
 import { Fragment, type ReactNode } from 'react';
 import { fitting } from '../../../../language/text-width.ts';
@@ -19,9 +19,9 @@ import type { Drawn } from '../layout/lines.ts';
 import { namesOf, styleOf } from '../parts/place.ts';
 import { NOTE, PILE, pileOf, queueId } from './traffic-layout.ts';
 
-/** Shorter queues come and go by chance. */
+/** A queue of this length is highlighted. Shorter queues come and go by chance. */
 const LONG = 10;
-/** A reader counts fewer dots than this at a glance. */
+/** A queue of at least this length is labeled with its count. Fewer dots can be counted at a glance. */
 const COUNTED = 3;
 const COUNT_WIDTH = 60;
 const COUNT_HEIGHT = 20;
@@ -68,7 +68,7 @@ export function StoreLoads({
 const isCountBeside = (hasMargin: boolean, queue: Box): boolean =>
   hasMargin && queue.width >= 2 * COUNT_WIDTH;
 
-/** A count on top of its pile reaches into the messages' lane, so their labels have to avoid it. */
+/** Returns the boxes that message labels must avoid. A count drawn above its queue reaches into the messages' lane. */
 export const countBoxes = ({ overview: { traffic }, layout: { plan, boxes } }: Drawn): Box[] =>
   plan.stores.flatMap((store) => {
     const box = boxes.get(queueId(store));
@@ -86,9 +86,9 @@ interface Props {
 interface QueueProps extends Props {
   readonly count: number;
   readonly isMarked: boolean;
-  /** The last store's count can reach into the picture's margin. */
+  /** Whether the picture has a margin that the last store's count can extend into. */
   readonly hasMargin: boolean;
-  /** The labels of faulty links stand above the queues, so the pile leaves room for its count below them. */
+  /** Whether labels of faulty links occupy the space above the queues. If so, the count must fit in the queue's box. */
   readonly isLaneTaken: boolean;
 }
 
