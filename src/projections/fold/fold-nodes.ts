@@ -1,4 +1,4 @@
-// The life of nodes and their disks.
+// Folds the events of nodes and their disks, such as boots, crashes, pauses and writes, into the world.
 
 import { withFields } from '../../base/plain.ts';
 import { nodesOfCluster, firstGeography } from '../../sim/simulation.ts';
@@ -35,10 +35,10 @@ export function foldStarted(world: Own<World>, at: Micros, event: Started): void
   linkNodes(world);
 }
 
-/** What a client knows and does when its life begins. */
+/** The state of a client that has just started. */
 const newClient = () => ({ cache: {}, askedPdAt: null, open: [], load: null, trap: null });
 
-/** A node more, without its links. */
+/** Adds a node to the world. `linkNodes` adds its links. */
 function addNode(world: World, id: NodeId, at: Micros): void {
   const node = newNode(id, at);
   own(world, world, 'nodes')[id] = node;
@@ -47,7 +47,7 @@ function addNode(world: World, id: NodeId, at: Micros): void {
     own(world, world, 'clients')[id] = { node: id, ended: [], ...newClient() };
 }
 
-/** Both directions of each pair that has no links yet. */
+/** Adds the missing links between all nodes, in both directions. */
 function linkNodes(world: World): void {
   const ids = Object.keys(world.nodes);
   const links = own(world, world, 'links');
@@ -124,7 +124,10 @@ function changeStatus(node: Own<NodeState>, status: NodeStatus, at: Micros): voi
   node.since = at;
 }
 
-/** The node loses everything in its memory: unfinished disk writes, waiting requests, its leadership, and a client's operations. */
+/**
+ * The node loses everything in its memory: unfinished disk writes, waiting requests, its leadership, and a client's
+ * operations.
+ */
 function powerOff(world: World, node: Own<NodeState>, status: NodeStatus, at: Micros): void {
   changeStatus(node, status, at);
   node.writes = [];
@@ -148,7 +151,7 @@ function powerOff(world: World, node: Own<NodeState>, status: NodeStatus, at: Mi
   for (const { op } of ended) endWrite(world, op, { endedAt: at, outcome: 'abandoned' });
 }
 
-/** A store that has just started knows no role, leader or follower until its peer reports what it has read from disk. */
+/** Resets a replica when its store boots. It becomes a follower with no leader, and the term and vote on its disk. */
 function awaken(replica: Own<Replica>, at: Micros): void {
   if (replica.role !== 'follower') replica.since = at;
   const { term, vote } = replica.disk;
@@ -162,7 +165,10 @@ function wipe(replica: Own<Replica>): void {
   replica.persistedIndex = 0;
 }
 
-/** What waited is taken in. Ticks that fell due meanwhile are one tick now, and the others follow from here. */
+/**
+ * Resumes a paused node and delivers the messages that waited for it. All ticks missed during the pause collapse into
+ * one tick now, and later ticks are counted from this moment.
+ */
 function resume(world: World, node: Own<NodeState>, at: Micros): void {
   const tick = microsOf(world.settings['raftstore.raft-base-tick-interval']);
   const lastTick = node.tickAt + Math.floor((node.since - node.tickAt) / tick) * tick;
@@ -200,7 +206,7 @@ export function foldDisk(world: World, at: Micros, id: NodeId, event: DiskEvent)
     if (hardStates.length > 0) settleHardState(ownReplica(world, id, region), write);
 }
 
-/** The terms and votes of this write and of those before it are on the disk. */
+/** Marks the terms and votes in all writes up to `write` as durable. */
 function settleHardState(replica: Own<Replica> | undefined, write: number): void {
   const done = replica?.hardStates.findLast((each) => each.write <= write);
   if (replica === undefined || done === undefined) return;

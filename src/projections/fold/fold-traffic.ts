@@ -47,13 +47,13 @@ function ownReplicaCounts(world: World, store: NodeId, region: RegionId): Own<Re
   return own(world, replicas, region);
 }
 
-/** Finishes the seconds that have ended by `at`. This comes before the record of that instant is folded. */
+/** Finishes the seconds that have ended by `at`. Call it before folding a record with that time. */
 export function finishSeconds(world: Own<World>, at: Micros): void {
-  // A history that goes on from earlier disks does not start at 0.
+  // If the cluster was restored from saved disks, its history does not start at time 0.
   if (world.records === 0) world.traffic = newTraffic(Math.floor(at / SECOND));
   while (at >= (world.traffic.current.second + 1) * SECOND) {
     finishSecond(world);
-    // Days can pass without a record while all nodes are down. Seconds that would not be kept are counted as one.
+    // Days can pass without a record while all nodes are down. Skip ahead over the seconds that are too old to keep.
     const kept = world.traffic.demand.rate > 0 ? SECONDS_KEPT : RECENT_KEPT;
     const counts = ownCounts(world);
     counts.second = Math.max(counts.second, Math.floor(at / SECOND) - kept - 1);
@@ -88,7 +88,10 @@ const summaryOf = ({ second, wanted, failed, slowest, times }: Counts): TrafficS
   slowest,
 });
 
-/** A load writes no record for a turn that it skips, so what it wanted follows from its rate. */
+/**
+ * Counts the requests that the loads wanted to send up to `at`. The count comes from their rates, because a load writes
+ * no record for a request that it skips.
+ */
 export function foldDemand(world: World, at: Micros): void {
   const { rate: before, countedTo } = world.traffic.demand;
   ownCounts(world).wanted += (before * (at - countedTo)) / SECOND;
@@ -144,7 +147,7 @@ export function countCopies(
   if (count > 0) ownReplicaCounts(world, store, region).copied += count;
 }
 
-/** This comes after the client's own fold, which has just ended the operation. */
+/** Counts a finished operation of a load. Call it after `foldClient`, which moves the operation to `ended`. */
 export function countOperation(
   world: World,
   at: Micros,

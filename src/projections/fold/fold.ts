@@ -1,4 +1,5 @@
-// Folds one record into a world. Only records change a world, in journal order, each once. A fold stores facts and writes no sentence.
+// Applies one journal record to a world. A world changes only through records, each applied once and in journal order.
+// Folds store facts, and never produce text for the reader.
 
 import { AssertionFailed } from '../../base/assert.ts';
 import { isSetup } from '../../sim/mark.ts';
@@ -77,7 +78,7 @@ import {
 type EventOf<Type> = Extract<LoomEvent, { readonly type: Type }>;
 type Fold<Event> = (world: Own<World>, at: Micros, id: RecordId, event: Event) => void;
 
-/** Changes `world` into what is true after `record`. Throws if a record is left out or folded twice. */
+/** Updates `world` to the state after `record`. Throws if a record is skipped or folded twice. */
 export function foldRecord(world: Own<World>, record: JournalRecord): void {
   // Untranslated: this reports a bug in Loom.
   if (record.n !== world.records)
@@ -104,7 +105,7 @@ function foldCommand(
   noteRepair(world, at, command);
   foldRules(world, command);
   foldHolds(world, command);
-  // PD may refuse a store's labels, so a store moves only with PD's event.
+  // PD may reject new labels for a store, so the store changes zones only on `pd/store-changed`.
   if (command.type !== 'pd') foldGeography(world, geographyAfter(world.geography, command));
   if (mark !== undefined && command.type === 'request' && op !== null)
     foldMarked(world, op, command.request, mark);
@@ -117,7 +118,7 @@ const inNode: Fold<Exclude<EventOf<`node/${string}`>, EventOf<'node/rule-asked'>
   event,
 ) => foldNode(world, at, event);
 
-/** The node's memory is gone. */
+/** Folds the events in which a node loses its memory. */
 const inLostNode: Fold<EventOf<'node/killed' | 'node/destroyed' | 'node/panicked'>> = (
   world,
   at,
@@ -157,7 +158,7 @@ const inVote: Fold<EventOf<`raft/${string}`>> = (world, at, { node }, event) => 
 const inReplica: Fold<EventOf<`raftstore/${string}`>> = (world, at, { node }, event) =>
   foldRaftstore(world, at, node, event);
 
-/** These events can move a merge on, besides changing their replica. */
+/** Folds the events that change a replica and may also advance a merge. */
 const inMerge: Fold<EventOf<`raftstore/${string}`>> = (world, at, { node }, event) => {
   foldMerge(world, at, node, event);
   foldRaftstore(world, at, node, event);
@@ -436,7 +437,7 @@ const FOLDS: {
   'pd/region-answered': (world, at, _id, { to }) => foldLookup(world, at, to),
 };
 
-/** An entry fits its own event, which the compiler cannot see in a lookup. */
+/** Each fold takes the event type that it is listed under. The compiler cannot see that in a lookup, hence the cast. */
 const BY_TYPE = new Map(Object.entries(FOLDS)) as ReadonlyMap<string, Fold<LoomEvent>>;
 
 /** Keeps track of the settings, and of the rules that are written or switched off. */

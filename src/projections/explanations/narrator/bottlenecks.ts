@@ -32,7 +32,7 @@ export function sendingWords(load: Load): Words {
   };
 }
 
-/** It is null until there is enough to judge. */
+/** Describes what limits the traffic. Returns null if it is stopped, still being measured, or just past an outage. */
 export function diagnosis(world: World, verdict: LoadVerdict, load: Load): Told | null {
   const { held, before } = verdict;
   const { limit, refused, failed } = held;
@@ -126,7 +126,10 @@ function keepingUp(world: World, { held, before }: LoadVerdict, load: Load): Tol
   );
 }
 
-/** A few seconds give a rate only to within one or two, and a limit should not seem to change by chance. */
+/**
+ * Rounds a high rate to a multiple of five. A rate that is measured over a few seconds varies by one or two, and that
+ * noise should not look like a change in the cluster's capacity.
+ */
 const about = (rate: number): number => (rate < 40 ? Math.round(rate) : 5 * Math.round(rate / 5));
 
 const working = ({ stores, idle }: Bottleneck): number => stores.length - idle.length;

@@ -133,7 +133,8 @@ function rootOf(asked: Asked, record: JournalRecord, causes: readonly Cause[]): 
     return { ...sending(asked, { ...record, event }), because: () => [] };
   // The question has already named the event, so its root needs no sentence.
   if (causes.length > 0) return answer(record, '');
-  // A record without a cause was a node's own work only if one of that node's own steps had set it up.
+  // No cause was found. The node acted on its own schedule only if the trigger is one of its own records, and is not a
+  // message.
   const isOwn =
     id.node !== WORLD &&
     trigger?.node === id.node &&
@@ -145,7 +146,10 @@ function rootOf(asked: Asked, record: JournalRecord, causes: readonly Cause[]): 
   return isOwn ? answer(record, sentence) : { ...unexplained(asked, null), record };
 }
 
-/** A client's call has its reason in the request, routine work in itself, and a reaction in its trigger. */
+/**
+ * Chooses the short answer for an ordinary event. A client's call is explained by its request, routine work by its
+ * purpose, and a reaction by the message that triggered it.
+ */
 function reaction(asked: Asked, record: JournalRecord, causes: readonly Cause[]): Partial<Topic> {
   const request = ofKind(causes, 'action');
   if (record.event.type === 'network/sent' && request.some((each) => isWork(commandOf(each))))
@@ -168,7 +172,7 @@ function reaction(asked: Asked, record: JournalRecord, causes: readonly Cause[])
   return { plain, isDecided: true };
 }
 
-/** The events that have a question of their own. */
+/** Returns a more specific question or effect for the event types that have one. */
 function ownQuestion(asked: Asked, { id, event }: JournalRecord): Partial<Topic> {
   const node = nameIn(asked.world, id.node);
   switch (event.type) {
@@ -201,7 +205,7 @@ type OfRegion = JournalRecord & { readonly event: { readonly region: number } };
 
 export function causesOf(asked: Asked, record: JournalRecord): Cause[] {
   const { event, at } = record;
-  // An entry fits its own record, which the compiler cannot see in a look-up.
+  // Each function in `CAUSES` takes the record type that it is listed under, but the compiler cannot see that here.
   const find = CAUSES[event.type] as Find<LoomEvent['type']> | undefined;
   if (find !== undefined) return find(asked, record);
   const startTs = 'startTs' in event ? event.startTs : null;
@@ -216,7 +220,7 @@ function committed(asked: Asked, { at, event }: OfRegion & { event: Entry }): Ca
   return [...commitOf(asked, entry, at), ...sourceOf(asked, entry, at)];
 }
 
-/** Why a replica lacked entries. By default it is the one that made the record. */
+/** Why the replica on `store` lacked entries. `store` defaults to the node that made the record. */
 function behind(asked: Asked, { id, at, event: { region } }: OfRegion, store = id.node): Cause[] {
   return whyBehind(asked, { store, region }, lastElection(asked, region, at)?.id.node ?? null, at);
 }
@@ -335,7 +339,10 @@ const CAUSES: { readonly [Type in LoomEvent['type']]?: Find<Type> } = {
   },
 };
 
-/** For the rest, the trigger is the reason: a command, a message that has just arrived, or a write that has just been synced. */
+/**
+ * Explains a record by its direct trigger: a command, a message that just arrived, or a write that was just synced.
+ * This is the fallback when no more specific cause is known.
+ */
 function triggered(asked: Asked, record: JournalRecord): Cause[] {
   const { id, at } = record;
   const [first] = inputOf(asked, record);
@@ -345,7 +352,8 @@ function triggered(asked: Asked, record: JournalRecord): Cause[] {
   if (sent === null) return commandBehind(asked, record).filter((each) => each.record.at === at);
   const arrivals = during(asked, 'network/delivered', instantAt(at));
   const resumptions = during(asked, 'node/resumed', instantAt(at), having({ node: id.node }));
-  // A timer inherits the cause of the step that set it, which says nothing about why it fires.
+  // A timer inherits the cause of the step that set it, and that message does not explain why the timer fired. So check
+  // that the node really handled the message at this instant.
   const isInput =
     trigger !== record.cause ||
     arrivals.some(({ event }) => sameId(event.sent, sent.id)) ||

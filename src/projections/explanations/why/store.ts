@@ -1,4 +1,5 @@
-// Answers why a store has its role in a Region and voted as it did, why a Region has its leader or none, and what holds either up.
+// Answers questions about stores and Regions: why a store has its role, why it voted as it did, why a Region has its
+// leader or none, and what is holding up a store or a Region.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { storeNode, type RegionId } from '../../../tikv/ids.ts';

@@ -1,5 +1,6 @@
-// Why something is as it is. One search gives a tree: its roots are the answer, with the rule that blocks or decided, and the
-// rest is the chain. The engine wrote its verdicts into the journal, so nothing is decided again here.
+// The entry point for why questions. The search builds a tree of causes. Its roots form the answer and name the
+// deciding rule, and the rest becomes the chain of steps below the answer. The verdicts come from the journal, where
+// the engine wrote them.
 
 import { byType, type ByType } from '../../../base/by-type.ts';
 import { t } from '../../../language/translate.ts';
@@ -28,7 +29,10 @@ import { originLines } from '../../topics/rules/source-words.ts';
 
 export interface WhyAnswer {
   readonly brief: Brief;
-  /** The roots. One without a record comes from the present state, and one without a sentence only names a decision. */
+  /**
+   * The roots of the tree of causes. A reason without a record comes from the present state. A reason with an empty
+   * sentence only names a decision.
+   */
   readonly reasons: readonly {
     readonly sentence: string;
     /** The rule that is the reason. It is null if that rule was switched off or replaced. */
@@ -37,7 +41,7 @@ export interface WhyAnswer {
     readonly decision: Decision | null;
     readonly record: RecordId | null;
     readonly at: Micros | null;
-    /** The one sentence says this too. */
+    /** Set if the brief's summary already says this. */
     readonly isInBrief?: true;
   }[];
   readonly chain: readonly Step[];
@@ -64,7 +68,7 @@ const SUBJECTS: ByType<WhySubject, Explanation, [asked: Asked]> = {
   transaction: ({ name }, asked) => whyTransaction(asked, name),
 };
 
-/** Never empty. */
+/** Answers a why question about `subject`. The answer is never empty. */
 export function why(question: Asked, subject: WhySubject): WhyAnswer {
   const asked = atNow(question);
   const isDecided = !['link', 'route', 'message', 'event'].includes(subject.type);
@@ -97,7 +101,7 @@ export function why(question: Asked, subject: WhySubject): WhyAnswer {
   };
 }
 
-/** As the console prints it: the one sentence, each reason with where to look it up, then the chain, indented by depth. */
+/** Formats an answer for the console: the summary, each reason with its sources, then the chain, indented by depth. */
 export function whyText({ brief, reasons, chain }: WhyAnswer): string {
   const answer = reasons.flatMap(({ sentence, rule, decision, record, at }) => {
     const sources = [
@@ -113,7 +117,7 @@ export function whyText({ brief, reasons, chain }: WhyAnswer): string {
       ...(decision === null ? [] : originLines(decision)),
     ];
   });
-  // If no reason rests on a rule, the step that is nearest to the question names its own, as on the page.
+  // If no reason cites a rule, show the rule of the step nearest to the question, as the page does.
   const ruled = reasons.some(({ decision }) => decision !== null)
     ? undefined
     : chain.toSorted((a, b) => a.depth - b.depth).find(({ decision }) => decision !== null);

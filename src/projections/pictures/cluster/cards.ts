@@ -52,37 +52,39 @@ export interface Tile extends KeyName, HeldKey, TxnNotes {
   readonly isAfterSplit: boolean;
   /** These words take the place of a value that the replica lacks. */
   readonly instead: string | null;
-  /** Where a transaction is the subject, the leader's tile is large, and a follower's is small and pale. */
+  /** In a picture about a transaction, the leader's tile is large, and a follower's is small and pale. */
   readonly emphasis?: 'strong' | 'weak';
   readonly fate: Fate | null;
-  /** Its decided value is drawn without the old one, because the moment until it is applied is beside the point. */
+  /**
+   * Draws a committed value without the old one, for pictures in which the wait until it is applied does not matter.
+   */
   readonly isCalm?: boolean;
   readonly print?: SmallPrint;
   /** What a reader found when it asked about this key's lock. */
   readonly check?: string | null;
 }
 
-/** Its bounds are those of the neighboring open rows that it covers. */
+/** The card of one replica. It can span several adjacent open rows, and its bounds cover all of them. */
 export interface Card extends Bounds {
   readonly store: NodeId;
   readonly region: RegionId;
   readonly status: ReplicaStatus;
   readonly role: string;
-  /** What else matters about it now, the most important first. */
+  /** Short notes on the replica's current state, the most important first. */
   readonly notes: readonly string[];
   readonly isFrozen: boolean;
-  /** These words take the place of tiles if it has none. */
+  /** The text to show if the card has no tiles. */
   readonly instead: string;
-  /** A topic without tiles shows this instead. */
+  /** The amount to show in place of tiles, for topics that have none. */
   readonly amount?: Remark;
-  /** Under traffic, it shows the first of these wordings that fits. */
+  /** Wordings of the replica's rate under traffic. The card shows the first one that fits. */
   readonly rates?: readonly string[];
   /** How much of a snapshot has arrived, from 0 to 1. */
   readonly received: number | null;
-  /** This leader's snapshot has arrived, and is being installed. */
+  /** The leader that sent the snapshot, once it has fully arrived and is being installed. */
   readonly snapshotFrom: NodeId | null;
   readonly log: readonly LogCell[];
-  /** It names the entries that it lacks and that the leader's log no longer has. */
+  /** A sentence that is set if the replica needs entries that the leader's log no longer has. */
   readonly gap: string | null;
   readonly parts: readonly { readonly row: Bytes; readonly tiles: readonly Tile[] }[];
 }
@@ -99,9 +101,9 @@ export interface OpenRow extends Row {
   readonly isComplete: boolean;
   /** The store that leads, or else the one that led last. */
   readonly lastLeader: NodeId | null;
-  /** These nodes cannot talk to that leader. */
+  /** The nodes that cannot talk to `lastLeader`. */
   readonly cutOff: readonly NodeId[];
-  /** How many keys its Region has, and at how many it is split. */
+  /** The Region's number of keys, and the number at which it splits. */
   readonly size?: { readonly count: number; readonly limit: number };
 }
 
@@ -111,8 +113,8 @@ export interface OpenRows {
 }
 
 /**
- * A plain card has none of Raft's words except the roles. With `logs`, its log gets room before its keys do. With `numbers`,
- * it also has terms, indexes and timers at all times.
+ * How much a card shows. `plain` uses no Raft terminology except the roles. `logs` gives room to the log before the
+ * keys. `numbers` also shows terms, indexes and timers at all times.
  */
 export type Detail = 'plain' | 'usual' | 'logs' | 'numbers';
 
@@ -122,7 +124,7 @@ export interface CardOptions {
   /** How many tiles and log cells a card has room for. */
   readonly tiles: number;
   readonly cells: number;
-  /** A coming cut takes the room of this many tiles. */
+  /** The marker of each pending split takes up the room of this many tiles. */
   readonly perCut?: number;
   /** These encoded keys get a tile before all others. */
   readonly chosen: readonly Bytes[];
@@ -130,9 +132,12 @@ export interface CardOptions {
   readonly inUse: readonly Bytes[];
   readonly detail: Detail;
   readonly marksNews?: boolean;
-  /** A question is still to come, and a write that is marked as doomed would answer it. */
+  /** Hides the marks on writes that will be lost, because they would give away a later question in the lesson. */
   readonly hidesDoom?: boolean;
-  /** A question is open that was written for another picture, so a card shows its state and draws no conclusion. */
+  /**
+   * Shows only the replica's state, without notes or conclusions. It is set while a lesson asks a question that was
+   * written for another picture.
+   */
   readonly isBare?: boolean;
 }
 
@@ -195,7 +200,7 @@ function tonedDown(tile: Tile, options: CardOptions): Tile {
 
 function splitKeys(world: World, region: RegionId): readonly Bytes[] {
   const state = world.regions[region];
-  // A new leader knows nothing of what the old one had asked PD for.
+  // A pending split counts only in the epoch and term in which it was requested. A new leader does not know of it.
   return state?.splitAsked?.version === state?.region.epoch.version &&
     state?.splitAsked?.term === newestTerm(world, region)
     ? (state?.splitAsked?.keys ?? [])
@@ -304,7 +309,7 @@ function faceOf(
   };
 }
 
-/** It names an entry that will be overwritten, or that just was. */
+/** Returns a note about an entry that is going to be overwritten, or that just was. */
 function lossWords(world: World, { log: { removed } }: Replica, doomed?: string): string[] {
   if (doomed !== undefined) return [t('{entry} will be lost', { entry: doomed })];
   const [gone] = removed !== null && world.at < removed.at + FRESH_FOR ? removed.entries : [];
@@ -329,7 +334,7 @@ function emptyWords(
   return isListComplete(world, described) ? t('no keys') : t('not kept');
 }
 
-/** It is false while the replica has its Region's newest range. */
+/** Returns a note if the replica has not applied its Region's latest split or merge, and false otherwise. */
 function rangeNote(world: World, { described, region }: Replica): string | false {
   const newest = world.regions[region]?.region;
   if (described === null || newest === undefined) return false;
@@ -337,12 +342,12 @@ function rangeNote(world: World, { described, region }: Replica): string | false
   return !covers(described, newest) && t('not merged yet');
 }
 
-/** An empty replica does not know its role yet, but its Region's members do. */
+/** Names a replica's role. An empty replica does not know its role yet, so the Region's member list is consulted. */
 function roleWord(world: World, replica: Replica, detail: Detail): string {
   const peer = world.regions[replica.region]?.region.peers.find(({ id }) => id === replica.peer);
   const isNewLearner = !replica.initialized && peer?.role === 'Learner';
   const role = isNewLearner ? 'learner' : roleOf(replica);
-  // A beginner has not met the pre-vote.
+  // Plain cards are for beginners, who have not learned about pre-vote yet.
   return detail === 'plain' && role === 'pre-candidate' ? t('asks for votes') : standingWord(role);
 }
 
@@ -357,7 +362,7 @@ function notesOf(
   const terms = group
     .filter((each) => each.initialized && isAlive(world, each.store))
     .map((each) => each.term);
-  // A replica that has been removed stays until it hears of that.
+  // A removed replica stays on its store until it learns of its removal.
   const isRemoved =
     world.regions[region]?.region.peers.every(({ id }) => id !== replica.peer) === true;
   const isLeaving = isRemoved || leavingStore(world, region) === store;
@@ -396,7 +401,7 @@ const logWords = ({ log: { firstIndex: first, lastIndex: index } }: Replica): st
     ? t('log {first}–{index}', { first, index })
     : t('log to {index}', { index });
 
-/** In a joint configuration, this is what the set lacks that is further from its majority. */
+/** How many more votes a candidate needs. In a joint configuration, this is the larger shortfall of the two sets. */
 function votesMissing({ votes, majorities }: Campaign): number {
   const won = votes.filter(({ answer }) => answer === 'own' || answer === 'granted');
   const missing = majorities.map(
@@ -411,7 +416,10 @@ export interface TimeLeft {
   readonly share: number;
 }
 
-/** What is left of an election timer or a leader's lease. Unless `isAlways` is set, it is null while heartbeats come. */
+/**
+ * Returns the time left on an election timer or a leader's lease. Unless `isAlways` is set, it returns null for a
+ * leader, and for a follower whose heartbeats arrive on time.
+ */
 export function timeLeft(
   world: World,
   replica: Replica,
@@ -429,7 +437,7 @@ export function timeLeft(
   if (timer === null || sleep.asleep || !(status === 'follower' || asksForVotes(status)))
     return null;
   const leading = leaderOf(world, region);
-  // A voter has to wait for one message before it knows that its candidate has won.
+  // A voter learns who won only from the new leader's first message. It is not overdue while that is in flight.
   const isTold =
     leader !== null ||
     world.flights.some(

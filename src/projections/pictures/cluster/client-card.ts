@@ -29,9 +29,9 @@ import { failureNote, fewKeys, startingWork, stepOf, txnWork, type Work } from '
 import { isStaleRead, notReadyStore, servedAloneBy } from '../../topics/transactions/staleness.ts';
 
 const NO_WORK = { startTs: null, steps: [], waits: [], keys: [] } as const;
-/** Under a load, a person's own request keeps the card for this long after it has ended. */
+/** While a load runs, a person's own request stays on the card for this long after it has ended. */
 const STAYS: Micros = 3_000_000;
-/** A person gives up on a request after this long, although the client keeps trying. */
+/** A request is shown as late after this long, when a person would give up. The client itself keeps trying. */
 const PATIENCE: Micros = 3_000_000;
 const LONGEST_DOING = 44;
 const LONGEST_ANSWER = 32;
@@ -43,11 +43,11 @@ export function clientCard(world: World, node: NodeId, now: Micros): ClientCard 
     ...NO_WORK,
     doing: cutWords(world, node) ?? t('is idle'),
   };
-  // A transaction stays on the card long after its end, and must not hide why the next one would fail.
+  // A finished transaction stays on the card for a long time. If the client is now cut off, say that instead.
   const cut = work.startTs !== null && client?.open.length === 0 ? cutWords(world, node) : null;
   const doing =
     status === 'up' ? (cut ?? work.doing) : status === 'paused' ? t('is paused') : t('is down');
-  // An answer may be waiting for a paused client.
+  // Show “no answer” only for a running client. A paused client may have an answer that it has not read yet.
   const waits = work.waits.filter(({ kind }) => status === 'up' || kind !== 'no-answer');
   const isLate = now - (client?.open.at(-1)?.startedAt ?? now) >= PATIENCE;
   const asked = client && lastAsked(client);
@@ -62,7 +62,10 @@ export function clientCard(world: World, node: NodeId, now: Micros): ClientCard 
   };
 }
 
-/** A running load is left out, because its requests could move the client's line in every frame. */
+/**
+ * Returns where the client sent its last request. The requests of a running load are ignored, because they could move
+ * the client's line in every frame.
+ */
 function lastAsked({ open, ended, load }: ClientState): ClientCard['asked'] {
   const counts = ({ op, to }: Operation): boolean => to !== null && !(load && isLoadOp(op));
   const last = open.findLast(counts) ?? (load ? undefined : ended.findLast(counts));
@@ -101,7 +104,7 @@ function workOf(world: World, { node, open, ended, load }: ClientState, now: Mic
     : requestWork(world, operation);
 }
 
-/** The answer of a read would be taken for the present, although a later transaction writes its keys. */
+/** Whether a later transaction writes a key of this read. The old result would then be mistaken for the current one. */
 const isOutdated = ({ transactions }: World, { request, endedAt }: Operation): boolean =>
   request.type === 'read' &&
   transactions.list.some(
@@ -116,7 +119,10 @@ function loadStep([oldest]: readonly Operation[], now: Micros): Step {
   return stepOf(t('a request has waited {seconds} s', { seconds }), 'blocked', t('waiting'));
 }
 
-/** Lessons and the bank open their accounts under this name. Its steps would give away how a transfer works. */
+/**
+ * Collapses the finished setup transaction into one step. Lessons and the bank use it to open their accounts, and its
+ * steps would give away how a transfer works.
+ */
 function withoutSetup(work: Work, txn: Transaction): Work {
   if (txn.name !== SETUP_TXN || txnState(txn) !== 'done' || txn.buffer.length === 0) return work;
   const doing = t('wrote {keys}', { keys: fewKeys(txn.buffer.map(([key]) => key)) });
@@ -129,7 +135,7 @@ function belongsTo({ op, request, endedAt, abandoned }: Operation, txn: Transact
   return op === txn.lastOp || (abandoned && endedAt === txn.endedAt);
 }
 
-/** Loom sees only the single calls of an outside program. */
+/** Describes an outside program's work by one call, because Loom sees only its individual calls. */
 export function programWork(world: World, call: Exchange): Work {
   const fate = fateOf(call);
   const work = { ...NO_WORK, doing: t('called {rpc}', { rpc: call.rpc }) };
@@ -174,7 +180,10 @@ function requestWork(world: World, operation: Operation): Work {
   return { ...work, steps, waits: [{ kind: 'no-answer', words: t('no answer'), step: 0, node }] };
 }
 
-/** A stale read is there to save time, so its answer says how long it took, and which store gave or refused it. */
+/**
+ * Describes a stale read. Its purpose is speed, so the card shows how long it took, and which store served or rejected
+ * it.
+ */
 function staleWork(world: World, operation: Operation): Work {
   const { outcome, startedAt, endedAt } = operation;
   const work = requestWork(world, operation);
@@ -201,7 +210,7 @@ function staleWork(world: World, operation: Operation): Work {
   };
 }
 
-/** A request that has ended is only named, because the headline or the story tells how it went. */
+/** Says what the client is doing. An ended request is only named, because the headline or the story has its outcome. */
 function requestDoing({ request, endedAt }: Operation): string {
   const isOpen = endedAt === null;
   if (request.type === 'put') {
@@ -254,7 +263,7 @@ function requestStep(operation: Operation): Step {
           shortWords: listed(result.pairs.map(([, it]) => brief(it))),
           state: 'done',
         };
-      // The answer of a read begins with a key or a value, which keeps its case.
+      // Avoid `stepOf`, which would capitalize the key or value that the answer begins with.
       return { words, shortWords: clippedToLetters(words, 10), state: 'done' };
     }
   }

@@ -1,4 +1,4 @@
-// The columns of the picture: the stores, the sides or zones that they stand in, and the links that differ from the rest.
+// The columns of the picture: the stores, grouped by partition side or by zone, and any unusual links.
 
 import { t } from '../../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
@@ -14,7 +14,7 @@ import { replicasOn } from './rows.ts';
 import { commitQuorum } from '../../../tikv/raft/replication-rules.ts';
 import { holds } from '../../../tikv/rules/decide.ts';
 
-/** A leader commits an entry with these facts only if it has been told to do without a majority. */
+/** Facts for probing the commit rule. Only the leader has the entry, so it commits only if no majority is required. */
 const LEADER_ALONE = { holders: 1, voters: 3, leaderHasIt: true };
 
 export interface StoreHead {
@@ -22,7 +22,7 @@ export interface StoreHead {
   readonly status: NodeStatus;
   readonly remark: StoreRemark | null;
   readonly replicas: number;
-  /** Under traffic, a store without a remark has the first of these that fits. */
+  /** Wordings of the store's work under traffic. If there is no `remark`, the first one that fits is shown. */
   readonly work?: readonly Remark[];
 }
 
@@ -34,12 +34,12 @@ export interface StoreGroup {
   readonly ability?: { readonly wordings: readonly string[]; readonly tone: Tone };
   /** These clients and members of PD can reach this side, or live in this zone. */
   readonly actors?: readonly NodeId[];
-  /** It names the clients and PD's members on this side, unless every side has them all. */
+  /** A caption that names the clients and PD members on this side. It is omitted if all of them reach every side. */
   readonly company?: string;
   readonly zone?: string | null;
 }
 
-/** The way between two zones, which are given by their places among the groups. */
+/** The link between two zones. `from` and `to` are indexes into the groups. */
 export interface ZoneLink {
   readonly from: number;
   readonly to: number;
@@ -62,12 +62,12 @@ export interface Columns {
   readonly heads: readonly StoreHead[];
   readonly groupedBy: 'nothing' | 'side' | 'zone';
   readonly groups: readonly StoreGroup[];
-  /** In a partition, only the stores of one side hear each other. */
+  /** The sides of a partition. Only stores on the same side can reach each other. */
   readonly sides?: readonly (readonly NodeId[])[];
   readonly zoneLinks?: readonly ZoneLink[];
-  /** What the groups show already is left out. */
+  /** The link faults that the grouping does not already show. */
   readonly faults: readonly LinkFault[];
-  /** The gaps between zones then have no words of their own. */
+  /** Whether delays are written on arcs. If so, the gaps between zones have no labels. */
   readonly hasDelaysOnArcs?: boolean;
 }
 
@@ -103,7 +103,8 @@ function sideOf(
   const size = t('{count} of {all} stores', { count: stores.length, all: storesOf(world).length });
   const some = t('a majority in {count} of {all} Regions', { count, all: regions.length });
   const can = count === 0 ? t('no majority') : regions.length === 1 ? t('a majority') : some;
-  // A count of stores would read as the reason for the majority, which is counted among a Region's voters.
+  // A majority is counted among a Region's voters. Showing the number of stores next to it would mislead, unless every
+  // store is a voter in every Region.
   const isOnAll = mapRegions(world).every(({ voters }) => voters.length === storesOf(world).length);
   const side = {
     stores,
@@ -144,7 +145,7 @@ const companyOf = (world: World, stores: readonly NodeId[]): NodeId[] =>
 export const ways = ({ links }: World, a: NodeId, b: NodeId): LinkState[] =>
   [links[linkKey(a, b)], links[linkKey(b, a)]].filter((link) => link !== undefined);
 
-/** `shown` says what the groups show of a link already: all of it, its latency, or nothing. */
+/** Lists the unusual links. `shown` says what the grouping already shows of a link: all, its latency, or nothing. */
 export function faultsOf(
   world: World,
   shown: (from: NodeId, to: NodeId) => 'all' | Micros | null,

@@ -1,4 +1,4 @@
-// What the picture of the cluster says about each thing. These are plain data without geometry, so every layout shares them.
+// The types that describe the parts of the cluster picture. They have no geometry, so every layout shares them.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
@@ -16,10 +16,10 @@ export interface KeyName {
 
 /** A key that at least one store has, in its data, under a lock or in its log. */
 export interface ListedKey extends KeyName {
-  /** The encoded key, which compares with the bounds of Regions. */
+  /** The encoded key, which can be compared with Region bounds. */
   readonly bound: Bytes;
   readonly isLocked: boolean;
-  /** A write to it is in some log and not applied there, or the running stores disagree about its value. */
+  /** Whether some replica has an unapplied write to the key, or the running stores disagree about its value. */
   readonly isChanging: boolean;
   readonly changedAt: Micros;
 }
@@ -31,7 +31,7 @@ export type KeyState =
   | 'memory'
   | 'disk'
   | 'locked'
-  /** It was just committed, and readers now get this value. */
+  /** A write was just committed, and readers now get its value. */
   | 'committed'
   /** A write was just rolled back, or was cut from this replica's log. */
   | 'undone'
@@ -43,7 +43,7 @@ export interface HeldKey {
   readonly state: KeyState;
   /** The applied value. It is null if there is none. */
   readonly value: Bytes | null;
-  /** The value that waits in the log or behind the lock, or that was undone. Null is a delete. */
+  /** The value that is pending in the log or under the lock, or that was undone. Null means a delete. */
   readonly next?: Bytes | null;
   readonly lock?: { readonly startTs: number; readonly isPrimary: boolean };
 }
@@ -53,7 +53,7 @@ export interface SmallPrint {
   readonly kind: 'lock' | 'none' | 'commit' | 'rollback';
   /** The key was rolled back without ever having been locked. */
   readonly wasMissing?: boolean;
-  /** Each line has its wordings, the longest first. */
+  /** The alternative wordings of each line, the longest first. */
   readonly lines: readonly (readonly string[])[];
 }
 
@@ -99,48 +99,51 @@ export interface Step {
   readonly state: 'to-do' | 'running' | 'blocked' | 'done' | 'committed' | 'failed';
 }
 
-/** What a client waits for, or a lock of its own that another client waits for or that it left when it died. */
+/**
+ * A line from a client's card. It leads to what the client is waiting for, to a lock with which it blocks another
+ * client, or to a lock that it left behind when it died.
+ */
 export interface Wait {
   /** `served` leads to a store that has answered a stale read alone. */
   readonly kind: 'no-answer' | 'waits' | 'holds' | 'left' | 'served';
   readonly words: string;
-  /** The index of the step that it belongs to. */
+  /** The index of the step where the line starts. */
   readonly step: number;
   readonly node: NodeId;
-  /** A lock is a transactional key on that store's replica of a Region. */
+  /** Set if the line leads to a lock. It identifies the locked transactional key on `node`. */
   readonly lock?: { readonly region: RegionId; readonly key: Bytes };
 }
 
 export interface ClientCard {
-  /** It is empty for a program that has no node yet. */
+  /** The client's node. It is the empty string for a program that has no node yet. */
   readonly node: NodeId;
   /** Without a name, the card shows the node's id. */
   readonly name?: string;
   readonly status: NodeStatus;
-  /** It continues the client's name: “moves 30 from ann to zoe”. */
+  /** The phrase that follows the client's name, such as “moves 30 from ann to zoe”. */
   readonly doing: string;
   /** The transaction that the steps belong to. */
   readonly startTs: number | null;
-  /** There are at most five, and none before the first request. */
+  /** A card has at most five steps, and none before the client's first request. */
   readonly steps: readonly Step[];
-  /** Its only step is an answer in large type. */
+  /** Whether the card shows just one answer, in large type. */
   readonly isLarge?: boolean;
-  /** Its newest open request has had no answer for three seconds. */
+  /** Whether the client's newest open request has gone unanswered for three seconds. */
   readonly isLate?: boolean;
   readonly waits: readonly Wait[];
-  /** Where it sent its last request. */
+  /** Where the client sent its last request. */
   readonly asked?: { readonly store: NodeId; readonly region: RegionId };
-  /** The keys that its request or transaction is about. */
+  /** The keys that the client's request or transaction uses. */
   readonly keys: readonly KeyName[];
 }
 
 export interface PdCard {
-  /** The member that stands for PD. */
+  /** The member that represents PD in the picture. */
   readonly node: NodeId;
   readonly status: NodeStatus;
   readonly doing: string;
   readonly tone: Tone;
-  /** It is empty unless PD is a group. */
+  /** The members of the PD group. The list is empty for a lone PD. */
   readonly members: readonly PdMember[];
 }
 
@@ -154,7 +157,7 @@ export interface PdMember {
 }
 
 export interface MessageLook {
-  /** Heartbeats and routine reports have none, and are drawn as ticks. */
+  /** The message's label. It is null for heartbeats and routine reports, which are drawn as ticks. */
   readonly words: string | null;
   readonly tone: Tone;
 }

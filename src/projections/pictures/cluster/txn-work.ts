@@ -1,5 +1,5 @@
-// A transaction's stages as its client's card and the selection show them: how the current one is doing, and which lines
-// lead away from the card's chips.
+// A transaction's stages as its client's card and the selection show them: how the current one is doing, and which
+// lines lead away from the card's chips.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
@@ -67,11 +67,11 @@ interface Subject {
   readonly move: MoveRequest | null;
   /** Null while a move waits for its timestamp. */
   readonly txn: Transaction | null;
-  /** Null if it is too old, has gone on to another attempt, or belongs to an outside program. */
+  /** Null if the operation is no longer kept, has moved on to another attempt, or belongs to an outside program. */
   readonly operation: Operation | null;
 }
 
-/** It has one step for each stage. */
+/** Describes a transaction for its client's card, with one step for each stage. */
 export function txnWork(world: World, txn: Transaction): Work {
   const { client, move, lastOp } = txn;
   const last = operationOf(world, lastOp);
@@ -106,14 +106,14 @@ function workOf(world: World, subject: Subject, stages: readonly Stage[]): Work 
       : progressOf(world, subject, stage);
     steps[step] = stepOf(noted(name.words, note), state, name.shortWords);
     if (lock) waits.push({ kind: 'waits', words: t('waits'), step, ...lock.place });
-    // The wait that would have closed a circle stays in sight until its client goes on.
+    // After a deadlock, keep showing the wait that would have completed the cycle, until the client moves on.
     const circle = operation?.outcome?.status === 'failed' ? txn?.deadlock : null;
     const refused = circle && placeOfLock(world, circle.key, circle.lockTs);
     if (refused) waits.push({ kind: 'waits', words: t('deadlock'), step, ...refused });
   }
   const silent = waits.length === 0 ? silentIn(world, subject) : null;
   if (silent !== null && stages.length > 0) {
-    // A store can finish a stage although its answer never arrives.
+    // A store can finish a stage without its answer arriving. The client is then still waiting at the previous step.
     const isEarlier = stage !== undefined && !takesLocks(stage) && awaitsEarlierStage(txn);
     const at = Math.max(0, stage === undefined ? stages.length - 1 : step - Number(isEarlier));
     const words = isPdNode(silent) ? t('no answer') : noted(names[at]?.words ?? '', t('no answer'));
@@ -140,7 +140,7 @@ function workOf(world: World, subject: Subject, stages: readonly Stage[]): Work 
   return { doing, startTs: txn?.startTs ?? null, steps, waits, keys };
 }
 
-/** More lines than two would hide the locks that they lead to. */
+/** Returns lines to the locks that a dead client left behind. More than two lines would hide the locks themselves. */
 const leftLocks = (world: World, txn: Transaction, step: number): Wait[] =>
   lockedKeys(txn)
     .slice(0, 2)
@@ -157,14 +157,14 @@ function plainStep({ move, txn }: Subject, stage: Stage, isLast: boolean): Step 
   const named = move !== null && keys.length === 2 ? t('both') : key;
   const [words, short] = stageNames(kind, (txn ?? move)?.pessimistic === true, named);
   if (!isDone) return stepOf(words, 'to-do', short);
-  // A lesson asks which commit decides, so the step does not tell beforehand.
+  // Name the primary only after its commit, because a lesson asks which commit decides the transaction.
   if (kind === 'commit' && keys.length === 1 && !isLast)
     return stepOf(t('Commit {key}, the primary', { key }), 'committed', short);
   const commits = kind === 'commit' || kind === 'one-phase' || kind === 'finish';
   return stepOf(words, commits ? 'committed' : 'done', short);
 }
 
-/** A finished stage says what it has read, or which other client has finished it. */
+/** Rewords a finished stage to say what it read or which other client finished it. Returns null if neither applies. */
 function outcomeOf(
   world: World,
   txn: Transaction,
@@ -195,7 +195,10 @@ function outcomeOf(
 const noted = (step: string, note?: string): string =>
   note === undefined ? step : t('{step}: {note}', { step, note });
 
-/** The client sends no commit until it has heard about every prewrite, and then about the primary. */
+/**
+ * Whether the client still awaits the answer to an earlier stage. It commits the primary only after all prewrites are
+ * confirmed, and the other keys only after the primary's commit is confirmed.
+ */
 const awaitsEarlierStage = (txn: Transaction | null): boolean =>
   txn?.endedAt === null &&
   (txn.committedAt !== null ||

@@ -1,5 +1,6 @@
-// The causes behind something, as a tree whose roots answer the question. A record only names its trigger, so a timer that ran
-// out leads back to the node's boot. A cause says why the timer ran out, and the tree ends at an action or at a piece of chance.
+// A tree of causes, whose roots answer a why question. The journal alone is not enough, because a record names only its
+// trigger: following the triggers of an expired timer leads back to the node's boot. A cause says why the timer
+// expired. Each branch ends at a person's action or at a random event.
 
 import type { JournalRecord } from '../../../../sim/record.ts';
 import type { Act } from '../../../state/acts.ts';
@@ -22,7 +23,7 @@ export const CHANCE_KINDS = ['split-vote', 'timeout-drawn', 'messages-lost', 'pd
 
 export type CauseKind =
   | 'answer'
-  // Nothing looks for a cause of this kind.
+  // The kind for causes that no code needs to find by kind.
   | 'fact'
   | 'action'
   | (typeof CHANCE_KINDS)[number]
@@ -79,10 +80,10 @@ export interface Cause<Source extends JournalRecord | null = JournalRecord> {
   readonly decision?: Decision | null;
   readonly act?: Act;
   readonly claims?: readonly Claim[];
-  /** The same for a brief: as a clause that says what a root led to. */
+  /** The sentence as a clause. The brief, which is the short answer, uses it to say what the root cause led to. */
   readonly effect?: string;
   readonly election?: ElectionLink;
-  /** The one sentence says this too, so it is not printed right below that. */
+  /** Set if the brief's summary already says this, so that it is not repeated right below the summary. */
   readonly isInBrief?: true;
   /** The length of a wait. */
   readonly took?: Micros;
@@ -104,7 +105,7 @@ export function cause<Source extends JournalRecord | null>(
   return { kind, details, sentence, record, because };
 }
 
-/** A cause whose clause also says, in a brief, what a root led to. */
+/** Creates a cause from a clause, which serves as both its sentence and its `effect`. */
 export const outcome = (
   topic: Parameters<typeof cause>[0],
   record: JournalRecord,
@@ -153,7 +154,7 @@ export function decided(
 ): Root {
   if (verdict === null) return answer(record, asSentence(statement));
   const decision = decisionOf(asked, record, verdict);
-  // A finding would say that the rule was satisfied, although it was not asked.
+  // The rule was switched off. Its finding is left out, because it would suggest that the rule had been satisfied.
   if (decision.override?.type === 'switch' && !COUNTING_RULES.includes(verdict.rule))
     return { ...answer(record, asSentence(statement)), decision };
   const root = answer(
@@ -166,7 +167,7 @@ export function decided(
   return { ...root, decision };
 }
 
-/** The same verdict with its timestamps as they are shown everywhere else: by their position. */
+/** Replaces each timestamp in the verdict with its position among those PD has issued, as the rest of Loom does. */
 export function withPositions(world: World, verdict: Verdict): Verdict {
   const facts = Object.entries(verdict.facts).map(([name, value]) => [
     name,
@@ -177,22 +178,25 @@ export function withPositions(world: World, verdict: Verdict): Verdict {
   return { ...verdict, facts: Object.fromEntries(facts) };
 }
 
-/** Whether a switch or a written rule has left its mark on the verdict. */
+/** Whether the verdict is marked as coming from a rule that was switched off, or that a student rewrote. */
 export const isMarked = ({ facts }: Verdict): boolean => 'broken' in facts || 'written' in facts;
 
-/** The verdict that best explains this outcome: that of a changed rule, or else the first that agrees with it. */
+/**
+ * Picks the verdict that best explains the outcome `holds`. Among the verdicts that agree with the outcome, one from a
+ * changed rule is preferred. If none agrees, the last verdict is used.
+ */
 export function decisive(verdicts: readonly Verdict[], holds: boolean): Verdict | null {
   const agreeing = verdicts.filter((verdict) => verdict.holds === holds);
   return agreeing.find(isMarked) ?? agreeing[0] ?? verdicts.at(-1) ?? null;
 }
 
-/** The same cause, with the decision that its own record implies. */
+/** Attaches the rule decision that the cause's record implies. */
 export const withDecision = <Told extends Root>(asked: Asked, told: Told): Told => ({
   ...told,
   decision: told.record && impliedDecision(asked, told.record),
 });
 
-/** The same answer with more causes, after those that it has. */
+/** Returns a copy of the answer with more causes appended. */
 export const explained = (root: Root, more: Cause['because']): Root => ({
   ...root,
   because: () => [...root.because(), ...more()],

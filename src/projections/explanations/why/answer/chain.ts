@@ -13,7 +13,7 @@ export interface Step {
   readonly sentence: string;
   /** Set for a cause that needs no further cause. */
   readonly origin: 'action' | 'chance' | null;
-  /** The facts of a step that says who acted, from which `stepInVoice` writes it again. */
+  /** Who did what, if the step describes an action. `stepInVoice` uses this to reword the sentence. */
   readonly act?: Act;
   /** The decision of a rule that this step rests on. */
   readonly decision: Decision | null;
@@ -23,10 +23,10 @@ export interface Step {
   readonly at: Micros;
 }
 
-/** A chain is cut here. It keeps the way to the command that is blamed, and then what lies nearest to the question. */
+/** The most steps in a chain. The path to the blamed command is kept first, then the steps nearest the question. */
 export const STEPS_MAX = 40;
 
-/** The search looks further than a chain shows. */
+/** The most causes that a search visits, which is more than a chain can show. */
 const CAUSES_MAX = 120;
 
 /** A cause, with the causes above it from the question down. */
@@ -35,7 +35,7 @@ export interface Placed {
   readonly path: readonly Cause[];
 }
 
-/** The tree in reading order, and what its steps claim. A command at the top is not told again further down. */
+/** Returns the steps in reading order, with their claims. A top-level command is not repeated further down. */
 export function chainOf(
   causes: readonly Cause[],
   blamed: number | null,
@@ -62,7 +62,10 @@ export function chainOf(
   return { steps, claims: told.flatMap(({ cause }) => cause.claims ?? []) };
 }
 
-/** In reading order. A cause that several steps share is given once, nearest to the question. Only actions are repeated. */
+/**
+ * Flattens the tree into reading order. A cause that several branches share appears only once, where it is nearest to
+ * the question. Actions are the exception, and appear under each cause that they explain.
+ */
 export function treeOf(causes: readonly Cause[]): Placed[] {
   const seen = new Set<string>();
   const queue: (Placed & { readonly parent: number })[] = [];

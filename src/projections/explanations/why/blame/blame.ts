@@ -1,4 +1,5 @@
-// Chooses the root among the causes of something: a disturbance, else a setting, PD's own plan, a request, or chance.
+// Chooses the root cause to blame. The order of preference is a disturbance, a setting, PD's own plan, a crash, a
+// request, and finally chance.
 
 import { t } from '../../../../language/translate.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
@@ -27,15 +28,15 @@ import { settingAt } from '../../../topics/cluster/past-settings.ts';
 export interface Blame {
   readonly reason: Reason;
   readonly suspect: Suspect;
-  /** The root's own step. */
+  /** The step of the brief that shows the root cause. */
   readonly step: BriefStep | null;
-  /** The other roots. */
+  /** The other root causes that share the blame. */
   readonly others: readonly Cause[];
-  /** The root is a whole explanation by itself. */
+  /** Whether the root cause is a complete explanation by itself. See `wholeReason`. */
   readonly isWhole: boolean;
 }
 
-/** Null if the causes end in nothing that can be named. */
+/** Picks the root cause from a tree of causes. Returns null if the tree has nothing to blame. */
 export function blameAmong(
   asked: Asked,
   causes: readonly Cause[],
@@ -85,13 +86,13 @@ export function blameOn(
   const equal = cause.kind === 'split-vote' && switchedOff(asked, cause.record.at, 'mut:D3');
   if (equal) return { ...base, reason: reasonOf(equal.root, effect), step: equal.steps[0] ?? null };
   const clause = chanceWords(asked, cause);
-  // The winner's own effect would tell of the split vote again.
+  // The election's usual effect mentions the split vote, which `clause` has already named.
   const won = cause.kind === 'split-vote' && path[0]?.kind === 'elected' ? path[0].record : null;
   const sequel = won && t('{node} won a later election', { node: nodeName(won.id.node) });
   return { ...base, reason: reasonOf({ kind: 'chance', clause }, sequel ?? effect) };
 }
 
-/** Kills at one instant are one deed to the reader, so they are named together. */
+/** Returns all nodes killed at the same instant as this kill, because the reader sees that as a single action. */
 function killedWith(cause: Cause, others: readonly Cause[]): NodeId[] {
   const kills = [cause, ...others]
     .filter((each) => commandOf(each)?.type === 'kill' && each.record.at === cause.record.at)
@@ -106,7 +107,7 @@ function chanceWords({ world }: Asked, { kind, record, sentence }: Cause): strin
   return kind === 'split-vote' ? t('By chance, the vote was split') : withoutStop(sentence);
 }
 
-/** A split by size or load, PD's own plan and a crash each explain themselves. */
+/** Returns the reason for a cause that explains itself: a split by size or load, PD's own plan, or a crash. */
 function wholeReason(asked: Asked, cause: Cause): Reason | null {
   const { act, record } = cause;
   const { event, at } = record;
@@ -127,7 +128,7 @@ function wholeReason(asked: Asked, cause: Cause): Reason | null {
   return act?.type === 'operator' ? reasonOf({ kind: 'operator', plan: act.plan, at }) : null;
 }
 
-/** A setting that let a fault start an election which it otherwise would not have. */
+/** Names the pre-vote setting if an isolated store started an election while pre-vote was switched off. */
 function aggravation(asked: Asked, { cause, path }: Suspect): string | null {
   const campaign = path.findLast(({ kind }) => kind === 'campaign');
   const { at } = cause.record;
@@ -138,14 +139,20 @@ function aggravation(asked: Asked, { cause, path }: Suspect): string | null {
     : null;
 }
 
-/** The reason with this effect. A root that brings its own effect keeps it, and this one follows from that. */
+/**
+ * Sets the effect of the blame's reason. A root cause that explains itself may already have an effect, in which case
+ * the new one is appended as its consequence.
+ */
 export function withEffect({ reason, isWhole }: Blame, effect: string | null): Reason {
   const own = isWhole ? reason.effect : null;
   if (own === null || effect === null) return { ...reason, effect: effect ?? own };
   return { ...reason, effect: t('{own}, so {effect}', { own, effect }) };
 }
 
-/** Adds a long election timeout to the reason for a time without a leader. It replaces chance as the root. */
+/**
+ * Mentions an unusually long election timeout in the reason why a Region had no leader. If the reason blames only
+ * chance, or nothing, the timeout setting becomes its root cause.
+ */
 export function withLongTimeout(asked: Asked, reason: Reason, at: number): Reason {
   const name = longTimeout(asked, at);
   if (name === null) return reason;
@@ -154,7 +161,10 @@ export function withLongTimeout(asked: Asked, reason: Reason, at: number): Reaso
     : { ...reason, because: timeoutClause(asked) };
 }
 
-/** What a root led to: the effect that is nearest to the question. Null if no cause on the way says more than the question does. */
+/**
+ * Says what a root cause led to, using the effect on `path` that is nearest to the question. Returns null if no cause
+ * on the path has an effect worth stating.
+ */
 export function effectAlong({ world }: Asked, path: readonly Cause[]): string | null {
   const has = (kind: CauseKind): boolean => path.some((each) => each.kind === kind);
   for (const [i, cause] of path.entries()) {
@@ -162,7 +172,7 @@ export function effectAlong({ world }: Asked, path: readonly Cause[]): string | 
     const node = nameIn(world, record.id.node);
     if (kind === 'elected' && has('recovery-stage'))
       return t('an unsafe recovery made {node} the leader', { node });
-    // Only a plan right behind the winner's campaign chose that winner.
+    // PD chose this leader only if its operator directly caused the campaign that won the election.
     const act = path[i + 2]?.act;
     if (kind === 'elected' && act?.type === 'operator' && act.plan.reason.type === 'leaders')
       return t('PD later moved the leadership to {node} for balance', { node });
@@ -178,7 +188,7 @@ const storeIn = ({ details: [store] }: Cause, otherwise: string): string =>
 /** `node` is where the cause's record was made. */
 type Effect = (cause: Cause, node: string) => string | null;
 
-/** These kinds have one effect wherever they come up. Any other cause brings its own. */
+/** The default effect for each kind of cause. It is used when a cause has no `effect` of its own. */
 const EFFECTS: Readonly<Partial<Record<CauseKind, Effect>>> = {
   'disk-wait': (cause, node) =>
     t('{store} had to wait for its disk', { store: storeIn(cause, node) }),

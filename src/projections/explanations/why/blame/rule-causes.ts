@@ -1,5 +1,5 @@
-// A rule that was switched off or rewritten, as the root of a harm. It is blamed only on evidence: a verdict that it
-// overturned, an answer that differed from TiKV's, a judge's finding, or a confirmed write that is gone.
+// Blames a harm on a rule that was switched off or rewritten. This takes evidence: an overturned verdict, an answer
+// that differed from TiKV's, a violation that a judge found, or a confirmed write that is gone.
 
 import { t } from '../../../../language/translate.ts';
 import type { Violation } from '../../../../sim/judges/judge.ts';
@@ -28,7 +28,7 @@ import { decisionOfAnswer, verdictsIn } from '../../../topics/rules/decisions.ts
 
 type RuleAsked = RecordOf<'node/rule-asked'>;
 
-/** Something that must not happen, and did. */
+/** Something that happened although a correct cluster never allows it. */
 export interface Harm {
   readonly effect: string;
   readonly record: JournalRecord;
@@ -36,7 +36,7 @@ export interface Harm {
 
 export interface Culprit {
   readonly root: BriefRoot;
-  /** The command, and for a written rule its wrong answer. */
+  /** The steps that show the command and, if a student wrote the rule, its wrong answer. */
   readonly steps: readonly BriefStep[];
   readonly more: number;
 }
@@ -44,7 +44,7 @@ export interface Culprit {
 export const harmStep = ({ record, effect }: Harm): BriefStep =>
   stepAt(record, asSentence(capital(effect)));
 
-/** The first finding of a judge up to the moment in question that passes this test. */
+/** Returns the first violation that passes `test`, among those the judges had found by the time of the question. */
 export function judgedHarm(asked: Asked, test: (violation: Violation) => boolean): Harm | null {
   const found = asked.violations?.find((each) => each.record < asked.world.records && test(each));
   const record = found === undefined ? null : asked.records.numbered(found.record);
@@ -52,11 +52,11 @@ export function judgedHarm(asked: Asked, test: (violation: Violation) => boolean
   return record === null || effect === null ? null : { effect, record };
 }
 
-/** Whether one of a finding's facts, or one item of such a fact, has this value. */
+/** Whether any of the named facts of a violation equals `value`, or is a list that contains it. */
 export const mentions = ({ facts }: Violation, names: readonly string[], value: unknown): boolean =>
   names.some((name) => [facts[name]].flat().includes(value as never));
 
-/** Whether a record has a verdict that came out otherwise than TiKV's rule would have it. */
+/** Whether the record has a verdict that differs from what TiKV's rule would have decided. */
 export const isOverturned = (record: JournalRecord): boolean =>
   verdictsIn(record).some(({ facts }) => facts['broken'] === true);
 
@@ -66,7 +66,7 @@ const commanded = (asked: Asked, command: Cause, more = 0): Culprit => ({
   more,
 });
 
-/** The newest of the rules that were switched off at that moment. `only` narrows the search to one rule. */
+/** Among the rules that were off at `at`, blames the one switched off last. `only` limits the search to one rule. */
 export function switchedOff(asked: Asked, at: Micros, only?: string): Culprit | null {
   const off = new Map<string, Cause[]>(
     (asked.world.cluster.broken ?? []).map((rule) => [rule, []]),
@@ -88,7 +88,7 @@ export function switchedOff(asked: Asked, at: Micros, only?: string): Culprit | 
 
 const isStray = ({ event }: RuleAsked): boolean => event.said !== event.tikvSays;
 
-/** The first answer of a written rule in this time that differed from TiKV's. */
+/** Finds the first time in `span` that a student's rule gave a different answer from TiKV's. */
 export function strayIn(
   asked: Asked,
   span: Span,
@@ -109,7 +109,7 @@ export function strayIn(
   };
 }
 
-/** What made a harm possible. Only a changed rule, a disk that lies or a wrong clock can. */
+/** Finds what made a harm possible: a changed rule, a disk that lies about syncing, or a drifting clock. */
 export function culpritFor(asked: Asked, { record: { at } }: Harm): Culprit | null {
   const rule = strayIn(asked, { from: 0, to: at }) ?? switchedOff(asked, at);
   if (rule !== null) return rule;
@@ -120,7 +120,7 @@ export function culpritFor(asked: Asked, { record: { at } }: Harm): Culprit | nu
   return cause === undefined ? null : commanded(asked, cause);
 }
 
-/** The append with which a later leader took the place of an entry. */
+/** Finds the append with which a later leader overwrote the proposed entry. */
 export function overwriteOf(asked: Asked, proposed: RecordOf<'raftstore/proposed'>) {
   const { region, index, term } = proposed.event;
   const later = { from: proposed.at, to: asked.world.at };
@@ -130,7 +130,10 @@ export function overwriteOf(asked: Asked, proposed: RecordOf<'raftstore/proposed
   return append ?? null;
 }
 
-/** The newest answer of a written rule that differed from TiKV's, or else the newest of all. With a store, only its own count. */
+/**
+ * Describes the newest answer in which a student's rule differed from TiKV's, or its newest answer if it never
+ * differed. If `store` is given, only answers on that store count.
+ */
 export function writtenAnswers(asked: Asked, store: NodeId | null): Root[] {
   const { world } = asked;
   if (!world.hasStrayed && Object.keys(world.written).length === 0) return [];

@@ -1,4 +1,4 @@
-// Settings as reasons: what one was at a moment, whether it is unusual, and who set it.
+// Explains things by settings: the value that a setting had at some moment, whether that is unusual, and who set it.
 
 import { t } from '../../../../language/translate.ts';
 import {
@@ -25,7 +25,7 @@ type NumberName = {
 export const isRaised = (asked: Asked, name: NumberName, at: Micros): boolean =>
   settingAt(asked, name, at) >= 2 * SETTINGS[name].teach;
 
-/** `network.latency is 200 ms` */
+/** Returns a clause such as `network.latency is 200 ms`. */
 export const settingClause = (asked: Asked, name: SettingName, at: Micros): string =>
   t('{name} is {value}', { name, value: settingValue(name, settingAt(asked, name, at)) });
 
@@ -49,7 +49,10 @@ function timeoutsOf(settings: Settings): { readonly shortest: number; readonly l
   return { shortest: ticks * tick, longest: maxElectionTicks(settings) * tick };
 }
 
-/** The setting that makes elections late, if one does. Many ticks are not a long time if each is short. */
+/**
+ * Returns the setting that makes the election timeout unusually long, if any. It compares durations, because a high
+ * tick count is harmless if the ticks are short.
+ */
 export function longTimeout(asked: Asked, at: Micros): SettingName | null {
   const { settings } = asked.world;
   const own = timeoutsOf(settings);

@@ -1,4 +1,4 @@
-// The transaction that wrote a key first, as a store's error names it.
+// Explains a conflict error by finding the transaction that wrote the key first.
 
 import { t } from '../../../../language/translate.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
@@ -21,7 +21,7 @@ import type { Verdict } from '../../../../tikv/rules/rule.ts';
 import type { Decision } from '../../../topics/rules/decision.ts';
 import { decisionOf } from '../../../topics/rules/decisions.ts';
 
-/** Empty unless the error is about another transaction's write. */
+/** Names the transaction that got to the key first. The result is empty if the error is not about such a conflict. */
 export function cameFirst(asked: Asked, error: PlainTxnError, before: JournalRecord): Cause[] {
   const isConflict = error.kind === 'WriteConflict' && error.conflictStartTs !== error.startTs;
   if (!isConflict && error.kind !== 'AlreadyExist') return [];
@@ -86,7 +86,7 @@ const PRECEDED_BY: Readonly<Partial<Record<Kind, 'lock' | 'commit' | 'record'>>>
   rollback: 'record',
 };
 
-/** What the sentence of an operation's error says about other transactions. */
+/** Returns the claims that an operation's error message makes about other transactions. */
 export function errorClaims({ event: { op, outcome } }: RecordOf<'client/op-ended'>): Claim[] {
   if (outcome.status !== 'failed' || outcome.why.type !== 'txn-refused') return [];
   const { error } = outcome.why;

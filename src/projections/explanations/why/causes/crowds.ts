@@ -1,4 +1,5 @@
-// What kept a store from a request: the requests ahead of it in the queue or at a key's latch, and the copying of entries.
+// Why a store was slow to serve a request: other requests were ahead in its queue or at the key's latch, or the store
+// was busy copying log entries.
 
 import { paragraph, t } from '../../../../language/translate.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
@@ -26,7 +27,7 @@ import type { Share } from '../answer/claims.ts';
 import { commandCause } from './obstacles.ts';
 import { operationOfCall, requestOf } from './requests.ts';
 
-/** The largest share first. */
+/** Counts how often each id occurs. The most frequent id comes first. */
 function sharesOf(ids: readonly number[]): Share[] {
   const counts = new Map<number, number>();
   for (const id of ids) counts.set(id, (counts.get(id) ?? 0) + 1);
@@ -37,14 +38,17 @@ const loadClient = ({ act }: Cause): NodeId | null =>
   act?.type === 'command' && act.given.command.type === 'load' ? act.given.command.client : null;
 
 interface Senders {
-  /** The three commands behind most of the calls. */
+  /** Up to three commands that caused the most calls, in descending order. */
   readonly commands: readonly Cause[];
-  /** The first one's share, if it is a load. */
+  /** The first command's share of the calls, if that command started a load. */
   readonly load: Share | null;
   readonly sentence: string | null;
 }
 
-/** It names nobody unless all `total` calls can still be followed back to their commands. */
+/**
+ * Finds the commands behind these calls. If the journal has dropped records and some of the `total` calls cannot be
+ * traced, it names no commands.
+ */
 function sendersOf(asked: Asked, calls: readonly Sent[], total: number): Senders {
   const all = calls.flatMap((sent) =>
     requestOf(asked, routeOf(asked, sent)?.event.op ?? null, sent),
@@ -76,7 +80,7 @@ export const sendersOfQueued = (asked: Asked, queue: readonly Queued[], total: n
     total,
   );
 
-/** A queue keeps its order, so the requests in it are the last `count` that joined it. */
+/** Describes the `count` requests ahead of this one. The queue is FIFO, so they are the last `count` that joined it. */
 function crowdBefore(asked: Asked, record: JournalRecord, count: number): Cause[] {
   if (count === 0) return [];
   const store = record.id.node;
@@ -131,18 +135,20 @@ export function fullQueue(asked: Asked, refused: JournalRecord): Cause[] {
   return crowdBefore(asked, refused, newest.event.length - gone.length);
 }
 
-/** What filled this part of a request's wait, the larger share first. */
+/** Explains this part of a request's wait in the queue. The cause that took the most time comes first. */
 export function whyQueued(asked: Asked, queued: Queued, wait: Span): Cause[] {
   const store = queued.id.node;
   const crowd = crowdBefore(asked, queued, queued.event.length - 1);
   const isHere = having({}, store);
   const served = during(asked, 'cpu/served', wait, isHere);
-  // A turn that is under way has no record yet, so an unfinished wait is measured only up to the last finished one.
+  // A request that is still being served has no `cpu/served` record yet. So an unfinished wait is measured only up to
+  // the last request that the store finished.
   const turn = turnAfter(asked, queued);
   const isWhole = turn !== null && startOf(asked, queued) === wait.to;
   const { from } = wait;
   const to = isWhole ? wait.to : (served.at(-1)?.at ?? from);
-  // A store counts costs by its own clock, so they do not divide a time in which that clock was off.
+  // A store measures processor time with its own clock. If that clock was wrong during the wait, the recorded costs
+  // cannot be used to split the wait into serving and copying.
   const lost = timeLost(asked, turn ?? served.at(-1));
   if (lost !== 0)
     return 4 * lost < lengthOf(wait) ? crowd : [...slowClock(asked, queued, wait), ...crowd];
@@ -181,7 +187,7 @@ function slowClock(asked: Asked, queued: Queued, { to }: Span): Cause[] {
   return skew === null ? [] : [cause('fact', queued, sentence, () => commandCause(skew))];
 }
 
-/** Who asked for the newest of the entries that a store copied. */
+/** Finds the command behind the newest entry that the store copied in this record. */
 export function writersOf(asked: Asked, copied: RecordOf<'cpu/copied'>): Cause[] {
   const { region } = copied.event;
   const entries = recordsIn(inputOf(asked, copied), 'raftstore/entries-taken')
@@ -200,7 +206,10 @@ export function writersOf(asked: Asked, copied: RecordOf<'cpu/copied'>): Cause[]
   return requestOf(asked, operationOfCall(asked, client, request, proposed), proposed);
 }
 
-/** The line at the latch of a raw write's key, when its store took it up in `record`. A single holder is no line. */
+/**
+ * Describes the writes that were ahead of a raw write at its key's latch, at the time of `record`. The result is empty
+ * if fewer than two were ahead.
+ */
 export function latchLine(asked: Asked, sent: Sent | null, record: JournalRecord | null): Cause[] {
   const key = sent && keyWritten(sent);
   if (sent === null || key === null || record === null) return [];

@@ -60,7 +60,10 @@ export const electionTimeout = ({ world: { settings } }: Asked): Micros =>
   microsOf(settings['raftstore.raft-base-tick-interval']) *
   settings['raftstore.raft-election-timeout-ticks'];
 
-/** In a very short time every delay would count, so delays are measured against at least an election timeout. */
+/**
+ * Turns a span into a wait whose delays are compared with at least one election timeout. Otherwise any delay would look
+ * significant in a very short span.
+ */
 export function patiently(asked: Asked, { from, to }: Span) {
   return { from, to, whole: { from: Math.min(from, to - electionTimeout(asked)), to } };
 }
@@ -127,7 +130,7 @@ export function raftTrigger(asked: Asked, record: JournalRecord): string | null 
   return message?.type === 'raft' ? message.message.msgType : null;
 }
 
-/** A campaign that follows a pre-vote has the reasons of that pre-vote. */
+/** Returns the pre-vote that led to this campaign, or the campaign itself if there was none. */
 function firstRound(asked: Asked, asking: Campaign): Campaign {
   const isSecond =
     asking.event.type === 'raft/became-candidate' &&
@@ -154,7 +157,7 @@ export function campaign(asked: Asked, round: Campaign): Cause {
 /** Why something happened, as a clause, and the causes behind that. */
 type Grounds = readonly [reason: string, because: Cause['because'], ...claims: Claim[]];
 
-/** Null if nothing but its timer made a store start this election. */
+/** Explains an election that had a special trigger, such as a leader transfer. Returns null for a plain timeout. */
 function occasionOf(asked: Asked, asking: Campaign): Grounds | null {
   const member = memberOf(asking);
   const { store, region } = member;
@@ -261,7 +264,7 @@ export const splitOff = (asked: Asked, region: RegionId, at: Micros) =>
     event.regions.some(({ id }) => id === region && id !== event.region),
   )[0] ?? null;
 
-/** The last arrival from a leader that reset this store's election timer. */
+/** Finds the last heartbeat or append that reached this store. Both reset its election timer. */
 function lastHeard(asked: Asked, { store, region }: Member, before: JournalRecord) {
   return last(asked, 'network/delivered', before, (arrival) => {
     if (arrival.event.to !== store || !arrival.event.sent.node.startsWith('s')) return false;
@@ -288,7 +291,7 @@ function unheard(asked: Asked, leader: NodeId, { store, region }: Member, span: 
   ];
 }
 
-/** What kept the earlier campaigns of this vacancy from winning, and why this store was the next to ask. */
+/** Explains why the earlier campaigns after `since` failed, and why this store was the next to campaign. */
 function whyNow(asked: Asked, asking: Campaign, since: Micros): Cause[] {
   const member = memberOf(asking);
   const span = { from: since, to: asking.at };
@@ -338,7 +341,7 @@ function noWinner(asked: Asked, round: Round): Cause {
   };
 }
 
-/** The rounds that had several candidates, each with a majority in reach. */
+/** Describes the split votes: the rounds with several candidates, each of which could reach a majority. */
 function splitVotes(asked: Asked, rounds: readonly Round[], span: Span): Cause[] {
   return rounds.flatMap((tied) => {
     const [first, second] = tied;
@@ -364,7 +367,7 @@ function splitVotes(asked: Asked, rounds: readonly Round[], span: Span): Cause[]
   });
 }
 
-/** Why this store, and not another one, was the first to ask. */
+/** Why this store started an election before any other store did. */
 function whyFirst(asked: Asked, asking: Campaign, since: Micros): Cause[] {
   const { store, region } = memberOf(asking);
   const set = last(asked, 'raft/timeout-set', asking.at - 1, isOf({ store, region }));
@@ -408,7 +411,7 @@ export function leaderLost(asked: Asked, won: Won, span: Span): Cause[] {
   const { store, region } = member;
   const ended = leadershipEnd(asked, won, span.to);
   const until = ended?.at ?? span.to;
-  // A stop at the very end counts, because this time may end with it.
+  // A stop at exactly `until` counts too, because it may be what ended the leadership.
   const stops = stopsOf(asked, store, { from: Math.min(span.from, until), to: until });
   const stopped = stops.flatMap((stop) => whyStopped(asked, stop, store));
   if (ended?.event.type === 'raft/became-follower')
@@ -477,7 +480,7 @@ function whyFollower(
   if (!isSameTerm || before.type !== 'raft/became-leader') return null;
   const [changed] = during(asked, 'raftstore/region-changed', instant, isOf(member));
   if (changed) return [t('it was no longer a voter'), () => whyOrdered(asked, region, changed)];
-  // Apart from a merge and a recovery, only the check of its majority makes a leader step down within its term.
+  // Apart from a merge or a recovery, only a failed quorum check makes a leader step down within its term.
   const isMerging = during(asked, 'raftstore/merge-catching-up', instant, isOf(member)).length > 0;
   if (isMerging || forceOrder(asked, member, record.at) !== null) return null;
   const span = { from: record.at - electionTimeout(asked), to: record.at };
@@ -503,7 +506,10 @@ export function leadership(asked: Asked, region: RegionId, at: Micros): Cause[] 
   return [...(won === null ? [campaign(asked, asking)] : lost), ...failing, ...recovery];
 }
 
-/** The same in hindsight: a time without a leader is explained by the election that ended it, once there is one. */
+/**
+ * Like `leadership`, but with hindsight. If the Region had no leader at `at` and has elected one since, that election
+ * is the explanation.
+ */
 export function vacancy(asked: Asked, region: RegionId, at: Micros): Cause[] {
   const won = lastElection(asked, region, at);
   const later = { from: at + 1, to: asked.world.at };

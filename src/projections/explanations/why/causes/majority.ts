@@ -1,4 +1,5 @@
-// Why a store could not gather a majority of a Region's voters. A fault that left it a majority is not a reason.
+// Why a store could not gather a majority of a Region's voters. A fault is not blamed if the unaffected voters still
+// formed a majority.
 
 import { t } from '../../../../language/translate.ts';
 import { storeNode, type Micros, type NodeId, type RegionId } from '../../../../tikv/ids.ts';
@@ -27,7 +28,10 @@ import { forceOrder, stageCause, type Stage } from './recovery.ts';
 import { regionAt, stateAt } from '../../../topics/raft/past-state.ts';
 import { ruleAlone } from '../../../topics/rules/decisions.ts';
 
-/** What a store needs from a majority: that it has the log up to an index, that it answers Raft or CheckLeader, or its votes. */
+/**
+ * What a store needs from a majority: the log up to an index, answers to its Raft messages, confirmations of its
+ * CheckLeader, or votes.
+ */
 type Need = Logged | 'answers' | 'confirmations' | 'votes';
 type Logged = Readonly<Record<'index', number>>;
 
@@ -43,7 +47,7 @@ export const messagesFor =
     return msgType.startsWith('MsgAppend') || (need === 'answers' && msgType.includes('Heartbeat'));
   };
 
-/** What a store was waiting for at the end of this time, by its own records. */
+/** Infers from a store's records what it was waiting for at the end of `span`. */
 function needOf(asked: Asked, member: Member, span: Span): Need {
   const isOurs = isOf(member);
   const before = Math.max(span.from, span.to - 1);
@@ -58,7 +62,10 @@ function needOf(asked: Asked, member: Member, span: Span): Need {
 
 type Needing = Waiting & { readonly need: Need };
 
-/** What kept one voter from giving a store what it needed. Nothing that began after it had given it counts. */
+/**
+ * Finds the faults that delayed one voter's response. If the voter acknowledged the awaited entry, faults that began
+ * after the acknowledgment are ignored.
+ */
 function keptBy(asked: Asked, member: Member, peer: Peer, span: Needing): Troubled {
   const { store, region } = member;
   const { need } = span;
@@ -77,7 +84,7 @@ function keptBy(asked: Asked, member: Member, peer: Peer, span: Needing): Troubl
   return { ...voter, causes: [...behind, ...silent, ...disk] };
 }
 
-/** The record with which a leader learned in this time that a replica had an entry on disk. The replica may be its own. */
+/** Finds the record in `span` where a leader learned that `peer` had the entry on disk. `peer` may be the leader. */
 export function acknowledgment(asked: Asked, leader: Member, peer: Peer, span: Span & Logged) {
   const isOurs = isOf(leader);
   return storeNode(peer.storeId) === leader.store
@@ -88,8 +95,8 @@ export function acknowledgment(asked: Asked, leader: Member, peer: Peer, span: S
 }
 
 /**
- * The stores that a leader or candidate waited for in vain, each with what kept it. Empty if a majority was in reach.
- * A caller that knows what the store needed should say so.
+ * Names the voters that a leader or candidate had to wait for, and the faults that delayed them. The result is empty if
+ * a majority was reachable. Pass `need` if it is known, because the default is only inferred from the records.
  */
 export function noMajority(
   asked: Asked,
@@ -104,10 +111,12 @@ export function noMajority(
   const troublesFrom = (from: Micros): Troubled[] =>
     peers.map((peer) => keptBy(asked, member, peer, { whole: span, ...span, from, need }));
   const troubled = troublesFrom(span.from);
-  // A voter that was slow but done before the end did not decide, if the others explain the wait.
+  // Prefer the voters that were still awaited at the end. A slow voter that answered earlier is blamed only if those do
+  // not explain the wait.
   const awaited = blocking(troubled, (_, voter) => voter.isAwaited);
   const kept = awaited.length > 0 ? awaited : blocking(troubled, () => true);
-  // A fault that took the majority away by itself, from the start until late in the wait, leaves nothing to the others.
+  // One fault may have been enough to block the majority from the start of the wait into its second half. In that case,
+  // the lesser faults are not blamed.
   const late = kept.length === 0 ? [] : troublesFrom(Math.floor((span.from + span.to) / 2));
   const isEnough = ({ record }: Cause): boolean =>
     record.at <= span.from && blocking(late, (each) => each.record === record).length > 0;
@@ -123,7 +132,7 @@ export function noMajority(
     { isOwnToo, count: others.length, store: nodeName(store), others: nodeNames(others) },
   );
   const rule = typeof need === 'object' ? 'raft/commit-quorum' : MAJORITY_RULES[need];
-  // The cause borrows a fault's record, but the rule matters as it was when the wait ended.
+  // `record` belongs to a fault, which may be old. Look up the rule as it was at the end of the wait instead.
   const end = latest([record, last(asked, 'network/sent', span.to)]);
   const decision = rule === null ? null : ruleAlone(asked, rule, end);
   return [
@@ -131,7 +140,7 @@ export function noMajority(
   ];
 }
 
-/** Plain answers serve both reads and the leader's check of its quorum, so they belong to no single rule. */
+/** The rule behind each need. `answers` has none, because both reads and the leader's quorum check rely on answers. */
 const MAJORITY_RULES = {
   votes: 'raft/vote-majority',
   confirmations: 'resolved-ts/confirm-leader',
@@ -147,7 +156,10 @@ interface Troubled {
 const othersIn = (kept: readonly { peer: Peer }[], store: NodeId): NodeId[] =>
   kept.map(({ peer }) => storeNode(peer.storeId)).filter((other) => other !== store);
 
-/** The voters with a cause, if the rest are too few. In a joint configuration both the old and the new voters must agree. */
+/**
+ * Returns the voters affected by a fault, if the remaining voters are not a majority. In a joint configuration, the old
+ * and the new voters are checked separately.
+ */
 function blocking(
   troubled: readonly Troubled[],
   counts: (cause: Cause, voter: Troubled) => boolean,
@@ -160,7 +172,7 @@ function blocking(
   return [...new Set(sides)];
 }
 
-/** A forced leader needs no majority, but every voter that the recovery has not given up. */
+/** Explains a forced leader's wait. Instead of a majority, it needs every voter that is not listed as failed. */
 function noSurvivors(asked: Asked, member: Member, order: Stage, span: Span): Cause[] {
   const { store } = member;
   const kept = (regionAt(asked, member, span.to)?.peers ?? []).flatMap((peer) => {
@@ -181,7 +193,7 @@ function noSurvivors(asked: Asked, member: Member, order: Stage, span: Span): Ca
   return [cause(['no-majority', store, ...others], order, sentence, () => causes)];
 }
 
-/** A lack of a majority that goes on, as what a fault led to. Any other cause says its own effect. */
+/** Says in the present tense that a store is waiting for other voters. Returns undefined for any other cause. */
 export function shortfallWords({ kind, details: [store, ...others] }: Cause): string | undefined {
   return kind !== 'no-majority' || others.length === 0
     ? undefined

@@ -1,5 +1,5 @@
-// What kept a node, a link or a disk from working during some time, and the action or the chance behind it. A fault is a
-// reason only if it was in force during that time, on that node or link, and touched what was awaited.
+// Finds what kept a node, a link or a disk from working during a span of time, and the action or random event behind
+// it. A fault counts only if it was active on that node or link during the span, and affected what was awaited.
 
 import { t } from '../../../../language/translate.ts';
 import type { DiskFault } from '../../../../sim/disk.ts';
@@ -31,7 +31,7 @@ import { withZonesAt } from './past-zones.ts';
 export const commandCause = (given: RecordOf<'command/given'> | null): Cause[] =>
   namedCause(LONE_PD, given);
 
-/** The same for a command that may name a member of a PD group. */
+/** Like `commandCause`, for a command that may name a member of a PD group. */
 function namedCause(world: WithPds, given: RecordOf<'command/given'> | null): Cause[] {
   if (given === null) return [];
   return [
@@ -48,10 +48,13 @@ export const commandBehind = (asked: Asked, record: JournalRecord): Cause[] =>
 
 export type Stop = RecordOf<'node/killed' | 'node/destroyed' | 'node/paused' | 'node/panicked'>;
 
-/** A fault that begins as a wait ends has cost it nothing. A question about one instant counts every fault in force. */
+/**
+ * Whether a fault began early enough to affect a wait. One that begins just as the wait ends does not count, unless the
+ * span is a single instant.
+ */
 const isInTime = ({ at }: JournalRecord, { from, to }: Span): boolean => at < to || from === to;
 
-/** Why a node did not run at some point in this time. */
+/** Why a node was not running at some point in `span`. */
 export const outages = (asked: Asked, node: NodeId, span: Span): Cause[] =>
   stopsOf(asked, node, span)
     .filter((record) => isInTime(record, span))
@@ -95,7 +98,7 @@ const isOn = ({ from, to }: Way) => having({ from, to });
 /** Whether somebody waited for this message. */
 export type Awaited = (sent: Sent) => boolean;
 
-/** A time of waiting, and what else is known of the wait. */
+/** The time span of a wait, with optional details that narrow down which faults count. */
 export interface Waiting extends Span {
   /** By default, every message is awaited. */
   readonly awaited?: Awaited;
@@ -121,7 +124,7 @@ function matters(delay: Micros, span: Waiting): boolean {
   return 10 * delay >= to - from;
 }
 
-/** A cut counts if it lasted all this time, or if a message ran into it. */
+/** Finds the commands that cut this link. A cut counts if it lasted the whole span, or if it caused a lost message. */
 export function cuts(asked: Asked, way: Way, span: Span): Cause[] {
   const before = last(asked, 'network/healed', span.from, isOn(way));
   return during(asked, 'network/cut', { from: before?.at ?? 0, to: span.to }, isOn(way))
@@ -148,7 +151,7 @@ const carried =
 const sentOf = (asked: Asked, fate: Fate): Sent | null =>
   withId(asked, 'network/sent', fate, fate.event.sent);
 
-/** A message that is no longer on record may have been of any kind. */
+/** Whether the wait depended on this message. A message that is no longer on record is assumed to matter. */
 function isAwaited(asked: Asked, fate: Fate, { awaited }: Waiting): boolean {
   const sent = awaited && sentOf(asked, fate);
   return !sent || awaited(sent);
@@ -159,13 +162,13 @@ const lostBy = (asked: Asked, way: Way, span: Waiting, reason: LossReason): Fate
     (lost) => lost.event.reason === reason && isInTime(lost, span) && isAwaited(asked, lost, span),
   );
 
-/** The messages that a person dropped during this time, or that were held or delayed for some of it. */
+/** Finds the commands that dropped, held or delayed awaited messages during `span`. */
 function meddling(asked: Asked, way: Way, span: Waiting): Cause[] {
   const dropped = lostBy(asked, way, span, 'dropped').map((lost) =>
     lastCommand(asked, lost, ({ type }) => type.startsWith('drop')),
   );
   const stalls = stallsOn(asked, way, span).filter((stall) => isAwaited(asked, stall, span));
-  // Nobody waits any longer for an old message if a newer one of its kind got through.
+  // A message that was stalled before the wait stops mattering once a newer message of its kind gets through.
   const earlier = stalls.findLast(({ at }) => at < span.from);
   const isStale = earlier !== undefined && isOvertaken(asked, earlier, span.to);
   const stalled = stalls
@@ -183,7 +186,7 @@ function stallsOn(asked: Asked, way: Way, span: Span): Fate[] {
     ...moved.filter((each) => stallerOf(asked, each)?.event.command.type === 'delay'),
   ].filter((stall) => isInTime(stall, span));
   if (stalls.length === 0) return [];
-  // The newest word on each message before this time says whether it was still under way.
+  // The last record about each message before the span shows whether it was still in flight when the span began.
   const before = { from: 0, to: span.from };
   const ends = new Map<number, { n: number; at: Micros }>();
   for (const { n, at, event } of moved)
@@ -240,7 +243,7 @@ export function losses(asked: Asked, way: Way, span: Waiting): Cause[] {
   return [{ ...loss, effect: t('messages were lost') }];
 }
 
-/** The commands that make a link lose or hold messages now, even if they have met none at this instant. */
+/** Finds the commands that currently make a link lose or hold messages, even if no message is affected right now. */
 export function standingFaults(asked: Asked, way: Way): Cause[] {
   const { at, holds } = asked.world;
   const set = settingOf(asked, way, at, 'lossPerMillion');
@@ -255,7 +258,7 @@ export function standingFaults(asked: Asked, way: Way): Cause[] {
   ];
 }
 
-/** A link counts as slow from this multiple of its usual latency on. */
+/** A link counts as slow if its latency is at least this many times the usual one. */
 const SLOW = 2;
 
 function slowness(asked: Asked, way: Way, span: Waiting): Cause[] {
@@ -268,7 +271,10 @@ function slowness(asked: Asked, way: Way, span: Waiting): Cause[] {
     .flatMap((set) => (isInTime(set, span) ? commandBehind(asked, set) : []));
 }
 
-/** The change that gave a link the value that it had at that time. Every change repeats the values that it leaves alone. */
+/**
+ * Finds the record that set a link's `field` to the value that it had at `at`. This need not be the newest record,
+ * because each record also repeats the values that did not change.
+ */
 function settingOf(
   asked: Asked,
   way: Way,

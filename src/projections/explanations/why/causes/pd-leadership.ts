@@ -30,7 +30,7 @@ import { ruleAlone } from '../../../topics/rules/decisions.ts';
 
 type Elected = RecordOf<'pd/became-leader'>;
 
-/** The faults of these members, but only if the others are too few for a majority. */
+/** Takes one list of faults per member, and returns them all if the healthy members are not a majority. */
 function withoutMajority(asked: Asked, troubles: readonly (readonly Cause[])[]): Cause[] {
   const members = pdMembers(asked.world).length;
   const sound = members - troubles.filter((causes) => causes.length > 0).length;
@@ -48,7 +48,8 @@ export function pdStepDown(asked: Asked, record: RecordOf<'pd/stepped-down'>): C
     if (why === 'resigned') return commandBehind(asked, record);
     const { at } = record;
     if (why === 'slow-disk') return diskTroubles(asked, node, instantAt(at), SLOW_DISK);
-    // No majority answered for a whole lease, or a member heard nothing for up to two election timeouts.
+    // Look back far enough to find the fault. A lease expires if no majority answers for its whole length, and a rival
+    // campaigns after hearing nothing for up to two election timeouts.
     const lease = leaseOf(asked.world.settings);
     const span = { from: at - (why === 'lease-expired' ? lease : 2 * lease), to: at };
     const own = outages(asked, node, span);
@@ -66,7 +67,7 @@ export function pdStepDown(asked: Asked, record: RecordOf<'pd/stepped-down'>): C
   return { ...steppedDown, decision };
 }
 
-/** How the leadership that began with this record ended. A pause that was over before this time did not end it. */
+/** Explains how the leadership that began with `elected` ended. A pause that was over before the span is ignored. */
 function endOf(asked: Asked, elected: Elected, { from, to }: Span): Cause[] {
   const { node } = elected.id;
   const span = { from: elected.at, to };
@@ -109,7 +110,7 @@ export function pdElection(asked: Asked, record: Elected): Cause {
   return outcome('elected', record, effect, because);
 }
 
-/** Why the group has the leader that it has, or none. */
+/** Why the current leader of the PD group was elected, or why the group has no leader. */
 export function pdLeadership(asked: Asked): Cause[] {
   const elected = last(asked, 'pd/became-leader', asked.world.at);
   const isOver = asked.world.pd.group.leader === null || elected === null;

@@ -1,4 +1,4 @@
-// Why a store turned a call away, by what it was at that moment and the error that it gave.
+// Explains why a store rejected a call, based on its state at that moment and the error that it returned.
 
 import { t } from '../../../../language/translate.ts';
 import { storeNode } from '../../../../tikv/ids.ts';
@@ -45,7 +45,7 @@ function isReplicaRead(asked: Asked, refused: Refused): boolean {
   return message !== undefined && 'context' in message && message.context.read === 'replica';
 }
 
-/** One cause for each store and reason. */
+/** Explains the rejections of these calls, with one cause for each combination of store and reason. */
 export function refusals(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
   const all = handled(asked, calls, 'raftstore/request-refused');
   const keys = all.map(
@@ -59,7 +59,10 @@ export function refusals(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
   );
 }
 
-/** Empty unless the last lookup among these calls was for a Region that a starting store had made the client forget. */
+/**
+ * Explains the last Region lookup among these calls, in one special case: a store that was still starting answered
+ * RegionNotFound, so the client dropped the Region from its cache. Otherwise the result is empty.
+ */
 export function lostRoute(asked: Asked, calls: readonly TraceSpan[]): Cause[] {
   const lookup = requestsOf(asked, calls)
     .flatMap((sent) => {
@@ -118,7 +121,7 @@ function reasonWords(asked: Asked, refused: Refused, hidden: RefusalFacts['hidde
   return isReplicaRead(asked, refused) ? t('it knew no leader to ask') : t('it was not the leader');
 }
 
-/** Rejections of one kind by one store. */
+/** Combines one store's rejections of the same kind into a single cause. `alike` must not be empty. */
 export function refusal(asked: Asked, alike: readonly Refused[]): Cause {
   const first = alike[0]!;
   const final = alike.at(-1)!;

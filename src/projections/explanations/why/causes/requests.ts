@@ -1,4 +1,4 @@
-// From a call to its records, back to its operation, and from there to the person who asked for it.
+// Traces a call to its records, to the operation that made it, and to the command that started that operation.
 
 import type { JournalRecord } from '../../../../sim/record.ts';
 import { isLoadOp } from '../../../../tikv/client/load-runner.ts';
@@ -22,7 +22,7 @@ import { commandCause } from './obstacles.ts';
 export const requestsOf = ({ records }: Asked, calls: readonly TraceSpan[]): Sent[] =>
   calls.flatMap(({ n }) => (records.numbered(n) as Sent | null) ?? []);
 
-/** Passes the requests and the answers of these calls. */
+/** Returns a predicate that matches the requests and responses of these calls. */
 export function ofCalls(asked: Asked, calls: readonly TraceSpan[]): (message: Sent) => boolean {
   const ids = requestsOf(asked, calls).map(callId);
   return (message) => ids.includes(callId(message));
@@ -68,7 +68,8 @@ export function operationOfCall(
   const sent = callSent(asked, client, call, before);
   if (sent === null || isRoutineCall(call)) return null;
   const named = isPdNode(sent.event.to) ? originOf(asked, sent).at(-1) : routeOf(asked, sent);
-  // An operation that begins as another one ends has no record of its own in that input.
+  // If this call's operation began just as another one ended, the trace leads to the end of that other operation. Its
+  // number would be the wrong one.
   return named && 'op' in named.event && named.event.type !== 'client/op-ended'
     ? named.event.op
     : null;

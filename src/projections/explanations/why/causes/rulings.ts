@@ -1,4 +1,4 @@
-// The reasons that say what a rule decided: in one record, in the answer to a message, or about an operation's calls.
+// Describes what a rule decided in a record, in the reply to a message, or about an operation's calls.
 
 import { t } from '../../../../language/translate.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
@@ -47,7 +47,7 @@ const isObstacle = (verdict: Verdict): boolean =>
 export function rulingIn(asked: Asked, record: JournalRecord): Root | null {
   const { id, event } = record;
   const verdicts = verdictsIn(record);
-  // A command goes on after some obstacles, so the last one is what stopped it.
+  // A storage command can continue past some obstacles, so the last obstacle is the one that stopped it.
   const obstacle = verdicts.findLast(isObstacle);
   if (
     obstacle !== undefined &&
@@ -70,7 +70,7 @@ export function rulingIn(asked: Asked, record: JournalRecord): Root | null {
   }
   if (event.type === 'raft/voted' || event.type === 'raft/vote-ignored')
     return voteRuling(asked, { ...record, event });
-  // Every read checks the GC fence, which explains less than the version that the read found.
+  // Every read checks the GC fence. Skip that routine verdict, because the version that the read found says more.
   const telling = verdicts.filter(({ rule, holds }) => rule !== 'mvcc/gc-fence-passed' || !holds);
   const verdict = telling.find(isMarked) ?? telling[0];
   const decision = verdict ? decisionOf(asked, record, verdict) : impliedDecision(asked, record);
@@ -108,7 +108,10 @@ export function rulingBehind(asked: Asked, record: JournalRecord): Root | null {
   return (reply && rulingInReply(asked, reply)) ?? rulingIn(asked, record);
 }
 
-/** A store may answer several requests in one step, so a record counts only if it is about this very request. */
+/**
+ * Finds the decision behind a reply. A store may answer several requests in one step, so each record of that step is
+ * matched against the reply.
+ */
 function rulingInReply(asked: Asked, reply: Sent): Root | null {
   const { to, message } = reply.event;
   const isAboutIt = ({ event }: JournalRecord): boolean => {
@@ -159,7 +162,10 @@ export function expiryOf(asked: Asked, startTs: PlainTs, limit: Limit): Root | n
   return decided(asked, checked, statement, verdicts.find(isExpiry) ?? null);
 }
 
-/** The newest decision of each rule that stood in an operation's way, and the expiry of a lock that it met or lost. */
+/**
+ * Returns the newest decision of each rule that blocked an operation. It also reports an expired lock, whether that was
+ * the operation's own or one that the operation ran into.
+ */
 export function obstaclesTo(asked: Asked, { op, client, started, ended, to }: Course): Root[] {
   const span = { from: started.at, to };
   const rulings = callsOf(asked, client, span).flatMap(({ sent, reply }) =>

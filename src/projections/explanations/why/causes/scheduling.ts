@@ -39,7 +39,10 @@ import { lastPlanFor, stageCause } from './recovery.ts';
 import { changeOf } from '../../../topics/cluster/past-settings.ts';
 import { ruleAlone } from '../../../topics/rules/decisions.ts';
 
-/** The newest command that PD carried out and that has these fields. One that leaves a field open, such as the store, counts too. */
+/**
+ * Finds the newest command that PD accepted and that matches `wanted`. If a command omits a field, such as the store,
+ * it matches any value of that field.
+ */
 export function whyConfigured(
   asked: Asked,
   limit: Limit,
@@ -65,7 +68,7 @@ export const whySet = (asked: Asked, at: Limit, name: SettingName): Cause[] =>
 const joinOf = (asked: Asked, limit: Limit, store: StoreId): RecordOf<'command/given'> | null =>
   lastCommand(asked, limit, (each) => each.type === 'join' && each.node === storeNode(store));
 
-/** A store has its labels from the last command that set them, or else from its start. */
+/** Finds the command that gave a store its labels: the last one that set them, or else the one that added the store. */
 export function whyLabeled(asked: Asked, limit: Limit, store: StoreId): Cause[] {
   const set = whyConfigured(asked, limit, { type: 'label-store', store });
   return set.length > 0 ? set : commandCause(joinOf(asked, limit, store));
@@ -119,7 +122,7 @@ export function operator(asked: Asked, created: RecordOf<'pd/operator-created'>)
     : planned;
 }
 
-/** What lies behind the reason that PD gives for a plan. A load or a learner is a reason by itself. */
+/** Finds the causes behind PD's stated reason for a plan. Some reasons, such as `flow`, need no further cause. */
 export function whyPlanned(asked: Asked, plan: Proposal, at: Micros): Cause[] {
   const { regionId: region, reason, desc: name } = plan;
   const changes = (): RecordOf<'raftstore/region-changed'>[] =>
@@ -142,7 +145,7 @@ export function whyPlanned(asked: Asked, plan: Proposal, at: Micros): Cause[] {
     case 'store-down':
       return unheardByPd(asked, reason.store, { at });
     case 'store-offline': {
-      // An unsafe recovery deletes the stores that it gives up.
+      // An unsafe recovery deletes the failed stores, so there may be no `delete-store` command.
       const stage = lastPlanFor(asked, region, at);
       if (stage?.event.failed.includes(reason.store)) return [stageCause(asked, stage)];
       return whyConfigured(asked, at, { type: 'delete-store', store: reason.store });
@@ -167,7 +170,8 @@ export function whyPlanned(asked: Asked, plan: Proposal, at: Micros): Cause[] {
       return whyUneven(asked, region, reason, at);
     case 'too-few':
     case 'too-many': {
-      // Either the wanted number changed, or a later change left the Region without it.
+      // Either the configured replica count changed, or a membership change moved the Region away from that count.
+      // Blame whichever came later.
       const isDefault = ruled(({ role }) => role !== 'learner').length === 0;
       const set = isDefault ? whySet(asked, at, 'replication.max-replicas') : [];
       const wanted = [...ruled(() => true), ...set];
@@ -184,7 +188,7 @@ export function whyPlanned(asked: Asked, plan: Proposal, at: Micros): Cause[] {
   }
 }
 
-/** Why PD had evicted a store by then. The score lags behind the disk by up to a heartbeat. */
+/** Why PD evicted a store as slow. The store's slow score can lag behind its disk by up to one heartbeat. */
 export function whySlow(asked: Asked, store: StoreId, limit: Limit): Cause[] {
   const found = last(asked, 'pd/slow-store-evicted', limit, having({ store }));
   if (found === null) return [];
@@ -200,7 +204,10 @@ export function unheardByPd(asked: Asked, store: StoreId, { at }: { at: Micros }
   return [...outages(asked, way.from, instantAt(at)), ...linkTroubles(asked, way, instantAt(at))];
 }
 
-/** What set the two stores apart: `to` joined, or this Region split off. Neither counts if `to` has lost some of its share since. */
+/**
+ * Explains an imbalance that PD is correcting: the target store joined the cluster, or this Region was split. Neither
+ * counts if the target's number of leaders or Regions has dropped since then.
+ */
 function whyUneven(
   asked: Asked,
   region: RegionId,
@@ -223,7 +230,10 @@ function whyUneven(
     : [];
 }
 
-/** A split is proposed when PD answers the store's call for ids, and that call has the same cause as the request to split. */
+/**
+ * Traces a split proposal back to the request to split. That request makes the store ask PD for new ids, and PD's
+ * answer triggers the proposal, so the search goes back through those two messages.
+ */
 function whyAskedToSplit(asked: Asked, region: RegionId, proposed: JournalRecord): Cause[] {
   const { node } = proposed.id;
   const answer = withId(asked, 'network/sent', proposed, proposed.cause);
@@ -275,7 +285,7 @@ export function whyMerged(asked: Asked, source: RegionId, before: JournalRecord)
   return [cause('fact', proposed, sentence, () => whyFrozen(asked, source, proposed))];
 }
 
-/** A rollback follows from a change of the target. */
+/** Explains the rollback of a merge, which happens when the target Region changed after the source froze. */
 export function whyRolledBack(asked: Asked, source: RegionId, before: JournalRecord): Cause[] {
   const doubted = last(asked, 'raftstore/merge-doubted', before, having({ region: source }));
   if (doubted === null) return [];
@@ -318,7 +328,7 @@ export function whyChanged(asked: Asked, region: RegionId, before: JournalRecord
 
 type Applied = JournalRecord & { readonly event: { region: RegionId; index: number } };
 
-/** Every replica reports a change, and the first report dates it. */
+/** Finds the first replica's record of a change. Every replica reports it, but the first shows when it happened. */
 function firstOf<Change extends Applied>(asked: Asked, own: Change) {
   const { type, region, index } = own.event;
   return (asked.records.ofType(type) as readonly Change[]).find(having({ region, index })) ?? own;
@@ -334,7 +344,7 @@ function frozenCause(asked: Asked, frozen: RecordOf<'raftstore/merge-prepared'>)
   };
 }
 
-/** Why a Region that is frozen now is so. */
+/** Why a Region is currently frozen for a merge. */
 export function freezeOf(asked: Asked, region: RegionId): Cause[] {
   const frozen = newest(asked, 'raftstore/merge-prepared', having({ region }));
   return frozen === null ? [] : [frozenCause(asked, frozen)];

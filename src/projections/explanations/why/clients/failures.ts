@@ -28,7 +28,7 @@ export function journeyCauses(asked: Asked, journey: Journey | null): Cause[] {
   return [...found.toSorted((a, b) => a.record.n - b.record.n), ...requestOf(asked, journey.op)];
 }
 
-/** The causes of an outcome that no amount of waiting explains. */
+/** Finds the causes of a bad outcome other than running out of time, such as a conflict or a lost write. */
 export function whyFailed(asked: Asked, { op, ended, causes, delays }: Journey): Cause[] {
   const setback = operationIn(asked.world, op)?.setback;
   if (setback && 'loss' in setback) {
@@ -60,7 +60,7 @@ export function whyFailed(asked: Asked, { op, ended, causes, delays }: Journey):
   }
 }
 
-/** The request that moved the safe point there. */
+/** Finds the request that advanced the GC safe point to `safePoint`. */
 function whyCollected(asked: Asked, safePoint: number, before: JournalRecord): Cause[] {
   const asking = last(asked, 'network/sent', before, ({ event: { message } }) => {
     const call = message.type === 'pd-request' ? message.call : null;
@@ -69,7 +69,10 @@ function whyCollected(asked: Asked, safePoint: number, before: JournalRecord): C
   return requestOf(asked, asking && operationOfMessage(asked, asking));
 }
 
-/** PD puts the safe point just below the oldest reader that it knows, so the result itself names that reader. */
+/**
+ * Finds the open transaction that held back a garbage collection. PD puts the safe point just below the oldest start
+ * timestamp that it knows of, so that transaction started at the safe point plus one.
+ */
 function heldSafePoint(asked: Asked, ended: Ended): Cause[] {
   const { request, outcome } = ended.event;
   if (request.type !== 'gc' || request.safePoint !== null) return [];
@@ -108,7 +111,7 @@ function whyNoTransaction(asked: Asked, ended: Ended): Cause[] {
   ];
 }
 
-/** The waits of the other transactions, which the refused request would have closed to a circle. */
+/** Describes the other transactions' waits in a deadlock. The rejected request would have completed the cycle. */
 function waitsIn(asked: Asked, { waitChain }: Deadlock, ended: JournalRecord): Cause[] {
   // Each transaction holds the key that the one before it wants. The last is the one that was refused.
   const circle = waitChain.map((wait, i) => ({
@@ -140,7 +143,7 @@ function waitsIn(asked: Asked, { waitChain }: Deadlock, ended: JournalRecord): C
   });
 }
 
-/** Another client found this transaction's lock expired, and removed it. */
+/** Explains a failure in which another client found this transaction's lock expired and removed it. */
 function rolledBack(asked: Asked, startTs: number | 'max', before: JournalRecord): Cause[] {
   const ever = { from: 0, to: before.at };
   const checks = during(asked, 'client/lock-settled', ever, having({ lockTs: startTs }));

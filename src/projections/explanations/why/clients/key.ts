@@ -1,5 +1,5 @@
-// Answers why a key has its value or its lock: by the log entry that made it so, and the request behind that entry. A request
-// that was answered may have changed nothing, and one that was never answered may have, so the clients' records cannot tell.
+// Explains a key's value or lock by the log entry that wrote it, and the request behind that entry. The clients'
+// records are not enough: an answered request may have changed nothing, and an unanswered one may have taken effect.
 
 import { isInRange, type Bytes } from '../../../../base/bytes.ts';
 import { countWhile } from '../../../../base/sorted.ts';
@@ -50,12 +50,15 @@ interface Findings {
   readonly key: Bytes;
   /** Null if no replica is known to be up to date. */
   readonly stored: StoredKey | null;
-  /** These two are oldest first, and include what an unsafe recovery has lost. */
+  /** `writes` and `locks` are sorted oldest first, and include changes that an unsafe recovery has lost. */
   readonly writes: readonly KeyWrite[];
   readonly locks: readonly LockChange[];
 }
 
-/** Without `space`, the transactional key is meant if there is one, and a raw key of that name is told after it. */
+/**
+ * Explains a key's value or lock. Without `space`, the transactional key is preferred. If a raw key of the same name
+ * has a value too, it is described afterward.
+ */
 export function whyKey(asked: Asked, key: Bytes, space?: 'raw'): Explanation {
   const raw = findingsOf(asked, 'raw', key);
   const txn = space === 'raw' ? null : findingsOf(asked, 'txn', key);
@@ -80,7 +83,7 @@ const findingsOf = (asked: Asked, space: KeySpace, key: Bytes): Findings => ({
   locks: space === 'raw' ? [] : lockChangesOf(asked, key),
 });
 
-/** A key that exists counts for more than one that somebody has only tried to write. */
+/** Ranks the findings of a key space: 2 if the key was written or is locked, 1 if a write was only tried, else 0. */
 function weightOf(asked: Asked, found: Findings): number {
   if (found.writes.length > 0 || (found.stored?.value ?? lockIn(found)) !== null) return 2;
   return attemptOn(asked, found) === null ? 0 : 1;
@@ -113,7 +116,7 @@ function valueTopic(asked: Asked, found: Findings): Topic {
   const told = write === undefined ? unwritten(asked, found) : loggedOrigin(asked, found, write);
   const origin = isLogged ? told : (destroyed ?? unknownOrigin(asked, key, write));
   const lost = lostCauses(asked, found);
-  // The only write that the key ever had may be the lost one.
+  // If a recovery lost the key's only write, do not also say that no write has taken effect.
   const isTold = lost.length === 0 || write !== undefined;
   const wasLocked = found.locks.length > 0;
   const name = shown(key);
@@ -152,7 +155,7 @@ function valueWords({ space, key: bytes, stored }: Findings, value: Bytes | null
     : t('{key} has no committed value.', { key });
 }
 
-/** Empty unless garbage collection has removed versions of the key. Nothing else removes a single one. */
+/** Reports the versions of the key that garbage collection removed. Nothing else removes individual versions. */
 function collection(asked: Asked, { space, key }: Findings): Root[] {
   if (space === 'raw') return [];
   const versions = soFar(asked, 'mvcc/write-written', having({ key })).filter(({ event }) =>
@@ -183,7 +186,7 @@ function collection(asked: Asked, { space, key }: Findings): Root[] {
   ];
 }
 
-/** Empty unless an unsafe recovery lost the key's last write, or a lock that was still on it. */
+/** Explains how an unsafe recovery lost the key's last write or its lock. The result is empty if neither was lost. */
 function lostCauses(asked: Asked, { key, writes, locks }: Findings): Cause[] {
   const write = writes.at(-1);
   const held = locks.at(-1);
@@ -198,7 +201,7 @@ interface Origin {
   readonly claims: readonly Claim[];
   /** What the request behind the causes led to. */
   readonly effect?: string;
-  /** What to say if there is no such request. */
+  /** A sentence to show when no request can be named as the origin. */
   readonly remark?: string;
 }
 
@@ -226,7 +229,7 @@ function loggedOrigin(asked: Asked, found: Findings, write: KeyWrite): Origin {
   const startTs = write.startTs === null ? null : Number(write.startTs);
   const wrote = { type: 'wrote', space, key, value, region, index, startTs } as const;
   const call = callBehind(asked, applied);
-  // Whoever resolves a lock only finishes the commit, so the value comes from the request that prewrote it.
+  // A client that resolves a lock only finishes the commit. The value itself comes from the prewrite request.
   const isResolved = call?.does.startsWith('resolve-lock') === true;
   const prewrite = isResolved ? takers(locks, startTs, applied).slice(-1) : [];
   const isTraced =
@@ -267,13 +270,16 @@ function writeWords(world: World, key: Bytes, { applied, value, startTs }: KeyWr
   );
 }
 
-/** Null unless a store has destroyed the key since its last write, and no replica that counts is known to have it. */
+/**
+ * Explains a missing value by a range that a store destroyed after the key's last write. Returns null if there is no
+ * such range, or if the up-to-date replica still has a value.
+ */
 function destroyedOrigin(asked: Asked, found: Findings, write?: KeyWrite): Origin | null {
   const { space, key, stored } = found;
   if (space === 'raw' || typeof stored?.value === 'string') return null;
   const since = soFar(asked, 'raftstore/range-destroyed', ({ n }) => n > (write?.applied.n ?? -1));
   const all = since.filter(({ event }) => isInRange(key, event));
-  // A snapshot carries one store's destroyed range to another.
+  // The range may have been destroyed on another store, whose snapshot then spread the loss to this one.
   const record = all.find(({ id }) => id.node === stored?.store) ?? all[0];
   if (record === undefined) return null;
   const sentence = t('{store} destroyed a range with {key} in it, without a log entry.', {
@@ -283,7 +289,7 @@ function destroyedOrigin(asked: Asked, found: Findings, write?: KeyWrite): Origi
   return { causes: [cause('fact', record, sentence)], claims: [], remark: sentence };
 }
 
-/** The entries on record do not explain what the store has. */
+/** Returns the origin to report when the recorded entries do not explain the stored value. */
 function unknownOrigin(asked: Asked, key: Bytes, write: KeyWrite | undefined): Origin {
   const untold = t(
     'Loom cannot tell what changed {key} last: the events that it keeps do not say.',
@@ -299,14 +305,20 @@ function unknownOrigin(asked: Asked, key: Bytes, write: KeyWrite | undefined): O
   return { causes, claims: [{ type: 'cannot-tell', isKept: true }], remark };
 }
 
-/** A request of an outside program has a number too, but it is only passed on, and never starts as an operation. */
+/**
+ * Finds the command behind an operation number. An outside program's request has such a number too, but the client only
+ * forwards it, so it has no `client/op-started` record.
+ */
 function askerOf(asked: Asked, op: number | null): Cause[] {
   if (op === null) return [];
   const passed = newest(asked, 'client/outside-sent', having({ op }));
   return passed === null ? requestOf(asked, op) : commandBehind(asked, passed);
 }
 
-/** The entries that gave a transaction the lock that it had last, or before `end`: the first, and a prewrite that replaced it. */
+/**
+ * Returns the entries with which a transaction took the key's latest lock: the one that created the lock, and any
+ * prewrite that replaced it. With `end`, only earlier entries are considered.
+ */
 function takers(
   locks: readonly LockChange[],
   startTs: PlainTs | null,
@@ -318,7 +330,10 @@ function takers(
     .filter(({ lock }, i, held) => lock?.lockType !== held[i - 1]?.lock?.lockType);
 }
 
-/** The operation that asked for a lock. The oldest entry that is kept may only have renewed it. */
+/**
+ * Returns the operation that took the lock in this entry. Returns null if the entry only renewed the lock, which can
+ * happen when older entries are no longer on record.
+ */
 function lockerOf(asked: Asked, { applied }: LockChange): number | null {
   const call = callBehind(asked, applied);
   return call?.does === 'prewrite' || call?.does === 'acquire-pessimistic-lock' ? call.op : null;
@@ -356,7 +371,7 @@ function lockTopic(asked: Asked, found: Findings, lock: LockRow): Topic {
     primaryWords(world, key, lock),
     op === null ? t('Loom no longer keeps the request that took the lock.') : null,
   ]);
-  // The lock's own request comes first, before any that its holder waits for.
+  // List the request that took the lock before any requests that the lock's holder is waiting for.
   const root = answer(taken[0]?.applied ?? null, sentence, () => [
     ...(taken.length > 0 ? taken.map((each) => lockCause(asked, key, each)) : askerOf(asked, op)),
     ...whyLocked(asked, startTs, present(asked), key).filter(({ kind }) => kind !== 'action'),
@@ -369,7 +384,10 @@ function lockTopic(asked: Asked, found: Findings, lock: LockRow): Topic {
   };
 }
 
-/** Heartbeats renew only the primary's lock, and whoever meets another one asks there. */
+/**
+ * Describes the state of the lock's primary. That is what matters, because heartbeats renew only the primary lock, and
+ * a client that meets a secondary lock checks the primary.
+ */
 function primaryWords(world: World, key: Bytes, own: LockRow): string {
   const { startTs } = own;
   const primary = shown(own.primary);
@@ -386,7 +404,9 @@ function primaryWords(world: World, key: Bytes, own: LockRow): string {
   );
 }
 
-/** The newest read that the key's lock has blocked. If the key is free again, this is about the last lock that it had. */
+/**
+ * The newest read that the key's lock has blocked. If the key is free again, this is about the last lock that it had.
+ */
 function blockedRead(asked: Asked, found: Findings): Root[] {
   const { key, locks } = found;
   const lockTs = (lockIn(found) ?? locks.findLast(({ lock }) => lock !== null)?.lock)?.startTs;
@@ -411,7 +431,7 @@ interface Change {
 interface KeyWrite extends Change {
   /** Null stands for a delete. It is undefined for a long value whose record is no longer kept. */
   readonly value: Bytes | null | undefined;
-  /** The transaction whose version this is. */
+  /** The start timestamp of the transaction that wrote this version. It is null for a raw write or a range delete. */
   readonly startTs: PlainTs | null;
   readonly isRange: boolean;
 }
@@ -431,7 +451,10 @@ function soFar<T extends LoomEvent['type']>(
   return during(asked, type, { from: 0, to: at }, test).filter(({ n }) => n < records);
 }
 
-/** Oldest first. A write of the same value counts, but a deleted range only if the key had a value. */
+/**
+ * Returns the writes to a key, oldest first. Writing the same value again counts as a write. A range delete counts only
+ * if the key had a value.
+ */
 function writesOf(asked: Asked, space: KeySpace, key: Bytes): KeyWrite[] {
   let hasValue = false;
   const all = space === 'raw' ? rawWrites(asked, key) : txnWrites(asked, key);
@@ -453,7 +476,10 @@ function rawWrites(asked: Asked, key: Bytes): Omit<KeyWrite, 'loss'>[] {
   });
 }
 
-/** Undefined if the entry leaves the key alone. A compare-and-swap gets an entry only if it matched, and that is a put. */
+/**
+ * Returns the value that an entry gives a raw key: null for a delete, and undefined if it does not touch the key. A
+ * compare-and-swap needs no special case, because it is logged as a put, and only if it matched.
+ */
 function rawValueIn(content: EntryContent, key: Bytes): Bytes | null | undefined {
   if (content.type !== 'delete-range')
     return writesIn(content).findLast(([each]) => each === key)?.[1];
@@ -461,7 +487,8 @@ function rawValueIn(content: EntryContent, key: Bytes): Bytes | null | undefined
 }
 
 function txnWrites(asked: Asked, key: Bytes): Omit<KeyWrite, 'loss'>[] {
-  // Only a rollback sets a fence, when it writes an old version again because their timestamps collide.
+  // Skip rows with a GC fence, which are not new versions. A rollback sets the fence when it rewrites an old version
+  // that has the same timestamp.
   const rows = soFar(asked, 'mvcc/write-written', having({ key, gcFence: null }));
   const versions = rows.filter(({ event }) => ['Put', 'Delete'].includes(event.writeType));
   const values = soFar(asked, 'mvcc/value-written', having({ key }));
@@ -474,7 +501,10 @@ function txnWrites(asked: Asked, key: Bytes): Omit<KeyWrite, 'loss'>[] {
   });
 }
 
-/** Oldest first. A heartbeat or a reader's push writes a lock again, so not every one of these takes it. */
+/**
+ * Returns the changes to a key's lock, oldest first. Some only rewrite an existing lock, as happens on a heartbeat or
+ * when a reader pushes the commit timestamp.
+ */
 function lockChangesOf(asked: Asked, key: Bytes): LockChange[] {
   const records = [
     ...soFar(asked, 'mvcc/lock-written', having({ key })),
@@ -490,7 +520,10 @@ function lockChangesOf(asked: Asked, key: Bytes): LockChange[] {
 const rangeDeletes = (asked: Asked, key: Bytes): RecordOf<'mvcc/range-deleted'>[] =>
   soFar(asked, 'mvcc/range-deleted', ({ event }) => isInRange(key, event));
 
-/** A store reports the rows of an entry just before it reports the entry as applied. */
+/**
+ * Pairs each MVCC record with the log entry that caused it. A store reports an entry's rows just before it reports the
+ * entry as applied, so that store's next `raftstore/applied` record is the match.
+ */
 function withEntries<Row extends JournalRecord, Effect>(
   asked: Asked,
   rows: readonly Row[],
@@ -501,7 +534,7 @@ function withEntries<Row extends JournalRecord, Effect>(
     .toSorted((a, b) => a.n - b.n)
     .flatMap((row) => {
       const next = countWhile(all, ({ n }) => n < row.n);
-      // The entries before the oldest one that is kept are unknown.
+      // This row is older than every applied entry on record, so its own entry may have been dropped.
       if (next === 0) return [];
       for (let i = next; all[i]?.at === row.at; i++)
         if (all[i]!.id.node === row.id.node) return [{ ...effectOf(row), applied: all[i]! }];
@@ -509,7 +542,10 @@ function withEntries<Row extends JournalRecord, Effect>(
     });
 }
 
-/** Every replica applies an entry, and does so again after a restart. Only the first time changes the key. */
+/**
+ * Keeps one row per log entry, and marks the entries that an unsafe recovery lost. Duplicates arise because every
+ * replica applies an entry, and may apply it again after a restart.
+ */
 function changesOf<Row extends { applied: Applied }>(asked: Asked, bound: Bytes, rows: Row[]) {
   const seen = new Map<RegionId, Applied['event']>();
   const losses = asked.world.recovery.losses.filter(({ keys }) => regionHolds(keys, bound));
@@ -542,7 +578,10 @@ function callBehind(asked: Asked, applied: Applied) {
   return op === null ? null : { client, op, does: message.request.type };
 }
 
-/** Messages are the first records to go. An operation is still certain if it is the only one that asked for this. */
+/**
+ * Returns the operation that all these records belong to, or null if there is not exactly one. This can identify an
+ * operation after the journal has dropped its messages, which are the first records to go.
+ */
 function onlyOperation(records: readonly { event: { op: number } }[]): number | null {
   const ops = new Set(records.map(({ event }) => event.op));
   return ops.size === 1 ? (records[0]?.event.op ?? null) : null;
@@ -570,10 +609,11 @@ function onlyAsker(asked: Asked, key: Bytes, { applied, value, startTs }: KeyWri
   return onlyOperation(started.filter(({ event }) => wantedBy(event.request, key) === value));
 }
 
-/** Whether the records show what became of every entry that names the key, back to the cluster's empty disks. */
+/** Whether the records show the outcome of every entry that names the key, since the cluster was bootstrapped. */
 function isOnRecord(asked: Asked, space: KeySpace, key: Bytes): boolean {
   if (!isWhole(asked) || soFar(asked, 'raftstore/store-bootstrapped').length === 0) return false;
-  // Each type of record is dropped from its oldest on, and the frequent types first.
+  // The journal drops old records type by type, starting with the frequent types. So check that the records of entries
+  // still reach back to the first election.
   const taken = soFar(asked, 'raftstore/entries-taken');
   if (taken[0]?.at !== soFar(asked, 'raft/became-leader')[0]?.at) return false;
   const named = taken

@@ -36,7 +36,7 @@ export function operationDetails(asked: Asked, journey: Journey): Root[] {
   const { fallback } = found ?? {};
   const servers = fallback === undefined ? [] : [fallback.store, ...(fallback.others ?? [])];
   const claims = servers.map((store): Claim => ({ type: 'served', op, store, way: null }));
-  // The refusal that the sentence tells of may be off the deciding path.
+  // The sentence may mention a rejection that is not on the trace's deciding path, so add its claim here.
   const isAsked = having({ client, region: fallback?.region }, fallback?.asked);
   for (const refused of during(asked, 'raftstore/request-refused', trace, isAsked))
     claims.push(was(stateBehind(asked, refused)));
@@ -82,7 +82,8 @@ type Ended = Pick<Operation, 'op' | 'client' | 'request' | 'outcome' | 'unseen' 
 export function endedSentence(found: Ended): string {
   const { op, outcome, setback = null } = found;
   if (outcome === null) return '';
-  // A lost lock replaces the error of a failure. Any other setback is a sentence of its own.
+  // If the operation failed after losing its lock, say that instead of the error. Any other setback gets its own
+  // sentence.
   const isApart = setback?.type !== 'lost-lock' || outcome.status !== 'failed';
   const result = endedWords(nodeName(found.client), {
     ...found,
@@ -100,7 +101,8 @@ function howServed(asked: Asked, journey: Journey): Root[] {
   const reads = servings.map((serving) => howRead(asked, serving, servings.length > 1));
   if (operation(asked.world, op)?.used !== undefined) return reads;
   const call = calls.at(-1);
-  // Unless it succeeded or still waits, its index may hold another leader's entry by now.
+  // Describe the entry only if the call succeeded or is still waiting. Otherwise, another leader's entry may have taken
+  // its index by now.
   if (call === undefined || call.kind === 'failed' || journey.started.event.request.type === 'gc')
     return [];
   if (ended === null ? !call.isOpen : ended.event.outcome.status !== 'ok') return [];

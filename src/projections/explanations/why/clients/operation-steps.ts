@@ -39,7 +39,7 @@ export function symptomOf(
 ): BriefStep | null {
   const own = calls.filter(({ from, to }) => from < delay.to && to > delay.from);
   const isRetried = own.some(({ kind }) => kind === 'failed');
-  // A store that says no shows more than one that is down, unless the silence itself took long.
+  // Prefer a call that was rejected or timed out, which says more than one that found the store unreachable.
   const call =
     own.find(({ facts: { error } }) => error !== undefined && error !== 'unreachable') ?? own[0];
   const sent = asked.records.numbered(call?.n ?? -1);
@@ -83,7 +83,7 @@ export function servedStep(asked: Asked, journey: Journey): BriefStep | null {
   return { ...stepAt(read, sentence), claims: [claim] };
 }
 
-/** These causes are moments of their own. The others only sum up a time. */
+/** The kinds of causes that can be turning points, because they happen at one moment instead of covering a period. */
 const TURNS: readonly CauseKind[] = [
   'elected',
   'campaign',
@@ -100,7 +100,7 @@ const TURNS: readonly CauseKind[] = [
   'committed',
 ];
 
-/** What changed the course of this wait, the most telling first. */
+/** Returns the turning points of a wait, the most informative first. */
 export function turnsOf(asked: Asked, journey: Journey, delay: Delay | null): BriefStep[] {
   const own = treeOf(delay === null ? [] : [delay.cause]).map(({ cause }) => cause);
   const others = [...journey.delays.map((each) => each.cause), ...journey.causes].filter(
@@ -128,7 +128,7 @@ function lockEnd(asked: Asked, { op, client }: Journey, delay: Delay | null): Br
   return [stepAt(settled, sentence)];
 }
 
-/** `isAboutTime` tells a success by its number of attempts, and not by its result. */
+/** Returns the brief's last step. With `isAboutTime`, a success after retries says which attempt worked. */
 export function endOf(asked: Asked, journey: Journey, isAboutTime = false): BriefStep {
   const { ended, death, calls } = journey;
   const client = nodeName(journey.client);

@@ -63,7 +63,7 @@ export function whyClient(asked: Asked, id: NodeId): Explanation {
   });
 }
 
-/** What one of the ways to answer has found. The steps end with the operation's end, unless it gives another. */
+/** One explanation of an operation. Unless it sets `end`, its last step is the end of the operation. */
 interface Finding extends Partial<Candidates> {
   readonly reason: Reason;
   readonly question?: string;
@@ -87,7 +87,10 @@ export function whyJourney(asked: Asked, journey: Journey): Explanation {
   return explanationOf(asked, journey, withShift(asked, journey, finding) ?? calm(asked, journey));
 }
 
-/** A clock moved the moment that a stale read saw. That is the answer if nothing else happened, and otherwise a remark. */
+/**
+ * Reports that a clock shifted the moment that a stale read saw. If there is no other finding, the shift is the answer.
+ * Otherwise it is added as a remark.
+ */
 function withShift(asked: Asked, journey: Journey, finding: Finding | null): Finding | null {
   const shift = shiftOf(asked, journey, journey.to)?.cause;
   if (shift === undefined || finding?.turns?.some((turn) => turn?.n === shift.record.n))
@@ -102,7 +105,7 @@ function withShift(asked: Asked, journey: Journey, finding: Finding | null): Fin
   };
 }
 
-/** It waited for nothing, but had to go to another replica. */
+/** Explains a read that was not delayed, but had to go to another replica. */
 function diverted(asked: Asked, journey: Journey): Finding | null {
   const detour = detourOf(asked, journey);
   return (
@@ -207,7 +210,7 @@ function requestStep(asked: Asked, { op, started, client }: Journey): BriefStep 
     : stepOf(request);
 }
 
-/** Something happened to it that the rules forbid. */
+/** Explains an operation that suffered a harm, which is something that a correct cluster never allows. */
 function harmed(asked: Asked, journey: Journey): Finding | null {
   const harm = harmTo(asked, journey);
   const culprit = harm && culpritFor(asked, harm);
@@ -239,7 +242,10 @@ function harmed(asked: Asked, journey: Journey): Finding | null {
   };
 }
 
-/** It died with its client, failed for a reason of its own, or did less than it was asked. Null if it only ran out of time. */
+/**
+ * Explains an operation that died with its client, failed with an error, or did less than was asked. Returns null if
+ * the operation only ran out of time.
+ */
 function refused(asked: Asked, journey: Journey): Finding | null {
   const { ended, death, client } = journey;
   const causes = death === null ? whyFailed(asked, journey) : whyStopped(asked, death, client);
@@ -247,7 +253,7 @@ function refused(asked: Asked, journey: Journey): Finding | null {
   const failure = outcome?.status === 'failed' ? outcome.why.type : null;
   if (causes.length === 0 && (failure === null || failure === 'gave-up')) return null;
   const found = blameAmong(asked, causes, regionOf(journey));
-  // Unless a fault held up its owner, a lock is there because somebody asked for it.
+  // If no fault delayed the lock's owner, blame the request that took the lock.
   const [lock] = found && !isFault(commandOf(found.suspect.cause)) ? ofKind(causes, 'locked') : [];
   const blame = lock ? ordinaryBlame(asked, lock, regionOf(journey)) : found;
   const request = requestStep(asked, journey);
@@ -277,7 +283,7 @@ function refused(asked: Asked, journey: Journey): Finding | null {
   };
 }
 
-/** The request itself could not work. */
+/** Returns the reason for a failure that has no outside cause, such as a write that is too large. */
 function ownFailure(asked: Asked, { id, at, event }: RecordOf<'client/op-ended'>): Reason {
   const { request, outcome } = event;
   if (outcome.status === 'failed' && outcome.why.type === 'entry-too-large')
@@ -288,7 +294,7 @@ function ownFailure(asked: Asked, { id, at, event }: RecordOf<'client/op-ended'>
   return plain(endedWords(nodeName(id.node), { request, outcome, unseen: [] }));
 }
 
-/** A stale read was newer than its replica's safe-ts. Without that, it would not have needed the leader. */
+/** Explains a stale read that needed the leader, because its timestamp was newer than the replica's safe-ts. */
 function missed(asked: Asked, journey: Journey): Finding | null {
   const miss = missedSafeTs(asked, journey);
   const wait = miss && dearestDelay(asked, journey.delays, null);
@@ -297,7 +303,10 @@ function missed(asked: Asked, journey: Journey): Finding | null {
   return { ...miss, remarks: [remark, ...miss.remarks] };
 }
 
-/** It had to wait for something. Null if all its waits together were under a tenth of its time. */
+/**
+ * Explains an operation by its costliest wait. Returns null if it never waited, or if it succeeded and its waits took
+ * less than a tenth of its time.
+ */
 function delayed(asked: Asked, journey: Journey): Finding | null {
   const { trace, delays, ended } = journey;
   const dearest = dearestDelay(asked, delays, regionOf(journey));
@@ -357,7 +366,7 @@ const SELF_EVIDENT: readonly Delay['cost'][] = [
   'conflict',
 ];
 
-/** Null if the records give no reason. */
+/** Returns the reason for a delay, or null if the records give none. */
 function delayReason(
   asked: Asked,
   { trace: { from: at }, ended }: Journey,
@@ -384,7 +393,7 @@ function delayReason(
     : reason;
 }
 
-/** Nothing held it up for long. */
+/** Explains an operation that had no significant delay. */
 function calm(asked: Asked, journey: Journey): Finding {
   const { op, client, ended, trace, delays, causes } = journey;
   const stray = strayIn(asked, trace, ({ event }) => !event.said && ended === null);
@@ -416,7 +425,7 @@ const SETTING_OF: Readonly<
   Partial<Record<Delay['cost'], 'network.latency' | 'disk.fsync' | 'cpu.request-time'>>
 > = { network: 'network.latency', disk: 'disk.fsync', cpu: 'cpu.request-time' };
 
-/** What took most of the time, or the raised setting behind that. */
+/** Says what took most of the operation's time. If a raised setting made that part slow, the setting is blamed. */
 function timeShares(asked: Asked, journey: Journey): Finding {
   const { client, trace } = journey;
   const [most] = partsOf(trace).toSorted((a, b) => b.time - a.time);

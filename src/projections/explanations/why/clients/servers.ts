@@ -22,7 +22,10 @@ export interface Serving {
   readonly claim: Claim;
 }
 
-/** One for each store whose answer the client used, oldest first. Where the world does not know them, the last call stands in. */
+/**
+ * Returns one serving for each store whose answer the client used, oldest first. If the `World` does not know which
+ * answers were used, the last call is assumed.
+ */
 export function servingsOf(asked: Asked, { op, client, calls, trace }: Journey): Serving[] {
   const used = operation(asked.world, op)?.used?.map(({ call }) => call);
   const reads =
@@ -67,7 +70,7 @@ export function howRead(asked: Asked, { read, way, claim }: Serving, isPart: boo
   return claiming({ ...root, decision }, claim);
 }
 
-/** Why a read that may go to any replica passed over one: it could not serve yet, or its client had stopped asking it. */
+/** Why a read that may use any replica skipped one: the replica was not ready, or the client was avoiding its store. */
 export function detourOf(asked: Asked, journey: Journey): Cause | null {
   const { client, started, calls, causes } = journey;
   const { request } = started.event;

@@ -41,7 +41,7 @@ export function whyTransaction(asked: Asked, name: string): Explanation {
   const { whole, step } = found;
   const { request } = step.started.event;
   const ended = newest(asked, 'client/txn-ended', ({ event }) => event.startTs === txn.startTs);
-  // What a transfer committed in the end belongs to a later attempt than one that failed.
+  // A transfer retries as a new transaction. A commit after this transaction ended belongs to a later attempt.
   const root = answer(ended, stateWords(asked, txn, step), () =>
     journeyCauses(asked, whole).filter(
       ({ kind, record }) => kind !== 'committed' || record.n < (ended?.n ?? Infinity),
@@ -65,7 +65,7 @@ export function whyTransaction(asked: Asked, name: string): Explanation {
   return { ...own, brief: { ...own.brief, remarks }, roots };
 }
 
-/** No request explains it: its client has died, has no request for it, or its records are gone. */
+/** Explains a transaction that has no request to examine: its client is dead or idle, or its records are gone. */
 function whyLeft(asked: Asked, txn: Transaction): Explanation {
   const { name, phase, startTs, begunAt } = txn;
   const client = nodeName(txn.client);
@@ -120,7 +120,7 @@ const commitRuling = ({ causes }: Journey): Root[] =>
     decision,
   }));
 
-/** Its phase, the locks that it holds, and for an attempt of a transfer, the attempt that took its place. */
+/** Describes a transaction's phase and locks. If it belongs to a transfer that started over, also names the retry. */
 function stateWords(asked: Asked, txn: Transaction, step: Journey | null): string {
   const { name, phase, buffer } = txn;
   const client = nodeName(txn.client);

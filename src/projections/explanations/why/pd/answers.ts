@@ -1,4 +1,5 @@
-// The answers about PD: where it sends a Region's clients and why it does or does not move the Region, and what a member of PD is.
+// Answers questions about PD: where it routes a Region's clients, why it is or is not moving the Region, and which role
+// a PD member has.
 
 import { paragraph, t } from '../../../../language/translate.ts';
 import { storeNode, type NodeId, type RegionId } from '../../../../tikv/ids.ts';
@@ -105,13 +106,13 @@ function knownRoute(asked: Asked, region: RegionId): Root {
   return { ...answer(learned, sentence), claims: [{ type: 'pd-routes', region, store, since }] };
 }
 
-/** PD keeps a silent leader until another one sends a heartbeat. */
+/** Reports that PD still routes clients to a silent leader, as it does until another leader sends a heartbeat. */
 function silentLeader({ world }: Asked, region: RegionId): Root | null {
   const leader = world.pd.regions[region]?.leader.storeId;
   if (leader === undefined || pdLeader(world) === null || !isReported(world, region)) return null;
   const store = nodeName(storeNode(leader));
   const state = world.pd.stores[leader]?.state;
-  // pd-ctl's word for a deleted store does not say whether it is alive.
+  // A deleted store is `Offline` whether or not it is running, so check the node itself.
   const isGone = state === 'Offline' && world.nodes[storeNode(leader)]?.status !== 'up';
   if (!isGone && state !== 'Disconnected' && state !== 'Down') return null;
   const sentence = t(
@@ -121,7 +122,7 @@ function silentLeader({ world }: Asked, region: RegionId): Root | null {
   return answer(null, sentence);
 }
 
-/** Only a recent heartbeat that lost to what PD knows now explains the route. */
+/** Reports a heartbeat that PD ignored, if it is recent and came after PD learned the current route. */
 function ignoredHeartbeat(asked: Asked, region: RegionId): Root | null {
   const { pd, settings, at } = asked.world;
   const refused = newest(asked, 'pd/heartbeat-refused', having({ regionId: region }));
@@ -170,7 +171,7 @@ function halted(asked: Asked, region: RegionId): Finding | null {
   }
   const unled = t('Region {region} has no leader to take PD’s orders', { region });
   if (leaderOf(world, region) === null) return stopped(unled, leadership(asked, region, world.at));
-  // A change goes on after PD has given up the operator that ordered it.
+  // A change to the Region can still be in progress after PD has abandoned the operator that ordered it.
   const waits = operatorOn(world.pd, region) ? [] : regionWaits(asked, region, now);
   return waits.length > 0 ? stopped(t('an earlier change of the Region cannot end'), waits) : null;
 }

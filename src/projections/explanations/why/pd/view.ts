@@ -1,5 +1,5 @@
-// What PD knows, in the form that its own checkers and schedulers take, built from the `World`. The view has its own random
-// numbers, ids and tokens, so asking changes nothing in the cluster.
+// What PD knows, in the form that its own checkers and schedulers take, built from the `World`. The view has its own
+// random numbers, ids and tokens, so asking changes nothing in the cluster.
 
 import { newRng } from '../../../../base/rng.ts';
 import { microsOf, type Settings } from '../../../../tikv/config.ts';
@@ -57,7 +57,10 @@ export function probeOf(asked: Asked, region: RegionId): Probe | null {
   return known?.leader ? { asked, region, parts, view: new ClusterView(parts), known } : null;
 }
 
-/** The `World` lacks the tokens of the store limits and PD's memory of stuck operators, so the view has all tokens and no memory. */
+/**
+ * Rebuilds PD's state from the `World`. The `World` does not track store limit tokens or past stuck operators, so the
+ * view assumes that all tokens are available and that no operator got stuck.
+ */
 function partsOf(asked: Asked): ViewParts {
   const { world, edition = NEWEST_EDITION } = asked;
   const { pd, settings, at: now } = world;
@@ -115,7 +118,10 @@ export function silentSince(asked: Asked, from: NodeId): Micros | null {
   return newest(asked, 'network/cut', having({ from, to }))?.at ?? 0;
 }
 
-/** PD does not report the liveness of a deleted store, so that comes from how long the store has been silent. */
+/**
+ * Rebuilds PD's entry for a store. PD does not report whether a deleted store is alive, so its liveness is inferred
+ * from how long it has been silent.
+ */
 function knownStore(asked: Asked, { id, state, labels }: StoreInfo): KnownStore {
   const { pd, settings, at } = asked.world;
   const { disconnect, down } = patienceIn(settings);
@@ -132,11 +138,17 @@ function knownStore(asked: Asked, { id, state, labels }: StoreInfo): KnownStore 
   return { id, membership: 'Serving', liveness, heardAt, stats, labels };
 }
 
-/** A lone PD keeps no leaders on its disk, so after a restart it knows only those that have reported again. */
+/**
+ * Whether PD knows a leader of the Region. A lone PD does not save leaders to disk, so after a restart it knows only
+ * those that have reported again.
+ */
 export const isReported = (world: World, region: RegionId): boolean =>
   (world.pd.regions[region]?.learnedAt ?? -1) >= (isPdGroup(world) ? 0 : startOfPd(world));
 
-/** The real leader reports a Region, whichever one PD knows. If it cannot reach PD, the reports ended with its election or its link. */
+/**
+ * Estimates when PD last got a report of the Region. Reports come from the actual leader, even if PD knows another. If
+ * that leader cannot reach PD, they stopped when it fell silent or when it was elected, whichever came later.
+ */
 function reportedAt(asked: Asked, region: RegionId): Micros {
   const leader = leaderOf(asked.world, region)?.store;
   const since = leader === undefined ? null : silentSince(asked, leader);
@@ -144,7 +156,10 @@ function reportedAt(asked: Asked, region: RegionId): Micros {
   return Math.max(since, lastElection(asked, region, asked.world.at)?.at ?? 0);
 }
 
-/** The `World` says only that a Region is hot, so it counts as hot for each kind of flow that it has. */
+/**
+ * Rebuilds PD's entry for a Region. The `World` does not say whether a hot Region is hot for reads or for writes, so it
+ * counts as hot for each one whose rate is above zero.
+ */
 function knownRegion(
   asked: Asked,
   { region, leader, term }: PdState['regions'][RegionId],

@@ -1,4 +1,5 @@
-// Answers why an entry is in the log, and why it is committed or is not: the acknowledgments that came, and what kept the others.
+// Answers why an entry is in the log, and why it is or is not committed: which stores acknowledged it, and what delayed
+// the others.
 
 import { paragraph, t } from '../../../../language/translate.ts';
 import { microsOf } from '../../../../tikv/config.ts';
@@ -129,7 +130,10 @@ function entryTopic(asked: Asked, entry: Entry): Topic {
   return isRequested ? { ...topic, effect, isDecided: event.by === 'force' } : topic;
 }
 
-/** An entry that nothing is known to hold up is called ordinary only while it is young, and has a leader that runs. */
+/**
+ * Explains an uncommitted entry that has no known obstacle. The wait is called normal only if the entry is recent and
+ * the store that appended it is still the leader. Otherwise the answer admits that it has no reason.
+ */
 function unhindered(asked: Asked, entry: Entry, root: Root): Pick<Topic, 'answer' | 'plain'> {
   const { world } = asked;
   const { appended } = historyOf(asked, entry, world.at);
@@ -137,7 +141,7 @@ function unhindered(asked: Asked, entry: Entry, root: Root): Pick<Topic, 'answer
   const trip = longestWay(world);
   const sync = world.settings['disk.fsync'] + world.settings['disk.fsync-jitter'];
   const age = world.at - (appended?.at ?? 0);
-  // A follower's write may have to wait for the one before it.
+  // Allow for two syncs, because a follower's disk write may have to wait for the previous one.
   if (appended === null || leader !== appended.id.node || age > 2 * (trip + microsOf(sync)))
     return { answer: explained(unexplained(asked, root.sentence), root.because) };
   const plain = t(
@@ -261,7 +265,7 @@ function lastCount(asked: Asked, replica: Replica, index: number): Decision | nu
   );
 }
 
-/** What the replica that has an entry still lacks to commit it. */
+/** Says why `holder` cannot commit the entry yet. */
 function missingWords(world: World, holder: Replica, index: number): string | null {
   const { region, progress } = holder;
   const leader = leaderOf(world, region);
@@ -278,11 +282,11 @@ function missingWords(world: World, holder: Replica, index: number): string | nu
 export interface Entry {
   readonly region: RegionId;
   readonly index: number;
-  /** Without it, the entry that the index holds at the time is meant. */
+  /** If the term is omitted, this refers to whichever entry is at the index at the time. */
   readonly term?: number;
 }
 
-/** An index names an entry only within its Region. */
+/** Names an entry. Each Region has its own log, so the name includes the Region if there are several. */
 export const entryName = ({ world }: Asked, { region, index }: Entry): string =>
   hasManyRegions(world)
     ? t('entry {index} of Region {region}', { index, region })
@@ -291,14 +295,14 @@ export const entryName = ({ world }: Asked, { region, index }: Entry): string =>
 type Appended = RecordOf<'raft/appended'>;
 type Committed = RecordOf<'raft/committed'>;
 
-/** The leader's own append of the entry that this index held at that time. */
+/** Finds the record in which a leader, as opposed to a follower, last appended this entry up to `at`. */
 function lastAppend(asked: Asked, { region, index, term }: Entry, at: Micros): Appended | null {
   return last(asked, 'raft/appended', at, (record) => {
     const entry = record.event.entries.find((each) => each.index === index);
     if (record.event.region !== region || !entry || entry.term !== (term ?? entry.term))
       return false;
     const won = last(asked, 'raft/became-leader', record.at, having({ region, term: entry.term }));
-    // If the election is no longer on record, it is enough that only a follower appends because of a MsgAppend.
+    // If the election is no longer on record, go by the trigger: only a follower appends in response to MsgAppend.
     if (won === null) return raftTrigger(asked, record) !== 'MsgAppend';
     // A leader that died before it had saved its own entry appends it again as a follower.
     return (
@@ -307,10 +311,10 @@ function lastAppend(asked: Asked, { region, index, term }: Entry, at: Micros): A
   });
 }
 
-/** A leader decided this commit. A follower only hears of one. */
+/** Whether a leader decided this commit, as opposed to a follower learning of it. */
 const isDecision = ({ by }: Committed['event']): boolean => by === 'quorum' || by === 'force';
 
-/** A leader's append of the entry, and the first commit after it that a leader decided and that covers its index. */
+/** Finds the record in which a leader appended the entry, and the first one in which a leader committed it. */
 function historyOf(asked: Asked, entry: Entry, at: Micros) {
   const appended = lastAppend(asked, entry, at);
   const covers = ({ event }: Committed): boolean =>
@@ -384,7 +388,7 @@ export function commitOf(asked: Asked, entry: Entry, at: Micros): Cause[] {
   return [{ ...cause(['committed', index], committed, sentence, because), decision }];
 }
 
-/** The first word from each store that it had the entry, oldest first. */
+/** Returns each store's first acknowledgment of the entry, oldest first. */
 function acknowledgments(asked: Asked, index: number, from: Micros, commit: Committed): Cause[] {
   const leader = { store: commit.id.node, region: commit.event.region };
   const found = (regionAt(asked, leader, commit.at)?.peers ?? []).flatMap((peer) => {

@@ -1,4 +1,4 @@
-// The times in which a Region had no leader, or none that could work.
+// Finds the periods in which a Region had no working leader.
 
 import { t } from '../../../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../../../tikv/ids.ts';
@@ -33,11 +33,14 @@ import { treeOf } from '../answer/chain.ts';
 
 export interface LeaderGap extends Span {
   readonly region: RegionId;
-  /** At first the Region may still have had a leader that was `disabled` by a fault, or `alone` because its followers were. */
+  /**
+   * How the gap began. `vacant` means that the Region had no leader. `disabled` means that a fault hit the leader, and
+   * `alone` that faults hit its followers.
+   */
   readonly kind: 'vacant' | 'disabled' | 'alone';
-  /** The leader before it. */
+  /** The store that led before the gap. */
   readonly leader: NodeId | null;
-  /** The election that ended it, or null while it lasts. */
+  /** The election that ended the gap, or null if the gap is still open. */
   readonly next: Won | null;
   readonly causes: readonly Cause[];
 }
@@ -110,7 +113,7 @@ function gapAfter(asked: Asked, won: Won, next: Won | null): LeaderGap | null {
   const gap = { region, leader, to, next, causes };
   const faults = disablers(asked, won, end, causes);
   if (faults.length === 0) return { ...gap, kind: 'vacant', from: end };
-  // A slow or lossy link may let the leader work for a while yet.
+  // A leader may keep committing for a while over a slow or lossy link. The gap cannot start before its last commit.
   const worked = last(asked, 'raft/committed', end, isOf({ store: leader, region }))?.at ?? 0;
   const from = Math.max(won.at, worked, ...faults.map(({ record }) => record.at));
   const isOwn = faults.some((fault) => nodesNamed(commandOf(fault)).includes(leader));

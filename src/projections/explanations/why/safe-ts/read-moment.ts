@@ -1,5 +1,6 @@
-// Why a stale read got another moment than it asked for. Its client adds the time on its own clock to PD's last timestamp,
-// and subtracts the age. So the client's clock can move the result, and so can timestamps that did not keep pace with time.
+// Why a stale read saw a different moment than it asked for. The client takes PD's last timestamp, adds the time that
+// has since passed on its own clock, and subtracts the requested age. So the result is off if the client's clock is
+// wrong, or if PD's timestamps did not keep pace with time.
 
 import { t } from '../../../../language/translate.ts';
 import { microsOf } from '../../../../tikv/config.ts';
@@ -27,7 +28,7 @@ export interface Shift {
 
 const timeIn = (ts: number): Micros => microsOf(physicalOf(ts));
 
-/** When PD's timestamps passed the chosen one, or would have at their usual pace. */
+/** Converts the chosen timestamp to simulated time: when PD's timestamps passed it, or would at their usual pace. */
 function momentOf(asked: Asked, chosen: Chosen): Micros | null {
   const { readTs } = chosen.event;
   const before = last(asked, 'pd/tso-given', chosen, ({ event }) => event.timestamp <= readTs);
@@ -41,7 +42,7 @@ function momentOf(asked: Asked, chosen: Chosen): Micros | null {
 const timestampIn = ({ event: { message } }: Sent): number | null =>
   message.type === 'pd-response' && message.answer.type === 'tso' ? message.answer.timestamp : null;
 
-/** Null unless a clock moved the last timestamp that this operation had chosen by then. */
+/** Explains how a clock shifted the last timestamp that the read chose before `limit`. Returns null if none did. */
 export function shiftOf(asked: Asked, { op, client, started }: Course, limit: Limit): Shift | null {
   const { request } = started.event;
   if (!isStaleRead(request) || request.at !== null) return null;
@@ -50,8 +51,8 @@ export function shiftOf(asked: Asked, { op, client, started }: Course, limit: Li
   if (chosen === null || moment === null) return null;
   const { readTs } = chosen.event;
   const ago = microsOf(request.read.agoMs);
-  // A bounded read works out its bound as it begins, and may then take a safe-ts or PD's last timestamp instead.
-  // If that lies in the future, its second choice is made like any other stale read's.
+  // A read with bounded staleness computes its bound when it starts, and may then use a safe-ts or PD's last timestamp
+  // instead. If its first choice lies in the future, it chooses again like any other stale read.
   const isSecond =
     last(
       asked,
@@ -80,9 +81,10 @@ export function shiftOf(asked: Asked, { op, client, started }: Course, limit: Li
   const by = moment - wanted;
   const byClient =
     timeIn(readTs) - Math.max(0, timeIn(timestampIn(heard) ?? 0) + at - arrivedAt - ago);
-  // A timestamp ages on its way to the client, which is no clock's fault.
+  // Leave out the time that the timestamp spent traveling to the client, which no clock is to blame for.
   const byPd = by - byClient + Math.min(wanted, arrivedAt - heard.at);
-  // PD's timestamps advance in steps, so both the one that the client heard and the one that dates the read are a little old.
+  // PD's timestamps advance in steps. Allow one step of error for the timestamp that the client received, and one for
+  // the timestamp that `momentOf` used.
   const slack = 2 * microsOf(settingAt(asked, 'pd.tso-update-physical-interval', at));
   const [share, node] = (byClient - byPd) * by > 0 ? [byClient, client] : [byPd, heard.id.node];
   if (Math.abs(by) <= slack || share * Math.sign(by) <= slack) return null;
@@ -90,21 +92,27 @@ export function shiftOf(asked: Asked, { op, client, started }: Course, limit: Li
   return found && { wanted, cause: found };
 }
 
-/** Whether PD's timestamps were still out of step at `since`. Those that are ahead of its clock stand still until it catches up. */
+/**
+ * Whether `change` still affected PD's timestamps at `since`. When the timestamps are ahead of PD's clock, their
+ * physical part stands still until the clock catches up.
+ */
 function lastsUntil(asked: Asked, change: JournalRecord, offset: Micros, since: Micros): boolean {
   const from = last(asked, 'pd/tso-given', since)?.at ?? 0;
   const [next] = during(asked, 'pd/tso-given', { from: change.at, to: from });
   return next === undefined || timeIn(next.event.timestamp) - offset >= from;
 }
 
-/** `since` is the earliest moment whose timestamps the read depended on. */
+/**
+ * Finds the clock change, takeover or pause on `node` that shifted the read. `since` is the earliest moment whose
+ * timestamps the read depended on.
+ */
 function shiftCause(
   asked: Asked,
   chosen: Chosen,
   { node, by, since }: { readonly node: NodeId; readonly by: Micros; readonly since: Micros },
 ): Cause | null {
   const set = last(asked, 'node/clock-set', chosen, having({ node }));
-  // A PD that starts or takes over goes on from the limit that was saved last, which is ahead of its clock.
+  // A PD that restarts or takes over continues from the last saved timestamp limit, which is ahead of its clock.
   const start = latest([
     last(asked, 'node/booted', chosen, ({ event }) => event.node === node && event.incarnation > 1),
     last(asked, 'pd/became-leader', chosen, having({}, node)),

@@ -57,7 +57,10 @@ const lastCheck = (asked: Asked, { store, region }: Member, limit: Limit) =>
 export const lastRound = (asked: Asked, region: RegionId, at: Micros, store?: NodeId) =>
   latest(ROUNDS.map((type) => last(asked, type, at, having({ region }, store))));
 
-/** Null if the leader's last round was on time and reached PD's timestamp, or is not on record. */
+/**
+ * Finds what kept the leader from advancing its resolved timestamp. Returns null if its last round was on time and
+ * reached PD's timestamp, or if the records are gone.
+ */
 export function leaderHold(asked: Asked, region: RegionId, at: Micros): Hold | null {
   const { interval, trip } = paceAt(asked, at);
   const won = lastElection(asked, region, at);
@@ -97,7 +100,10 @@ export function leaderHold(asked: Asked, region: RegionId, at: Micros): Hold | n
     : null;
 }
 
-/** Behind slow links, rounds keep their pace, but the timestamp of each is old by the time it is resolved. */
+/**
+ * Finds a fault that made a round slow. Over slow links, rounds still start on time, but each round's timestamp is
+ * already old when it is resolved.
+ */
 export function slowRound(asked: Asked, { region, from, to }: Member & Span): Hold | null {
   const round = lastRound(asked, region, from) ?? lastRound(asked, region, to);
   if (round === null) return null;
@@ -133,7 +139,7 @@ function pdHold(asked: Asked, store: NodeId, since: Cause['record'], to: Micros)
   return held('pd', since, effect, [...causes, ...clock]);
 }
 
-/** Null if the round resolved the timestamp that PD gave it. */
+/** Finds what held this round back. Returns null if it resolved the timestamp that PD gave it. */
 export function roundHold(asked: Asked, round: Round): Hold | null {
   const { id, at, event } = round;
   if (event.type === 'resolved-ts/stalled') return stallHold(asked, round, event.why);
@@ -199,7 +205,10 @@ function stallHold(asked: Asked, round: Round, why: Stall): Hold {
   return claiming({ ...hold, decision }, led(member, from));
 }
 
-/** An answer lists only the Regions that it confirms, so the two stores' own records tell what differed. */
+/**
+ * Explains why a store did not confirm the leader. A CheckLeader response lists the confirmed Regions and gives no
+ * reasons, so this compares the two stores' records.
+ */
 function dissent(asked: Asked, leader: Member, store: NodeId, { from, to }: Span) {
   const member = { ...leader, store };
   const change = latest(EPOCH_CHANGES.map((type) => last(asked, type, from, isOf(leader))));

@@ -1,5 +1,6 @@
-// Why a replica's safe-ts is where it is, and why a stale read missed it. The search follows a leader's promise backward:
-// the replica has to apply it, CheckLeader has to bring it, and a round has to make it.
+// Why a replica's safe-ts lags, and why a stale read missed it. A safe-ts advances in three steps: the leader resolves
+// a timestamp, CheckLeader delivers it, and the replica applies the entry that goes with it. The search checks these
+// steps in reverse order.
 
 import { t } from '../../../../language/translate.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
@@ -59,25 +60,25 @@ import { mayAdvise } from '../../../topics/wording/advice.ts';
 import { changeOf, settingAt } from '../../../topics/cluster/past-settings.ts';
 import { ruleAlone } from '../../../topics/rules/decisions.ts';
 
-/** A remedy reads at most this many keys of a transaction. */
+/** The most keys to list in the read command that is suggested for clearing a transaction's locks. */
 const KEYS_NAMED = 8;
 
-/** A replica's safe-ts at the end of a time, which begins when PD issued that timestamp. */
+/** How far a replica's safe-ts lags. The replica had `safeTs` at `to`, and PD issued that timestamp at `from`. */
 interface Lag extends Member, Span {
   readonly safeTs: number;
-  /** No healthy replica in its role lags more. */
+  /** The longest lag that a healthy replica in this role can have. */
   readonly usual: Micros;
   readonly isLate: boolean;
   readonly isLeader: boolean;
   readonly past: PastState;
-  /** The record with which the replica last began without a safe-ts. */
+  /** The record of the replica's last start. A replica always starts without a safe-ts. */
   readonly started: JournalRecord | null;
 }
 
 function lagOf(asked: Asked, { store, region }: Member, limit: Limit, safeTs: number): Lag {
   const past = stateAt(asked, { store, region }, limit);
   const to = past.at;
-  // PD's clock may be skewed, or jump at a restart, so its record dates a timestamp best.
+  // Prefer the time of PD's record to the timestamp's physical part, which can be skewed or jump at a restart.
   const issued = last(asked, 'pd/tso-given', to, ({ event }) => event.timestamp <= safeTs);
   const from = issued?.at ?? Math.min(to, 1000 * physicalOf(safeTs));
 
@@ -92,7 +93,7 @@ function lagOf(asked: Asked, { store, region }: Member, limit: Limit, safeTs: nu
   return { store, region, from, to, safeTs, usual, isLate, isLeader, past, started };
 }
 
-/** Null if nothing on record held the safe-ts back. */
+/** Finds what held the safe-ts back, or returns null if the records show nothing. */
 function holdOf(asked: Asked, lag: Lag): Hold | null {
   const { store, region, to, safeTs } = lag;
   const name = nodeName(store);
@@ -134,7 +135,8 @@ function holdOf(asked: Asked, lag: Lag): Hold | null {
   const arrived = new Set(arrivals.map(({ event: { sent } }) => `${sent.node}#${sent.n}`));
   const heard = checks.filter(({ id }) => arrived.has(`${id.node}#${id.n}`));
   const { interval, trip } = paceAt(asked, to);
-  // A follower's safe-ts tells how its leader stood when it sent the last CheckLeader, unless the next is overdue.
+  // A follower's safe-ts reflects the leader's state when it sent the last CheckLeader, so examine the leader at that
+  // moment. If the next CheckLeader is overdue, examine the leader at `to` instead.
   const fed = [heard.at(-1), checks.at(-1)].find(
     (sent) => sent && !lag.isLeader && to - sent.at <= interval + trip,
   );
@@ -163,7 +165,7 @@ function whyLagging(asked: Asked, lag: Lag, from = lag.to) {
   return disk.length > 0 ? disk : whyBehind(asked, lag, leader, to);
 }
 
-/** The promise in a CheckLeader, if it would raise the safe-ts. */
+/** Returns the resolved timestamp and index in a CheckLeader, if that timestamp would raise the safe-ts. */
 function newsIn(sent: Sent, { region, safeTs }: Lag) {
   const { state = null } = claimIn(sent, region) || {};
   return state !== null && state.ts > safeTs ? state : null;
@@ -194,7 +196,7 @@ function undelivered(asked: Asked, lag: Lag, missing: readonly Sent[]): Hold | n
   return causes.length === 0 ? null : held('link', first, effect, causes);
 }
 
-/** After each of these, even a healthy replica needs a round or two. */
+/** Finds a recent event, such as a restart or a merge, after which even a healthy replica needs a round or two. */
 function freshStart(asked: Asked, lag: Lag): Hold | null {
   const { store, region, to, started } = lag;
   const set = changeOf(asked, ENABLE, to);
@@ -257,14 +259,18 @@ function lockRemarks(asked: Asked, { event, id, at }: JournalRecord): string[] {
   return begun === null ? [outlook] : [owner, outlook];
 }
 
-/** `statement` says what came of the lag. A read `wanted` the state of that moment. */
+/**
+ * Explains a lag. `statement` describes its consequence. For a stale read, `wanted` is the moment that the read asked
+ * for.
+ */
 function findingOf(asked: Asked, lag: Lag, statement: string, wanted: Micros | null = null) {
   const { store, region, to, safeTs, isLate, isLeader } = lag;
   const found = holdOf(asked, lag);
   const isOn = settingAt(asked, ENABLE, to);
   const { interval } = paceAt(asked, to);
   const rounds = (isLeader ? 1 : 2) * interval;
-  // Within the ordinary lag only a lock has cost anything, and not if the read is newer than its round.
+  // If the lag is within the normal range, only a lock is worth blaming. Even a lock is not blamed if the read asked
+  // for a moment after the lock's round, because that read would have missed anyway.
   const isLocked = found?.hold === 'lock' && found.record.at >= (wanted ?? 0);
   const hold = isLate || !isOn || isLocked || to - lag.from > rounds ? found : null;
   const kind = hold?.hold ?? (isOn ? (isLate ? 'unknown' : 'ordinary') : 'off');
@@ -325,7 +331,7 @@ function shiftFinding(
   };
 }
 
-/** Null if the store does not run, or has no such replica. */
+/** Explains a replica's safe-ts. Returns null if the store is not running or has no such replica. */
 export function whySafeTs(asked: Asked, member: Member): Explanation | null {
   const { world } = asked;
   const { region } = member;
@@ -344,7 +350,10 @@ export function whySafeTs(asked: Asked, member: Member): Explanation | null {
   return { brief: { question, reason, remarks, trace: null, ...chosen }, roots, claims };
 }
 
-/** Null unless a replica refused this operation's stale read for its safe-ts, or a leader used its lease instead. */
+/**
+ * Explains a stale read that was newer than the safe-ts, so that a replica rejected it or a leader had to use its
+ * lease. Returns null for any other operation.
+ */
 export function missedSafeTs(asked: Asked, journey: Journey) {
   const { op, client, trace, started } = journey;
   if (!isStaleRead(started.event.request)) return null;
@@ -378,7 +387,7 @@ export function missedSafeTs(asked: Asked, journey: Journey) {
     { store, isRefused: refusal !== null },
   );
   const shift = shiftOf(asked, journey, miss);
-  // A clock is the reason only if the safe-ts covered the moment that was meant.
+  // Blame a clock only if the safe-ts covered the moment that the read originally asked for.
   const finding =
     shift !== null && lag.safeTs > 0 && shift.wanted <= lag.from
       ? shiftFinding(asked, shift, statement)

@@ -24,7 +24,7 @@ export function gapEffect(asked: Asked, gap: LeaderGap): string {
   );
 }
 
-/** These can be said more exactly than a trace's label says them. */
+/** More precise wordings for some waits. The other waits use the trace's label. */
 const AWAITED: Readonly<Partial<Record<Cost, (name: string) => string>>> = {
   network: () => t('the network'),
   disk: () => t('a disk write'),
@@ -41,7 +41,7 @@ const AWAITED: Readonly<Partial<Record<Cost, (name: string) => string>>> = {
   lock: (key) => t('the lock on {key}', { key }),
 };
 
-/** `time` may be that of all waits like this one. */
+/** Describes a wait as a clause. The caller passes `time`, because it may be the total of several similar waits. */
 export function delayEffect({ world }: Asked, stretch: Stretch, time: string): string {
   const { cost, nodes, facts, isOpen } = stretch;
   const client = nameIn(world, stretch.client);
@@ -74,7 +74,7 @@ export function delayEffect({ world }: Asked, stretch: Stretch, time: string): s
   });
 }
 
-/** One stretch, as a line of a chain. A slow hop names its own link or disk. */
+/** Describes one stretch of a trace as a step in a chain. For a slow message or write, it names the link or disk. */
 export function stretchWords(asked: Asked, stretch: Stretch): string {
   const { cost, isOpen } = stretch;
   const time = duration(lengthOf(stretch));

@@ -1,5 +1,5 @@
-// The reasons for a trace. Only a wait on the deciding path, or a hop that took longer than the settings allow, needs one,
-// and it is sought only within that span's own time and nodes.
+// Explains the delays in an operation's trace. A delay is a wait on the deciding path, or a message or disk write that
+// took longer than the settings allow. The search for its causes is limited to its own time span and nodes.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import { t } from '../../../../language/translate.ts';
@@ -72,7 +72,7 @@ import { settingAt } from '../../../topics/cluster/past-settings.ts';
 import { rulingBehind } from '../causes/rulings.ts';
 
 export interface Delay extends Stretch {
-  /** It says what the time was spent on, and leads to the reasons. */
+  /** Says what the time was spent on. Its `because` gives the reasons for the delay. */
   readonly cause: Cause;
   readonly gap: LeaderGap | null;
   readonly claims: readonly Claim[];
@@ -84,11 +84,11 @@ export interface Journey extends Course {
   /** The calls on the deciding path. */
   readonly calls: readonly TraceSpan[];
   readonly delays: readonly Delay[];
-  /** What happened to it besides its delays. */
+  /** What happened to the operation besides its delays, such as redirects and its commit. */
   readonly causes: readonly Cause[];
 }
 
-/** Operations that wait for each other ask about each other many times. */
+/** Caches journeys, because explaining operations that wait for each other looks up the same ones many times. */
 const known = new WeakMap<Asked, Map<number, Journey | null>>();
 
 /** Null if the operation's start is not on record. */
@@ -103,8 +103,9 @@ export function journeyOf(asked: Asked, op: number): Journey | null {
 }
 
 /**
- * A transaction as one journey, and its `step`: the operation that runs, or else the last. Its operations' waits for each
- * other cost it no time. Null if its start is not on record.
+ * Combines a transaction's operations into one journey, `whole`. `step` is the running operation, or else the last. The
+ * time that these operations spend queued behind each other does not count as a delay. Returns null if the
+ * transaction's start is not on record.
  */
 export function transactionJourney(asked: Asked, startTs: number) {
   const [first, ...rest] = operationsOf(asked, startTs).flatMap(
@@ -152,10 +153,10 @@ function longestUsual(asked: Asked, isDisk: boolean, at: Micros): Micros {
   return microsOf(settingAt(asked, 'disk.fsync', at) + settingAt(asked, 'disk.fsync-jitter', at));
 }
 
-/** A leader waits up to a round trip for these even in a healthy cluster, as when a message overtakes another. */
+/** These waits can last a round trip even in a healthy cluster, for example when one message overtakes another. */
 const ORDINARY: readonly Leaf['cost'][] = ['majority', 'apply', 'latch', 'store', 'pd', 'answer'];
 
-/** Null if the stretch is ordinary work. */
+/** Explains a stretch as a delay, or returns null if it is ordinary work. */
 function delayOf(
   asked: Asked,
   op: number,
@@ -168,7 +169,8 @@ function delayOf(
   const { latency, jitter } = newLink(withZonesAt(asked, from, stretch.n), sender, receiver);
   if (cost === 'network' && to - from <= latency + jitter) return null;
   const isUsual = isHop(stretch) && to - from <= longestUsual(asked, cost === 'disk', from);
-  // A time that is usual between far zones may still be a fault on a short link.
+  // Only a disk write can be dismissed here. A message's travel time may be normal between distant zones, and still
+  // point to a fault on a short link.
   if (cost === 'disk' && isUsual) return null;
   const own = calls.filter((call) => call.n === facts.record || (call.from < to && call.to > from));
   const [gap = null] = cost === 'leader' ? leaderGaps(asked, facts.region ?? 0, stretch) : [];
@@ -177,7 +179,7 @@ function delayOf(
     (found ??= upTo(reasonsFor(asked, stretch, own, gap), to));
   const roundTrip = 2 * (longestUsual(asked, false, from) + longestUsual(asked, true, from));
   const isShort = ORDINARY.includes(cost) && to - from <= roundTrip && facts.error === undefined;
-  // A healthy disk is late too, when a write has to wait for the one before it.
+  // These waits count only if they have a cause. Even on a healthy disk, a write can wait for the previous one.
   if ((isShort || isUsual || cost === 'disk') && because().length === 0) return null;
   const record = asked.records.numbered((cost === 'lock' ? facts.record : undefined) ?? stretch.n);
   if (record === null) return null;
@@ -204,7 +206,7 @@ function reasonsFor(
   const { region = 0, index, lock } = facts;
   const span = { from, to };
   const need = index === undefined ? 'answers' : { index };
-  // The calls of a wait may have begun before it, as one that times out has.
+  // A call may have been sent before the wait began, for example if it timed out.
   const called = {
     from: Math.min(from, calls[0]?.from ?? from),
     to,
@@ -227,7 +229,7 @@ function reasonsFor(
     case 'paused':
       return outages(asked, first, span);
     case 'queue':
-      // Whatever delayed the request ahead has moved its end, even before this one arrived.
+      // Any delay of the request ahead made it finish later, including delays from before this request arrived.
       return [
         ...faultsOf(asked, [facts.op ?? 0], { from: 0, to }, lengthOf(span)),
         ...requestOf(asked, facts.op ?? 0),
@@ -271,7 +273,7 @@ function reasonsFor(
     case 'deposed': {
       const won = last(asked, 'raft/became-leader', from, having({ region }, first));
       const heir = lastElection(asked, region, to)?.id.node ?? first;
-      // Only the next leader's entries tell it what became of its own.
+      // A deposed leader learns what became of its entries only from the next leader's appends.
       const news = { ...span, awaited: messagesFor(region, { index: 0 }) };
       return [
         ...(won === null ? [] : leaderLost(asked, won, instantAt(from))),
@@ -279,7 +281,7 @@ function reasonsFor(
       ];
     }
     case 'transfer':
-      // The other stores only sent the client back.
+      // Only the leader's rejections matter. The other stores just redirected the client to the leader.
       return refusals(
         asked,
         calls.filter((call) => isLeading(call.facts.was?.state)),
@@ -299,7 +301,11 @@ function reasonsFor(
   }
 }
 
-/** A client that has failed at the leader tries the other stores in turn. Their `own` faults cost nothing while the leader is cut off from it. */
+/**
+ * Explains a failed retry at a store that is not the leader. After a client fails at the leader, it tries the other
+ * stores in turn. If it is still cut off from the leader, the cut is blamed instead of that store's `own` faults,
+ * because the retry could not have succeeded anyway.
+ */
 function withDetour(asked: Asked, calls: readonly TraceSpan[], own: Cause[]): Cause[] {
   const [sent] = requestsOf(asked, calls);
   const route = sent && !needsNoLeader(sent) && routeOf(asked, sent);
@@ -318,7 +324,10 @@ function withDetour(asked: Asked, calls: readonly TraceSpan[], own: Cause[]): Ca
   return [cause('fact', route, sentence, () => cut)];
 }
 
-/** The same causes without any command that came after the wait, or any old fault that PD only balances out. */
+/**
+ * Prunes a tree of causes. It removes commands given at or after `to`, and old faults whose only connection is that PD
+ * later rebalanced the cluster.
+ */
 export function upTo(causes: readonly Cause[], to: Micros): Cause[] {
   return causes.flatMap((each) => {
     const { kind, record, act } = each;
@@ -329,7 +338,7 @@ export function upTo(causes: readonly Cause[], to: Micros): Cause[] {
   });
 }
 
-/** A leader waits for its majority, and a follower that serves a read for its leader. */
+/** Explains a replica's wait for its peers. A leader waits for a majority, and a follower read waits for the leader. */
 function awaitedPeers(asked: Asked, member: Member, span: Span): Cause[] {
   const won = lastElection(asked, member.region, span.from);
   if (
@@ -360,18 +369,21 @@ function whyLatched(
   return line.length > 0 ? line : latchHolder(asked, store, stretch);
 }
 
-/** A latch is released as its holder is answered. */
+/**
+ * Finds the request that held the latch. A store releases a latch when it answers the holder, so this looks for a
+ * single response sent just as the wait ended.
+ */
 function latchHolder(asked: Asked, store: NodeId, { to, facts, isOpen }: Stretch): Cause[] {
   const isAnswer = ({ event: { from, message } }: Sent): boolean =>
     from === store && 'result' in message && regionOf(message) === facts.region;
   const [only, ...others] = isOpen ? [] : during(asked, 'network/sent', { from: to, to }, isAnswer);
   if (only === undefined || others.length > 0) return [];
-  // A transaction's heartbeats carry the number of the request that took its first lock.
+  // Skip a transaction's heartbeats, which would be traced to the request that took its first lock.
   const call = callSent(asked, only.event.to, callId(only), only);
   return call === null || isRoutine(call) ? [] : requestOf(asked, operationOfMessage(asked, only));
 }
 
-/** The error that made a transfer start over is in the last answer that refused it. */
+/** Explains the conflict that made a transfer start over, using the last such error that its client was sent. */
 function conflictOf(asked: Asked, { client, facts, from, to }: Stretch): Cause[] {
   const end = asked.records.numbered(facts.record ?? -1);
   const answers = during(asked, 'network/sent', { from, to }, ({ event }) => event.to === client);
@@ -405,7 +417,10 @@ function lockCause(
   };
 }
 
-/** A lock can end a request without any wait: the client knows what became of its owner, or waiting would be a deadlock. */
+/**
+ * Finds a lock that a request met without waiting for it. This happens if the client already knows the outcome of the
+ * lock's transaction, or if waiting would cause a deadlock.
+ */
 function locksRefused(asked: Asked, course: Course, delays: readonly Delay[]): Cause[] {
   const { op, started, to } = course;
   const span = { from: started.at, to };
@@ -429,14 +444,14 @@ export function deathOf(asked: Asked, node: NodeId, span: Span): Cause[] {
 }
 
 /**
- * The delays of other operations in this time. A kind counts if it took a quarter as long as the wait for them, and half as
- * long as their longest kind.
+ * Returns the significant delays of `ops` during `span`, for an operation that waited for them. A kind of delay is
+ * significant if it adds up to at least a quarter of `wait`, and to at least half of the longest kind.
  */
 function faultsOf(asked: Asked, ops: readonly number[], span: Span, wait: Micros): Cause[] {
   const delays = ops
     .flatMap((op) => journeyOf(asked, op)?.delays ?? [])
     .filter(({ from, to }) => from <= span.to && to >= span.from)
-    // The requests of one transaction wait for each other.
+    // Ignore the time that these operations spent queued behind each other.
     .filter(({ cost, facts }) => cost !== 'queue' || !ops.includes(facts.op ?? 0));
   const parts = within(delays, span);
   const shareOf = ({ cost }: Delay): Micros => timeOf(parts.filter((part) => part.cost === cost));
@@ -449,7 +464,10 @@ function faultsOf(asked: Asked, ops: readonly number[], span: Span, wait: Micros
   return dear.filter((each) => longest.has(each)).map((each) => each.cause);
 }
 
-/** A transaction removes most of its locks in the background, where no answer waits for it, but other transactions may. */
+/**
+ * Finds faults that delayed a transaction's background cleanup of its locks. The transaction's own result does not wait
+ * for the cleanup, but other transactions may.
+ */
 function stuckCleanups(asked: Asked, ops: readonly number[], span: Span): Cause[] {
   const trace = journeyOf(asked, ops.at(-1) ?? 0)?.trace;
   const calls = trace?.spans.filter(({ from, to }) => from >= trace.to && to > span.from) ?? [];
@@ -471,7 +489,8 @@ function lockingOf(asked: Asked, startTs: number | 'max', at: Micros, key?: Byte
   const locking = last(asked, 'client/txn-locking', at, isOfKey);
   const prewriting = last(asked, 'client/txn-prewriting', at, isOfKey);
   if (locking === null || prewriting === null) return locking ?? prewriting;
-  // A prewrite only replaces a pessimistic lock, unless another client had removed that lock.
+  // A prewrite normally just replaces the pessimistic lock, so the earlier request is the one that took the lock. If
+  // another client removed that lock in between, the prewrite took a new one.
   const isOurs = having({ startTs, key: key ?? '' });
   const taken = last(asked, 'mvcc/lock-written', prewriting, isOurs);
   const isThere = ({ n, id }: JournalRecord): boolean => id.node === taken?.id.node && n > taken.n;
@@ -482,8 +501,8 @@ function lockingOf(asked: Asked, startTs: number | 'max', at: Micros, key?: Byte
 }
 
 /**
- * Why a transaction held its locks during this time: the request that took them, and what kept it from finishing. With a
- * `key`, it is about the request that locked that key.
+ * Why a transaction held its locks during this time: the request that took them, and what kept it from finishing. With
+ * a `key`, it is about the request that locked that key.
  */
 export function whyLocked(asked: Asked, startTs: number | 'max', span: Span, key?: Bytes): Cause[] {
   const locking = lockingOf(asked, startTs, span.from, key);

@@ -1,4 +1,4 @@
-// The topic of a lesson that judges a cluster by what its clients are told. Each client shows its newest answer in large type.
+// The topic for lessons that focus on the answers that clients get. Each client shows its newest answer in large type.
 
 import { t } from '../../../../language/translate.ts';
 import type { Operation } from '../../../state/clients.ts';
@@ -10,7 +10,7 @@ import type { ClientCard, Step } from '../parts.ts';
 import { stepOf } from '../txn-work.ts';
 import type { Topic } from './topic.ts';
 
-/** It is null where the card's usual words say it as well. */
+/** Returns the answer to show in large type, or null if the card's usual wording is good enough. */
 function answerOf({ request, outcome, endedAt }: Operation, isLate: boolean): Step | null {
   if (endedAt === null)
     return isLate ? stepOf(t('no answer'), 'failed') : stepOf(t('waiting'), 'running');
@@ -41,14 +41,14 @@ function withAnswer(world: World, card: ClientCard): ClientCard {
     ...card,
     steps: [answer],
     isLarge: true,
-    // No line says “no answer” before the card does, or across a cut, which says it already.
+    // Draw a “no answer” line only once the card says so too. Omit it across a cut, which already explains the silence.
     waits: card.waits.filter(
       (wait) => wait.kind !== 'no-answer' || (isLate && canTalk(world, node, wait.node)),
     ),
   };
 }
 
-/** A single computer is no cluster, and needs none of a cluster's words. */
+/** Whether there is only one store. The picture then calls it a computer, and avoids cluster terminology. */
 const isAlone = (world: World): boolean => storesOf(world).length === 1;
 
 export const ANSWERS: Topic = {
@@ -56,7 +56,7 @@ export const ANSWERS: Topic = {
   overview: (world, usual) => ({
     ...usual,
     remarks: {},
-    // The tear shows who is cut off, and a narrow card needs the room for its role.
+    // The drawn partition already shows which stores are cut off, and a narrow card needs the room for its role.
     heads: usual.heads.map((it) =>
       it.remark?.kind === 'cut-off' && usual.groupedBy === 'side' ? { ...it, remark: null } : it,
     ),

@@ -1,4 +1,4 @@
-// A topic adds to the picture of the cluster what one kind of lesson speaks of.
+// A topic adapts the cluster picture to the subject of one kind of lesson.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
@@ -13,7 +13,7 @@ export interface Topic {
   readonly hasNoTiles?: true;
   /** Without a heading, the picture keeps its usual title. */
   heading?(world: World): { readonly title: string; readonly about: string };
-  /** It answers a step's handles, whose outcome the lesson's own words cannot know. */
+  /** Describes the current outcome. A student can change it with a step's handles, so the lesson's text cannot. */
   verdict?(world: World): FigureVerdict;
   /** These encoded keys always have tiles. */
   keys?(world: World): readonly Bytes[];

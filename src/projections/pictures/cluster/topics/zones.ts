@@ -1,4 +1,5 @@
-// What distance costs the first Region: whether it survives the loss of a zone, and how far away its nearest majority is.
+// The topic for lessons about zones. It shows whether the first Region would survive the loss of a zone, and how far
+// away its nearest majority is.
 
 import { rich, t } from '../../../../language/translate.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
@@ -18,7 +19,7 @@ import { isMereDistance, zonesOf } from '../zone-columns.ts';
 const latencyOf = ({ links }: World, from: NodeId, to: NodeId): Micros =>
   links[linkKey(from, to)]?.latency ?? 0;
 
-/** The stores come in the order of their distance from the leader. There are none while writes cannot commit. */
+/** Returns the majority closest to the leader, nearest store first. The list is empty while writes cannot commit. */
 export function nearestMajority(world: World): NodeId[] {
   const [region] = mapRegions(world);
   const leader = region && leaderOf(world, region.id)?.store;
@@ -73,7 +74,10 @@ function zonesVerdict(world: World): FigureVerdict {
   );
 }
 
-/** Delays between neighbors would seem to add up, so each is given from the leader, on an arc to its zone. */
+/**
+ * Shows each zone's delay from the leader, on an arc. Labels between neighboring zones would wrongly suggest that the
+ * delays add up.
+ */
 function seenFromLeader(world: World, usual: Overview): Overview {
   const { groups, groupedBy, stripes, faults } = usual;
   const all = Object.keys(stripes);
@@ -92,7 +96,7 @@ function seenFromLeader(world: World, usual: Overview): Overview {
   return { ...usual, minor, faults: [...others, ...arcs], hasDelaysOnArcs: true };
 }
 
-/** Its store has just restarted, and it has applied as much as the leader. */
+/** Whether a follower's store has just restarted, and the follower has applied as much as the leader. */
 function hasCaughtUp(world: World, now: Micros, { store, region, status }: Card): boolean {
   const bootedAt = world.nodes[store]?.bootedAt ?? 0;
   const isBack = status === 'follower' && bootedAt > FRESH_FOR && now < bootedAt + FRESH_FOR;
@@ -106,7 +110,7 @@ export const ZONES: Topic = {
     about: t('the wider the gap, the longer a message takes'),
   }),
   verdict: zonesVerdict,
-  // A move's arrow would look like one of the distances.
+  // Hide replica moves, because their arrows would look like the arcs that show distances.
   overview: (world, usual) => ({ ...seenFromLeader(world, usual), moves: [] }),
   rows: (world, now, { rows, cards }) => ({
     rows,

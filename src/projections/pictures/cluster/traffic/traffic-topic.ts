@@ -9,11 +9,11 @@ import type { Topic } from '../topics/topic.ts';
 import { trafficPicture, type TrafficPicture } from '../traffic-picture.ts';
 import { copiesWordings, perSecond, servesWordings, workRemarks } from './traffic-words.ts';
 
-/** Only a hot Region with most of the load stands out. Its row has the rates, so its remark needs no bytes. */
+/** Whether a Region's remark is worth showing under traffic. “Hot” is shown only if the Region has most of the load. */
 const isNews = ({ kind, share = 0 }: Remark, rows: number): boolean =>
   kind === 'hot' ? rows > 1 && share > 0.6 : kind !== 'new' && kind !== 'filling';
 
-/** All stripes have one scale, which the busiest replica fills. */
+/** Returns the rate of each replica's stripe. All stripes share one scale, on which the busiest replica is full. */
 function amountsOf({ stores }: TrafficPicture, { rows }: Overview): Record<string, Remark[]> {
   const all = Object.values(stores).flatMap(({ replicas }) => Object.values(replicas));
   const most = Math.max(1, ...all.map(({ served }) => served));
@@ -26,7 +26,7 @@ function amountsOf({ stores }: TrafficPicture, { rows }: Overview): Record<strin
   return Object.fromEntries(
     Object.entries(stores).map(([store, { replicas }]) => [
       store,
-      // Loads send raw requests, so a Region with a row of each kind has its rate in the first.
+      // A Region can have both a raw and a transactional row. Loads send raw requests, so the first row gets the rate.
       rows.map(({ region }, i) =>
         amount(rows[i - 1]?.region === region ? 0 : replicas[region]?.served),
       ),
@@ -34,7 +34,10 @@ function amountsOf({ stores }: TrafficPicture, { rows }: Overview): Record<strin
   );
 }
 
-/** A replica may have had another role in the last second. What it did then is left out, because no follower takes writes. */
+/**
+ * Returns the wordings of a replica's rate in the last second. Work that it did in a previous role is left out, so that
+ * a follower never appears to serve writes.
+ */
 function ratesOn(world: World, { stores }: TrafficPicture, card: Card): string[] {
   const { store, region, status } = card;
   if (status === 'down') return [];
@@ -68,7 +71,7 @@ export const TRAFFIC: Topic = {
       pd: usual.pd?.tone === 'plain' ? { ...usual.pd, doing: t('no moves under way') } : usual.pd,
       amounts: amountsOf(traffic, usual),
       remarks: Object.fromEntries(remarks),
-      // Something happens in every row, and the rows have to keep their places.
+      // Under traffic every Region is eventful. List none, so that the rows keep their places.
       eventful: [],
     };
   },

@@ -1,4 +1,4 @@
-// The numbers of traffic in words, for the picture, for paper and for screen readers.
+// Puts traffic measurements into words for the picture, for print and for screen readers.
 
 import { t } from '../../../../language/translate.ts';
 import { nodeName, series } from '../../../state/format.ts';
@@ -14,21 +14,21 @@ export const percentWords = (percent: number): string => t('{percent}%', { perce
 export const waitingWords = (count: number): string =>
   t('{count, plural, one {# waits} other {# wait}}', { count });
 
-/** In these lists, the longest wording comes first. */
+/** Returns the wordings of a serving rate, the longest first. */
 export const servesWordings = (rate: number): string[] => [
   t('serves {rate} a second', { rate }),
   t('serves {rate}/s', { rate }),
   perSecond(rate),
 ];
 
-/** A bare rate always counts requests, so copying has none. */
+/** The shortest wording is empty, because a bare rate would be read as requests served. */
 export const copiesWordings = (rate: number): string[] => [
   t('copies {rate} a second', { rate }),
   t('copies {rate}/s', { rate }),
   '',
 ];
 
-/** They name the two parts of a store's bar. Without a bar, they have the store's rate. */
+/** Returns labels for a store's bar, which shows serving and copying. Without a bar, they give the store's rate. */
 export function workRemarks(
   { served, copied, refused }: StoreTraffic,
   hasBar: boolean,
