@@ -5,7 +5,7 @@ declare const __ENGINE_ID__: string;
 
 /** The languages besides English, from the files in `translations`; made by scripts/languages.mjs. */
 declare module 'virtual:languages' {
-  /** The name that each offered language has for itself, by its code. */
+  /** Maps the code of each available language to its native name. */
   export const names: Readonly<Record<string, string>>;
   // oxlint-disable-next-line typescript/consistent-type-imports -- An ambient module cannot import by a relative path.
   type Language = import('./language/translate.ts').Language;

@@ -27,7 +27,7 @@ export type Compiled =
 
 export const LONGEST_RULE = 500;
 
-/** The rule, or its first mistake with the place in `text`. */
+/** Returns the compiled rule, or the first mistake and its position in `text`. */
 export function compileRule(text: string, types: FactTypes): Compiled {
   if (text.length > LONGEST_RULE) {
     const mistake: Mistake = { type: 'rule-too-long', limit: LONGEST_RULE, length: text.length };
@@ -60,7 +60,7 @@ export function parseCheckedRule(text: string): FlatRule {
   return { text, expression: parsed.expression };
 }
 
-/** What the rule says to these facts. */
+/** Returns the rule's yes-or-no answer for these facts. */
 export const ruleSays = (rule: FlatRule, facts: Facts): boolean =>
   isTrue(valueOf(rule.expression, facts));
 
@@ -79,7 +79,7 @@ export function filledIn(text: string, facts: Facts): string {
   });
 }
 
-/** The same rule as it fits into a console line. */
+/** Collapses the rule's whitespace, so that it fits on one console line. */
 export const oneLine = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
 
 function vocabularyOf(facts: Facts): Vocabulary {
@@ -88,7 +88,7 @@ function vocabularyOf(facts: Facts): Vocabulary {
   return { names, functions: {} };
 }
 
-/** Words that the parser has an answer for. */
+/** Words that are not facts. The parser accepts them or suggests an operator, such as `&&` for `and`. */
 const KNOWN_WORDS = new Set(['true', 'false', 'null', 'not', 'and', 'or', 'is', 'includes']);
 const NOT_FLAT: Mistake = { type: 'not-flat' };
 
@@ -191,7 +191,7 @@ function checkSide(node: Expression, type: RuleType, place: AnswerPlace): 'boole
   throw new Refused(node, { type: 'not-an-answer', place, found: type });
 }
 
-/** Here a number counts as true unless it is 0 or null, as in `!votedFor`. */
+/** Checks that `node` can be a condition. A number counts as true unless it is 0 or null, as in `!votedFor`. */
 function asCondition(node: Expression, types: FactTypes, place: AnswerPlace): 'boolean' {
   const type = typeOf(node, types);
   if (type === 'boolean' || isNumeric(type)) return 'boolean';

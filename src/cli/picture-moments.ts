@@ -17,7 +17,7 @@ const inLesson =
     return demo.loom.locator('.learn-picture');
   };
 
-/** Some views open only for a line that is `typed` into the palette. */
+/** Runs `lines` on the workbench. `typed` is then entered in the palette, which is the only way to open some views. */
 const onBench =
   (view: string, lines: readonly string[], typed?: string): Moment =>
   async (demo) => {
@@ -90,7 +90,7 @@ export const MOMENTS: Readonly<Record<ViewName | 'bank' | 'traffic' | 'rule', Mo
   chronicle: onBench('versions', [...ACCOUNTS, TRANSFER, SETTLE, 'move 20 bob joe', SETTLE]),
   spacetime: async (demo) => {
     const stage = await onBench('messages', [...RAW_KEYS, 'put zoe 100', 'wait 200ms'])(demo);
-    // The newest operation comes right after the choice of everything.
+    // The menu's first option shows everything, and the second shows the newest operation.
     await demo.loom.getByLabel('What the diagram is about').selectOption({ index: 1 });
     return stage;
   },

@@ -1,5 +1,5 @@
-// `loom storm`: random faults under load, seed after seed; a failing seed is the bug report. Prints what each mixed storm
-// drew, what broke, and figures at the end. The exit code is 1 if something broke.
+// `loom storm` injects random faults into a cluster under load, once per seed, so a seed is enough to reproduce a
+// failure. It prints each mixed storm's random choices, any failures, and totals. It exits with 1 if a storm fails.
 
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -89,7 +89,7 @@ interface Way {
   readonly folder: string | undefined;
 }
 
-/** Switches off each rule in turn. Returns 1 if no judge notices one of them. */
+/** Switches off each rule in turn. Returns the exit code, which is 1 if the storms miss a rule that should matter. */
 async function breakEach(names: readonly string[], search: Search, way: Way): Promise<number> {
   const rules = rulesToTry(names);
   const jobs = (index: number) => ({ rule: rules[index] ?? '', search, shrinks: way.shrinks });

@@ -1,4 +1,4 @@
-// The fields of a teacher's exercise. Every expression in it is checked, and each error has its path.
+// Reads a teacher's exercise file and checks every expression in it. Each error names the path of the faulty field.
 
 import * as v from 'valibot';
 import { closestWord } from '../base/closest-word.ts';
@@ -37,7 +37,7 @@ const list = <Item extends v.GenericSchema>(item: Item, most: number) =>
     v.array(item, () => t('must be a list')),
     v.maxLength(most, () => t('must have at most {most} items', { most })),
   );
-/** YAML reads a bare `true` as a value. */
+/** YAML parses an unquoted `true` as a boolean, so booleans are accepted and converted to text. */
 const expression = v.pipe(
   v.union([v.string(), v.boolean()], () => t('must be an expression')),
   v.transform(String),
@@ -46,7 +46,7 @@ const value = v.nullable(
   v.union([v.number(), v.boolean(), plain(60)], () => t('must be a plain value')),
 );
 const tooManyLabels = (): string => t('must have at most 6 labels');
-/** A key has only one language, so the labels may also be a list. */
+/** Labels are either the keys of a map or the items of a list. Only a list item can have translations. */
 const labels = v.lazy((given) =>
   Array.isArray(given)
     ? v.pipe(
@@ -58,7 +58,7 @@ const labels = v.lazy((given) =>
         v.check((all) => Object.keys(all).length <= 6, tooManyLabels),
       ),
 );
-/** In a list of lines, a caption can have several languages. */
+/** A script is either one string or a list of lines. Only in a list can a caption have translations. */
 const script = v.lazy((given) =>
   Array.isArray(given)
     ? list(v.union([plain(500), v.strictObject({ caption: words(300) })], notALine), 100)
@@ -136,16 +136,16 @@ const FILE = v.strictObject({
 type File = v.InferOutput<typeof FILE>;
 
 export interface ExerciseFile {
-  /** Its words are in the language in which it was read. `exerciseIn` gives them in the present one. */
+  /** The exercise in the language that was active when the file was read. `exerciseIn` uses the current language. */
   readonly exercise: Exercise;
   /** Answers that `loom check` tries. */
   readonly right: readonly string[];
   readonly wrong: readonly string[];
-  /** Its fields, which read again as the same exercise. */
+  /** The file's validated fields. Passing them to `readExercise` gives the same exercise again. */
   readonly file: File;
 }
 
-/** It ends the reading early, and never leaves this file. */
+/** Thrown to stop reading at the first problem. `readExercise` catches it and returns a refusal. */
 class Refused extends Error {
   readonly path: readonly (string | number)[];
 
@@ -161,7 +161,7 @@ class Refused extends Error {
 
 export type ExerciseRead = Read<ExerciseFile> & { readonly path?: Refused['path'] };
 
-/** Never throws for what it is given. */
+/** Validates an exercise file. Invalid input results in a refusal, never in an exception. */
 export function readExercise(data: unknown): ExerciseRead {
   try {
     const file = fileOf(data);
@@ -174,7 +174,7 @@ export function readExercise(data: unknown): ExerciseRead {
 
 const wordings = perLanguage(() => new WeakMap<File, Exercise>());
 
-/** The exercise of a file that was read, in the present language. */
+/** Returns the exercise of a validated file, in the current language. */
 export function exerciseIn(file: File): Exercise {
   const exercise = wordings().get(file) ?? exerciseOf(file);
   wordings().set(file, exercise);
@@ -221,7 +221,10 @@ const fits = (type: FactType, given: FactValue): boolean =>
 const modelOf = ({ rule }: File): Exercise | undefined =>
   builtInExercises().find((each) => each.rule === rule);
 
-/** The students' copy spells out Loom's own descriptions in English, and they are translated like the model's. */
+/**
+ * Returns a fact's description in the current language. The students' copy of a file contains the built-in descriptions
+ * in English, so a description that matches the built-in one gets the built-in translation.
+ */
 function aboutOf(file: File, name: string, about: Text): string {
   const modelsAbout = () => modelOf(file)?.facts.find((each) => each.name === name)?.about;
   return inLanguage((about === inEnglish(modelsAbout) && modelsAbout()) || about);
@@ -276,7 +279,7 @@ function exerciseOf(file: File): Exercise {
     );
   if (outcomes && (answer !== '' || Object.values(outcomes).some(({ length }) => length !== count)))
     throw new Refused(['outcomes'], asSentence(notForTeachers()));
-  // What a built-in exercise knows about its rule applies only if all its facts are there.
+  // The built-in exercise for the same rule supplies defaults, but only if the file uses all of its facts.
   const base = model?.facts.length === facts.length ? model : undefined;
   checkExpressions(file, facts);
   const draft: Exercise = {

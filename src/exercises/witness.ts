@@ -1,4 +1,4 @@
-// Watches one run on a learner's rule: where the rule answered wrongly, and what harm followed.
+// Watches a run that uses a student's rule, and records the rule's wrong answers and the harm that followed.
 
 import { type Phrase } from '../base/phrase.ts';
 import { filledIn, ruleSays, type FlatRule } from '../base/flat-rule.ts';
@@ -17,20 +17,20 @@ import type { Exercise } from './exercise.ts';
 import type { Decision } from './verdict.ts';
 
 export interface RuleHarm {
-  /** An invariant's name, `stopped` for a node that stopped, or `history` for answers that no order explains. */
+  /** The violated invariant's name, `stopped` if a node panicked, or `history` if the results are not linearizable. */
   readonly name: string;
   readonly text: string;
-  /** The same for the reader's language, if a judge found it. */
+  /** A translatable form of `text`. It is present only if a judge found the harm. */
   readonly says?: Phrase;
   readonly node: string;
   readonly at: Micros;
-  /** The number of the record that shows it. */
+  /** The number of the journal record that shows the harm. */
   readonly seq: number;
 }
 
 /**
- * These judges check that a node keeps to Raft's own way, which only restates the right answer. A rule can break them
- * and still lose nothing, as one does that commits an old entry which every voter has.
+ * These judges only check that a node follows Raft's procedure, so their violations do not count as harm. A student's
+ * rule can violate them without losing data, for example by committing an earlier term's entry that every voter has.
  */
 const ONLY_PROCEDURE: ReadonlySet<string> = new Set([
   'current-term-commit',
@@ -44,11 +44,11 @@ const ONLY_PROCEDURE: ReadonlySet<string> = new Set([
 
 export class Witness {
   readonly wrong: Decision[] = [];
-  /** The first one. It counts only after a wrong answer. */
+  /** The first harm that occurred after the rule had answered wrongly, or differently from TiKV. */
   harm: RuleHarm | null = null;
-  /** A store that was stopped because it talked without getting anywhere. */
+  /** The first store that was stopped for endlessly sending messages without making progress. */
   talker: string | null = null;
-  /** The first answer that was not TiKV's own. With a faulty exercise, the right answer can give one too. */
+  /** The first answer that differed from TiKV's. If the exercise is faulty, even its own solution can differ. */
   departure: RuleAnswer | null = null;
   asked = 0;
   records = 0;
@@ -69,7 +69,7 @@ export class Witness {
     return this.wrong.length > 0 || this.departure !== null;
   }
 
-  /** A caller that has judges of its own passes what they found in these records. */
+  /** Observes new records. A caller that already runs the judges passes their `violations`, so they run only once. */
   take(
     records: readonly JournalRecord[],
     violations: readonly Violation[] = this.#monitor.observe(records),
@@ -97,7 +97,8 @@ export class Witness {
     const { rule, text, facts, said } = answer;
     this.asked += 1;
     if (said !== answer.tikvSays) this.departure ??= answer;
-    // Beyond its small cases, the students' copy goes by TiKV, with which the teacher's answer was checked to agree.
+    // The students' copy of an exercise has the right answers only for its small cases. For other facts, TiKV's answer
+    // counts as right, because the teacher's solution was checked against it.
     if (rule !== this.#exercise.rule || said === (this.#right(facts) ?? answer.tikvSays)) return;
     if (!ruleSays(this.#possible, facts)) return;
     const from = cause === null || cause.node === id.node ? null : cause.node;
@@ -108,7 +109,7 @@ export class Witness {
     if (this.hasStrayed) this.harm ??= harm;
   }
 
-  /** Checks the clients' answers so far, which takes too long to do on every record. */
+  /** Checks that the clients' results so far are linearizable. This is too slow to do after every record. */
   wrongAnswers(): RuleHarm | null {
     if (!this.hasStrayed || this.#lastAnswer === null) return null;
     const order = checkLinearizable(this.#operationHistory.entries());

@@ -1,4 +1,5 @@
-// Answers the console lines that explain a run. Their code is large, and a lesson plays without it.
+// Answers the console lines that explain a run. This code is kept separate because it is large and lessons can play
+// without it.
 
 import { paragraph, t } from '../language/translate.ts';
 import { mapRegions } from '../projections/topics/cluster/region-map.ts';
@@ -75,7 +76,7 @@ function trace(lab: LabCore, subject: TraceSubject): RunAnswer {
   return { ok: true, kind: 'text', text, at };
 }
 
-/** Other loads have no options to go by, so their diagnosis speaks of requests, and not of reads or writes. */
+/** Used if no traffic load is running. Its even mix makes the diagnosis say “requests”, not “reads” or “writes”. */
 const ANY_LOAD: Load = { kind: 'traffic', rate: 0, duration: null, reads: 50 };
 
 function traffic(lab: LabCore, seconds: number): RunAnswer {

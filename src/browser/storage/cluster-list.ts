@@ -14,18 +14,18 @@ import { databasesUnder, isEmptyUnder } from './stored-rows.ts';
 import { deleteDatabase } from '../protocol/database-requests.ts';
 import { isClosed, openWithFormat, unlessDamaged } from '../protocol/stored.ts';
 
-/** A name is its owner's text, so it stays in the language in which it was given. */
+/** The default name is stored like one that the user typed, so it does not change with the page's language. */
 const numberedName = (number: number): string => t('Cluster {number}', { number });
 
 export interface ClusterEntry extends Omit<ClusterInfo, 'canUndo'> {
-  /** The generation that is the cluster now; the greatest one that there ever was is `last`. */
+  /** The cluster's current generation. `last` is the highest generation that it has ever had. */
   readonly generation: number;
   readonly last: number;
-  /** What the last start over put aside, or null. */
+  /** The generation to return to if the user undoes starting over, or null if there is none. */
   readonly aside: number | null;
-  /** It has never run yet. If it fails to start, or its tab ends, nothing of it is kept. */
+  /** Set until the cluster first runs. If it fails to start, or its tab closes before that, it is discarded. */
   readonly starting?: true;
-  /** It came from a link or a file with traffic, which starts again after a reload, as it does in Traffic. */
+  /** Set if the cluster came from a link or a file that has traffic. That traffic restarts after a reload. */
   readonly resumesTraffic?: true;
 }
 
@@ -35,7 +35,7 @@ export interface Home {
   readonly session: SessionDb;
 }
 
-/** What the cluster begins from when it is made, or starts over. */
+/** Returns the plan that a cluster starts from when it is created or starts over. */
 export const freshPlan = (
   { seed, stores, clients, settings }: ClusterEntry,
   edition = NEWEST_EDITION,
@@ -79,7 +79,7 @@ export async function entryForRecording(
   return hasTraffic ? { ...entry, resumesTraffic: true } : entry;
 }
 
-/** The cluster in a generation that it has never had. */
+/** Returns a copy of the entry with the next unused generation number. */
 export const nextOf = (entry: ClusterEntry): ClusterEntry => ({
   ...entry,
   generation: entry.last + 1,
@@ -92,13 +92,13 @@ export function infoOf(entry: ClusterEntry): ClusterInfo {
   return isTraffic ? { ...info, isTraffic } : info;
 }
 
-/** The stores that have a disk, including those that joined later; null if none has one yet. */
+/** Counts the stores that have a disk, including those that joined later. Returns null if none has one yet. */
 export async function storesWithDisks({ id, generation }: ClusterEntry): Promise<number | null> {
   const disks = await databasesUnder(`loom/${id}/${generation}/s`);
   return disks.length === 0 ? null : disks.length;
 }
 
-/** Eight letters and digits. */
+/** Returns a random id of eight letters and digits. */
 function newId(): string {
   const words = crypto.getRandomValues(new Uint32Array(2));
   return [...words].map((word) => word.toString(36).padStart(7, '0').slice(-4)).join('');
@@ -125,7 +125,7 @@ export class ClusterList {
     return started.toSorted((a, b) => a.created - b.created || (a.id < b.id ? -1 : 1));
   }
 
-  /** The clusters that have never run: some tab starts them now, or has ended over it. */
+  /** The ids of the clusters that have never run. Either a tab is starting them, or it closed while doing so. */
   async starting(): Promise<string[]> {
     return (await this.#rows()).flatMap(({ id, starting }) => (starting === true ? [id] : []));
   }
@@ -134,12 +134,12 @@ export class ClusterList {
     return ((await this.#database.getAll('clusters')) as unknown[]).filter(isEntry);
   }
 
-  /** Null if there is no such cluster, or none that has run. */
+  /** Returns null if the cluster does not exist or has never run. */
   async get(id: string): Promise<ClusterEntry | null> {
     return (await this.all()).find((entry) => entry.id === id) ?? null;
   }
 
-  /** `Cluster 3`: a name that no cluster has, nor the one that was deleted last. */
+  /** Returns an unused name such as `Cluster 3`. The last deleted cluster can be restored, so its name is taken too. */
   async freeName(): Promise<string> {
     const deleted = await this.deleted();
     const taken = [...(await this.all()), ...(deleted === null ? [] : [deleted])];
@@ -149,7 +149,7 @@ export class ClusterList {
     return numberedName(number);
   }
 
-  /** Adds or replaces a cluster's row, all at once. */
+  /** Atomically adds or replaces a cluster's row. */
   async put(entry: ClusterEntry): Promise<void> {
     await this.#database.put('clusters', entry, entry.id);
   }
@@ -159,7 +159,7 @@ export class ClusterList {
     return this.#change(id, (row) => row && { ...row, name });
   }
 
-  /** Leaves an existing row as it is, because its owner may just have stored it again. */
+  /** Adds the row only if it is missing, because the tab that owns the cluster may have just stored it again. */
   add(entry: ClusterEntry): Promise<void> {
     return this.#change(entry.id, (row) => row ?? entry);
   }
@@ -199,7 +199,7 @@ export class ClusterList {
     ]);
   }
 
-  /** Returns the row that was put aside to the list. */
+  /** Undoes `putAside` by moving the row back into the list. */
   async bringBack(entry: ClusterEntry): Promise<void> {
     const change = this.#database.transaction(['clusters', 'loom'], 'readwrite');
     await Promise.all([
@@ -233,9 +233,9 @@ export class ClusterList {
 }
 
 /**
- * Opens the list; one that cannot be read is made again. `found` counts the clusters that it did not know, and that are
- * listed again, because their databases are there. Throws DamagedData where a newer Loom wrote it. `own` is the row
- * of the cluster that runs in this tab.
+ * Opens the list, and recreates it if it is unreadable. A cluster that has databases but no row is added back, and
+ * `found` counts those clusters. `own` is the row of the cluster that runs in this tab. Throws DamagedData if a newer
+ * version of Loom wrote the list.
  */
 export async function openWholeList(
   own: ClusterEntry | null = null,
@@ -255,7 +255,8 @@ export async function openWholeList(
 }
 
 async function findClusters(list: ClusterList): Promise<number> {
-  // Names first: a cluster that is made meanwhile has its row before its databases.
+  // Read the database names before the rows. A new cluster gets its row before its databases, so one that another tab
+  // creates in the meantime is not mistaken for a cluster that lost its row.
   const names = await databasesUnder('loom/');
   const ids = new Set(names.flatMap((name) => /^loom\/([^/]+)\//.exec(name)?.[1] ?? []));
   for (const { id } of await list.all()) ids.delete(id);
@@ -293,7 +294,7 @@ async function entryFrom(id: string, name: string): Promise<ClusterEntry | null>
     clients: Math.max(1, count(/^c\d/)),
     settings: {},
   };
-  // What begins with disks has not been started over.
+  // A recording that starts from existing disks did not come from starting over, so there is nothing to undo.
   const before =
     recording?.base === undefined ? generations[generations.indexOf(generation) + 1] : null;
   return {
@@ -310,7 +311,7 @@ async function entryFrom(id: string, name: string): Promise<ClusterEntry | null>
   };
 }
 
-/** How the recordings of its generations begin; none where its session cannot be read. */
+/** Returns the head of each generation's recording, or an empty map if the session database cannot be opened. */
 async function headsOf(id: string): Promise<ReadonlyMap<number, Head>> {
   const session = await SessionDb.open(id).catch(() => null);
   if (session === null) return new Map();

@@ -1,4 +1,5 @@
-// Chooses the cluster that Traffic opens, and starts its load again. Repeated visits neither pile up clusters nor replace one.
+// Chooses the cluster that the Traffic screen opens, and restarts its load. It reuses a cluster where it can, so
+// repeated visits neither pile up clusters nor replace one.
 
 import { t } from '../../language/translate.ts';
 import { trafficLoad } from '../../projections/topics/traffic/loads.ts';
@@ -11,10 +12,13 @@ import type { ClusterEntry } from '../storage/cluster-list.ts';
 import type { Release } from '../storage/locks.ts';
 import type { RunningCluster } from './running-cluster.ts';
 
-/** A class that opens the same address sees the same cluster. */
+/** The default seed is fixed, so that all students who open the same address see the same cluster. */
 const USUAL_SEED = 1;
 
-/** Returns one that no other tab has, or else the plan for a new one. `claim` is null if nothing is stored. */
+/**
+ * Returns a Traffic cluster that no other tab has open, or else the plan for a new one. `claim` takes a cluster's lock,
+ * and is null if the page runs without storage.
+ */
 export async function chooseTraffic(
   { seed, last }: TrafficWish,
   entries: readonly ClusterEntry[],
@@ -34,7 +38,7 @@ export async function chooseTraffic(
   return { ...TRAFFIC_CLUSTER, name, seed: seed ?? USUAL_SEED, isTraffic: true };
 }
 
-/** A power cut ends a cluster's load. Traffic that the visitor has stopped stays stopped. */
+/** Restarts the traffic that a reload's power cut has ended. Traffic that the visitor stopped stays stopped. */
 export async function sendAgain(
   { running, outbox, left }: RunningCluster,
   { id, isTraffic }: ClusterEntry,
@@ -46,7 +50,7 @@ export async function sendAgain(
     command.type === 'load' || command.type === 'load-stop' ? command : [],
   );
   const newest = new Map(loads.map((command) => [command.client, command]));
-  // A history that began from the disks has no commands.
+  // A history that started from stored disks has no load command to repeat, so use the default traffic.
   if (isTraffic && newest.size === 0)
     newest.set('c1', { type: 'load', client: 'c1', load: FIRST_TRAFFIC });
   for (const command of newest.values())

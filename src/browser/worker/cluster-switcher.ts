@@ -50,7 +50,7 @@ const newerWords = (): string =>
     'A newer version of Loom wrote the clusters in this browser, so this version does not touch them.',
   );
 
-/** A stored cluster that is open here, running or damaged. */
+/** The lock and the session database of the stored cluster that is open in this tab, even if it is damaged. */
 interface Held {
   release: Release;
   session: SessionDb | null;
@@ -60,24 +60,24 @@ export class ClusterSwitcher {
   readonly #cluster: RunningCluster;
   #locks: Locks;
   readonly #locksAfterLoss: Locks;
-  /** Null: nothing is stored. */
+  /** The list of stored clusters, or null if the page runs in memory only. */
   #list: ClusterList | null = null;
   #shelf = storedShelf;
-  /** The cluster that this page is about, open or not. */
+  /** The cluster that the page has selected, even if it could not be opened. */
   #entry: ClusterEntry | null = null;
-  /** The last one that was not Traffic's. */
+  /** The id of the last cluster that was shown outside the Traffic screen. Leaving Traffic returns to it. */
   #ownId: string | null = null;
-  /** Without storage, a cluster that is left for Traffic waits here, and so does Traffic's. */
+  /** If there is no storage, this keeps the recording of each cluster that the page has switched away from. */
   readonly #parked = new Map<string, readonly [ClusterEntry, Recording]>();
   #held: Held | null = null;
   #histories: { readonly id: string; readonly of: ClusterHistories } | null = null;
-  /** Opens again what was open before the last change. */
+  /** Reopens the cluster that the last call to `#instead` replaced. */
   #back = (): Promise<void> => this.#openRecent();
-  /** The cluster that is made if there is none. */
+  /** The plan for the cluster to create if none exists yet. */
   #first: ClusterPlan = { stores: 3, clients: 1, seed: 1, settings: {} };
-  /** It watches the list, the session and the shelf. A running cluster watches its own disks. */
+  /** Watches the list, session and shelf databases for interruptions. A running cluster watches its own disks. */
   readonly #watch = new DatabaseWatch((interruption) => this.#cluster.onInterrupted(interruption));
-  /** What `recover` has yet to deal with, and the database that it began with. */
+  /** The kinds of interruption that `recover` has not handled yet, each with the first database that reported it. */
   readonly #interruptions = new Map<Interruption['kind'], string>();
 
   constructor(cluster: RunningCluster, locks: Locks, locksAfterLoss: Locks = locks) {
@@ -86,7 +86,7 @@ export class ClusterSwitcher {
     this.#locksAfterLoss = locksAfterLoss;
   }
 
-  /** The page's first call. `moment`: what its address leads to, in place of the cluster that was open last. */
+  /** The page calls this first. If its address links to a `moment`, that opens instead of the most recent cluster. */
   async begin(request: OpenRequest, moment: Moment | null): Promise<Done> {
     const { memory, first, cluster, stopped } = request;
     this.#first = first;
@@ -104,14 +104,14 @@ export class ClusterSwitcher {
     return DONE;
   }
 
-  /** This cluster, or what was open last; a first one if there is none. */
+  /** Opens the cluster with this id, or else the most recent one. Creates a cluster if there is none. */
   async #openRecent(id: string | null = null): Promise<void> {
     const entry = (id === null ? null : await this.#list?.get(id)) ?? (await this.#recent());
     if (entry === null) await this.#make(this.#first);
     else await this.#open(entry);
   }
 
-  /** Null: the list is open. Else why nothing can be stored. */
+  /** Opens the list of clusters. Returns null on success, or else the reason why storage is unavailable. */
   async #openList(): Promise<string | null> {
     reportWaiting((waitingFor) => this.#cluster.set({ waitingFor }));
     try {
@@ -142,11 +142,12 @@ export class ClusterSwitcher {
     return held.session;
   }
 
-  /** It may come in the middle of any call. True if `recover` has something new to do. */
+  /** Notes an interruption, which can arrive during any other call. Returns true if `recover` has new work. */
   interrupt({ kind, where }: Interruption): boolean {
     if (this.#list === null) return false;
     const cluster = this.#cluster;
-    // Work that is not stored yet must be stored again, or stay in memory, before the tab gives way.
+    // A newer version of Loom wants to upgrade the databases. If this tab has unsaved work, handle that as a loss
+    // first, so that the work is stored again or the cluster keeps running in memory.
     if (kind === 'upgrade' && !isAllStored(cluster.state)) this.interrupt({ kind: 'lost', where });
     cluster.running?.live.interrupt(kind);
     if (this.#interruptions.has(kind)) return false;
@@ -166,7 +167,7 @@ export class ClusterSwitcher {
     return isClosed;
   }
 
-  /** Deals with every interruption so far. */
+  /** Handles all pending interruptions: first lost databases, then an upgrade by a newer version of Loom. */
   async recover(): Promise<void> {
     while (this.#interruptions.has('lost')) await this.#storeAgain();
     const where = this.#interruptions.get('upgrade');
@@ -184,7 +185,7 @@ export class ClusterSwitcher {
     const { running } = cluster;
     running?.live.interrupt('lost');
     this.#locks = this.#locksAfterLoss;
-    // A new history that could not get its disks gets them here.
+    // Wait for any new history to write its disks. A failure is harmless, because they are written again below.
     await this.histories?.settled().catch(() => undefined);
     try {
       if (running === null) await persistently(() => this.#connectList(null));
@@ -196,7 +197,7 @@ export class ClusterSwitcher {
           const { storeAgain } = await cluster.loadSoon();
           await storeAgain(cluster, running, { entry, reconnect, keep });
         });
-        // The lock may have gone with the databases.
+        // The lock may have been lost along with the databases, so claim it again.
         if (this.#held !== null) await this.#claim(entry);
       }
     } catch (error) {
@@ -228,7 +229,7 @@ export class ClusterSwitcher {
     if (otherClusters !== this.#cluster.state.otherClusters) this.#cluster.set({ otherClusters });
   }
 
-  /** A tab ended while it started a cluster that had never run: nothing is in it. */
+  /** Deletes the clusters whose tab closed during their first start. They never ran, so no work is lost. */
   async #discardUnstarted(list: ClusterList): Promise<void> {
     if (!this.#locks.exclusive) return;
     for (const id of await list.starting())
@@ -254,13 +255,13 @@ export class ClusterSwitcher {
     this.#cluster.set({ cluster: infoOf(entry) });
   }
 
-  /** Stores what is known of a cluster, and shows it if it is the one that is open. */
+  /** Stores a cluster's row, and updates the page if that cluster is the open one. */
   async #keep(entry: ClusterEntry): Promise<void> {
     await this.#list?.put(entry);
     if (this.#entry?.id === entry.id) this.#show(entry);
   }
 
-  /** Ends the cluster that is open. */
+  /** Stops the open cluster and releases its lock. */
   async #leave(): Promise<void> {
     await this.#cluster.end();
     this.#release();
@@ -273,19 +274,23 @@ export class ClusterSwitcher {
     this.#held = null;
   }
 
-  /** Takes the cluster's lock and does `work` with its session database; what goes wrong is the phase that is shown. */
+  /**
+   * Takes the cluster's lock, and runs `work` with its session database. If another tab has the lock, or a newer
+   * version of Loom wrote the data, this reports it through the page's phase instead of throwing.
+   */
   async #hold(entry: ClusterEntry, work: (home: Home) => Promise<void>): Promise<void> {
     this.#show(entry);
     this.#cluster.set({ phase: { name: 'starting' } });
     const held = await this.#claim(entry);
     if (held === null) return;
-    // Only the lock's holder may list a new cluster or trust a row: until now, another tab could change it.
+    // A new cluster may be listed only while its lock is held. An existing row must be checked again, because another
+    // tab could have changed it before this tab got the lock.
     if (entry.starting === true) await this.#list?.put(entry);
     else if ((await this.#list?.isCurrent(entry)) === false)
       return this.#leave().then(() => this.#openRecent(entry.id));
     try {
       await work({ entry, session: await this.#connectSession(held, entry.id) });
-      // A full storage does not remember it, and that is all.
+      // This write fails if the storage is full, but then Loom only forgets which cluster was opened last.
       if (!entry.isTraffic) await this.#list?.setRecent(entry.id).catch(() => undefined);
     } catch (error) {
       if (!(error instanceof DamagedData) || !error.later) throw error;
@@ -305,7 +310,7 @@ export class ClusterSwitcher {
     return this.#held;
   }
 
-  /** Another tab owns the cluster. */
+  /** Gives up the cluster, because another tab owns it. */
   #yield(): void {
     this.#cluster.abandon();
     this.#cluster.set({ phase: { name: 'elsewhere' } });
@@ -330,12 +335,12 @@ export class ClusterSwitcher {
         this.#cluster.left.delete(entry.id);
       });
     } catch (error) {
-      // You chose another cluster meanwhile, which is opened next.
+      // RerunEnded is not a failure: the user chose another cluster during the replay, and that one opens next.
       if (!(error instanceof RerunEnded)) throw error;
     }
   }
 
-  /** The cluster goes on as `next`, which is complete. */
+  /** Switches the cluster's row to the generation in `next`, which must already be fully stored. */
   async #flip({ session }: Home, next: ClusterEntry): Promise<void> {
     await this.#keep(next);
     // If the old history cannot be moved now, it stays where it is until the next try.
@@ -364,7 +369,7 @@ export class ClusterSwitcher {
     });
   }
 
-  /** From here on nothing is stored. */
+  /** Closes the databases. From now on, clusters and their histories are kept in memory only. */
   #inMemory(reason: string): void {
     this.#release();
     this.#watch.clear();
@@ -376,7 +381,7 @@ export class ClusterSwitcher {
     this.#cluster.set({ storage: { kind: 'memory', reason }, host: 'one', deleted: null });
   }
 
-  /** A new cluster, stored or not; `start` gets its home. */
+  /** Starts a new cluster. `start` receives the place to store it, or null if the page runs in memory only. */
   async #begin(entry: ClusterEntry, start: (home: Home | null) => Promise<void>): Promise<void> {
     if (this.#list === null) {
       this.#show(entry);
@@ -388,7 +393,7 @@ export class ClusterSwitcher {
 
   async list(): Promise<Awaited<ReturnType<Clusters['list']>>> {
     const held = await this.#locks.held();
-    // One that failed here is still ours.
+    // This tab keeps the lock of a cluster that has failed, so a held lock does not always mean another tab.
     const isElsewhere = (id: string) =>
       held.has(lockName(id)) && !(this.#held !== null && this.#entry?.id === id);
     return listClusters(await this.#entries(), {
@@ -407,7 +412,10 @@ export class ClusterSwitcher {
     return this.#entry?.id === id && this.#cluster.running !== null;
   }
 
-  /** A switch can return to the cluster that this leaves. One in memory is kept only if `isSwitch` is set. */
+  /**
+   * Creates and opens a cluster, and parks the previous one so that the page can switch back to it. Without storage,
+   * the previous cluster is kept only if `isSwitch` is set.
+   */
   async create(plan: ClusterPlan, isSwitch = false): Promise<Done> {
     const problem = seedProblem(plan.seed) ?? clusterProblem(plan);
     if (problem !== null) return refuse(problem);
@@ -459,7 +467,7 @@ export class ClusterSwitcher {
     } catch (error) {
       if (!(await this.#isLost())) throw error;
     }
-    // Even an opening that succeeds may have read databases that were already empty.
+    // Check for lost storage even after a success, because `#open` may have read databases that were just cleared.
     const goesBack = recording !== undefined || this.#cluster.running === null;
     return goesBack && (await this.#isLost()) ? this.#backAfterLoss(before, recording) : DONE;
   }
@@ -488,7 +496,7 @@ export class ClusterSwitcher {
     this.#cluster.set({ isBehindOnStoring: isStored });
   }
 
-  /** The engine stumbles over a recording that is followed: what was open before it is opened again. */
+  /** Called if the engine throws while it plays back a recording. Reopens the previous cluster and shows a notice. */
   async leaveFollowed(error: unknown): Promise<void> {
     await this.#back();
     const { misfitWords } = await this.#cluster.loadSoon();
@@ -527,7 +535,7 @@ export class ClusterSwitcher {
     return 'id' in next ? this.open(next.id, true) : this.create(next, true);
   }
 
-  /** With `isSwitch`, neither cluster loses its power. */
+  /** Reopening a stored cluster normally counts as a power cut. With `isSwitch`, neither cluster goes through one. */
   async open(id: string, isSwitch = false): Promise<Done> {
     const parked = this.#parked.get(id);
     if (parked !== undefined) {
@@ -572,7 +580,7 @@ export class ClusterSwitcher {
     return DONE;
   }
 
-  /** The cluster that was deleted last, as it was, in place of what is open. */
+  /** Restores the most recently deleted cluster, and opens it in place of the current one. */
   async undoRemove(): Promise<Done> {
     const entry = await this.#list?.deleted();
     if (entry === null || entry === undefined)
@@ -582,7 +590,7 @@ export class ClusterSwitcher {
     return this.open(entry.id);
   }
 
-  /** Its databases go: from here on nothing brings it back. */
+  /** Removes the databases of the most recently deleted cluster, which can then no longer be restored. */
   async forgetDeleted(): Promise<Done> {
     const entry = await this.#list?.deleted();
     if (entry === null || entry === undefined) return DONE;
@@ -602,7 +610,7 @@ export class ClusterSwitcher {
     const entry = this.#entry;
     if (entry === null) return refuse(t('No cluster is open.'), 'no-cluster');
     const next = { ...nextOf(entry), aside: entry.generation };
-    // In memory no disks are set aside, so the run is kept as a history.
+    // Without storage, the old generation cannot be set aside for Undo, so its run is saved as a history instead.
     await this.#storeHistory(filled && this.#list === null);
     if (this.#list === null) {
       await this.#leave();
@@ -633,7 +641,7 @@ export class ClusterSwitcher {
     return this.#openInstead(back, () => this.#keep(back));
   }
 
-  /** Opens a new cluster with this recording: at its end, or at its beginning, to be watched. */
+  /** Opens a recording as a new cluster, either at its end, or at its beginning so that the user can watch it play. */
   async openRecording(
     opened: Opened,
     from: 'end' | 'beginning',
@@ -649,7 +657,7 @@ export class ClusterSwitcher {
     };
     const begin = () =>
       this.#begin(entry, start).catch((error: unknown) => {
-        // If the engine stumbles over a file from outside, the file is refused. What was open is sound, and goes on.
+        // If an imported recording makes the engine throw, refuse it. `#instead` then reopens the previous cluster.
         if (refusalOf(error, this.#cluster) !== null) throw error;
         throw new ReplayRefused({ kind: 'engine-failed', error: reasonOf(error) });
       });
@@ -674,7 +682,7 @@ export class ClusterSwitcher {
     return entry ? removeKept(this.#shelf(id), key, entry) : DONE;
   }
 
-  /** The histories of the cluster that runs here, or null if none does or their code has yet to arrive. */
+  /** The running cluster's histories. Null if no cluster is running, or if `soon-code.ts` has not loaded yet. */
   get histories(): ClusterHistories | null {
     const id = this.#entry?.id;
     const { running, soon } = this.#cluster;
@@ -690,7 +698,7 @@ export class ClusterSwitcher {
     return of;
   }
 
-  /** The first screen's cluster lists its one history before the code that changes histories has arrived. */
+  /** Also works before `soon-code.ts` has loaded, because the first screen's cluster starts without that code. */
   async listHistories(): Promise<History[]> {
     if (this.histories !== null) return this.histories.list();
     const { running } = this.#cluster;
@@ -704,7 +712,7 @@ export class ClusterSwitcher {
     });
   }
 
-  /** If this fails, the row is brought up to date when its generation is retired. */
+  /** Saves the live history's row. A failure is ignored, because retiring the generation updates the row too. */
   async #storeHistory(always = false): Promise<void> {
     await this.histories?.store(always).catch(() => undefined);
   }

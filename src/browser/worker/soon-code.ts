@@ -1,5 +1,5 @@
-// What the first screen's cluster can do without for a moment: the judges, conditions, links, histories, restoring lost
-// databases, and the other ways to start. Every other cluster waits for them.
+// Code that loads shortly after startup: the judges, conditions, links, histories, restoring lost databases, and the
+// other ways to start. The first screen's cluster starts without it, but every other cluster waits until it has loaded.
 
 export * from '../../lab/lab-parts.ts';
 export { ProgramCalls } from '../../lab/client/program-calls.ts';

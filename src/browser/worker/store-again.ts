@@ -1,6 +1,6 @@
-// Stores a running cluster again after the browser has closed or deleted its databases. A replay in memory gives the disks,
-// which become a new generation. The lab stays, so waiting calls go on and the journal shows no trace.
-// (architecture.md#losing-the-databases)
+// Stores a running cluster again after the browser has closed or deleted its databases. A replay in memory rebuilds the
+// disks, which are stored as a new generation. The same lab object stays in use, so pending calls continue and the
+// journal is unaffected. (architecture.md#losing-the-databases)
 
 import { assert } from '../../base/assert.ts';
 import { nextOf, type ClusterEntry } from '../storage/cluster-list.ts';
@@ -12,7 +12,7 @@ import { QUIET_MS, rehearse, type Rehearsal, type Rehearser } from './rehearsal.
 import { type Running, replaceLive } from './running.ts';
 import { persistently } from './persistently.ts';
 
-/** What this file needs of the `RunningCluster`, whose import would form a cycle. */
+/** The part of `RunningCluster` that this file needs. Importing that class would create an import cycle. */
 interface Cluster extends Rehearser {
   notice(facts: { kind: 'storage-lost'; cluster: 'storing' }): void;
 }
@@ -25,7 +25,7 @@ interface Keeping {
   keep(entry: ClusterEntry): Promise<void>;
 }
 
-/** Call it in the lab's turn. If it throws, the cluster goes on in memory. */
+/** Must be called inside `lab.serve`. If storing fails, this throws, and the cluster keeps running in memory. */
 export async function storeAgain(
   cluster: Cluster,
   running: Running,
@@ -51,7 +51,7 @@ export async function storeAgain(
     await dropGeneration(home);
     const starting = storeAndGoOn(home, replayed, surroundings);
     replaceLive(running, await whole(starting, () => keeping.keep(home.entry)));
-    // Whatever cannot be deleted now goes when the cluster next starts over.
+    // If the old generation cannot be deleted now, it is deleted the next time the cluster starts over.
     await leaveGeneration(entry, session).catch(() => undefined);
   });
 }
@@ -73,7 +73,10 @@ async function replay(cluster: Cluster, running: Running): Promise<Rehearsal> {
   return replayed;
 }
 
-/** The live history keeps its name and number, unless a change of history had already claimed the next generation. */
+/**
+ * Deletes the old generation. The live history's row first moves to the new generation, so that it keeps its name and
+ * number, unless a switch to another history has already claimed that generation.
+ */
 async function leaveGeneration(entry: ClusterEntry, session: SessionDb): Promise<void> {
   const shelf = storedShelf(entry.id);
   const rows = await rowsOn(shelf);

@@ -1,4 +1,4 @@
-// Answers “When was it decided?” from the measured odds. It speaks of the runs that were made, and never of certainty.
+// Answers “When was it decided?” from the measured odds. The answer describes the sampled runs and claims no certainty.
 
 import { must } from '../../base/assert.ts';
 import { paragraph, rich, t, type Part } from '../../language/translate.ts';
@@ -20,7 +20,10 @@ import type { Survey } from './work/survey.ts';
 
 export type OddsVerdict =
   | { readonly kind: 'step'; readonly step: Step }
-  /** With `earlier`, all continuations agreed as with `no-chance`, but the search did not reach the run's beginning. */
+  /**
+   * `no-chance` and `earlier` both mean that every continuation ended like the original run. With `earlier`, the search
+   * did not go back to the run's beginning, so chance may have played a part before that.
+   */
   | { readonly kind: 'no-chance' | 'earlier' | 'gradual' };
 
 export function verdictOf(odds: Odds): OddsVerdict {
@@ -58,7 +61,7 @@ function stepHeadline({ survey }: Odds, step: Step, actor: Actor): string {
     : t('The odds jumped at {at}.', { at });
 }
 
-/** Says what else was drawn at the step, or what its draw was up against. */
+/** Describes the other random draws at this step or, if there are none, the election timeout that a rival drew. */
 function besideWords(survey: Survey, step: Step): string | null {
   const [, second, ...more] = step.draws;
   const [, rival] = timeoutsAt(survey, step);

@@ -46,13 +46,13 @@ export const settings: Table<Command, SettingsCommand['type']> = {
       name: v.picklist(changeableSettings, () =>
         t('is not a setting that can change while a cluster runs'),
       ),
-      // Which number it may be is for the setting to say. (tikv/config.ts)
+      // Only the type is checked here. Each setting defines its own valid range. (tikv/config.ts)
       value: v.union([v.number(), v.boolean()], () => t('must be a number, true or false')),
       missed,
     },
     ({ name, value }) => `config set ${name} ${value}`,
   ),
   reseed: entry({ seed: whole(0, SEED_MAX), missed }, ({ seed }) => `reseed ${seed}`),
-  // Nobody types this one, so its line is a comment.
+  // Loom issues this command itself and the console has no verb for it, so it is printed as a comment.
   upgrade: entry({ edition, missed }, (command) => `# upgrade to edition ${command.edition}`),
 };

@@ -1,6 +1,6 @@
-// The histories of one cluster. One is live, and the others wait on its shelf. Every change of history has three steps:
-// run to the new moment aside, store both histories in one transaction, and only then go on in the new one. A failure
-// in the first two steps changes nothing. (histories.md)
+// Manages the histories of one cluster. One is live, and the others are stored on the cluster's shelf. A switch has
+// three steps: replay a separate copy of the cluster to the new moment, store both histories in one transaction, and
+// only then make the copy live. A failure in the first two steps changes nothing. (histories.md)
 
 import { must } from '../../base/assert.ts';
 import { equalPlain } from '../../base/plain.ts';
@@ -40,11 +40,11 @@ import {
   type Shelf,
 } from './shelf.ts';
 
-/** A cluster at a destination, which nobody has seen yet. */
+/** A separate copy of the cluster that has been replayed to a destination, but is not live yet. */
 export interface Draft {
   readonly conductor: Conductor;
   readonly dropped: readonly string[];
-  /** Makes it the live history, once `store` has succeeded. The old one stands still from the call on. */
+  /** Calls `store`, and makes this draft the live history if that succeeds. Meanwhile the old one does not advance. */
   enter<T>(store: () => Promise<Read<T>>): Promise<Read<T>>;
 }
 
@@ -52,23 +52,23 @@ export interface HistoryHost<D extends Draft = Draft> extends HistoryPlace {
   draft(destination: Destination): Promise<Read<{ readonly draft: D }>>;
 }
 
-/** The cluster goes on in `history`. `dropped` describes the later commands that an undo left out. */
+/** The result of a switch from `left` to `history`. `dropped` describes the later commands that an undo left out. */
 export interface Switched {
   readonly history: History;
   readonly left: History;
   readonly dropped: readonly string[];
 }
 
-/** A command of the live history. */
+/** Identifies a command in the live history by its time and content. */
 export type GivenAt = Pick<TimedCommand, 'at' | 'command'>;
 
-/** Decides, from the row of the live history and all rows, what the two rows are after a switch. */
+/** Computes the two rows that a switch stores: one for the history being left, and one for that being entered. */
 type Rows = (
   live: NumberedHistory,
   rows: readonly NumberedHistory[],
 ) => Read<{ readonly left: NumberedHistory; readonly entered: NumberedHistory }>;
 
-/** Loom records these by itself. */
+/** Loom records these commands on its own, so Undo skips them when it looks for the user's last action. */
 const NOT_GIVEN: ReadonlySet<Command['type']> = new Set(['upgrade', 'power-cut', 'crash']);
 
 const missing = (number: number): Refused =>
@@ -96,7 +96,10 @@ export class Histories<D extends Draft = Draft> {
     return putRecording(shelf, row, conductor.recording(), conductor.hash());
   }
 
-  /** Brings the live history's row up to date, if it has one or `always`. Call it before the cluster starts over. */
+  /**
+   * Updates the live history's stored row. If there is none, it creates one only if `always` is set. Call this before
+   * the cluster starts over.
+   */
   async store(always = false): Promise<void> {
     const { live } = this.#host.generations();
     const rows = await this.#host.shelf('read', numberedRows);
@@ -106,7 +109,7 @@ export class Histories<D extends Draft = Draft> {
     if (row !== undefined) await this.#host.shelf('write', (shelf) => this.#storeLive(shelf, row));
   }
 
-  /** Runs aside to a past moment of the live history. */
+  /** Creates a draft at a past moment of the live history. */
   async draftAt(cut: Cut): Promise<Read<{ readonly draft: D }>> {
     const conductor = this.#host.conductor();
     const begins = conductor.recording().cluster.begins ?? 0;
@@ -121,7 +124,7 @@ export class Histories<D extends Draft = Draft> {
     return this.#host.draft({ recording: conductor.recording(), cut });
   }
 
-  /** Runs aside to the present, for a caller that wants to try something out in this edition. */
+  /** Creates a draft at the present moment, on which the caller can try something out under the given edition. */
   async draftOfNow(edition: number): Promise<D | null> {
     const made = await this.#host.draft({ recording: this.#host.conductor().recording() });
     if (!made.ok) return null;
@@ -129,7 +132,7 @@ export class Histories<D extends Draft = Draft> {
     return made.draft;
   }
 
-  /** Goes on in a draft, as a new history. */
+  /** Makes the draft live as a new history. */
   branch(
     draft: D,
     facts: Pick<NumberedHistory, 'name' | 'line'> & { readonly from: Micros },
@@ -193,7 +196,7 @@ export class Histories<D extends Draft = Draft> {
     return made.ok ? this.branch(made.draft, { from: cut.at }) : made;
   }
 
-  /** Begins a new history with this recording, and goes on at its end. */
+  /** Begins a new history from this recording, and continues from its end. */
   async adopt(given: unknown, name: string): Promise<Read<Switched>> {
     const read = readRecording(given);
     if (!read.ok) return read;
@@ -209,7 +212,7 @@ export class Histories<D extends Draft = Draft> {
     return made.ok ? this.branch(made.draft, { from, ...named(name) }) : made;
   }
 
-  /** Returns to a history, and goes on at its end. */
+  /** Switches to a stored history, and continues from its end. */
   async open(number: number): Promise<Read<Switched>> {
     const found = (await this.list()).find((history) => history.number === number);
     if (found === undefined) return missing(number);
@@ -223,7 +226,7 @@ export class Histories<D extends Draft = Draft> {
     const made = read.ok ? await this.#host.draft({ recording: read.recording }) : read;
     if (!made.ok) return made;
     return this.#enter(made.draft, (live, rows) => {
-      // Another tab may have deleted it, or its parent, meanwhile.
+      // Look the row up again, because another tab may have deleted this history or its parent during the replay.
       const row = rows.find(({ key }) => key === found.key);
       if (row === undefined) return missing(number);
       const { undone: _no, ...entered } = row;
@@ -232,8 +235,8 @@ export class Histories<D extends Draft = Draft> {
   }
 
   /**
-   * Replays the live history up to now without one command's action, by default the newest. The result keeps the number and name
-   * of the live history, and the one with the command is kept as undone.
+   * Replays the live history without the action that contains the command `which`, or by default without the newest
+   * action. The result takes over the live history's number and name. The original is kept and marked as undone.
    */
   async undo(which: GivenAt | null = null): Promise<Read<Switched>> {
     const recording = this.#host.conductor().recording();
@@ -265,7 +268,7 @@ export class Histories<D extends Draft = Draft> {
     });
   }
 
-  /** An empty name gives the history its number back. */
+  /** An empty name restores the default, such as `History 2`. */
   rename(number: number, name: string): Promise<Read<unknown>> {
     return this.#host.shelf('write', async (shelf) => {
       const rows = await fixNumbers(shelf);

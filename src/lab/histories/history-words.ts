@@ -5,7 +5,10 @@ import { clock } from '../../projections/state/format.ts';
 import type { NumberedHistory } from './shelf.ts';
 import { type History, historyName } from './history.ts';
 
-/** What sets it apart, such as `from 5.000 s: kill s1`. The page hides the lines while one of them may name a secret rule. */
+/**
+ * Describes where a history branched off, such as `from 5.000 s: kill s1`. The page sets `hidesLines` to omit the
+ * command while it could reveal a secret rule.
+ */
 export function originWords({ undone, from, line }: NumberedHistory, hidesLines = false): string {
   if (undone !== undefined && !hidesLines) return t('before you undid {line}', { line: undone });
   if (from === undefined) return t('from the beginning');
@@ -24,11 +27,11 @@ export const historyFacts = (history: NumberedHistory, hidesLines = false): stri
         time: clock(history.until),
       });
 
-/** The answer to `histories`. */
+/** The output of the console command `histories`. */
 export const historiesText = (histories: readonly History[]): string =>
   histories.map(listLine).join('\n');
 
-/** What is said when a history begins. */
+/** The message that announces a new history. */
 export const begunWords = (history: History, left: History): string =>
   t('{history} begins at {time} s. {left} is kept.', {
     history: historyName(history),

@@ -1,4 +1,4 @@
-// A history as people and programs see it.
+// Lists and names a cluster's histories, for the page, the console and other programs.
 
 import { t } from '../../language/translate.ts';
 import { nextNumber, numberedRows, type WithShelf, type NumberedHistory } from './shelf.ts';
@@ -6,20 +6,20 @@ import type { Conductor } from '../../sim/conductor.ts';
 import { refuse } from '../recording/recording-format.ts';
 import type { Refused } from '../verbs/refusals.ts';
 
-/** `live` marks the one that runs. Its `commands` and `until` are those of the moment at which it was listed. */
+/** `live` is true for the running history, whose `commands` and `until` are as of the time it was listed. */
 export type History = NumberedHistory & { readonly live: boolean };
 
-/** Where a cluster runs. */
+/** Gives access to a running cluster and its stored histories. */
 export interface HistoryPlace {
   readonly shelf: WithShelf;
   conductor(): Conductor;
-  /** The generation that the live history runs in, and the one that the next will. */
+  /** Returns the live history's generation, and the generation that the next history will get. */
   generations(): { readonly live: number; readonly next: number };
   /** Milliseconds since 1970. */
   date(): number;
 }
 
-/** All histories, with the live one, in the order of their numbers. */
+/** Returns all histories, including the live one, sorted by number. */
 export async function listHistories(place: HistoryPlace): Promise<History[]> {
   const rows = await place.shelf('read', numberedRows);
   const live = liveRow(place, rows);
@@ -29,7 +29,7 @@ export async function listHistories(place: HistoryPlace): Promise<History[]> {
     .toSorted((a, b) => a.number - b.number);
 }
 
-/** The live history has no stored row until it is named or left. */
+/** Returns an up-to-date row for the live history, which may have no stored row until it is renamed or left. */
 export function liveRow(place: HistoryPlace, rows: readonly NumberedHistory[]): NumberedHistory {
   const { live: generation } = place.generations();
   const { commands, now: until } = place.conductor();

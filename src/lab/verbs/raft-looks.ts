@@ -12,7 +12,7 @@ import type { Args } from '../syntax/line-args.ts';
 import { looks, type Verb } from './verb.ts';
 import { ruleById } from '../../tikv/node/all-rules.ts';
 
-/** tikv-ctl names its arguments: `raft log -r 1 -i 8`. */
+/** Skips the flag `name` if it is present, so that tikv-ctl's syntax works too: `raft log -r 1 -i 8`. */
 function optional(args: Args, name: string): Args {
   args.has(name);
   return args;
@@ -33,7 +33,7 @@ export const switchNamed = (args: Args): string =>
 const notARule = (word: string): string =>
   paragraph([t('`{word}` is not a rule.', { word }), ruleNaming()]);
 
-/** How rules are named. */
+/** A hint for error messages that explains how to name a rule. */
 export const ruleNaming = (): string =>
   t('Use {mutations}, or a name such as raft/vote-log.', { mutations: mutationRanges() });
 
@@ -72,7 +72,7 @@ export const RAFT_LOOK_VERBS: readonly Verb[] = [
   },
 ];
 
-/** This one is about the data, not about Raft. Scripts use the word `history`, so it keeps its released name. */
+/** Lists client operations, and is unrelated to `histories`. It keeps its name because existing scripts use it. */
 export const OPERATION_HISTORY: Verb = {
   usage: 'history [KEY]',
   what: () => t('Lists all operations of clients and how they ended, or those on one key.'),

@@ -121,7 +121,7 @@ function config(args: Args): Action {
   return does({ type: 'config-set', name, value });
 }
 
-/** A part as PD divides its settings, all of them, or one. */
+/** Handles `config show`, which prints all settings, a single one, or PD's `replication` or `schedule` section. */
 function shown(args: Args): Action {
   const part = (['replication', 'schedule'] as const).find((each) => args.has(each)) ?? null;
   const isAll = part === null && (args.has('all') || args.done);
@@ -137,7 +137,7 @@ const VALUE_ADVICE = {
   switch: () => t('Use true or false.'),
 };
 
-/** Milliseconds, as settings hold them, of `15000` and of `15s`. */
+/** Parses a setting's value, or returns null if it is malformed. A duration such as `15s` becomes milliseconds. */
 function valueOf(text: string, { unit }: Setting): number | boolean | null {
   if (unit === 'switch') return /^true$/i.test(text) ? true : /^false$/i.test(text) ? false : null;
   const time = unit === 'ms' ? durationOf(text) : null;

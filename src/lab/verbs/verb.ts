@@ -20,7 +20,7 @@ import type { Edit } from '../../sim/rebase.ts';
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
 import type { FigureName } from '../../projections/pictures/views/names.ts';
 
-/** Without a Region, a figure is about the first one, or on the page about the one in focus. */
+/** If `region` is null, the text describes the first Region, and the page draws the Region that is in focus. */
 interface FigureLook {
   readonly type: 'figure';
   readonly name: FigureName;
@@ -30,11 +30,11 @@ interface FigureLook {
 interface InsideLook {
   readonly type: 'inside';
   readonly store: NodeId;
-  /** Without a Region, it is the store's first one. */
+  /** Null selects the store's first Region. */
   readonly region: RegionId | null;
 }
 
-/** What was looked at, for callers that can show it better than as text. */
+/** The structured result of a query, for callers that can display more than plain text. */
 export type Look =
   | { readonly type: 'versions'; readonly key: Bytes }
   /** All keys at one timestamp. */
@@ -45,7 +45,7 @@ export type Look =
   | { readonly type: 'traffic'; readonly measure: TrafficMeasure; readonly bottleneck: Bottleneck }
   | FigureLook
   | (InsideLook & { readonly region: RegionId })
-  /** Null: all words. */
+  /** If `word` is null, the help covers all verbs. */
   | { readonly type: 'help'; readonly word: string | null };
 
 /** Run, stop, or run at another speed, in virtual microseconds per wall second. */
@@ -77,9 +77,12 @@ export type CommandChange =
   /** For `kill c1 at STEP`, whose moment is a step of a commit and not a time. */
   | { readonly type: 'step'; readonly index: number; readonly step: CommitStep };
 
-/** What a line asks for. */
+/** The result of parsing a console line. */
 export type Action =
-  /** `note` goes into the answer, not into the recording. A function gets the world before the command. */
+  /**
+   * `note` is added to the answer, but is not recorded. If it is a function, it receives the world as it was before the
+   * command.
+   */
   | {
       readonly type: 'command';
       readonly command: Command;
@@ -95,11 +98,11 @@ export type Action =
       readonly within: Micros | null;
     }
   | { readonly type: 'step'; readonly stopsBefore?: true }
-  /** The commands that take the newest fault back. */
+  /** Issues the commands that reverse the most recent fault. */
   | { readonly type: 'undo' }
   | { readonly type: 'histories'; readonly request: HistoryRequest }
   | { readonly type: 'help'; readonly word: string | null }
-  /** Something is looked up: that is not recorded, and changes nothing. */
+  /** A query, which changes nothing and is not recorded. `tell` produces its answer. */
   | {
       readonly type: 'look';
       readonly tell: (asked: Asked) => string | Promise<string>;
@@ -110,11 +113,11 @@ export type Action =
   | { readonly type: 'traffic'; readonly seconds: number }
   | FigureLook
   | InsideLook
-  /** Null asks for the list of commands. */
+  /** If `change` is null, the answer lists the run's commands. */
   | { readonly type: 'what-if'; readonly change: Change | null }
   /** The transfer runs in separate clusters and does not affect this one. */
   | { readonly type: 'compare'; readonly transfer: TransferToCompare }
-  /** For the page, which runs time itself. */
+  /** The page carries out this action, because it controls how fast virtual time passes. */
   | { readonly type: 'pace'; readonly pace: Pace }
   /** A link to the recording up to a past moment, or up to now if `at` is null. */
   | { readonly type: 'link'; readonly at: Micros | null }
@@ -123,20 +126,20 @@ export type Action =
 export type CommandAction = Extract<Action, { type: 'command' }>;
 
 export interface Verb {
-  /** Its own word comes first. */
+  /** The verb's syntax, starting with its name. */
   readonly usage: string;
   readonly aliases?: readonly string[];
   /** What it does, in one sentence. */
   readonly what: () => string;
-  /** A line that runs on a cluster of three stores; help puts names of this moment into it. */
+  /** A line that works on a cluster of three stores. `help` substitutes a real message and the current leader. */
   readonly example: string;
   /** Lines that have to come before the example. */
   readonly before?: readonly string[];
-  /** @throws LineProblem where the arguments make no sense. */
+  /** @throws LineProblem if the arguments are invalid. */
   readonly read: (args: Args, client: NodeId) => Action;
 }
 
-/** An action that is a command. */
+/** Wraps a command in an action. */
 export const does = (command: Command): CommandAction => ({ type: 'command', command });
 
 /** An action that only looks something up in the world. */
@@ -154,7 +157,7 @@ const ANY_NODE = ['store', 'pd', 'client'] as const;
 
 export const anyNode = (args: Args): NodeId => args.node(ANY_NODE);
 
-/** TiKV does not allow an empty key either. */
+/** Reads a key, and rejects an empty one, as TiKV does. */
 export function key(args: Args, what: Argument = 'key'): Bytes {
   const token = args.key(what);
   if (token.bytes === '') throw new LineProblem(t('A key must have at least one byte.'), token);

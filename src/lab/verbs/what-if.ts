@@ -1,4 +1,4 @@
-// The console line that asks what would have happened with one command changed, or with a rule off. It is not recorded.
+// The `what-if` verb asks what would have happened with one command changed or a rule off. It is not recorded.
 
 import { t } from '../../language/translate.ts';
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';

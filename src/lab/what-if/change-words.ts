@@ -12,13 +12,13 @@ import type { Change, CommandChange } from '../verbs/verb.ts';
 import { type RecordedAction, changedCommand, stepOf } from './change.ts';
 
 export interface ChangeWords {
-  /** `What if you had not killed S1?` */
+  /** The change as a question, such as `What if you had not killed S1?` */
   readonly question: string;
   /** The other history's name: `Without the kill`. */
   readonly name: string;
-  /** `you kill S1` */
+  /** The first event that differs between the two histories, such as `you kill S1`. */
   readonly firstDifference: string;
-  /** `the kill` */
+  /** A short name for what is changed, such as `the kill`. */
   readonly noun: string;
 }
 
@@ -48,7 +48,7 @@ export function changeWords(recording: Recording, change: Change, voice = OWN_VO
   return { noun, firstDifference, question: moved(when), name: capital(name) };
 }
 
-/** `two steps earlier`, `at the same time`. */
+/** Describes how far a command was moved, such as `two steps earlier` or `at the same time`. */
 function whenWords(
   { at, command }: TimedCommand,
   change: Exclude<CommandChange, { type: 'remove' }>,
@@ -77,7 +77,7 @@ interface Deed extends Pick<ChangeWords, 'noun' | 'firstDifference'> {
   readonly moved: (when: string) => string;
 }
 
-/** The present tense agrees with its subject, so those messages also ask whether the actor is you. */
+/** Who gave the command. Messages need `isYou` to choose the verb form: “you kill”, but “the lesson kills”. */
 interface Who {
   readonly actor: string;
   readonly isYou: boolean;

@@ -15,7 +15,7 @@ import { brokenName } from '../../projections/topics/rules/mutation-words.ts';
 import { ruleIdOf } from '../../sim/broken-rules.ts';
 
 export interface RecordedAction extends TimedCommand {
-  /** The action goes by the first command that the visitor asked for. */
+  /** Identifies the action: the index of its first command that the visitor asked for. */
   readonly index: number;
   readonly asked: readonly Command[];
 }
@@ -46,7 +46,10 @@ export const changedCommand = (
 export const changedPart = ({ commands }: Recording, change: Change): number[] =>
   change.type === 'rule-off' ? [] : ownPartOf(commands, change.index);
 
-/** The stretch around `at` into which the action cannot move. Nothing interrupts a setup, and no action comes before its own. */
+/**
+ * Returns the time span around `at` into which the action at `index` cannot be moved, or null if `at` is allowed. An
+ * action cannot interrupt the setup commands of another action, or come before its own setup.
+ */
 export function closedAround(
   { commands }: Recording,
   index: number,
@@ -133,8 +136,8 @@ export const commandsWith = (
   );
 
 /**
- * Runs the recording with the change. A removed action keeps its setup, because later actions rely on it. Every index that
- * this reports is one of `recording`.
+ * Runs the recording with the change. A removed action keeps its setup, because later actions rely on it. All reported
+ * command indexes refer to the original `recording`.
  */
 export async function runChanged(
   recording: Recording,
@@ -169,7 +172,8 @@ export async function runChanged(
 /** The instant before which both histories are the same. */
 export function forkOf(recording: Recording, change: Change): Micros {
   if (change.type === 'rule-off') {
-    // Nothing may interrupt a setup, so the rule goes off before it, or after it if the run begins with it.
+    // A setup must not be interrupted, so the rule is switched off just before it. If the run begins with that setup,
+    // the rule is switched off at its end instead.
     const setup = closedAround(recording, recording.commands.length, change.at);
     return setup === null ? change.at : setup.from > 0 ? setup.from - 1 : setup.to;
   }

@@ -34,7 +34,7 @@ export interface WhatIfVerdict {
   readonly more: readonly string[];
 }
 
-/** An operation of your run, and the same one in the other history. Null: it was refused there. */
+/** An operation in the original run, and its counterpart in the changed run, which is null if it was refused there. */
 type Twins = readonly [yours: Asked, other: Asked | null];
 
 /** One difference. It may follow “But”, or be a sentence of its own. */
@@ -48,7 +48,7 @@ const afterName = (text: string): Clause => ({ text, beginsWithName: true });
 const inOwnWords = (text: string): Clause => ({ text, beginsWithName: false });
 
 const NAMED = 3;
-/** Latency is random, so any change moves all later waits a little. Smaller differences than this are not news. */
+/** The smallest difference in waiting time to report. Latency is random, so any change shifts later waits a bit. */
 const NOTICEABLE: Micros = 50_000;
 
 /** `removed` has the ids of the operations that the change leaves out. */
@@ -153,7 +153,7 @@ const RUNS: Readonly<Record<Actor, () => string>> = {
   experiment: () => t('the experiment’s run'),
 };
 
-/** `harm` is what went wrong with the first invariant, if Loom has words for it. */
+/** Names the invariants in `checks`. `harm` describes a violation of the first one, if Loom has a text for it. */
 function invariantsWords([name, ...others]: readonly string[]): {
   checks: string;
   harm: string | null;
@@ -169,7 +169,7 @@ function invariantsWords([name, ...others]: readonly string[]): {
   return { checks, harm: brokenClause(name) };
 }
 
-/** Under traffic, nearly every value differs after any change, and the rate is what the visitor asks about. */
+/** Compares the throughput under traffic. It says more than the data, nearly all of which differs after any change. */
 function rateClauses(yours: Outcome, other: Outcome): Clause[] {
   if (trafficLoad(yours.world) === null && trafficLoad(other.world) === null) return [];
   const doneIn = ({ world }: Outcome): number => Math.round(measureTraffic(world, 3).done);
@@ -218,7 +218,7 @@ function lockClauses(pairs: readonly KeyPair[]): Clause[] {
 
 type Ending = 'ok' | 'failed' | 'undetermined' | 'abandoned' | 'open' | 'refused';
 
-/** By the ending in the other history. `instead` names the ending in your run. */
+/** Keyed by how the operation ends in the changed run. `instead` describes how it ended in the original run. */
 const WOULD_END: Readonly<Record<Ending, (request: string, instead: string) => string>> = {
   ok: (request, instead) =>
     t('{request} would have succeeded instead of {instead}', { request, instead }),

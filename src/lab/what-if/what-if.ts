@@ -33,7 +33,7 @@ import { printCommand } from '../commands/print-command.ts';
 export type Side = 'yours' | 'other';
 
 export interface WhatIfOptions {
-  /** Whose run the sentences say it is, and whether they may name a broken rule. */
+  /** Determines who the sentences say gave the commands, and whether they may name a broken rule. */
   readonly voice?: Voice;
   /** Called with the share of the work that is done, from 0 to 1. It may yield the thread, or throw to cancel. */
   readonly onProgress?: (share: number) => void | Promise<void>;
@@ -52,7 +52,7 @@ export interface Compared extends ChangeWords, WhatIfVerdict {
 
 export type WhatIf = Compared & Readonly<Record<Side, Outcome & { readonly rebased: Rebased }>>;
 
-/** The change must be one for which `changeProblem` finds nothing. */
+/** The caller must first validate the change with `changeProblem`. */
 export async function whatIf(
   recording: Recording,
   change: Change,
@@ -62,7 +62,7 @@ export async function whatIf(
   const part = changedPart(recording, change).flatMap((i) => recording.commands[i] ?? []);
   const fork = forkOf(recording, change);
   const end = recording.end?.at ?? changed?.at ?? fork;
-  /** A request that was moved is still the same operation. */
+  /** An operation's id includes its time. A moved request keeps its original id, so that the runs can be matched. */
   const movedIds = (at: Micros, command: Command): string => {
     const id = operationId(at, command);
     const moved =
@@ -97,7 +97,8 @@ export async function whatIf(
     ({ command, index }) =>
       !givesAway(command, voice) && !isSetup(recording.commands[index ?? -1] ?? {}),
   );
-  // A write that took the other kind has other operations, so only its data is compared.
+  // Moving a write across the conversion of the sample keys can turn it from raw to transactional, or the reverse. Its
+  // operations then have no counterparts in the changed run, so only the resulting data is compared.
   const isTurned = changed !== null && replaced.has(changed.index) && !leftOut.has(changed.index);
   const removed =
     change.type === 'remove' || isTurned
@@ -135,7 +136,7 @@ function headingOf(recording: Recording, { change, fork }: Compared): string {
       });
 }
 
-/** The answer of the console and the command line. */
+/** Formats the comparison for the console and the command line. */
 export function whatIfLines(recording: Recording, compared: Compared): string[] {
   const { question, fork, firstDifference, dropped, sentence, more } = compared;
   return [

@@ -1,4 +1,4 @@
-// Why three stores need one leader, and how they get it: timers, votes and heartbeats. Pre-votes are left to a later lesson.
+// Why three stores need one leader, and how timers, votes and heartbeats provide one. A later lesson covers pre-votes.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { timerHandle } from './timer-handles.ts';
@@ -42,7 +42,7 @@ export const elect = defineScene({
           'mutate raft/vote-once on',
           'set-timer s1 {{$s1}}ms s2 {{$s2}}ms',
           'wait 1400ms',
-          // A client cannot be told which store to use, so it is kept away from the other one.
+          // A write cannot be directed to a store, so cut each client's link to the store that it should avoid.
           'cut c1 s2',
           'cut c2 {{$avoided}}',
           'c1: put ann 70',

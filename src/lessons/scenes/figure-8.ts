@@ -1,9 +1,9 @@
-// Why an entry on a majority of disks may still not be committed: figure 8 of the Raft paper, with TiKV’s rules and stores.
+// Why an entry on a majority of disks may still not be committed: figure 8 of the Raft paper, played on TiKV's stores.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 
 const TIMERS = 'set-timer s2 60s s3 60s s4 60s';
-/** Its append messages are held; each of these loses one. */
+/** Drops one of the append messages from S5 that the lesson is holding back. */
 const DROP_FROM_S5 = "drop {messages().find(m => m.kind == 'append' && m.from == 's5').id}";
 const WITH_WINNERS = ['terms', 'winners'];
 

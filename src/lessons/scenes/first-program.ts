@@ -1,5 +1,5 @@
-// A first program: the requests that TiKV's official client sends for one transfer. A script cannot read an answer, so
-// it names the timestamps that PD gives in this run, and its steps check them.
+// A first program: the requests that TiKV's official client sends for one transfer. A script cannot use a response in a
+// later request, so the timestamps that PD returns in this run are hard-coded, and the steps check them.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 
@@ -8,7 +8,7 @@ const COMMIT_TS = 694681601;
 
 const ANSWER = "last('client/outside-answered').answer";
 
-/** The console reads backslashes before JSON does. */
+/** The console unescapes the string before it is parsed as JSON, so backslashes must be doubled. */
 const quoted = (message: object): string =>
   `'${JSON.stringify(message).replaceAll('\\', '\\\\').replaceAll('\xfb', '\\xfb')}'`;
 
@@ -27,7 +27,7 @@ function toStore(store: number, rpc: string, request: object): string {
 
 const TSO = toPd('Tso', { type: 'tso', count: 1 });
 
-/** As PD gets it: with the prefix of transactional keys, padded to a group of eight bytes. */
+/** The key `ann` as it is sent to PD: with the prefix of transactional keys, and padded to a group of eight bytes. */
 const ENCODED_ANN = 'xann\0\0\0\0\xfb';
 
 const READ_BOTH = toStore(1, 'KvBatchGet', {

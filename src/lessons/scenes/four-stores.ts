@@ -13,7 +13,7 @@ export const fourStores = defineScene({
   seed: 1,
   cluster: {
     stores: 7,
-    // PD must neither replace a dead store nor move a replica while the learner looks at it.
+    // PD must not replace a dead store or move a replica on its own during the lesson.
     config: {
       'replication.max-replicas': 3,
       'pd.max-store-down-time': 3_600_000,

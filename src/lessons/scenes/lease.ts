@@ -1,4 +1,4 @@
-// A leader is cut off. While its lease is valid it answers reads alone; after that, no answer is better than an old one.
+// A leader is cut off. It serves reads alone until its lease expires, and then stops rather than risk a stale answer.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

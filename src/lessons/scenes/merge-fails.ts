@@ -1,4 +1,4 @@
-// A merge whose target splits first. The frozen source can never join it, so a majority of its replicas roll the merge back.
+// A merge's target splits first. The frozen source can never join it, so a majority of its replicas ask to roll back.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STEADY } from './accounts.ts';

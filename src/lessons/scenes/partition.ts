@@ -1,4 +1,5 @@
-// A network partition: an old leader without a majority, a new one with it, and an entry that only the smaller side has.
+// A network partition leaves the old leader in the minority, with an entry that it cannot commit. The majority elects a
+// new leader.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

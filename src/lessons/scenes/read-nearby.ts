@@ -4,14 +4,14 @@ import { defineScene, type HandleSource } from '../../scenes/scene-format.ts';
 
 const ZONES = { s1: 'west', s2: 'west', pd: 'west', c1: 'west', s3: 'east', c2: 'east' };
 const CUT = 'partition zone=west|zone=east';
-/** This is long enough for two rounds, so a follower that hears its leader catches up. */
+/** Long enough for two resolved-ts rounds, so that a connected follower's safe timestamp catches up. */
 const TWO_ROUNDS = '2400ms';
 
 const took = (op: number): string => `op(${op}).at - op(${op}).started`;
 const servedByS3 = (op: number): string =>
   `op(${op}).ok && op(${op}).to == 's3' && op(${op}).attempts == 1`;
 
-/** The handle has a place every half second, from `oldest` seconds ago to now. */
+/** A handle that sets the read's age in steps of half a second, from `oldest` seconds ago to now. */
 const readAgo = (start: number, oldest: number): HandleSource => ({
   name: '$ago',
   on: 'read',
@@ -48,7 +48,7 @@ export const readNearby = defineScene({
       'network.jitter': 0,
       'disk.fsync-jitter': 0,
       'schedule.leader-schedule-limit': 0,
-      // Neither a trimmed log nor a retry of the held commit distracts from the reads.
+      // Prevent log compaction and retries of the held commit, which would distract from the reads.
       'raftstore.raft-log-gc-threshold': 50,
       'raftstore.raft-log-gc-count-limit': 250,
       'client.rpc-timeout': 10_000,

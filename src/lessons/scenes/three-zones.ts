@@ -3,7 +3,7 @@
 import { defineScene } from '../../scenes/scene-format.ts';
 import { powerOf, thenWrite } from './store-power.ts';
 
-/** Milliseconds between stores, one way. */
+/** The one-way latency between each pair of stores, in milliseconds. */
 const DISTANCES: readonly (readonly [string, string, number])[] = [
   ['s1', 's2', 1],
   ['s3', 's4', 1],
@@ -20,7 +20,7 @@ const LINKS = DISTANCES.flatMap(([a, b, ms]) => [
   { latency: { from: a, to: b, ms } },
   { latency: { from: b, to: a, ms } },
 ]);
-/** Milliseconds between the newest proposal and its commit, where the leader is; whole. */
+/** The milliseconds that the leader, S1, took to commit its newest proposal. `COMMITTED_AFTER` rounds them down. */
 const TOOK =
   "(last('raft/committed', e => e.node == 's1').t - last('raftstore/proposed', e => e.node == 's1').t)";
 const COMMITTED_AFTER = `${TOOK} - ${TOOK} % 1`;

@@ -1,4 +1,4 @@
-// Two pessimistic transactions wait for each other, and the store that sees the circle refuses the last one.
+// Two pessimistic transactions wait for each other. The deadlock detector rejects the request that closes the cycle.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { ACCOUNTS, linesOf, RACE_IN_BANK, startOfC2, WAIT_FOR_C2 } from './race-setup.ts';
@@ -83,7 +83,7 @@ export const txnDeadlock = defineScene({
           '{{$finish}}',
           "wait until {client('c2').open.length == 0}",
         ],
-        // A deadlock stays in the picture. Without one, c2 goes on to its commit.
+        // After a deadlock, do nothing, so that the picture keeps showing it. Otherwise, c2 commits.
         bind: { $finish: "seen('txn/deadlock-found') ? 'wait 0ms' : 'c2: commit'" },
         goal: {
           when: "!seen('txn/deadlock-found') && seen('txn/lock-wait-started')",

@@ -3,11 +3,11 @@
 import { defineScene } from '../../scenes/scene-format.ts';
 import { ALL_DONE, linesOf, RACE_IN_BANK, startOfC2, WAIT_FOR_C2 } from './race-setup.ts';
 
-/** A transaction with such a name begins a new round of the figure. */
+/** Resets the balances. If `name` starts with `setup` or `reset`, the race figure begins a new round. */
 const refill = (name: string): string[] =>
   linesOf('c1', [`begin as ${name}`, 'put ann 100', 'put bob 100', 'put joe 100', 'commit']);
 
-/** c1 begins its transfer when its refill ends, and this holds a tenth of a second later. */
+/** A condition that holds from 100 ms after the refill's commit, `op`, ends. By then c1 has begun its transfer. */
 const soonAfter = (op: number): string => `op(${op}).ended && now >= op(${op}).at + 100`;
 
 const SETTLED = `${ALL_DONE} && locks().length == 0`;
@@ -42,7 +42,7 @@ export const txnLockFirst = defineScene({
   script: [
     {
       id: 'two-clients',
-      // c2 learns where the Region is beforehand, so that only the race sets the clients apart.
+      // c2's read caches the Region's location, so that a PD lookup does not slow c2 down in the race.
       do: [...refill('setup'), 'c1: move 30 ann bob', 'c2: get route'],
       until: soonAfter(5),
       within: '15s',

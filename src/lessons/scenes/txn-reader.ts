@@ -1,4 +1,4 @@
-// A reader at a lock: it does not wait, it pushes the commit behind its own read.
+// A reader that meets a lock does not wait. It forces the writer to commit at a timestamp later than the read's.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { ACCOUNTS_APART, ALL_DONE, RACE_IN_BANK, startOfC2, WAIT_FOR_C2 } from './race-setup.ts';
@@ -80,7 +80,7 @@ export const txnReader = defineScene({
         ],
         answer: "op(8).value == '100' ? 'old' : 'new'",
         rule: 'All reads of a transaction see the same moment.',
-        // The client answers from its cache, so only the first read asked the rule.
+        // The client serves the second read from its cache, so the rule was evaluated only for the first.
         decidedBy: { rule: 'mvcc/version-visible', step: 'reads' },
       },
       do: ['c2: get ann'],
@@ -99,7 +99,7 @@ export const txnReader = defineScene({
           WAIT_FOR_C2,
           'c2: begin as B',
           'c2: get ann',
-          // The commit is held as long as in the lesson, whenever c2 starts.
+          // Hold the commit for as long as the lesson did, no matter when c2 starts.
           'wait until {now >= op(5).started + 1100}',
           'release all',
           `wait until {${ALL_DONE} && locks().length == 0}`,

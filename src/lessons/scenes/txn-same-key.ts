@@ -10,7 +10,7 @@ export const txnSameKey = defineScene({
   minutes: 4,
   seed: 3,
   ...RACE_IN_BANK,
-  // Cash leaves the bank, so it has no total to keep.
+  // Withdrawals change the total, so this lesson declares no accounts whose sum must stay the same.
   cluster: { ...RACE_IN_BANK.cluster, accounts: [] },
   script: [
     {
@@ -91,7 +91,7 @@ export const txnSameKey = defineScene({
         say: 'Drag c2’s start to the right, until it gets through at its first attempt.',
         from: 'both-read',
         handles: [startOfC2(0)],
-        // Only a transfer starts over by itself, so each client's cash goes to a wallet of its own.
+        // Only `move` retries after a conflict, so each withdrawal is modeled as a transfer to the client's wallet.
         do: [
           ...linesOf('c1', ['begin as setup2', 'put wallet1 0', 'put wallet2 0', 'commit']),
           `wait until {${ALL_DONE}}`,

@@ -1,4 +1,4 @@
-// Two timestamps: one decides what a transaction reads, the other who reads what it wrote.
+// The start timestamp decides what a transaction reads, and the commit timestamp decides who sees its writes.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { BANK, TWO_REGIONS } from './accounts.ts';
@@ -46,7 +46,7 @@ export const txnTimestamps = defineScene({
       within: '5s',
       expect: ["txn('A').commitTs > txn('B').startTs"],
       bind: { $commit: "position(txn('A').commitTs)" },
-      // The bars of `versions` would answer the question that follows.
+      // The `versions` picture would give away the answer to the next question.
       picture: 'locks',
       highlight: ['mark:records'],
       title: 'The transfer commits at a second timestamp.',

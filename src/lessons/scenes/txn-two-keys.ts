@@ -3,7 +3,7 @@
 import { defineScene } from '../../scenes/scene-format.ts';
 import { BANK, KEYS_APART, TWO_REGIONS } from './accounts.ts';
 
-/** A follower that lags would show another state than the sentence names. */
+/** All replicas have caught up. A lagging follower would make the picture contradict the step's text. */
 const ALL_APPLIED = 'regions().every(r => r.stores.every(s => peer(s, r.id).applied == r.applied))';
 
 export const txnTwoKeys = defineScene({
@@ -17,7 +17,7 @@ export const txnTwoKeys = defineScene({
   script: [
     {
       ...TWO_REGIONS,
-      // By then the split is no longer marked as news.
+      // Wait until the picture no longer marks the split as recent.
       until: `now >= 8000 && ${TWO_REGIONS.until}`,
       highlight: ['key:ann', 'key:bob'],
       title: 'Half a transfer loses money.',
@@ -25,7 +25,7 @@ export const txnTwoKeys = defineScene({
     },
     {
       id: 'two-regions',
-      // Every version counts as a key, so the transfer would split the Regions again.
+      // Raise the split limits. Every version counts as a key, so the transfer would otherwise cause more splits.
       do: [
         'config set coprocessor.region-max-keys 24',
         'config set coprocessor.region-split-keys 16',

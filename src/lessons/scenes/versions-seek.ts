@@ -1,4 +1,5 @@
-// Versions are rows of the ordered map, newest first: one Seek finds the right one, and the safe point says which may go.
+// Versions are rows of the ordered map, newest first, so one Seek finds the right one. The safe point decides which
+// versions garbage collection may remove.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { ALL_ENDED } from './twelve-keys.ts';

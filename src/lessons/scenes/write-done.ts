@@ -1,4 +1,4 @@
-// When a write is done: not when the leader has it, and not only when everybody has.
+// A write is done once a majority has it. The leader's copy is not enough, and there is no need to wait for all stores.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

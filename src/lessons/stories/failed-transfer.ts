@@ -1,4 +1,5 @@
-// An async commit's answer is lost. The client forgets its doubt at a split and rolls back what a reader has committed.
+// The response to an async commit's prewrite is lost. After a split, the client forgets that the outcome is unknown,
+// and rolls back a transaction that a reader has already seen as committed.
 
 import { ACCOUNTS, RACE_IN_BANK } from '../scenes/race-setup.ts';
 import type { TrueStory } from './true-story.ts';

@@ -1,4 +1,4 @@
-// A member of PD is elected again, and answers from the timestamp that it held before another member led.
+// A member of PD regains the leadership, and hands out an outdated timestamp left over from its previous term.
 
 import { STILL_PD, type TrueStory } from './true-story.ts';
 

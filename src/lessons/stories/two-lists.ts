@@ -1,4 +1,5 @@
-// A rescue edits each survivor's list of members beside the log, and a change in one survivor's log undoes the edit.
+// A manual recovery edits the survivors' member lists without going through the Raft log. One survivor then applies an
+// older membership change from its log, and the two lists end up different.
 
 import { STILL_PD, type TrueStory } from './true-story.ts';
 import { powerOf, thenWrite } from '../scenes/store-power.ts';

@@ -8,7 +8,7 @@ import { regionHolds } from '../raftstore/region.ts';
 import type { Calls, Target } from './region-request.ts';
 import { together, type Part, type StoreRequest, type StoreResponse } from './wait.ts';
 
-/** Bytes after which a request is full. (client-go: TxnCommitBatchSize) */
+/** A batch is full once its items reach this many bytes. (client-go: TxnCommitBatchSize) */
 export const BATCH_SIZE = 16 * 1024;
 
 interface Keyed {
@@ -17,13 +17,16 @@ interface Keyed {
 
 export interface Batch<T extends Keyed> {
   readonly regionId: RegionId;
-  /** At least one. */
+  /** A batch always has at least one item. */
   readonly items: readonly T[];
-  /** It holds the key that decides for the transaction. */
+  /** Whether the batch contains the transaction's primary key. */
   readonly isPrimary: boolean;
 }
 
-/** One request for each Region, more if it would be too large; the one with the primary first. Items are in key order. */
+/**
+ * Groups `items`, which must be sorted by key, into one batch per Region, or several if one would be too large. The
+ * batch with the primary key comes first.
+ */
 export function* batchesOf<T extends Keyed>(
   calls: Calls,
   items: readonly T[],
@@ -55,7 +58,7 @@ export function* batchesOf<T extends Keyed>(
   ];
 }
 
-/** Null: the keys no longer lie in one Region. */
+/** Sends the batch to its Region. Returns null if its keys now span several Regions and must be regrouped. */
 export function* sendBatch<T extends Keyed>(
   calls: Calls,
   { items }: Batch<T>,
@@ -72,14 +75,14 @@ export function* sendBatch<T extends Keyed>(
   }
 }
 
-/** What is done to a list of keys, whatever the stores answer. */
+/** Describes a request to send for a list of keys, when the responses do not matter. */
 interface ToKeys {
-  /** Its request goes first and alone; null: all go at the same time. */
+  /** The batch with this key is answered before the others are sent. If it is null, all batches are sent at once. */
   readonly primary: Bytes | null;
   readonly make: (keys: readonly Bytes[]) => StoreRequest;
 }
 
-/** Does the same to all keys, everywhere, until every Region has answered. */
+/** Sends the request for all keys, in batches, and waits until every Region has answered. */
 export function* forAllKeys(calls: Calls, keys: readonly Bytes[], what: ToKeys): Part<void> {
   const items = keys.map((key) => ({ key }));
   const batches = yield* batchesOf(calls, items, { primary: what.primary });

@@ -19,7 +19,7 @@ export class RaftLog {
   committed: number;
   persisted: number;
   applied: number;
-  /** How many entries a leader may apply before its own disk has them. Others: 0. */
+  /** How many entries a leader may apply before its own disk has them. It is 0 if the peer is not the leader. */
   maxApplyUnpersisted: number;
 
   constructor(store: Storage, maxApplyUnpersisted: number) {
@@ -51,12 +51,16 @@ export class RaftLog {
   }
 
   matches(index: number, term: number): boolean {
-    // Before the first index nothing is known; at 0 everybody agrees.
+    // Terms are known from the entry just before `firstIndex` onward. In a log that was never compacted, that is index
+    // 0 with term 0, on which all logs agree.
     if (index < this.firstIndex() - 1 || index > this.lastIndex()) return false;
     return this.term(index) === term;
   }
 
-  /** Where `entries`, known to follow a match, leave what the log holds. 0: nowhere. */
+  /**
+   * Returns the index of the first of `entries` that the log lacks or has with a different term, or 0 if the log has
+   * them all. The caller must have checked that the entry before them matches.
+   */
   findConflict(entries: readonly Entry[]): number {
     const last = this.lastIndex();
     for (let i = 0; i < entries.length; i++) {
@@ -66,7 +70,10 @@ export class RaftLog {
     return 0;
   }
 
-  /** The greatest index at or below `index` whose term is at most `term`: further up, nothing can match. */
+  /**
+   * Finds the last entry at or below `index` whose term is at most `term`. The other peer's log has `term` at `index`,
+   * and terms never decrease along a log, so the skipped entries cannot match it.
+   */
   findConflictByTerm(index: number, term: number): { index: number; term: number } {
     let at = index;
     while (at > 0) {
@@ -85,7 +92,10 @@ export class RaftLog {
     if (head.index <= this.persisted) this.persisted = head.index - 1;
   }
 
-  /** Cuts everything after `index`: its entry is written once more, and a store drops what lies beyond. */
+  /**
+   * Deletes all entries after `index` by writing the entry at `index` again. This works because the store discards
+   * everything that follows an overwritten entry.
+   */
   cutAfter(index: number): void {
     const [entry] = this.slice(index, index + 1) ?? [];
     if (entry === undefined) return;
@@ -100,22 +110,24 @@ export class RaftLog {
     this.committed = index;
   }
 
-  /** How far entries may be applied now. */
+  /** The highest index that may be applied now. */
   applicable(): number {
     return Math.min(this.committed, this.persisted + this.maxApplyUnpersisted);
   }
 
   appliedTo(index: number): void {
     if (index === 0) return;
-    // Not `applicable()`: the limit may have been lowered since the entries were handed out.
+    // The upper bound is `committed` rather than `applicable()`, because `maxApplyUnpersisted` may have been lowered
+    // since the entries were handed out.
     if (index < this.applied || index > this.committed)
       throw new AssertionFailed(`applied ${index} is outside [${this.applied}, ${this.committed}]`);
     this.applied = index;
   }
 
-  /** The store's disk holds the entry, if the log still has it there. */
+  /** Records that the log is on disk up to this entry. Returns false if that was known, or the entry was replaced. */
   persistedTo(index: number, term: number): boolean {
-    // An entry at or above this is being replaced: what was persisted is its predecessor.
+    // From this index on, new entries or a snapshot are waiting to be written. A finished write at such an index was
+    // for an older entry that they replace, so it does not count.
     const replaced = this.unstable.snapshot?.metadata.index ?? this.unstable.offset;
     if (index <= this.persisted || index >= replaced || this.term(index) !== term) return false;
     this.persisted = index;
@@ -133,7 +145,8 @@ export class RaftLog {
   restore(snapshot: Snapshot): void {
     const { index } = snapshot.metadata;
     assert(index >= this.committed, 'a snapshot would take the log back');
-    // The entries between are given up; only what was committed is sure to be inside the snapshot.
+    // The snapshot replaces the log, but is not on disk yet. Of the entries on disk, only the committed ones are sure
+    // to agree with it, so the rest no longer count as persisted.
     if (this.persisted > this.committed) this.persisted = this.committed;
     this.committed = index;
     this.unstable.restore(snapshot);
@@ -145,7 +158,7 @@ export class RaftLog {
     return this.store.snapshot(requestIndex, to);
   }
 
-  /** Committed entries after `since` that may be applied, as far as `maxSize` reaches. */
+  /** Returns the committed entries after `since` that may be applied, limited to `maxSize` bytes. */
   nextEntries(since: number, maxSize: number): readonly Entry[] {
     if (this.committed <= since) return NO_ENTRIES;
     const low = Math.max(since + 1, this.firstIndex());
@@ -157,13 +170,13 @@ export class RaftLog {
     return this.committed > since && this.applicable() + 1 > Math.max(since + 1, this.firstIndex());
   }
 
-  /** From `low` to the end, as far as `maxSize` reaches; null if they are compacted. */
+  /** Returns the entries from `low` onward, limited to `maxSize` bytes, or null if `low` has been compacted. */
   entriesFrom(low: number, maxSize: number): readonly Entry[] | null {
     const last = this.lastIndex();
     return low > last ? NO_ENTRIES : this.slice(low, last + 1, maxSize);
   }
 
-  /** [low, high), as far as `maxSize` reaches; null if they are compacted. */
+  /** Returns the entries in [low, high), limited to `maxSize` bytes, or null if `low` has been compacted. */
   slice(low: number, high: number, maxSize = NO_LIMIT): readonly Entry[] | null {
     if (low < this.firstIndex()) return null;
     if (high > this.lastIndex() + 1)

@@ -16,7 +16,10 @@ import { allJudges, type InvariantStatus } from '../../../sim/judges/invariant-m
 import type { ClientRequest } from '../../../tikv/client/request.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 
-/** The Region's first vote from `since` on has several candidates and no winner. In the run, that vote is of `term`. */
+/**
+ * The Region's first election at or after `since` has several candidates and no winner. `term` is that election's term
+ * in the original run.
+ */
 export interface Vote {
   readonly kind: 'split-vote';
   readonly region: RegionId;
@@ -24,13 +27,16 @@ export interface Vote {
   readonly since: Micros;
 }
 
-/** The Region's first leader from `since` on is this store. In the run, it leads `term`. */
+/** `store` is the first leader that the Region elects at or after `since`. In the original run, it wins `term`. */
 export interface Win extends Omit<Vote, 'kind'> {
   readonly kind: 'elected';
   readonly store: NodeId;
 }
 
-/** Another run may number its operations differently, so this one is found by its `rank` among those asked for `at` one instant. */
+/**
+ * A client operation fails. Another run may number its operations differently, so the operation is identified by the
+ * time of its request (`at`) and its position among the requests of that instant (`rank`).
+ */
 export interface Operation {
   readonly kind: 'failed-op';
   readonly op: number;
@@ -47,7 +53,7 @@ export type Outcome =
   | { readonly kind: 'broken-rule'; readonly name: string | null }
   | { readonly kind: 'condition'; readonly text: string; readonly expression: Expression };
 
-/** An outcome that a run could have had, and when it showed. `at` is null if the run did not have it. */
+/** A possible outcome of a run. `at` is the time at which it happened, or null if it did not happen. */
 export interface Candidate {
   readonly outcome: Outcome;
   readonly at: Micros | null;
@@ -69,7 +75,7 @@ export function outcomeName(outcome: Outcome): string {
   }
 }
 
-/** A name that fits several candidates means the last one that happened, or else the last one. */
+/** Parses an outcome. If several candidates match, it picks the last one that happened, or the last one if none did. */
 export function readOutcome(text: string, candidates: readonly Candidate[]): Read<Candidate> {
   const [kind = '', detail = null] = text.split(':');
   if (!NAMED.includes(kind)) return readCondition(text);
@@ -103,7 +109,7 @@ function readUnbrokenRule(name: string | null): Read<Candidate> {
   );
 }
 
-/** A condition can also ask the judges, as a challenge's goal can. */
+/** Adds the function `broken`, so that a condition can test for violated invariants, as a challenge's goal can. */
 export function conditionVocabulary(
   seen: Seen,
   verdicts: () => readonly InvariantStatus[],
