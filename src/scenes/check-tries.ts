@@ -1,4 +1,4 @@
-// Checks a scene's tries for its author: each handle plays, and some moves achieve the goal.
+// Checks each `try` of a scene for its author: every handle must work, and some sequence of moves should meet the goal.
 
 import { paragraph, t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
@@ -26,7 +26,10 @@ export async function checkTries(scene: Scene): Promise<Finding[]> {
   return findings;
 }
 
-/** A handle needs a position that plays at once. Another may play only after it, as a store restarts only after a kill. */
+/**
+ * A handle must have at least one position that works as the first move. Positions that are refused are tried again
+ * after that move, because they may depend on it. For example, a store can restart only after it was killed.
+ */
 async function checkHandle(
   { step, tried, player }: Checked,
   { name, values }: Handle,
@@ -53,7 +56,9 @@ async function checkHandle(
   return { ok: plays > 0, says: paragraph([says, refusals[0] ?? null]) };
 }
 
-/** Handles have too many combinations to play them all, so a goal that these runs miss may still be achievable. */
+/**
+ * The search for a goal stops after this many runs. It is not exhaustive, so a goal that it misses may be achievable.
+ */
 const RUNS_MAX = 600;
 
 /** The nodes' statuses without their names, so that killing S2 and killing S3 give the same situation. */
@@ -64,8 +69,9 @@ const situationOf = ({ nodes }: World): string =>
     .join();
 
 /**
- * Two breadth-first searches take turns. One tries everything, which gets only about two moves far if each store has a
- * handle. The other goes deeper, because it continues only from situations that are new.
+ * Searches for moves that meet the goal, alternating between two breadth-first searches. One tries every sequence, and
+ * gets only about two moves deep if each store has a handle. The other gets deeper, because it continues only from
+ * situations that have not been seen before.
  */
 async function checkGoal({ step, tried, player }: Checked): Promise<Finding> {
   const choices = tried.handles.flatMap(({ name, values }) =>

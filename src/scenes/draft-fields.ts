@@ -1,5 +1,6 @@
-// Finds the independent mistakes in a draft's fields. The reader stops at its first problem, so that field is renamed, moved
-// or replaced by a stand-in, and the draft is read again. A problem that may come from a stand-in is not reported.
+// Finds all independent mistakes in a draft's fields. `readScene` stops at the first problem, so the faulty field is
+// renamed, moved or replaced with a valid stand-in, and the draft is read again. A field that had to be replaced or
+// removed is called lost. Problems that a lost field may have caused are not reported.
 
 import { isCollection, isMap, isScalar, type Document, type Pair, YAMLMap } from 'yaml';
 import { closestWord } from '../base/closest-word.ts';
@@ -20,7 +21,10 @@ import { offsetOf } from './yaml-text.ts';
 
 const LARGEST = { stores: STORES_AT_START, clients: CLIENTS_MAX, pds: 5, accounts: ['ann'] };
 
-/** A field without a stand-in is removed. If it is required, what contains it goes next. */
+/**
+ * Returns a valid placeholder for a faulty field, or undefined if the field should be removed. If a required field is
+ * removed, the next pass replaces or removes its parent.
+ */
 function standIn(path: FieldPath, id: string): unknown {
   const [list = '', key = ''] = ['', ...path].slice(-2);
   if (/^(?:id|title|say|question|text|label|task|solved)$/.test(String(key))) return id;
@@ -56,7 +60,9 @@ function standIn(path: FieldPath, id: string): unknown {
 const ONLY_SHOWN =
   /^(?:format|id|title|minutes|picture|show|challenge|say|highlight|expect|ask|action|try)$/;
 
-/** Beginners guess these names, and no spelling leads from them to the right ones. */
+/**
+ * Field names that beginners often guess. They are too different from the right names for the spelling check to help.
+ */
 const MEANT = new Map(
   Object.entries({ steps: 'script', wait: 'until', run: 'do', commands: 'do' }),
 );
@@ -71,13 +77,13 @@ const knownAt = (path: FieldPath): string[] =>
 
 const nameOf = ({ key }: Pair): string => String(isScalar(key) ? key.value : key);
 
-/** A field, with its name and value as one text. */
+/** A field's path, and its name and value as JSON. */
 interface Written {
   readonly path: FieldPath;
   readonly text: string;
 }
 
-/** Whether a field may be refused only because another one was lost. */
+/** Whether the problem with a field may be only a consequence of replacing or removing the field `lost`. */
 function dependsOn({ path, text }: Written, lost: Written): boolean {
   const from = lost.path.join('.');
   const to = path.join('.');
@@ -105,7 +111,7 @@ function dependsOn({ path, text }: Written, lost: Written): boolean {
 
 interface Found {
   readonly offset: number;
-  /** It names its field, because a line may have several, or lack the one that is meant. */
+  /** The message includes the field's name, because a line can have several fields, and a missing field has no line. */
   readonly message: string;
   /** The message with the field's whole path. */
   readonly words: string;
@@ -120,7 +126,7 @@ export class DraftFields {
     this.#document = document;
   }
 
-  /** Returns the scene with its stand-ins, or null if so many readings do not lead to one. */
+  /** Returns the scene with stand-ins for its faulty fields, or null if it is still invalid after `most` passes. */
   read(most: number): Scene | null {
     for (let round = 0; round < most; round++) {
       const read = readScene(this.#document.toJS());
@@ -154,7 +160,10 @@ export class DraftFields {
     });
   }
 
-  /** The steps that play as their author meant them, without the questions that have lost a part. */
+  /**
+   * Returns the steps before the first one whose behavior a lost field may have changed. Questions that contain a lost
+   * field are left out.
+   */
   intactSteps({ script }: Scene): Scene['script'] {
     const ends = this.#lost.map(({ path: [top, step, field] }) => {
       const name = String(top === 'script' ? field : top);
@@ -167,7 +176,11 @@ export class DraftFields {
     });
   }
 
-  /** The reader blames the file for a missing format, and the cluster for a setting. It takes a single line for a list. */
+  /**
+   * Maps the path of a problem to the field that must be fixed. `readScene` reports a missing format at the top level,
+   * and a bad setting at `cluster`. It also reads a single line as a list, so its path may end in an index that the
+   * document does not have.
+   */
   #placeOf(path: FieldPath): FieldPath {
     if (path.length === 0) return ['format'];
     if (this.#document.hasIn([...path, 'config'])) return [...path, 'config'];
@@ -184,14 +197,17 @@ export class DraftFields {
     return isMap(node) ? node : null;
   }
 
-  /** The fields that are written here and belong elsewhere or nowhere. */
+  /** Returns the names of the fields under `path` that are misplaced or unknown. */
   #strangersAt(path: FieldPath): string[] {
     const known = knownAt(path);
     const names = known.length === 0 ? [] : (this.#mapAt(path)?.items.map(nameOf) ?? []);
     return names.filter((name) => ![...known, 'hi'].includes(name) && adviceFor(name) === null);
   }
 
-  /** Fields that lack their heading, such as `question` and `options` without `ask`, are one mistake. */
+  /**
+   * Moves fields under the parent that the author left out, such as `question` and `options` under `ask`, and reports
+   * them as one mistake. Returns whether there were any.
+   */
   #nestFields(here: FieldPath): boolean {
     const field = here.length === 0 ? 'cluster' : 'ask';
     const path = [...here, field];
@@ -211,7 +227,10 @@ export class DraftFields {
     return true;
   }
 
-  /** A field with a wrong name or indent is one mistake, though it is both unknown here and missing there. */
+  /**
+   * Fixes a field that is misspelled or wrongly indented, and returns whether it could. This way the author sees one
+   * mistake, rather than both an unknown field and a missing one.
+   */
   #moveField(path: FieldPath): boolean {
     const here = path.slice(0, -1);
     const name = String(path.at(-1));
@@ -241,7 +260,7 @@ export class DraftFields {
     return this.#move([...here, typed], path, says);
   }
 
-  /** Moves an unknown field to where such a field is known and absent, and returns whether it could. */
+  /** Moves an unknown field to `to`, if that is a valid field that is not set yet. Returns whether it could. */
   #move(from: FieldPath, to: FieldPath, message: string): boolean {
     const name = String(to.at(-1));
     const target = this.#mapAt(to.slice(0, -1));
@@ -251,7 +270,7 @@ export class DraftFields {
     this.report({ path: from, message });
     target.set(name, this.#document.getIn(from, true));
     this.#document.deleteIn(from);
-    // Between braces, a field without its colon is one long name without a value.
+    // If the colon is missing inside braces, YAML reads name and value as one key, so the moved field has no value.
     return (target.get(name) ?? null) !== null || this.#replace(to);
   }
 

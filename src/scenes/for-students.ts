@@ -3,10 +3,10 @@
 import { t } from '../language/translate.ts';
 import { WITHHELD, WITHHELD_SAY, type Scene, type Step } from './scene-format.ts';
 
-/** A challenge must have a solution to be read. One without lines gives nothing away. */
+/** `readScene` requires every challenge to have a solution. An empty one satisfies it and gives nothing away. */
 const NO_SOLUTION = [[]];
 
-/** `answers`: whether its questions still reveal and explain their answers. */
+/** Removes the challenge's solutions. If `answers` is `hidden`, also removes the answers to the questions. */
 export function forStudents(scene: Scene, answers: 'shown' | 'hidden'): Scene {
   const { challenge, script } = scene;
   return {
@@ -16,11 +16,16 @@ export function forStudents(scene: Scene, answers: 'shown' | 'hidden'): Scene {
   };
 }
 
-/** In class a lesson is there to explain its answers. A challenge is there to be solved. */
+/**
+ * Returns the copy for use in class. A lesson keeps its answers in order to explain them, but a challenge hides them.
+ */
 export const forClass = (scene: Scene): Scene =>
   forStudents(scene, scene.challenge === null ? 'shown' : 'hidden');
 
-/** What the step does stays, because the run depends on it. All that it says or checks would name the answer. */
+/**
+ * Removes a question's answer, and the texts, highlights and checks that could reveal it. The step keeps its commands,
+ * because the rest of the run depends on them.
+ */
 function withoutAnswer(step: Step): Step {
   if (step.ask === null) return step;
   const options = step.ask.options.map((option) => ({ ...option, why: null, world: null }));
@@ -42,7 +47,7 @@ export const hidesAnswers = ({ script }: Scene): boolean =>
 export const lacksSolution = ({ challenge }: Scene): boolean =>
   challenge !== null && challenge.solution.every((lines) => lines.length === 0);
 
-/** The scene as data for a link. A student's challenge leaves out the fields that were emptied. */
+/** Prepares a scene for a link. In a student's copy, it omits the challenge's fields that `forStudents` has emptied. */
 export function packScene(scene: Scene): Scene {
   if (scene.challenge === null || !lacksSolution(scene)) return scene;
   const { solution: _solution, wrong: _wrong, because: _because, ...rest } = scene.challenge;

@@ -38,10 +38,10 @@ const FRESH = {
   endsAt: null,
 };
 
-/** A goal that time alone meets only later than this, in milliseconds, is not waited for. */
+/** How far ahead `dueAt` looks, in milliseconds. */
 const LONGEST_COUNTDOWN = 600_000;
 
-/** `broken` asks the judges, so only a caller that runs them can offer it. */
+/** Builds the function `broken()` for conditions. It needs verdicts, so only a caller that runs judges can offer it. */
 export function brokenFunction(verdicts: () => readonly InvariantStatus[]): VocabularyFunction {
   const known = allJudges().map(({ name }) => name);
   return {
@@ -58,7 +58,7 @@ export function brokenFunction(verdicts: () => readonly InvariantStatus[]): Voca
   };
 }
 
-/** What goals can ask beside the vocabulary of conditions. */
+/** The functions that a challenge's goals can use in addition to those of ordinary conditions. */
 export function refereeFunctions(
   verdicts: () => readonly InvariantStatus[],
   ruleOff: () => string | null,
@@ -78,7 +78,7 @@ export function refereeFunctions(
   };
 }
 
-/** Has a referee watch a lab that has taken nothing yet. A scene without a challenge has none. */
+/** Attaches a referee to a lab, which must not have received any record yet. Returns null if there is no challenge. */
 export function refereeIn(lab: Lab, scene: Scene): Referee | null {
   const { challenge } = scene;
   if (challenge === null) return null;
@@ -96,14 +96,17 @@ export class Referee {
   readonly #never: readonly Expression[];
   readonly #momentEnd: Expression | null;
   readonly #monitor = new InvariantMonitor();
-  /** Commands of the script that are still to come; after the last one the visitor acts. */
+  /** How many of the script's commands are still to come. The visitor's attempt begins after the last one. */
   #before: number;
   #attempt: Attempt;
   #winningRecord: number | null = null;
-  /** The first record of the newest instant or command. A picture from after it may show half of a change. */
+  /**
+   * The first record of the newest instant or command. For `moment.before`, the picture stops just before this record,
+   * because stopping later could show a half-finished change.
+   */
   #opening: JournalRecord | null = null;
 
-  /** Judges need every record of a journal, so a referee is there from its first one. */
+  /** A referee must be created before the journal's first record, because its judges need to see every record. */
   constructor(
     scene: Scene & { readonly challenge: Challenge },
     seen: { readonly world: World; readonly vocabulary: Vocabulary },
@@ -115,7 +118,7 @@ export class Referee {
     this.#world = seen.world;
     const { names, functions } = seen.vocabulary;
     this.#vocabulary = {
-      // The conductor's clock may be ahead of the record.
+      // `now` is the time of the record that is being judged. The conductor's clock may already be further ahead.
       names: { ...names, now: () => this.#world.at / 1000 },
       functions: {
         ...functions,
@@ -132,19 +135,19 @@ export class Referee {
     this.#attempt = { ...FRESH, goals: challenge.goals.map(() => null) };
   }
 
-  /** The script has given its last command: what comes now is the visitor's. */
+  /** Whether the script has given its last command. All later commands count as the visitor's. */
   get hasBegun(): boolean {
     return this.#before === 0;
   }
 
-  /** Another value whenever something has changed. */
+  /** The state of the attempt. Every change creates a new object, so callers can compare by identity. */
   get attempt(): Attempt {
     return this.#attempt;
   }
 
   /**
-   * The millisecond at which the open goals would all hold, if only the clock moved. It is null if they would not, or not
-   * before the attempt is over.
+   * Returns the time in milliseconds at which all remaining goals will hold, if nothing changes but the clock. Returns
+   * null if waiting is not enough, or if the attempt would be over first.
    */
   dueAt(): number | null {
     const { goals, failed, endsAt } = this.#attempt;
@@ -182,7 +185,7 @@ export class Referee {
     };
   }
 
-  /** Why the visitor cannot do this now; null where it is allowed. */
+  /** Returns why the visitor may not give these commands now, or null if they are allowed. */
   refusal(...commands: readonly Command[]): string | null {
     return allowanceRefusal(this.allowance, commands);
   }
@@ -191,13 +194,13 @@ export class Referee {
     const { failed, solvedAt } = this.#attempt;
     if (solvedAt !== null) return t('The challenge is solved. Start again to try another way.');
     if (failed === null) return null;
-    // An author may leave out the full stop of a forbidden condition's text.
+    // The author's text for a `never` condition may lack its final period.
     const words = attemptFailureWords(this.#scene, failed);
     const reason = failed.kind === 'never' ? withStop(words) : words;
     return t('This attempt is over: {reason} Start again.', { reason });
   }
 
-  /** The next record, which the world and the vocabulary know already. */
+  /** Judges the next record. The caller must already have applied it to the world and the vocabulary. */
   take(record: JournalRecord): void {
     const found = this.#monitor.observe([record]);
     const { at, event } = record;
@@ -206,7 +209,7 @@ export class Referee {
       return;
     }
     if (this.#attempt.failed !== null || this.#attempt.solvedAt !== null) return;
-    // An upgrade is Loom's doing, not the visitor's.
+    // Loom gives the command `upgrade` by itself, so it does not count as one of the visitor's actions.
     if (event.type === 'command/given' && event.command.type !== 'upgrade')
       this.#count(event.command);
     if (found.length > 0) {
@@ -258,7 +261,9 @@ export class Referee {
     return parsed.expression;
   }
 
-  /** What cannot be said yet, such as the value of a key that nobody wrote, does not hold. */
+  /**
+   * A condition counts as false if it cannot be evaluated yet, for example because it reads a key that nobody wrote.
+   */
   #holds(expression: Expression, vocabulary = this.#vocabulary): boolean {
     const found = evaluate(expression, vocabulary);
     return found.ok && isTrue(found.value);

@@ -60,7 +60,10 @@ function unknownRuleWords(name: string): string {
 
 const withoutLayer = (id: string): string => id.slice(id.indexOf('/') + 1);
 
-/** An author may have written a mutation's number, or have left out or mistaken the part before the slash. */
+/**
+ * Suggests the rule that the author probably meant. Besides typos, it recognizes a mutation's number, and an id whose
+ * part before the slash is wrong or missing.
+ */
 function nearestRule(name: string): string | undefined {
   const ids = linkableRules();
   const short = closestWord(withoutLayer(name), ids.map(withoutLayer));

@@ -14,7 +14,7 @@ export function sceneCompletions(text: string, cursor: number, world: World): Co
   const line = text.slice(start, cursor);
   const [, indent = '', field, value = ''] = /^([\s-]*)(?:(\$?\w+): +)?(.*)$/.exec(line) ?? [];
   const parent = parentOf(text.slice(0, start), indent.length);
-  // In an item of a list the field is the list's: `- put ann 43`.
+  // A list item such as `- put ann 43` has no field name, so it is completed according to the list's field.
   const of = field === undefined || parent === 'bind' ? parent : field;
   if (LINES.includes(of)) return inside(lastItem(value), cursor, world, '');
   if (CONDITIONS.includes(of)) return inside(value.replace(/^[["']+/, ''), cursor, world, '{');
@@ -41,7 +41,7 @@ export function sceneCompletions(text: string, cursor: number, world: World): Co
   return starting(value, cursor, options);
 }
 
-/** The field that the lines before a column belong to. */
+/** Returns the enclosing field: the last one in `before` that is indented less than `column`. */
 function parentOf(before: string, column: number): string {
   for (const line of before.split('\n').toReversed()) {
     const [, indent = '', field] = /^([\s-]*)(\w+):/.exec(line) ?? [];
@@ -50,10 +50,10 @@ function parentOf(before: string, column: number): string {
   return '';
 }
 
-/** For `['put ann 1', 'ki`, the text `ki`. */
+/** Returns the list item that is being typed. For `['put ann 1', 'ki`, this is `ki`. */
 const lastItem = (value: string): string => /[^'"[\],]*$/.exec(value)?.[0].trimStart() ?? '';
 
-/** As in the console; a condition is one in braces. */
+/** Uses the console's completions. A condition is completed as if it followed `wait until {`. */
 function inside(typed: string, cursor: number, world: World, opens: '' | '{'): Completions {
   // Untranslated: this is a console line.
   const line = opens === '' ? typed : `wait until {${typed}`;

@@ -1,6 +1,7 @@
-// A scene: a lesson or challenge that a cluster plays, as data. Version loom/1, first part: what is done, what is waited for, what
-// must be true, and one sentence for each step. Randomness is steered, not searched: timeouts, latencies and holds are
-// commands, recorded like any other. There is no code in a scene, so it may come from a stranger.
+// The format loom/1 for scenes. A scene describes a lesson or challenge as data. Each step says what to do, what to
+// wait for, what must then be true, and what to tell the student. Authors need not search for a lucky seed: they fix
+// timeouts, latencies and held messages with commands, which are recorded like any others. A scene contains no code, so
+// it is safe to open one from a stranger.
 //
 //   format: loom/1
 //   id: elect
@@ -12,14 +13,14 @@
 //     - id: leads
 //       do: [put ann 43]                       # console lines
 //       until: leader('r1') == 's1'            # time moves until this holds, or for a duration such as 500ms
-//       within: 5s                             # else the scene fails here; 30s where nothing is said
+//       within: 5s                             # the scene fails if it takes longer; the default is 30s
 //       bind: { $term: "region('r1').term" }   # values to remember
 //       expect: [leaders('r1').length == 1]    # must be true now
 //       highlight: [store:s1, timer:s2]        # what the picture points at
 //       say: S1 leads term {{$term}}.
 //
-// A step may ask before it shows, and a scene may end in a challenge. Both stand in the same file, so one file is a lesson,
-// an exercise, a demo and a test:
+// A step may ask a question before it is played, and a scene may end in a challenge. Both go in the same file, so one
+// file can serve as a lesson, an exercise, a demo and a test:
 //
 //     - id: next
 //       ask:                                   # asked before the step is played
@@ -29,7 +30,7 @@
 //           - id: s3
 //             text: S3
 //             note: It asks for votes first
-//             world:                           # the same moment, and this answer is right
+//             world:                           # an alternative run in which this answer is right
 //               name: S3 wins
 //               script:
 //                 - id: wins
@@ -49,24 +50,24 @@ import type { FigureName, Picture } from '../projections/pictures/views/names.ts
 
 export const SCENE_FORMAT = 'loom/1';
 
-/** The `answer` of a question in a student's copy of a scene. The step is played, and no option is called right. */
+/** Replaces a question's `answer` in a student's copy. The step is still played, but no option is marked as right. */
 export const WITHHELD = 'null';
 
 // Untranslated: this becomes the text of a stored scene, which must be the same from every teacher's browser.
 export const WITHHELD_SAY = 'The picture shows what the cluster did. Your teacher has the answer.';
 
-/** Virtual time that one wait of a scene may take: an hour. */
+/** The longest that a single wait in a scene may take: one hour of virtual time. */
 export const LONGEST_WAIT: Micros = 3_600_000_000;
 
 /** Fixes, before the first step, what would otherwise be random. */
 export type Steer =
-  /** How long each store waits for a leader, until its timer is set again: `{ s1: '1200ms' }`. */
+  /** Sets each store's election timeout, as in `{ s1: '1200ms' }`. It applies until the store's timer is set again. */
   | { readonly electionTimeout: Readonly<Record<string, string>> }
-  /** One way through a link, exactly, without jitter. */
+  /** Gives one direction of a link an exact latency, without jitter. */
   | { readonly latency: { readonly from: string; readonly to: string; readonly ms: number } }
   /** Holds every message of a kind (raft-rs's name, or `all`) as soon as it is sent. */
   | { readonly hold: { readonly kind: string; readonly from?: string; readonly to?: string } }
-  /** Messages that go this way are lost. */
+  /** Drops all messages in one direction of a link. */
   | { readonly drop: { readonly from: string; readonly to: string } };
 
 /** A scene as its author writes it. */
@@ -86,10 +87,10 @@ export interface SceneSource {
     readonly config?: Readonly<Record<string, number | boolean>>;
     /** Rules broken on purpose. */
     readonly mutations?: readonly string[];
-    /** Keys of a bank: a judge watches that no transaction changes their total. */
+    /** The keys that hold bank balances. A judge checks that no transaction changes their total. */
     readonly accounts?: readonly string[];
   };
-  /** The first step begins at the very first instant; else once the first Region has its replicas. */
+  /** With `empty`, the first step begins at time zero. By default, it begins once the first Region has its replicas. */
   readonly start?: 'empty';
   readonly steer?: readonly Steer[];
   /** Without one, the page shows the only Region, or the whole cluster once it has several. */
@@ -97,11 +98,11 @@ export interface SceneSource {
   /** The optional parts of the figure to draw. */
   readonly show?: readonly string[];
   readonly script: readonly StepSource[];
-  /** What the visitor does, from the end of the script on. */
+  /** A task for the visitor, which begins when the script ends. */
   readonly challenge?: ChallengeSource;
 }
 
-/** In this order: ask, action, do, until, bind, expect, then the picture points at `highlight` and `say` is said. */
+/** A step runs `ask`, `action`, `do`, `until`, `bind` and `expect` in that order, then shows `highlight` and `say`. */
 export interface StepSource {
   readonly id: string;
   readonly ask?: AskSource;
@@ -114,54 +115,63 @@ export interface StepSource {
   readonly highlight?: readonly string[];
   /** One short sentence above `say`. */
   readonly title?: Text;
-  /** Words written as `[the entry](entry:7)` wear the mark of that thing in the picture. */
+  /** The step's text. Words written as `[the entry](entry:7)` are styled to match that item in the picture. */
   readonly say: Text;
-  /** These two replace the scene's for this step. */
+  /** `picture` and `show` override the scene's values for this step. */
   readonly picture?: Picture;
   readonly show?: readonly string[];
   readonly try?: TrySource;
 }
 
-/** The step waits until the student does this. Its lines are the same whoever starts them, so the journal is too. */
+/**
+ * An action that the student must take before the step is played. It only triggers the step's `do` lines, so the
+ * journal is the same as when the scene plays by itself.
+ */
 export interface StepAction {
   /** The words on its button, such as “Kill S1”. */
   readonly label: Text;
-  /** The thing in the picture that a click does it on, written like a highlight. */
+  /** What the student can click in the picture instead of the button. It is written like a highlight. */
   readonly on?: string;
 }
 
-/** Something to hold once the step has been played. Next returns to the scene's own history. */
+/**
+ * Lets the student experiment with controls, called handles, after the step has been played. The Next button discards
+ * the experiment and continues the scene.
+ */
 export interface TrySource {
-  /** It names the handle and asks a question. */
+  /** The task for the student. It should name the handle and ask a question. */
   readonly say: Text;
-  /** Each move plays the scene again, with `do` in place of this step and those after it. Without it, moves add up. */
+  /**
+   * The id of a step. Each move of a handle replays the scene up to that step, and runs `do` in place of it and all
+   * later steps. Without `from`, each move continues where the previous one ended.
+   */
   readonly from?: string;
   readonly handles: readonly HandleSource[];
-  /** Each is worked out again before every line that has its name. */
+  /** Named expressions for the console lines. Each is evaluated again before every line that uses it. */
   readonly bind?: Readonly<Record<string, string>>;
-  /** These console lines may wait, and `{{$name}}` in them is a handle's value. */
+  /** The console lines to run for each move. They may use `wait`, and `{{$name}}` is replaced with a handle's value. */
   readonly do?: readonly string[];
   readonly goal?: TryGoal;
 }
 
 export interface TryGoal {
-  /** The task is achieved by a move at whose end this holds. */
+  /** The goal is met if this condition holds at the end of a move. */
   readonly when: string;
-  /** It takes the place of the task, and says what the student has found. */
+  /** Replaces the task's text once the goal is met, and says what the student has found. */
   readonly say: Text;
 }
 
 export type HandleValue = number | string;
 
 export interface HandleSource {
-  /** Its value is bound to this name, such as `$late`. */
+  /** The handle's value is bound to this name, such as `$late`. */
   readonly name: string;
-  /** Its place in the figure, such as `timer:s1`. Without one, it is a slider below the figure. */
+  /** Where the handle appears in the figure, such as `timer:s1`. By default, it is a slider below the figure. */
   readonly on?: string;
   readonly values: readonly HandleValue[];
-  /** The value that the scene's own history has. */
+  /** The handle's initial value, which corresponds to what happened in the scene itself. */
   readonly start?: HandleValue;
-  /** The words on it. A list has one text for each value. */
+  /** The handle's label, or a list with one label for each value. */
   readonly label: Text | readonly Text[];
   /** These lines come before the try's own, if this handle was moved. */
   readonly do?: readonly string[];
@@ -177,61 +187,61 @@ export interface AskSource {
   readonly rule?: Text;
   /** The engine's rule that the principle rests on. An id alone is short for a link to that rule. */
   readonly decidedBy?: string | RuleLink;
-  /** Written in the picture at the right answer: next leader. */
+  /** A short label that the picture shows next to the right answer, such as “next leader”. */
   readonly tag?: Text;
 }
 
 /** Names a rule of the engine, and says which of its decisions a principle is about. */
 export interface RuleLink {
   readonly rule: string;
-  /** The outcome that is meant, if the rule says both yes and no during the step. */
+  /** Selects the decision by its outcome, if the rule both holds and fails during the step. */
   readonly holds?: boolean;
   /** The id of an earlier step, if the decision was made before the question. */
   readonly step?: string;
 }
 
 export interface OptionSource {
-  /** A node's name rings that node in the picture. */
+  /** If the id is a node's name, the picture draws a ring around that node. */
   readonly id: string;
   readonly text: Text;
-  /** Why a learner might choose this option. */
+  /** Why a student might choose this option. */
   readonly note?: Text;
-  /** Said to those who chose it, in place of the step's own `say`. */
+  /** Students who chose this option see this text instead of the step's `say`. */
   readonly why?: Text;
   readonly world?: WorldSource;
 }
 
-/** The run again from the question on, changed so that this answer is right. Its steps take the place of the step's own. */
+/** An alternative run in which this option is the right answer. Its script replaces the step that asks the question. */
 export interface WorldSource {
-  /** After "See what happens if": S3 wins. */
+  /** Completes the phrase “See what happens if”, as in “S3 wins”. */
   readonly name: Text;
   readonly script: readonly Omit<StepSource, 'ask' | 'action' | 'try'>[];
 }
 
 export interface ChallengeSource {
-  /** Lose a confirmed write. */
+  /** What the visitor must achieve, such as “Lose a confirmed write.” */
   readonly task: Text;
-  /** You lost a confirmed write. */
+  /** The headline after a win, such as “You lost a confirmed write.” */
   readonly solved: Text;
-  /** Why it worked, shown after a win. From a list, the first reason whose condition holds at that moment. */
+  /** Explains after a win why it worked. Given a list, the page shows the first reason whose condition holds. */
   readonly because?: Text | readonly ReasonSource[];
   readonly moment?: WinningMoment;
   readonly goals: readonly GoalSource[];
-  /** What must not happen: the attempt ends there. */
+  /** The attempt fails as soon as one of these conditions holds. */
   readonly never?: readonly Omit<GoalSource, 'end'>[];
-  /** The first words of console lines that may be used. */
+  /** The console commands that the visitor may use, each named by its first word. */
   readonly allow: readonly string[];
-  /** One of these rules may be broken, such as M01. */
+  /** The visitor may switch off one of these rules, such as M01. */
   readonly rules?: readonly RuleSource[];
   readonly budget?: { readonly actions?: number; readonly time?: string };
   readonly hints?: readonly Text[];
-  /** Console lines that solve it, each list by itself. */
+  /** Sample solutions. Each is a list of console lines that solves the challenge. */
   readonly solution: readonly (readonly string[])[];
-  /** Console lines that must not. Doing nothing must not, either. */
+  /** Lists of console lines that must not solve the challenge. Doing nothing must not solve it either. */
   readonly wrong?: readonly (readonly string[])[];
 }
 
-/** What the picture shows after a win, if not the challenge's own picture at the instant of the win. */
+/** Overrides what is shown after a win. The default is the challenge's picture at the instant of the win. */
 export interface WinningMoment {
   /** The picture stops just before this condition first held. */
   readonly before?: string;
@@ -241,33 +251,36 @@ export interface WinningMoment {
 export interface GoalSource {
   readonly text: Text;
   readonly when: string;
-  /** It is met only while it holds, and has to hold in the end, when all others are met and nothing is under way. */
+  /**
+   * Normally, a goal stays met once its condition has held. With `end`, the condition must still hold when all other
+   * goals are met and the cluster is quiet.
+   */
   readonly end?: true;
 }
 
 export interface ReasonSource {
   readonly text: Text;
-  /** Without a condition it fits every win. */
+  /** A reason without a condition applies to every win. */
   readonly when?: string;
 }
 
 export interface RuleSource {
   readonly rule: string;
-  /** Never vote for an older log. */
+  /** The rule in plain words, such as “Never vote for an older log.” */
   readonly text: Text;
 }
 
-/** Fields that may be left out are there, or null. */
+/** Makes all fields of `T` required. The fields in `Nullable` may be null. */
 type Whole<T, Nullable extends keyof T = never> = Required<Omit<T, Nullable>> & {
   readonly [Field in Nullable]-?: Exclude<T[Field], undefined> | null;
 };
 
-/** A scene that was read and can be played: everything is there. `sceneText` shows one of its texts. */
+/** A validated scene with its defaults filled in, ready to be played. Use `sceneText` to display one of its texts. */
 export interface Scene extends Omit<
   Whole<SceneSource, 'minutes' | 'picture' | 'start'>,
   'cluster' | 'script' | 'challenge' | 'show'
 > {
-  /** A scene without it has no such field, so that the text of a stored scene stays the same. */
+  /** This field has no default, because filling one in would change the text of stored scenes. */
   readonly show?: readonly string[];
   readonly cluster: Required<SceneSource['cluster']>;
   readonly script: readonly Step[];
@@ -315,5 +328,5 @@ export interface Challenge
   readonly budget: { readonly actions: number | null; readonly time: string | null };
 }
 
-/** Checks nothing by itself: gives a scene in the sources its type. */
+/** Gives a scene that is written in TypeScript its type. It validates nothing at run time. */
 export const defineScene = (scene: SceneSource): SceneSource => scene;

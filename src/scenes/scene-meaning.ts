@@ -21,7 +21,7 @@ import { steerLines } from './steer-lines.ts';
 
 type Problem = FieldProblem | null;
 
-/** The referee’s functions are here only to be parsed. */
+/** Stubs of the referee's functions, so that a challenge's conditions can be parsed. */
 const REFEREE = refereeFunctions(
   () => [],
   () => null,
@@ -31,7 +31,7 @@ const VERB_WORDS = VERBS.map(({ word }) => word);
 const at = (path: FieldPath, message: string | null): Problem =>
   message === null ? null : { path, message };
 
-/** The first thing that is wrong; null if the scene can be played. */
+/** Returns the scene's first problem, or null if it can be played. */
 export function meaningProblem(scene: Scene): Problem {
   return clusterWrong(scene) ?? pictureWrong(scene) ?? steerWrong(scene) ?? scriptWrong(scene);
 }
@@ -128,7 +128,7 @@ function stepWrong(step: Step, path: FieldPath, check: Check): Problem {
     (step.until === null ? null : at([...path, 'until'], check.until(step.until)));
   if (before !== null) return before;
   for (const [name, expression] of Object.entries(step.bind)) {
-    // The bindings are in order by now, so a name that still has no value is part of a circle.
+    // The bindings are already sorted by their dependencies, so a name that is still unbound indicates a cycle.
     const unbound = namesRead(expression, step.bind).find((other) => !check.has(other));
     const message = unbound === undefined ? check.expression(expression) : circle(name, unbound);
     if (message !== null) return at([...path, 'bind', name], message);
@@ -168,7 +168,10 @@ const chipProblem = (text: Text, check: Check): string | null =>
     .map(({ ref }) => ref && refProblem(ref, check.nodes))
     .find(Boolean) ?? null;
 
-/** Its words know what its step has bound. Its lines know only what was bound before its fork, and the handles. */
+/**
+ * Checks a `try`. Its texts may use the names that are bound by the end of its step. With `from`, its console lines may
+ * use only the names bound before that step (`atFork`), besides the try's own handles and bindings.
+ */
 function tryWrong(tried: Try, path: FieldPath, check: Check, atFork = check): Problem {
   const words = check.apart();
   const lines = atFork.apart();
@@ -183,7 +186,8 @@ function tryWrong(tried: Try, path: FieldPath, check: Check, atFork = check): Pr
   );
   const linesWrong = (list: readonly string[], place: FieldPath): Problem => {
     for (const [i, line] of list.entries()) {
-      // Only playing the scene can tell what a step has bound.
+      // A line can be parsed now only if all names in it are handles. Other values are unknown until the scene is
+      // played.
       const isKnown = boundNames(line).every((name) => Object.hasOwn(firsts, name));
       const message =
         lines.text(line) ?? (isKnown ? lines.line(plainText(line, firsts), true) : null);
@@ -215,7 +219,10 @@ const circle = (name: string, other: string): string =>
         other,
       });
 
-/** What a question says may name only what was bound before it. Each world binds for itself. */
+/**
+ * Checks a question. It is shown before its step is played, so it may use only names that earlier steps have bound.
+ * Names that an option's `world` binds are visible only in that world.
+ */
 function askWrong(ask: Ask, path: FieldPath, check: Check): Problem {
   const wrong = at([...path, 'question'], check.text(ask.question));
   if (wrong !== null) return wrong;
@@ -226,7 +233,7 @@ function askWrong(ask: Ask, path: FieldPath, check: Check): Problem {
       return at([...place, 'id'], t('Another option already has the id {id}.', { id }));
     const texts = Object.entries({ text, note, why, name: world?.name });
     for (const [field, words] of texts) {
-      // What is said of an answer comes after the step.
+      // `why` is shown after the step, so it may use names that are not bound yet.
       const problem =
         field === 'why' ? textProblem(mainText(words ?? '')) : check.text(words ?? '');
       if (problem !== null) return at([...place, field], problem);

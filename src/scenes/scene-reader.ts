@@ -34,7 +34,7 @@ export type SceneRead =
   | { readonly ok: true; readonly scene: Scene }
   | { readonly ok: false; readonly problem: FieldProblem };
 
-/** Never throws for what it is given. */
+/** Never throws on invalid data, but returns the first problem in it. */
 export function readScene(data: unknown): SceneRead {
   const format = fieldOf(data, 'format');
   if (format !== SCENE_FORMAT) {
@@ -51,7 +51,7 @@ export function readScene(data: unknown): SceneRead {
   return problem === null ? { ok: true, scene } : { ok: false, problem };
 }
 
-/** Equal scenes are equal texts: fields are sorted, unless their order means something. */
+/** Serializes a scene so that equal scenes give the same text. Fields are sorted, unless their order matters. */
 export const writeScene = (scene: Scene): string =>
   JSON.stringify(scene, (field, value: unknown) => {
     if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
@@ -59,7 +59,10 @@ export const writeScene = (scene: Scene): string =>
     return Object.fromEntries(Object.entries(value).toSorted(([a], [b]) => (a < b ? -1 : 1)));
   });
 
-/** Timers become one console line in their written order, and bindings may read each other. */
+/**
+ * Whether the order of an object's fields matters. Election timeouts go into one console line in the order in which
+ * they are written, and a binding may depend on an earlier one.
+ */
 const isOrdered = (field: string, value: Readonly<Record<string, string>>): boolean =>
   field === 'electionTimeout' ||
   (field === 'bind' && Object.values(value).some((text) => namesRead(text, value).length > 0));
@@ -154,7 +157,10 @@ const trial = v.strictObject({
   goal: v.exactOptional(v.strictObject({ when: line, say: words(200) })),
 });
 
-/** `on` looks like a language's code, and is none. */
+/**
+ * Whether an action is given as just a text, which may be a map from language codes to translations. The action's field
+ * `on` looks like a language code, so it has to be excluded.
+ */
 const isText = (given: unknown): boolean =>
   !isRecord(given) || Object.keys(given).every((key) => key !== 'on' && LANGUAGE.test(key));
 
@@ -276,7 +282,7 @@ const attempts = v.pipe(
   v.maxLength(12, () => t('has more than 12 attempts')),
 );
 
-/** One text is short for a list with one reason that always fits. */
+/** A single text is short for a list with one reason that has no condition. */
 const reasons = v.pipe(
   v.unknown(),
   v.transform((given) => (Array.isArray(given) ? given : [{ text: given }])),
@@ -304,7 +310,7 @@ const challenge = v.strictObject({
           ...goal,
           end: v.exactOptional(v.boolean(() => t('must be true or false'))),
         }),
-        // `end: false` is the default, and must give the same revision.
+        // Drop `end: false`. It is the default, so writing it out must not change the scene's revision.
         v.transform(({ end, ...rest }) => (end === true ? { ...rest, end } : rest)),
       ),
     ),
@@ -405,7 +411,7 @@ const SceneSchema = v.strictObject({
 const LATER =
   /^(?:exercise|checkpoint|handout|invariants|pace|profile|regions|data|snapshot|mystery)$/;
 
-/** What other formats have a field for. */
+/** Metadata fields that authors know from other formats. In a scene, such information goes in a comment. */
 const REMARKS = /^(?:authors?|description|notes?|comment|source|license|version|date)$/;
 
 export function adviceFor(field: string): string | null {

@@ -25,7 +25,7 @@ import {
 export interface StepDone {
   readonly ok: true;
   readonly id: string;
-  /** Milliseconds of virtual time at its end. */
+  /** The virtual time at which the step ended, in milliseconds. */
   readonly at: number;
   /** The commands that it gave, as they are recorded. */
   readonly lines: readonly string[];
@@ -33,7 +33,7 @@ export interface StepDone {
   readonly highlight: readonly string[];
   /** The id of the option that turned out to be the right answer to its question. */
   readonly answer: string | null;
-  /** `stepWords` words them when they are shown, because the language can change after the step. */
+  /** The step's unrendered texts. `stepWords` renders them for display, because the language can change later. */
   readonly texts: StepTexts;
 }
 
@@ -57,7 +57,7 @@ export const clusterOf = ({ cluster }: Pick<Scene, 'cluster'>): ClusterConfig =>
   ...(cluster.accounts.length === 0 ? {} : { accounts: cluster.accounts.map(bytesOf) }),
 });
 
-/** Before anything is steered: the first Region has its replicas. */
+/** Returns the condition that a scene waits for before it applies `steer`: the first Region has all its replicas. */
 function opened({ cluster }: Scene): string {
   const most = cluster.config['replication.max-replicas'];
   const replicas = Math.min(cluster.stores, typeof most === 'number' ? most : cluster.stores);
@@ -98,7 +98,7 @@ export class SceneRun {
     return null;
   }
 
-  /** The next step. Only after `begin`, and while there is one. */
+  /** Plays the next step. Call it only after `begin`, and only while steps remain. */
   async next(): Promise<StepAnswer> {
     const step = must(this.scene.script[this.#next], 'a step');
     const answer = await this.#play(step, step.ask);
@@ -147,7 +147,7 @@ export class SceneRun {
     };
   }
 
-  /** What the cluster itself answers to the question. */
+  /** Evaluates the question's `answer` against the cluster, and returns the id of the right option. */
   async #answerOf({ id }: Step, { answer: text, options }: Ask): Promise<string | StepFailed> {
     const found = await this.#lab.evaluate(text);
     if (!found.ok)
@@ -181,7 +181,10 @@ export class SceneRun {
   }
 }
 
-/** `Step lead, until: leader('r1') == 's1' — This did not happen within 5.0 s. leader('r1') is 's2'.` */
+/**
+ * Describes a failed step, as in:
+ * `Step lead, until: leader('r1') == 's1' — This did not happen within 5.0 s. leader('r1') is 's2'.`
+ */
 export function failureWords({
   id,
   place,

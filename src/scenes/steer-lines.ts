@@ -1,4 +1,5 @@
-// Turns a scene’s `steer` into console lines. Playing a scene needs this, but none of the checks that reading one does.
+// Turns a scene’s `steer` into console lines. This is a separate file so that a scene can be played without loading the
+// code that validates it.
 
 import type { Scene } from './scene-format.ts';
 

@@ -1,4 +1,4 @@
-// Finds the decision that a lesson's step was about, among all that its rule made in the journal.
+// A rule makes many decisions during a run. This file finds the one that a lesson's step is about.
 
 import type { Asked } from '../projections/topics/journal/search.ts';
 import type { Decision } from '../projections/topics/rules/decision.ts';
@@ -15,7 +15,10 @@ export const rulesSwitchedIn = (lines: readonly string[]): string[] =>
     return verb === 'mutate' && state !== 'off' ? rulesSwitchedBy(name) : [];
   });
 
-/** The rule that a world switches off, if any. If the principle rests on it, the opposite outcome is the interesting one. */
+/**
+ * Returns a link to the rule that an option's world switches off, or null if there is none. If the question links to
+ * the same rule, the link asks for the opposite outcome, because that is what differs in this world.
+ */
 export function worldLinkOf(ask: Ask, { script }: OtherWorld): RuleLink | null {
   const rules = rulesSwitchedIn(script.flatMap((step) => step.do));
   const link = ruleLinkOf(ask);
@@ -31,8 +34,9 @@ interface Candidate {
 }
 
 /**
- * The linked rule's last decision in the last of these steps, or in the step that the link names. Values from an unrelated
- * decision would mislead, so this returns the rule alone if the step's decisions differ in their outcome or subject.
+ * Returns the linked rule's last decision during the step that the link names, or else during the last of `steps`. If
+ * the decisions in that step differ in outcome or subject, it is unclear which is meant. The rule is then returned
+ * without any values, because those of the wrong decision would mislead.
  */
 export function stepDecision(asked: Asked, link: RuleLink, steps: readonly StepDone[]): Decision {
   const index = steps.findLastIndex(({ id }) => id === (link.step ?? id));
@@ -55,7 +59,7 @@ export function stepDecision(asked: Asked, link: RuleLink, steps: readonly StepD
     : ruleAlone(asked, link.rule);
 }
 
-/** A leader asks these rules about an entry again and again until it commits, so the last outcome replaces earlier ones. */
+/** A leader evaluates the commit rules repeatedly until an entry commits, so only their last outcome matters. */
 const isCommitRule = ({ rule }: RuleLink): boolean => rule.startsWith('raft/commit-');
 
 /** A lock stands for its key, and one store's copy of an entry stands for the entry. */
@@ -92,7 +96,10 @@ function recordsBetween({ world, records }: Asked, from: number, to: number): Jo
   return found;
 }
 
-/** A step gives its commands at the very instant at which the previous step ended. */
+/**
+ * Whether a record comes after the step that ended at `millis`. A command at exactly that instant does, because the
+ * next step gives its commands without letting time pass.
+ */
 function isAfter({ at, event }: JournalRecord, millis: number): boolean {
   const end = Math.round(millis * 1000);
   return at > end || (at === end && event.type === 'command/given');

@@ -8,11 +8,11 @@ import { namesIn } from './listing.mjs';
 
 const LIST = 'virtual:languages';
 const LANGUAGE = /([\w-]+)\.language\.js$/;
-/** Page tests ask for it by its code. No control offers it. */
+/** The code of a pseudo-language for page tests. The page does not offer it to users. */
 const SCRAMBLED = 'scrambled';
-/** No message may have a skeleton (message-check.mjs), so the first download does without their parser. */
+/** Messages may not use ICU skeletons (message-check.mjs), so their parser is stubbed to keep the download small. */
 const SKELETON_PARSER = /@formatjs[\\/]icu-skeleton-parser/;
-/** Only a skeleton reaches this call, which would bring along a table of every country's time format. */
+/** The build removes this call. Only skeletons need it, and it would pull in a table of every country's time format. */
 const TIME_FORMATS = 'getBestPattern(skeleton, this.locale)';
 const NO_SKELETONS = `const refuse = () => { throw new Error('A message has a skeleton.'); };
 export { refuse as parseDateTimeSkeleton, refuse as parseNumberSkeleton, refuse as parseNumberSkeletonFromString };`;
@@ -23,7 +23,7 @@ const source = (path) => normalizePath(join(root, 'src', path));
 /** @type {Promise<{ module: typeof import('../language/catalog.ts') }> | undefined} */
 let imported;
 
-/** The translations, with the pages of the manual that are named like `teaching.zh.md`. @param {string} code */
+/** Reads a language's messages and its pages of the manual, such as `teaching.zh.md`. @param {string} code */
 export async function readCatalog(code) {
   const ending = `.${code}.md`;
   const pages = namesIn(source('manual'))

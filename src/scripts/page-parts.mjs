@@ -1,5 +1,5 @@
-// Divides the page's code into files. The page and its workers are entries of one module graph, so all threads share the
-// same files. A worker has no DOM, so what it can reach never shares a file with what only the page uses.
+// Splits the page's code into files. The page and its workers are entries of one module graph, so all threads share the
+// same files. A worker has no DOM, so modules that a worker imports are never bundled with page-only modules.
 import { dirname, join, resolve } from 'node:path';
 import { root } from './house.mjs';
 
@@ -7,7 +7,10 @@ const DOWNLOADS = join(root, 'src/browser/protocol/downloads.ts');
 const WORKER_URL = /new URL\('([^']+\.worker\.ts)', import\.meta\.url\)/g;
 const WORKER = /\/(?:conductor|node)\.worker\.ts$/;
 
-/** What every embed loads, and what only some do. Each part is divided along these lines, so an embed gets none of the rest. */
+/**
+ * The root modules that embeds load. Every embed needs `embed`, and only some need the others. The parts in `DIVIDED`
+ * are split by these groups, so that an embed downloads only the code that it uses.
+ */
 const EMBED_NEEDS = {
   embed: /\/(?:embed-page\.tsx|(?:soon-code|later-code|scene-session|page\/replays)\.ts)$/,
   figures: /\/ui\/views\/figures\/.*\.tsx$/,
@@ -28,20 +31,23 @@ export const isForEmbeds = (id) =>
 /** The folders of the figures' facts. Each comes after those that it imports. */
 const FACTS = ['kit', 'logs', 'election', 'majority', 'timestamps', 'race', 'merge', 'freshness'];
 
-/** Each part has these modules with all that they import, unless an earlier part has it. A click then waits for few requests. */
+/**
+ * The root modules of each part. A part also includes everything that its roots import, unless an earlier part already
+ * has it. This keeps down the number of downloads that a click has to wait for.
+ */
 const PARTS = {
   boot: /\/ui\/app\/boot\.ts$/,
   engine: /\/browser\/(?:hosts\/idb-node|protocol\/rpc|storage\/locks)\.ts$/,
   session: /\/browser\/page\/session\.ts$/,
   first: /\/ui\/app\/main\.tsx$/,
-  // The next two parts both need these words, and neither should wait for the other.
+  // Both `judges` and `soon` need these modules. With a separate part, neither has to wait for the other's download.
   'soon-reasons': /\/(?:failure|history)-words\.ts$/,
   judges: /\/soon-code\.ts$/,
   'soon-scales': /\/d3-(?:scale|color|interpolate)\//,
   soon: /\/(?:tooltip|scene-picture|around-cluster|storage-notices|copy-dialog|cluster-list|new-cluster|tour-parts)\.tsx$|\/(?:event-list|extras|picture-tools)\.ts$/,
   console: /\/(?:lab|later-code)\.ts$/,
   player: EMBED_NEEDS.embed,
-  // The pictures of keys need this too, without the facts of the figure Merge.
+  // This is a separate part so that the pictures of keys can load it without the facts of the figure Merge.
   merging: /\/projections\/topics\/pd\/merge\.ts$/,
   ...Object.fromEntries(
     FACTS.map((name) => [`${name}-facts`, new RegExp(`/projections/pictures/figures/${name}/`)]),
@@ -79,7 +85,7 @@ function reachedFrom(graph, roots, { dynamic = false } = {}) {
 const matches = (pattern, id) => pattern.test(id.replaceAll('\\', '/'));
 
 /**
- * Of two groups that want a module, the earlier one gets it.
+ * Returns the groups for code splitting. A module that matches several groups goes to the first.
  * @param {(part: string, id: string) => boolean} has
  * @returns {import('vite').Rolldown.CodeSplittingGroup[]}
  */
@@ -87,7 +93,8 @@ function groupsOf(has) {
   const isShared = (/** @type {string} */ id) => has('workers', id) && !matches(WORKER, id);
   /** @type {(name: string, need: string) => import('vite').Rolldown.CodeSplittingGroup[]} */
   const commonTo = (name, need) => {
-    // A package's index reaches all of its modules, so those follow the code that really uses them.
+    // A package's index imports all of its modules, even unused ones. So packages are left out here, and their modules
+    // are bundled with the code that actually uses them.
     const test = (/** @type {string} */ id) =>
       has(name, id) && has(need, id) && !matches(/node_modules\/(?!react-dom)/, id);
     return [
@@ -109,7 +116,8 @@ function groupsOf(has) {
 }
 
 /**
- * The workers' entries and what they import. The page preloads them, because a worker would find them one round trip at a time.
+ * The workers' entries and what they import. The page preloads them, because a worker would find them one round trip at
+ * a time.
  * @param {import('vite').Rolldown.OutputBundle} bundle
  * @returns {string[]}
  */
@@ -138,7 +146,8 @@ export function pageParts() {
           polyfill: false,
           resolveDependencies(file, files, { hostId, hostType }) {
             if (hostType === 'html') return files;
-            // Vite lists nothing for a file without imports. What the importer has loaded needs no download.
+            // Add the file itself, because Vite lists nothing for a file without imports. Leave out the files that the
+            // importer has already loaded.
             const running = new Set([hostId]);
             for (const name of running)
               for (const next of imports.get(name) ?? []) running.add(next);
@@ -147,13 +156,14 @@ export function pageParts() {
         },
       },
     }),
-    // Vite wraps each `import()` in this helper. Its own needs a document, and cannot try again.
+    // Vite wraps each `import()` in a preload helper. Replace that helper, because it needs a DOM and cannot retry a
+    // failed download.
     load: {
       order: 'pre',
       filter: { id: /vite\/preload-helper/ },
       handler: () => `export { importPart as __vitePreload } from ${JSON.stringify(DOWNLOADS)};`,
     },
-    // Vite would bundle each worker on its own.
+    // Emit the workers as entries of this build. Otherwise, Vite would bundle each of them separately.
     transform: {
       filter: { id: /start-worker\.ts$/ },
       handler(source, id) {

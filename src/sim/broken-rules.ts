@@ -8,7 +8,7 @@ const KNOWN: ReadonlySet<string> = new Set(ALL_RULES.flatMap(switchesOf));
 const startingWith = (prefix: string): string[] =>
   [...KNOWN].filter((name) => name.startsWith(prefix)).toSorted();
 
-/** The bugs come first. The decoys after them look dangerous, but are safe. */
+/** The mutations that are real bugs (M) come first, then the decoys (D), which look dangerous but are safe. */
 const MUTATIONS = [...startingWith('mut:M'), ...startingWith('mut:D')];
 
 /** Every name that can be switched off, with the mutations first. */

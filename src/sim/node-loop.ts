@@ -49,29 +49,35 @@ type WindowRequest = Extract<RunRequest, { readonly type: 'window' }>;
 
 interface Timer {
   readonly name: string;
-  /** In the node's own time, and the virtual instant at which its clock will show it. */
+  /** `at` is the deadline on the node's own clock. `due` is the virtual time at which that clock will reach it. */
   at: Micros;
   due: Micros;
   n: number;
   cause: RecordId | null;
 }
 
-/** What one request has led to so far. Made for each request: writing to a young object is cheaper than to the loop. */
+/**
+ * Collects the results of one request. Each request gets a new object, because writing to a young object costs the
+ * garbage collector less than writing to the long-lived loop.
+ */
 interface Run {
   steps: readonly StepResult[];
   last: InputKey | null;
-  /** Due inside the window: durable once the window is committed. */
+  /** The disk operations that completed during the window. They become durable when the window is committed. */
   ops: readonly DiskOp[];
 }
 
 const newRun = (): Run => ({ steps: NONE, last: null, ops: NONE });
 
-/** Everything of a loop but its node and its disk's image: plain data. */
+/** The loop's state as plain data. It does not include the node itself or the contents of its disk. */
 interface LoopState {
   clock: Clock;
-  /** The time of day of a PD group's member, whose `clock` only drifts. Null: `clock` is both. */
+  /**
+   * A member of a PD group has two clocks: this one for the time of day, and `clock`, which can drift but never jumps.
+   * On other nodes this is null, and `clock` serves both purposes.
+   */
   wall: Clock | null;
-  /** The last one is due first. */
+  /** Sorted so that the next timer to fire is at the end. */
   timers: Timer[];
   timersSet: number;
   disk: DiskState;
@@ -79,7 +85,7 @@ interface LoopState {
   paused: boolean;
   /** Writes that finished while the node was paused. */
   finished: PendingWrite[];
-  /** Null until the node gets a written rule. */
+  /** Null until the node is given a rule that a student has written. */
   talk: Talk | null;
 }
 
@@ -136,7 +142,7 @@ export class NodeLoop {
     if (writtenIn(rules) !== null) this.#state.talk ??= { since: 0, appends: {} };
   }
 
-  /** A loop that goes on from what `save` answered. */
+  /** Restores a loop from the state that a `save` request returned. */
   static resumeFrom(
     boot: Boot,
     backend: DiskBackend,
@@ -172,24 +178,30 @@ export class NodeLoop {
     return this.#state.disk;
   }
 
-  /** Answers at once over a disk that answers at once. */
+  /** Runs a request. The result is a promise only if the disk backend is asynchronous. */
   run(request: RunRequest): RunResult | Promise<RunResult> {
     this.#run = newRun();
     return request.type === 'window' ? this.#runWindow(request) : this.#runBetweenWindows(request);
   }
 
-  /** `key` is the node's next own input. No write falls due at a timer, so there is nothing to commit. */
+  /**
+   * Fires the next timer, which must be the node's next input and have this `key`. No disk write completes during this
+   * call, so there is nothing to commit.
+   */
   fireTimer(key: InputKey): RunResult {
     this.#run = newRun();
     this.#fire(key, this.#state.timers.at(-1) as Timer);
     return this.#result();
   }
 
-  /** The node's own inputs before this instant are idle ticks. */
+  /**
+   * Returns the instant before which the node has nothing to do but idle ticks, unless a message or command arrives.
+   */
   idleUntil(): Micros {
     const { timers, clock, disk, talk } = this.#state;
     const timer = this.#justFired;
-    // On a drifting clock ticks are unevenly spaced, and a written rule may read the time.
+    // Ticks cannot be skipped if the clock drifts, because they are then unevenly spaced. Nor can they be skipped under
+    // a student's rule, which may read the time.
     if (timer !== timers.at(-1) || clock.ppm !== 0 || talk !== null)
       return this.#ownKey()?.[0] ?? Infinity;
     const ticks = this.#node?.idleTicks?.(timer.name) ?? 0;
@@ -200,7 +212,9 @@ export class NodeLoop {
     );
   }
 
-  /** Only the last tick before `end` runs. It has the key that it would have had after all the others. */
+  /**
+   * Skips all idle ticks before `end` except the last. That tick runs with the same key as if none had been skipped.
+   */
   passIdleTicks(end: Micros): RunResult {
     const timer = must(this.#justFired, 'a timer that ticks');
     const period = timer.at - this.#state.clock.shown;
@@ -281,7 +295,7 @@ export class NodeLoop {
     return committed === undefined ? result : after(committed, result);
   }
 
-  /** Runs the timers and disk completions before `until`, and answers with the key of the next one. */
+  /** Runs the timers and disk completions before `until`, and returns the key of the next one. */
   #runOwn(until: InputKey): InputKey | null {
     while (this.#end === null) {
       const key = this.#ownKey();
@@ -295,7 +309,7 @@ export class NodeLoop {
     return null;
   }
 
-  /** The first disk completion or the first timer, whichever comes first. A paused node's timers wait. */
+  /** Returns the key of the next disk completion or timer, whichever is earlier. A paused node's timers do not fire. */
   #ownKey(): InputKey | null {
     const { disk, timers, paused } = this.#state;
     const pending = nextCompletion(disk);
@@ -322,7 +336,10 @@ export class NodeLoop {
     else this.#step(key, sent, { type: 'message', now, from, message });
   }
 
-  /** Most timers only set themselves again, so a timer is taken out only if its step has not. */
+  /**
+   * Most timers are set again when they fire. So a timer stays in the list during its step, and is removed afterward
+   * only if the step did not set it again.
+   */
   #fire(key: InputKey, timer: Timer): void {
     const { name, n, cause } = timer;
     this.#step(key, cause, { type: 'timer', now: this.#read(key), name });
@@ -337,7 +354,9 @@ export class NodeLoop {
     this.#step(key, pending.cause, { type: 'persisted', now: this.#read(key), queue, n }, durable);
   }
 
-  /** All that waited is taken in at this instant: finished writes, due timers, arrivals, each in its order. */
+  /**
+   * Gives the node all inputs that piled up during its pause: first finished writes, then due timers, then messages.
+   */
   #resume(key: InputKey, arrivals: readonly Arrival[]): void {
     const { node } = this.#boot;
     const at = key[0];
@@ -379,7 +398,8 @@ export class NodeLoop {
     const records = (durable === null ? 0 : 1) + events.length + messages.length;
     let started: readonly SimEvent[] = NONE;
     if (writes.length + timers.length > 0) {
-      // What this input's timers and writes lead to is caused by its first record; without one, by its own cause.
+      // The timers and writes of this input get its first record as their cause. If the input leaves no record, they
+      // inherit the input's own cause.
       const silent = records === 0 && !writes.some(isSynced);
       const told = silent ? cause : { node: this.#boot.node, n: firstRecord };
       for (let i = 0; i < writes.length; i++) {
@@ -432,7 +452,7 @@ export class NodeLoop {
     return readClock(this.#state.clock, key[0]);
   }
 
-  /** The clock is set, and every timer falls due when it will show the timer's moment. */
+  /** Changes the clock's offset and drift, and recomputes the virtual time at which each timer is due. */
   #skew(at: Micros, skew: { offset: Micros; ppm: number }): void {
     const { clock, wall, timers } = this.#state;
     setClock(wall ?? clock, at, skew);

@@ -30,28 +30,34 @@ export interface WorldNode {
   labels: readonly StoreLabel[];
   status: NodeStatus;
   host: NodeHost | null;
-  /** Lives so far, and the disk that it has. */
+  /** `incarnation` counts the node's starts. `generation` identifies its disk, and increases when the disk is wiped. */
   incarnation: number;
   generation: number;
   nextRecord: number;
-  /** Set by hand; they outlive its lives. */
+  /** The clock's skew and the disk's fault are set by commands, and persist when the node restarts. */
   clock: Clock;
   diskFault: DiskFault;
-  /** Commands that were given to it. */
+  /** How many commands the node has been given. */
   commands: number;
   next: InputKey | null;
-  /** It is the leader of a PD group. */
+  /** Whether the node is the leader of a PD group. */
   leadsPd: boolean;
-  /** What arrived while it was paused. */
+  /** The messages that arrived while the node was paused. */
   waiting: Flight[];
 }
 
-/** All that the simulation knows about a command. It only records them; the conductor says which ones there are. */
+/**
+ * The simulation only records commands, so it needs nothing but their `type`. The conductor defines the actual
+ * commands.
+ */
 export interface AnyCommand {
   readonly type: string;
 }
 
-/** `after` is the last input that ran before the command (null: none); replay stops there and gives it. */
+/**
+ * A recorded command. `after` is the last input that ran before it, or null if none had. A replay runs up to that input
+ * and then gives the command.
+ */
 export interface Timed<C> {
   readonly at: Micros;
   readonly after: InputKey | null;
@@ -65,9 +71,15 @@ export interface SimulationOptions<C> {
   readonly seed: number;
   readonly cluster: ClusterConfig;
   readonly hosts: Hosts;
-  /** False saves a tenth of the time in a run that is only measured. Asking for its hash is then an error. */
+  /**
+   * Set this to false to skip hashing the journal, which saves a tenth of the run time. Asking for the hash is then an
+   * error.
+   */
   readonly isHashed?: boolean;
-  /** Before a command is carried out; `index` is its place in the recording. What it awaits is durable first. (determinism.md#write-ahead) */
+  /**
+   * Called before a command is carried out, with the command's position in the recording. The simulation awaits the
+   * result, so the callback can make the command durable first. (determinism.md#write-ahead)
+   */
   beforeCommand?(timed: Timed<C>, index: number): void | Promise<void>;
 }
 
@@ -79,10 +91,10 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
   nodeList: readonly WorldNode[] = [];
   hosts: Hosts;
   commands = newList<Timed<C>>();
-  /** As commands have left them. */
+  /** The current settings, including changes made by commands. */
   settings: Settings;
   broken: readonly string[];
-  /** The expressions that decide in place of TiKV's rules, by rule. */
+  /** The expressions that a student has written to replace TiKV's rules, keyed by rule. */
   written: Readonly<Record<string, string>> = {};
   edition: number;
   /** The seed of the nodes that start from now on. */
@@ -91,10 +103,10 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
   now: Micros;
   /** The last input that ran. */
   lastKey: InputKey | null = null;
-  /** Operations of clients so far. */
+  /** How many client operations have been started. */
   ops = 0;
   worldRecords = 0;
-  /** Made again when one has changed. */
+  /** The cached result of `statuses()`. It is rebuilt when a node's status has changed. */
   #statuses: NodeStatuses = new Map();
 
   constructor(options: SimulationOptions<C>) {
@@ -116,7 +128,7 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
     this.setNodes(nodesOfCluster(options.cluster).map((id) => newWorldNode(id, labels[id])));
   }
 
-  /** A record of the world's own. */
+  /** Appends a record that comes from the simulation itself rather than from a node. */
   emit(event: EventOf<C>, cause: RecordId | null, at = this.now): RecordId {
     const id = this.nextWorldRecord();
     this.worldRecords += 1;
@@ -126,12 +138,12 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
     return id;
   }
 
-  /** The id that the next record of the world's own will have. */
+  /** Returns the id that `emit` will give to its next record. */
   nextWorldRecord(): RecordId {
     return { node: WORLD, n: this.worldRecords };
   }
 
-  /** The key of the next input or loss anywhere; null: nothing will happen any more. */
+  /** Returns the key of the next input or message loss in the whole cluster, or null if nothing is scheduled. */
   nextKey(): InputKey | null {
     let next = this.network.nextKey();
     for (const node of this.nodeList) {
@@ -150,7 +162,7 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
     return node;
   }
 
-  /** One more, or one in another's place; nodes stay in their order. */
+  /** Adds a node, or replaces the node with the same id. The nodes stay sorted by rank. */
   addNode(node: WorldNode): void {
     const others = this.nodeList.filter(({ id }) => id !== node.id);
     this.setNodes([...others, node].toSorted((a, b) => nodeRank(a.id) - nodeRank(b.id)));
@@ -168,13 +180,16 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
     return this.#statuses;
   }
 
-  /** The member that pd-ctl reaches: a lone PD, or the one that a group elected last, unless it has stepped down. */
+  /**
+   * Returns the PD member that pd-ctl talks to. In a group, this is the most recently elected leader, or null if that
+   * member has stepped down.
+   */
   pdLeader(): NodeId | null {
     if (this.settings['pd.members'] === 1) return PD_NODE;
     return [...this.nodes.values()].find(({ leadsPd }) => leadsPd)?.id ?? null;
   }
 
-  /** What a check of a command may look at. */
+  /** Returns the state that is used to decide whether a command must be refused. */
   refusing(): Refusing {
     const { network } = this;
     return {
@@ -197,7 +212,10 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
     };
   }
 
-  /** The rules that nodes do not follow: those that are broken on purpose, that the edition lacks, or that are rewritten. */
+  /**
+   * The rules that nodes do not follow: those that are broken on purpose, that the edition lacks, or that are
+   * rewritten.
+   */
   rulesOff(): readonly string[] {
     const written = Object.entries(this.written).map(([rule, text]) => writtenEntry(rule, text));
     return [...this.broken, ...lackedBy(this.edition), ...written];
@@ -221,7 +239,7 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
   }
 }
 
-/** A node that has not begun to live. */
+/** Creates a node that has never been started. */
 export function newWorldNode(id: NodeId, labels: readonly StoreLabel[] = []): WorldNode {
   return {
     id,

@@ -1,4 +1,4 @@
-// Which storms show that a rule is needed: each rule is switched off under the profile for its chapter.
+// To show that a rule is needed, a storm runs with that rule switched off. This file picks the storm for each rule.
 
 import { t } from '../language/translate.ts';
 import { equivalentMutation, HARMLESS_ALONE } from '../projections/topics/rules/mutation-words.ts';
@@ -35,7 +35,7 @@ const TXN_MUTATIONS = ALL_RULES.flatMap(({ id, mutation }) =>
   /^(txn|mvcc)\//.test(id) ? (mutation ?? []) : [],
 );
 
-/** The profile that reaches each rule. Rules that are not listed matter when leaders change, so they get `elections`. */
+/** The profile that exercises each rule. Unlisted rules matter when leaders change, so they get `elections`. */
 const AIMED_AT: Readonly<Record<string, Profile>> = {
   'mut:M03': 'members',
   'mut:M11': 'members',
@@ -62,7 +62,10 @@ const AIMED_AT: Readonly<Record<string, Profile>> = {
 /** Decoys change how something is done, and break no rule. */
 const isDecoy = (rule: string): boolean => rule.startsWith('mut:D');
 
-/** Their harm needs one exact order of events, or is only wasted work. A true story or a test shows it. */
+/**
+ * Storms do not try these rules. Switching one off either does harm only in one exact order of events, or merely wastes
+ * work. A scripted lesson or a test shows the effect instead.
+ */
 const SHOWN_BY_SCRIPTS = [
   'pd/bury-with-whole-map',
   'pd/outrank-missed-split',
@@ -80,20 +83,20 @@ const SHOWN_BY_SCRIPTS = [
   'txn/max-ts-synced',
 ];
 
-/** Those of the rules that are worth a storm of their own. */
+/** Leaves out decoys, rules that are equivalent to a mutation, and rules that a script covers. */
 export const rulesToTry = (rules: readonly string[]): string[] =>
   rules.filter(
     (rule) =>
       !isDecoy(rule) && equivalentMutation(rule) === undefined && !SHOWN_BY_SCRIPTS.includes(rule),
   );
 
-/** Why no storm can do harm with only this rule off; null if one may. */
+/** Explains why switching off only this rule can do no harm. Returns null if it can. */
 export const whyHarmless = (rule: string): string | null =>
   isDecoy(rule)
     ? t('It is a decoy, which only looks dangerous.')
     : (HARMLESS_ALONE[rule]?.() ?? null);
 
-/** No storm reaches these rules by chance, because resolved-ts is off by default. */
+/** These rules need mixes of their own. Resolved-ts is off by default, so no storm exercises them by chance. */
 export const SAFE_TS_MIXES: Readonly<Partial<Record<string, () => Mix>>> = {
   'resolved-ts/raise-max-ts': safeTsMix('late-calls'),
   'resolved-ts/count-memory-locks': safeTsMix('slow-disks', 'late-raft'),
@@ -143,12 +146,12 @@ const MIXES: readonly (readonly [rules: readonly string[], mixOf: (seed: number)
 const mixFor = (rule: string): ((seed: number) => Mix) | undefined =>
   SAFE_TS_MIXES[rule] ?? MIXES.find(([rules]) => rules.includes(rule))?.[1];
 
-/** A later rule that repairs the same harm in storms, so that it has to be off too. */
+/** Maps a rule to a newer rule that makes up for its absence. A storm must switch off both to see any harm. */
 const COVERED_BY: Readonly<Partial<Record<string, string>>> = {
   'pd/liveness-by-heartbeat': 'pd/try-every-repair',
 };
 
-/** The rules whose harm needs a staged loss of a majority. */
+/** These rules matter only if a majority is lost in a particular way. Each maps to the twist that sets this up. */
 const TWIST_FOR: Readonly<Partial<Record<string, Twist>>> = {
   'raftstore/cancel-own-removal': 'own-removal',
   'pd/count-coming-voters': 'passing-voter',
@@ -160,7 +163,7 @@ const TWIST_FOR: Readonly<Partial<Record<string, Twist>>> = {
 
 const READER_RULES = ['client/keep-reporting', 'client/withdraw-own-report', 'pd/await-readers'];
 
-/** A correction of edition 3 or later that has no mix of its own is tried in the storm that loses a majority. */
+/** Picks the kind of storm for a rule. Corrections from edition 3 on default to `lost-majority`. */
 export function profileFor(rule: string): Profile | 'swarm' | 'lost-majority' | 'readers' {
   if (READER_RULES.includes(rule)) return 'readers';
   if (mixFor(rule) !== undefined) return 'swarm';
@@ -168,7 +171,7 @@ export function profileFor(rule: string): Profile | 'swarm' | 'lost-majority' | 
   return AIMED_AT[equivalentMutation(rule) ?? rule] ?? 'elections';
 }
 
-/** One storm with the rule off, up to its first violation. `seconds` applies only to a profile of the nemesis. */
+/** Runs one storm with the rule off, up to its first violation. Mixed and lost-majority storms ignore `seconds`. */
 export async function stormWithout(
   rule: string,
   seed: number,
@@ -186,7 +189,7 @@ export async function stormWithout(
   const cover = COVERED_BY[rule];
   const others = cover === undefined ? [] : [cover];
   const result = await run([rule, ...others]);
-  // A storm that also fails with the rule on says nothing about it.
+  // If the same storm also fails with the rule on, its failure does not show that the rule is needed.
   const isToBlame = result.breaches.length > 0 && (await run(others)).breaches.length === 0;
   return isToBlame ? result : { ...result, breaches: [] };
 }

@@ -1,4 +1,4 @@
-// What limits the loads, as data, and what the narrator keeps of it from one second to the next.
+// Types for the diagnosis of what limits the loads' throughput, and for the state that is kept between diagnoses.
 
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 
@@ -8,30 +8,38 @@ export const FULL = 0.9;
 export type Limit = Readonly<
   /** No load runs, too little time has passed since the last change, or nothing limits the loads. */
   | { type: 'stopped' | 'measuring' | 'keeps-up' }
-  /** Requests wait for these Regions, which have no working leader that the client reaches, or at these silent stores. */
+  /**
+   * Requests are stuck. The `regions` have no working leader that the client can reach, and the `silent` stores do not
+   * answer.
+   */
   | { type: 'outage'; regions: readonly RegionId[]; silent: readonly NodeId[] }
   /** PD is moving replicas or leaders of busy Regions, or has only just finished. */
   | { type: 'moving' }
-  /** Nearly all requests go to one Region. Its leader is full, or with `latch` takes the writes to one key in turn. */
+  /**
+   * Nearly all requests go to one Region, whose leader is at its limit. With `latch`, the cause is instead that writes
+   * to the same key must run one at a time.
+   */
   | { type: 'one-leader' | 'last-region' | 'one-key' | 'latch'; store: NodeId; region: RegionId }
   /** Nearly all requests go to one Region, whose followers answer reads too. */
   | { type: 'replicas-full'; region: RegionId }
-  /** All working stores are full or nearly so. With `copying`, each of them also has every write. */
+  /** All working stores are at or near their limit. With `copying`, every write is also replicated to all of them. */
   | { type: 'copying' | 'all-full' }
   /** The busiest store is full, and the least busy one has room. */
   | { type: 'uneven'; most: StoreShare; least: StoreShare }
-  /** The counts show no cause. Slow links and disks hold a load back without filling a processor. */
+  /** The counters show no cause. For example, slow links or disks can limit a load while no processor is busy. */
   | { type: 'unexplained' }
 >;
 
-/** How many of the busy Regions a store leads, and of how many it has a replica. */
+/** A store's share of the busy Regions: how many it leads, and how many have a replica on it. */
 export interface StoreShare {
   readonly store: NodeId;
   readonly leads: number;
   readonly holds: number;
 }
 
-/** The rates are per second, over the `seconds` whole seconds before `at`. */
+/**
+ * A measurement of the traffic. Rates are per second, averaged over a window that is `seconds` long and ends at `at`.
+ */
 export interface Reading {
   readonly at: Micros;
   readonly seconds: number;
@@ -43,7 +51,10 @@ export interface Reading {
   readonly median: Micros | null;
   /** The Regions that answered requests. */
   readonly regions: readonly RegionId[];
-  /** The stores that work, those of them that are at their limit, and those with no replica of a busy Region. */
+  /**
+   * `stores` lists the working stores. Of these, the `full` ones are at their limit, and the `idle` ones have no
+   * replica of a busy Region.
+   */
   readonly stores: readonly NodeId[];
   readonly full: readonly NodeId[];
   readonly idle: readonly NodeId[];
@@ -53,15 +64,18 @@ export interface Bottleneck extends Reading {
   readonly limit: Limit;
 }
 
-/** It is replaced, never changed in place. */
+/** The state that carries over from one second's diagnosis to the next. It is replaced, never mutated. */
 export interface LoadVerdict {
   /** The diagnosis on the screen. It stays while newer ones say much the same. */
   readonly held: Bottleneck;
-  /** For this many seconds in a row, they have said something else. */
+  /** For how many seconds in a row the new diagnosis has disagreed with `held`. */
   readonly doubts: number;
   /** When the diagnosis was last an outage. */
   readonly outageAt: Micros;
-  /** The last conclusive diagnosis, and the last one at the same rate before the visitor's last change. */
+  /**
+   * `last` is the latest conclusive diagnosis that was shown. `before` is the one from before the visitor last changed
+   * the cluster. It is null if the loads asked for a different rate then.
+   */
   readonly last: Bottleneck | null;
   readonly before: Bottleneck | null;
 }

@@ -12,9 +12,12 @@ export interface Traffic {
   readonly current: Counts;
   /** A request is in its store's queue until it has been served. */
   readonly queues: Readonly<Record<NodeId, Queue>>;
-  /** How many operations a second the loads want now, and up to when `current` has counted them. */
+  /** `rate` is how many operations per second the loads ask for. `current` includes this demand up to `countedTo`. */
   readonly demand: { readonly rate: number; readonly countedTo: Micros };
-  /** These answers arrive after `current` ends. They count in the next second, as their operations do. */
+  /**
+   * The store and Region of each answer that will reach its client after the current second ends. Such an answer is
+   * counted in the next second, together with its operation.
+   */
   readonly arriving: readonly (readonly [NodeId, RegionId])[];
   /** The `load traffic` that runs, or else the one that ran last. */
   readonly lastLoad: { readonly client: NodeId; readonly load: Load } | null;
@@ -23,14 +26,14 @@ export interface Traffic {
 export const SECONDS_KEPT = 3600;
 export const RECENT_KEPT = 60;
 
-/** These count the operations of all loads of raw keys, in the second in which they end. */
+/** One second's counts for all loads on raw keys. An operation is counted in the second in which it ends. */
 interface Operations {
-  /** It starts this many seconds into the history. */
+  /** When this second starts, in seconds since the history began. */
   readonly second: number;
   readonly wanted: number;
-  /** These failed, or their outcome is unknown. */
+  /** How many operations failed or ended with an unknown outcome. */
   readonly failed: number;
-  /** The number of the operation that took longest to be done. */
+  /** The number that identifies the slowest successful operation. */
   readonly slowest: number | null;
 }
 
@@ -41,14 +44,14 @@ export interface TrafficSecond extends Operations {
 }
 
 export interface Counts extends Operations {
-  /** How long each operation took that was done, in ascending order. */
+  /** The durations of the successful operations, in ascending order. */
   readonly times: readonly Micros[];
   readonly stores: Readonly<Record<NodeId, StoreCounts>>;
 }
 
-/** These count the requests of all clients, with or without a load. */
+/** One second's counts for a store. They cover all client requests, including those that are not part of a load. */
 export interface StoreCounts {
-  /** The processor's time. */
+  /** The processor time spent on serving requests, and on replication. */
   readonly serving: Micros;
   readonly copying: Micros;
   /** The queue's length, summed over every microsecond. */
@@ -56,15 +59,18 @@ export interface StoreCounts {
   /** How many requests left the queue, and how long they had waited in total. */
   readonly left: number;
   readonly waited: Micros;
-  /** How many got `ServerIsBusy`. */
+  /** How many requests were rejected with `ServerIsBusy`. */
   readonly refused: number;
   readonly replicas: Readonly<Record<RegionId, ReplicaCounts>>;
 }
 
 export interface ReplicaCounts {
-  /** Requests that it answered without a Region error. An answer that is still traveling when its second ends counts in the next. */
+  /**
+   * How many requests the replica answered without a Region error. An answer that is still on its way at the end of a
+   * second is counted in the next one.
+   */
   readonly served: number;
-  /** Entries with data that it appended as a follower or learner. */
+  /** How many entries with data the replica appended as a follower or learner. */
   readonly copied: number;
 }
 

@@ -1,5 +1,5 @@
 // What is true at the cursor: plain data, made from journal records by `foldRecord` (fold.ts) and from nothing else.
-// A world changes while it is being folded. `keepWorld` (copy-on-write.ts) gives one that stays as it is.
+// Folding mutates a world in place. Use `keepWorld` (copy-on-write.ts) to get a copy that does not change.
 
 import { remembering } from '../../base/remember.ts';
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
@@ -25,25 +25,30 @@ import { linkTiming, type Geography, type Timing } from '../../sim/geography.ts'
 import type { LoadVerdict } from './bottleneck.ts';
 
 export interface World {
-  /** The instant of the newest folded record. The screen may show a later one: selectors take the instant shown. */
+  /**
+   * The time of the newest folded record. The screen may show a later time, which is passed to selectors separately.
+   */
   readonly at: Micros;
   /** How many records were folded. */
   readonly records: number;
-  /** How many of them did more than send or deliver a message. */
+  /** How many of the folded records did more than send or deliver a message. */
   readonly changes: number;
   readonly seed: number;
   readonly cluster: ClusterConfig;
-  /** As commands have left them. */
+  /** The current settings, including changes made by commands. */
   readonly settings: Settings;
   /** Rules that are broken on purpose. */
   readonly broken: readonly string[];
-  /** The expressions that decide in place of TiKV's rules, by rule. */
+  /** The expressions that a student has written to replace TiKV's rules, keyed by rule. */
   readonly written: Readonly<Record<string, string>>;
-  /** Whether one of them has ever answered differently from TiKV's. From then on, it is to blame if a node stops. */
+  /**
+   * Whether an expression in `written` has ever decided differently from TiKV's rule. If a node panics after that, the
+   * expression is assumed to be the cause.
+   */
   readonly hasStrayed: boolean;
   readonly nodes: Readonly<Record<NodeId, NodeState>>;
   readonly regions: Readonly<Record<RegionId, RegionState>>;
-  /** By store, then by Region. A replica on a store that is down stays, as it last was. */
+  /** Keyed by store, then by Region. While a store is down, its replicas keep their last state here. */
   readonly replicas: Readonly<Record<NodeId, Record<RegionId, Replica>>>;
   readonly stored: Readonly<Record<NodeId, Stored>>;
   /** The snapshots that were made and are not installed yet, oldest first. */
@@ -52,12 +57,12 @@ export interface World {
   readonly clients: Readonly<Record<NodeId, ClientState>>;
   /** Each node's labels, and the distances between zones. */
   readonly geography: Geography;
-  /** By `linkKey`; both directions of each pair of nodes. */
+  /** Keyed by `linkKey`. Each pair of nodes has two entries, one for each direction. */
   readonly links: Readonly<Record<string, LinkState>>;
   /** Messages under way, oldest first. */
   readonly flights: readonly Flight[];
   readonly losses: readonly Loss[];
-  /** Messages that are held as soon as they are sent. */
+  /** The filters that select which messages the network holds back as soon as they are sent. */
   readonly holds: readonly Hold[];
   readonly heartbeats: HeartbeatCounts;
   readonly transactions: Transactions;
@@ -71,9 +76,11 @@ export interface World {
   readonly verdict?: LoadVerdict;
   readonly timeline: Timeline;
   readonly traffic: Traffic;
-  /** The activity. Programs read this field through `state()`, so it keeps its released name. */
+  /**
+   * The items of the activity list. The field cannot be renamed, because outside programs read it through `state()`.
+   */
   readonly history: readonly ActivityItem[];
-  /** What can be taken back, the newest last. */
+  /** The actions that can be undone, oldest first. */
   readonly undo: readonly UndoStep[];
 }
 
@@ -83,10 +90,10 @@ export type StableWorld = Omit<World, 'at' | 'records' | 'flights' | 'heartbeats
 /** The key of one direction of a link in `World.links`. */
 export const linkKey = (from: NodeId, to: NodeId): string => keysFrom(from)(to);
 
-/** A text that was a key before is found much faster than a new one. */
+/** Caches the keys, because a property lookup is much faster with a reused string than with a newly built one. */
 const keysFrom = remembering((from) => remembering((to) => `${from}>${to}`));
 
-/** A world of which no record has been folded. */
+/** Returns the empty world, before any record has been folded. */
 export function newWorld(): World {
   return {
     at: 0,
@@ -123,13 +130,13 @@ export function newWorld(): World {
   };
 }
 
-/** A link has this timing unless it, or the distance between its zones, was set. */
+/** The timing of a link for which neither its own timing nor a distance between its zones has been set. */
 export const defaultTiming = ({ settings }: StableWorld): Timing => ({
   latency: microsOf(settings['network.latency']),
   jitter: microsOf(settings['network.jitter']),
 });
 
-/** A link as the cluster's settings and zones make it. */
+/** Returns a link's initial state. Its timing comes from the zones of its nodes, or else from the settings. */
 export function newLink(world: World, from: NodeId, to: NodeId): LinkState {
   const { latency, jitter } = linkTiming(world.geography, from, to) ?? defaultTiming(world);
   return {

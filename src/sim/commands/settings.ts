@@ -1,5 +1,5 @@
-// Settings, rules that are broken on purpose, the seed, and the engine's edition. The simulation remembers each, for
-// nodes that start later.
+// The commands that change settings, rules, the seed and the engine's edition. The simulation remembers each change, so
+// that it also applies to nodes that start later.
 
 import { assert } from '../../base/assert.ts';
 import { changeSetting } from '../../tikv/changeable-settings.ts';
@@ -17,7 +17,7 @@ import { pdProblem } from './refusing.ts';
 import { never, type CommandTable } from './table.ts';
 
 export type SettingsCommand =
-  /** Breaks a rule on every node, on purpose, or mends it. */
+  /** Switches a rule off on every node or, if `on` is false, restores it. */
   | {
       readonly type: 'mutate';
       readonly rule: string;
@@ -38,7 +38,7 @@ export type SettingsCommand =
       readonly value: number | boolean;
       readonly missed?: Missed;
     }
-  /** Replaces every random stream. What has been drawn already stays, such as a timeout or a message's delay. */
+  /** Reseeds every random stream. Values that were already drawn, such as a timeout or a delay, do not change. */
   | { readonly type: 'reseed'; readonly seed: number; readonly missed?: Missed }
   /** Every node follows the rules of this edition from now on. The conductor gives this command by itself. */
   | { readonly type: 'upgrade'; readonly edition: number; readonly missed?: Missed };

@@ -107,11 +107,11 @@ export interface InvariantStatus {
   readonly id: Judge['id'];
   readonly name: string;
   readonly holds: boolean;
-  /** The first one. */
+  /** The first violation that the judge found. */
   readonly violation?: Violation;
 }
 
-/** What all judges know, for a structured clone. */
+/** The state of all judges, in a form that `structuredClone` can copy. */
 export interface SavedInvariantMonitor {
   readonly past: SavedRaftPast;
   readonly memories: Readonly<Record<Judge['id'], Memory>>;
@@ -129,7 +129,7 @@ const isReset = (type: EventType) =>
 export class InvariantMonitor {
   readonly #judges: readonly Judge[];
   readonly #past = new RaftPast();
-  /** The judges that are still active, by event type. */
+  /** The judges that read each event type. */
   readonly #listening = new Map<EventType, Judge[]>();
   readonly #ofReplication: readonly Judge[];
   readonly #hearsRaftWrites: boolean;
@@ -164,7 +164,7 @@ export class InvariantMonitor {
     return this.#listening.get(type);
   }
 
-  /** Takes the next records of the journal, in order and without a gap; returns what was found in them. */
+  /** Judges the journal's next records, which must come in order and without gaps. Returns the new violations. */
   observe(records: readonly JournalRecord[]): Violation[] {
     const found: Violation[] = [];
     for (const record of records) {
@@ -201,7 +201,7 @@ export class InvariantMonitor {
     };
   }
 
-  /** Goes on, in place of fresh judges, from a structured clone of what `save` gave. */
+  /** Restores the judges' state. Call it on a new monitor, with a structured clone of what `save` returned. */
   load({ past, memories, violations }: SavedInvariantMonitor): void {
     this.#past.load(past);
     for (const judge of this.#judges) {
@@ -212,7 +212,7 @@ export class InvariantMonitor {
     }
   }
 
-  /** Every judge's word so far, in the order of the catalogue. */
+  /** Returns each judge's verdict so far, in the order in which the constructor got the judges. */
   verdicts(): InvariantStatus[] {
     return this.#judges.map((judge) => {
       const { id, name } = judge;

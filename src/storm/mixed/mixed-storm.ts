@@ -1,4 +1,5 @@
-// A mixed storm: the clients, faults and settings that its seed drew, then the calm, and the judges of progress.
+// A mixed storm draws its clients, faults and settings from its seed. After the faults end, it checks that the cluster
+// makes progress again.
 
 import { between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
 import { openOperations, storesOf } from '../../projections/topics/cluster/questions.ts';
@@ -41,7 +42,11 @@ import { Replacement } from './replacement.ts';
 import { Shrinks } from './shrinks.ts';
 import { StaleReads } from './stale-reads.ts';
 
-/** A strike that is due waits for a frequent step. A rare step may bring one on at any time, or it would hardly ever be hit. */
+/**
+ * The protocol steps at which the storm strikes, that is, injects faults. When a strike is due, it waits for one of the
+ * `frequent` steps. A `rare` step can trigger a strike even if none is due, because it would otherwise almost never be
+ * hit.
+ */
 const STEPS: Readonly<Record<Chapter, Record<'frequent' | 'rare', readonly Step[]>>> = {
   transactions: {
     frequent: [...TXN_STEPS, ...TXN_STEPS.map(() => 'txn/prewritten' as const)],
@@ -66,24 +71,27 @@ const STEPS: Readonly<Record<Chapter, Record<'frequent' | 'rare', readonly Step[
   },
 };
 
-/** The end of a fault is a delicate moment too, so some targets are struck again this long before it. */
+/** Bugs also show up as a fault ends, so some targets get a second strike (an encore) this long before the end. */
 const ENCORE_BEFORE: Micros = 50_000;
 
-/** A message that was held for long does most harm when its sender cannot hear the answers. */
+/**
+ * These actions cut links. They are used just before held messages are released, because a late message does the most
+ * harm when its sender cannot receive the answers.
+ */
 const isCut = (action: Action): boolean =>
   ['partitions', 'cut-links', 'cut-off-leaders'].includes(action);
 
 const stopsClient = (action: Action): boolean => ['cut-off-clients', 'pd-crashes'].includes(action);
 
-/** Longer than a client's timeout. */
+/** How long `#hound` waits for a client to retry. It is longer than the client's timeout. */
 const RETRY_WITHIN: Micros = 2_500_000;
 
 const KEYS = ['a', 'b', 'c', 'd', 'e', 'f'];
 
-/** Several times what the busiest storm needs, and a few seconds of real time. */
+/** The limit on a storm's records. It is several times what the busiest storm needs, and takes seconds to reach. */
 const recordsMax = ({ seconds }: Mix): number => 200_000 + seconds * 10_000;
 
-/** The storm that the seed draws, without its replay. */
+/** Runs the seed's storm, but skips the replay that checks its recording. */
 export function runSwarmOnce(
   seed: number,
   broken: readonly string[],
@@ -94,7 +102,7 @@ export function runSwarmOnce(
   return playStorm(seed, kind);
 }
 
-/** Its first violation. */
+/** Runs the seed's storm, and returns its first violation or null. */
 export const swarmBreach = async (
   seed: number,
   broken: readonly string[],
@@ -147,7 +155,7 @@ export class SwarmStorm implements StormKind {
     readonly actions: readonly Action[];
   }[] = [];
   #hounded: { readonly context: FaultContext; readonly until: Micros } | null = null;
-  /** The faults against a hounded client may outlast its patience. */
+  /** New faults last at least until this time. `#hound` sets it so that they can last until the client gives up. */
   #noEndBefore: Micros = 0;
   #calmSince: Micros = 0;
 
@@ -165,7 +173,7 @@ export class SwarmStorm implements StormKind {
     this.#busy = this.#has('traffic') ? new BusyStores(seed, `c${clients}`) : null;
     const full = storeNode(between(newRng(seed, 'full disk'), 1, stores));
     this.#full = this.#has('lasting-full-disk') ? full : null;
-    // The profile `elections` is the one whose reads go to replicas too.
+    // Use the profile `elections` for follower reads, because it also sends reads to followers.
     this.#raw = {
       ...newNemesis(seed, this.#has('follower-reads') ? 'elections' : 'calm'),
       keys: KEYS,
@@ -235,7 +243,8 @@ export class SwarmStorm implements StormKind {
     for (const node of this.#lost)
       if (world.nodes[node]?.status !== 'down') await conductor.give({ type: 'kill', node });
     storm.breaches.push(...this.#misrouted.splice(0));
-    // Only the disks at the end tell whether a recovery has lost a payment, and so whether a wrong total is excused.
+    // An unsafe recovery may lose a payment, which excuses a wrong total. That can be checked only on the final disks,
+    // so after a recovery, wrong totals are not reported until the end.
     if (this.#disaster?.hasRecovered !== true)
       storm.breaches.push(...(this.#tellers?.wrong.splice(0) ?? []));
   }
@@ -244,7 +253,7 @@ export class SwarmStorm implements StormKind {
     const { conductor, world } = storm;
     const rng = this.#rng;
     const strikes = this.#strikes;
-    // A strike that is due waits a while for a step, and comes anyway if none is taken.
+    // A strike that is due waits for one of the wanted steps. If none occurs within `pace`, it happens anyway.
     if (reached !== null || conductor.now >= this.#strikeAt + this.#mix.pace)
       await this.#strike(storm, this.#contextAt(world, reached));
     const due = this.#encores.filter(({ at }) => conductor.now >= at - ENCORE_BEFORE);
@@ -258,7 +267,10 @@ export class SwarmStorm implements StormKind {
     ];
   }
 
-  /** Forces a prewrite to be retried, and strikes its client again in the middle of that. True while it is doing so. */
+  /**
+   * Forces a client to retry a prewrite, and strikes again during the retry. Returns true while this is in progress, so
+   * that the caller holds back its ordinary strikes.
+   */
   async #hound(storm: Storm, reached: JournalRecord | null): Promise<boolean> {
     const { conductor, world } = storm;
     const hounded = this.#hounded;
@@ -297,7 +309,7 @@ export class SwarmStorm implements StormKind {
     this.#endsAt = conductor.now + this.#mix.seconds * 1_000_000;
   }
 
-  /** One to three actions at once, all at the same target. */
+  /** Applies one to three random actions at once, all to the same target. */
   async #strike(
     storm: Storm,
     context: FaultContext,
@@ -315,7 +327,7 @@ export class SwarmStorm implements StormKind {
       const at = lasts === undefined ? this.#later(storm) : conductor.now + lasts;
       for (const command of end) this.#strikes.endAt(at, null, command);
       if (lasts !== undefined) {
-        // Other faults would end the stall early, so the next strike is the one at its end.
+        // This fault has a fixed duration, and other faults could cut it short. So the next strike waits for its end.
         this.#encores.push({ at, context, actions: actions.filter(isCut) });
         this.#strikeAt = this.#struckAt = at;
         return;
@@ -324,13 +336,16 @@ export class SwarmStorm implements StormKind {
     }
   }
 
-  /** Most faults are over before a timeout notices them. Some last longer than any timeout. */
+  /** Draws the time at which a fault ends. Most faults end before a timeout expires, but some outlast every timeout. */
   #later({ conductor }: Storm): Micros {
     const most = pick(this.#rng, [500_000, 2_000_000, 2_000_000, 6_000_000]);
     return Math.max(this.#noEndBefore, conductor.now + between(this.#rng, 1000, most));
   }
 
-  /** Aims at the node that took the step, at its Region, and at a client that is waiting for that node. */
+  /**
+   * Picks the targets of a strike. It prefers the node that took the step, the step's Region, and a client that is
+   * waiting for that node.
+   */
   #contextAt(world: World, step: JournalRecord | null): FaultContext {
     const rng = this.#rng;
     const stores = storesOf(world);

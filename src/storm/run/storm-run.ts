@@ -24,12 +24,12 @@ import { replayProblem } from './replays.ts';
 import { shortcutProblem } from './shortcuts.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 
-/** A broken promise, in one sentence. */
+/** A sentence that describes a violated guarantee. */
 export type Breach = string;
 
 /**
- * Two promises break in TiKV too: a late MsgTimeoutNow elects a leader while the old one holds its lease, and a pessimistic
- * transaction loses an update to a key that it did not lock.
+ * The causes of two violations that real TiKV has too. A late MsgTimeoutNow can elect a leader while the old one still
+ * holds its lease, and a pessimistic transaction can lose an update to a key that it did not lock.
  */
 export const KNOWN_CAUSES = ['lateTimeoutNow', 'missingLock'] as const;
 export type KnownCause = (typeof KNOWN_CAUSES)[number];
@@ -44,22 +44,22 @@ export function knownCauseOf({ judge, facts }: Violation): KnownCause | null {
 
 export interface StormKind {
   readonly cluster: ClusterConfig;
-  /** Hears of every record. */
+  /** Called with every batch of new records. */
   readonly watch?: (records: readonly JournalRecord[]) => void;
-  /** Lets a little time pass, and does something. */
+  /** Runs one round of the storm: advances time a little, and may send requests or inject faults. */
   act(storm: Storm): Promise<void>;
   isOver(storm: Storm): boolean;
-  /** Its recording is not run again. */
+  /** If true, the storm's recording is not checked by a replay. */
   readonly isRunOnce?: boolean;
   /** The storm is cut off, and fails, at this many records. */
   readonly recordsMax?: number;
   /** A violation with a known cause is counted, and does not fail the storm. */
   readonly knownCause?: (violation: Violation) => KnownCause | null;
-  /** Runs before the calm. It undoes what `Storm.mend` knows nothing about. */
+  /** Runs when the faults are to end, and undoes those that `Storm.mend` does not handle. */
   readonly clear?: (storm: Storm) => Promise<void>;
   /** After the faults, ends anything that would otherwise stay open. */
   readonly finish?: (storm: Storm) => Promise<void>;
-  /** Checks for this kind of storm after the faults, in addition to those for every storm. */
+  /** Runs the final checks that are specific to this kind of storm, after the faults have ended. */
   afterwards(storm: Storm): Promise<readonly Breach[]>;
 }
 
@@ -78,17 +78,20 @@ export class StormCounts {
   regions = 0;
   kills = 0;
   elections = 0;
-  /** What PD has moved from store to store. */
+  /** How many leaders and replicas PD's balance schedulers have moved. */
   leaderMoves = 0;
   regionMoves = 0;
-  /** Operation histories with too many possible orders to try them all: neither right nor wrong. */
+  /** Histories that the linearizability check gave up on, because they had too many possible orders. */
   undecided = 0;
   ok = 0;
   failed = 0;
   undetermined = 0;
   lateTimeoutNow = 0;
   missingLock = 0;
-  /** Stale reads that followers or learners served alone, that a leader did, and that needed a lease or a majority. */
+  /**
+   * Stale reads, by how they were served: by a follower or learner alone, by the leader alone, or by falling back on a
+   * lease or a majority.
+   */
   staleAtFollowers = 0;
   staleAtLeader = 0;
   staleFellBack = 0;
@@ -107,7 +110,7 @@ export async function playStorm(seed: number, kind: StormKind): Promise<StormRes
   storm.recordsMax = kind.recordsMax ?? Infinity;
   if (kind.knownCause !== undefined) storm.knownCause = kind.knownCause;
   while (!kind.isOver(storm) && !storm.isCutOff) await kind.act(storm);
-  // Replicas that have parted may never come to rest, and waiting for it proves nothing more.
+  // After a violation, the replicas may have diverged for good, so there is no point in waiting for them to agree.
   if (storm.isSpoiled) return storm.judged([], kind.isRunOnce);
   await kind.clear?.(storm);
   if (storm.breaches.length > 0) return storm.judged([], kind.isRunOnce);
@@ -126,13 +129,14 @@ export async function playToBreach(seed: number, kind: StormKind): Promise<Storm
 /** A cluster with its judges. Everything that is checked is read from its journal. */
 export class Storm {
   readonly counts = new StormCounts();
-  /** What every judge says, and bugs of ours. */
+  /** The violations that the judges have found, and other signs of a bug in Loom, such as a panic. */
   readonly breaches: Breach[] = [];
   readonly #bench = new InvariantMonitor();
   readonly #operationHistory = new OperationHistory();
   /**
-   * Replicas that the storm told to request a snapshot, and that still wait for it. They acknowledge nothing meanwhile, so a
-   * leader that has restarted and needs them cannot make one. Only their restart ends that.
+   * Replicas that the storm told to request a snapshot, and that are still waiting for it. Such a replica acknowledges
+   * no entries. If a restarted leader needs it for a majority, that leader can never produce the snapshot. Only
+   * restarting the replica breaks this deadlock, so `mend` does that.
    */
   #asking: readonly { readonly node: NodeId; readonly region: RegionId }[] = [];
   /** The newest command, if it told a replica to request a snapshot. */
@@ -145,7 +149,7 @@ export class Storm {
   #lab!: Lab;
   #batches = 0;
 
-  /** `watch` hears of every record too. */
+  /** Starts a cluster in memory. `watch` gets each batch of records after the judges have seen it. */
   static async start(
     seed: number,
     cluster: ClusterConfig,
@@ -180,7 +184,10 @@ export class Storm {
     return new Map(this.#hosts.images());
   }
 
-  /** A promise is broken, or stale reads are possible, so whatever follows proves nothing. */
+  /**
+   * Whether the rest of the run would prove nothing: a guarantee has been violated, or a late MsgTimeoutNow has made it
+   * possible to read outdated values.
+   */
   get isSpoiled(): boolean {
     return this.breaches.length > 0 || this.counts.lateTimeoutNow > 0;
   }
@@ -256,7 +263,7 @@ export class Storm {
       if (load !== null) await conductor.give({ type: 'load-stop', client });
   }
 
-  /** Moves time until the condition holds. Returns null, or a breach if that takes longer than the calm allows. */
+  /** Advances time until the condition holds. Returns null, or a breach if that takes longer than `CALM`. */
   async settle(
     wrong: string,
     isSo: () => boolean,
@@ -273,7 +280,7 @@ export class Storm {
     }
   }
 
-  /** A client asks for one thing after the other, each when the one before it has ended. The last outcome; null: none came. */
+  /** Has a client run the requests one at a time. Returns the last outcome, or null if a request never ends. */
   async ask(client: NodeId, requests: readonly ClientRequest[]): Promise<ClientOutcome | null> {
     let last: ClientOutcome | null = null;
     for (const request of requests) {
@@ -286,7 +293,10 @@ export class Storm {
     return last;
   }
 
-  /** Until all replicas are equal and the Regions cover the key space, each key once. Null, or why they do not. */
+  /**
+   * Waits until all replicas have caught up and the Regions cover the key space without gaps or overlaps. Returns what
+   * went wrong, or null.
+   */
   async level(): Promise<Breach | null> {
     const { world } = this;
     const regions = () => Object.values(world.regions).map(({ region }) => region.id);
@@ -335,7 +345,7 @@ export const usualLink = (from: string, to: string) =>
     reorderPerMillion: 0,
   }) as const;
 
-/** Every replica on a store that lives has applied the leader's whole log. */
+/** Whether every replica on a running store has applied the leader's whole log. */
 function isRegionLevel(world: World, region: RegionId): boolean {
   const leader = leaderOf(world, region);
   if (leader === null) return false;

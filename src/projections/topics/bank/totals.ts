@@ -7,14 +7,17 @@ import { type Bank, totalBefore } from './bank.ts';
 import { valuesRead } from '../transactions/values-read.ts';
 
 export interface Totals {
-  /** Both are sums with their terms, such as `70 + 130 = 200`. */
+  /** Both totals are written out as sums, such as `70 + 130 = 200`. */
   readonly stored: string;
   readonly read: string;
-  /** They rightly differ while a committed transfer still has a lock. A bad read fails, or sees half a transfer. */
+  /**
+   * `differ` is not an error: the totals can differ while a committed transfer still has a lock. `bad` means that a
+   * read would fail, or would see only half of a transfer.
+   */
   readonly verdict: 'same' | 'differ' | 'bad';
 }
 
-/** It is null unless there are several accounts, and each holds a number. */
+/** Returns null unless there are at least two accounts and each holds a number. */
 export function totalsOf(bank: Bank): Totals | null {
   const { accounts, stored, read, isWrong, outage } = bank;
   if (stored === null || accounts.length < 2) return null;
@@ -28,7 +31,10 @@ export function totalsOf(bank: Bank): Totals | null {
   };
 }
 
-/** Finds an open transaction that has read every account, and whose values do not add up to the total of its own snapshot. */
+/**
+ * Finds an open transaction that has read every account, and whose values do not add up to the total of its own
+ * snapshot.
+ */
 export function wrongTotal(world: World, bank: Bank): { client: NodeId; sum: string } | null {
   for (const txn of world.transactions.list) {
     if (txn.phase !== 'open' || txn.buffer.length > 0 || txn.pessimistic) continue;

@@ -4,7 +4,7 @@ import { t } from '../../../language/translate.ts';
 import { lackedBy } from '../../../tikv/node/all-rules.ts';
 import { series } from '../../state/format.ts';
 
-/** Null for an edition that lacks nothing. */
+/** Returns null if no rules have been added since this edition. */
 export function editionWords(edition: number): string | null {
   const lacked = lackedBy(edition);
   if (lacked.length === 0) return null;

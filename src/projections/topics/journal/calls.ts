@@ -20,16 +20,16 @@ export interface Call {
 export const callId = ({ event: { message } }: Sent): number | null =>
   'id' in message ? message.id : null;
 
-/** The message with which a client had made this call by the time of a record. */
+/** Finds the last message that the client sent with this call id, up to the time of the given record. */
 export const callSent = (asked: Asked, from: NodeId, id: number | null, { at }: JournalRecord) =>
   last(asked, 'network/sent', at, (sent) => sent.event.from === from && callId(sent) === id);
 
-/** Any replica can answer such a call alone, so it waits for no leader. */
+/** Whether any replica can answer this call by itself, without a leader. */
 export const needsNoLeader = ({ event: { message } }: Sent): boolean =>
   'context' in message &&
   (message.context.read === 'stale' || message.request.type === 'get-store-safe-ts');
 
-/** The calls that a client began in this time, oldest first. */
+/** Returns the calls that a client began during `span`, oldest first. */
 export function callsOf(asked: Asked, client: NodeId, span: Span): Call[] {
   const calls = new Map<number | null, Call>();
   const isOurs = ({ event }: Sent): boolean =>
@@ -47,7 +47,7 @@ export function callsOf(asked: Asked, client: NodeId, span: Span): Call[] {
   return [...calls.values()];
 }
 
-/** The record in which a message arrived or was lost by then. */
+/** Returns the record of a message's delivery or loss, or null if neither has happened by `until`. */
 export function fateOf(
   asked: Asked,
   sent: Sent,
@@ -58,12 +58,15 @@ export function fateOf(
   const within = (span: Span) =>
     during(asked, 'network/delivered', span, isOurs)[0] ??
     during(asked, 'network/lost', span, isOurs)[0];
-  // Most messages keep their schedule, which saves the search.
+  // Most messages arrive or get lost at the scheduled instant, so look there before searching the whole span.
   const due = Math.min(until, sent.event.arrivesAt ?? sent.event.lostAt ?? until);
   return within({ from: due, to: due }) ?? within({ from: sent.at, to: until }) ?? null;
 }
 
-/** A client records where it routes each call to a store, and sends the calls of one input in that order. */
+/**
+ * Finds the `client/routed` record of a call to a store. Within one input, a client sends its calls in the order in
+ * which it routed them, so the two are matched by position.
+ */
 export function routeOf(asked: Asked, sent: Sent): RecordOf<'client/routed'> | null {
   const input = inputOf(asked, sent);
   const toStores = recordsIn(input, 'network/sent').filter(
@@ -74,7 +77,7 @@ export function routeOf(asked: Asked, sent: Sent): RecordOf<'client/routed'> | n
   return routes[toStores.findIndex(({ n }) => n === sent.n)] ?? null;
 }
 
-/** The name of the error with which the whole call was turned away, or null. */
+/** Returns the name of the error if this reply rejects the whole call, and null otherwise. */
 export function refusalIn({ event: { message } }: Sent): string | null {
   if (message.type === 'kv-response' || message.type === 'txn-response')
     return message.result.ok ? null : message.result.error.type;
@@ -84,17 +87,20 @@ export function refusalIn({ event: { message } }: Sent): string | null {
   return answer.type === 'refused' ? 'pd-refused' : null;
 }
 
-/** Whether a call failed by an answer, and not for lack of one. */
+/** Whether the error came in a reply, as opposed to a timeout or a failed connection. */
 export const isRefusal = (error: string | undefined): boolean =>
   error !== undefined && error !== 'timed-out' && error !== 'unreachable';
 
-/** The errors with which a store refused single keys of a transaction's call. */
+/** Returns the per-key errors in a store's reply to a transactional request. */
 export function keyErrorsIn({ event: { message } }: Sent): readonly PlainTxnError[] {
   const response = message.type === 'txn-response' && message.result.ok && message.result.response;
   return response && response.type === 'refused' ? response.errors : [];
 }
 
-/** Whether a call of this operation was lost, was refused or met a lock. It may be off the deciding path, and its client may not know yet. */
+/**
+ * Whether any call of this operation was lost, was refused or ran into a lock. This includes calls that the operation
+ * did not wait for, and failures that the client has not learned of yet.
+ */
 export function hasFailedCall(asked: Asked, client: NodeId, op: number, span: Span): boolean {
   const isRefused = (reply: Sent): boolean =>
     keyErrorsIn(reply).length > 0 ||

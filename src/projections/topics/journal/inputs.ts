@@ -5,7 +5,10 @@ import { sameId, WORLD } from '../../../sim/record-id.ts';
 import type { Asked, RecordOf } from './search.ts';
 import { isSameInput } from './turns.ts';
 
-/** The records share their node, instant and cause. Timers and disk writes name the first as their cause. */
+/**
+ * The records of one input, which all have the same node, instant and cause. If the input sets a timer or starts a disk
+ * write, the records that result from it later name this input's first record as their cause.
+ */
 export type Input = readonly [JournalRecord, ...JournalRecord[]];
 
 export function inputOf({ records }: Asked, record: JournalRecord): Input {
@@ -15,7 +18,8 @@ export function inputOf({ records }: Asked, record: JournalRecord): Input {
       const other = records.numbered(n);
       if (other?.at !== record.at) return found;
       if (isSameInput(record, other)) found.push(other);
-      // The network's note that it holds or copies a message stands between the messages of one input.
+      // Skip the simulator's own records. If the network holds or duplicates a message, it records that in the middle
+      // of the sender's input.
       else if (other.id.node !== WORLD) return found;
     }
   };
@@ -28,7 +32,7 @@ export const recordsIn = <Type extends LoomEvent['type']>(
   type: Type,
 ): RecordOf<Type>[] => (input ?? []).filter(({ event }) => event.type === type) as RecordOf<Type>[];
 
-/** Null if the trigger is older than `since`, or is no longer kept. */
+/** Returns the record that caused this input, or null if that record is older than `since` or is no longer kept. */
 export function triggerOf({ records }: Asked, [first]: Input, since: number): JournalRecord | null {
   const { cause } = first;
   if (cause === null) return null;

@@ -1,4 +1,5 @@
-// Looks up records for a trace or a tree of causes. Each search starts at a place in the journal, so it stays short in a long history.
+// Looks up records for a trace or a tree of causes. Each search starts at a place in the journal, so it stays short in
+// a long history.
 
 import { countWhile } from '../../../base/sorted.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -16,25 +17,25 @@ interface Records {
   ofType(type: string): readonly JournalRecord[];
   /** The record at this place in the journal, or null if it is not kept. */
   numbered(n: number): JournalRecord | null;
-  /** From this place on, no record of any type is missing. */
+  /** All records from this position on are kept. Earlier ones may have been dropped. */
   readonly wholeFrom: number;
 }
 
-/** The moment that a question is about: its state, and the records that led to it. */
+/** The context of a query: the state at the moment of interest, and the records that led to that state. */
 export interface Asked {
   readonly world: World;
   readonly records: Records;
-  /** The moment itself, if it is later than the world's last record. A wait has grown up to it. */
+  /** The moment of interest, if it is later than the world's last record. Unfinished waits are measured up to it. */
   readonly now?: Micros;
   /** The edition that the cluster runs. The default is the newest. */
   readonly edition?: number;
-  /** The edition that its history began with. The default is `edition`. */
+  /** The edition that the cluster's history began with. The default is `edition`. */
   readonly firstEdition?: number;
-  /** What the judges have found, if the reader knows it. */
+  /** The violations that the judges have found, if the caller has them. */
   readonly violations?: readonly Violation[];
 }
 
-/** The same question, with a world whose time is the moment itself. */
+/** Returns the same context with the world's time advanced to `now`. */
 export const atNow = (asked: Asked): Asked =>
   asked.now === undefined ? asked : { ...asked, world: { ...asked.world, at: asked.now } };
 
@@ -49,7 +50,7 @@ export const isOf =
   ({ id, event }: { id: { node: NodeId }; event: { region: RegionId } }): boolean =>
     id.node === store && event.region === region;
 
-/** Passes the records whose events have these values. With a `node`, only its own. */
+/** Returns a predicate for records whose event has these field values. With `node`, only that node's records match. */
 export function having<const Fields extends object>(fields: Fields, node?: NodeId) {
   const names = Object.keys(fields) as (keyof Fields)[];
   return ({ id, event }: { id: RecordId; event: Record<keyof Fields, unknown> }): boolean =>
@@ -58,7 +59,7 @@ export function having<const Fields extends object>(fields: Fields, node?: NodeI
 
 type Test<T extends Type> = (record: RecordOf<T>) => boolean;
 
-/** A stretch of time, with both ends. */
+/** A time interval that includes both of its ends. */
 export interface Span {
   readonly from: Micros;
   readonly to: Micros;
@@ -68,7 +69,7 @@ export const instantAt = (at: Micros): Span => ({ from: at, to: at });
 
 export const present = ({ world }: Asked): Span => instantAt(world.at);
 
-/** Either a record, and then what came before it, or an instant, and then what came up to it. */
+/** The upper bound of a search. A record is an exclusive bound, and an instant is an inclusive one. */
 export type Limit = JournalRecord | Micros;
 
 const listOf = <T extends Type>({ records }: Asked, type: T): readonly RecordOf<T>[] =>
@@ -88,7 +89,7 @@ export function last<T extends Type>(
   return null;
 }
 
-/** The first such record after this one, up to the moment of the question. */
+/** Returns the first matching record that follows `after`, up to the world's current time. */
 export function next<T extends Type>(
   asked: Asked,
   type: T,
@@ -121,7 +122,10 @@ export const deathsIn = (asked: Asked, node: NodeId, span: Span): JournalRecord[
     .flatMap((type) => during(asked, type, span, ({ event }) => event.node === node))
     .toSorted((a, b) => a.n - b.n);
 
-/** The record of this type with that id. One node's ids ascend, so the search ends as soon as it has passed the id. */
+/**
+ * Finds a record by its type and id. Each node numbers its records in ascending order, so the backward search can stop
+ * at the node's first record with an equal or lower number.
+ */
 export function withId<T extends Type>(
   asked: Asked,
   type: T,
@@ -140,11 +144,10 @@ export const lastCommand = (
 ): RecordOf<'command/given'> | null =>
   last(asked, 'command/given', limit, ({ event }) => test(event.command));
 
-/** The latest of some records. */
 export const latest = <R extends JournalRecord>(records: readonly (R | null)[]): R | null =>
   records.reduce((a, b) => (b !== null && (a === null || b.n > a.n) ? b : a), null);
 
-/** For a reader that keeps the journal as one list. */
+/** Indexes a list of consecutive records, so that the functions above can search it. */
 export function recordsOf(kept: readonly JournalRecord[]): Records {
   const byType = new Map<string, JournalRecord[]>();
   for (const record of kept) {

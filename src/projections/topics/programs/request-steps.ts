@@ -1,4 +1,4 @@
-// An outside program's request in the terms of a trace: its kind, and the steps that it opens to.
+// Describes an outside program's request as part of a trace: its kind, and the steps shown when it is expanded.
 
 import { outsideCall } from '../../../tikv/client/outside.ts';
 import type { Asked } from '../journal/search.ts';

@@ -1,5 +1,5 @@
-// What can still change a forecast before the survivors hear of the recovery. No message from PD can prevent such a change
-// for certain, because it may be the last one to arrive.
+// Finds what could still invalidate the forecast of an unsafe recovery before the surviving stores learn of the
+// recovery. PD cannot rule out such changes, because its message may arrive after the ones that cause them.
 
 import { microsOf } from '../../../tikv/config.ts';
 import { PD_NODE, storeNode, type NodeId, type RegionId, type StoreId } from '../../../tikv/ids.ts';
@@ -21,7 +21,8 @@ export function storeAtRisk(
   failed: readonly StoreId[],
 ): NodeId | null {
   const { store, holder = store } = rescue;
-  // A living leader may send a snapshot in place of the split, even during the recovery.
+  // If `holder` has yet to apply the split, a surviving leader may send it a snapshot instead, which lacks these keys.
+  // That can happen even during the recovery.
   return holder !== store || isAtRisk(world, rescue, failed) ? holder : null;
 }
 
@@ -32,7 +33,8 @@ function isAtRisk(world: World, { store, region }: Rescue, failed: readonly Stor
   const isRemoved = newest === undefined || peerById(newest, replica.peer) === undefined;
   const late = lateKinds(world, replica, failed);
   const isInstalling = replica.installing !== null;
-  // A member keeps its replica, but a snapshot from after a split takes away the keys of the other half.
+  // A replica that is still a member is not deleted. But if it installs a snapshot taken after a split, it loses the
+  // keys that went to the other Region.
   if (!isRemoved)
     return (
       newest.epoch.version !== region.epoch.version && (isInstalling || late.includes('snapshot'))
@@ -43,7 +45,11 @@ function isAtRisk(world: World, { store, region }: Rescue, failed: readonly Stor
   );
 }
 
-/** Whether a survivor may yet have more of these keys: from the network, a snapshot, or what it applied ahead of its log. */
+/**
+ * Whether a surviving store may end up with newer data for these keys than its log shows. Entries or a snapshot may be
+ * on their way from a failed store, the survivor may be installing a snapshot, or it may restart having applied more
+ * entries than its log on disk has.
+ */
 export function isCatchingUp(world: World, keys: Region, failed: readonly StoreId[]): boolean {
   const gone = new Set(failed.map(storeNode));
   const takes = (store: NodeId, id: RegionId | null): boolean => {
@@ -66,7 +72,10 @@ export function isCatchingUp(world: World, keys: Region, failed: readonly StoreI
   return (isArriving || isLoading) && !isAcknowledged(world, failed);
 }
 
-/** Every survivor has reported to PD, and from then on ignores the failed stores and all news of removals. */
+/**
+ * Whether every surviving store has reported to PD for this recovery. A store that has reported ignores the failed
+ * stores, and any message that says that one of its replicas was removed.
+ */
 function isAcknowledged({ recovery }: World, failed: readonly StoreId[]): boolean {
   const { run } = recovery;
   if (run === null || !isRecovering(recovery) || run.stages[1]?.error !== null) return false;
@@ -82,7 +91,10 @@ function lateKinds(world: World, { store, region }: Replica, failed: readonly St
     .map(({ kind }) => kind);
 }
 
-/** Whether PD has stopped vouching for these keys, and what it told the store before has run out. */
+/**
+ * Whether the store's removal lease for these keys has ended. The lease is PD's permission to delete a replica. It has
+ * ended once PD has stopped renewing it and the last renewal has expired.
+ */
 function hasLeaseEnded(
   world: World,
   { store }: Replica,
@@ -94,7 +106,8 @@ function hasLeaseEnded(
   if (leader === undefined || !isOn(removalLease, broken) || !isOn(keepLastCopy, broken))
     return false;
   const disconnect = microsOf(settings['pd.max-store-disconnect']);
-  // A PD that has just started shows every store as Disconnected, without having waited.
+  // A PD that has just started shows every store as Disconnected. That state therefore counts only once PD has been
+  // running for the length of a lease.
   const hasWaited = at - Math.max(leader.bootedAt, pd.group.since) >= removalLeaseOf(settings);
   const isGivenUp = (id: StoreId): boolean => {
     const state = pd.stores[id]?.state;

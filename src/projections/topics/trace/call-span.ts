@@ -1,4 +1,4 @@
-// One call, opened downward: the request's way, the node's work, and the answer's way.
+// Builds the span of one call. Its children show the request in transit, the node's work, and the answer in transit.
 
 import { t } from '../../../language/translate.ts';
 import { isPdNode, type Micros, type NodeId } from '../../../tikv/ids.ts';
@@ -57,7 +57,8 @@ function partsOfCall(
   to: Micros,
 ): TraceSpan[] {
   const reply = given !== null && given.at <= to ? given : null;
-  // An answer is to a request that had arrived, while a later copy may still be on its way.
+  // If the request was sent several times, the reply belongs to a copy that had reached the replying node. That need
+  // not be the last copy, which may still be on its way.
   const isAnswered = (each: Sent): boolean =>
     reply === null
       ? each.at <= to
@@ -72,7 +73,7 @@ function partsOfCall(
       name: nameIn(asked.world, client),
       facts: { ...('context' in message && { region: message.context.regionId }), record: first.n },
     });
-  // The way of a message that is lost brings no progress, so it is part of the wait.
+  // A lost message achieves nothing, so its time in transit counts as waiting rather than as network time.
   const inVain = (span: TraceSpan, lost: Moment): TraceSpan[] => {
     const wait = unanswered(lost, to);
     return [{ ...span, cost: wait.cost, facts: wait.facts }, wait];
@@ -109,7 +110,10 @@ function way(asked: Asked, sent: Sent, to: Micros, [travels, isLost]: readonly [
   return { span, lost, arrived: lost === null ? fate : null };
 }
 
-/** The first death of a node after a call arrived, or the pause that it was still in at the end. */
+/**
+ * Returns when the node stopped working on a call, because it died or entered a pause that lasted until `to`. Returns
+ * null if neither happened.
+ */
 function stopOf(asked: Asked, node: NodeId, arrival: Moment, to: Micros): Moment | null {
   const pause = pauseAt(asked, node, to);
   const stops: Moment[] = deathsIn(asked, node, { from: arrival.at, to });
@@ -117,7 +121,7 @@ function stopOf(asked: Asked, node: NodeId, arrival: Moment, to: Micros): Moment
   return stops.toSorted((a, b) => a.n - b.n)[0] ?? null;
 }
 
-/** The pause that a node was in just before this instant. */
+/** If the node was paused just before `at`, returns the start of that pause. */
 export function pauseAt(asked: Asked, node: NodeId, at: Micros): Moment | null {
   const isOurs = ({ event }: { event: { node: NodeId } }): boolean => event.node === node;
   const pause = last(asked, 'node/paused', at - 1, isOurs);
@@ -127,7 +131,7 @@ export function pauseAt(asked: Asked, node: NodeId, at: Micros): Moment | null {
   return isOver ? null : pause;
 }
 
-/** A paused node takes a message in when it resumes. */
+/** Returns when the node began to handle a message: on arrival or, if the node was paused, when it resumed. */
 function resumeOf(asked: Asked, node: NodeId, arrival: Moment, until: Micros): Moment {
   if (pauseAt(asked, node, arrival.at) === null) return arrival;
   const later = { from: arrival.at, to: until };

@@ -34,11 +34,14 @@ export const pausedSpan = ({ world }: Asked, node: NodeId, since: Moment, to: Mi
 export interface Work {
   readonly kind: SpanKind;
   readonly facts: SpanFacts;
-  /** Null for a message that is no part of this work. It only ended a wait. */
+  /** Labels a message of this work. Returns null for an unrelated message that merely happened to end a wait. */
   readonly labelOf: (message: Message, receiver: string) => string | null;
 }
 
-/** The hops that end in this input, oldest first, as far back as they belong to the work and began at `since` or later. */
+/**
+ * Returns the chain of messages and disk writes that led to the input `end`, oldest first. The chain is followed
+ * backward until a hop does not belong to `work` or began before `since`.
+ */
 export function hopsTo(asked: Asked, end: Input, since: Micros, work: Work): TraceSpan[] {
   const { kind, facts, labelOf } = work;
   const hops: TraceSpan[] = [];
@@ -59,10 +62,11 @@ export function hopsTo(asked: Asked, end: Input, since: Micros, work: Work): Tra
       const label = labelOf(sent.event.message, node);
       const arrival = fateOf(asked, sent, at);
       if (label === null || arrival?.event.type !== 'network/delivered') break;
-      // The release of a held message only ended a wait.
+      // If the network held this message back, its time counts as a wait and not as a hop.
       if (sent.event.message.type === 'raft' && wasHeld(asked, sent, at)) break;
       const hasWaited = arrival.at < at;
-      // A timer that a silent input set also names the message as its cause.
+      // The input ran after the message arrived. Unless the node has just resumed, the real trigger was a timer: if
+      // handling a message leaves no record, the timers that it sets name the message as their cause.
       if (hasWaited && !hasResumed(asked, id.node, at)) break;
       if (hasWaited) hops.unshift(pausedSpan(asked, id.node, arrival, at));
       hops.unshift(travelSpan(asked, sent, arrival.at, { kind, label, facts }));

@@ -1,4 +1,5 @@
-// The raw writes that hold or await one key's latch. A raw latch leaves no record, so they are found from their messages.
+// Finds the raw writes that hold or wait for one key's latch. The journal has no records of latches for raw writes, so
+// this is inferred from their messages.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { microsOf } from '../../../tikv/config.ts';
@@ -13,7 +14,7 @@ export const keyWritten = ({ event: { message } }: Sent): Bytes | null =>
     ? message.request.key
     : null;
 
-/** The other writes of this call's key that reached its store before it, and had no answer at that moment. */
+/** Returns the other writes to the same key that reached the store before `own` and were still unanswered at `at`. */
 export function writesAhead(asked: Asked, own: Sent, at: Micros): Sent[] {
   const key = keyWritten(own);
   if (key === null) return [];
@@ -23,7 +24,8 @@ export function writesAhead(asked: Asked, own: Sent, at: Micros): Sent[] {
   const answers = new Map<string, boolean>();
   const open: Sent[] = [];
   let since = booted;
-  // The latch serves in order, so the search ends at a write that is done, apart from those that it overtook on its way.
+  // The latch is granted in order of arrival, so no write that arrived before a finished one is still waiting. But a
+  // write that was sent earlier may have arrived later, so the search goes back one more RPC timeout.
   last(asked, 'network/sent', at, (sent) => {
     const { from, to, message } = sent.event;
     if (from === store && message.type === 'kv-response')

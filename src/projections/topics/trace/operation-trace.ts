@@ -1,4 +1,5 @@
-// The trace of one operation: a span for each call and sleep on its deciding path, and its other calls beside them.
+// Builds the trace of one operation. It has a span for each call and sleep that the operation had to wait for (its
+// deciding path, see path.ts), and shows the other calls alongside.
 
 import { t } from '../../../language/translate.ts';
 import { microsOf } from '../../../tikv/config.ts';
@@ -64,7 +65,7 @@ export function traceOf(asked: Asked, course: Course): Trace {
 
 export const marksIn = (asked: Asked, span: Span): TraceMark[] =>
   during(asked, 'command/given', span, ({ event }) => commandMark(event.command).kind === 'fault')
-    // A fault at the instant of the answer came after it.
+    // A fault that was injected at the instant when the operation ended came too late to affect it.
     .filter(({ at }) => at < span.to || span.to === asked.world.at)
     .map(({ at, n, event }) => ({ at, n, given: givenAlone(event.command, asked.world) }));
 
@@ -77,7 +78,7 @@ function queueSpans({ client, started, to }: Course, { queue }: Path): TraceSpan
   });
 }
 
-/** A leg's own span, and the time after it in which its client was paused or slept. */
+/** Returns a row for the leg itself, followed by rows for any time that the client then spent asleep or paused. */
 function rowsOf(asked: Asked, course: Course, leg: Leg, others: Set<Call>): Row[] {
   const { op, client } = course;
   const [first] = leg.start;
@@ -87,7 +88,7 @@ function rowsOf(asked: Asked, course: Course, leg: Leg, others: Set<Call>): Row[
   const due = dueOf(asked, leg, to);
   const error =
     leg.type === 'call' ? (failureIn(leg.end, op)?.type ?? silenceOf(asked, leg, due)) : undefined;
-  // A paused client takes in what is due only when it resumes.
+  // A paused client does not handle an answer or an expired timer until it resumes.
   const resting = pause === null ? to : Math.max(first.at, pause.at, due?.at ?? 0);
   const heard = leg.type === 'call' && error === undefined ? due : null;
   const end = heard?.at ?? resting;
@@ -128,7 +129,10 @@ function rowsOf(asked: Asked, course: Course, leg: Leg, others: Set<Call>): Row[
   return [{ span, met: lock, isAsking, coming }, ...tails];
 }
 
-/** A read that has no backoff left goes on to the next replica without a record of its failure. */
+/**
+ * Infers from its duration why a call to a store ended without an answer. This is needed when a read has used up its
+ * backoff, because it then tries the next replica without recording the failure.
+ */
 function silenceOf(
   { world }: Asked,
   { start, end, call }: Leg & { type: 'call' },
@@ -141,7 +145,9 @@ function silenceOf(
 
 const ASKING: readonly SpanKind[] = ['timestamp', 'lookup', 'resolve', 'rollback'];
 
-/** When a call's answer arrived or a backoff was over, if that was by `to`. */
+/**
+ * Returns when a call's answer arrived, or null if it had not by `to`. For a backoff, returns its end, capped at `to`.
+ */
 function dueOf(asked: Asked, leg: Leg, to: Micros): Moment | null {
   if (leg.type === 'backoff') {
     const { at, n, event } = leg.backoff;
@@ -152,12 +158,13 @@ function dueOf(asked: Asked, leg: Leg, to: Micros): Moment | null {
   return fate?.event.type === 'network/delivered' ? fate : null;
 }
 
-/** What the client did with a timestamp tells which one it was. */
+/** Labels a request for a timestamp by its purpose, which is inferred from what the client did with the timestamp. */
 function named(asked: Asked, op: number, span: TraceSpan, { end }: Leg): TraceSpan {
   if (span.kind !== 'timestamp') return span;
   if (recordsIn(end, 'client/txn-begun').length > 0)
     return { ...span, label: t('Get a start timestamp') };
-  // A stale read has its timestamp by now, and needs another for nothing but this check, or to judge a lock.
+  // Once a stale read has chosen its timestamp, it asks PD for another for only two reasons: to validate the chosen
+  // one, or to check a lock that it has run into.
   const hasHad = (type: 'client/stale-ts-chosen' | 'client/lock-met'): boolean =>
     last(asked, type, span.from, having({ op })) !== null;
   if (hasHad('client/stale-ts-chosen') && !hasHad('client/lock-met'))
@@ -166,7 +173,10 @@ function named(asked: Asked, op: number, span: TraceSpan, { end }: Leg): TraceSp
   return isCommit ? { ...span, label: t('Get a commit timestamp') } : span;
 }
 
-/** Calls of one kind that went out together share a row, which opens to the one that decided. They leave `others`. */
+/**
+ * Merges calls of the same kind that were sent at the same instant into one row, and removes them from `others`. When
+ * expanded, the row shows the steps of the call on the deciding path, followed by the other calls.
+ */
 function withSiblings(
   asked: Asked,
   course: Course,

@@ -1,5 +1,5 @@
-// The deciding path of an operation at its client: the calls and sleeps that followed each other from its start to its end.
-// Each of the client's inputs names the answer, the failure or the timer that triggered it, so the path is read backward.
+// Finds an operation's deciding path (its critical path): the chain of calls and sleeps that the client waited for.
+// Each input at the client names the answer, failure or timer that triggered it, so the path is built backward.
 
 import type { JournalRecord } from '../../../sim/record.ts';
 import { isRaw, type ClientRequest } from '../../../tikv/client/request.ts';
@@ -27,7 +27,7 @@ type BackedOff = RecordOf<'client/backed-off'>;
 export type Leg = { readonly start: Input; readonly end: Input | null } & (
   | { readonly type: 'call'; readonly call: Call }
   | { readonly type: 'backoff'; readonly backoff: BackedOff }
-  /** The client sleeps without a record. */
+  /** The client sleeps on a timer for which it has recorded no backoff. */
   | { readonly type: 'rest' }
 );
 
@@ -45,7 +45,7 @@ export interface Course {
 export function courseOf(asked: Asked, op: number): Course | null {
   const isOurs = ({ event }: { event: { op: number } }): boolean => event.op === op;
   const started = newest(asked, 'client/op-started', isOurs);
-  // A missing record would look like a message that never arrived.
+  // Give up if records since the start may have been dropped. A gap would look like a message that never arrived.
   if (started === null || started.n < asked.records.wholeFrom) return null;
   const client = started.id.node;
   const since = { from: started.at, to: asked.world.at };
@@ -57,10 +57,12 @@ export function courseOf(asked: Asked, op: number): Course | null {
 }
 
 export interface Path {
-  /** The ends of the earlier requests that it waited for in the client's queue. A null end has not come. */
+  /**
+   * The earlier operations that this one waited for in the client's queue. `end` is null for one that has not ended.
+   */
   readonly queue: readonly { readonly op: number; readonly end: Ended | null }[];
   readonly legs: readonly Leg[];
-  /** Its other calls to stores: those beside the path, and those that it began in the background as it ended. */
+  /** The operation's other calls to stores. They ran in parallel with the path, or in the background after it. */
   readonly others: readonly Call[];
 }
 
@@ -77,7 +79,7 @@ export function pathOf(asked: Asked, course: Course): Path {
   if (begun === undefined) return { queue, legs: [], others: [] };
 
   const walk = { asked, op, begun, calls, own };
-  // A client that is killed at a step of its commit dies in the input that reached that step.
+  // If the client was killed at a step of its commit, the path ends at the input in which it reached that step.
   const [trap = null] = during(asked, 'client/trap-met', { from: to, to }, (each) =>
     isTagged(each, op),
   );
@@ -99,7 +101,10 @@ export const isRoutine = ({ event }: Call['sent']): boolean =>
 const isTagged = ({ event }: JournalRecord, op: number): boolean =>
   'op' in event && event.op === op;
 
-/** A client runs the steps of its transactions one after the other, and every later request waits behind them. */
+/**
+ * Returns the operations that this one had to wait for. A client runs the steps of its transactions one at a time, and
+ * later requests queue up behind them.
+ */
 function queueOf(asked: Asked, { op, client, started, to }: Course): Path['queue'] {
   const isBusy = (record: JournalRecord): boolean =>
     record.n > started.n && (record.event.type === 'network/sent' || isTagged(record, op));
@@ -107,7 +112,7 @@ function queueOf(asked: Asked, { op, client, started, to }: Course): Path['queue
   const booted = last(asked, 'node/booted', started, ({ event }) => event.node === client);
   const isStep = ({ n, id, event }: RecordOf<'client/op-started' | 'client/op-ended'>): boolean =>
     id.node === client && n > (booted?.n ?? -1) && isSessionRequest(event.request);
-  // A request that has ended has had its turn, and so have all before it.
+  // The queue is served in order, so the search can start at the last request that ended before this one began.
   const done = last(asked, 'client/op-ended', started, isStep)?.event.op;
   const first = last(asked, 'client/op-started', started, ({ event }) => event.op === done);
   const since = { from: (first ?? booted)?.at ?? 0, to };
@@ -119,7 +124,7 @@ function queueOf(asked: Asked, { op, client, started, to }: Course): Path['queue
     const end = ends.find((each) => each.event.op === event.op);
     if (end !== undefined && end.n < started.n) continue;
     const later = new Set(ahead.slice(i).map((each) => each.event.op));
-    // A read outside a transaction runs beside the queue.
+    // A read outside a transaction does not block the queue.
     if (event.request.type === 'read' && !isInTransaction(asked, turn, later)) continue;
     queue.push({ op: event.op, end: end ?? null });
     if (end === undefined) break;
@@ -134,7 +139,7 @@ export const isSessionRequest = (request: ClientRequest): boolean =>
   request.type !== 'gc' &&
   (request.type !== 'read' || (request.at === null && request.read?.type !== 'stale'));
 
-/** Whether the client that made this record had a transaction open, apart from what the `later` operations did. */
+/** Whether the client had a transaction open when it made this record. The operations in `later` are ignored. */
 function isInTransaction(asked: Asked, record: JournalRecord, later: ReadonlySet<number>): boolean {
   const { node } = record.id;
   const edges = (['client/txn-begun', 'client/txn-ended'] as const).map((type) =>
@@ -165,14 +170,14 @@ function legsTo(walk: Walk, end: Input | null): Leg[] {
   return legs;
 }
 
-/** Whether the client slept on a timer of its own in this leg, or after its answer. */
+/** Whether the leg includes a sleep other than a backoff: it is a `rest`, or the client slept after a call's answer. */
 function hasSlept({ asked }: Walk, leg: Leg): boolean {
   if (leg.type !== 'call' || leg.end === null) return leg.type === 'rest';
   const [{ at, id }] = leg.end;
   return isHeard(asked, leg.call, at - 1) && pauseAt(asked, id.node, at) === null;
 }
 
-/** Null if the trigger is no longer kept. */
+/** Returns the leg that ended with this input, or null if the input's trigger cannot be found. */
 function legBefore(walk: Walk, end: Input): Leg | null {
   const { asked, op, begun, calls, own } = walk;
   const trigger = triggerOf(asked, end, begun);
@@ -189,7 +194,7 @@ function legBefore(walk: Walk, end: Input): Leg | null {
     if (call !== undefined) return callLeg(call);
   }
   if (trigger.id.node !== end[0].id.node) return null;
-  // A timer names the first record of the input that set it.
+  // The input was a timer. Its cause is the first record of the input that set the timer.
   const start = inputOf(asked, trigger);
   const backoff = recordsIn(start, 'client/backed-off').find((each) => isTagged(each, op));
   if (backoff !== undefined) return { type: 'backoff', backoff, start, end };
@@ -208,7 +213,10 @@ function legBefore(walk: Walk, end: Input): Leg | null {
 const isHeard = (asked: Asked, { reply }: Call, by: Micros): boolean =>
   reply !== null && fateOf(asked, reply, by)?.event.type === 'network/delivered';
 
-/** The call that this input gave up for lack of an answer, as the operation's next record tells it. */
+/**
+ * If the client gave up on an unanswered call in this input, returns the error. It is taken from the record of the
+ * operation's backoff or end.
+ */
 export function failureIn(input: Input | null, op: number) {
   const errors = (input ?? []).flatMap(({ event }) => {
     if (event.type === 'client/backed-off' && event.op === op) return [event.error];
@@ -227,7 +235,10 @@ const CLEANUP: readonly string[] = [
   'resolve-lock-lite',
 ];
 
-/** Of all that an open operation waits for, the oldest. Cleanups come last, because most run in the background. */
+/**
+ * Returns the oldest call or backoff that an unfinished operation is still waiting for. Rollbacks and lock resolution
+ * are chosen only if there is nothing else, because they usually run in the background.
+ */
 function openLeg(walk: Walk, { client, to }: Course): Leg | null {
   const { asked, op, begun, calls, own } = walk;
   const now = pauseAt(asked, client, to)?.at ?? to;
@@ -261,7 +272,8 @@ function openLeg(walk: Walk, { client, to }: Course): Leg | null {
       ? isCleanup(legBefore(walk, leg.start))
       : leg?.type === 'call' && CLEANUP.includes(requestType(leg.call.sent.event.message));
   const work = waiting.filter((leg) => !isCleanup(leg));
-  // A lock's heartbeat asks PD in the operation's name, but it begins with a sleep beside the operation's own work.
+  // The heartbeat that keeps a lock alive also calls PD on behalf of this operation, but the operation does not wait
+  // for it. A heartbeat starts with a sleep, so prefer a leg that no sleep led to.
   const isAwake = ({ start }: Leg): boolean =>
     !legsTo(walk, start).some((leg) => hasSlept(walk, leg));
   const found = work.find(isAwake) ?? work[0] ?? waiting[0];
@@ -276,14 +288,20 @@ function openLeg(walk: Walk, { client, to }: Course): Leg | null {
     : { type: 'call', call, start: inputOf(asked, call.sent), end: null };
 }
 
-/** An operation that begins as another one ends has no record of its own in that input. */
+/**
+ * Whether this is a call to PD that was made for the operation. A queued operation starts in the input that ends the
+ * previous one, and may leave no record there. So calls that stem from that input count too.
+ */
 const isAskedFor = ({ asked, op, begun }: Walk, { sent }: Call): boolean =>
   isPdNode(sent.event.to) &&
   originOf(asked, sent).some(
     (each) => isTagged(each, op) || (each.at === begun && each.event.type === 'client/op-ended'),
   );
 
-/** A call to PD names no operation. These are the records that do, in the nearest input before it that has any. */
+/**
+ * Finds out which operation a call to PD was made for, since the call itself does not say. Follows the causes back to
+ * the nearest input in which records name an operation, and returns those records.
+ */
 export function originOf(asked: Asked, sent: Sent): JournalRecord[] {
   const patience = microsOf(asked.world.settings['client.rpc-timeout']);
   for (let input = inputOf(asked, sent); ;) {

@@ -1,4 +1,4 @@
-// What a store was when it refused a call, and the reason that its error's name hides.
+// Finds the state that a store was in when it refused a call, and the real reason if the error's name does not give it.
 
 import { storeNode } from '../../../tikv/ids.ts';
 import { hiddenReason, type HiddenReason } from '../clients/region-error-words.ts';
@@ -12,7 +12,10 @@ type Refused = RecordOf<'raftstore/request-refused'>;
 
 export interface RefusalFacts {
   readonly was: PastState;
-  /** With `lagging`, the client knew the Region better than the store did. With `crowded`, the store's queue was full. */
+  /**
+   * `lagging` means that the client had newer information about the Region than the store did. `crowded` means that the
+   * store's queue was full.
+   */
   readonly hidden: HiddenReason | 'lagging' | 'crowded' | null;
 }
 
@@ -31,7 +34,10 @@ export function refusalFacts(asked: Asked, refused: Refused, request: Sent | nul
   return { was, hidden: isLagging ? 'lagging' : hiddenReason(error.type, was.state) };
 }
 
-/** Whether the leader counted this store as a member. It gets its replica only with the split or the leader's first message. */
+/**
+ * Whether the leader already listed the refusing store as a member of the Region. A new member has no replica until it
+ * applies the split or receives the leader's first message.
+ */
 function isExpected(asked: Asked, refused: Refused): boolean {
   const { region } = refused.event;
   const won = last(asked, 'raft/became-leader', refused, having({ region }));

@@ -50,7 +50,7 @@ const ACTIONS: Readonly<Partial<Record<string, Action>>> = {
   gc: ['write', () => t('Collect old versions')],
 };
 
-/** The kind of a call, under the name that its message has. */
+/** Returns the type of the request inside a message, such as `tso` or `raw-get`. */
 export function requestType(message: Message): string {
   if (message.type === 'pd-request') return message.call.type;
   return 'context' in message ? message.request.type : message.type;
@@ -63,7 +63,7 @@ function actionOf(message: Message): Action {
   if ('context' in message && message.context.read === 'stale')
     return ['read', (keys) => t('Stale read of {keys}', { keys })];
   const type = requestType(message);
-  // A rare request goes by TiKV's name.
+  // Rare requests have no label of their own, and are shown under TiKV's name for them.
   return ACTIONS[type] ?? ['read', () => type];
 }
 
@@ -78,7 +78,7 @@ function keysIn(message: Message): readonly Bytes[] {
 
 export const callKind = (message: Message): SpanKind => actionOf(message)[0];
 
-/** `others` are the calls of the same kind that went out with it. */
+/** `others` are requests of the same kind that were sent along with `message`. The label covers their keys too. */
 export const callLabel = (message: Message, others: readonly Message[] = []): string =>
   actionOf(message)[1](keysOrCount([message, ...others].flatMap(keysIn).toSorted()));
 
@@ -111,7 +111,10 @@ export function failureLabel({ sent, reply }: Call, error: string): string {
   return t('{call}: {failure}', { call: callLabel(sent.event.message), failure });
 }
 
-/** A store names the sibling of a Region that has split, beside that Region with its later version. */
+/**
+ * Whether the call was refused because its Region had split. In that case, `EpochNotMatch` lists the Region and its
+ * sibling with the same version, which is newer than the version in the request.
+ */
 function hasSplit({ event: { message: request } }: Call['sent'], reply: Call['reply']): boolean {
   const answer = reply?.event.message;
   if (!('context' in request) || answer === undefined || !('result' in answer)) return false;
@@ -177,7 +180,7 @@ const AWAITED: Readonly<Record<Wait, () => string>> = {
   unknown: () => t('something that is no longer on record'),
 };
 
-/** A noun phrase: `a leader`. */
+/** Names what is being waited for, as a noun phrase such as `a leader`. */
 export const awaitedWords = (wait: Wait): string => AWAITED[wait]();
 
 const COSTS: Readonly<Partial<Record<Cost, () => string>>> = {

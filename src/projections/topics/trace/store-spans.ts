@@ -1,5 +1,6 @@
-// What a store did with a call, from its arrival to its answer. The records that name the call divide that time into stages.
-// Within a stage, the hops that led to its end are measured, and whatever lies before them is a wait.
+// Builds the spans for a store's work on a call, from arrival to answer. The records that mention the call divide this
+// time into stages. In each stage, the messages and disk writes that led to its end get their own spans, and the time
+// before them counts as waiting.
 
 import { t } from '../../../language/translate.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
@@ -21,7 +22,7 @@ import type { TraceSpan, Wait } from './trace.ts';
 import { stateAt } from '../raft/past-state.ts';
 import { isLeading } from '../cluster/replica-state.ts';
 
-/** A call while its store has it. */
+/** The time that a call spends at a store. */
 export interface Visit {
   readonly sent: Sent;
   readonly store: NodeId;
@@ -75,7 +76,7 @@ const stageOf = (asked: Asked, begun: Moment, end: JournalRecord | null, to: Mic
   end: end && inputOf(asked, end),
 });
 
-/** The stage before a record, and the stage after it. */
+/** Splits a stage in two at a record. */
 const divided = (asked: Asked, stage: Stage, record: JournalRecord): [Stage, Stage] => [
   stageOf(asked, stage.begun, record, stage.to),
   { ...stage, begun: record, from: record.at },
@@ -112,7 +113,10 @@ const LEADERSHIP_CHANGES = [
 ] as const;
 const PAUSE = ['node/paused', 'node/resumed'] as const;
 
-/** A store waits for its followers only while it runs and leads. These are the moments at which that changed. */
+/**
+ * Divides a leader's wait for its followers into periods, and returns the start of each. While the store is paused or
+ * is no longer the leader, the time counts as `paused` or `deposed` instead.
+ */
 function turnsOf(
   asked: Asked,
   visit: Visit,
@@ -179,7 +183,10 @@ const CONFIRMING: Readonly<Record<string, () => string>> = {
   MsgReadIndexResp: () => t('The leader’s answer travels'),
 };
 
-/** Before a store reads, it takes the keys' latches, confirms that it may read, and applies its log that far. */
+/**
+ * Returns the spans that precede a read. The store takes the keys' latches, gets a read index, and applies its log up
+ * to that index.
+ */
 function reading(asked: Asked, visit: Visit, whole: Stage): TraceSpan[] {
   const { store, region } = visit;
   const labelOf = (message: Message): string | null =>
@@ -215,7 +222,7 @@ function reading(asked: Asked, visit: Visit, whole: Stage): TraceSpan[] {
   ];
 }
 
-/** What a call waits for before its read or its entry, by what the store did when the stage began. */
+/** Infers what a call waited for before the store read or proposed it, from the records at the start of the stage. */
 function heldBy(asked: Asked, visit: Visit, stage: Stage): Wait {
   const { sent, store, begun } = visit;
   const instant = { from: stage.from, to: stage.from };
@@ -232,7 +239,8 @@ function heldBy(asked: Asked, visit: Visit, stage: Stage): Wait {
   if (has('raft/read-index-requested')) return 'majority';
   // A new leader reads only once it has committed an entry of its own term.
   if (during(asked, 'raft/read-index-dropped', instant, isForCall).length > 0) return 'apply';
-  // The latch of a raw write leaves no record, but nothing else lets a store hold such a write and then carry it out.
+  // A raw write leaves no record when it waits for a latch. But if the store delayed the write and then carried it out,
+  // a latch is the only possible cause.
   const { message } = sent.event;
   const isWrite = message.type === 'kv-request' && isRawWrite(message.request);
   const isCarriedOut = [

@@ -1,5 +1,5 @@
-// Finds the waits that span several calls: retries, a lock that outlasts one call, and the discarded attempts of a transfer.
-// Their messages and disk writes then count as that wait, and their rows are grouped.
+// Finds waits that span several calls: retries, a lock that outlasts one call, and the discarded attempts of a
+// transfer. The rows of these calls are grouped, and their network and disk time is attributed to the wait.
 
 import { equalPlain } from '../../../base/plain.ts';
 import { t } from '../../../language/translate.ts';
@@ -14,14 +14,14 @@ import { stateAt } from '../raft/past-state.ts';
 import { isLeading } from '../cluster/replica-state.ts';
 import { needsNoLeader, type Sent } from '../journal/calls.ts';
 
-/** A span on the deciding path, with what its client made of it. */
+/** A span on the deciding path, with the details that are needed to assign it to a longer wait. */
 export interface Row {
   readonly span: TraceSpan;
   /** The lock that the client found in the call's answer. */
   readonly met?: SpanFacts | undefined;
-  /** For a backoff, what the client backs off from. */
+  /** The reason for the backoff, if the span is one. */
   readonly backoff?: 'error' | 'lock' | 'restart';
-  /** The client does this between two tries for a lock, as when it asks about the lock's owner. */
+  /** Whether this step can be part of a wait for a lock, such as a call that checks the status of the lock's owner. */
   readonly isAsking?: boolean;
   /** The error in an answer that is still on its way. */
   readonly coming?: string | null;
@@ -29,7 +29,10 @@ export interface Row {
 
 const PLAIN: readonly (Cost | null)[] = ['network', 'disk', 'cpu', 'backoff'];
 
-/** The same span, in which ordinary work counts as this wait. A wait of its own stays what it is. */
+/**
+ * Returns a copy of the span in which the `PLAIN` costs, and `also`, are attributed to the wait `cost`. Parts that
+ * already count as another wait are unchanged.
+ */
 function counted(span: TraceSpan, cost: Wait, facts?: SpanFacts, also?: Cost): TraceSpan {
   if (span.cost === null)
     return { ...span, children: span.children.map((each) => counted(each, cost, facts, also)) };
@@ -38,7 +41,7 @@ function counted(span: TraceSpan, cost: Wait, facts?: SpanFacts, also?: Cost): T
     : span;
 }
 
-/** Runs of neighbors with the same key. A null key stands alone. */
+/** Groups consecutive items that have the same key. An item with a null key gets a group of its own. */
 function runsOf<Item>(items: readonly Item[], keyOf: (item: Item) => string | null): Item[][] {
   const runs: Item[][] = [];
   let previous = null;
@@ -92,11 +95,17 @@ const LEADERLESS: readonly string[] = [
   'starting',
 ];
 
-/** A replica that refuses a stale read was the right one to ask, so that call is no part of a later wait. */
+/**
+ * Whether the row is a failed call or the backoff after one. `DataIsNotReady` does not count: the client was right to
+ * try its stale read on that replica first, so the call is not part of any wait that follows.
+ */
 const isRetry = ({ span, backoff }: Row): boolean =>
   (span.kind === 'failed' && span.facts.error !== 'DataIsNotReady') || backoff === 'error';
 
-/** The call is lost, or refused as the one before it was, but its client does not know that yet. */
+/**
+ * Whether an open call is bound to fail, although its client does not know yet. Either no answer is coming, or the
+ * answer on its way has the same error as the previous row.
+ */
 const isDoomed = ({ span, coming = null }: Row, before: Row): boolean =>
   span.isOpen && (span.children.at(-1)?.cost === 'answer' || coming === before.span.facts.error);
 
@@ -109,7 +118,7 @@ function withRetries(asked: Asked, rows: readonly Row[]): Row[] {
     keys.set(row, isRetry(row) || goesOn ? 'retry' : null);
   }
   return runsOf(rows, (row) => keys.get(row) ?? null).flatMap((run) => {
-    // A store that only sends the client elsewhere costs a round trip, and no wait.
+    // A redirect that the client follows at once costs only a round trip, so it does not count as a wait.
     const hasWaited = run.some(
       ({ span, backoff }) => backoff === 'error' || UNANSWERED.includes(span.facts.error ?? ''),
     );
@@ -121,13 +130,13 @@ function withRetries(asked: Asked, rows: readonly Row[]): Row[] {
       // The Region may have lost its leader since the refusal before this one.
       else if (coming && reason?.wait === 'route')
         reason = reasonFor(asked, { ...span, facts: { ...span.facts, error: coming } }, reason);
-      // A pause of the client has parted these from the call that failed.
+      // This group has no failed call so far, because a pause of the client came between that call and this span.
       if (reason === null) return span;
       // A lookup that had to wait for PD is no longer part of the wait for a store.
       if (span.kind === 'lookup' && span.children.some(({ kind }) => kind === 'wait')) return span;
       const { wait, facts } = reason;
       waits.push(wait);
-      // A call that timed out, or that a store held before refusing it, has its own account of where it was stuck.
+      // If a call timed out, or a store held it before refusing it, its child spans already show where it was stuck.
       const isHeld = span.children.some(
         ({ kind, cost }) => kind === 'wait' && cost !== 'answer' && cost !== 'pd',
       );
@@ -146,7 +155,7 @@ function withRetries(asked: Asked, rows: readonly Row[]): Row[] {
   });
 }
 
-/** What a failed call, and the backoff after it, count as. */
+/** Decides which wait a failed call and the backoff after it are attributed to. */
 function reasonFor(
   asked: Asked,
   call: TraceSpan,
@@ -158,7 +167,7 @@ function reasonFor(
   // This is the Region whose leader the call depended on.
   const region = sent !== null && needsNoLeader(sent) ? undefined : facts.region;
   const error = facts.hidden ?? facts.error ?? '';
-  // A call that timed out has its own account, so only the time after it is left to explain.
+  // The child spans of a call that timed out already explain its duration. Only the backoff after it needs a reason.
   const span = error === 'timed-out' ? instantAt(call.to) : call;
   if (region !== undefined && LEADERLESS.includes(error) && lacksLeader(asked, region, span))
     return { wait: 'leader', facts };
@@ -166,10 +175,11 @@ function reasonFor(
     error === 'unreachable' &&
     region !== undefined &&
     !nodes.includes(lastWinner(asked, region, call.from)?.id.node ?? '');
-  // After a store has failed it, the client tries the others in turn, and each is only on its way to the leader.
+  // After a failure, the client tries the other stores in turn to find the leader. If one of them is unreachable but is
+  // not the leader, the original failure remains the reason for the wait.
   if (previous !== null && DETOURS.includes(previous.wait) && isOnTheWay) return previous;
   if (UNANSWERED.includes(error)) return { wait: nodes.some(isPdNode) ? 'pd' : 'answer', facts };
-  // The others send the client back to a leader that is silent or in a transfer.
+  // The same goes for followers that redirect the client to a leader that is silent, busy or transferring leadership.
   if (error === 'NotLeader' && previous !== null && DETOURS.includes(previous.wait))
     return previous;
   // A new leader is the right store, although it cannot read until it has committed an entry.
@@ -180,14 +190,14 @@ function reasonFor(
 const lastWinner = (asked: Asked, region: RegionId, at: Micros) =>
   last(asked, 'raft/became-leader', at, ({ event }) => event.region === region);
 
-/** Whether the Region was without a leader, or elected one, in this time. */
+/** Whether the Region had no leader at the end of the span, or elected one during it. */
 function lacksLeader(asked: Asked, region: RegionId, { from, to }: Span): boolean {
   const won = lastWinner(asked, region, to);
   if (won === null) return !isLedAt(asked, region, to);
   return won.at >= from || !isLeading(stateAt(asked, { store: won.id.node, region }, to).state);
 }
 
-/** An election may be too old to be kept, and then the leader's commits still show it. */
+/** Whether a leader had committed an entry by `at`. This reveals a leader whose election record is no longer kept. */
 const isLedAt = (asked: Asked, region: RegionId, at: Micros): boolean =>
   last(
     asked,
@@ -199,11 +209,17 @@ const isLedAt = (asked: Asked, region: RegionId, at: Micros): boolean =>
 const lockIn = ({ children }: TraceSpan): number =>
   children.findIndex(({ cost, isDeciding }) => cost === 'lock' && isDeciding);
 
-/** The same transaction's lock on another key may be newer, so it keeps its own record. */
+/**
+ * Keeps the facts from the first encounter with a lock. The same transaction's lock on another key counts as a
+ * different lock, because it may have been written later.
+ */
 const firstSign = (earlier: SpanFacts | null, sign: SpanFacts): SpanFacts =>
   earlier !== null && equalPlain(earlier.lock, sign.lock) ? earlier : sign;
 
-/** A wait for a lock lasts from the first sign of it, through asking about it and trying again, to the last. */
+/**
+ * Groups the rows in which an operation waits for a lock. The wait lasts from the first encounter with the lock to the
+ * last, and includes the status checks and retries in between.
+ */
 function withLocks(asked: Asked, rows: readonly Row[]): Row[] {
   let held: SpanFacts | null = null;
   const marked = rows.map((row) => {
@@ -213,7 +229,7 @@ function withLocks(asked: Asked, rows: readonly Row[]): Row[] {
     const before = held;
     if (sign === null) {
       held = isAsking ? before : null;
-      // Calls that fail have a reason of their own.
+      // A group of retries has already been attributed to another wait.
       return held === null || span.kind === 'retries'
         ? { row, lock: held }
         : { row: { ...row, span: counted(span, 'lock', held, 'latch') }, lock: held };
@@ -223,7 +239,8 @@ function withLocks(asked: Asked, rows: readonly Row[]): Row[] {
     const children = span.children.map((child, i) => {
       if (i === place) return { ...child, facts: lock };
       if (place >= 0 && i > place) return held === null ? child : counted(child, 'lock', held);
-      // The lock's holder takes the key's latch as it commits.
+      // The lock's owner holds the key's latch while it commits, so waiting for the latch counts as waiting for the
+      // lock.
       return before === null ? child : counted(child, 'lock', before, 'latch');
     });
     return { row: { ...row, span: { ...span, children } }, lock };

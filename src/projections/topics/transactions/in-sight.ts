@@ -5,16 +5,16 @@ import type { Transaction } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
 import { isDeadlocked, lockedKeys, overAt } from './transaction.ts';
 
-/** How long a transaction that is over stays in sight. */
+/** How long a finished transaction remains visible. */
 const STAYS: Micros = 500_000;
 
-/** Transactions that are under way or were a moment ago, those first that hold up others or are held up. */
+/** Returns the transactions that are running or have just finished. Those that block or are blocked come first. */
 export function transactionsInSight(world: World, now: Micros): Transaction[] {
   const { list } = world.transactions;
   const blocking = new Set(list.flatMap(({ waits }) => (waits === null ? [] : [waits.lockTs])));
   const rankOf = (txn: Transaction): number | null => {
     const over = overAt(txn);
-    // Of one that only read, nothing is left to see.
+    // A read-only transaction leaves nothing to show, so it disappears as soon as it ends.
     if (over !== null) return txn.keys.length > 0 && over + STAYS > now ? 4 : null;
     if (txn.waits !== null || blocking.has(txn.startTs) || isDeadlocked(txn)) return 0;
     if (lockedKeys(txn).length > 0) return 1;
@@ -29,7 +29,7 @@ export function transactionsInSight(world: World, now: Micros): Transaction[] {
     .map(({ txn }) => txn);
 }
 
-/** In the order in which they began, but who waits stands behind the one it waits for. */
+/** Sorts transactions by start timestamp, except that a waiting transaction follows the one that blocks it. */
 export function besideBlockers<Row extends Waiting>(rows: readonly Row[]): Row[] {
   const left = new Set(rows.toSorted((a, b) => a.startTs - b.startTs));
   const placed: Row[] = [];

@@ -1,5 +1,5 @@
-// What a read of a key would find at a timestamp, from the rows that a store has applied. The engine's own reader and
-// rules decide; here its records are only put back together.
+// Computes what a read of a key would return at a timestamp. The rows that a store has applied are encoded again and
+// passed to the engine's own MVCC reader, so the same rules apply as in a real read.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { KvEngine, type KvOp } from '../../../tikv/kv/engine.ts';
@@ -20,11 +20,11 @@ import type { World } from '../../state/world.ts';
 
 export interface ReadAt {
   readonly result: ReadResult;
-  /** What the rule says of the key's lock; null where it has none. */
+  /** The verdict on whether the key's lock blocks the read, or null if the key is not locked. */
   readonly lock: Verdict | null;
 }
 
-/** Rows are replaced when they change, so each needs one reader for all timestamps. */
+/** A `KeyVersions` is replaced rather than mutated, so its reader can be cached and used for any timestamp. */
 const readers = new WeakMap<KeyVersions, MvccReader>();
 
 function readerOf(versions: KeyVersions): MvccReader {
@@ -37,19 +37,26 @@ function readerOf(versions: KeyVersions): MvccReader {
   return reader;
 }
 
-/** What a client that has asked a lock's primary tells the store about the lock. */
+/**
+ * After checking a lock's primary, a client tells the store to read the lock's value (`committed`) or to ignore the
+ * lock (`passed`).
+ */
 export type Resolved = 'committed' | 'passed';
 
-/** The commit that a key's records hold for a transaction; null if there is none, or a rollback. */
+/** Returns the timestamp at which a transaction committed this key, or null if it has not, or has rolled back. */
 function commitIn(versions: KeyVersions | null, startTs: LockRow['startTs']): number | null {
   const record = versions?.writes.find((write) => write.startTs === startTs);
   return record === undefined || record.writeType === 'Rollback' ? null : tsOf(record.commitTs);
 }
 
-/** The commit timestamp that a client finds for a lock's transaction, in the records that it would check. Null: none. */
+/**
+ * Returns the commit timestamp of a lock's transaction, or null if it is not committed. Like a client, this checks the
+ * primary key and, for an async commit, the secondary keys.
+ */
 export function commitOfLock(world: World, { startTs, primary }: LockRow): number | null {
   const versions = versionsOfKey(world, primary);
-  // The page keeps only so many keys. For one that it has forgotten, the transaction's own past has to do.
+  // `World` keeps the versions of a limited number of keys. If the primary is not among them, fall back on what is
+  // known about the transaction.
   if (versions === null) {
     const txn = txnOf(world, startTs);
     return txn === null || txn.committedAt === null ? null : txn.commitTs;
@@ -67,11 +74,14 @@ export function commitOfLock(world: World, { startTs, primary }: LockRow): numbe
   return commitTs;
 }
 
-/** False while the rule is off by which only the primary decides what becomes of a lock. */
+/** Whether clients check the primary before they resolve a lock. They do unless the rule `primaryDecides` is off. */
 export const asksPrimary = ({ broken }: World): boolean =>
   !decide(primaryDecides, { decided: false }, broken).holds;
 
-/** Without that rule, a client that reads all keys rolls back an expired lock at once, unless it met the primary's first. */
+/**
+ * Whether a client that reads all keys would roll back this lock without checking its primary. With `primaryDecides`
+ * off, it does so for any expired secondary lock, unless it runs into the primary's lock first.
+ */
 export function skipsPrimary(world: World, key: Bytes, lock: LockRow): boolean {
   const { primary, startTs } = lock;
   if (asksPrimary(world) || key === primary || world.at < expiryOf(world, lock)) return false;
@@ -79,7 +89,10 @@ export function skipsPrimary(world: World, key: Bytes, lock: LockRow): boolean {
   return !(isOpen && primary < key && regionOfKey(world, primary) === regionOfKey(world, key));
 }
 
-/** That rollback also undoes an async commit: it arrives before the check of all keys does. */
+/**
+ * Whether a client would roll back one of an async commit's secondary locks without checking the primary. That rollback
+ * arrives before the check of the secondaries, so it undoes the commit.
+ */
 const isUndercut = (world: World, { secondaries, startTs }: LockRow): boolean =>
   secondaries.some((key) => {
     const lock = versionsOfKey(world, key)?.lock;
@@ -94,7 +107,10 @@ export function ignoresLocks(world: World, key: Bytes): boolean {
   return lock !== null && !lock.holds && lock.facts['passed'] === null;
 }
 
-/** Whether a read takes the old value although the key's lock belongs to a commit that it should see. That takes a broken rule. */
+/**
+ * Whether a read at `ts` returns the old value, although the key's lock belongs to a transaction that committed at or
+ * before `ts`. This can happen only if a rule is off.
+ */
 export function missesCommit(world: World, versions: KeyVersions, ts: number): boolean {
   const { lock } = versions;
   if (lock === null || world.broken.length === 0) return false;
@@ -104,17 +120,17 @@ export function missesCommit(world: World, versions: KeyVersions, ts: number): b
 }
 
 export interface SettledRead {
-  /** Null: the key does not exist at that timestamp. */
+  /** Null if the key does not exist at that timestamp. */
   readonly value: Bytes | null;
-  /** The version's commit; null where there is none, or where it was read through a lock. */
+  /** The commit timestamp of the version that was read. Null if there is no value, or if it came from a lock. */
   readonly commitTs: number | null;
-  /** The primary of the lock that was in the way; null: none was. */
+  /** The primary key that the client checked because a lock blocked its read, or null if it checked none. */
   readonly asked: Bytes | null;
 }
 
 /**
- * What a client's read finds in the end, under the rules that are in force. Where a lock is in its way, it finds out what
- * became of that transaction and reads again.
+ * Returns the final result of a client's read, under the rules that are in force. If a lock blocks the read, the client
+ * looks up the outcome of the lock's transaction and reads again.
  */
 export function settledRead(world: World, versions: KeyVersions, ts: number): SettledRead {
   const { key, lock } = versions;

@@ -1,4 +1,4 @@
-// How far a transaction is, and who holds which key.
+// Derives the state of a transaction, and which transaction has locked which key.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
@@ -11,15 +11,15 @@ import type { LockRow, LockSpan, Transaction, TxnKey } from '../../state/mvcc.ts
 import type { World } from '../../state/world.ts';
 
 export type TxnState =
-  /** It reads, or collects what it will write. */
+  /** The transaction is reading, or buffering its writes. */
   | 'open'
-  /** Its locks are on their way. */
+  /** Its prewrites are under way. */
   | 'locking'
   /** All keys are locked; nothing is committed. */
   | 'locked'
   /** The lock of another transaction is in its way. */
   | 'waiting'
-  /** It was refused a lock: the wait would have closed a circle. */
+  /** It was refused a lock, because waiting for that lock would have caused a deadlock. */
   | 'deadlocked'
   /** The commit is under way, and can still fail. */
   | 'committing'
@@ -28,12 +28,12 @@ export type TxnState =
   | 'done'
   | 'failed'
   | 'rolled-back'
-  /** Its client had no answer: the primary knows. */
+  /** Its client got no answer to the commit. Only the primary key shows whether it committed. */
   | 'undetermined'
-  /** Its client died before the commit. Whoever meets its locks rolls it back. */
+  /** Its client died before the commit. Another client that runs into its locks will roll it back. */
   | 'abandoned';
 
-/** From the keys, not from what the client knows: its answer comes later. */
+/** The state of the keys takes priority over the client's phase, because the client learns of each change later. */
 export function txnState(txn: Transaction): TxnState {
   const { phase, keys, committedAt, endedAt } = txn;
   if (committedAt !== null) return lockedKeys(txn).length > 0 ? 'committed' : 'done';
@@ -47,27 +47,30 @@ export function txnState(txn: Transaction): TxnState {
   return txn.buffer.every(isHeld) ? 'locked' : 'locking';
 }
 
-/** Until it locks something, or ends. */
+/** After a deadlock error, a transaction counts as deadlocked until it locks another key or ends. */
 export function isDeadlocked({ deadlock, keys, endedAt }: Transaction): boolean {
   if (deadlock === null || endedAt !== null) return false;
   return keys.every(({ lockedAt }) => (lockedAt ?? 0) <= deadlock.at);
 }
 
-/** The keys on which its locks still are, as far as any store has applied. */
+/** Returns the keys that the transaction still has locked, according to the newest state that any store has applied. */
 export const lockedKeys = ({ keys }: Transaction): Bytes[] =>
   keys
     .filter(({ lockedAt, endedAt }) => lockedAt !== null && endedAt === null)
     .map(({ key }) => key);
 
-/** Each time that the transaction held the key, oldest first. */
+/** Returns the periods during which the transaction held a lock on the key, oldest first. */
 export const locksIn = ({ earlier = [], lockedAt, expiresAt, endedAt }: TxnKey): LockSpan[] =>
   lockedAt === null ? [] : [...earlier, { lockedAt, expiresAt, endedAt }];
 
-/** Its keys with that end, in the order in which they were locked. */
+/** Returns the transaction's keys that have the given outcome, in the order in which they were locked. */
 export const keysEnded = ({ keys }: Transaction, end: TxnKey['end']): Bytes[] =>
   keys.filter((row) => row.end === end).map(({ key }) => key);
 
-/** One key is committed and another is not, for good or ahead of the commit point. That takes a broken rule. */
+/**
+ * Whether the transaction has lost its atomicity: one key is committed, although another is rolled back or the
+ * transaction has not reached its commit point. This can happen only if a rule is off.
+ */
 export const isTorn = (txn: Transaction): boolean =>
   keysEnded(txn, 'committed').length > 0 &&
   (txn.committedAt === null || keysEnded(txn, 'rolled-back').length > 0);
@@ -75,7 +78,7 @@ export const isTorn = (txn: Transaction): boolean =>
 export const txnOf = (world: World, startTs: number | 'max'): Transaction | null =>
   world.transactions.list.findLast((each) => each.startTs === startTs) ?? null;
 
-/** The transactions that a move has begun, oldest first. */
+/** Returns the transactions of a `move` operation, one for each attempt, oldest first. */
 export const attemptsOf = (world: World, { op }: Operation): Transaction[] =>
   world.transactions.list.filter(({ move, lastOp }) => move !== null && lastOp === op);
 
@@ -83,14 +86,14 @@ export interface HeldKey {
   readonly key: Bytes;
   readonly region: RegionId;
   readonly lock: LockRow;
-  /** Who holds it; null where that is too old to be known. */
+  /** The transaction that holds the lock, or null if it is so old that `World` no longer keeps it. */
   readonly txn: Transaction | null;
   readonly isExpired: boolean;
-  /** Who waits for it, the longest first. */
+  /** The transactions that wait for the lock, starting with the one that has waited longest. */
   readonly waiting: readonly Transaction[];
 }
 
-/** Every lock, as the leaders of the Regions have it, in the order of keys. */
+/** Returns all locks in key order, as the Regions' leaders see them. */
 export function heldLocks(world: World): HeldKey[] {
   const waits = world.transactions.list.filter((txn) => txn.waits !== null);
   return versionsNow(world).flatMap(({ key, region, lock }) => {
@@ -103,14 +106,17 @@ export function heldLocks(world: World): HeldKey[] {
   });
 }
 
-/** When a lock's TTL runs out. PD's timestamps decide that, so it follows PD's clock, and cannot go back with it. */
+/**
+ * Returns when a lock's TTL runs out. The TTL is compared with PD's timestamps, so this depends on PD's clock.
+ * Timestamps never decrease, so once one has passed the TTL, the lock stays expired even if that clock is set back.
+ */
 export function expiryOf(world: World, { startTs, ttl }: Pick<LockRow, 'startTs' | 'ttl'>): Micros {
   const dueMs = physicalOf(tsOf(startTs)) + Number(ttl);
   const due = instantOn(world, pdNode(world), dueMs * 1000);
   return physicalOf(world.pd.timestamp) > dueMs ? Math.min(due, world.at) : due;
 }
 
-/** When nothing was left of it; null: its client is at it, or a lock of it is still there. */
+/** Returns when the transaction had both ended and released its last lock, or null if that has not happened yet. */
 export function overAt(txn: Transaction): Micros | null {
   if (txn.endedAt === null || lockedKeys(txn).length > 0) return null;
   return Math.max(txn.endedAt, ...txn.keys.map(({ endedAt }) => endedAt ?? 0));

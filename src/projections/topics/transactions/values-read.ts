@@ -4,7 +4,7 @@ import type { World } from '../../state/world.ts';
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Transaction } from '../../state/mvcc.ts';
 
-/** The values that its client was given for single keys. */
+/** Returns the values that the transaction's point reads have found. Scans are not included. */
 export function valuesRead(
   world: World,
   { client, begunAt, lastOp, reads }: Transaction,

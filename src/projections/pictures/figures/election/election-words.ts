@@ -110,7 +110,7 @@ export function electionVerdict(facts: ElectionFacts): FigureVerdict {
   }
 }
 
-/** Wordings from the longest to the shortest. The strong part is the result. */
+/** Returns alternative titles for a round, from the longest to the shortest. The round's result is set in bold. */
 export function roundTitles(round: Round, facts: ElectionFacts): Part[][] {
   const { term, candidacies } = round;
   const winners = winnersOf(round);
@@ -143,7 +143,7 @@ export function roundTitles(round: Round, facts: ElectionFacts): Part[][] {
   return [long, short];
 }
 
-/** Who asked in a round. */
+/** Says which stores asked for votes in a round. */
 export function roundCaption({ candidacies, from }: Round, { stores }: ElectionFacts): string {
   const count = candidacies.length;
   if (count === 1) return t('{store} alone', { store: nodeName(candidacies[0]?.store ?? '') });
@@ -181,7 +181,7 @@ function refusalWords(voter: string, { refusal }: Vote): string[] {
   }
 }
 
-/** Wordings from the longest to the shortest. */
+/** Returns alternative labels for a ballot, from the longest to the shortest. */
 export function ballotWords(vote: Vote, round: Round): string[] {
   const voter = nodeName(vote.voter);
   switch (vote.state) {

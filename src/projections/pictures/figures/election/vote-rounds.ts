@@ -30,7 +30,10 @@ export interface Vote {
   readonly voter: NodeId;
   /** When the voter decided. Null if the request has not reached it. */
   at: Micros | null;
-  /** An `uncounted` vote was lost or came after the result. A voter is `asked` while the request travels to it. */
+  /**
+   * A vote is `uncounted` if it was granted, but got lost or arrived after the round was decided. The state is `asked`
+   * while the candidate's request is on its way to the voter.
+   */
   state: 'counted' | 'on-its-way' | 'uncounted' | 'refused' | 'asked' | 'silent';
   refusal: Refusal | null;
 }
@@ -38,7 +41,7 @@ export interface Vote {
 export interface Candidacy {
   readonly store: NodeId;
   readonly at: Micros;
-  /** One for each voter, with the counted ones first, in the order in which they arrived. */
+  /** One vote for each voter. The counted votes come first, in the order in which they arrived. */
   readonly votes: Vote[];
   outcome: 'open' | 'won' | 'lost';
 }
@@ -48,9 +51,9 @@ export interface Round {
   /** The term that the winner would lead. */
   readonly term: number;
   readonly from: Micros;
-  /** The instant at which it was won, or else of the last thing that happened in it. */
+  /** When the round was won. If nobody has won it, this is the time of its latest event. */
   to: Micros;
-  /** Null while the voters change, because two majorities must agree then. */
+  /** How many votes it takes to win. It is null during joint consensus, when a candidate needs two majorities. */
   readonly needed: number | null;
   readonly candidacies: Candidacy[];
 }
@@ -64,14 +67,17 @@ export const isOpen = (round: Round): boolean =>
 export const countOf = ({ votes }: Candidacy): number =>
   votes.filter(({ state }) => state === 'counted').length;
 
-/** Stores that ask within this time ask together. Nothing else makes pre-votes one round, because they change no term. */
+/**
+ * Stores that ask for votes within this time of each other count as asking at once. A pre-vote does not raise the term,
+ * so the term alone cannot separate rounds of pre-votes. They are also grouped by this time.
+ */
 export const TOGETHER: Micros = 200_000;
 
 interface Tally {
   readonly world: World;
   readonly region: RegionId;
   readonly rounds: Round[];
-  /** Each store's newest candidacies, one of each kind. Answers can arrive after the result. */
+  /** Each store's newest pre-vote and newest election. Both are kept, because answers can arrive after the result. */
   readonly newest: Map<NodeId, { round: Round; candidacy: Candidacy }[]>;
   readonly members: Map<NodeId, Membership>;
   readonly stores: Map<PeerId, NodeId>;
@@ -178,7 +184,10 @@ function receive(
   votes.splice(countOf(last.candidacy), 0, { ...vote, state: 'counted', refusal: null });
 }
 
-/** A vote that was given is on its way while it is being written to the voter's disk, and while it travels. */
+/**
+ * Marks the requests and votes that are still on their way. This includes a vote that has been granted, but that the
+ * voter is still writing to its disk.
+ */
 function markTravelers({ world, region, newest }: Tally, now: Micros): void {
   for (const { round, candidacy } of [...newest.values()].flat()) {
     const request = round.isPre ? 'pre-vote' : 'vote';
@@ -209,7 +218,10 @@ function markTravelers({ world, region, newest }: Tally, now: Micros): void {
   }
 }
 
-/** Rivals stay candidates until their timers run out, but their round is over once the answers are in and nobody can win. */
+/**
+ * Ends a round with a split vote, once all answers have arrived and no candidate can win. No record marks this moment,
+ * because in Raft the stores remain candidates until their election timers run out.
+ */
 function closeIfTied({ world, region }: Tally, round: Round): void {
   const { candidacies, needed, term } = round;
   if (round.isPre || candidacies.length < 2 || needed === null || !isOpen(round)) return;
@@ -228,7 +240,7 @@ function closeIfTied({ world, region }: Tally, round: Round): void {
   for (const candidacy of open) candidacy.outcome = 'lost';
 }
 
-/** Oldest first. */
+/** Returns the Region's elections and pre-votes, oldest first. */
 export function voteRounds({ world, records, now }: FigureRun, region: RegionId): Round[] {
   const stores = new Map(replicasOf(world, region).map(({ peer, store }) => [peer, store]));
   const tally: Tally = { world, region, rounds: [], newest: new Map(), members: new Map(), stores };

@@ -4,7 +4,10 @@ import type { Part } from '../../../../language/translate.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';
 import type { FigureRun } from './run.ts';
 
-/** Violet elects, blue copies, amber locks or waits, green is safe, and red fails. Terms go from the oldest to the newest. */
+/**
+ * The colors of a figure: violet for elections, blue for replication, amber for locks and waits, green for what is
+ * safe, and red for faults. `term1` to `term3` color Raft terms, from the oldest to the newest.
+ */
 export type Hue =
   | 'ink'
   | 'cloth'
@@ -17,7 +20,7 @@ export type Hue =
   | 'term2'
   | 'term3';
 
-/** One sentence about what is true now. Its strong parts take the hues in order. */
+/** One sentence about the current state. Its first bold part gets the first hue, the second the second, and so on. */
 export interface FigureVerdict {
   readonly parts: readonly Part[];
   readonly hues: readonly Hue[];
@@ -32,7 +35,7 @@ export interface FigureAsk {
   readonly show: readonly string[];
   /** What the step points at, as in its `highlight`. */
   readonly highlight: readonly string[];
-  /** No lesson has chosen its parts, so it has to show whatever the headline may name. */
+  /** True if no lesson has chosen what to draw. The figure must then show anything that the headline may mention. */
   readonly isUnscripted?: boolean;
 }
 
@@ -44,13 +47,16 @@ export interface Figure<Facts = unknown> {
   readonly parts: Described;
   /** The words that a scene may point at as `mark:word`. */
   readonly marks: Readonly<Record<string, { readonly hue: Hue; readonly about: () => string }>>;
-  /** The places for a handle, by the word before the colon in its `on`. */
+  /** The places where a scene may put a handle. The key is the part of the handle's `on` before the colon. */
   readonly handles: Described;
-  /** The facts are plain data without sentences, and exist for any run. */
+  /** Derives what the figure shows, as plain data without sentences. It must work for any run. */
   facts(run: FigureRun, ask: FigureAsk): Facts;
   verdict(facts: Facts): FigureVerdict;
-  /** Whole sentences for screen readers, handouts and the console. With `isSecret`, none of them answers a question. */
+  /**
+   * Describes the figure in sentences, for screen readers, handouts and the console. With `isSecret`, it leaves out
+   * anything that would give away the answer to a lesson's question.
+   */
   text(facts: Facts, isSecret: boolean): string[];
-  /** The hues that depend on the run, by highlight, such as that of `term:7`. */
+  /** Returns the hue of each highlight whose color depends on the run, such as `term:7`. */
   hues?(facts: Facts): Readonly<Record<string, Hue>>;
 }

@@ -12,7 +12,7 @@ import type { FigureVerdict } from './figure.ts';
 export interface StoreValue {
   readonly store: NodeId;
   readonly applied: number;
-  /** The value in its data. It is false if the world no longer knows it. */
+  /** The key's value on this store. It is null if the key is absent, and false if `World` no longer keeps the value. */
   readonly value: Bytes | null | false;
 }
 

@@ -20,7 +20,7 @@ import { dataText, readText, readVerdict } from './read-words.ts';
 
 const said = (hue: Hue, parts: readonly Part[]): FigureVerdict => ({ parts, hues: [hue] });
 
-/** A sentence never begins with the entry's name, because a key keeps its small letter. */
+/** None of these sentences begins with the entry's name, because the key in that name must not be capitalized. */
 function fateVerdict({ voters, needed }: LogsFacts, { entry, kind, disks }: Fate): FigureVerdict {
   const write = entryName(entry);
   const count = disks.length;

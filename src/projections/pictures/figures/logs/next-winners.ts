@@ -10,10 +10,10 @@ import { holds, type ReplicaLog } from './replica-logs.ts';
 
 export interface Prospect {
   readonly store: NodeId;
-  /** Its own vote comes first. */
+  /** The stores that would vote for this store, starting with itself. */
   readonly votes: readonly NodeId[];
   readonly wins: boolean;
-  /** Its log has the entry that the figure is about. */
+  /** Whether this store's log has the entry that the figure is about. */
   readonly keeps: boolean;
 }
 
@@ -23,7 +23,10 @@ function wouldVote(voter: ReplicaLog, candidate: ReplicaLog, broken: Broken): bo
     .holds;
 }
 
-/** If a learner has written the vote rule, only the engine can apply it, so there is no forecast. */
+/**
+ * Predicts how each voter would do as a candidate. There is no prediction if a student has rewritten the vote rule,
+ * because only the engine can evaluate the student's version.
+ */
 export function prospectsOf({ world, region, logs }: Group, subject: Fate | null): Prospect[] {
   if ('vote' in world.written || voteLog.id in world.written) return [];
   const voters = logs.filter(({ isVoter, isDestroyed }) => isVoter && !isDestroyed);

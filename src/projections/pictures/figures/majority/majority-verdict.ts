@@ -40,7 +40,10 @@ function upSentence(count: Count, write: Request | null): string {
   );
 }
 
-/** With `isOutlined`, an outline already gives the size of a majority. */
+/**
+ * Says how many more stores may fail. `isOutlined` means that the figure already shows the size of a majority, so the
+ * sentence need not repeat it.
+ */
 function marginVerdict(count: Count, write: Request | null, isOutlined: boolean): FigureVerdict {
   const { spare, sets, voters, working } = count;
   const up = upSentence(count, write);

@@ -100,7 +100,10 @@ function errandVerdict(errand: Errand): FigureVerdict {
   );
 }
 
-/** A refused split leaves no box in the picture, so it matters more than the last operation, which has a lane. */
+/**
+ * Returns the verdict's second sentence. A refused split takes priority over the last client operation, because the
+ * figure draws that operation but has nothing to show for the split.
+ */
 function sequelOf(
   subject: MergeSubject | SplitSubject,
   errand: Errand | undefined,
@@ -197,7 +200,10 @@ function mergeSentences(subject: MergeSubject, zero: number, showsLease: boolean
   ];
 }
 
-/** A lease that outlives the freeze is the cause of a stale read, so it stays hidden while a question asks for that. */
+/**
+ * Whether to show the source Region's lease. A lease that is still valid after the Region froze explains why a read
+ * returned old data, so showing it during a question would give away the answer.
+ */
 export const showsLease = ({ show, breach }: MergeFacts, isSecret: boolean): boolean =>
   !isSecret && (show.includes('lease') || breach !== null);
 

@@ -141,7 +141,7 @@ function roundVerdict(round: RaceRound): FigureVerdict {
         'fault',
       );
     case 'waited':
-      // A cycle takes two keys, so with one there is nothing to explain.
+      // A deadlock needs at least two keys. With a single key, there is no need to explain why none occurred.
       if (round.keys.length > 1 && waitsWithoutLock(outcome.client, round))
         return said(
           rich(

@@ -132,7 +132,7 @@ export function timestampsVerdict(facts: TimestampsFacts): FigureVerdict {
   }
 }
 
-/** A listener cannot keep more of one kind in mind. */
+/** The text lists at most this many events of each kind, because a longer list is hard to follow when read aloud. */
 const TOLD = 8;
 
 function oracleLines(facts: TimestampsFacts): { at: number; line: string }[] {
