@@ -31,6 +31,9 @@ test('a principle shows its decision after the answer, and what ran with the rul
   await page.getByRole('button', { name: /^See what happens if S3/ }).click();
   await expect(page.getByText('Switched off in this world')).toBeVisible();
   await expectRule(page, /true.*Normally.*myIndex/);
+  const chip = (await page.locator('.referee').boundingBox())!;
+  const below = (await page.locator('.referee + *').boundingBox())!;
+  expect(below.y).toBeGreaterThanOrEqual(chip.y + chip.height);
 });
 
 test('a solved story and an opening show the rule that they switched off', async ({ page }) => {

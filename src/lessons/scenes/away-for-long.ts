@@ -73,6 +73,7 @@ export const awayForLong = defineScene({
         ],
         answer: "messages().some(m => m.kind == 'snapshot') ? 'snapshot' : 'entries'",
         rule: 'Where the log is too short, a snapshot of the data takes its place.',
+        decidedBy: 'raft/needs-snapshot',
       },
       do: ['restart s3'],
       until: "messages().some(m => m.kind == 'snapshot')",

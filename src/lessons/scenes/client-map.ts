@@ -64,6 +64,7 @@ export const clientMap = defineScene({
         ],
         answer: `${LOOKUPS} == 1 ? 'store' : 'pd'`,
         rule: 'A client asks PD only when its map has no Region for the key.',
+        decidedBy: 'client/cache-covers-key',
       },
       action: { label: 'Read bob', on: 'key:bob' },
       do: ['get bob'],

@@ -109,6 +109,7 @@ export const txnLockFirst = defineScene({
         answer:
           "!client('c2').last.ok ? 'error' : versions('ann').at(0).value == '40' ? 'new' : 'old'",
         rule: 'A pessimistic lock keeps others from changing a key between the read and the commit, so the work need not be done twice.',
+        decidedBy: 'txn/lock-blocks-write',
       },
       do: ['c2: move 30 ann joe pessimistic'],
       until: SETTLED,

@@ -53,6 +53,7 @@ export const txnUnknown = defineScene({
         ],
         answer: 'op(5).status',
         rule: 'After a lost answer the outcome is unknown, and a client must not claim more.',
+        decidedBy: 'client/outcome-unknown',
       },
       do: ['cut {$home} c1', 'release all'],
       until: 'op(5).ended',

@@ -151,6 +151,10 @@ const DERIVED = [
   'resolved-ts/read-within-safe-ts',
   'mvcc/lock-blocks-read',
   'txn/deadlock',
+  'raft/needs-snapshot',
+  'client/cache-covers-key',
+  'client/outcome-unknown',
+  'txn/lock-blocks-write',
   'txn/self-rolled-back',
 ];
 
@@ -198,6 +202,9 @@ const MAIN_OUTCOMES = [
   'txn/write-conflict true',
   'txn/write-conflict false',
   'txn/lock-expired true',
+  'txn/lock-blocks-write true',
+  'raft/needs-snapshot true',
+  'client/cache-covers-key true',
   'mvcc/lock-blocks-read true',
   'mvcc/lock-blocks-read false',
   'raft/vote-log switch',

@@ -109,7 +109,7 @@ function settlingMoves(
   if (met.decided !== null) return lettersOf(met.toResolve).map((key) => move('resolve', key));
   const moves = [move('check'), move('check-expired')];
   if (met.secondaries !== null) moves.push(move('check-secondaries'));
-  if (decide(primaryDecides, { decided: false }, profile.broken ?? []).holds)
+  if (decide(primaryDecides, { primaryStatus: 'unknown' }, profile.broken ?? []).holds)
     moves.push(move('decide-alone'));
   return moves;
 }

@@ -255,7 +255,7 @@ function* cachedOutcome(calls: Calls, lock: MetLock): Part<Fate | null> {
 function mustAskPrimary(calls: Calls, lock: MetLock, now: Ts): boolean {
   const expiresAt = physicalOf(lock.lockVersion as number) + (lock.lockTtl as number);
   if (lock.key === lock.primary || expiresAt > physicalOf(now)) return true;
-  const mayResolveNow = holds(primaryDecides, { decided: false }, calls.broken);
+  const mayResolveNow = holds(primaryDecides, { primaryStatus: 'unknown' }, calls.broken);
   return !mayResolveNow;
 }
 

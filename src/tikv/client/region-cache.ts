@@ -4,7 +4,8 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { storeNode, type NodeId, type RegionId } from '../ids.ts';
-import { regionHolds, regionsOverlap, type Peer, type Region } from '../raftstore/region.ts';
+import { regionsOverlap, type Peer, type Region } from '../raftstore/region.ts';
+import { cacheCoversKey } from './rules.ts';
 
 export interface CachedRegion {
   readonly region: Region;
@@ -21,7 +22,10 @@ export class RegionCache {
 
   /** Returns the cached Region that contains an encoded key, or null if the client has to ask PD. */
   locate(key: Bytes): CachedRegion | null {
-    for (const cached of this.#regions.values()) if (regionHolds(cached.region, key)) return cached;
+    for (const cached of this.#regions.values()) {
+      const { startKey, endKey } = cached.region;
+      if (cacheCoversKey.holds({ key, startKey, endKey })) return cached;
+    }
     return null;
   }
 

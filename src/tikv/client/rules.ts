@@ -1,6 +1,42 @@
 // The rules by which a client retries requests, chooses replicas and cleans up after itself.
 
+import type { Bytes } from '../../base/bytes.ts';
 import type { Procedure, Rule } from '../rules/rule.ts';
+
+/**
+ * A client uses a cached Region for every key in that Region's range, and asks PD if no cached Region covers the key.
+ * Otherwise every request would have to wait for PD. An outdated range is harmless, because the store checks it.
+ */
+export const cacheCoversKey: Rule<{
+  /** The key in its stored form, with a one-letter prefix and padding. */
+  key: Bytes;
+  /** The first key of the cached Region, or the empty string if it has no lower bound. */
+  startKey: Bytes;
+  /** The first key after the cached Region, or the empty string if it has no upper bound. */
+  endKey: Bytes;
+}> = {
+  id: 'client/cache-covers-key',
+  source: 'client-go internal/locate/sorted_btree.go SearchByKey',
+  holds: ({ key, startKey, endKey }) => key >= startKey && (endKey === '' || key < endKey),
+};
+
+/**
+ * A transaction's outcome is unknown if a request that could have committed it got no answer. A lost request and a lost
+ * answer look the same to the client. If it reported a failure, the application might repeat a committed transaction.
+ */
+export const outcomeUnknown: Rule<{
+  /** True if the commit of the primary key got no answer, and no later answer has settled it. */
+  isCommitUnanswered: boolean;
+  /** True if an async or one-phase prewrite that could have completed the commit got no answer. */
+  isPrewriteUnanswered: boolean;
+  /** True if a key is known to have a two-phase lock, so that prewrites alone cannot commit. */
+  hasOrdinaryLock: boolean;
+}> = {
+  id: 'client/outcome-unknown',
+  source: 'client-go txnkv/transaction/2pc.go commitTxn',
+  holds: ({ isCommitUnanswered, isPrewriteUnanswered, hasOrdinaryLock }) =>
+    isCommitUnanswered || (isPrewriteUnanswered && !hasOrdinaryLock),
+};
 
 /**
  * An operation backs off if it keeps running into an obstacle that it believes it has removed. Only backoffs count

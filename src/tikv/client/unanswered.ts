@@ -3,6 +3,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Doubt } from './failure.ts';
+import { outcomeUnknown } from './rules.ts';
 import type { StoreRequest } from './wait.ts';
 
 export class Unanswered {
@@ -65,8 +66,13 @@ export class Unanswered {
    * unanswered.
    */
   get doubt(): Doubt | null {
-    if (this.#primaryCommit !== null || this.#hasOrdinaryLock) return this.#primaryCommit;
     const key = this.#abandoned?.find((each) => this.#async.has(each));
-    return (key === undefined ? null : this.#async.get(key)) ?? this.#onePhase;
+    const prewrite = (key === undefined ? null : this.#async.get(key)) ?? this.#onePhase;
+    const isUnknown = outcomeUnknown.holds({
+      isCommitUnanswered: this.#primaryCommit !== null,
+      isPrewriteUnanswered: prewrite !== null,
+      hasOrdinaryLock: this.#hasOrdinaryLock,
+    });
+    return isUnknown ? (this.#primaryCommit ?? prewrite) : null;
   }
 }

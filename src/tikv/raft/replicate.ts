@@ -1,14 +1,14 @@
 // The leader's side of replication: it sends appends, snapshots and heartbeats to the other peers.
 
 import type { Bytes } from '../../base/bytes.ts';
-import { assert } from '../../base/assert.ts';
+import { assert, must } from '../../base/assert.ts';
 import { holds } from '../rules/decide.ts';
 import type { Entry } from './entry.ts';
 import { StorageError } from './error.ts';
 import { newMessage, type Message, type Snapshot } from './message.ts';
 import type { Progress } from './progress.ts';
 import type { Raft } from './raft.ts';
-import { heartbeatCommitBound } from './replication-rules.ts';
+import { heartbeatCommitBound, needsSnapshot } from './replication-rules.ts';
 import { send } from './send.ts';
 
 /** Sends a peer its next entries. If there are none, it sends an empty append to pass on the commit index. */
@@ -34,9 +34,11 @@ export function maybeSendAppend(raft: Raft, peer: Progress, allowEmpty: boolean)
   if (peer.pendingRequestSnapshot !== 0) return sendSnapshot(raft, peer);
   const { log } = raft;
   const previous = peer.nextIdx - 1;
-  if (!allowEmpty && previous >= log.lastIndex()) return false;
-  const entries = log.entriesFrom(peer.nextIdx, raft.settings.maxSizePerMsg);
-  if (entries === null) return sendSnapshot(raft, peer);
+  const isBehind = previous < log.lastIndex();
+  if (!isBehind && !allowEmpty) return false;
+  if (isBehind && needsSnapshot.holds({ nextIndex: peer.nextIdx, firstIndex: log.firstIndex() }))
+    return sendSnapshot(raft, peer);
+  const entries = must(log.entriesFrom(peer.nextIdx, raft.settings.maxSizePerMsg), 'the entries');
   if (raft.batchAppend && joinWaitingAppend(raft, peer, entries)) return true;
   const message = newMessage('MsgAppend', peer.id);
   message.index = previous;

@@ -172,3 +172,19 @@ export const answerHeartbeatAtOnce: Procedure = {
   id: 'mut:D4',
   source: 'raft-rs src/raft.rs handle_heartbeat',
 };
+
+/**
+ * A leader sends a snapshot if the next entry that a follower needs is no longer in its log. Logs are compacted so that
+ * they do not grow forever, and the data contains the effect of every entry that was deleted.
+ */
+export const needsSnapshot: Rule<{
+  /** The index of the next entry to send to the follower. */
+  nextIndex: number;
+  /** The index of the oldest entry that is still in the leader's log. */
+  firstIndex: number;
+}> = {
+  id: 'raft/needs-snapshot',
+  paper: 'Raft §7',
+  source: 'raft-rs src/raft.rs maybe_send_append',
+  holds: ({ nextIndex, firstIndex }) => nextIndex < firstIndex,
+};

@@ -13,6 +13,7 @@ import { granted, refused } from './error.ts';
 import type { Refusable, TxnError } from './error.ts';
 import type { AcquirePessimisticLockRequest } from './request.ts';
 import type { PessimisticLockResult } from './response.ts';
+import { lockBlocksWrite } from './rules.ts';
 import type { Work } from './work.ts';
 import { isOwnRollback, isWriteConflict } from './write-checks.ts';
 
@@ -39,7 +40,7 @@ export function lockKey(work: Work, at: LockKey): Refusable<PessimisticLockResul
   }
   const lock = work.reader.loadLock(key);
   if (lock === null) return lockFreeKey(work, at);
-  if (lock.startTs !== startTs) {
+  if (lockBlocksWrite.holds({ lockTs: lock.startTs, startTs })) {
     return refused({ kind: 'KeyIsLocked', ...lockInfoOf(key, lock) });
   }
   if (lock.type !== 'Pessimistic') {

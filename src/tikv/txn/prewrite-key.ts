@@ -15,7 +15,7 @@ import { granted, refused } from './error.ts';
 import type { Refusable, TxnError, WriteConflictReason } from './error.ts';
 import { CONFLICT } from './exercise-questions.ts';
 import type { Mutation, MutationOp, PrewriteRequest } from './request.ts';
-import { amendAllowed, minCommitTsAboveReads, type CommitKind } from './rules.ts';
+import { amendAllowed, lockBlocksWrite, minCommitTsAboveReads, type CommitKind } from './rules.ts';
 import type { Work } from './work.ts';
 import { isOwnRollback, isWriteConflict } from './write-checks.ts';
 
@@ -82,7 +82,7 @@ function checkLock(lock: Lock | null, at: PrewriteKey): Refusable<LockStatus> {
   const { request, mutation } = at;
   const { startTs } = request;
   const { key } = mutation;
-  if (lock.startTs !== startTs) {
+  if (lockBlocksWrite.holds({ lockTs: lock.startTs, startTs })) {
     if (expectsPessimisticLock(at)) {
       const reason = 'LockTsMismatch';
       return refused({ kind: 'PessimisticLockNotFound', startTs, key, reason });

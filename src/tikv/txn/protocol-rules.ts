@@ -47,16 +47,17 @@ export const primaryFirst: Rule<{
  * lock proves nothing, because its owner may have committed the primary just before it crashed.
  */
 export const primaryDecides: Rule<{
-  /** The client has learned from the primary that the transaction is committed or rolled back. */
-  decided: boolean;
+  /** What the client has learned from the primary key. It is unknown until the client asks. */
+  primaryStatus: 'unknown' | 'committed' | 'rolled-back';
 }> = {
   id: 'txn/primary-decides',
   paper: 'Percolator §2.2',
   source: 'client-go txnkv/txnlock/lock_resolver.go resolveLocks',
-  holds: ({ decided }) => decided,
+  holds: ({ primaryStatus }) => primaryStatus === 'committed' || primaryStatus === 'rolled-back',
   off: () => true,
   mutation: 'mut:M23',
   writable: { decided: 'boolean' },
+  recorded: ({ primaryStatus }) => ({ decided: primaryStatus !== 'unknown' }),
 };
 
 /**

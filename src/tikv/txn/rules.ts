@@ -10,6 +10,22 @@ import { COMMIT_KEY, CONFLICT } from './exercise-questions.ts';
 import { recordedMaxTs, recordedOwnRollback, recordedRollbackMark } from './recorded-facts.ts';
 
 /**
+ * Another transaction's lock blocks both a prewrite and a request for a pessimistic lock. The lock's owner has already
+ * checked the key for conflicts, and relies on it staying unchanged until the commit.
+ */
+export const lockBlocksWrite: Rule<{
+  /** The start timestamp of the transaction that holds the lock. */
+  lockTs: Ts;
+  /** The start timestamp of the transaction that wants to lock the key. */
+  startTs: Ts;
+}> = {
+  id: 'txn/lock-blocks-write',
+  paper: 'Percolator §2.2',
+  source: 'tikv src/storage/txn/actions/prewrite.rs check_lock',
+  holds: ({ lockTs, startTs }) => lockTs !== startTs,
+};
+
+/**
  * A write conflicts if another transaction committed on the same key after the writer took its snapshot. The writer
  * never saw that change and would silently overwrite it, so the first transaction to commit wins.
  */

@@ -130,6 +130,37 @@ test.each(['read ann bob', 'begin; c2: get bob', 'begin; c2: scan a z'])(
   },
 );
 
+test.each([
+  ['begin as W; c2: put ann 1; c2: commit', 'txn/prewrite-rejected'],
+  ['move 1 ann bob pessimistic as W', 'txn/lock-wait-started'],
+])('`%s` at a lock names the rule that stops a writer', async (write, event) => {
+  const lab = await after(
+    `kill c1 at before-primary-commit; move 1 ann bob; wait 1s; c2: ${write}; wait 700ms`,
+  );
+  const subjects = ['c2', 'txn W', lastEvent(lab, event)];
+  await expectFirst(lab, subjects, { rule: 'txn/lock-blocks-write', holds: true });
+});
+
+test('a snapshot rests on the compacted log, unless the follower asked for it', async () => {
+  const lab = await after(
+    'config set raftstore.raft-log-gc-count-limit 10; kill s3; load uniform 20/s for 2s; wait 8s; hold snapshot-chunk; restart s3; wait 2s',
+  );
+  const decision = { rule: 'raft/needs-snapshot', holds: true };
+  await expectFirst(lab, [lastEvent(lab, 'raft/snapshot-sent')], decision);
+  expect((await whyOf(lab, 'why s3')).chain[0]?.decision).toMatchObject(decision);
+  await run(lab, 'release all; wait 3s; snapshot s2 r1; wait 2s');
+  expect(await decisionsOn(lab, lastEvent(lab, 'raft/snapshot-sent'))).toEqual([]);
+});
+
+test('a Region without a leader names the timeout, or the vote that was refused', async () => {
+  const lab = await after('kill s1; wait 100ms');
+  const rule = 'raft/election-timeout';
+  expect.soft(await decisionsOn(lab, 'r1')).toMatchObject([{ rule, holds: null }]);
+  await run(lab, "wait until {['s2', 's3'].some(s => peer(s).role != 'follower')}");
+  await expectFirst(lab, ['r1'], { rule, holds: true });
+  await expectFirst(await after(STALE_CANDIDATE), ['r1'], { rule: 'raft/vote-log', holds: false });
+});
+
 test('a writer removes an expired lock', async () => {
   const lab = await after(
     'kill c1 at before-primary-commit; move 1 ann bob as T; wait 9s; c2: begin; c2: put ann 1; c2: commit; wait 2s',

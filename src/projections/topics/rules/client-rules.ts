@@ -4,6 +4,15 @@ import { t } from '../../../language/translate.ts';
 import type { RuleWords } from './rule-entry.ts';
 
 export const CLIENT_RULES: Readonly<Record<string, RuleWords>> = {
+  'client/cache-covers-key': {
+    rule: () => t('A client uses a cached Region for every key in that Region’s range.'),
+  },
+  'client/outcome-unknown': {
+    rule: () =>
+      t(
+        'A transaction’s outcome is unknown if a request that could have committed it got no answer.',
+      ),
+  },
   'client/certain-outcome': {
     rule: () =>
       t(

@@ -3,6 +3,7 @@
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import { sameId } from '../../../sim/record-id.ts';
 import { storeNode } from '../../../tikv/ids.ts';
+import { encodeBytes, RAW_PREFIX } from '../../../tikv/mvcc/key.ts';
 import type { Verdict } from '../../../tikv/rules/rule.ts';
 import { isJoint, membersOf } from '../../state/membership.ts';
 import { settingAt } from '../cluster/past-settings.ts';
@@ -11,14 +12,16 @@ import {
   having,
   isOf,
   last,
+  latest,
   withId,
   type Asked,
   type Member,
   type RecordOf,
 } from '../journal/search.ts';
+import { inputOf, recordsIn } from '../journal/inputs.ts';
 import { isSameInput, ownCause } from '../journal/turns.ts';
 import { lastRole, lastStart, regionAt } from '../raft/past-state.ts';
-import { callSent, type Sent } from '../journal/calls.ts';
+import { callSent, routeOf, type Sent } from '../journal/calls.ts';
 import type { Peer } from '../../../tikv/raftstore/region.ts';
 
 /** What a rule must have said for an event to happen. */
@@ -72,6 +75,8 @@ const READERS: { readonly [Type in LoomEvent['type']]?: Reader<Type> } = {
   },
   'raft/stale-ignored': (_, { event: { message, messageTerm, term } }) =>
     message === 'MsgAppend' ? no('raft/append-term', { messageTerm, term }) : null,
+  'raft/snapshot-sent': compactedLog,
+  'raft/snapshot-postponed': compactedLog,
   'raftstore/request-refused': refusal,
   'raftstore/read-served': readWithoutRaft,
   'raftstore/split-asked': (asked, record) => {
@@ -83,6 +88,10 @@ const READERS: { readonly [Type in LoomEvent['type']]?: Reader<Type> } = {
   },
   'mvcc/key-read': (_, { event: { commitTs, readTs } }) =>
     commitTs === null ? null : yes('mvcc/version-visible', { commitTs, readTs }),
+  'txn/prewrite-rejected': blockingLock,
+  'txn/lock-rejected': blockingLock,
+  'txn/lock-wait-started': (_, { event: { key, lockTs, startTs } }) =>
+    yes('txn/lock-blocks-write', { key, lockTs, startTs }),
   'txn/deadlock-found': (_, { event: { startTs } }) =>
     yes('txn/deadlock', { waiter: startTs, waitsFor: startTs }),
   'resolved-ts/resolved': (_, { event: { lock } }) =>
@@ -90,6 +99,11 @@ const READERS: { readonly [Type in LoomEvent['type']]?: Reader<Type> } = {
     yes(lock.isInMemory ? 'resolved-ts/count-memory-locks' : 'resolved-ts/stop-at-locks', null),
   'pd/store-changed': (_, { event }) =>
     event.store.state === 'Down' ? yes('pd/store-down', null) : null,
+  'client/routed': cachedRoute,
+  'client/op-ended': (_, { event: { outcome } }) =>
+    outcome.status === 'undetermined' && outcome.why.type === 'primary-unanswered'
+      ? yes('client/outcome-unknown', { isCommitUnanswered: true })
+      : null,
 };
 
 export function impliedVerdict(asked: Asked, record: JournalRecord): ImpliedVerdict | null {
@@ -197,6 +211,85 @@ function higherTerm(asked: Asked, record: RecordOf<'raft/became-follower'>): Imp
     message.message.term === messageTerm
     ? yes('raft/higher-term', { messageTerm, term: before.event.term })
     : null;
+}
+
+/** A leader sends a snapshot because its log is too short, unless the follower has asked for one. */
+function compactedLog(
+  asked: Asked,
+  record: RecordOf<'raft/snapshot-sent' | 'raft/snapshot-postponed'>,
+): ImpliedVerdict | null {
+  const { region, to: peer } = record.event;
+  const leader = replicaOf(record);
+  const follower = regionAt(asked, leader, record)?.peers.find(({ id }) => id === peer);
+  if (follower === undefined) return null;
+  const isTheirs = isOf({ store: storeNode(follower.storeId), region });
+  const requested = last(asked, 'raft/snapshot-requested', record, isTheirs);
+  const restored = last(asked, 'raft/snapshot-restored', record, isTheirs);
+  if (requested !== null && requested.n > (restored?.n ?? -1)) return null;
+  // A leader reports a follower's progress after the other events of the same step, and only if it has changed.
+  const isOfPeer = having({ region, peer }, leader.store);
+  const progress =
+    recordsIn(inputOf(asked, record), 'raft/progress-changed').find(
+      (each) => each.n > record.n && isOfPeer(each),
+    ) ?? last(asked, 'raft/progress-changed', record, isOfPeer);
+  const firstIndex = firstIndexAt(asked, record);
+  if (progress === null || progress.n < asked.records.wholeFrom || firstIndex === null)
+    return yes('raft/needs-snapshot', null);
+  const nextIndex = progress.event.nextIdx;
+  // A delayed copy of an old request can still cause a snapshot that the follower does not need.
+  return nextIndex < firstIndex ? yes('raft/needs-snapshot', { nextIndex, firstIndex }) : null;
+}
+
+/** Returns the index at which the replica's log began, or null if that is unknown or changed in this very step. */
+function firstIndexAt(asked: Asked, record: OfReplica): number | null {
+  const replica = replicaOf(record);
+  const change = latest<
+    RecordOf<'raftstore/peer-started' | 'raftstore/log-compacted' | 'raftstore/snapshot-installed'>
+  >([
+    lastStart(asked, replica, record),
+    last(asked, 'raftstore/log-compacted', record, isOf(replica)),
+    last(asked, 'raftstore/snapshot-installed', record, isOf(replica)),
+  ]);
+  if (change === null || change.n < asked.records.wholeFrom || isSameInput(change, record))
+    return null;
+  return 'firstIndex' in change.event ? change.event.firstIndex : change.event.index + 1;
+}
+
+function blockingLock(
+  _: Asked,
+  { event: { errors, startTs } }: RecordOf<'txn/prewrite-rejected' | 'txn/lock-rejected'>,
+): ImpliedVerdict | null {
+  const lock = errors.find((error) => error.kind === 'KeyIsLocked');
+  return lock
+    ? yes('txn/lock-blocks-write', { key: lock.key, lockTs: lock.lockVersion, startTs })
+    : null;
+}
+
+/** The journal does not record lookups, so the key is known only if a raw request for one key is sent as it starts. */
+function cachedRoute(asked: Asked, record: RecordOf<'client/routed'>): ImpliedVerdict | null {
+  const { op, regionId, cached, attempt } = record.event;
+  if (!cached || attempt > 1) return null;
+  const input = inputOf(asked, record);
+  const request = recordsIn(input, 'client/op-started').find(having({ op }))?.event.request;
+  const isRaw = recordsIn(input, 'network/sent').some(
+    (sent) => sent.event.message.type === 'kv-request' && routeOf(asked, sent)?.n === record.n,
+  );
+  if (!isRaw || request === undefined || !('key' in request))
+    return yes('client/cache-covers-key', null);
+  const entry = last(
+    asked,
+    'client/region-cached',
+    record,
+    ({ id, event }) => id.node === record.id.node && event.region.id === regionId,
+  );
+  if (entry === null || entry.n < asked.records.wholeFrom)
+    return yes('client/cache-covers-key', null);
+  const { startKey, endKey } = entry.event.region;
+  return yes('client/cache-covers-key', {
+    key: encodeBytes(RAW_PREFIX + request.key),
+    startKey,
+    endKey,
+  });
 }
 
 function refusal(

@@ -199,6 +199,12 @@ export const RAFT_RULES: Readonly<Record<string, RuleWords>> = {
         count: Number(f('changes')),
       }),
   },
+  'raft/needs-snapshot': {
+    rule: () =>
+      t(
+        'A leader sends a snapshot if the next entry that a follower needs is no longer in its log.',
+      ),
+  },
   'raft/snapshot-newer': {
     rule: () => t('A store takes a snapshot only if it brings something new.'),
     found: (f) =>

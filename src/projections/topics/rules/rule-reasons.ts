@@ -10,6 +10,8 @@ export const REASONS: Readonly<Record<string, () => string>> = {
   'raft/higher-term': () => t('Otherwise an old leader would carry on after it has been replaced.'),
   'raft/check-quorum': () =>
     t('Otherwise clients would keep waiting for a leader that can commit nothing.'),
+  'raft/needs-snapshot': () =>
+    t('The data contains the effect of every deleted entry, so logs need not grow forever.'),
   'raft/vote-stickiness': () =>
     t('Otherwise one store with a bad link could unseat a leader that all others can reach.'),
   'raft/vote-once': () =>
@@ -189,6 +191,9 @@ export const REASONS: Readonly<Record<string, () => string>> = {
       'If it is elected again, it would answer from before the timestamps that other leaders gave out meanwhile.',
     ),
   'pd/heartbeat-fresh': () => t('A leader that was cut off may still report an outdated state.'),
+  'client/cache-covers-key': () => t('Otherwise every request would have to wait for PD.'),
+  'client/outcome-unknown': () =>
+    t('A lost request and a lost answer look the same to the client.'),
   'client/certain-outcome': () =>
     t(
       'A request whose answer was lost may have committed the transaction, and a rollback would then undo only some of its writes.',

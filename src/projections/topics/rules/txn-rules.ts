@@ -18,6 +18,12 @@ export const TXN_RULES: Readonly<Record<string, RuleWords>> = {
             readTs: f('readTs'),
           }),
   },
+  'txn/lock-blocks-write': {
+    rule: () =>
+      t(
+        'A transaction cannot lock or write a key that another has locked, because the lock’s owner relies on the key staying unchanged.',
+      ),
+  },
   'txn/write-conflict': {
     rule: () => t('A transaction must not overwrite a version that was committed after it began.'),
     found: (f, holds) =>

@@ -76,7 +76,7 @@ export function commitOfLock(world: World, { startTs, primary }: LockRow): numbe
 
 /** Whether clients check the primary before they resolve a lock. They do unless the rule `primaryDecides` is off. */
 export const asksPrimary = ({ broken }: World): boolean =>
-  !decide(primaryDecides, { decided: false }, broken).holds;
+  !decide(primaryDecides, { primaryStatus: 'unknown' }, broken).holds;
 
 /**
  * Whether a client that reads all keys would roll back this lock without checking its primary. With `primaryDecides`

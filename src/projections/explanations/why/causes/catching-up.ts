@@ -16,7 +16,7 @@ import {
 } from '../../../topics/journal/search.ts';
 import { duration, nodeName } from '../../../state/format.ts';
 import type { Replica } from '../../../state/raft.ts';
-import { cause, outcome, type Cause, claiming } from '../answer/cause.ts';
+import { cause, outcome, type Cause, claiming, withDecision } from '../answer/cause.ts';
 import {
   cutsBetween,
   diskTroubles,
@@ -95,7 +95,7 @@ export function catchingUp(
     '{store} {isOver, select, true {waited} other {has waited}} {time} for a snapshot',
     { store, isOver: until < asked.world.at, time: duration(until - wanted.at) },
   );
-  return [outcome(['fact', member.store], wanted, effect, because)];
+  return [withDecision(asked, outcome(['fact', member.store], wanted, effect, because))];
 }
 
 const SNAPSHOT_RATE = 'server.snap-io-max-bytes-per-sec';

@@ -13,6 +13,7 @@ import {
   type Asked,
   type Limit,
   type RecordOf,
+  type Span,
 } from '../../../topics/journal/search.ts';
 import { decisionOf, impliedDecision, verdictsIn } from '../../../topics/rules/decisions.ts';
 import {
@@ -66,14 +67,21 @@ export function rulingIn(asked: Asked, record: JournalRecord): Root | null {
     const statement = t('{store} rejected it', { store: nodeName(id.node) });
     const verdict =
       obstacle ?? verdicts.find(({ rule, holds }) => holds && rule === 'txn/commit-ts-expired');
-    return verdict === undefined ? null : decided(asked, record, statement, verdict);
+    return verdict === undefined
+      ? impliedRuling(asked, record)
+      : decided(asked, record, statement, verdict);
   }
   if (event.type === 'raft/voted' || event.type === 'raft/vote-ignored')
     return voteRuling(asked, { ...record, event });
   // Every read checks the GC fence. Skip that routine verdict, because the version that the read found says more.
   const telling = verdicts.filter(({ rule, holds }) => rule !== 'mvcc/gc-fence-passed' || !holds);
   const verdict = telling.find(isMarked) ?? telling[0];
-  const decision = verdict ? decisionOf(asked, record, verdict) : impliedDecision(asked, record);
+  if (verdict === undefined) return impliedRuling(asked, record);
+  return { ...answer(record, ''), decision: decisionOf(asked, record, verdict) };
+}
+
+function impliedRuling(asked: Asked, record: JournalRecord): Root | null {
+  const decision = impliedDecision(asked, record);
   return decision && { ...answer(record, ''), decision };
 }
 
@@ -184,5 +192,26 @@ export function obstaclesTo(asked: Asked, { op, client, started, ended, to }: Co
     ['rolled-back', 'unlocked'].includes(event.status),
   );
   const removed = settled && expiryOf(asked, settled.event.lockTs, settled);
-  return [lost, ...obstacles, removed].flatMap((root) => root ?? []);
+  const unknown = ended && impliedRuling(asked, ended);
+  // If the operation failed, a lock that it met earlier must not take the place of the real reason, such as a deadlock.
+  const blocked =
+    outcome !== undefined && outcome.status !== 'ok'
+      ? null
+      : (rulings.findLast(isBlockedWrite) ?? lockWaitOf(asked, op, span));
+  return [unknown, lost, ...obstacles, removed, blocked].flatMap((root) => root ?? []);
+}
+
+export const isBlockedWrite = ({ decision }: Root): boolean =>
+  decision?.rule === 'txn/lock-blocks-write';
+
+/** A store sends no reply while a lock request waits in its queue, so the wait is found by the transaction's timestamp. */
+function lockWaitOf(asked: Asked, op: number, span: Span): Root | null {
+  const startTs = during(asked, 'client/txn-locking', span, having({ op })).at(-1)?.event.startTs;
+  const wait = during(
+    asked,
+    'txn/lock-wait-started',
+    span,
+    ({ event }) => event.startTs === startTs,
+  ).at(-1);
+  return wait === undefined ? null : impliedRuling(asked, wait);
 }

@@ -14,7 +14,7 @@ import { journeyCauses } from './failures.ts';
 import { whyJourney, whyOperation, whyTook } from './operation.ts';
 import { mentions } from '../blame/rule-causes.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
-import { expiryOf, obstaclesTo, rulingIn } from '../causes/rulings.ts';
+import { expiryOf, isBlockedWrite, obstaclesTo, rulingIn } from '../causes/rulings.ts';
 
 export const transactionNamed = ({ world }: Asked, name: string): Transaction | undefined =>
   world.transactions.list.findLast((each) => each.name === name);
@@ -103,7 +103,10 @@ function rulingsOn(asked: Asked, { phase, startTs }: Transaction, step: Journey)
   if (phase !== 'failed') return obstaclesTo(asked, step);
   // A transfer may have started over since, so the rejection is found by this attempt's timestamp.
   const types = ['txn/prewrite-rejected', 'txn/commit-rejected'] as const;
-  const hasRuling = (record: JournalRecord): boolean => rulingIn(asked, record) !== null;
+  const hasRuling = (record: JournalRecord): boolean => {
+    const ruling = rulingIn(asked, record);
+    return ruling !== null && !isBlockedWrite(ruling);
+  };
   const refused = latest(
     types.map((type) =>
       newest(asked, type, (each) => each.event.startTs === startTs && hasRuling(each)),
