@@ -32,8 +32,11 @@ test('a principle shows its decision after the answer, and what ran with the rul
   await expect(page.getByText('Switched off in this world')).toBeVisible();
   await expectRule(page, /true.*Normally.*myIndex/);
   const chip = (await page.locator('.referee').boundingBox())!;
-  const below = (await page.locator('.referee + *').boundingBox())!;
-  expect(below.y).toBeGreaterThanOrEqual(chip.y + chip.height);
+  const title = (await page
+    .locator('.learn-picture')
+    .getByText(/the term$/)
+    .boundingBox())!;
+  expect(title.y).toBeGreaterThanOrEqual(chip.y + chip.height);
 });
 
 test('a solved story and an opening show the rule that they switched off', async ({ page }) => {

@@ -47,7 +47,10 @@ export const primaryFirst: Rule<{
  * lock proves nothing, because its owner may have committed the primary just before it crashed.
  */
 export const primaryDecides: Rule<{
-  /** What the client has learned from the primary key. It is unknown until the client asks. */
+  /**
+   * What the client has learned from the primary key. A rule that you write uses `decided` instead, which is true once
+   * the outcome is known.
+   */
   primaryStatus: 'unknown' | 'committed' | 'rolled-back';
 }> = {
   id: 'txn/primary-decides',

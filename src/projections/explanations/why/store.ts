@@ -3,7 +3,7 @@
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { storeNode, type RegionId } from '../../../tikv/ids.ts';
-import { leaderOf, replicasOf } from '../../topics/cluster/questions.ts';
+import { leaderOf } from '../../topics/cluster/questions.ts';
 import { peerName } from '../../topics/cluster/region.ts';
 import {
   having,
@@ -58,10 +58,11 @@ import { mentions } from './blame/rule-causes.ts';
 import { silenceWords, whyDown } from './replicas/why-down.ts';
 import { withProcessor } from './replicas/why-busy.ts';
 import { regionAt } from '../../topics/raft/past-state.ts';
-import { stateIn, type ReplicaState } from '../../topics/cluster/replica-state.ts';
+import { stateIn } from '../../topics/cluster/replica-state.ts';
 import { led, was } from './answer/claims.ts';
 import { whyStarting } from './causes/starting.ts';
 import { ruleAlone } from '../../topics/rules/decisions.ts';
+import { electionRuling } from './causes/election-ruling.ts';
 import { voteRuling } from './causes/rulings.ts';
 
 export function whyStore(asked: Asked, member: Member): Explanation {
@@ -109,34 +110,12 @@ function regionTopic(asked: Asked, region: RegionId): Topic {
     };
   }
   const leader = leaderOf(asked.world, region);
-  if (leader !== null) return leaderTopic(asked, leader);
-  const topic = vacancyTopic(asked, region);
-  return { ...topic, roots: [topic.answer, ...electionRuling(asked, region, topic)] };
-}
-
-/** The decision that explains where an election stands: a refused vote, or else the timeout that starts a campaign. */
-function electionRuling(asked: Asked, region: RegionId, vacancy: Topic): Root[] {
-  const { world } = asked;
-  const replicas = replicasOf(world, region);
-  const inState = (...states: ReplicaState[]): Replica[] =>
-    replicas.filter((replica) => states.includes(stateIn(world, replica)));
-  const won = lastElection(asked, region, world.at);
-  const [asking] = inState('follower', 'candidate')
-    .flatMap((replica) => lastCampaign(asked, replica, world.at))
-    .filter(({ record }) => record.n > (won?.n ?? -1))
-    .toSorted((a, b) => b.record.n - a.record.n);
-  const refusal = newest(asked, 'raft/voted', having({ region, granted: false }));
-  if (asking && refusal && refusal.n > asking.record.n) return [voteRuling(asked, refusal)];
-  // A cause that rests on a rule of its own, such as a missing majority, explains more than the timeout.
-  if (vacancy.answer.because().some(({ decision }) => decision)) return [];
-  if (asking) {
-    const decision = asking.decision ?? ruleAlone(asked, 'raft/vote-majority');
-    return [{ ...answer(asking.record, ''), decision }];
-  }
-  const waiting = inState('follower')
-    .map((replica) => followerState(asked, replica))
-    .find(({ decision }) => decision);
-  return waiting ? [{ ...waiting, sentence: '' }] : [];
+  const topic = leader === null ? vacancyTopic(asked, region) : leaderTopic(asked, leader);
+  // A leader that is paused or cut off keeps its role while the others vote. Their election matters more than its own.
+  const ruling = topic.isWell ? null : electionRuling(asked, region);
+  return ruling === null
+    ? topic
+    : { ...topic, roots: [{ ...topic.answer, decision: null }, ruling] };
 }
 
 function startTopic(asked: Asked, member: Member): Topic {

@@ -49,6 +49,7 @@ test('a refused vote rests on the comparison of the logs', async () => {
   );
   const subjects = [
     'vote s2',
+    'r1',
     `event ${voted?.n}`,
     `event ${heard?.n}`,
     `message s2#${heard?.cause?.n}`,
@@ -152,13 +153,15 @@ test('a snapshot rests on the compacted log, unless the follower asked for it', 
   expect(await decisionsOn(lab, lastEvent(lab, 'raft/snapshot-sent'))).toEqual([]);
 });
 
-test('a Region without a leader names the timeout, or the vote that was refused', async () => {
-  const lab = await after('kill s1; wait 100ms');
-  const rule = 'raft/election-timeout';
-  expect.soft(await decisionsOn(lab, 'r1')).toMatchObject([{ rule, holds: null }]);
-  await run(lab, "wait until {['s2', 's3'].some(s => peer(s).role != 'follower')}");
-  await expectFirst(lab, ['r1'], { rule, holds: true });
-  await expectFirst(await after(STALE_CANDIDATE), ['r1'], { rule: 'raft/vote-log', holds: false });
+test.each([
+  ['kill s1; put a 1', ['r1', 'c1']],
+  ['isolate s1', ['r1']],
+  ['pause s1', ['r1']],
+])('the election after `%s` rests on the timeout', async (lines, subjects) => {
+  const lab = await after(
+    `${lines}; wait until {['s2', 's3'].some(s => peer(s).role != 'follower')}`,
+  );
+  await expectFirst(lab, subjects, { rule: 'raft/election-timeout', holds: true });
 });
 
 test('a writer removes an expired lock', async () => {

@@ -5,7 +5,7 @@ import { callErrorWords, withSetback } from '../../../topics/clients/failure-wor
 import { endedWords } from '../../../topics/clients/outcome-words.ts';
 import { requestWords } from '../../../topics/clients/request-words.ts';
 import { holdUpOf } from '../../../topics/clients/setback.ts';
-import { operation } from '../../../topics/cluster/questions.ts';
+import { leaderOf, operation } from '../../../topics/cluster/questions.ts';
 import { during, having, type Asked } from '../../../topics/journal/search.ts';
 import type { Operation } from '../../../state/clients.ts';
 import { duration, nodeName, series } from '../../../state/format.ts';
@@ -21,6 +21,7 @@ import { journeyCauses } from './failures.ts';
 import { howRead, servingsOf } from './servers.ts';
 import { was, type Claim } from '../answer/claims.ts';
 import { stateBehind } from '../../../topics/raft/past-state.ts';
+import { electionRuling } from '../causes/election-ruling.ts';
 import { obstaclesTo } from '../causes/rulings.ts';
 
 export function operationDetails(asked: Asked, journey: Journey): Root[] {
@@ -43,9 +44,18 @@ export function operationDetails(asked: Asked, journey: Journey): Root[] {
   return [
     { ...root, claims },
     ...obstaclesTo(asked, journey),
+    ...awaitedElection(asked, journey),
     ...howServed(asked, journey),
     ...(time === 0 ? [] : [took]),
   ];
+}
+
+/** An unfinished operation whose Region has no leader is waiting for the election. */
+function awaitedElection(asked: Asked, { op, ended }: Journey): Root[] {
+  const region = operation(asked.world, op)?.region ?? null;
+  if (ended !== null || region === null || leaderOf(asked.world, region) !== null) return [];
+  const ruling = electionRuling(asked, region);
+  return ruling === null ? [] : [ruling];
 }
 
 const named = ({ label, where }: TraceSpan): string =>
