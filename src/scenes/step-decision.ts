@@ -4,7 +4,6 @@ import type { Asked } from '../projections/topics/journal/search.ts';
 import type { Decision } from '../projections/topics/rules/decision.ts';
 import { decisionsIn, ruleAlone } from '../projections/topics/rules/decisions.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import { decodeBytes } from '../tikv/mvcc/key.ts';
 import { ruleLinkOf, rulesSwitchedBy } from './rule-link.ts';
 import type { Ask, OtherWorld, RuleLink } from './scene-format.ts';
 import type { StepDone } from './scene-run.ts';
@@ -67,9 +66,6 @@ const isCommitRule = ({ rule }: RuleLink): boolean => rule.startsWith('raft/comm
 const asSubject = (highlight: string): string =>
   highlight.replace(/^lock:/, 'key:').replace(/^entry:s\d+\//, 'entry:');
 
-/** Routing compares keys in their stored form, but a highlight names a key as the user typed it. */
-const userKey = (key: string): string => decodeBytes(key)?.slice(1) ?? key;
-
 const kindOf = (subject: string): string => subject.slice(0, subject.indexOf(':'));
 
 function candidatesIn(asked: Asked, record: JournalRecord, link: RuleLink): Candidate[] {
@@ -78,7 +74,7 @@ function candidatesIn(asked: Asked, record: JournalRecord, link: RuleLink): Cand
     .filter(({ rule, holds }) => rule === link.rule && holds === (link.holds ?? holds))
     .map((decision) => {
       const { key = 'key' in event ? event.key : null, index } = decision.values ?? {};
-      if (typeof key === 'string') return { decision, subjects: [`key:${userKey(key)}`] };
+      if (typeof key === 'string') return { decision, subjects: [`key:${key}`] };
       const subjects = [
         ...('region' in event && typeof event.region === 'number'
           ? [`region:r${event.region}`]

@@ -13,6 +13,7 @@ import type { JournalRecord } from '../../sim/record.ts';
 import { RULE_ANSWERS } from '../../testing/fixtures/rule-answers.ts';
 import { sampled } from '../../testing/harness/whole-matrix.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
+import { decodeBytes } from '../../tikv/mvcc/key.ts';
 import { ruleById } from '../../tikv/node/all-rules.ts';
 import type { Rule } from '../../tikv/rules/rule.ts';
 import { kindOf } from '../profiles/kinds.ts';
@@ -177,13 +178,18 @@ function listenToRules(): Question[] {
   return questions;
 }
 
+/** The page names the highest timestamp, and shows the keys of a route without their encoding. */
+function asShown(rule: string, fact: unknown): unknown {
+  if (rule === 'client/cache-covers-key') return decodeBytes(fact as string)?.slice(1) ?? fact;
+  return fact === Infinity ? 'max' : fact;
+}
+
 const wasAsked = ({ rule, values }: Decision, questions: readonly Question[]): boolean =>
   questions.some(
     ([id, facts]) =>
       id === rule &&
       Object.entries(values ?? {}).every(
-        ([name, value]) =>
-          !(name in facts) || value === (facts[name] === Infinity ? 'max' : facts[name]),
+        ([name, value]) => !(name in facts) || value === asShown(rule, facts[name]),
       ),
   );
 

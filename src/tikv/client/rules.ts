@@ -8,7 +8,7 @@ import type { Procedure, Rule } from '../rules/rule.ts';
  * Otherwise every request would have to wait for PD. An outdated range is harmless, because the store checks it.
  */
 export const cacheCoversKey: Rule<{
-  /** The key in its stored form, with a one-letter prefix and padding. */
+  /** The key that the client is looking up. */
   key: Bytes;
   /** The first key of the cached Region, or the empty string if it has no lower bound. */
   startKey: Bytes;

@@ -3,7 +3,7 @@
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import { sameId } from '../../../sim/record-id.ts';
 import { storeNode } from '../../../tikv/ids.ts';
-import { encodeBytes, RAW_PREFIX } from '../../../tikv/mvcc/key.ts';
+import { decodeBytes, RAW_PREFIX } from '../../../tikv/mvcc/key.ts';
 import type { Verdict } from '../../../tikv/rules/rule.ts';
 import { isJoint, membersOf } from '../../state/membership.ts';
 import { settingAt } from '../cluster/past-settings.ts';
@@ -284,12 +284,18 @@ function cachedRoute(asked: Asked, record: RecordOf<'client/routed'>): ImpliedVe
   );
   if (entry === null || entry.n < asked.records.wholeFrom)
     return yes('client/cache-covers-key', null);
-  const { startKey, endKey } = entry.event.region;
-  return yes('client/cache-covers-key', {
-    key: encodeBytes(RAW_PREFIX + request.key),
-    startKey,
-    endKey,
-  });
+  const startKey = rawBound(entry.event.region.startKey);
+  const endKey = rawBound(entry.event.region.endKey);
+  const facts =
+    startKey === null || endKey === null ? null : { key: request.key, startKey, endKey };
+  return yes('client/cache-covers-key', facts);
+}
+
+/** Returns a Region's bound as a user would type it, or null if it is not a raw key. Decoding keeps the order of raw keys. */
+function rawBound(encoded: string): string | null {
+  if (encoded === '') return '';
+  const key = decodeBytes(encoded);
+  return key?.startsWith(RAW_PREFIX) ? key.slice(RAW_PREFIX.length) : null;
 }
 
 function refusal(
