@@ -18,8 +18,9 @@ import type { Unanswered } from './unanswered.ts';
 import { Ended, failed, together, type Part } from './wait.ts';
 
 /**
- * The client counts its keys per Region only once, so a batch that is regrouped after a split reports this size
- * instead. Other clients then treat the transaction as large, and resolve all its locks in a Region at once.
+ * The transaction size that a prewrite reports when the real one is unknown. The client counts its keys per Region only
+ * once, so it has no count for a Region that a split creates later. Other clients then treat the transaction as large,
+ * and resolve all its locks in a Region at once.
  */
 const UNKNOWN_TXN_SIZE = Number.MAX_SAFE_INTEGER;
 

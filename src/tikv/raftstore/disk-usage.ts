@@ -1,6 +1,7 @@
 // Tracks how full this store's disk is, and what the other stores report about theirs in Raft messages. A leader
 // rejects writes if its own disk is full, or if no majority has free space. It holds back entries from full stores,
-// unless it needs them for a majority. An almost full disk still accepts writes that end transactions or split Regions.
+// unless it needs them for a majority. An almost full disk still accepts raw writes, splits, and writes that end
+// transactions.
 // (TiKV: raftstore/src/store/peer.rs check_normal_proposal_with_disk_full_opt, refill_disk_full_peers; kvproto
 // disk_usage.proto, errorpb.proto DiskFull)
 
