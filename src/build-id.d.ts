@@ -1,6 +1,9 @@
 /** A hash of the sources that this build was made from; set by vite.config.ts. */
 declare const __BUILD_ID__: string;
-/** The fingerprint of the sources whose state a checkpoint holds. */
+/**
+ * A hash of the simulation's source files. Each checkpoint is stamped with it, so that a build never restores state
+ * that different code has saved.
+ */
 declare const __ENGINE_ID__: string;
 
 /** The languages besides English, from the files in `translations`; made by scripts/languages.mjs. */

@@ -46,7 +46,10 @@ const value = v.nullable(
   v.union([v.number(), v.boolean(), plain(60)], () => t('must be a plain value')),
 );
 const tooManyLabels = (): string => t('must have at most 6 labels');
-/** Labels are either the keys of a map or the items of a list. Only a list item can have translations. */
+/**
+ * The schema for the row or column labels of an exercise's table, each with its condition. Authors can write a map or a
+ * list, but only a list allows translated labels.
+ */
 const labels = v.lazy((given) =>
   Array.isArray(given)
     ? v.pipe(
@@ -58,7 +61,9 @@ const labels = v.lazy((given) =>
         v.check((all) => Object.keys(all).length <= 6, tooManyLabels),
       ),
 );
-/** A script is either one string or a list of lines. Only in a list can a caption have translations. */
+/**
+ * The schema for a test scene's script: either one string or a list of lines. Only a list allows translated captions.
+ */
 const script = v.lazy((given) =>
   Array.isArray(given)
     ? list(v.union([plain(500), v.strictObject({ caption: words(300) })], notALine), 100)
@@ -138,7 +143,7 @@ type File = v.InferOutput<typeof FILE>;
 export interface ExerciseFile {
   /** The exercise in the language that was active when the file was read. `exerciseIn` uses the current language. */
   readonly exercise: Exercise;
-  /** Answers that `loom check` tries. */
+  /** Sample answers that the teacher considers right or wrong. `loom check` verifies that they are graded that way. */
   readonly right: readonly string[];
   readonly wrong: readonly string[];
   /** The file's validated fields. Passing them to `readExercise` gives the same exercise again. */
@@ -328,7 +333,10 @@ const mistakeOf = ({
   think: inLanguage(think),
 });
 
-/** A caption stays on one line, so that no translation can add a command. */
+/**
+ * Joins a script's lines into one string. Line breaks in a caption become spaces, because the text after a break would
+ * otherwise run as a command.
+ */
 const scriptOf = (lines: File['scenes'][number]['script']): string =>
   [lines]
     .flat()

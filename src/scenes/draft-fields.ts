@@ -56,12 +56,13 @@ function standIn(path: FieldPath, id: string): unknown {
   return typeof key === 'number' ? fieldOf(items, list) : fieldOf(fields, key);
 }
 
-/** These fields do not change what the cluster does in the script. */
+/** Matches the fields that do not affect how the cluster behaves while the script plays. */
 const ONLY_SHOWN =
   /^(?:format|id|title|minutes|picture|show|challenge|say|highlight|expect|ask|action|try)$/;
 
 /**
- * Field names that beginners often guess. They are too different from the right names for the spelling check to help.
+ * Maps field names that beginners often guess to the right ones, which are too different for the spelling check to
+ * find.
  */
 const MEANT = new Map(
   Object.entries({ steps: 'script', wait: 'until', run: 'do', commands: 'do' }),
@@ -111,7 +112,10 @@ function dependsOn({ path, text }: Written, lost: Written): boolean {
 
 interface Found {
   readonly offset: number;
-  /** The message includes the field's name, because a line can have several fields, and a missing field has no line. */
+  /**
+   * The error message, prefixed with the field's name. A line number would not be enough, because a line can have
+   * several fields, and a missing field has no line.
+   */
   readonly message: string;
   /** The message with the field's whole path. */
   readonly words: string;
@@ -142,7 +146,7 @@ export class DraftFields {
   report(problem: FieldProblem): void {
     const { path, message } = problem;
     if (this.#lost.some((lost) => dependsOn(this.#written(path), lost))) return;
-    // A field's name may be a line above its value.
+    // A list or map may start on the line below its field's name, so report the problem at the name.
     const key = this.#mapAt(path.slice(0, -1))?.items.find(
       (pair) => nameOf(pair) === path.at(-1),
     )?.key;
@@ -161,8 +165,8 @@ export class DraftFields {
   }
 
   /**
-   * Returns the steps before the first one whose behavior a lost field may have changed. Questions that contain a lost
-   * field are left out.
+   * Returns the steps that still play as the author intended. The list ends before the first step that may behave
+   * differently because `read` replaced or removed a faulty field. Questions with such a field are left out.
    */
   intactSteps({ script }: Scene): Scene['script'] {
     const ends = this.#lost.map(({ path: [top, step, field] }) => {
@@ -249,7 +253,8 @@ export class DraftFields {
       const meant = spelled(name) ?? '';
       return this.#move(path, [...here, meant], unknownField(meant));
     }
-    // Among several unknown fields, the longest is the likeliest to hold a text or a list.
+    // The missing field may have been written under a wrong name. If there are several candidates, pick the longest,
+    // which is the most likely to hold a text or a list.
     const size = (typed: string): number => this.#written([...here, typed]).text.length;
     const [typed = ''] = strangers
       .filter((each) => (spelled(each) ?? name) === name)
@@ -281,7 +286,8 @@ export class DraftFields {
     const isItem = typeof key === 'number';
     const isKnown = isItem || knownAt(outer).includes(String(key));
     const value = isKnown ? standIn(path, UNNAMED + this.#lost.length) : undefined;
-    // Removing an item would renumber those after it.
+    // Replace the parent instead if this field has already been replaced or removed, or if it is a list item without a
+    // placeholder. Removing a list item would change the indexes of later items.
     if (this.#lost.some((lost) => isWithin(path, lost.path)) || (isItem && value === undefined))
       return this.#replace(outer);
     this.#lost.push(this.#written(path));

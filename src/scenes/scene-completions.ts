@@ -53,7 +53,10 @@ function parentOf(before: string, column: number): string {
 /** Returns the list item that is being typed. For `['put ann 1', 'ki`, this is `ki`. */
 const lastItem = (value: string): string => /[^'"[\],]*$/.exec(value)?.[0].trimStart() ?? '';
 
-/** Uses the console's completions. A condition is completed as if it followed `wait until {`. */
+/**
+ * Completes a console line or a condition with the console's own completer. A condition is completed as if it followed
+ * `wait until {`.
+ */
 function inside(typed: string, cursor: number, world: World, opens: '' | '{'): Completions {
   // Untranslated: this is a console line.
   const line = opens === '' ? typed : `wait until {${typed}`;

@@ -1,4 +1,5 @@
-// Reads a scene from data. It is accepted whole, or refused with the place, the problem and a remedy.
+// Parses and validates a scene, the script of a lesson. An invalid scene is rejected with an error that says where the
+// problem is and how to fix it.
 
 import * as v from 'valibot';
 import { CLIENTS_MAX, STORES_AT_START } from '../sim/cluster-config.ts';
@@ -34,7 +35,7 @@ export type SceneRead =
   | { readonly ok: true; readonly scene: Scene }
   | { readonly ok: false; readonly problem: FieldProblem };
 
-/** Never throws on invalid data, but returns the first problem in it. */
+/** Validates `data`, and returns either the scene or the first problem found. It does not throw on invalid data. */
 export function readScene(data: unknown): SceneRead {
   const format = fieldOf(data, 'format');
   if (format !== SCENE_FORMAT) {
@@ -164,7 +165,7 @@ const trial = v.strictObject({
 const isText = (given: unknown): boolean =>
   !isRecord(given) || Object.keys(given).every((key) => key !== 'on' && LANGUAGE.test(key));
 
-/** A text alone is short for an action with that label. */
+/** The schema for a step's action button. `action: Kill S1` is shorthand for `action: { label: Kill S1 }`. */
 const action = v.pipe(
   v.custom<unknown>(
     (given) => typeof given === 'string' || isRecord(given),
@@ -184,7 +185,10 @@ const plain = {
   show,
 };
 
-/** Files and links that teachers have already handed out say `hi` for `highlight`. */
+/**
+ * Wraps a step's schema so that it also accepts `hi`, the legacy name of `highlight`. Files and links that teachers
+ * have shared may still use that name.
+ */
 const orOlder = <Step extends v.GenericSchema>(schema: Step) =>
   v.pipe(
     v.unknown(),
@@ -282,7 +286,10 @@ const attempts = v.pipe(
   v.maxLength(12, () => t('has more than 12 attempts')),
 );
 
-/** A single text is short for a list with one reason that has no condition. */
+/**
+ * The schema for a challenge's `because` field: a list of explanations, each with an optional condition. A single text
+ * is shorthand for a list with one unconditional explanation.
+ */
 const reasons = v.pipe(
   v.unknown(),
   v.transform((given) => (Array.isArray(given) ? given : [{ text: given }])),
@@ -407,7 +414,7 @@ const SceneSchema = v.strictObject({
   challenge: v.optional(v.nullable(challenge), null),
 });
 
-/** Fields that a later version will read. */
+/** Field names that are reserved for a future version of Loom. */
 const LATER =
   /^(?:exercise|checkpoint|handout|invariants|pace|profile|regions|data|snapshot|mystery)$/;
 

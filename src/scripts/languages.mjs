@@ -1,4 +1,4 @@
-// Offers each language in src/translations to the page, as a file of its own named `CODE.language-HASH.js`.
+// A Vite plugin that builds each language in src/translations into its own chunk, named `CODE.language-HASH.js`.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { normalizePath, runnerImport } from 'vite';
@@ -12,7 +12,10 @@ const LANGUAGE = /([\w-]+)\.language\.js$/;
 const SCRAMBLED = 'scrambled';
 /** Messages may not use ICU skeletons (message-check.mjs), so their parser is stubbed to keep the download small. */
 const SKELETON_PARSER = /@formatjs[\\/]icu-skeleton-parser/;
-/** The build removes this call. Only skeletons need it, and it would pull in a table of every country's time format. */
+/**
+ * A call in the ICU message parser that the build removes. Only date and time skeletons need it, and it would pull in a
+ * table of every country's time format.
+ */
 const TIME_FORMATS = 'getBestPattern(skeleton, this.locale)';
 const NO_SKELETONS = `const refuse = () => { throw new Error('A message has a skeleton.'); };
 export { refuse as parseDateTimeSkeleton, refuse as parseNumberSkeleton, refuse as parseNumberSkeletonFromString };`;

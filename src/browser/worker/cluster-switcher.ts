@@ -50,7 +50,10 @@ const newerWords = (): string =>
     'A newer version of Loom wrote the clusters in this browser, so this version does not touch them.',
   );
 
-/** The lock and the session database of the stored cluster that is open in this tab, even if it is damaged. */
+/**
+ * The resources that this tab holds for its open cluster: the lock that keeps other tabs out, and the session database.
+ * They are held even if the cluster's data turns out to be damaged.
+ */
 interface Held {
   release: Release;
   session: SessionDb | null;
@@ -75,7 +78,10 @@ export class ClusterSwitcher {
   #back = (): Promise<void> => this.#openRecent();
   /** The plan for the cluster to create if none exists yet. */
   #first: ClusterPlan = { stores: 3, clients: 1, seed: 1, settings: {} };
-  /** Watches the list, session and shelf databases for interruptions. A running cluster watches its own disks. */
+  /**
+   * Reports when the browser closes or clears a database, or a newer version of Loom wants to upgrade it. It covers the
+   * cluster list, the session and the saved histories. A running cluster watches its disks' databases itself.
+   */
   readonly #watch = new DatabaseWatch((interruption) => this.#cluster.onInterrupted(interruption));
   /** The kinds of interruption that `recover` has not handled yet, each with the first database that reported it. */
   readonly #interruptions = new Map<Interruption['kind'], string>();
@@ -86,7 +92,10 @@ export class ClusterSwitcher {
     this.#locksAfterLoss = locksAfterLoss;
   }
 
-  /** The page calls this first. If its address links to a `moment`, that opens instead of the most recent cluster. */
+  /**
+   * Connects to storage and opens the page's first cluster. This is normally the most recently used one, but if the URL
+   * links to a `moment` of a recorded run, that run opens instead.
+   */
   async begin(request: OpenRequest, moment: Moment | null): Promise<Done> {
     const { memory, first, cluster, stopped } = request;
     this.#first = first;
@@ -142,7 +151,10 @@ export class ClusterSwitcher {
     return held.session;
   }
 
-  /** Notes an interruption, which can arrive during any other call. Returns true if `recover` has new work. */
+  /**
+   * Records that a database was lost or is about to be upgraded, which can happen during any other call. Returns true
+   * if `recover` has new work.
+   */
   interrupt({ kind, where }: Interruption): boolean {
     if (this.#list === null) return false;
     const cluster = this.#cluster;
@@ -159,7 +171,7 @@ export class ClusterSwitcher {
     return true;
   }
 
-  /** Whether a call may have failed because its databases were taken away. */
+  /** Whether a database has been lost or is about to be upgraded, which may explain why a call has failed. */
   async isInterrupted(): Promise<boolean> {
     if (this.#interruptions.size > 0) return true;
     const isClosed = (await this.#list?.isClosed()) === true;
@@ -220,7 +232,10 @@ export class ClusterSwitcher {
     return this.#connectSession(must(this.#held, 'a stored cluster'), entry.id);
   }
 
-  /** Call it after anything that may have changed the list or the shelf. */
+  /**
+   * Recounts the other stored clusters, and watches the open cluster's database of saved histories if it exists. Call
+   * this after any change to the cluster list or to the saved histories.
+   */
   async refresh(): Promise<void> {
     const id = this.#entry?.id;
     if (this.#held !== null && id !== undefined) await this.#watch.addIfThere(shelfName(id));
@@ -255,7 +270,7 @@ export class ClusterSwitcher {
     this.#cluster.set({ cluster: infoOf(entry) });
   }
 
-  /** Stores a cluster's row, and updates the page if that cluster is the open one. */
+  /** Saves a cluster's entry in the cluster list, and updates the page if that cluster is the open one. */
   async #keep(entry: ClusterEntry): Promise<void> {
     await this.#list?.put(entry);
     if (this.#entry?.id === entry.id) this.#show(entry);
@@ -298,7 +313,7 @@ export class ClusterSwitcher {
     }
   }
 
-  /** Null if another tab has the cluster's lock. */
+  /** Acquires the cluster's lock. If another tab holds it, this gives up the cluster and returns null. */
   async #claim({ id }: ClusterEntry): Promise<Held | null> {
     this.#held?.release();
     const release = await claim(this.#locks, lockName(id), () => this.#yield());
@@ -340,10 +355,13 @@ export class ClusterSwitcher {
     }
   }
 
-  /** Switches the cluster's row to the generation in `next`, which must already be fully stored. */
+  /**
+   * Makes `next.generation` the cluster's current generation, and cleans up older ones. A generation is one run of the
+   * cluster with its own disks. The new one must already be fully stored.
+   */
   async #flip({ session }: Home, next: ClusterEntry): Promise<void> {
     await this.#keep(next);
-    // If the old history cannot be moved now, it stays where it is until the next try.
+    // A failed cleanup is harmless: the old generations keep their databases until the next cleanup.
     await retireGenerations(session, next).catch(() => undefined);
   }
 
@@ -413,8 +431,8 @@ export class ClusterSwitcher {
   }
 
   /**
-   * Creates and opens a cluster, and parks the previous one so that the page can switch back to it. Without storage,
-   * the previous cluster is kept only if `isSwitch` is set.
+   * Creates and opens a cluster, and remembers the previous one so that the page can switch back to it. If there is no
+   * storage, the previous cluster is kept only if `isSwitch` is set.
    */
   async create(plan: ClusterPlan, isSwitch = false): Promise<Done> {
     const problem = seedProblem(plan.seed) ?? clusterProblem(plan);
@@ -456,7 +474,10 @@ export class ClusterSwitcher {
     }
   }
 
-  /** Opens a stored cluster. If it is damaged, it stays in place, so that the page can say what is wrong with it. */
+  /**
+   * Opens a stored cluster in place of the current one. A damaged cluster stays selected, so that the page can say what
+   * is wrong with it.
+   */
   async #openInstead(entry: ClusterEntry, prepare?: () => Promise<void>): Promise<Done> {
     const before = this.#entry;
     const recording = this.#cluster.running?.lab.conductor.recording();
@@ -487,7 +508,10 @@ export class ClusterSwitcher {
     return refuse(t('The browser closed or cleared Loom’s storage.'), 'cannot-start');
   }
 
-  /** Runs a cluster in memory when its recording is all that is left. After a loss, `recover` then stores it. */
+  /**
+   * Rebuilds a cluster in memory by replaying its recording. If its databases were lost, `recover` later stores the
+   * cluster again.
+   */
   async #resume(entry: ClusterEntry, recording: Recording): Promise<void> {
     const isStored = this.#list !== null;
     this.#show(entry);
@@ -535,7 +559,10 @@ export class ClusterSwitcher {
     return 'id' in next ? this.open(next.id, true) : this.create(next, true);
   }
 
-  /** Reopening a stored cluster normally counts as a power cut. With `isSwitch`, neither cluster goes through one. */
+  /**
+   * Opens the cluster with this id. Its nodes normally restart as if they had lost power. With `isSwitch`, which the
+   * Traffic screen uses, it resumes where it left off, and the cluster that is closed can later do the same.
+   */
   async open(id: string, isSwitch = false): Promise<Done> {
     const parked = this.#parked.get(id);
     if (parked !== undefined) {
@@ -610,7 +637,8 @@ export class ClusterSwitcher {
     const entry = this.#entry;
     if (entry === null) return refuse(t('No cluster is open.'), 'no-cluster');
     const next = { ...nextOf(entry), aside: entry.generation };
-    // Without storage, the old generation cannot be set aside for Undo, so its run is saved as a history instead.
+    // Undo normally reopens the old run from its databases. Without storage there are none, so if the new run has sample
+    // data (`filled`), add the old run to the saved histories instead.
     await this.#storeHistory(filled && this.#list === null);
     if (this.#list === null) {
       await this.#leave();
@@ -665,7 +693,7 @@ export class ClusterSwitcher {
     return done.ok ? { ok: true, ...found } : done;
   }
 
-  /** Opens a new cluster at the moment of a link. */
+  /** Creates a cluster from a shared link, by replaying the link's recording to its end. */
   async openMoment(moment: Moment): Promise<Done> {
     const done = await this.openRecording(moment, 'end');
     return done.ok
@@ -698,7 +726,10 @@ export class ClusterSwitcher {
     return of;
   }
 
-  /** Also works before `soon-code.ts` has loaded, because the first screen's cluster starts without that code. */
+  /**
+   * Lists the open cluster's histories. It also works before `soon-code.ts` has loaded, because the first screen's
+   * cluster starts without that code.
+   */
   async listHistories(): Promise<History[]> {
     if (this.histories !== null) return this.histories.list();
     const { running } = this.#cluster;
@@ -712,7 +743,10 @@ export class ClusterSwitcher {
     });
   }
 
-  /** Saves the live history's row. A failure is ignored, because retiring the generation updates the row too. */
+  /**
+   * Updates the current run's entry in the saved histories. With `always`, a missing entry is created. A failure is
+   * ignored, because `retireGenerations` later saves the run too.
+   */
   async #storeHistory(always = false): Promise<void> {
     await this.histories?.store(always).catch(() => undefined);
   }

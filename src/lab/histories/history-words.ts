@@ -6,8 +6,8 @@ import type { NumberedHistory } from './shelf.ts';
 import { type History, historyName } from './history.ts';
 
 /**
- * Describes where a history branched off, such as `from 5.000 s: kill s1`. The page sets `hidesLines` to omit the
- * command while it could reveal a secret rule.
+ * Describes where a history branched off, such as `from 5.000 s: kill s1`. `hidesLines` omits the command, which could
+ * reveal a switched-off rule that the student is meant to discover.
  */
 export function originWords({ undone, from, line }: NumberedHistory, hidesLines = false): string {
   if (undone !== undefined && !hidesLines) return t('before you undid {line}', { line: undone });

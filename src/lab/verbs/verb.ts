@@ -20,7 +20,10 @@ import type { Edit } from '../../sim/rebase.ts';
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
 import type { FigureName } from '../../projections/pictures/views/names.ts';
 
-/** If `region` is null, the text describes the first Region, and the page draws the Region that is in focus. */
+/**
+ * A request to show a figure. If `region` is null, the console's text describes the first Region, and the page draws
+ * the Region that is in focus.
+ */
 interface FigureLook {
   readonly type: 'figure';
   readonly name: FigureName;
@@ -30,7 +33,7 @@ interface FigureLook {
 interface InsideLook {
   readonly type: 'inside';
   readonly store: NodeId;
-  /** Null selects the store's first Region. */
+  /** The Region to show, or null for the store's first Region. */
   readonly region: RegionId | null;
 }
 
@@ -45,43 +48,43 @@ export type Look =
   | { readonly type: 'traffic'; readonly measure: TrafficMeasure; readonly bottleneck: Bottleneck }
   | FigureLook
   | (InsideLook & { readonly region: RegionId })
-  /** If `word` is null, the help covers all verbs. */
+  /** Help on `word`, or on all verbs if it is null. */
   | { readonly type: 'help'; readonly word: string | null };
 
-/** Run, stop, or run at another speed, in virtual microseconds per wall second. */
+/** A request to run or stop the simulation, or to set its speed in virtual microseconds per real second. */
 export type Pace =
   | { readonly type: 'run' }
   | { readonly type: 'stop' }
   | { readonly type: 'speed'; readonly speed: Micros | 'max' };
 
-/** What a console line asks of a cluster's histories. */
+/** A request to list or manage a cluster's histories, which are its alternative timelines. */
 export type HistoryRequest =
   | { readonly type: 'list' }
   | { readonly type: 'back'; readonly at: Micros }
   | { readonly type: 'open' | 'delete'; readonly number: number }
   | { readonly type: 'name'; readonly number: number; readonly name: string };
 
-/** What `what-if` changes. */
+/** The change that `what-if` makes to a recorded run before it replays the run. */
 export type Change = CommandChange | RuleChange;
 
-/** Every node runs without this rule from this time on. */
+/** Switches `rule` off on every node, starting at the time `at`. */
 export interface RuleChange {
   readonly type: 'rule-off';
   readonly rule: string;
   readonly at: Micros;
 }
 
-/** `index` counts from 0, although people count commands from 1. */
+/** A change to one recorded command. `index` is zero-based, although the console numbers commands from 1. */
 export type CommandChange =
   | Extract<Edit, { type: 'remove' | 'move' }>
-  /** For `kill c1 at STEP`, whose moment is a step of a commit and not a time. */
+  /** Moves a `kill c1 at STEP` command to another step of the commit protocol. */
   | { readonly type: 'step'; readonly index: number; readonly step: CommitStep };
 
 /** The result of parsing a console line. */
 export type Action =
   /**
-   * `note` is added to the answer, but is not recorded. If it is a function, it receives the world as it was before the
-   * command.
+   * Sends a command to the cluster. `note` is extra text for the console's answer, and is not recorded. If it is a
+   * function, it receives the cluster's state from before the command.
    */
   | {
       readonly type: 'command';
@@ -90,7 +93,7 @@ export type Action =
     }
   | { readonly type: 'try'; readonly wish: Wish }
   | { readonly type: 'wait'; readonly for: Micros }
-  /** `from` is where the expression begins in the line. */
+  /** Runs the cluster until `expression` is true. `from` is the expression's offset in the console line. */
   | {
       readonly type: 'until';
       readonly expression: string;
@@ -113,11 +116,11 @@ export type Action =
   | { readonly type: 'traffic'; readonly seconds: number }
   | FigureLook
   | InsideLook
-  /** If `change` is null, the answer lists the run's commands. */
+  /** Replays the run with one change. If `change` is null, it lists the run's commands instead. */
   | { readonly type: 'what-if'; readonly change: Change | null }
-  /** The transfer runs in separate clusters and does not affect this one. */
+  /** Compares ways to commit a bank transfer. Each runs in a separate cluster, so this cluster is not affected. */
   | { readonly type: 'compare'; readonly transfer: TransferToCompare }
-  /** The page carries out this action, because it controls how fast virtual time passes. */
+  /** Runs, stops or changes the speed of the simulation. The page does this, because it drives virtual time. */
   | { readonly type: 'pace'; readonly pace: Pace }
   /** A link to the recording up to a past moment, or up to now if `at` is null. */
   | { readonly type: 'link'; readonly at: Micros | null }
@@ -131,9 +134,9 @@ export interface Verb {
   readonly aliases?: readonly string[];
   /** What it does, in one sentence. */
   readonly what: () => string;
-  /** A line that works on a cluster of three stores. `help` substitutes a real message and the current leader. */
+  /** An example that works on a cluster of three stores. `help` substitutes a real message and the current leader. */
   readonly example: string;
-  /** Lines that have to come before the example. */
+  /** Console lines that must run first for the example to work. */
   readonly before?: readonly string[];
   /** @throws LineProblem if the arguments are invalid. */
   readonly read: (args: Args, client: NodeId) => Action;
@@ -142,7 +145,7 @@ export interface Verb {
 /** Wraps a command in an action. */
 export const does = (command: Command): CommandAction => ({ type: 'command', command });
 
-/** An action that only looks something up in the world. */
+/** Creates a read-only action, which answers by calling `tell` with the cluster's state and the argument `of`. */
 export const looks = <T>(
   tell: (world: World, of: T, asked: Asked) => string | Promise<string>,
   of: T,

@@ -28,7 +28,7 @@ import { isPartial, keyPairs, type KeyPair } from './data.ts';
 import type { Asked, Outcome } from './outcome.ts';
 
 export interface WhatIfVerdict {
-  /** What became of the data, and the most important other difference. */
+  /** The summary: it names the most important difference, and may first say that the data would be the same. */
   readonly sentence: string;
   /** The remaining differences, one sentence each. */
   readonly more: readonly string[];
@@ -37,10 +37,10 @@ export interface WhatIfVerdict {
 /** An operation in the original run, and its counterpart in the changed run, which is null if it was refused there. */
 type Twins = readonly [yours: Asked, other: Asked | null];
 
-/** One difference. It may follow “But”, or be a sentence of its own. */
+/** The text for one difference between the runs. It is used either after “But” or as a sentence of its own. */
 interface Clause {
   readonly text: string;
-  /** Keys and clients keep their case, so only a clause that begins with Loom's own words gets a capital. */
+  /** Whether the text starts with a name, such as a key or `c1`, which must not be capitalized to start a sentence. */
   readonly beginsWithName: boolean;
 }
 
@@ -51,7 +51,10 @@ const NAMED = 3;
 /** The smallest difference in waiting time to report. Latency is random, so any change shifts later waits a bit. */
 const NOTICEABLE: Micros = 50_000;
 
-/** `removed` has the ids of the operations that the change leaves out. */
+/**
+ * Describes how the changed run, `other`, differs from the original run, `yours`. `removed` identifies the operations
+ * that the change itself removed, so that their absence is not reported as a difference.
+ */
 export function verdictOf(
   yours: Outcome,
   other: Outcome,
@@ -64,7 +67,7 @@ export function verdictOf(
     .filter(
       ([{ id }, twin]) => twin !== null || !removed.some((each) => id.startsWith(`${each} `)),
     );
-  // Once an invariant is broken, replicas may disagree, and no single value of a raw key is the true one.
+  // If either run violated an invariant, replicas may disagree on a raw key's value, so raw keys are not compared.
   const isSound = yours.broken.length + other.broken.length === 0;
   const keys = keyPairs(yours.world, other.world).filter(({ space }) => isSound || space === 'txn');
   const data = dataClause(keys.filter((pair) => pair.yours.value !== pair.other.value));
@@ -111,7 +114,7 @@ export function verdictOf(
 const sentence = ({ text, beginsWithName }: Clause): string =>
   asSentence(beginsWithName ? text : capital(text));
 
-/** The first few clauses, and one that counts the rest. */
+/** Keeps the first `NAMED` clauses, and replaces any others with one clause that says how many there are. */
 function few(clauses: readonly string[], rest: (count: number) => string): Clause[] {
   const left = clauses.length - NAMED;
   return [...clauses.slice(0, NAMED), ...(left > 0 ? [rest(left)] : [])].map(afterName);
@@ -153,7 +156,10 @@ const RUNS: Readonly<Record<Actor, () => string>> = {
   experiment: () => t('the experiment’s run'),
 };
 
-/** Names the invariants in `checks`. `harm` describes a violation of the first one, if Loom has a text for it. */
+/**
+ * Puts a list of invariants into words, or returns null if it is empty. `checks` names the first and counts the rest.
+ * `harm` describes a violation of the first, if Loom has a text for it.
+ */
 function invariantsWords([name, ...others]: readonly string[]): {
   checks: string;
   harm: string | null;
@@ -169,7 +175,10 @@ function invariantsWords([name, ...others]: readonly string[]): {
   return { checks, harm: brokenClause(name) };
 }
 
-/** Compares the throughput under traffic. It says more than the data, nearly all of which differs after any change. */
+/**
+ * Compares the throughput of the two runs, if either has generated traffic. With traffic, any change alters nearly all
+ * of the data, so throughput is the more useful comparison.
+ */
 function rateClauses(yours: Outcome, other: Outcome): Clause[] {
   if (trafficLoad(yours.world) === null && trafficLoad(other.world) === null) return [];
   const doneIn = ({ world }: Outcome): number => Math.round(measureTraffic(world, 3).done);
@@ -218,7 +227,10 @@ function lockClauses(pairs: readonly KeyPair[]): Clause[] {
 
 type Ending = 'ok' | 'failed' | 'undetermined' | 'abandoned' | 'open' | 'refused';
 
-/** Keyed by how the operation ends in the changed run. `instead` describes how it ended in the original run. */
+/**
+ * The wording for an operation whose outcome differs, keyed by its outcome in the changed run. `instead` describes its
+ * outcome in the original run.
+ */
 const WOULD_END: Readonly<Record<Ending, (request: string, instead: string) => string>> = {
   ok: (request, instead) =>
     t('{request} would have succeeded instead of {instead}', { request, instead }),
@@ -251,12 +263,12 @@ export function endingOf(asked: Asked | null): Ending {
   return outcome === null ? 'open' : outcome === 'abandoned' ? outcome : outcome.status;
 }
 
-/** What a successful operation found, without timestamps, which differ after any change. */
+/** The data that a successful operation read. Timestamps are left out, because any change to a run shifts them. */
 type Finding =
   | { readonly value: Bytes | null }
   | { readonly pairs: readonly (readonly [Bytes, Bytes | null])[] };
 
-/** Null if the operation reads nothing, or did not succeed. */
+/** Returns the data that an operation read, or null if it is not a read or did not succeed. */
 function findingOf(asked: Asked | null): Finding | null {
   const outcome = asked?.outcome;
   if (typeof outcome !== 'object' || outcome?.status !== 'ok') return null;
@@ -290,7 +302,7 @@ function answerClause([yours, other]: Twins): string[] {
   if (found === null || wouldFind === null || equalPlain(found, wouldFind)) return [];
   const before = findingWords(found);
   const after = findingWords(wouldFind);
-  // Long values are cut short, so different findings can look the same.
+  // Quote both results only if they are short and look different. Truncation can make different values look the same.
   const isShort = before !== after && before.length + after.length <= 2 * LONGEST_ANSWER;
   return [
     isShort
@@ -299,7 +311,9 @@ function answerClause([yours, other]: Twins): string[] {
   ];
 }
 
-/** The waits of the operations that got the same kind of answer in both histories, the largest difference first. */
+/**
+ * Compares the latency of each operation that had the same outcome in both runs. The largest difference comes first.
+ */
 function waitsOf(twins: readonly Twins[]) {
   return twins
     .flatMap(([yours, other]) => {
@@ -374,7 +388,10 @@ function electionClauses({ elections: was }: Outcome, { elections: count }: Outc
   return [inOwnWords(text)];
 }
 
-/** With many Regions, no single leader is worth naming. */
+/**
+ * Reports that the runs end with different leaders. Clusters with several Regions have no single leader, so they are
+ * skipped.
+ */
 function leaderClauses(yours: Outcome, other: Outcome): Clause[] {
   if (hasManyRegions(yours.world) || hasManyRegions(other.world)) return [];
   const [actual = null, leader = null] = [yours, other].map(({ world }) => {

@@ -3,7 +3,7 @@
 import { STEADY } from '../scenes/accounts.ts';
 import { answeredOrLate, definePair } from './pair.ts';
 
-/** A second client reads, so that the first one's confirmation stays in the picture. */
+/** The cluster has a second client for the final read, so that the first client keeps showing its confirmed write. */
 const CLUSTER = { stores: 3, clients: 2, config: STEADY };
 
 export const LOG = definePair('log', {

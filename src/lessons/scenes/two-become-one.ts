@@ -1,4 +1,5 @@
-// Two small Regions become one. PD lines their replicas up, the source freezes, and each store merges its own two.
+// A lesson on merging two small Regions. PD moves their replicas to the same stores, the source Region stops accepting
+// writes, and each store merges its two replicas.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 
@@ -61,7 +62,8 @@ export const twoBecomeOne = defineScene({
     {
       id: 'line-up',
       do: ['config set max-merge-region-keys 3'],
-      // Moving a replica takes PD four steps, and this is the lesson's second move.
+      // Wait for step 3 of PD's operator. The lesson has already moved a replica of this Region once, so this is the
+      // second such event.
       until: "count('pd/operator-step-finished', e => e.regionId == 1005 && e.step == 3) == 2",
       expect: ["seen('raftstore/snapshot-installed', e => e.node == 's3' && e.region == 1005)"],
       picture: 'regions',

@@ -1,25 +1,29 @@
-// Each second's requests, times, queues and processor use. The counts outlast the records that they come from.
+// Per-second traffic statistics: requests, latencies, queues and processor use. They are kept even after the journal
+// records behind them have been discarded.
 
 import type { Load } from '../../tikv/client/load.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 
 export interface Traffic {
-  /** The finished seconds in which a load ran, oldest first. */
+  /** A summary of each completed second in which a workload ran, oldest first. */
   readonly seconds: readonly TrafficSecond[];
-  /** The last finished seconds in detail, oldest first and without gaps. `measureTraffic` reads them. */
+  /** Detailed counts for the last completed seconds, oldest first and without gaps. `measureTraffic` reads them. */
   readonly recent: readonly Counts[];
-  /** The second that is under way. */
+  /** The counts so far for the current second. */
   readonly current: Counts;
-  /** A request is in its store's queue until it has been served. */
+  /** Each store's request queue. A request counts as queued until it has been served. */
   readonly queues: Readonly<Record<NodeId, Queue>>;
-  /** `rate` is how many operations per second the loads ask for. `current` includes this demand up to `countedTo`. */
+  /**
+   * The total rate that the workloads request, in operations per second. It has been accumulated into `current.wanted`
+   * up to the time `countedTo`.
+   */
   readonly demand: { readonly rate: number; readonly countedTo: Micros };
   /**
    * The store and Region of each answer that will reach its client after the current second ends. Such an answer is
    * counted in the next second, together with its operation.
    */
   readonly arriving: readonly (readonly [NodeId, RegionId])[];
-  /** The `load traffic` that runs, or else the one that ran last. */
+  /** The workload of the running `load traffic` command, or of the most recent one if none is running. */
   readonly lastLoad: { readonly client: NodeId; readonly load: Load } | null;
 }
 
@@ -33,7 +37,7 @@ interface Operations {
   readonly wanted: number;
   /** How many operations failed or ended with an unknown outcome. */
   readonly failed: number;
-  /** The number that identifies the slowest successful operation. */
+  /** The id of the slowest successful operation, or null if none succeeded. */
   readonly slowest: number | null;
 }
 
@@ -54,7 +58,7 @@ export interface StoreCounts {
   /** The processor time spent on serving requests, and on replication. */
   readonly serving: Micros;
   readonly copying: Micros;
-  /** The queue's length, summed over every microsecond. */
+  /** The queue's length integrated over time, in request-microseconds. Divide by the time to get the average length. */
   readonly queued: number;
   /** How many requests left the queue, and how long they had waited in total. */
   readonly left: number;

@@ -1,5 +1,5 @@
-// Runs all judges over one journal. Each sees only the events that it names. A judge stops after its first violation,
-// because what follows a violation proves nothing.
+// Runs all judges (invariant checkers) over one journal. Each judge gets only the event types that it subscribes to. It
+// stops after its first violation, because later ones may only be consequences of the first.
 
 import { assert } from '../../base/assert.ts';
 import { isReplication } from '../../tikv/raft/message.ts';
@@ -48,7 +48,7 @@ import {
   versionStays,
 } from './versions.ts';
 
-/** Fresh judges, for one journal. */
+/** Creates a new instance of every invariant checker. They keep state, so each journal needs its own set. */
 export function allJudges(): Judge[] {
   return [
     electionSafety(),

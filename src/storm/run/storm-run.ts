@@ -1,4 +1,4 @@
-// Runs one storm: a cluster, its faults, the calm after them, the verdict, and a replay of the recording.
+// Runs one storm: injects random faults into a cluster, lets it recover, checks the result, and replays the recording.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import { startInMemory } from '../../lab/in-memory.ts';
@@ -51,13 +51,13 @@ export interface StormKind {
   isOver(storm: Storm): boolean;
   /** If true, the storm's recording is not checked by a replay. */
   readonly isRunOnce?: boolean;
-  /** The storm is cut off, and fails, at this many records. */
+  /** The limit on the number of journal records. A storm that reaches it is stopped, and fails. */
   readonly recordsMax?: number;
-  /** A violation with a known cause is counted, and does not fail the storm. */
+  /** Returns a violation's known cause, if any. Such a violation is counted, but does not fail the storm. */
   readonly knownCause?: (violation: Violation) => KnownCause | null;
-  /** Runs when the faults are to end, and undoes those that `Storm.mend` does not handle. */
+  /** Undoes the faults that `Storm.mend` does not handle. It is called once, when fault injection is over. */
   readonly clear?: (storm: Storm) => Promise<void>;
-  /** After the faults, ends anything that would otherwise stay open. */
+  /** Ends any work that would never finish by itself. It is called repeatedly while the cluster recovers. */
   readonly finish?: (storm: Storm) => Promise<void>;
   /** Runs the final checks that are specific to this kind of storm, after the faults have ended. */
   afterwards(storm: Storm): Promise<readonly Breach[]>;
@@ -72,7 +72,7 @@ export interface StormResult {
 
 export class StormCounts {
   records = 0;
-  /** Virtual microseconds. */
+  /** How long the storm ran, in virtual microseconds. */
   time = 0;
   commands = 0;
   regions = 0;
@@ -95,13 +95,19 @@ export class StormCounts {
   staleAtFollowers = 0;
   staleAtLeader = 0;
   staleFellBack = 0;
-  /** Stale reads that had to succeed, because a replica could answer for each key throughout. */
+  /**
+   * How many stale reads were required to succeed, because each of their keys had a replica that could serve it for the
+   * whole duration of the read.
+   */
   staleOwed = 0;
 }
 
 /** How long the cluster may take to recover after the faults have ended. */
 const CALM = 120_000_000;
-/** Checking the shortcuts on every record would make a storm about a third slower. */
+/**
+ * The fast paths that hash and pack records are checked against the generic code on one in this many batches. Checking
+ * every batch would make a storm about a third slower.
+ */
 const BATCHES_PER_SAMPLE = 11;
 
 /** Plays a storm to its end and judges it. */
@@ -119,14 +125,14 @@ export async function playStorm(seed: number, kind: StormKind): Promise<StormRes
   return storm.judged([...found, await storm.level()], kind.isRunOnce);
 }
 
-/** Runs only the faults, and stops at the first violation. */
+/** Plays a storm until its first violation or its end, and skips the recovery phase and the replay. */
 export async function playToBreach(seed: number, kind: StormKind): Promise<StormResult> {
   const storm = await Storm.start(seed, kind.cluster, kind.watch);
   while (!kind.isOver(storm) && storm.breaches.length === 0) await kind.act(storm);
   return storm.judged([], true);
 }
 
-/** A cluster with its judges. Everything that is checked is read from its journal. */
+/** A cluster under random faults, together with the invariant checkers that read its journal. */
 export class Storm {
   readonly counts = new StormCounts();
   /** The violations that the judges have found, and other signs of a bug in Loom, such as a panic. */
@@ -139,7 +145,7 @@ export class Storm {
    * restarting the replica breaks this deadlock, so `mend` does that.
    */
   #asking: readonly { readonly node: NodeId; readonly region: RegionId }[] = [];
-  /** The newest command, if it told a replica to request a snapshot. */
+  /** The record id of the latest command if that command told a replica to request a snapshot, and otherwise null. */
   #order: RecordId | null = null;
 
   recordsMax = Infinity;
@@ -357,7 +363,7 @@ function isRegionLevel(world: World, region: RegionId): boolean {
   );
 }
 
-/** The first gap or overlap between these ranges, or null. */
+/** Checks that the Regions cover the key space exactly once. Describes the first gap or overlap, or returns null. */
 export function tilingOf(regions: readonly Region[]): Breach | null {
   const sorted = regions.toSorted((a, b) => (a.startKey < b.startKey ? -1 : 1));
   let at: string | null = '';

@@ -39,7 +39,7 @@ function subjectOf(selection: Selection, world: World, region: RegionId): WhySub
   }
 }
 
-/** Returns the selected operation, or null. Operations are the only subjects of Why that the URL can name. */
+/** Returns the id of the selected operation, or null. Of all that `why` explains, only operations can go in the URL. */
 export const operationIn = (selection: Selection): number | null =>
   selection.type === 'operation' && selection.via === undefined ? selection.op : null;
 

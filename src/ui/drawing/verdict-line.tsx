@@ -2,7 +2,10 @@
 
 import type { FigureVerdict } from '../../projections/pictures/figures/kit/figure.ts';
 
-/** The line keeps its height even without a verdict, so that the picture does not jump when a question is answered. */
+/**
+ * Renders the summary sentence below a picture. The line keeps its height while the sentence is hidden, so that the
+ * picture does not jump when the sentence appears.
+ */
 export function VerdictLine({ verdict }: { readonly verdict: FigureVerdict | null }) {
   const strong = verdict?.parts.filter(({ tone }) => tone === 'strong') ?? [];
   return (

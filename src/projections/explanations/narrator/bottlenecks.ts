@@ -1,4 +1,5 @@
-// The headline and the reason for each diagnosis of the traffic.
+// Explains whether the cluster keeps up with its traffic, and what limits it. Each explanation has a headline and a
+// reason.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Load } from '../../../tikv/client/load.ts';
@@ -60,7 +61,7 @@ export function diagnosis(world: World, verdict: LoadVerdict, load: Load): Told 
   );
 }
 
-/** A second with less than this share of the wanted requests is a dip. */
+/** The narrator reports a dip if any second's throughput falls below this fraction of the requested rate. */
 const DIP = 0.85;
 
 function keepingUp(world: World, { held, before }: LoadVerdict, load: Load): Told {

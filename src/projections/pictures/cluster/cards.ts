@@ -1,4 +1,5 @@
-// What the open rows show: the keys that fit, and a card for each replica with its own values, locks and log.
+// Builds the contents of the cluster picture's open (expanded) rows. A row is a key range, usually one Region. Each
+// replica gets a card, which shows its log and a tile for each key that fits.
 
 import { t } from '../../../language/translate.ts';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -50,14 +51,15 @@ export interface Tile extends KeyName, HeldKey, TxnNotes {
   readonly owner: string | null;
   /** The Region is about to split just before this key. */
   readonly isAfterSplit: boolean;
-  /** These words take the place of a value that the replica lacks. */
+  /** The placeholder to show if there is no value, such as “missing” on a replica that lags behind. */
   readonly instead: string | null;
-  /** In a picture about a transaction, the leader's tile is large, and a follower's is small and pale. */
+  /**
+   * How prominent the tile is. Pictures about a transaction enlarge the leader's tile, and shrink and fade a
+   * follower's.
+   */
   readonly emphasis?: 'strong' | 'weak';
   readonly fate: Fate | null;
-  /**
-   * Draws a committed value without the old one, for pictures in which the wait until it is applied does not matter.
-   */
+  /** Whether to show only the new value, rather than `old→new`, for a write that is committed but not yet applied. */
   readonly isCalm?: boolean;
   readonly print?: SmallPrint;
   /** What a reader found when it asked about this key's lock. */
@@ -75,16 +77,16 @@ export interface Card extends Bounds {
   readonly isFrozen: boolean;
   /** The text to show if the card has no tiles. */
   readonly instead: string;
-  /** The amount to show in place of tiles, for topics that have none. */
+  /** A quantity that summarizes the replica. Some variants of the picture show it instead of individual keys. */
   readonly amount?: Remark;
-  /** Wordings of the replica's rate under traffic. The card shows the first one that fits. */
+  /** Alternative labels for the replica's throughput. The card shows the first one that fits. */
   readonly rates?: readonly string[];
   /** How much of a snapshot has arrived, from 0 to 1. */
   readonly received: number | null;
   /** The leader that sent the snapshot, once it has fully arrived and is being installed. */
   readonly snapshotFrom: NodeId | null;
   readonly log: readonly LogCell[];
-  /** A sentence that is set if the replica needs entries that the leader's log no longer has. */
+  /** A warning that the replica needs entries that the leader's log no longer has, or null if none is shown. */
   readonly gap: string | null;
   readonly parts: readonly { readonly row: Bytes; readonly tiles: readonly Tile[] }[];
 }
@@ -95,11 +97,11 @@ export const withTiles = (card: Card, change: (tile: Tile) => Tile | []): Card =
 });
 
 export interface OpenRow extends Row {
-  /** The number of keys that have no tile. */
+  /** How many of the row's keys are hidden for lack of room. */
   readonly more: number;
-  /** If this is false, `more` is only a lower bound. */
+  /** Whether all of the row's keys are known. If not, `more` is only a lower bound. */
   readonly isComplete: boolean;
-  /** The store that leads, or else the one that led last. */
+  /** The store of the Region's current leader, or of its most recent leader if it has none now. */
   readonly lastLeader: NodeId | null;
   /** The nodes that cannot talk to `lastLeader`. */
   readonly cutOff: readonly NodeId[];
@@ -126,9 +128,9 @@ export interface CardOptions {
   readonly cells: number;
   /** The marker of each pending split takes up the room of this many tiles. */
   readonly perCut?: number;
-  /** These encoded keys get a tile before all others. */
+  /** The encoded keys that have the highest priority when a card cannot show all of its keys. */
   readonly chosen: readonly Bytes[];
-  /** Clients are working with these encoded keys. */
+  /** The encoded keys that clients are using. They take priority over idle keys when a card cannot show them all. */
   readonly inUse: readonly Bytes[];
   readonly detail: Detail;
   readonly marksNews?: boolean;
@@ -178,7 +180,10 @@ export function openRowsOf(world: World, now: Micros, options: CardOptions): Ope
   return { rows, cards };
 }
 
-/** On a plain card, a chosen key that no store has gets a tile too, so that its loss can be seen. */
+/**
+ * Lists the keys that a row could show. At the detail level `plain`, this includes one key from `chosen` that no store
+ * has, so that the user can see that it was lost.
+ */
 function listedKeys(world: World, row: Row, { tiles, detail, chosen }: CardOptions) {
   const held = tiles === 0 ? [] : keysIn(world, row);
   const bound = chosen.find((it) => regionHolds(row, it) && held.every((key) => key.bound !== it));

@@ -1,4 +1,4 @@
-// What a setting was at an earlier point in the journal.
+// Looks up the value that a setting had at an earlier point in the journal.
 
 import { settingsFrom, type SettingName, type Settings } from '../../../tikv/config.ts';
 import { lastCommand, type Asked, type Limit, type RecordOf } from '../journal/search.ts';

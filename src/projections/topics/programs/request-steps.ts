@@ -11,7 +11,7 @@ import type { SpanKind, TraceSpan } from '../trace/trace.ts';
 export const requestKind = ({ op, message }: Exchange): SpanKind =>
   callKind({ ...message, id: outsideCall(op) });
 
-/** There are no steps once the request's records are gone. */
+/** Returns the trace spans for the steps of a request. The list is empty if its journal records have been discarded. */
 export function requestSteps(asked: Asked, exchange: Exchange): readonly TraceSpan[] {
   const { op, sentAt, endedAt } = exchange;
   const to = endedAt ?? asked.world.at;

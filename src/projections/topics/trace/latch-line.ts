@@ -8,7 +8,7 @@ import { isRawWrite } from '../../../tikv/raftstore/message.ts';
 import { having, last, type Asked } from '../journal/search.ts';
 import { callId, fateOf, type Sent } from '../journal/calls.ts';
 
-/** Null unless the call is a raw write of one key. */
+/** Returns the key that a request writes, or null if the request is not a raw write of a single key. */
 export const keyWritten = ({ event: { message } }: Sent): Bytes | null =>
   message.type === 'kv-request' && isRawWrite(message.request) && 'key' in message.request
     ? message.request.key

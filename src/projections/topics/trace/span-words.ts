@@ -1,4 +1,4 @@
-// The labels of spans, and of the parts of a trace's time.
+// Labels for the spans of a trace, and for the categories that its total time is broken down into.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
@@ -78,7 +78,10 @@ function keysIn(message: Message): readonly Bytes[] {
 
 export const callKind = (message: Message): SpanKind => actionOf(message)[0];
 
-/** `others` are requests of the same kind that were sent along with `message`. The label covers their keys too. */
+/**
+ * Returns the label of a request's span, such as “Read ann”. The label also covers the keys of `others`, which are
+ * requests of the same kind that were sent along with `message`.
+ */
 export const callLabel = (message: Message, others: readonly Message[] = []): string =>
   actionOf(message)[1](keysOrCount([message, ...others].flatMap(keysIn).toSorted()));
 
@@ -129,7 +132,7 @@ function hasSplit({ event: { message: request } }: Call['sent'], reply: Call['re
   );
 }
 
-/** `node` is the one that waits. */
+/** Returns the label of a span during which `node` waits. */
 export function waitLabel(wait: Wait, node: string): string {
   switch (wait) {
     case 'paused':

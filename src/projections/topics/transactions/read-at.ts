@@ -99,7 +99,7 @@ const isUndercut = (world: World, { secondaries, startTs }: LockRow): boolean =>
     return lock?.startTs === startTs && skipsPrimary(world, key, lock);
   });
 
-/** Whether a new read passes the key's lock only because a rule is off. */
+/** Whether a new read would ignore the key's lock, which would block it if no rule were switched off. */
 export function ignoresLocks(world: World, key: Bytes): boolean {
   const versions = versionsOfKey(world, key);
   if (versions === null) return false;
@@ -120,7 +120,7 @@ export function missesCommit(world: World, versions: KeyVersions, ts: number): b
 }
 
 export interface SettledRead {
-  /** Null if the key does not exist at that timestamp. */
+  /** The value that was read, or null if the key does not exist at the read's timestamp. */
   readonly value: Bytes | null;
   /** The commit timestamp of the version that was read. Null if there is no value, or if it came from a lock. */
   readonly commitTs: number | null;
@@ -148,13 +148,13 @@ export function settledRead(world: World, versions: KeyVersions, ts: number): Se
 }
 
 interface Reading {
-  /** The reader has met the key's lock before, and knows what became of it. */
+  /** How to treat the key's lock, if the client has already checked the status of the lock's transaction. */
   readonly resolved?: Resolved | null;
   /** The rules that are off. */
   readonly broken?: Broken;
 }
 
-/** One snapshot-isolation read of the key at a store. */
+/** Simulates a single snapshot-isolation read of the key at `ts`. It does not retry if a lock blocks the read. */
 export function readAt(
   versions: KeyVersions,
   ts: number,

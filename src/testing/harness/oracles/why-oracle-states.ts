@@ -1,5 +1,5 @@
-// Tracks each store's role in each Region after every record. It reads the journal forward, whereas Why searches it
-// backward.
+// Tracks each store's role in each Region after every record, so that tests can check the answers of `why`
+// independently. It reads the journal forward, whereas `why` searches it backward.
 
 import type { JournalRecord } from '../../../sim/record.ts';
 import type { Region } from '../../../tikv/raftstore/region.ts';

@@ -17,7 +17,7 @@ export function BenchNotices(): ReactNode {
   const isCluster = ['ring', 'weave'].includes(useView());
   const isBank = usePinned().length > 0;
   const hasDrawer = usePanels(({ drawer }) => drawer.length > 0);
-  // A notice may float over the picture only if it has an empty margin. In other layouts it would cover text or data.
+  // Notices float over the picture only in layouts that leave an empty margin. Elsewhere they would cover text or data.
   const hasMargin = isCluster && !narrow && !isBank && !hasDrawer;
   return <PictureNotices first={useToolNotice()} room={hasMargin ? 'floats' : undefined} />;
 }

@@ -18,7 +18,7 @@ import { voiceAt, voiceOfAct } from '../../state/lesson/scene-voice.ts';
 /** The maximum indentation level. A narrow panel has no room for more. */
 const DEEPEST = 5;
 
-/** The answer as the console shows it, starting with the one-sentence summary. */
+/** Renders an answer to `why` in the console, starting with its one-sentence summary. */
 export function WhyAnswerView({ answer }: { readonly answer: WhyAnswer }) {
   const scene = useScene();
   const sentence = reasonSentence(answer.brief.reason, (at, command) =>

@@ -1,5 +1,5 @@
-// The state of an open exercise: the student's answer, the facts in the picture, and the referee's test, which runs in
-// its own thread.
+// The state of an open exercise: the rule that the student has written, the sample inputs (facts) in the picture, and
+// the test of that rule, which runs in its own thread.
 
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Compiled, Facts, FlatRule } from '../../../base/flat-rule.ts';
@@ -25,16 +25,21 @@ export interface Attempt {
   readonly exercise: Exercise;
   readonly work: RuleWork;
   readonly compiled: Compiled;
-  /** The answer that came with the link, if the student has already written a different one. */
+  /**
+   * An answer from the link that opened the exercise, which the student may accept or dismiss. It is set only if using
+   * it would overwrite a different answer that the student has written.
+   */
   readonly offered: string | null;
   readonly facts: Facts;
-  /** How many cases have been loaded. The picture resets whenever this number changes. */
+  /** Counts the calls to `load`. It is the picture's React key, so loading a new case resets the picture. */
   readonly loads: number;
   /** The state of the test for the text that is now in the editor. */
   readonly test: Test;
-  /** Set while the reproduction is on the screen. */
+  /**
+   * The counterexample on the screen, which is a run in which the student's rule fails. Null if none is being shown.
+   */
   readonly refuted: Refutation | null;
-  /** Whether the student has just come back from the reproduction. */
+  /** Whether the student has returned from the counterexample to the editor to fix the rule. */
   readonly isFixing: boolean;
   write(text: string): void;
   dismissOffer(): void;

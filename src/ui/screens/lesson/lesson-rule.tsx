@@ -24,7 +24,7 @@ interface Props {
   readonly link: RuleLink | null;
 }
 
-/** On a phone the principle is collapsed if a tall picture leaves little room for text. */
+/** Shows the principle that a question teaches. On a phone, it is collapsed if a tall picture leaves little room. */
 export function Principle({ text, link }: Props): ReactNode {
   const { phone } = useScreenKind();
   const picture = useScene(pictureShown);
@@ -50,7 +50,7 @@ export function Principle({ text, link }: Props): ReactNode {
   );
 }
 
-/** The principle in a world that has switched its rule off. */
+/** Shows a principle struck through, for an alternative run of the lesson in which its rule is switched off. */
 export function BrokenPrinciple({ text, link }: Props): ReactNode {
   return (
     <div className="lesson-rule lesson-rule-off">
@@ -62,7 +62,9 @@ export function BrokenPrinciple({ text, link }: Props): ReactNode {
   );
 }
 
-/** The button for a step without a question, if its words name a rule that is switched off. */
+/**
+ * Shows a button that opens the switched-off rule that the current step mentions. It is for steps without a question.
+ */
 export function NamedRule(): ReactNode {
   const { scene, steps } = useScene();
   const step = steps.at(-1);
@@ -73,8 +75,8 @@ export function NamedRule(): ReactNode {
 }
 
 /**
- * Returns the switched-off rule that this step names, if any. A chapter's opening names it in the first step, and a
- * true story in the last.
+ * Returns the switched-off rule that this step mentions, if any. A chapter's opening lesson mentions it in the first
+ * step, and a lesson about a real bug (`STORIES`) in the last.
  */
 function linkNamedAt({ id, cluster, script }: Scene, step: number): RuleLink | null {
   const [rule] = cluster.mutations;
@@ -84,7 +86,10 @@ function linkNamedAt({ id, cluster, script }: Scene, step: number): RuleLink | n
   return ask ? ruleLinkOf(ask) : null;
 }
 
-/** The rule button for a talk's toolbar, since a talk does not show the principle. It appears with an answer. */
+/**
+ * Shows the button that opens a question's rule in presentation mode, once the answer is revealed. The button goes in
+ * the toolbar, because a presentation omits the principle that it usually sits beside.
+ */
 export function RuleInTalk(): ReactNode {
   const { scene, steps, phase, asking, world } = useScene();
   const ask = scene?.script[steps.length - 1]?.ask;
@@ -104,8 +109,8 @@ function RuleButton({ text, link, look = 'text' }: Props & { readonly look?: str
 }
 
 /**
- * Returns the steps that the cluster actually played. An alternative world replaces the last step, and the reader's
- * moves in “Try it” may replace several.
+ * Returns the steps that the cluster actually played, which can differ from the script. Exploring an answer's
+ * alternative run (`world`) replaces the last step, and the student's moves in “Try it” may replace several.
  */
 function stepsPlayed({ scene, steps, world, moves }: SceneState): readonly StepDone[] {
   if (world?.step) return steps.with(-1, world.step);

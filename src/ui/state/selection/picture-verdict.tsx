@@ -1,5 +1,5 @@
-// Shows the verdict of a picture that is not a figure. The picture computes the verdict, and renders it into a slot
-// that the lesson provides below the picture.
+// Shows a picture's verdict, its one-sentence summary, if the picture does not implement `Figure`. Such a picture
+// computes the sentence itself, and renders it through a portal into a slot that the lesson provides.
 
 import { createContext, useContext } from 'react';
 import { createPortal } from 'react-dom';
@@ -13,12 +13,12 @@ export interface VerdictPlace {
   readonly isSecret: boolean;
 }
 
-/** Where to render the verdict. It is null on the workbench, in a challenge and in a talk. */
+/** Where to render a picture's summary sentence. It is null on the workbench, in a challenge and in a presentation. */
 export const VerdictSlot = createContext<VerdictPlace | null>(null);
 
 export const useHasVerdict = (): boolean => useContext(VerdictSlot) !== null;
 
-/** A verdict that needs no emphasis can be passed as a plain string. */
+/** Renders a picture's summary sentence into `VerdictSlot`. Pass a plain string if no words need emphasis. */
 export function PictureVerdict({ verdict }: { readonly verdict: FigureVerdict | string }) {
   const slot = useContext(VerdictSlot);
   if (slot === null || slot.element === null) return null;

@@ -1,5 +1,5 @@
-// The pinned keys, which stay in the picture and are added up as accounts. Each cluster has its own pins, and they
-// survive a reload of the tab.
+// Manages pinned keys. The picture always shows them, and adds up their values like account balances. Each cluster has
+// its own pins, and they survive a reload of the tab.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Session } from '../../../browser/protocol/session-types.ts';

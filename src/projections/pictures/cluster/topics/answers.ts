@@ -1,4 +1,5 @@
-// The topic for lessons that focus on the answers that clients get. Each client shows its newest answer in large type.
+// Adapts the cluster picture for lessons about the answers that clients get. Each client shows its newest answer in
+// large type.
 
 import { t } from '../../../../language/translate.ts';
 import type { Operation } from '../../../state/clients.ts';
@@ -34,14 +35,15 @@ function answerOf({ request, outcome, endedAt }: Operation, isLate: boolean): St
 function withAnswer(world: World, card: ClientCard): ClientCard {
   const { node, startTs, steps, isLate = false } = card;
   const operation = world.clients[node]?.open.at(-1) ?? world.clients[node]?.ended.at(-1);
-  // A transaction keeps its steps.
+  // Only a single request is replaced by its answer. A transaction's card keeps showing its list of steps.
   const answer = startTs === null && steps.length === 1 && operation && answerOf(operation, isLate);
   if (!operation || !answer) return card;
   return {
     ...card,
     steps: [answer],
     isLarge: true,
-    // Draw a “no answer” line only once the card says so too. Omit it across a cut, which already explains the silence.
+    // Draw a “no answer” line to a node only once the client's card also says “no answer”. Omit the line if the link to
+    // that node is cut, because the picture already shows the cut.
     waits: card.waits.filter(
       (wait) => wait.kind !== 'no-answer' || (isLate && canTalk(world, node, wait.node)),
     ),

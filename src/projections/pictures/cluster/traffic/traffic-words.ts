@@ -14,21 +14,27 @@ export const percentWords = (percent: number): string => t('{percent}%', { perce
 export const waitingWords = (count: number): string =>
   t('{count, plural, one {# waits} other {# wait}}', { count });
 
-/** Returns the wordings of a serving rate, the longest first. */
+/** Returns alternative labels for the number of requests served per second, the longest first. */
 export const servesWordings = (rate: number): string[] => [
   t('serves {rate} a second', { rate }),
   t('serves {rate}/s', { rate }),
   perSecond(rate),
 ];
 
-/** The shortest wording is empty, because a bare rate would be read as requests served. */
+/**
+ * Returns alternative labels for the replication rate, the longest first. The last is empty, because a bare number
+ * would be mistaken for the rate of requests served.
+ */
 export const copiesWordings = (rate: number): string[] => [
   t('copies {rate} a second', { rate }),
   t('copies {rate}/s', { rate }),
   '',
 ];
 
-/** Returns labels for a store's bar, which shows serving and copying. Without a bar, they give the store's rate. */
+/**
+ * Returns alternative labels for a store's workload. If the store has a utilization bar, they name the kinds of work in
+ * it. Otherwise they give the request rate. A store that rejects requests gets a warning instead.
+ */
 export function workRemarks(
   { served, copied, refused }: StoreTraffic,
   hasBar: boolean,
@@ -42,7 +48,10 @@ export function workRemarks(
   return wordings.map((words) => ({ kind: hasBar ? 'work' : 'rate', words, tone: 'plain' }));
 }
 
-/** The rates are about the last finished second, but the store may have begun to work in the current one. */
+/**
+ * Returns labels for a store that was idle in the last full second. It may have started working since, so this checks
+ * the current second's counts before it says “idle”.
+ */
 function afterIdleSecond(current: StoreCounts | undefined): string[] {
   if (current?.serving) return [t('starts serving'), t('serving')];
   return current?.copying ? [t('starts copying'), t('copying')] : [t('idle')];

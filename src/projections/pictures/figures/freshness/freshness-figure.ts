@@ -1,4 +1,5 @@
-// The figure Freshness: up to which moment each replica can answer alone, and what a read has cost.
+// The Freshness figure. It shows each replica's safe timestamp, up to which the replica can serve reads on its own, and
+// how long reads took.
 
 import { paragraph, rich, t } from '../../../../language/translate.ts';
 import { answerWords, endedLine } from '../../../topics/clients/outcome-words.ts';

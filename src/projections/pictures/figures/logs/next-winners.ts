@@ -1,4 +1,5 @@
-// Who could win the next election: the vote rule, applied to every pair of logs. A store that is down may come back.
+// Predicts which stores could win the next election, by applying Raft's up-to-date check to every pair of logs. Stores
+// that are down are included, because they may restart.
 
 import type { NodeId } from '../../../../tikv/ids.ts';
 import { voteLog } from '../../../../tikv/raft/election-rules.ts';

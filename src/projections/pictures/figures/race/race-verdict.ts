@@ -1,4 +1,5 @@
-// The verdict of the figure Race: what a round came to, or how two rounds differ.
+// Writes the summary below the Race figure. It gives the outcome of the latest round of competing transactions, or
+// compares an optimistic round with a pessimistic one.
 
 import { rich, t, type Part } from '../../../../language/translate.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';

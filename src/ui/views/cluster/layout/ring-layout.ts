@@ -74,8 +74,8 @@ export function planRing(overview: Overview, room: Room): Plan | null {
   const free = room.height - actors.bottom - lane - caption - foot;
   const least = isTorn ? (narrow ? 4 : 10) : clamp(18, (free * 0.7) / levels ** 2, 110);
   const fitting = (free - (levels - 1) * least) / levels;
-  // A phone scrolls instead of switching to columns. The action bar takes up height whenever the user taps something,
-  // so the layout would otherwise keep switching.
+  // If the cards would be too short, fall back to columns, except on a phone, which scrolls instead. A phone's action
+  // bar takes up height whenever the user taps something, so the layout would keep switching.
   if (fitting < LOWEST && !narrow) return null;
   const height = Math.floor(
     clamp(
