@@ -1,5 +1,5 @@
-// A yes-or-no rule that somebody wrote as an expression over a few named facts. Its types are checked before it runs,
-// and it has no functions or loops, so a rule that compiles always gives an answer, within a few hundred steps.
+// Compiles and evaluates flat rules. A flat rule is a boolean expression over a few named inputs, called facts. It is
+// type-checked first and has no functions or loops, so a rule that compiles always returns within a few hundred steps.
 
 import { assert } from './assert.ts';
 import { closestWord } from './closest-word.ts';
@@ -64,13 +64,13 @@ export function parseCheckedRule(text: string): FlatRule {
 export const ruleSays = (rule: FlatRule, facts: Facts): boolean =>
   isTrue(valueOf(rule.expression, facts));
 
-/** The value of any part of a compiled rule. */
+/** Evaluates a subexpression of a compiled rule. Returns null if the evaluation fails. */
 export function valueOf(part: Expression, facts: Facts): Value {
   const result = evaluate(part, vocabularyOf(facts));
   return result.ok ? result.value : null;
 }
 
-/** The rule with each fact replaced by its value, such as `9 >= 8`. */
+/** Returns the rule's text with each variable replaced by its value. For example, `a >= b` may become `9 >= 8`. */
 export function filledIn(text: string, facts: Facts): string {
   return text.replaceAll(/'[^']*'|"[^"]*"|[A-Za-z_$][\w$]*/g, (word) => {
     if (!Object.hasOwn(facts, word)) return word;
@@ -88,7 +88,10 @@ function vocabularyOf(facts: Facts): Vocabulary {
   return { names, functions: {} };
 }
 
-/** Words that are not facts. The parser accepts them or suggests an operator, such as `&&` for `and`. */
+/**
+ * Reserved words, which are never variable names. The parser either accepts them or suggests an operator instead, such
+ * as `&&` for `and`.
+ */
 const KNOWN_WORDS = new Set(['true', 'false', 'null', 'not', 'and', 'or', 'is', 'includes']);
 const NOT_FLAT: Mistake = { type: 'not-flat' };
 
@@ -185,7 +188,10 @@ function typeOfBinary(node: Expression & { type: 'binary' }, types: FactTypes): 
   }
 }
 
-/** A fact that may be null can stand for "is not null", as in `lockStart && lockStart == myStart`. */
+/**
+ * Checks that an operand of `&&` or `||` is a boolean. A nullable variable is also accepted, so that a rule can test it
+ * for null, as in `lockStart && lockStart == myStart`.
+ */
 function checkSide(node: Expression, type: RuleType, place: AnswerPlace): 'boolean' {
   if (type === 'boolean' || (type === 'number or null' && node.type === 'name')) return 'boolean';
   throw new Refused(node, { type: 'not-an-answer', place, found: type });

@@ -1,11 +1,11 @@
-// The moment that each of the manual's pictures shows, as an exact demo. The manual's alt texts describe these moments.
+// The scripts that set up the page for each screenshot in the manual. The manual's alt texts describe what they show.
 
 import type { Locator } from 'playwright';
 import type { Demo } from '../package/demo.ts';
 import type { ViewName } from '../projections/pictures/views/names.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
 
-/** Plays to the moment, and returns the part of the page that has the picture. */
+/** Brings the page into the state that a screenshot shows, and returns the element to capture. */
 export type Moment = (demo: Demo) => Promise<Locator>;
 
 const EXACT = { exact: true, edition: NEWEST_EDITION, captions: false };
@@ -17,7 +17,10 @@ const inLesson =
     return demo.loom.locator('.learn-picture');
   };
 
-/** Runs `lines` on the workbench. `typed` is then entered in the palette, which is the only way to open some views. */
+/**
+ * Opens the workbench and runs the console commands in `lines`. If `typed` is given, it is then entered in the command
+ * palette, which is the only way to open some views.
+ */
 const onBench =
   (view: string, lines: readonly string[], typed?: string): Moment =>
   async (demo) => {

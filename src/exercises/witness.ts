@@ -20,7 +20,7 @@ export interface RuleHarm {
   /** The violated invariant's name, `stopped` if a node panicked, or `history` if the results are not linearizable. */
   readonly name: string;
   readonly text: string;
-  /** A translatable form of `text`. It is present only if a judge found the harm. */
+  /** A translatable form of `text`. It is absent if the harm is a node's panic. */
   readonly says?: Phrase;
   readonly node: string;
   readonly at: Micros;
@@ -29,8 +29,9 @@ export interface RuleHarm {
 }
 
 /**
- * These judges only check that a node follows Raft's procedure, so their violations do not count as harm. A student's
- * rule can violate them without losing data, for example by committing an earlier term's entry that every voter has.
+ * The invariants that only check whether a node follows Raft's procedure. Violating one does not count as harm, because
+ * a student's rule can do so without losing data, for example by committing an earlier term's entry that every voter
+ * has.
  */
 const ONLY_PROCEDURE: ReadonlySet<string> = new Set([
   'current-term-commit',
@@ -44,11 +45,14 @@ const ONLY_PROCEDURE: ReadonlySet<string> = new Set([
 
 export class Witness {
   readonly wrong: Decision[] = [];
-  /** The first harm that occurred after the rule had answered wrongly, or differently from TiKV. */
+  /** The first invariant violation or panic after the student's rule answered wrongly, or differently from TiKV. */
   harm: RuleHarm | null = null;
   /** The first store that was stopped for endlessly sending messages without making progress. */
   talker: string | null = null;
-  /** The first answer that differed from TiKV's. If the exercise is faulty, even its own solution can differ. */
+  /**
+   * The first answer of the student's rule that differed from TiKV's. It need not be in `wrong`, because a faulty
+   * exercise can have a solution that also differs from TiKV.
+   */
   departure: RuleAnswer | null = null;
   asked = 0;
   records = 0;
@@ -69,7 +73,10 @@ export class Witness {
     return this.wrong.length > 0 || this.departure !== null;
   }
 
-  /** Observes new records. A caller that already runs the judges passes their `violations`, so they run only once. */
+  /**
+   * Processes new journal records. A caller that has already checked them against the invariants passes the resulting
+   * `violations`, so that the checks do not run twice.
+   */
   take(
     records: readonly JournalRecord[],
     violations: readonly Violation[] = this.#monitor.observe(records),
@@ -97,8 +104,8 @@ export class Witness {
     const { rule, text, facts, said } = answer;
     this.asked += 1;
     if (said !== answer.tikvSays) this.departure ??= answer;
-    // The students' copy of an exercise has the right answers only for its small cases. For other facts, TiKV's answer
-    // counts as right, because the teacher's solution was checked against it.
+    // The students' copy of an exercise has no solution, only a table of right answers for a small set of inputs. For
+    // any other input, TiKV's answer counts as right, because the teacher's solution was checked against TiKV.
     if (rule !== this.#exercise.rule || said === (this.#right(facts) ?? answer.tikvSays)) return;
     if (!ruleSays(this.#possible, facts)) return;
     const from = cause === null || cause.node === id.node ? null : cause.node;

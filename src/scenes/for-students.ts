@@ -1,9 +1,9 @@
-// A scene as students get it: it plays and is judged like the teacher's, but nothing in it says how to solve it.
+// Makes the students' copy of a scene by stripping its solutions. The copy runs and is graded like the teacher's.
 
 import { t } from '../language/translate.ts';
 import { WITHHELD, WITHHELD_SAY, type Scene, type Step } from './scene-format.ts';
 
-/** `readScene` requires every challenge to have a solution. An empty one satisfies it and gives nothing away. */
+/** An empty placeholder for a stripped solution. It is needed because `readScene` rejects a challenge without one. */
 const NO_SOLUTION = [[]];
 
 /** Removes the challenge's solutions. If `answers` is `hidden`, also removes the answers to the questions. */
@@ -17,7 +17,8 @@ export function forStudents(scene: Scene, answers: 'shown' | 'hidden'): Scene {
 }
 
 /**
- * Returns the copy for use in class. A lesson keeps its answers in order to explain them, but a challenge hides them.
+ * Returns the students' copy of a scene for use in class. A lesson keeps the answers to its questions, because it
+ * explains them. A challenge has them removed.
  */
 export const forClass = (scene: Scene): Scene =>
   forStudents(scene, scene.challenge === null ? 'shown' : 'hidden');
@@ -47,14 +48,16 @@ export const hidesAnswers = ({ script }: Scene): boolean =>
 export const lacksSolution = ({ challenge }: Scene): boolean =>
   challenge !== null && challenge.solution.every((lines) => lines.length === 0);
 
-/** Prepares a scene for a link. In a student's copy, it omits the challenge's fields that `forStudents` has emptied. */
+/** Shrinks the students' copy of a scene for a link, by omitting the challenge fields that `forStudents` emptied. */
 export function packScene(scene: Scene): Scene {
   if (scene.challenge === null || !lacksSolution(scene)) return scene;
   const { solution: _solution, wrong: _wrong, because: _because, ...rest } = scene.challenge;
   return { ...scene, challenge: rest as Scene['challenge'] };
 }
 
-/** Undoes `packScene`, for data of any shape. */
+/**
+ * Restores the placeholder solution that `packScene` omitted. `data` is not validated yet, so it may have any shape.
+ */
 export function unpackScene(data: unknown): unknown {
   const challenge = (data as { readonly challenge?: unknown } | null)?.challenge;
   if (typeof challenge !== 'object' || challenge === null) return data;

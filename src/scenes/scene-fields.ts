@@ -188,7 +188,7 @@ const rule: Says<RuleSource> = {
   text: () => t('the rule in words: `Never vote for an older log`'),
 };
 
-/** Grouped by the part of the file, in the order in which an author meets them. */
+/** The descriptions of all fields in a scene file, grouped by the kind of object that has the field. */
 export const SCENE_FIELDS = {
   scene,
   cluster,
@@ -208,7 +208,10 @@ export const SCENE_FIELDS = {
   rule,
 } as const;
 
-/** The part of the format that is nested under each field. The empty name is the top of the file. */
+/**
+ * Maps a field's name to the group in `SCENE_FIELDS` that describes the objects nested under it. The empty name means
+ * the top level of the file.
+ */
 const PARTS: Readonly<Record<string, keyof typeof SCENE_FIELDS>> = {
   '': 'scene',
   cluster: 'cluster',

@@ -1,6 +1,6 @@
-// Plays a scene step by step. Each step runs do, until, bind and expect, and then shows its highlights and text. The
-// player needs only a few calls of a lab, so the command line, the tests and the page all get the same journal. A
-// failure is a value that names the step and says what happened instead.
+// Plays a scene step by step. Each step runs its `do`, `until`, `bind` and `expect` fields, and returns its highlights
+// and texts. The player depends only on the small `SceneLab` interface, so the command line, the tests and the page all
+// get the same journal. A failure is returned, not thrown, and names the step and what went wrong.
 
 import { bytesOf } from '../base/bytes.ts';
 import { must } from '../base/assert.ts';
@@ -27,11 +27,11 @@ export interface StepDone {
   readonly id: string;
   /** The virtual time at which the step ended, in milliseconds. */
   readonly at: number;
-  /** The commands that it gave, as they are recorded. */
+  /** The console commands that the step ran, in the form in which they are recorded. */
   readonly lines: readonly string[];
   readonly bound: Readonly<Record<string, Value>>;
   readonly highlight: readonly string[];
-  /** The id of the option that turned out to be the right answer to its question. */
+  /** The id of the right answer to the step's question, or null if there is no question or its answer is hidden. */
   readonly answer: string | null;
   /** The step's unrendered texts. `stepWords` renders them for display, because the language can change later. */
   readonly texts: StepTexts;
@@ -39,14 +39,14 @@ export interface StepDone {
 
 export interface StepFailed extends StepProblem {
   readonly ok: false;
-  /** The step's id, or null before the first step. */
+  /** The id of the failed step, or null if the scene failed before its first step. */
   readonly id: string | null;
   readonly at: number;
 }
 
 export type StepAnswer = StepDone | StepFailed;
 
-/** The cluster that a scene is played in. */
+/** Converts a scene's `cluster` field to the simulator's configuration. */
 export const clusterOf = ({ cluster }: Pick<Scene, 'cluster'>): ClusterConfig => ({
   stores: cluster.stores,
   clients: cluster.clients,
@@ -83,7 +83,10 @@ export class SceneRun {
     return this.#next;
   }
 
-  /** Brings the cluster to the start of the scene, and applies `steer`. Null on success. */
+  /**
+   * Waits until the cluster is ready for the first step, and applies the scene's `steer` settings, such as fixed
+   * election timeouts. Returns the failure, or null on success.
+   */
   async begin(): Promise<StepFailed | null> {
     if (this.scene.start === null) {
       const problem = await waitFor(this.#lab, opened(this.scene), OPENS_WITHIN);
@@ -107,8 +110,8 @@ export class SceneRun {
   }
 
   /**
-   * Instead of the next step, plays the variant in which another answer to its question is right. `told` is called for
-   * each step.
+   * Plays an alternative script in place of the next step, to show a run in which a wrong answer to that step's
+   * question would be right. `told` is called with the result of each step of the script.
    */
   async other(
     { script }: OtherWorld,

@@ -8,8 +8,9 @@ const WORKER_URL = /new URL\('([^']+\.worker\.ts)', import\.meta\.url\)/g;
 const WORKER = /\/(?:conductor|node)\.worker\.ts$/;
 
 /**
- * The root modules that embeds load. Every embed needs `embed`, and only some need the others. The parts in `DIVIDED`
- * are split by these groups, so that an embed downloads only the code that it uses.
+ * The entry modules that Loom loads when it is embedded in another page, grouped by feature. Every embed needs `embed`,
+ * and only some need the others. The chunks in `DIVIDED` are split by these groups, so that an embed downloads only the
+ * code that it uses.
  */
 const EMBED_NEEDS = {
   embed: /\/(?:embed-page\.tsx|(?:soon-code|later-code|scene-session|page\/replays)\.ts)$/,
@@ -28,12 +29,12 @@ const EMBED_NEEDS = {
 export const isForEmbeds = (id) =>
   [...Object.values(EMBED_NEEDS), PARTS.boot, WORKER].some((roots) => matches(roots, id));
 
-/** The folders of the figures' facts. Each comes after those that it imports. */
+/** The folders in `projections/pictures/figures` that each get a chunk. A folder is listed after those it imports. */
 const FACTS = ['kit', 'logs', 'election', 'majority', 'timestamps', 'race', 'merge', 'freshness'];
 
 /**
- * The root modules of each part. A part also includes everything that its roots import, unless an earlier part already
- * has it. This keeps down the number of downloads that a click has to wait for.
+ * The parts (chunks) of the bundle, each with a pattern for its root modules. A part also includes everything that its
+ * roots import, unless an earlier part already has it. This keeps down the number of downloads that a click waits for.
  */
 const PARTS = {
   boot: /\/ui\/app\/boot\.ts$/,
@@ -47,7 +48,7 @@ const PARTS = {
   soon: /\/(?:tooltip|scene-picture|around-cluster|storage-notices|copy-dialog|cluster-list|new-cluster|tour-parts)\.tsx$|\/(?:event-list|extras|picture-tools)\.ts$/,
   console: /\/(?:lab|later-code)\.ts$/,
   player: EMBED_NEEDS.embed,
-  // This is a separate part so that the pictures of keys can load it without the facts of the figure Merge.
+  // This module gets its own chunk, so that the key views can load it without the code of the Merge figure.
   merging: /\/projections\/topics\/pd\/merge\.ts$/,
   ...Object.fromEntries(
     FACTS.map((name) => [`${name}-facts`, new RegExp(`/projections/pictures/figures/${name}/`)]),
@@ -61,18 +62,18 @@ const PARTS = {
   versions: /\/ui\/views\/(?:versions|commit-paths)\/.*\.tsx$/,
 };
 
-/** An embed needs only some of these parts' modules. */
+/** The chunks that are split further by `EMBED_NEEDS`, because an embedded page needs only some of their modules. */
 const DIVIDED = new Set(['first', 'soon', 'explain', 'second', 'tools', 'lessons', 'versions']);
 
 /**
- * The modules that match, and all that they import.
+ * Returns the ids of the modules that match `roots`, and of everything that they import, directly or indirectly.
  * @param {import('vite').Rolldown.PluginContext} graph
  * @param {RegExp} roots
  * @returns {Set<string>}
  */
 function reachedFrom(graph, roots, { dynamic = false } = {}) {
   const found = new Set([...graph.getModuleIds()].filter((id) => matches(roots, id)));
-  // A set visits what is added to it during the loop.
+  // Iterating over a `Set` also visits the items added during the loop, so this follows imports transitively.
   for (const id of found) {
     const { importedIds = [], dynamicallyImportedIds = [] } = graph.getModuleInfo(id) ?? {};
     for (const next of importedIds) found.add(next);
@@ -103,7 +104,7 @@ function groupsOf(has) {
     ];
   };
   return [
-    // There is one style sheet, so that its parts keep their order.
+    // Put all CSS into one file, so that the order of its rules is preserved.
     { name: 'styles', test: /\.css$|ui[\\/]styles\.ts$/ },
     ...Object.entries(PARTS).flatMap(([name, roots]) => [
       ...(DIVIDED.has(name) ? Object.keys(EMBED_NEEDS) : []).flatMap((need) =>
@@ -116,8 +117,8 @@ function groupsOf(has) {
 }
 
 /**
- * The workers' entries and what they import. The page preloads them, because a worker would find them one round trip at
- * a time.
+ * Returns the workers' entry files and the files that they import. The page preloads them, because a worker would
+ * otherwise need a network round trip for each level of imports.
  * @param {import('vite').Rolldown.OutputBundle} bundle
  * @returns {string[]}
  */

@@ -73,11 +73,11 @@ const newRun = (): Run => ({ steps: NONE, last: null, ops: NONE });
 interface LoopState {
   clock: Clock;
   /**
-   * A member of a PD group has two clocks: this one for the time of day, and `clock`, which can drift but never jumps.
-   * On other nodes this is null, and `clock` serves both purposes.
+   * The wall clock of a member of a PD group. Such a node uses `clock` as its monotonic clock, which can drift but
+   * never jumps. On other nodes this is null, and `clock` serves both purposes.
    */
   wall: Clock | null;
-  /** Sorted so that the next timer to fire is at the end. */
+  /** The pending timers, sorted so that the next one to fire is last. */
   timers: Timer[];
   timersSet: number;
   disk: DiskState;
@@ -85,7 +85,10 @@ interface LoopState {
   paused: boolean;
   /** Writes that finished while the node was paused. */
   finished: PendingWrite[];
-  /** Null until the node is given a rule that a student has written. */
+  /**
+   * Counts the appends that the node has sent without committing, so that it can be stopped if a student's rule makes
+   * it send them forever. It is null until the node is given such a rule.
+   */
   talk: Talk | null;
 }
 
@@ -105,9 +108,9 @@ export class NodeLoop {
   #state: LoopState;
   #run = newRun();
   #end: RunResult['end'] = null;
-  /** No timer and no disk completion is due before this instant. */
+  /** A lower bound on when the next timer or disk completion is due. Earlier messages can skip the check for them. */
   #ownAt: Micros = 0;
-  /** Null unless the last input was a timer. */
+  /** The timer that fired as the node's most recent input, or null if that input was not a timer. */
   #justFired: Timer | null = null;
 
   constructor(boot: Boot, backend: DiskBackend, options: LoopOptions = {}) {
@@ -173,7 +176,7 @@ export class NodeLoop {
     return this.#options.wrap === undefined ? made : this.#options.wrap(made);
   }
 
-  /** The inspector reads the writes that are not durable yet. */
+  /** The state of the simulated disk. It is exposed so that the inspector can show writes that are not durable yet. */
   get disk(): Readonly<DiskState> {
     return this.#state.disk;
   }
@@ -195,7 +198,8 @@ export class NodeLoop {
   }
 
   /**
-   * Returns the instant before which the node has nothing to do but idle ticks, unless a message or command arrives.
+   * Returns the time until which the node stays idle, unless a message or command arrives. A tick that only sets its
+   * own timer again counts as idle.
    */
   idleUntil(): Micros {
     const { timers, clock, disk, talk } = this.#state;
@@ -213,7 +217,8 @@ export class NodeLoop {
   }
 
   /**
-   * Skips all idle ticks before `end` except the last. That tick runs with the same key as if none had been skipped.
+   * Fast-forwards an idle node by skipping all its ticks before `end` except the last. The last tick runs with the same
+   * ordering key as if none had been skipped.
    */
   passIdleTicks(end: Micros): RunResult {
     const timer = must(this.#justFired, 'a timer that ticks');
@@ -337,8 +342,8 @@ export class NodeLoop {
   }
 
   /**
-   * Most timers are set again when they fire. So a timer stays in the list during its step, and is removed afterward
-   * only if the step did not set it again.
+   * Fires a timer. The node usually sets the same timer again, so the timer stays in the list while the node handles
+   * it, and is removed afterward only if it was not set again.
    */
   #fire(key: InputKey, timer: Timer): void {
     const { name, n, cause } = timer;
@@ -398,8 +403,8 @@ export class NodeLoop {
     const records = (durable === null ? 0 : 1) + events.length + messages.length;
     let started: readonly SimEvent[] = NONE;
     if (writes.length + timers.length > 0) {
-      // The timers and writes of this input get its first record as their cause. If the input leaves no record, they
-      // inherit the input's own cause.
+      // Each new timer and disk write remembers the journal record that caused it. That is the first record that this
+      // input produces or, if it produces none, the record that caused the input.
       const silent = records === 0 && !writes.some(isSynced);
       const told = silent ? cause : { node: this.#boot.node, n: firstRecord };
       for (let i = 0; i < writes.length; i++) {
@@ -447,7 +452,7 @@ export class NodeLoop {
     timers[place] = timer;
   }
 
-  /** The node's own time at an input. */
+  /** Reads the node's local clock at the virtual time of the given input. */
   #read(key: InputKey): Micros {
     return readClock(this.#state.clock, key[0]);
   }

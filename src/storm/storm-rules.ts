@@ -1,4 +1,5 @@
-// To show that a rule is needed, a storm runs with that rule switched off. This file picks the storm for each rule.
+// A storm is a run with random faults. To show that a rule is needed, Loom runs a storm with that rule switched off.
+// This file picks the kind of storm for each rule.
 
 import { t } from '../language/translate.ts';
 import { equivalentMutation, HARMLESS_ALONE } from '../projections/topics/rules/mutation-words.ts';
@@ -35,7 +36,9 @@ const TXN_MUTATIONS = ALL_RULES.flatMap(({ id, mutation }) =>
   /^(txn|mvcc)\//.test(id) ? (mutation ?? []) : [],
 );
 
-/** The profile that exercises each rule. Unlisted rules matter when leaders change, so they get `elections`. */
+/**
+ * The storm profile that exercises each rule. The default is `elections`, for rules that matter when leaders change.
+ */
 const AIMED_AT: Readonly<Record<string, Profile>> = {
   'mut:M03': 'members',
   'mut:M11': 'members',
@@ -59,7 +62,7 @@ const AIMED_AT: Readonly<Record<string, Profile>> = {
   'mut:M28': 'garbage',
 };
 
-/** Decoys change how something is done, and break no rule. */
+/** Whether this is a decoy: a mutation that changes the engine's behavior and looks dangerous, but is safe. */
 const isDecoy = (rule: string): boolean => rule.startsWith('mut:D');
 
 /**
@@ -83,7 +86,10 @@ const SHOWN_BY_SCRIPTS = [
   'txn/max-ts-synced',
 ];
 
-/** Leaves out decoys, rules that are equivalent to a mutation, and rules that a script covers. */
+/**
+ * Returns the rules that are worth testing with a storm. It leaves out harmless mutations (decoys), rules that
+ * duplicate a mutation, and rules in `SHOWN_BY_SCRIPTS`.
+ */
 export const rulesToTry = (rules: readonly string[]): string[] =>
   rules.filter(
     (rule) =>
@@ -96,7 +102,10 @@ export const whyHarmless = (rule: string): string | null =>
     ? t('It is a decoy, which only looks dangerous.')
     : (HARMLESS_ALONE[rule]?.() ?? null);
 
-/** These rules need mixes of their own. Resolved-ts is off by default, so no storm exercises them by chance. */
+/**
+ * The mix of faults and settings that tests each resolved-ts rule. Resolved-ts is off by default, so no other storm
+ * would exercise these rules.
+ */
 export const SAFE_TS_MIXES: Readonly<Partial<Record<string, () => Mix>>> = {
   'resolved-ts/raise-max-ts': safeTsMix('late-calls'),
   'resolved-ts/count-memory-locks': safeTsMix('slow-disks', 'late-raft'),
@@ -125,7 +134,7 @@ export const SAFE_TS_MIXES: Readonly<Partial<Record<string, () => Mix>>> = {
   'resolved-ts/read-within-safe-ts': safeTsMix('stale-reads', 'cut-links'),
 };
 
-/** The rules that are tried in mixed storms, each with the mix that reaches it. */
+/** Pairs groups of rules with a function that builds a mix of faults and settings to exercise them. */
 const MIXES: readonly (readonly [rules: readonly string[], mixOf: (seed: number) => Mix])[] = [
   [['raftstore/room-among-answering'], fullDiskMix],
   [
@@ -151,7 +160,7 @@ const COVERED_BY: Readonly<Partial<Record<string, string>>> = {
   'pd/liveness-by-heartbeat': 'pd/try-every-repair',
 };
 
-/** These rules matter only if a majority is lost in a particular way. Each maps to the twist that sets this up. */
+/** The rules that matter only if a majority is lost in a particular way, each with the scenario that sets this up. */
 const TWIST_FOR: Readonly<Partial<Record<string, Twist>>> = {
   'raftstore/cancel-own-removal': 'own-removal',
   'pd/count-coming-voters': 'passing-voter',
@@ -163,7 +172,7 @@ const TWIST_FOR: Readonly<Partial<Record<string, Twist>>> = {
 
 const READER_RULES = ['client/keep-reporting', 'client/withdraw-own-report', 'pd/await-readers'];
 
-/** Picks the kind of storm for a rule. Corrections from edition 3 on default to `lost-majority`. */
+/** Picks the kind of storm for a rule. Rules added in the engine's edition 3 or later default to `lost-majority`. */
 export function profileFor(rule: string): Profile | 'swarm' | 'lost-majority' | 'readers' {
   if (READER_RULES.includes(rule)) return 'readers';
   if (mixFor(rule) !== undefined) return 'swarm';

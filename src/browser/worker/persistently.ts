@@ -5,7 +5,10 @@ import { DamagedData, isQuotaExceeded } from '../protocol/stored.ts';
 const TRIES = 5;
 const AGAIN_MS = 100;
 
-/** The browser may still be deleting databases, so the first failures are not final. */
+/**
+ * Runs `work`, and retries it a few times if it fails, because the browser may still be deleting databases. It does not
+ * retry if the storage is full or a newer version of Loom wrote the data.
+ */
 export async function persistently<T>(work: () => Promise<T>): Promise<T> {
   for (let tries = 1; ; tries++)
     try {

@@ -6,16 +6,22 @@ import type { Conductor } from '../../sim/conductor.ts';
 import { refuse } from '../recording/recording-format.ts';
 import type { Refused } from '../verbs/refusals.ts';
 
-/** `live` is true for the running history, whose `commands` and `until` are as of the time it was listed. */
+/**
+ * An entry in the list of a cluster's histories. `live` marks the history that is running now. That history keeps
+ * growing, so its `commands` and `until` are only a snapshot.
+ */
 export type History = NumberedHistory & { readonly live: boolean };
 
 /** Gives access to a running cluster and its stored histories. */
 export interface HistoryPlace {
   readonly shelf: WithShelf;
   conductor(): Conductor;
-  /** Returns the live history's generation, and the generation that the next history will get. */
+  /**
+   * Returns the generation of the running history, and the one that the next history will get. A generation is a number
+   * that identifies the set of disks on which a history runs.
+   */
   generations(): { readonly live: number; readonly next: number };
-  /** Milliseconds since 1970. */
+  /** Returns the current wall-clock time, in milliseconds since 1970. */
   date(): number;
 }
 
@@ -29,7 +35,10 @@ export async function listHistories(place: HistoryPlace): Promise<History[]> {
     .toSorted((a, b) => a.number - b.number);
 }
 
-/** Returns an up-to-date row for the live history, which may have no stored row until it is renamed or left. */
+/**
+ * Returns an up-to-date list entry for the running history. If `rows` has none, a new entry is built, because a history
+ * may not be stored until the user renames it or switches to another.
+ */
 export function liveRow(place: HistoryPlace, rows: readonly NumberedHistory[]): NumberedHistory {
   const { live: generation } = place.generations();
   const { commands, now: until } = place.conductor();

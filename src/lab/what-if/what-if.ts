@@ -33,26 +33,32 @@ import { printCommand } from '../commands/print-command.ts';
 export type Side = 'yours' | 'other';
 
 export interface WhatIfOptions {
-  /** Determines who the sentences say gave the commands, and whether they may name a broken rule. */
+  /**
+   * Controls the wording of the result: who is named as giving the commands, and whether a rule that was switched off
+   * may be revealed.
+   */
   readonly voice?: Voice;
   /** Called with the share of the work that is done, from 0 to 1. It may yield the thread, or throw to cancel. */
   readonly onProgress?: (share: number) => void | Promise<void>;
-  /** Called for every record, with the world before it. */
+  /** Called for every journal record of both runs. `world` is the cluster's state just before that record. */
   readonly onRecord?: (side: Side, record: JournalRecord, world: World) => void;
 }
 
 export interface Compared extends ChangeWords, WhatIfVerdict {
   readonly change: Change;
-  /** The instant of the first difference. */
+  /** The virtual time at which the original run and the changed run diverge. */
   readonly fork: Micros;
   readonly end: Micros;
-  /** One sentence for each command that no longer applies. */
+  /** One explanation for each recorded command that the changed run had to skip. */
   readonly dropped: readonly string[];
 }
 
 export type WhatIf = Compared & Readonly<Record<Side, Outcome & { readonly rebased: Rebased }>>;
 
-/** The caller must first validate the change with `changeProblem`. */
+/**
+ * Replays the recording with and without the change, and compares the two runs. The caller must first validate the
+ * change with `changeProblem`.
+ */
 export async function whatIf(
   recording: Recording,
   change: Change,
@@ -62,7 +68,10 @@ export async function whatIf(
   const part = changedPart(recording, change).flatMap((i) => recording.commands[i] ?? []);
   const fork = forkOf(recording, change);
   const end = recording.end?.at ?? changed?.at ?? fork;
-  /** An operation's id includes its time. A moved request keeps its original id, so that the runs can be matched. */
+  /**
+   * Returns the id of an operation in the changed run. An id includes the operation's time, so a request that was moved
+   * gets the id for its original time. That lets it be matched with the same request in the original run.
+   */
   const movedIds = (at: Micros, command: Command): string => {
     const id = operationId(at, command);
     const moved =
@@ -97,8 +106,9 @@ export async function whatIf(
     ({ command, index }) =>
       !givesAway(command, voice) && !isSetup(recording.commands[index ?? -1] ?? {}),
   );
-  // Moving a write across the conversion of the sample keys can turn it from raw to transactional, or the reverse. Its
-  // operations then have no counterparts in the changed run, so only the resulting data is compared.
+  // A run may convert its sample keys from raw to transactional. A write that is moved to the other side of that
+  // conversion changes its kind as well. Its operations then have no counterparts in the changed run, so they are
+  // treated as removed, and only the resulting data is compared.
   const isTurned = changed !== null && replaced.has(changed.index) && !leftOut.has(changed.index);
   const removed =
     change.type === 'remove' || isTurned
@@ -149,7 +159,7 @@ export function whatIfLines(recording: Recording, compared: Compared): string[] 
   ];
 }
 
-/** Answers the console line. Without a change, it lists the commands. */
+/** Returns the output of the `what-if` console command. If `change` is null, it lists the recorded commands. */
 export async function answerWhatIf(
   recording: Recording,
   change: Change | null,

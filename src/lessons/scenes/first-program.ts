@@ -8,7 +8,10 @@ const COMMIT_TS = 694681601;
 
 const ANSWER = "last('client/outside-answered').answer";
 
-/** The console unescapes the string before it is parsed as JSON, so backslashes must be doubled. */
+/**
+ * Formats a message as a quoted JSON argument for a console command. Backslashes are doubled, because the console
+ * unescapes the argument before parsing it.
+ */
 const quoted = (message: object): string =>
   `'${JSON.stringify(message).replaceAll('\\', '\\\\').replaceAll('\xfb', '\\xfb')}'`;
 

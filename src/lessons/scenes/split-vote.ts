@@ -1,4 +1,5 @@
-// Three stores ask for votes at the same moment: no store wins, nothing breaks, and random timeouts end it.
+// A lesson on split votes. Three stores ask for votes at the same moment, so none wins until random election timeouts
+// break the tie.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { timerHandle } from './timer-handles.ts';

@@ -1,4 +1,4 @@
-// Two of three stores fail: the Region is unavailable, but not lost. One store brings it back.
+// A lesson in which two of three stores fail. The Region keeps its data, but is unavailable until one of them restarts.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { powerOf, thenWrite } from './store-power.ts';

@@ -1,4 +1,5 @@
-// A client dies halfway, before and after the commit point. The next reader undoes the transfer, or finishes it.
+// A lesson in which a client dies during a transfer, first before the commit point and then after it. The next reader
+// rolls the first transfer back, and finishes the second.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { ACCOUNTS_APART, linesOf, RACE_IN_BANK } from './race-setup.ts';

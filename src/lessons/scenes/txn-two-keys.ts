@@ -1,9 +1,13 @@
-// Two-phase commit: locks on both keys, then one record that decides for both, even if the client dies.
+// A lesson on two-phase commit. The client locks both keys, and committing the primary key then decides the outcome for
+// both, even if the client dies.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { BANK, KEYS_APART, TWO_REGIONS } from './accounts.ts';
 
-/** All replicas have caught up. A lagging follower would make the picture contradict the step's text. */
+/**
+ * The condition that every replica has caught up with its Region. Steps check it because a lagging follower would make
+ * the picture contradict their text.
+ */
 const ALL_APPLIED = 'regions().every(r => r.stores.every(s => peer(s, r.id).applied == r.applied))';
 
 export const txnTwoKeys = defineScene({

@@ -71,7 +71,7 @@ export const changedPast: TrueStory = {
         do: ['release all', 'c2: get bob'],
         until: 'op(8).ended',
         expect: ["op(8).value == '130'"],
-        // The timestamps in `versions` would answer the question that follows.
+        // Avoid the `versions` picture here, because its timestamps would give away the answer to the next question.
         picture: 'bank',
         highlight: ['client:c2'],
         title: 'c2 counts 230.',

@@ -1,4 +1,5 @@
-// An empty tombstone overwrites that of a removed voter. A late vote request then creates that voter again.
+// A lesson about a real TiKV bug. A removed voter's tombstone is overwritten by one that names no peer, so a late vote
+// request makes the store create that voter again.
 
 import { STILL_PD, type TrueStory } from './true-story.ts';
 

@@ -125,8 +125,8 @@ function changeStatus(node: Own<NodeState>, status: NodeStatus, at: Micros): voi
 }
 
 /**
- * The node loses everything in its memory: unfinished disk writes, waiting requests, its leadership, and a client's
- * operations.
+ * Marks a node as down or destroyed, and clears the state that it held only in memory: unfinished disk writes, waiting
+ * messages and leadership. If the node is a client, its open operations are marked as abandoned.
  */
 function powerOff(world: World, node: Own<NodeState>, status: NodeStatus, at: Micros): void {
   changeStatus(node, status, at);
@@ -151,7 +151,10 @@ function powerOff(world: World, node: Own<NodeState>, status: NodeStatus, at: Mi
   for (const { op } of ended) endWrite(world, op, { endedAt: at, outcome: 'abandoned' });
 }
 
-/** Resets a replica when its store boots. It becomes a follower with no leader, and the term and vote on its disk. */
+/**
+ * Resets a replica when its store boots. It becomes a follower with no known leader, and its term and vote revert to
+ * the values on disk.
+ */
 function awaken(replica: Own<Replica>, at: Micros): void {
   if (replica.role !== 'follower') replica.since = at;
   const { term, vote } = replica.disk;

@@ -1,5 +1,6 @@
-// What is true at the cursor: plain data, made from journal records by `foldRecord` (fold.ts) and from nothing else.
-// Folding mutates a world in place. Use `keepWorld` (copy-on-write.ts) to get a copy that does not change.
+// `World` is the state of the cluster at one position in the journal. It is plain data, built only by applying
+// (folding) journal records with `foldRecord` (fold.ts). Folding mutates a world in place, so use `keepWorld`
+// (copy-on-write.ts) to get a copy that does not change.
 
 import { remembering } from '../../base/remember.ts';
 import type { ClusterConfig } from '../../sim/cluster-config.ts';
@@ -26,18 +27,19 @@ import type { LoadVerdict } from './bottleneck.ts';
 
 export interface World {
   /**
-   * The time of the newest folded record. The screen may show a later time, which is passed to selectors separately.
+   * The time of the last journal record applied to this world. The screen may show a later time, which is passed to
+   * selectors separately.
    */
   readonly at: Micros;
-  /** How many records were folded. */
+  /** The number of journal records applied to this world. */
   readonly records: number;
-  /** How many of the folded records did more than send or deliver a message. */
+  /** The number of applied records that did more than send or deliver a message. Caches use it to detect changes. */
   readonly changes: number;
   readonly seed: number;
   readonly cluster: ClusterConfig;
   /** The current settings, including changes made by commands. */
   readonly settings: Settings;
-  /** Rules that are broken on purpose. */
+  /** The ids of the engine's rules that have been deliberately switched off or mutated. */
   readonly broken: readonly string[];
   /** The expressions that a student has written to replace TiKV's rules, keyed by rule. */
   readonly written: Readonly<Record<string, string>>;
@@ -48,7 +50,7 @@ export interface World {
   readonly hasStrayed: boolean;
   readonly nodes: Readonly<Record<NodeId, NodeState>>;
   readonly regions: Readonly<Record<RegionId, RegionState>>;
-  /** Keyed by store, then by Region. While a store is down, its replicas keep their last state here. */
+  /** The state of every replica, keyed by store and then by Region. A store that is down keeps its entries. */
   readonly replicas: Readonly<Record<NodeId, Record<RegionId, Replica>>>;
   readonly stored: Readonly<Record<NodeId, Stored>>;
   /** The snapshots that were made and are not installed yet, oldest first. */
@@ -57,7 +59,7 @@ export interface World {
   readonly clients: Readonly<Record<NodeId, ClientState>>;
   /** Each node's labels, and the distances between zones. */
   readonly geography: Geography;
-  /** Keyed by `linkKey`. Each pair of nodes has two entries, one for each direction. */
+  /** The network links, keyed by `linkKey`. Each pair of nodes has two entries, one for each direction. */
   readonly links: Readonly<Record<string, LinkState>>;
   /** Messages under way, oldest first. */
   readonly flights: readonly Flight[];
@@ -70,9 +72,9 @@ export interface World {
   readonly deeds: Deeds;
   readonly returning: readonly Returning[];
   readonly recovery: RecoveryState;
-  /** Absent until an outside program has sent a request. */
+  /** The requests of an external program that uses the cluster. It is absent until a program has sent one. */
   readonly program?: ProgramState;
-  /** Absent until traffic has run. */
+  /** The diagnosis of the cluster's bottleneck under generated traffic. It is absent until such traffic has run. */
   readonly verdict?: LoadVerdict;
   readonly timeline: Timeline;
   readonly traffic: Traffic;
@@ -84,7 +86,10 @@ export interface World {
   readonly undo: readonly UndoStep[];
 }
 
-/** A world without the fields that every message changes. What is derived from it can be cached (until-change.ts). */
+/**
+ * A `World` without the fields that change with every message. A value computed only from the remaining fields can be
+ * cached until `changes` increases (until-change.ts).
+ */
 export type StableWorld = Omit<World, 'at' | 'records' | 'flights' | 'heartbeats'>;
 
 /** The key of one direction of a link in `World.links`. */
@@ -130,7 +135,10 @@ export function newWorld(): World {
   };
 }
 
-/** The timing of a link for which neither its own timing nor a distance between its zones has been set. */
+/**
+ * Returns the default latency and jitter. A link uses them unless it has its own, or a distance is set between the
+ * zones of its nodes.
+ */
 export const defaultTiming = ({ settings }: StableWorld): Timing => ({
   latency: microsOf(settings['network.latency']),
   jitter: microsOf(settings['network.jitter']),

@@ -121,7 +121,7 @@ const activeSince = (state: State): number | null => {
   return starts.length === 0 ? null : Math.min(...starts);
 };
 
-/** Returns the latest safe point that the rule allows, or 0 if there is none. */
+/** Returns the latest GC safe point that `safePointBehindReaders` allows, or 0 if there is none. */
 export function safePointOf(state: State, broken: readonly string[]): number {
   const oldest = activeSince(state);
   const facts = { safePoint: state.tso, oldestReader: oldest };
@@ -142,7 +142,7 @@ function collectorMoves(state: State, profile: Profile): Move[] {
   return moves;
 }
 
-/** The letters of `keys` that are not in `gone`. */
+/** Returns the keys that are in `keys` but not in `gone`. Each string is a set of keys, one letter per key. */
 export const without = (keys: string, gone: string): string =>
   lettersOf(keys)
     .filter((key) => !gone.includes(key))

@@ -38,7 +38,8 @@ export function ClusterLayers(): ReactNode {
   const opened = useViewer((viewer) => viewer.opened?.what);
   const { why, whatIf } = useRoute((route) => route);
   const hasTrace = useRoute(tracedIn) !== undefined;
-  // While a scene is still catching up to a step, some of its commands have not run yet, so What if has to wait.
+  // The What if dialog must not open while a scene is fast-forwarding to a step, because some of the scene's commands
+  // have not run yet.
   const isSettled = useScene(({ scene, phase }) => scene === null || phase !== 'coming');
   const hasDialog = useDialog(({ open }) => open !== null);
   const isProgram = useLiveModel(hasProgram);

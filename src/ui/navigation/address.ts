@@ -1,4 +1,4 @@
-// Reads a route from an address and writes it back. The manual lists the addresses in hosting.md.
+// Converts between URLs and routes. The manual lists the supported URLs in hosting.md.
 
 import { addressOfView, viewAt } from '../../projections/pictures/views/names.ts';
 import {
@@ -25,7 +25,7 @@ export const ROUTE_PARAMETERS = new Set([
   ...'bench replica traffic bank odds watch tools present trace why what-if help'.split(' '),
 ]);
 
-/** The `name=value` pairs of a query, as they were written. */
+/** Splits a query string into its `name=value` pairs, without decoding them. */
 const pairsOf = (search: string): string[] => search.replace(/^\?/, '').split('&').filter(Boolean);
 
 const nameOf = (pair: string): string => [...new URLSearchParams(pair).keys()][0] ?? '';
@@ -39,7 +39,10 @@ export function parse(address: string): Route {
   return { ...screen, ...layersOf(query, screen) };
 }
 
-/** Returns the screen for a link whose fragment holds the content. Such a link overrides any screen in the query. */
+/**
+ * Returns the route for a URL whose fragment encodes the content to open, such as a scene or an assignment. Returns
+ * null for other URLs. Such a fragment takes precedence over any screen named in the query.
+ */
 function linkedScreen(search: string, link: string): Route | null {
   const query = new URLSearchParams(search);
   const handIn = pairsOf(search).filter((pair) => HAND_IN_PARAMETERS.has(nameOf(pair)));
@@ -135,12 +138,12 @@ function layersOf(query: URLSearchParams, screen: Route): Layers & Modes {
     why: kind === 'cluster' ? number('why', /^op-(\d{1,15})$/) : undefined,
     whyStep: kind === 'cluster' && query.has('why') ? number('step', /^([1-9])$/) : undefined,
     whatIf: kind === 'page' ? undefined : whatIf,
-    // An address leaves out the page's `.md`.
+    // The URL names a manual page without its `.md` extension, so add the extension back.
     help: query.get('help')?.replace(/^([\w-]+)(?=#|$)/, '$1.md'),
   };
 }
 
-/** A value of `true` writes the bare name, and undefined writes nothing. */
+/** Query parameters to write to a URL. `true` writes only the name, and `false` or undefined omits the parameter. */
 type Parameters = Readonly<Record<string, string | number | boolean | undefined>>;
 
 interface Written {
@@ -204,7 +207,10 @@ const toPairs = (parameters: Parameters): string[] =>
     return value === true ? [name] : [`${new URLSearchParams({ [name]: `${value}` })}`];
   });
 
-/** The query and fragment that open a route. The page's own parameters are copied from `search`. */
+/**
+ * Returns the query and fragment of the URL for a route. Parameters that are not part of any route, such as `host`, are
+ * copied from `search`.
+ */
 export function print(route: Route, search = ''): string {
   const { parameters = {}, pairs = [], link = '' } = written(route);
   const traced = tracedIn(route);

@@ -29,9 +29,9 @@ import { failureNote, fewKeys, startingWork, stepOf, txnWork, type Work } from '
 import { isStaleRead, notReadyStore, servedAloneBy } from '../../topics/transactions/staleness.ts';
 
 const NO_WORK = { startTs: null, steps: [], waits: [], keys: [] } as const;
-/** While a load runs, a person's own request stays on the card for this long after it has ended. */
+/** How long a client's card keeps showing the user's finished request before it returns to a running workload. */
 const STAYS: Micros = 3_000_000;
-/** A request is shown as late after this long, when a person would give up. The client itself keeps trying. */
+/** A request that has been open for this long is shown as late. This affects only the display, not the retries. */
 const PATIENCE: Micros = 3_000_000;
 const LONGEST_DOING = 44;
 const LONGEST_ANSWER = 32;
@@ -63,8 +63,8 @@ export function clientCard(world: World, node: NodeId, now: Micros): ClientCard 
 }
 
 /**
- * Returns where the client sent its last request. The requests of a running load are ignored, because they could move
- * the client's line in every frame.
+ * Returns the store and Region of the client's last request. Requests from a running workload are ignored, because the
+ * line drawn from the client to that store could otherwise jump in every frame.
  */
 function lastAsked({ open, ended, load }: ClientState): ClientCard['asked'] {
   const counts = ({ op, to }: Operation): boolean => to !== null && !(load && isLoadOp(op));
@@ -104,7 +104,10 @@ function workOf(world: World, { node, open, ended, load }: ClientState, now: Mic
     : requestWork(world, operation);
 }
 
-/** Whether a later transaction writes a key of this read. The old result would then be mistaken for the current one. */
+/**
+ * Whether this is a finished read of a key that a later transaction writes. The card hides such a read, because its
+ * result would be mistaken for the current value.
+ */
 const isOutdated = ({ transactions }: World, { request, endedAt }: Operation): boolean =>
   request.type === 'read' &&
   transactions.list.some(
@@ -112,7 +115,10 @@ const isOutdated = ({ transactions }: World, { request, endedAt }: Operation): b
       begunAt > (endedAt ?? Infinity) && buffer.some(([key]) => request.keys.includes(key)),
   );
 
-/** A wait is counted in whole seconds, so that the card does not change in every frame. */
+/**
+ * Returns the card's status for a running workload: how long its oldest open request has waited. The time is in whole
+ * seconds, so that the card does not change in every frame.
+ */
 function loadStep([oldest]: readonly Operation[], now: Micros): Step {
   const seconds = Math.floor((now - (oldest?.startedAt ?? now)) / 1_000_000);
   if (seconds < 1) return stepOf(t('waiting less than 1 s'), 'done', t('under 1 s'));
@@ -120,8 +126,8 @@ function loadStep([oldest]: readonly Operation[], now: Micros): Step {
 }
 
 /**
- * Collapses the finished setup transaction into one step. Lessons and the bank use it to open their accounts, and its
- * steps would give away how a transfer works.
+ * Shows the finished setup transaction, which writes the initial account balances, as a single step. Its individual
+ * steps would give away how a transfer works before a lesson explains it.
  */
 function withoutSetup(work: Work, txn: Transaction): Work {
   if (txn.name !== SETUP_TXN || txnState(txn) !== 'done' || txn.buffer.length === 0) return work;
@@ -131,11 +137,15 @@ function withoutSetup(work: Work, txn: Transaction): Work {
 
 function belongsTo({ op, request, endedAt, abandoned }: Operation, txn: Transaction): boolean {
   if (txn.name === SETUP_TXN && ['txn-get', 'txn-scan'].includes(request.type)) return false;
-  // The requests that were still waiting for their turn died with the transaction.
+  // When a client dies, its queued requests are abandoned at the same instant as its transaction. They count as part of
+  // that transaction.
   return op === txn.lastOp || (abandoned && endedAt === txn.endedAt);
 }
 
-/** Describes an outside program's work by one call, because Loom sees only its individual calls. */
+/**
+ * Builds the card's content for an external program. It shows a single RPC, because Loom sees only the program's
+ * individual calls.
+ */
 export function programWork(world: World, call: Exchange): Work {
   const fate = fateOf(call);
   const work = { ...NO_WORK, doing: t('called {rpc}', { rpc: call.rpc }) };
@@ -210,7 +220,10 @@ function staleWork(world: World, operation: Operation): Work {
   };
 }
 
-/** Says what the client is doing. An ended request is only named, because the headline or the story has its outcome. */
+/**
+ * Returns the card's caption for a request, such as “reads ann”. Once the request has ended, the caption is a neutral
+ * label, such as “read: ann”, because the outcome is shown elsewhere.
+ */
 function requestDoing({ request, endedAt }: Operation): string {
   const isOpen = endedAt === null;
   if (request.type === 'put') {

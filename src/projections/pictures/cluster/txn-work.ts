@@ -1,5 +1,5 @@
-// A transaction's stages as its client's card and the selection show them: how the current one is doing, and which
-// lines lead away from the card's chips.
+// Describes a transaction for its client's card and the selection panel: its stages, the status of the current stage,
+// and the lines to draw from the stages to locks and unresponsive nodes.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
@@ -56,7 +56,7 @@ const FAILURES: Readonly<Record<string, () => string>> = {
 export const failureNote = ({ why }: Extract<ClientOutcome, { status: 'failed' }>): string =>
   FAILURES[why.type === 'txn-refused' ? why.error.kind : why.type]?.() ?? t('failed');
 
-/** How the first unfinished stage is doing. */
+/** The status of a transaction's first unfinished stage, with an optional note such as “waiting”. */
 interface Progress {
   readonly state: Step['state'];
   readonly note?: string;
@@ -65,9 +65,12 @@ interface Progress {
 interface Subject {
   readonly client: NodeId;
   readonly move: MoveRequest | null;
-  /** Null while a move waits for its timestamp. */
+  /** The transaction to describe, or null while a `move` request is still waiting for its start timestamp. */
   readonly txn: Transaction | null;
-  /** Null if the operation is no longer kept, has moved on to another attempt, or belongs to an outside program. */
+  /**
+   * The client operation that last worked on the transaction. It is null if `World` no longer keeps that operation, if
+   * the operation has retried with a new transaction, or if an external program runs the transaction.
+   */
   readonly operation: Operation | null;
 }
 
@@ -140,7 +143,10 @@ function workOf(world: World, subject: Subject, stages: readonly Stage[]): Work 
   return { doing, startTs: txn?.startTs ?? null, steps, waits, keys };
 }
 
-/** Returns lines to the locks that a dead client left behind. More than two lines would hide the locks themselves. */
+/**
+ * Returns the lines to draw from a dead client's card to the locks that it left behind. There are at most two, because
+ * more would cover the locks.
+ */
 const leftLocks = (world: World, txn: Transaction, step: number): Wait[] =>
   lockedKeys(txn)
     .slice(0, 2)
@@ -157,7 +163,8 @@ function plainStep({ move, txn }: Subject, stage: Stage, isLast: boolean): Step 
   const named = move !== null && keys.length === 2 ? t('both') : key;
   const [words, short] = stageNames(kind, (txn ?? move)?.pessimistic === true, named);
   if (!isDone) return stepOf(words, 'to-do', short);
-  // Name the primary only after its commit, because a lesson asks which commit decides the transaction.
+  // Label the key as the primary only after its commit. An earlier label would give away the answer to a lesson's
+  // question about which commit decides the transaction.
   if (kind === 'commit' && keys.length === 1 && !isLast)
     return stepOf(t('Commit {key}, the primary', { key }), 'committed', short);
   const commits = kind === 'commit' || kind === 'one-phase' || kind === 'finish';
@@ -181,7 +188,7 @@ function outcomeOf(
       t('by {client}', { client }),
     );
   }
-  // More than two values would not fit on a chip.
+  // Show the values only for a finished read of at most two keys, because more would not fit in the step's label.
   if (kind !== 'read' || state !== 'done' || keys.length > 2) return null;
   const got = [...valuesRead(world, txn)].map(
     ([key, value]) => [brief(key), brief(value)] as const,

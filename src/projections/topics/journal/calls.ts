@@ -1,4 +1,4 @@
-// A client's calls as the journal has them: what was sent, and what came back.
+// Finds a client's RPCs in the journal, and pairs each request with its reply.
 
 import { sameId } from '../../../sim/record-id.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
@@ -11,9 +11,9 @@ export type Sent = RecordOf<'network/sent'>;
 
 export interface Call {
   readonly sent: Sent;
-  /** A client repeats a call to a PD group when it learns of another leader. */
+  /** Later copies of the same request. A client resends a request to PD when it learns that PD has another leader. */
   readonly repeats: Sent[];
-  /** The answer may still be on its way, or be lost. */
+  /** The record of the reply being sent, or null if none was. A reply that was sent may still be in flight, or lost. */
   reply: Sent | null;
 }
 
@@ -64,8 +64,8 @@ export function fateOf(
 }
 
 /**
- * Finds the `client/routed` record of a call to a store. Within one input, a client sends its calls in the order in
- * which it routed them, so the two are matched by position.
+ * Finds the `client/routed` record of a call to a store. While a client handles one message, timer or command, it sends
+ * its calls in the order in which it routed them, so the nth call belongs to the nth such record.
  */
 export function routeOf(asked: Asked, sent: Sent): RecordOf<'client/routed'> | null {
   const input = inputOf(asked, sent);
@@ -73,7 +73,7 @@ export function routeOf(asked: Asked, sent: Sent): RecordOf<'client/routed'> | n
     ({ event }) => 'context' in event.message,
   );
   const routes = recordsIn(input, 'client/routed');
-  // A client that is killed at a step of its commit may not send all that it has routed.
+  // There may be more routes than calls, because a client can be killed in mid-commit before it has sent them all.
   return routes[toStores.findIndex(({ n }) => n === sent.n)] ?? null;
 }
 

@@ -1,5 +1,5 @@
-// Finds what could still invalidate the forecast of an unsafe recovery before the surviving stores learn of the
-// recovery. PD cannot rule out such changes, because its message may arrive after the ones that cause them.
+// Loom predicts which data an unsafe recovery will save. This file finds what could still make that prediction wrong,
+// such as a message that reaches a surviving store before PD's announcement of the recovery does.
 
 import { microsOf } from '../../../tikv/config.ts';
 import { PD_NODE, storeNode, type NodeId, type RegionId, type StoreId } from '../../../tikv/ids.ts';
@@ -14,15 +14,17 @@ import { isRecovering } from '../../state/recovery.ts';
 import type { World } from '../../state/world.ts';
 import { startsFromDisk, type Rescue } from './recovery-survivors.ts';
 
-/** The store that could still delete the last copy of these keys, or null. */
+/**
+ * Returns the store that could still delete the last copy of the keys in `rescue`, or null if there is no such risk.
+ */
 export function storeAtRisk(
   world: World,
   rescue: Rescue,
   failed: readonly StoreId[],
 ): NodeId | null {
   const { store, holder = store } = rescue;
-  // If `holder` has yet to apply the split, a surviving leader may send it a snapshot instead, which lacks these keys.
-  // That can happen even during the recovery.
+  // If `holder` differs from `store`, it has the only copy of these keys and has yet to apply a split. A surviving
+  // leader may send it a snapshot from after the split, which lacks the keys. That can happen even during the recovery.
   return holder !== store || isAtRisk(world, rescue, failed) ? holder : null;
 }
 

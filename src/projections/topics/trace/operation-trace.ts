@@ -1,5 +1,5 @@
-// Builds the trace of one operation. It has a span for each call and sleep that the operation had to wait for (its
-// deciding path, see path.ts), and shows the other calls alongside.
+// Builds the trace of one operation. It has a span for each call and sleep that the operation had to wait for. These
+// form its critical path (the “deciding path” in path.ts), and the other calls are shown alongside.
 
 import { t } from '../../../language/translate.ts';
 import { microsOf } from '../../../tikv/config.ts';
@@ -19,10 +19,10 @@ import { aside, spanOf, waitSpan, type Moment } from './spans.ts';
 import type { SpanKind, Trace, TraceMark, TraceSpan } from './trace.ts';
 import { withWaits, type Row } from './waits.ts';
 
-/** A trace shows at most this many calls that are not on its deciding path. */
+/** A trace shows at most this many calls that are not on the operation's critical path. */
 const OTHERS_MAX = 24;
 
-/** Null if the operation's start is not on record. */
+/** Builds the trace of operation `op`. Returns null if the journal has no record of its start. */
 export function traceOperation(question: Asked, op: number): Trace | null {
   const asked = atNow(question);
   const course = courseOf(asked, op);
@@ -78,7 +78,10 @@ function queueSpans({ client, started, to }: Course, { queue }: Path): TraceSpan
   });
 }
 
-/** Returns a row for the leg itself, followed by rows for any time that the client then spent asleep or paused. */
+/**
+ * Returns the trace rows for a leg, which is one call or sleep on the critical path. The leg's own row is followed by
+ * rows for any time that the client then spent asleep or paused.
+ */
 function rowsOf(asked: Asked, course: Course, leg: Leg, others: Set<Call>): Row[] {
   const { op, client } = course;
   const [first] = leg.start;
@@ -130,8 +133,8 @@ function rowsOf(asked: Asked, course: Course, leg: Leg, others: Set<Call>): Row[
 }
 
 /**
- * Infers from its duration why a call to a store ended without an answer. This is needed when a read has used up its
- * backoff, because it then tries the next replica without recording the failure.
+ * Infers from the duration of an unanswered call whether it timed out or the store was unreachable. The journal does
+ * not always say: a read that has used up its backoff tries the next replica without recording the failure.
  */
 function silenceOf(
   { world }: Asked,
@@ -146,7 +149,8 @@ function silenceOf(
 const ASKING: readonly SpanKind[] = ['timestamp', 'lookup', 'resolve', 'rollback'];
 
 /**
- * Returns when a call's answer arrived, or null if it had not by `to`. For a backoff, returns its end, capped at `to`.
+ * Returns the moment at which the client could stop waiting. For a call, that is the arrival of the reply, or null if
+ * none arrived by `to`. For a backoff, it is the end of the sleep, capped at `to`.
  */
 function dueOf(asked: Asked, leg: Leg, to: Micros): Moment | null {
   if (leg.type === 'backoff') {
@@ -175,7 +179,7 @@ function named(asked: Asked, op: number, span: TraceSpan, { end }: Leg): TraceSp
 
 /**
  * Merges calls of the same kind that were sent at the same instant into one row, and removes them from `others`. When
- * expanded, the row shows the steps of the call on the deciding path, followed by the other calls.
+ * expanded, the row shows the steps of the call on the critical path, followed by the other calls.
  */
 function withSiblings(
   asked: Asked,

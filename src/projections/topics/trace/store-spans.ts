@@ -28,14 +28,14 @@ export interface Visit {
   readonly store: NodeId;
   readonly region: RegionId;
   readonly begun: Moment;
-  /** Null if the store had not answered by `to`. */
+  /** The store's reply to the call, or null if it had not replied by the time `to`. */
   readonly reply: Sent | null;
   readonly to: Micros;
 }
 
 interface Stage extends Span {
   readonly begun: Moment;
-  /** Null if the stage had not ended by `to`. */
+  /** The journal records of the node step that ended the stage, or null if the stage had not ended by the time `to`. */
   readonly end: Input | null;
 }
 
@@ -85,7 +85,7 @@ const divided = (asked: Asked, stage: Stage, record: JournalRecord): [Stage, Sta
 const hopsOf = (asked: Asked, { end, from }: Stage, work: Work): TraceSpan[] =>
   end === null ? [] : hopsTo(asked, end, from, work);
 
-/** The part of a stage that lies before these hops. */
+/** Shortens a stage so that it ends where the first of `hops`, its messages and disk writes, begins. */
 const before = (hops: readonly Span[], stage: Stage): Stage => ({
   ...stage,
   to: hops[0]?.from ?? stage.to,

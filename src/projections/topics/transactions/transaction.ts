@@ -17,7 +17,7 @@ export type TxnState =
   | 'locking'
   /** All keys are locked; nothing is committed. */
   | 'locked'
-  /** The lock of another transaction is in its way. */
+  /** It is waiting for another transaction's lock. */
   | 'waiting'
   /** It was refused a lock, because waiting for that lock would have caused a deadlock. */
   | 'deadlocked'
@@ -33,7 +33,10 @@ export type TxnState =
   /** Its client died before the commit. Another client that runs into its locks will roll it back. */
   | 'abandoned';
 
-/** The state of the keys takes priority over the client's phase, because the client learns of each change later. */
+/**
+ * Returns the state of a transaction. What has happened to its keys on the stores takes priority over the phase that
+ * its client reports, because the client learns of each change later.
+ */
 export function txnState(txn: Transaction): TxnState {
   const { phase, keys, committedAt, endedAt } = txn;
   if (committedAt !== null) return lockedKeys(txn).length > 0 ? 'committed' : 'done';

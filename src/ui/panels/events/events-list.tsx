@@ -35,12 +35,12 @@ const MOST = 150;
 /** The number of lines listed until the user scrolls. It is small because the list changes twelve times a second. */
 const AT_FIRST = 30;
 /**
- * `row` is the minimum height of `.event-button`. One extra row is rendered below the visible area, so that Tab can
- * reach it and scroll the list.
+ * The options for virtualizing the list. `row` is the minimum height of `.event-button`. One extra row is rendered
+ * below the visible area, so that Tab can reach it and scroll the list.
  */
 const WINDOW = { row: 34, anchor: 'top', around: 1 } as const;
 
-/** The kinds of events that the bank shows by default. Replication is only background activity there. */
+/** The kinds of events that are listed by default in the bank view, where replication is only background activity. */
 const OF_THE_BANK: readonly Family[] = ['clients', 'faults'];
 
 export function EventsJob() {
@@ -57,7 +57,7 @@ interface Chosen {
   readonly selection: Selection;
 }
 
-/** `first` lists the kinds of events to show initially. If it is null, all kinds are shown. */
+/** The event list with its filter. `first` gives the kinds of events to show initially, or null for all kinds. */
 function EventsList({ first }: { readonly first: readonly Family[] | null }) {
   const [families, setFamilies] = useState(first);
   const [last, setLast] = useState<Chosen | null>(null);
@@ -234,7 +234,7 @@ const EventRow = memo(function EventRow({ line, many, witness, chosen, onChoose 
   );
 });
 
-/** The entry or the operation that a line is about, or else its node. */
+/** Returns what a click on this line selects: its log entry, operation or node, or else the event itself. */
 function selectionOf(line: Line): Selection {
   const [node] = line.nodes;
   const via = { n: line.n, text: lineText(line) };

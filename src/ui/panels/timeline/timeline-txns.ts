@@ -1,5 +1,5 @@
-// The timeline rows for a selected transaction and those that ran at the same time, preferring any that it blocked or
-// waited for. The rows are rebuilt with every record, so they use only the world. The trace has the details.
+// Builds the timeline rows for the selected transaction and for concurrent ones, preferring any that it blocked or
+// waited for. The rows are rebuilt after every journal record, so they read only `World` and never search the journal.
 
 import { t } from '../../../language/translate.ts';
 import type { Transaction } from '../../../projections/state/mvcc.ts';
@@ -31,7 +31,10 @@ const SECOND: Micros = 1_000_000;
 const STRETCHES: readonly Micros[] = [SECOND, 2 * SECOND, 4 * SECOND, 8 * SECOND];
 const ROWS = 3;
 
-/** Returns null if the transaction is unknown, or began too long ago. */
+/**
+ * Returns the rows and the time span to show for the transaction whose start timestamp is `chosen`. Returns null if
+ * that transaction is unknown, or began too long ago.
+ */
 export function timelineTxns(
   world: World,
   now: Micros,

@@ -27,7 +27,7 @@ import { TraceButton } from './trace-button.tsx';
 import { WhenDecided } from './when-decided.tsx';
 import { Button } from '../../components/button.tsx';
 
-/** The chain unfolds below the panel's edge, so it has to be brought into view. */
+/** Scrolls the details section into view when it is expanded, because it opens below the panel's visible area. */
 function showUnfolded({ currentTarget: fold }: SyntheticEvent<HTMLDetailsElement>): void {
   if (fold.open) fold.scrollIntoView({ block: 'nearest' });
 }

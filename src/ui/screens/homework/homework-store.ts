@@ -1,5 +1,5 @@
-// The assignment that a student has open, and the sheet that records their work. Each name has its own sheet, because
-// the seeds are derived from the name.
+// Holds the assignment that a student has open, and the sheet that records their work. Each student name has its own
+// sheet, because the tasks' random seeds are derived from the name.
 
 import { create } from 'zustand';
 import type { Done } from '../../../browser/protocol/session-types.ts';
@@ -42,7 +42,7 @@ interface Homework {
   readonly assignment: Assignment | null;
   /** The encoded assignment, exactly as it appears in the link. */
   readonly body: string;
-  /** Null until the student has given a name. */
+  /** The record of the student's work on this assignment, or null until the student has entered a name. */
   readonly sheet: Sheet | null;
   /** Whether the browser keeps the sheet when this tab closes. */
   readonly isStored: boolean;
@@ -58,7 +58,7 @@ export const useHomework = create<Homework>()(() => ({
   platform: null,
 }));
 
-/** The task that a route names, once its assignment is open and the student has given a name. */
+/** Returns the task with this key, if the assignment encoded in `body` is open and the student has entered a name. */
 export const useTask = (body: string, key: string): Task | undefined =>
   useHomework((homework) =>
     homework.body === body && homework.sheet !== null
@@ -129,7 +129,7 @@ export function homeworkTitle(route: RouteTo<'assignment' | 'task'>): string | n
   return task === undefined ? assignment && assignmentTitle(assignment) : taskTitle(task);
 }
 
-/** Opens the sheet for this name. An empty name closes the sheet, so that the page asks for a name again. */
+/** Loads the work saved under this student name. An empty name signs the student out, so the page asks for a name. */
 export function signAs(name: string): void {
   const { assignment } = useHomework.getState();
   const by = tidyName(name);
@@ -184,7 +184,7 @@ function joinPlatform(assignment: Assignment): void {
   addEventListener('pageshow', ({ persisted }) => persisted && report());
 }
 
-/** Sends status and score to the platform, if there is one. */
+/** Sends the student's status and score to the learning platform (LMS), if the page is connected to one. */
 export function report(finishes = false): void {
   const { assignment, sheet, platform } = useHomework.getState();
   if (lms === null || assignment === null || sheet === null || platform === 'finished') return;

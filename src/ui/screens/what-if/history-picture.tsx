@@ -1,4 +1,4 @@
-// One history at the playhead, with a tag on everything that differs in the other history.
+// Draws one of the two runs that What if compares, at the selected time, and marks where it differs from the other.
 
 import { useMemo, type ReactNode } from 'react';
 import { isPartial } from '../../../lab/what-if/data.ts';
@@ -21,7 +21,7 @@ import { stateOf } from './what-if-model.ts';
 
 interface Props extends Required<Pick<PictureOptions, 'cast'>> {
   readonly world: World;
-  /** The other history at the same instant. */
+  /** The cluster's state in the other run, at the same virtual time. */
   readonly beside: World;
   /** The other history's name, for use in tags. It is null if both histories are on the screen. */
   readonly besideName: string | null;
@@ -37,7 +37,8 @@ export function HistoryPicture(props: Props): ReactNode {
   const { look, words: state } = useMemo(() => stateOf(world), [world]);
   const hasRates = showsTraffic(world);
   const tagsOf = (cards: readonly Card[]): Tags => {
-    // Under traffic nearly every key differs, and the tags would cover the queues.
+    // Do not mark differences while generated traffic is shown. Nearly every key differs then, and the marks would
+    // cover the stores' queues.
     if (hasRates) return chosen === null ? {} : { [chosen]: { look: 'chosen', words: null } };
     const tags: Record<string, Tag> = {};
     for (const [id, words] of differencesOf(contrast, cards))
@@ -46,7 +47,8 @@ export function HistoryPicture(props: Props): ReactNode {
         tone: 'replication',
         words: besideName && words && `${besideName}: ${words}`,
       };
-    // When both histories are shown, tags are frames without text. A card needs no frame if one of its keys has one.
+    // When both runs are on the screen, a difference is marked with an outline and no text. Do not outline a whole card
+    // if one of its keys is already outlined.
     for (const card of besideName === null ? cards : [])
       if (tileIds(card).some((id) => id in tags)) delete tags[idOf.card(card)];
     if (chosen !== null) tags[chosen] = { look: 'chosen', words: tags[chosen]?.words ?? null };

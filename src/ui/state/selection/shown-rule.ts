@@ -1,4 +1,5 @@
-// The decision whose rule the side panel shows. The rule covers the panel's content, which reappears when it closes.
+// Tracks which of the engine's rules is open in the side panel, and for which decision. The rule covers the panel's
+// usual content until the user closes it.
 
 import { create } from 'zustand';
 import { onLanguageChange } from '../../../language/translate.ts';
@@ -6,7 +7,7 @@ import type { Decision } from '../../../projections/topics/rules/decision.ts';
 
 export interface ShownRule {
   readonly decision: Decision;
-  /** What happened, or the principle that rests on the rule. */
+  /** The sentence shown with the rule. It describes either what happened or a principle that follows from the rule. */
   readonly sentence: string;
   /** Whether the sentence describes this decision. If not, the panel adds who decided, when, and what they found. */
   readonly isAboutDecision?: boolean;

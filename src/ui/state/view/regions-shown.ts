@@ -1,5 +1,5 @@
-// Which Region the picture shows, and whether it has to show them all. This is separate from `use-view.ts` because the
-// first screen needs nothing else about views.
+// Hooks that tell which Region the cluster picture shows, and whether it must show all Regions. They are separate from
+// `use-view.ts` so that the start screen does not have to load that module.
 
 import { hasManyRegions } from '../../../projections/topics/cluster/questions.ts';
 import { showsTraffic } from '../../../projections/pictures/cluster/traffic/shown.ts';

@@ -1,4 +1,4 @@
-// The Cluster tab, which shows either the whole cluster or one Region. When keys are pinned, it shows the bank.
+// The Cluster tab, which shows either the whole cluster or one Region. Pinned keys are shown as bank accounts.
 
 import { useMemo, type ReactNode } from 'react';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';

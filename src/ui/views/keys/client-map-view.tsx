@@ -1,4 +1,4 @@
-// A client's cached map beside the true one, with PD above them and the client's newest request between them.
+// Draws a client's Region cache beside the actual Regions, with PD above and the client's newest request between them.
 
 import {
   useState,
@@ -74,10 +74,12 @@ function measuresOf({ width, height, tools }: PictureProps, { regions, calls }: 
   const wide = width >= 800;
   const low = height < 680;
   const room = height - (wide ? (low ? 124 : 170) : 64) - (tools ? 44 : 0);
-  // A rejection and its retry make two rows taller, and the calls take width from the keys.
+  // Whether the grid fits at this font size. This leaves room for the calls between the two maps: they need some width,
+  // and a rejected call and its retry make two rows taller.
   const fits = (size: number): boolean => size * 54 <= width && size * (7.4 * count + 4) <= room;
   const type = wide ? ([20, 17, 15].find(fits) ?? 14) : 13;
-  // A phone lists the calls below the rows. If both do not fit, only the request's own row keeps its details.
+  // A narrow screen lists the calls below the grid. If there is not enough height for both, only the row of the
+  // requested key keeps its details.
   const isBrief = !wide && !tools && calls.length > 0 && count * 90 + calls.length * 40 > room;
   // A row is at least `pitch` high, and grows with its keys and its calls.
   const pitch = wide ? type * 7 : isBrief ? 48 : 76;
@@ -93,7 +95,10 @@ function measuresOf({ width, height, tools }: PictureProps, { regions, calls }: 
 
 type Cell = { from: number; to: number; entries: CacheEntry[] };
 
-/** After a merge, several cached Regions overlap one true Region, and so share a cell. */
+/**
+ * Groups the cached Regions into grid cells, each spanning the rows of the actual Regions that it overlaps. After a
+ * merge, several cached Regions overlap the same actual Region, and so share a cell.
+ */
 function cellsOf({ cache, regions }: ClientMap): Cell[] {
   const cells = [];
   for (let row = 0, next = 0; row < regions.length; row++) {

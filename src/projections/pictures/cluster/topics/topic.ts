@@ -11,11 +11,14 @@ import type { Overview } from '../overview.ts';
 export interface Topic {
   readonly name: TopicName;
   readonly hasNoTiles?: true;
-  /** Without a heading, the picture keeps its usual title. */
+  /** Returns a title and a short description for the picture. If this is omitted, the picture keeps its usual title. */
   heading?(world: World): { readonly title: string; readonly about: string };
-  /** Describes the current outcome. A student can change it with a step's handles, so the lesson's text cannot. */
+  /**
+   * Returns a sentence that describes the current outcome. The lesson's fixed text cannot do that, because the student
+   * can change the outcome with the step's controls.
+   */
   verdict?(world: World): FigureVerdict;
-  /** These encoded keys always have tiles. */
+  /** Returns the encoded keys that the picture must always draw as tiles. */
   keys?(world: World): readonly Bytes[];
   overview?(world: World, usual: Overview): Overview;
   rows?(world: World, now: Micros, usual: OpenRows): OpenRows;

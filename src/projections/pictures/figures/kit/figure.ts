@@ -1,4 +1,5 @@
-// What every figure provides apart from its drawing: facts from a run, a verdict on them, and the same facts in words.
+// The interface of a figure, which is a diagram of one subject, such as an election. A figure extracts its data from a
+// run, sums that data up in one sentence, and describes it as text. The drawing itself is in `ui`.
 
 import type { Part } from '../../../../language/translate.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';
@@ -20,7 +21,7 @@ export type Hue =
   | 'term2'
   | 'term3';
 
-/** One sentence about the current state. Its first bold part gets the first hue, the second the second, and so on. */
+/** A sentence that sums up what a figure currently shows. `hues` gives the colors of its bold parts, in order. */
 export interface FigureVerdict {
   readonly parts: readonly Part[];
   readonly hues: readonly Hue[];
@@ -28,14 +29,17 @@ export interface FigureVerdict {
 
 export const verdict = (parts: Part[], ...hues: Hue[]): FigureVerdict => ({ parts, hues });
 
-/** What a lesson or a viewer asks of a figure. */
+/** The options with which a lesson or the user selects what a figure shows. */
 export interface FigureAsk {
   readonly region: RegionId;
   /** The optional parts to draw, as in a scene's `show`. */
   readonly show: readonly string[];
-  /** What the step points at, as in its `highlight`. */
+  /** The elements to highlight, as listed in the `highlight` field of the lesson's step. */
   readonly highlight: readonly string[];
-  /** True if no lesson has chosen what to draw. The figure must then show anything that the headline may mention. */
+  /**
+   * True if no lesson has chosen what to draw. The figure then includes the most recent activity, because the page's
+   * headline may refer to it.
+   */
   readonly isUnscripted?: boolean;
 }
 
@@ -43,11 +47,14 @@ type Described = Readonly<Record<string, () => string>>;
 
 export interface Figure<Facts = unknown> {
   readonly title: () => string;
-  /** The words that a scene may put in `show`. */
+  /** The figure's optional parts, each with a description. A scene turns a part on by listing its name in `show`. */
   readonly parts: Described;
-  /** The words that a scene may point at as `mark:word`. */
+  /** The elements that a scene can highlight with `mark:name`, each with its color and description. */
   readonly marks: Readonly<Record<string, { readonly hue: Hue; readonly about: () => string }>>;
-  /** The places where a scene may put a handle. The key is the part of the handle's `on` before the colon. */
+  /**
+   * Describes the places where a scene can put a handle, a control that the student moves. For example, the key `clock`
+   * allows a handle with `on: clock:pd2`.
+   */
   readonly handles: Described;
   /** Derives what the figure shows, as plain data without sentences. It must work for any run. */
   facts(run: FigureRun, ask: FigureAsk): Facts;

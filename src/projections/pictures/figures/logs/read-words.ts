@@ -1,4 +1,4 @@
-// A read in words: the value in each store's data, the read's steps, and the verdict on them.
+// The texts with which the Logs figure describes a read: each store's value, the read's steps, and a summary.
 
 import { rich, t } from '../../../../language/translate.ts';
 import { answerWords } from '../../../topics/clients/outcome-words.ts';
@@ -113,7 +113,7 @@ function stepsOf(
   return failed === tried && steps[0]?.state !== 'done' ? [...steps, refusal] : [refusal, ...steps];
 }
 
-/** What the client has read. It is null for a write, and for a read without an answer. */
+/** Returns the result of the read as text. Returns null for a write, and for a read that has not succeeded. */
 export function readAnswer({ operation, attempt }: Read): string | null {
   return attempt !== null && operation?.outcome?.status === 'ok'
     ? answerWords(operation.outcome)

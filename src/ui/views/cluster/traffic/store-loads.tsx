@@ -68,7 +68,10 @@ export function StoreLoads({
 const isCountBeside = (hasMargin: boolean, queue: Box): boolean =>
   hasMargin && queue.width >= 2 * COUNT_WIDTH;
 
-/** Returns the boxes that message labels must avoid. A count drawn above its queue reaches into the messages' lane. */
+/**
+ * Returns the areas that message labels must avoid. When a queue's length is printed above the queue, it extends into
+ * the space where messages are drawn.
+ */
 export const countBoxes = ({ overview: { traffic }, layout: { plan, boxes } }: Drawn): Box[] =>
   plan.stores.flatMap((store) => {
     const box = boxes.get(queueId(store));
