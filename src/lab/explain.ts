@@ -1,5 +1,5 @@
-// Answers the console lines that explain a run. This code is kept separate because it is large and lessons can play
-// without it.
+// Implements the console commands that explain a run, such as `why` and `trace`. This code is kept separate because it
+// is large and lessons can play without it.
 
 import { paragraph, t } from '../language/translate.ts';
 import { mapRegions } from '../projections/topics/cluster/region-map.ts';
@@ -76,7 +76,10 @@ function trace(lab: LabCore, subject: TraceSubject): RunAnswer {
   return { ok: true, kind: 'text', text, at };
 }
 
-/** Used if no traffic load is running. Its even mix makes the diagnosis say “requests”, not “reads” or “writes”. */
+/**
+ * A placeholder workload to pass to `diagnosis` if no traffic is running. It is half reads and half writes, so the text
+ * says “requests” rather than “reads” or “writes”.
+ */
 const ANY_LOAD: Load = { kind: 'traffic', rate: 0, duration: null, reads: 50 };
 
 function traffic(lab: LabCore, seconds: number): RunAnswer {

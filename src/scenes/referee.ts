@@ -1,5 +1,5 @@
-// The referee of a challenge. It sees every record, and tells which goals are met, what was not allowed, and when the
-// challenge is solved. It reads only the journal, so a replay is judged in the same way.
+// The referee scores a student's attempt at a challenge. It tracks which goals are met, whether the student did
+// something forbidden, and when the challenge is solved. It reads only the journal, so a replay gets the same result.
 
 import { assert } from '../base/assert.ts';
 import { evaluate, isTrue } from '../base/expression-interpreter.ts';
@@ -41,7 +41,10 @@ const FRESH = {
 /** How far ahead `dueAt` looks, in milliseconds. */
 const LONGEST_COUNTDOWN = 600_000;
 
-/** Builds the function `broken()` for conditions. It needs verdicts, so only a caller that runs judges can offer it. */
+/**
+ * Builds `broken()`, with which a condition can test whether an invariant has been violated. The caller must run the
+ * invariant checks and supply their results through `verdicts`.
+ */
 export function brokenFunction(verdicts: () => readonly InvariantStatus[]): VocabularyFunction {
   const known = allJudges().map(({ name }) => name);
   return {
@@ -101,12 +104,12 @@ export class Referee {
   #attempt: Attempt;
   #winningRecord: number | null = null;
   /**
-   * The first record of the newest instant or command. For `moment.before`, the picture stops just before this record,
-   * because stopping later could show a half-finished change.
+   * The latest record that advanced the time or gave a command. If the challenge sets `moment.before`, the picture of
+   * the win shows the state just before this record, because a later state could include a half-finished change.
    */
   #opening: JournalRecord | null = null;
 
-  /** A referee must be created before the journal's first record, because its judges need to see every record. */
+  /** Create the referee before the journal's first record, because its invariant checks need to see every record. */
   constructor(
     scene: Scene & { readonly challenge: Challenge },
     seen: { readonly world: World; readonly vocabulary: Vocabulary },
@@ -118,7 +121,7 @@ export class Referee {
     this.#world = seen.world;
     const { names, functions } = seen.vocabulary;
     this.#vocabulary = {
-      // `now` is the time of the record that is being judged. The conductor's clock may already be further ahead.
+      // `now` is the time of the record that is being judged. The simulation's clock may already be further ahead.
       names: { ...names, now: () => this.#world.at / 1000 },
       functions: {
         ...functions,
@@ -169,7 +172,7 @@ export class Referee {
     return holdAt(late, this.#never).includes(true) ? null : late;
   }
 
-  /** The number of the record after which the picture shows the win. It is null until the challenge is solved. */
+  /** The journal position to show in the picture once the challenge is solved, or null while it is unsolved. */
   get winningRecord(): number | null {
     return this.#attempt.solvedAt === null ? null : this.#winningRecord;
   }
@@ -200,7 +203,10 @@ export class Referee {
     return t('This attempt is over: {reason} Start again.', { reason });
   }
 
-  /** Judges the next record. The caller must already have applied it to the world and the vocabulary. */
+  /**
+   * Updates the attempt with the next journal record. The caller must already have applied the record to the state that
+   * the goals' conditions read (`world` and `vocabulary`).
+   */
   take(record: JournalRecord): void {
     const found = this.#monitor.observe([record]);
     const { at, event } = record;

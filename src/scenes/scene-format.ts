@@ -59,7 +59,7 @@ export const WITHHELD_SAY = 'The picture shows what the cluster did. Your teache
 /** The longest that a single wait in a scene may take: one hour of virtual time. */
 export const LONGEST_WAIT: Micros = 3_600_000_000;
 
-/** Fixes, before the first step, what would otherwise be random. */
+/** A setup instruction that runs before the first step. It controls timers or messages to make a scene predictable. */
 export type Steer =
   /** Sets each store's election timeout, as in `{ s1: '1200ms' }`. It applies until the store's timer is set again. */
   | { readonly electionTimeout: Readonly<Record<string, string>> }
@@ -83,17 +83,17 @@ export interface SceneSource {
     readonly clients?: number;
     /** PD's members: 1, 3 or 5. */
     readonly pds?: number;
-    /** Settings under TiKV's names. */
+    /** Configuration overrides, keyed by the setting's name, such as `raftstore.prevote`. */
     readonly config?: Readonly<Record<string, number | boolean>>;
-    /** Rules broken on purpose. */
+    /** The deliberate bugs that the cluster starts with, such as `M06`. */
     readonly mutations?: readonly string[];
-    /** The keys that hold bank balances. A judge checks that no transaction changes their total. */
+    /** The keys that hold bank balances. Loom checks that no transaction changes their total. */
     readonly accounts?: readonly string[];
   };
   /** With `empty`, the first step begins at time zero. By default, it begins once the first Region has its replicas. */
   readonly start?: 'empty';
   readonly steer?: readonly Steer[];
-  /** Without one, the page shows the only Region, or the whole cluster once it has several. */
+  /** The picture to show. The default is the cluster's only Region, or the whole cluster once it has several. */
   readonly picture?: Picture;
   /** The optional parts of the figure to draw. */
   readonly show?: readonly string[];
@@ -113,7 +113,7 @@ export interface StepSource {
   readonly bind?: Readonly<Record<string, string>>;
   readonly expect?: readonly string[];
   readonly highlight?: readonly string[];
-  /** One short sentence above `say`. */
+  /** The step's heading: one short sentence, shown above the text in `say`. */
   readonly title?: Text;
   /** The step's text. Words written as `[the entry](entry:7)` are styled to match that item in the picture. */
   readonly say: Text;
@@ -130,7 +130,7 @@ export interface StepSource {
 export interface StepAction {
   /** The words on its button, such as “Kill S1”. */
   readonly label: Text;
-  /** What the student can click in the picture instead of the button. It is written like a highlight. */
+  /** An item in the picture that the student can click instead of the button, such as `store:s1`. */
   readonly on?: string;
 }
 
@@ -142,20 +142,23 @@ export interface TrySource {
   /** The task for the student. It should name the handle and ask a question. */
   readonly say: Text;
   /**
-   * The id of a step. Each move of a handle replays the scene up to that step, and runs `do` in place of it and all
-   * later steps. Without `from`, each move continues where the previous one ended.
+   * The id of the step to rewind to. Whenever the student moves a handle, the scene is replayed up to that step, and
+   * `do` runs in place of the remaining steps. Without `from`, each move continues where the previous one ended.
    */
   readonly from?: string;
   readonly handles: readonly HandleSource[];
-  /** Named expressions for the console lines. Each is evaluated again before every line that uses it. */
+  /** Variables for use in `do`, each defined by an expression. It is evaluated again before each line that uses it. */
   readonly bind?: Readonly<Record<string, string>>;
-  /** The console lines to run for each move. They may use `wait`, and `{{$name}}` is replaced with a handle's value. */
+  /**
+   * The console commands to run whenever the student moves a handle. They may use `wait`, and `{{$name}}` is replaced
+   * with a handle's value.
+   */
   readonly do?: readonly string[];
   readonly goal?: TryGoal;
 }
 
 export interface TryGoal {
-  /** The goal is met if this condition holds at the end of a move. */
+  /** The condition for success. It is checked after the student has moved a handle and the commands have run. */
   readonly when: string;
   /** Replaces the task's text once the goal is met, and says what the student has found. */
   readonly say: Text;
@@ -173,11 +176,11 @@ export interface HandleSource {
   readonly start?: HandleValue;
   /** The handle's label, or a list with one label for each value. */
   readonly label: Text | readonly Text[];
-  /** These lines come before the try's own, if this handle was moved. */
+  /** Console commands to run if this handle was moved. They run before the commands in `TrySource.do`. */
   readonly do?: readonly string[];
 }
 
-/** A question that the step answers. */
+/** A multiple-choice question that the student answers before the step is played. */
 export interface AskSource {
   readonly question: Text;
   readonly options: readonly OptionSource[];
@@ -185,23 +188,23 @@ export interface AskSource {
   readonly answer: string;
   /** The principle behind the answer, in one sentence. */
   readonly rule?: Text;
-  /** The engine's rule that the principle rests on. An id alone is short for a link to that rule. */
+  /** The rule in the engine that decides the answer. A string is shorthand for `{ rule: id }`. */
   readonly decidedBy?: string | RuleLink;
   /** A short label that the picture shows next to the right answer, such as “next leader”. */
   readonly tag?: Text;
 }
 
-/** Names a rule of the engine, and says which of its decisions a principle is about. */
+/** Links a question to a rule of the engine, and selects the evaluation of that rule that explains the answer. */
 export interface RuleLink {
   readonly rule: string;
-  /** Selects the decision by its outcome, if the rule both holds and fails during the step. */
+  /** The result of the evaluation to select, in case the rule is both true and false at different times in the step. */
   readonly holds?: boolean;
-  /** The id of an earlier step, if the decision was made before the question. */
+  /** The id of the step in which the rule was evaluated, if that happened before the question. */
   readonly step?: string;
 }
 
 export interface OptionSource {
-  /** If the id is a node's name, the picture draws a ring around that node. */
+  /** Identifies the option. If it is a node's name, the picture draws a ring around that node. */
   readonly id: string;
   readonly text: Text;
   /** Why a student might choose this option. */
@@ -213,7 +216,7 @@ export interface OptionSource {
 
 /** An alternative run in which this option is the right answer. Its script replaces the step that asks the question. */
 export interface WorldSource {
-  /** Completes the phrase “See what happens if”, as in “S3 wins”. */
+  /** The run's name, such as “S3 wins”. It must complete the phrase “See what happens if”. */
   readonly name: Text;
   readonly script: readonly Omit<StepSource, 'ask' | 'action' | 'try'>[];
 }
@@ -243,7 +246,7 @@ export interface ChallengeSource {
 
 /** Overrides what is shown after a win. The default is the challenge's picture at the instant of the win. */
 export interface WinningMoment {
-  /** The picture stops just before this condition first held. */
+  /** A condition. If it is given, the picture shows the cluster just before the condition first became true. */
   readonly before?: string;
   readonly figure?: FigureName;
 }
@@ -260,7 +263,7 @@ export interface GoalSource {
 
 export interface ReasonSource {
   readonly text: Text;
-  /** A reason without a condition applies to every win. */
+  /** The condition under which this explanation is shown. If it is omitted, the explanation applies to every win. */
   readonly when?: string;
 }
 
@@ -280,7 +283,7 @@ export interface Scene extends Omit<
   Whole<SceneSource, 'minutes' | 'picture' | 'start'>,
   'cluster' | 'script' | 'challenge' | 'show'
 > {
-  /** This field has no default, because filling one in would change the text of stored scenes. */
+  /** The optional parts of the figure to draw. No default is filled in, because that would change stored scenes. */
   readonly show?: readonly string[];
   readonly cluster: Required<SceneSource['cluster']>;
   readonly script: readonly Step[];

@@ -8,13 +8,16 @@ const KNOWN: ReadonlySet<string> = new Set(ALL_RULES.flatMap(switchesOf));
 const startingWith = (prefix: string): string[] =>
   [...KNOWN].filter((name) => name.startsWith(prefix)).toSorted();
 
-/** The mutations that are real bugs (M) come first, then the decoys (D), which look dangerous but are safe. */
+/**
+ * The ids of the mutations, which are deliberate changes to the engine's rules. The real bugs (M) come first, then the
+ * decoys (D), which look dangerous but are safe.
+ */
 const MUTATIONS = [...startingWith('mut:M'), ...startingWith('mut:D')];
 
 /** Every name that can be switched off, with the mutations first. */
 export const RULE_NAMES: readonly string[] = [...new Set([...MUTATIONS, ...KNOWN])];
 
-/** The mutations as runs of consecutive numbers, such as `M01 to M16`, for the error message about an unknown one. */
+/** Lists the valid mutation names as ranges, such as `M01 to M16`, for use in error messages. */
 export function mutationRanges(): string {
   const runs: string[][] = [];
   for (const name of MUTATIONS.map((id) => id.slice('mut:'.length))) {

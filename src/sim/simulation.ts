@@ -23,10 +23,10 @@ import type { NodeStatus, NodeStatuses, Refusing } from './commands/refusing.ts'
 import type { StoreLabel } from '../tikv/pd/message.ts';
 import { spreadOver, type Geography } from './geography.ts';
 
-/** A node as the conductor sees it: its status, its host, its waiting inputs, and when it acts next. */
+/** The simulator's bookkeeping for one node: its status, its host, its waiting messages, and when it acts next. */
 export interface WorldNode {
   readonly id: NodeId;
-  /** The location labels that the node itself knows. */
+  /** The location labels, such as the zone, that the node is given when it starts. */
   labels: readonly StoreLabel[];
   status: NodeStatus;
   host: NodeHost | null;
@@ -46,17 +46,14 @@ export interface WorldNode {
   waiting: Flight[];
 }
 
-/**
- * The simulation only records commands, so it needs nothing but their `type`. The conductor defines the actual
- * commands.
- */
+/** The base type of all commands. `Simulation` only records commands, so it needs nothing but their `type`. */
 export interface AnyCommand {
   readonly type: string;
 }
 
 /**
- * A recorded command. `after` is the last input that ran before it, or null if none had. A replay runs up to that input
- * and then gives the command.
+ * A recorded command. `after` identifies the last input, such as a message or a timer, that was handled before it, or
+ * is null if there was none. A replay runs up to that input and then gives the command.
  */
 export interface Timed<C> {
   readonly at: Micros;
@@ -66,7 +63,7 @@ export interface Timed<C> {
 }
 
 export interface SimulationOptions<C> {
-  /** The edition of the engine to begin with. The default is the newest. */
+  /** The version of the engine's behavior to start with (see editions.ts). The default is the newest. */
   readonly edition?: number;
   readonly seed: number;
   readonly cluster: ClusterConfig;
@@ -87,7 +84,7 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
   readonly options: SimulationOptions<C>;
   readonly network: Network;
   readonly nodes = new Map<NodeId, WorldNode>();
-  /** The same nodes as a list, for the loops that run once per input. */
+  /** The values of `nodes` as an array, for fast iteration in hot loops. */
   nodeList: readonly WorldNode[] = [];
   hosts: Hosts;
   commands = newList<Timed<C>>();
@@ -97,11 +94,11 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
   /** The expressions that a student has written to replace TiKV's rules, keyed by rule. */
   written: Readonly<Record<string, string>> = {};
   edition: number;
-  /** The seed of the nodes that start from now on. */
+  /** The random seed that a node is given when it starts. */
   seed: number;
   readonly journal: Journal<C>;
   now: Micros;
-  /** The last input that ran. */
+  /** The sort key of the latest input, such as a message or a timer, that has been handled. */
   lastKey: InputKey | null = null;
   /** How many client operations have been started. */
   ops = 0;
@@ -143,7 +140,7 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
     return { node: WORLD, n: this.worldRecords };
   }
 
-  /** Returns the key of the next input or message loss in the whole cluster, or null if nothing is scheduled. */
+  /** Returns the sort key of the next scheduled event (a node's input or a message loss), or null if there is none. */
   nextKey(): InputKey | null {
     let next = this.network.nextKey();
     for (const node of this.nodeList) {
@@ -213,8 +210,8 @@ export class Simulation<C extends AnyCommand = AnyCommand> {
   }
 
   /**
-   * The rules that nodes do not follow: those that are broken on purpose, that the edition lacks, or that are
-   * rewritten.
+   * Lists the built-in rules that nodes must not follow: those that are switched off on purpose, those that were added
+   * after this run's edition of the engine, and those that a student has replaced.
    */
   rulesOff(): readonly string[] {
     const written = Object.entries(this.written).map(([rule, text]) => writtenEntry(rule, text));

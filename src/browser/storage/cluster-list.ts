@@ -1,6 +1,7 @@
-// The rows of `loom/clusters`: this origin's clusters, each with its current generation. A generation is a recording
-// and its disks. Starting over creates a new one and then switches the row, so it is never half done. An unreadable row
-// is ignored, and a cluster without a row gets one back from its databases.
+// The list of stored clusters, kept in the IndexedDB database `loom/clusters` with one row per cluster. A row points to
+// the cluster's current generation, which is one recording and its disks. Starting over creates a new generation before
+// it updates the row, so the switch is atomic. Unreadable rows are ignored, and a missing row is rebuilt from the
+// cluster's own databases.
 
 import { type IDBPDatabase } from 'idb';
 import { must } from '../../base/assert.ts';
@@ -14,11 +15,14 @@ import { databasesUnder, isEmptyUnder } from './stored-rows.ts';
 import { deleteDatabase } from '../protocol/database-requests.ts';
 import { isClosed, openWithFormat, unlessDamaged } from '../protocol/stored.ts';
 
-/** The default name is stored like one that the user typed, so it does not change with the page's language. */
+/** Returns a default name for a cluster. It is translated once and then stored, so it keeps its original language. */
 const numberedName = (number: number): string => t('Cluster {number}', { number });
 
 export interface ClusterEntry extends Omit<ClusterInfo, 'canUndo'> {
-  /** The cluster's current generation. `last` is the highest generation that it has ever had. */
+  /**
+   * The number of the recording and disks that the cluster uses now. Starting over creates a new generation, and `last`
+   * is the highest number used so far.
+   */
   readonly generation: number;
   readonly last: number;
   /** The generation to return to if the user undoes starting over, or null if there is none. */
@@ -29,7 +33,7 @@ export interface ClusterEntry extends Omit<ClusterInfo, 'canUndo'> {
   readonly resumesTraffic?: true;
 }
 
-/** Where a stored cluster lives. */
+/** Identifies a stored cluster's current databases, and holds the connection to its session database. */
 export interface Home {
   readonly entry: Pick<ClusterEntry, 'id' | 'generation'>;
   readonly session: SessionDb;
@@ -66,7 +70,7 @@ export async function newEntry(plan: ClusterPlan, list: ClusterList | null): Pro
   };
 }
 
-/** The entry of a new cluster that replays a link or a file. */
+/** Creates the list entry for a new cluster that replays a recording from a link or a file. */
 export async function entryForRecording(
   { seed, cluster, commands }: Recording,
   name: string,
@@ -125,7 +129,7 @@ export class ClusterList {
     return started.toSorted((a, b) => a.created - b.created || (a.id < b.id ? -1 : 1));
   }
 
-  /** The ids of the clusters that have never run. Either a tab is starting them, or it closed while doing so. */
+  /** Returns the ids of the clusters that have never run: they are still starting, or their tab closed too early. */
   async starting(): Promise<string[]> {
     return (await this.#rows()).flatMap(({ id, starting }) => (starting === true ? [id] : []));
   }
@@ -173,7 +177,7 @@ export class ClusterList {
     await Promise.all([change, done]);
   }
 
-  /** False if the cluster was deleted or got another generation since `entry` was read. */
+  /** Whether `entry` is up to date: since it was read, the cluster has not been deleted or changed its generation. */
   async isCurrent({ id, generation, last }: ClusterEntry): Promise<boolean> {
     const row = await this.get(id);
     return row?.generation === generation && row.last === last;
@@ -183,7 +187,7 @@ export class ClusterList {
     await this.#database.delete('clusters', id);
   }
 
-  /** The cluster that was deleted last, whose databases are kept; null if there is none. */
+  /** Returns the most recently deleted cluster, or null. Its databases are kept so that the user can restore it. */
   async deleted(): Promise<ClusterEntry | null> {
     const row: unknown = await this.#database.get('loom', DELETED);
     return isEntry(row) ? row : null;
@@ -280,7 +284,7 @@ async function entryFrom(id: string, name: string): Promise<ClusterEntry | null>
   });
   const heads = await headsOf(id);
   const generations = [...new Set(disks.map((disk) => disk.generation))].toSorted((a, b) => b - a);
-  // A recording alone is enough: replaying it writes the disks again.
+  // Prefer a generation that has both disks and a recording. Disks are optional, because a replay recreates them.
   const generation =
     generations.find((number) => heads.has(number)) ?? generations[0] ?? [...heads.keys()].at(-1);
   if (generation === undefined) return null;
@@ -294,7 +298,8 @@ async function entryFrom(id: string, name: string): Promise<ClusterEntry | null>
     clients: Math.max(1, count(/^c\d/)),
     settings: {},
   };
-  // A recording that starts from existing disks did not come from starting over, so there is nothing to undo.
+  // Find the generation that undoing “start over” would return to. If the recording began on existing disks (`base`),
+  // the user did not start over, so there is nothing to undo.
   const before =
     recording?.base === undefined ? generations[generations.indexOf(generation) + 1] : null;
   return {
@@ -311,7 +316,7 @@ async function entryFrom(id: string, name: string): Promise<ClusterEntry | null>
   };
 }
 
-/** Returns the head of each generation's recording, or an empty map if the session database cannot be opened. */
+/** Returns the header of each recording, keyed by generation, or an empty map if the database cannot be opened. */
 async function headsOf(id: string): Promise<ReadonlyMap<number, Head>> {
   const session = await SessionDb.open(id).catch(() => null);
   if (session === null) return new Map();

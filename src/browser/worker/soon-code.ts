@@ -1,5 +1,5 @@
-// Code that loads shortly after startup: the judges, conditions, links, histories, restoring lost databases, and the
-// other ways to start. The first screen's cluster starts without it, but every other cluster waits until it has loaded.
+// The part of the worker's code that is loaded shortly after startup, such as the invariant checks, links and the
+// recovery of lost databases. The cluster on the first screen can start without it. Any other cluster waits for it.
 
 export * from '../../lab/lab-parts.ts';
 export { ProgramCalls } from '../../lab/client/program-calls.ts';

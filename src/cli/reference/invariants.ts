@@ -1,4 +1,4 @@
-// The tables of invariants.md, taken from the judges and the rules themselves.
+// Generates the tables of the manual page invariants.md from the definitions of the invariants and the engine's rules.
 
 import { invariantWords } from '../../projections/topics/rules/invariant-words.ts';
 import {

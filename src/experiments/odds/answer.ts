@@ -21,8 +21,9 @@ import type { Survey } from './work/survey.ts';
 export type OddsVerdict =
   | { readonly kind: 'step'; readonly step: Step }
   /**
-   * `no-chance` and `earlier` both mean that every continuation ended like the original run. With `earlier`, the search
-   * did not go back to the run's beginning, so chance may have played a part before that.
+   * With `gradual`, no single random draw clearly changed the odds. With `no-chance` and `earlier`, every rerun ended
+   * like the original run. `earlier` adds that the search did not go back to the run's beginning, so chance may have
+   * played a part before the first moment tried.
    */
   | { readonly kind: 'no-chance' | 'earlier' | 'gradual' };
 
@@ -61,7 +62,10 @@ function stepHeadline({ survey }: Odds, step: Step, actor: Actor): string {
     : t('The odds jumped at {at}.', { at });
 }
 
-/** Describes the other random draws at this step or, if there are none, the election timeout that a rival drew. */
+/**
+ * Returns a sentence that gives context for the random draw that changed the odds. It mentions the other draws of the
+ * same instant or, if there are none, the election timeout that a competing store drew.
+ */
 function besideWords(survey: Survey, step: Step): string | null {
   const [, second, ...more] = step.draws;
   const [, rival] = timeoutsAt(survey, step);
@@ -214,7 +218,7 @@ export function answerOf(odds: Odds, actor: Actor = 'you'): Answer {
   }
 }
 
-/** Says how the odds were measured, and where the continuations could not follow the run. */
+/** Explains how the odds were measured, with caveats such as commands that some reruns had to skip. */
 export function methodWords(odds: Odds): string {
   const { recording, first, outcome } = odds.survey.question;
   const samples = samplesOf(odds);

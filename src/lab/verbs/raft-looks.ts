@@ -18,11 +18,11 @@ function optional(args: Args, name: string): Args {
   return args;
 }
 
-/** Reads the name of any rule or mutation. */
+/** Parses an argument that names a rule or a mutation (a deliberate bug), and returns its id. */
 const ruleNamed = (args: Args): string =>
   args.value({ type: 'rule' }, (word) => ruleById(word)?.id ?? ruleIdOf(word), notARule);
 
-/** Reads the name of a mutation, or of a rule that can be switched off. */
+/** Like `ruleNamed`, but rejects a rule that cannot be switched off. */
 export const switchNamed = (args: Args): string =>
   args.value({ type: 'rule' }, ruleIdOf, (word) =>
     ruleById(word) === undefined
@@ -72,7 +72,10 @@ export const RAFT_LOOK_VERBS: readonly Verb[] = [
   },
 ];
 
-/** Lists client operations, and is unrelated to `histories`. It keeps its name because existing scripts use it. */
+/**
+ * The console command `history`, which lists client operations. It is unrelated to the command `histories`, but cannot
+ * be renamed because existing scripts use it.
+ */
 export const OPERATION_HISTORY: Verb = {
   usage: 'history [KEY]',
   what: () => t('Lists all operations of clients and how they ended, or those on one key.'),

@@ -1,4 +1,4 @@
-// How a change is described: its question, its first difference, and the name of the history that it makes.
+// The texts that describe a “What if” change to a run, such as leaving out a command or giving it at another time.
 
 import { t } from '../../language/translate.ts';
 import { capital, counted, duration, nodeName } from '../../projections/state/format.ts';
@@ -14,7 +14,7 @@ import { type RecordedAction, changedCommand, stepOf } from './change.ts';
 export interface ChangeWords {
   /** The change as a question, such as `What if you had not killed S1?` */
   readonly question: string;
-  /** The other history's name: `Without the kill`. */
+  /** The name of the alternative run that the change produces, such as `Without the kill`. */
   readonly name: string;
   /** The first event that differs between the two histories, such as `you kill S1`. */
   readonly firstDifference: string;
@@ -71,9 +71,9 @@ function whenWords(
 }
 
 interface Deed extends Pick<ChangeWords, 'noun' | 'firstDifference'> {
-  /** The question if the command is left out. */
+  /** The “What if” question about leaving the command out. */
   readonly without: string;
-  /** The question if it is given at another time. */
+  /** Builds the “What if” question about giving the command at another time, such as `two steps earlier`. */
   readonly moved: (when: string) => string;
 }
 

@@ -1,4 +1,4 @@
-// A detective's case: a confirmed write is gone. Which rule did the stores not follow?
+// A puzzle in which a confirmed write is lost, and the student must work out which rule the stores broke.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

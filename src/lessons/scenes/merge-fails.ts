@@ -1,4 +1,5 @@
-// A merge's target splits first. The frozen source can never join it, so a majority of its replicas ask to roll back.
+// A merge fails because its target Region splits first. The source Region has already stopped taking writes, and
+// resumes only after a majority of its replicas ask to roll the merge back.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { STEADY } from './accounts.ts';

@@ -1,4 +1,4 @@
-// Write skew: two transactions that are right alone are wrong together. A lock on what was read is the remedy.
+// Write skew: two transactions are each correct, but together break a constraint. Locking the keys they read fixes it.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { ALL_DONE, linesOf, startOfC2, WAIT_FOR_C2 } from './race-setup.ts';

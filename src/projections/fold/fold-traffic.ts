@@ -1,4 +1,4 @@
-// Counts each second's requests, times, queues and processor use.
+// Builds per-second traffic statistics from journal records: request counts, latencies, queue lengths and CPU use.
 
 import { countWhile, quantile } from '../../base/sorted.ts';
 import type { LoomEvent } from '../../sim/record.ts';
@@ -47,7 +47,7 @@ function ownReplicaCounts(world: World, store: NodeId, region: RegionId): Own<Re
   return own(world, replicas, region);
 }
 
-/** Finishes the seconds that have ended by `at`. Call it before folding a record with that time. */
+/** Finalizes the statistics of every second that has ended by `at`. Call it before applying a record of that time. */
 export function finishSeconds(world: Own<World>, at: Micros): void {
   // If the cluster was restored from saved disks, its history does not start at time 0.
   if (world.records === 0) world.traffic = newTraffic(Math.floor(at / SECOND));
@@ -89,8 +89,8 @@ const summaryOf = ({ second, wanted, failed, slowest, times }: Counts): TrafficS
 });
 
 /**
- * Counts the requests that the loads wanted to send up to `at`. The count comes from their rates, because a load writes
- * no record for a request that it skips.
+ * Counts the requests that the workload generators were due to send up to `at`. The count is computed from their rates,
+ * because a generator leaves no journal record for a request that it skips.
  */
 export function foldDemand(world: World, at: Micros): void {
   const { rate: before, countedTo } = world.traffic.demand;
@@ -147,7 +147,10 @@ export function countCopies(
   if (count > 0) ownReplicaCounts(world, store, region).copied += count;
 }
 
-/** Counts a finished operation of a load. Call it after `foldClient`, which moves the operation to `ended`. */
+/**
+ * Records the latency or the failure of a raw operation that a workload generator sent. Call it after `foldClient`,
+ * which moves the operation to the client's `ended` list.
+ */
 export function countOperation(
   world: World,
   at: Micros,

@@ -15,7 +15,7 @@ interface Store<State> {
   subscribe(listener: (now: State, before: State) => void): () => void;
 }
 
-/** Closes the rule when one of these fields changes, until the returned function is called. */
+/** Closes the rule's panel when one of these fields changes. Returns a function that unsubscribes. */
 const closeOnChange = <State>(store: Store<State>, ...fields: (keyof State)[]): (() => void) =>
   store.subscribe((now, before) => {
     if (fields.some((field) => now[field] !== before[field])) closeRule();

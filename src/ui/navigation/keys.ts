@@ -1,7 +1,9 @@
-// Dispatches all page-wide keyboard shortcuts. Each key is offered to the active scopes in order, until one handles it.
+// Dispatches all page-wide keyboard shortcuts. A scope is a part of the page that can register one key handler. Each
+// key press is offered to the scopes in a fixed order, until one handles it.
 
 /**
- * These scopes see a key before the focused element does. If one of them handles the key, the element never gets it.
+ * The parts of the page whose shortcuts take priority over the focused element, in the order in which they are tried.
+ * If one of them handles a key, the element never receives it.
  */
 const BEFORE_FOCUS = [
   'palette',
@@ -15,12 +17,12 @@ const BEFORE_FOCUS = [
   'player',
   'time',
 ] as const;
-/** These scopes see a key only if the focused element lets it bubble up. */
+/** The parts of the page whose shortcuts apply only if the focused element lets the key event bubble up. */
 const AFTER_FOCUS = ['what-if', 'why', 'cluster', 'ended-talk'] as const;
 
 type Scope = (typeof BEFORE_FOCUS)[number] | (typeof AFTER_FOCUS)[number];
 
-/** Returns what the key does, or null to pass it on. */
+/** Returns the action to run for a key press, or null to pass the event to the next handler. */
 export type KeyHandler = (event: KeyboardEvent) => (() => unknown) | null;
 
 const handlers = new Map<Scope, KeyHandler>();
@@ -31,7 +33,7 @@ export function listenToKeys(scope: Scope, handler: KeyHandler): () => void {
   return () => void (handlers.get(scope) === handler && handlers.delete(scope));
 }
 
-/** Returns whether a scope took the key. */
+/** Offers the event to each scope's handler in turn, and returns whether one of them handled it. */
 function dispatch(scopes: readonly Scope[], event: KeyboardEvent): boolean {
   for (const scope of scopes) {
     const act = handlers.get(scope)?.(event) ?? null;
@@ -96,8 +98,8 @@ export function isFreeSpace(event: KeyboardEvent): boolean {
 }
 
 /**
- * Makes Space call `toggle`, for a player that has its own clock. Space is ignored inside dialogs, except for the one
- * that matches the selector `own`. Returns a function that stops listening.
+ * Makes Space call `toggle`, to start or pause a playback. Space is ignored inside dialogs, except for the one that
+ * matches the selector `own`. Returns a function that stops listening.
  */
 export const listenToSpace = (toggle: () => void, own = 'body'): (() => void) =>
   listenToKeys('player', (event) =>
@@ -119,7 +121,7 @@ export function startKeys(): void {
   addEventListener('keydown', (event) => void dispatch(AFTER_FOCUS, event));
 }
 
-/** Lets a listener observe keys without taking them from the scopes, until `signal` is aborted. */
+/** Calls `listener` on each key press until `signal` is aborted. Shortcuts keep working as usual. */
 export const watchKeys = (listener: (event: KeyboardEvent) => void, signal: AbortSignal): void =>
   addEventListener('keydown', listener, { capture: true, signal });
 

@@ -1,4 +1,5 @@
-// The columns of the picture: the stores, grouped by partition side or by zone, and any unusual links.
+// Computes the columns of the cluster picture, one per store. They can be grouped by zone or by the sides of a network
+// partition. Also lists the network links that are cut or otherwise unusual.
 
 import { t } from '../../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
@@ -14,7 +15,10 @@ import { replicasOn } from './rows.ts';
 import { commitQuorum } from '../../../tikv/raft/replication-rules.ts';
 import { holds } from '../../../tikv/rules/decide.ts';
 
-/** Facts for probing the commit rule. Only the leader has the entry, so it commits only if no majority is required. */
+/**
+ * A sample input for the commit rule, in which only the leader has the entry. If the rule accepts this input, it has
+ * been changed to no longer require a majority.
+ */
 const LEADER_ALONE = { holders: 1, voters: 3, leaderHasIt: true };
 
 export interface StoreHead {
@@ -22,17 +26,20 @@ export interface StoreHead {
   readonly status: NodeStatus;
   readonly remark: StoreRemark | null;
   readonly replicas: number;
-  /** Wordings of the store's work under traffic. If there is no `remark`, the first one that fits is shown. */
+  /** Alternative labels for the store's workload. If there is no `remark`, the first one that fits is shown. */
   readonly work?: readonly Remark[];
 }
 
 export interface StoreGroup {
   readonly stores: readonly NodeId[];
-  /** Its captions, from the longest to the shortest. */
+  /** Alternative captions for the group, from the longest to the shortest. */
   readonly captions: readonly string[];
-  /** What this side can do with the one Region that is shown, in a long and a short wording. */
+  /**
+   * A label, in a long and a short version, that says whether this side of a partition can still serve reads and
+   * writes. It is set only if the picture shows a single Region.
+   */
   readonly ability?: { readonly wordings: readonly string[]; readonly tone: Tone };
-  /** These clients and members of PD can reach this side, or live in this zone. */
+  /** The clients and PD members that can reach this side of a partition, or that are located in this zone. */
   readonly actors?: readonly NodeId[];
   /** A caption that names the clients and PD members on this side. It is omitted if all of them reach every side. */
   readonly company?: string;
@@ -50,7 +57,7 @@ export interface ZoneLink {
 export interface LinkFault {
   readonly from: NodeId;
   readonly to: NodeId;
-  /** A cut link has the tone of a fault. */
+  /** Selects the link's color: `fault` if it is cut, for example. */
   readonly tone: Tone;
   readonly words: string;
 }
@@ -67,11 +74,14 @@ export interface Columns {
   readonly zoneLinks?: readonly ZoneLink[];
   /** The link faults that the grouping does not already show. */
   readonly faults: readonly LinkFault[];
-  /** Whether delays are written on arcs. If so, the gaps between zones have no labels. */
+  /** Whether network delays are shown on arcs between stores, instead of as labels in the gaps between zones. */
   readonly hasDelaysOnArcs?: boolean;
 }
 
-/** With `only`, the captions of a partition's sides are about that Region. */
+/**
+ * Builds the store columns, grouped by side if the network is partitioned. Each side's caption says whether it has a
+ * majority. If `only` is given, the captions consider that Region alone.
+ */
 export function columnsOf(world: World, now: Micros, only: RegionId | null): Columns {
   const heads = storesOf(world).map((node) => ({
     node,
@@ -145,7 +155,10 @@ const companyOf = (world: World, stores: readonly NodeId[]): NodeId[] =>
 export const ways = ({ links }: World, a: NodeId, b: NodeId): LinkState[] =>
   [links[linkKey(a, b)], links[linkKey(b, a)]].filter((link) => link !== undefined);
 
-/** Lists the unusual links. `shown` says what the grouping already shows of a link: all, its latency, or nothing. */
+/**
+ * Lists the network links that need a label because they are cut or have been changed. To avoid repetition, `shown`
+ * returns what the picture already tells about a link: everything (`all`), its latency, or nothing (null).
+ */
 export function faultsOf(
   world: World,
   shown: (from: NodeId, to: NodeId) => 'all' | Micros | null,

@@ -1,4 +1,4 @@
-// The two totals of the accounts: what is stored, and what any new read returns.
+// Adds up the bank's account balances in two ways: as they are stored, and as a new read would return them.
 
 import { t } from '../../../language/translate.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
@@ -32,8 +32,8 @@ export function totalsOf(bank: Bank): Totals | null {
 }
 
 /**
- * Finds an open transaction that has read every account, and whose values do not add up to the total of its own
- * snapshot.
+ * Finds an open transaction that has seen an inconsistent snapshot: it has read every account, but the balances do not
+ * add up to the bank's total at its start.
  */
 export function wrongTotal(world: World, bank: Bank): { client: NodeId; sum: string } | null {
   for (const txn of world.transactions.list) {

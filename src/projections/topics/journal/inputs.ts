@@ -1,4 +1,4 @@
-// The records that one node made for one input, and the record that triggered that input.
+// Finds the journal records that a node wrote for one input, such as a message or a timer, and what caused that input.
 
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import { sameId, WORLD } from '../../../sim/record-id.ts';
@@ -6,8 +6,9 @@ import type { Asked, RecordOf } from './search.ts';
 import { isSameInput } from './turns.ts';
 
 /**
- * The records of one input, which all have the same node, instant and cause. If the input sets a timer or starts a disk
- * write, the records that result from it later name this input's first record as their cause.
+ * The journal records that a node wrote while handling one input, such as a message or a timer. They all have the same
+ * time and cause. If the node set a timer or started a disk write, the later records that result from it name the first
+ * record of this list as their cause.
  */
 export type Input = readonly [JournalRecord, ...JournalRecord[]];
 
@@ -18,8 +19,8 @@ export function inputOf({ records }: Asked, record: JournalRecord): Input {
       const other = records.numbered(n);
       if (other?.at !== record.at) return found;
       if (isSameInput(record, other)) found.push(other);
-      // Skip the simulator's own records. If the network holds or duplicates a message, it records that in the middle
-      // of the sender's input.
+      // Skip the simulator's own records. They can appear between the records of one input, for example when the
+      // network holds or duplicates a message that the node has just sent.
       else if (other.id.node !== WORLD) return found;
     }
   };

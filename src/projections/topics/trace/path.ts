@@ -1,5 +1,5 @@
-// Finds an operation's deciding path (its critical path): the chain of calls and sleeps that the client waited for.
-// Each input at the client names the answer, failure or timer that triggered it, so the path is built backward.
+// Finds an operation's deciding path (its critical path): the chain of calls and sleeps that the client waited for. The
+// client's journal records name the answer, failure or timer that caused them, so the path is built backward.
 
 import type { JournalRecord } from '../../../sim/record.ts';
 import { isRaw, type ClientRequest } from '../../../tikv/client/request.ts';
@@ -23,7 +23,10 @@ import { requestType } from './span-words.ts';
 type Ended = RecordOf<'client/op-ended'>;
 type BackedOff = RecordOf<'client/backed-off'>;
 
-/** One call or sleep, from the input that began it to the input that ended it. */
+/**
+ * One call or sleep on the critical path. `start` and `end` are the journal records that the client wrote when it began
+ * and ended. `end` is null if the client was still waiting.
+ */
 export type Leg = { readonly start: Input; readonly end: Input | null } & (
   | { readonly type: 'call'; readonly call: Call }
   | { readonly type: 'backoff'; readonly backoff: BackedOff }
@@ -41,7 +44,7 @@ export interface Course {
   readonly to: Micros;
 }
 
-/** Null if the operation's start is not on record. */
+/** Finds when an operation started and how it ended. Returns null if the journal no longer has all of its records. */
 export function courseOf(asked: Asked, op: number): Course | null {
   const isOurs = ({ event }: { event: { op: number } }): boolean => event.op === op;
   const started = newest(asked, 'client/op-started', isOurs);
@@ -79,7 +82,7 @@ export function pathOf(asked: Asked, course: Course): Path {
   if (begun === undefined) return { queue, legs: [], others: [] };
 
   const walk = { asked, op, begun, calls, own };
-  // If the client was killed at a step of its commit, the path ends at the input in which it reached that step.
+  // A client can be set up to be killed at a given step of its commit. In that case, the path ends at that step.
   const [trap = null] = during(asked, 'client/trap-met', { from: to, to }, (each) =>
     isTagged(each, op),
   );
@@ -93,7 +96,7 @@ export function pathOf(asked: Asked, course: Course): Path {
   return { queue, legs, others };
 }
 
-/** No operation ever waits for these calls. */
+/** Whether this is a background call that no operation waits for, such as a transaction's heartbeat. */
 export const isRoutine = ({ event }: Call['sent']): boolean =>
   (event.message.type === 'pd-request' && isRoutineCall(event.message.id)) ||
   ['txn-heart-beat', 'report-min-start-ts'].includes(requestType(event.message));
@@ -159,7 +162,7 @@ interface Walk {
   readonly own: readonly Call[];
 }
 
-/** The legs that led to this input, oldest first. */
+/** Returns the chain of calls and sleeps that led up to `end`, oldest first. */
 function legsTo(walk: Walk, end: Input | null): Leg[] {
   const legs: Leg[] = [];
   for (let input = end; input !== null && input[0].at > walk.begun;) {
@@ -177,7 +180,7 @@ function hasSlept({ asked }: Walk, leg: Leg): boolean {
   return isHeard(asked, leg.call, at - 1) && pauseAt(asked, id.node, at) === null;
 }
 
-/** Returns the leg that ended with this input, or null if the input's trigger cannot be found. */
+/** Returns the call or sleep that the client was waiting for until `end`, or null if it cannot be determined. */
 function legBefore(walk: Walk, end: Input): Leg | null {
   const { asked, op, begun, calls, own } = walk;
   const trigger = triggerOf(asked, end, begun);
@@ -194,7 +197,7 @@ function legBefore(walk: Walk, end: Input): Leg | null {
     if (call !== undefined) return callLeg(call);
   }
   if (trigger.id.node !== end[0].id.node) return null;
-  // The input was a timer. Its cause is the first record of the input that set the timer.
+  // A timer woke the client. `trigger` is the first of the records that the client wrote when it set that timer.
   const start = inputOf(asked, trigger);
   const backoff = recordsIn(start, 'client/backed-off').find((each) => isTagged(each, op));
   if (backoff !== undefined) return { type: 'backoff', backoff, start, end };
@@ -214,8 +217,8 @@ const isHeard = (asked: Asked, { reply }: Call, by: Micros): boolean =>
   reply !== null && fateOf(asked, reply, by)?.event.type === 'network/delivered';
 
 /**
- * If the client gave up on an unanswered call in this input, returns the error. It is taken from the record of the
- * operation's backoff or end.
+ * Returns the `timed-out` or `unreachable` error if these records show that the operation gave up on a call. The error
+ * is reported either with the backoff that follows or with the operation's outcome.
  */
 export function failureIn(input: Input | null, op: number) {
   const errors = (input ?? []).flatMap(({ event }) => {
@@ -273,11 +276,11 @@ function openLeg(walk: Walk, { client, to }: Course): Leg | null {
       : leg?.type === 'call' && CLEANUP.includes(requestType(leg.call.sent.event.message));
   const work = waiting.filter((leg) => !isCleanup(leg));
   // The heartbeat that keeps a lock alive also calls PD on behalf of this operation, but the operation does not wait
-  // for it. A heartbeat starts with a sleep, so prefer a leg that no sleep led to.
+  // for it. A heartbeat sleeps before it calls, so prefer a call or backoff with no such sleep among its causes.
   const isAwake = ({ start }: Leg): boolean =>
     !legsTo(walk, start).some((leg) => hasSlept(walk, leg));
   const found = work.find(isAwake) ?? work[0] ?? waiting[0];
-  // With nothing outstanding, the client sleeps after its newest call or backoff.
+  // If nothing is outstanding, the client must be sleeping. Fall back to its most recent call or backoff.
   const call = ours.at(-1);
   const backoff = backoffs.at(-1);
   if (found !== undefined) return found;
@@ -289,8 +292,8 @@ function openLeg(walk: Walk, { client, to }: Course): Leg | null {
 }
 
 /**
- * Whether this is a call to PD that was made for the operation. A queued operation starts in the input that ends the
- * previous one, and may leave no record there. So calls that stem from that input count too.
+ * Whether this is a call to PD that was made for the operation. A queued operation starts as soon as the previous one
+ * ends, possibly without writing a record of its own. So a call that traces back to that ending counts too.
  */
 const isAskedFor = ({ asked, op, begun }: Walk, { sent }: Call): boolean =>
   isPdNode(sent.event.to) &&
@@ -299,8 +302,8 @@ const isAskedFor = ({ asked, op, begun }: Walk, { sent }: Call): boolean =>
   );
 
 /**
- * Finds out which operation a call to PD was made for, since the call itself does not say. Follows the causes back to
- * the nearest input in which records name an operation, and returns those records.
+ * Returns the records that tell which operation a call to PD was made for, since the call itself does not say. It
+ * follows the chain of causes backward until it reaches records that have an operation id.
  */
 export function originOf(asked: Asked, sent: Sent): JournalRecord[] {
   const patience = microsOf(asked.world.settings['client.rpc-timeout']);

@@ -1,5 +1,5 @@
-// Finds waits that span several calls: retries, a lock that outlasts one call, and the discarded attempts of a
-// transfer. The rows of these calls are grouped, and their network and disk time is attributed to the wait.
+// Finds the waits in a trace that extend over several calls: retries, a lock that outlasts one call, and the discarded
+// attempts of a bank transfer. It groups their spans, and attributes their network and disk time to the wait.
 
 import { equalPlain } from '../../../base/plain.ts';
 import { t } from '../../../language/translate.ts';
@@ -14,7 +14,7 @@ import { stateAt } from '../raft/past-state.ts';
 import { isLeading } from '../cluster/replica-state.ts';
 import { needsNoLeader, type Sent } from '../journal/calls.ts';
 
-/** A span on the deciding path, with the details that are needed to assign it to a longer wait. */
+/** A span on an operation's critical path, with the details that are needed to assign it to a longer wait. */
 export interface Row {
   readonly span: TraceSpan;
   /** The lock that the client found in the call's answer. */
@@ -30,8 +30,8 @@ export interface Row {
 const PLAIN: readonly (Cost | null)[] = ['network', 'disk', 'cpu', 'backoff'];
 
 /**
- * Returns a copy of the span in which the `PLAIN` costs, and `also`, are attributed to the wait `cost`. Parts that
- * already count as another wait are unchanged.
+ * Returns a copy of the span in which network, disk, CPU and backoff time is reclassified as `cost`. So is time in the
+ * category `also`, if given. Time that is already attributed to any other wait is unchanged.
  */
 function counted(span: TraceSpan, cost: Wait, facts?: SpanFacts, also?: Cost): TraceSpan {
   if (span.cost === null)
@@ -127,12 +127,12 @@ function withRetries(asked: Asked, rows: readonly Row[]): Row[] {
     const waits: Wait[] = [];
     const children = run.map(({ span, coming }) => {
       if (span.kind === 'failed') reason = reasonFor(asked, span, reason);
-      // The Region may have lost its leader since the refusal before this one.
+      // Another error is on its way. Check the reason again, because the Region may have lost its leader by now.
       else if (coming && reason?.wait === 'route')
         reason = reasonFor(asked, { ...span, facts: { ...span.facts, error: coming } }, reason);
-      // This group has no failed call so far, because a pause of the client came between that call and this span.
+      // No reason is known if the client was paused after its call failed, which leaves that call in an earlier group.
       if (reason === null) return span;
-      // A lookup that had to wait for PD is no longer part of the wait for a store.
+      // If a Region lookup had to wait for PD, keep that attribution instead of blaming the earlier failed call.
       if (span.kind === 'lookup' && span.children.some(({ kind }) => kind === 'wait')) return span;
       const { wait, facts } = reason;
       waits.push(wait);
@@ -179,10 +179,11 @@ function reasonFor(
   // not the leader, the original failure remains the reason for the wait.
   if (previous !== null && DETOURS.includes(previous.wait) && isOnTheWay) return previous;
   if (UNANSWERED.includes(error)) return { wait: nodes.some(isPdNode) ? 'pd' : 'answer', facts };
-  // The same goes for followers that redirect the client to a leader that is silent, busy or transferring leadership.
+  // The original failure also remains the reason if a follower only redirects the client to a leader that is silent,
+  // busy or transferring leadership.
   if (error === 'NotLeader' && previous !== null && DETOURS.includes(previous.wait))
     return previous;
-  // A new leader is the right store, although it cannot read until it has committed an entry.
+  // A new leader rejects reads until it has committed an entry. That is a wait for the store, not a routing error.
   if (error === 'StaleCommand' && isLeading(was?.state)) return { wait: 'store', facts };
   return { wait: BY_ERROR[error] ?? 'route', facts };
 }
@@ -210,8 +211,8 @@ const lockIn = ({ children }: TraceSpan): number =>
   children.findIndex(({ cost, isDeciding }) => cost === 'lock' && isDeciding);
 
 /**
- * Keeps the facts from the first encounter with a lock. The same transaction's lock on another key counts as a
- * different lock, because it may have been written later.
+ * Returns `earlier` if both arguments describe the same lock, so that the trace refers to the first encounter with it.
+ * The same transaction's lock on another key counts as a different lock, because it may have been written later.
  */
 const firstSign = (earlier: SpanFacts | null, sign: SpanFacts): SpanFacts =>
   earlier !== null && equalPlain(earlier.lock, sign.lock) ? earlier : sign;

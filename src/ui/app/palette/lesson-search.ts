@@ -75,7 +75,10 @@ function wordsAt(place: ItemPlace): Words {
     : exerciseWords(exercise);
 }
 
-/** Lessons rank higher in the results, because they explain the terms that challenges and exercises only use. */
+/**
+ * Returns an item's weight in search results. Lessons rank higher, because they explain the terms that challenges and
+ * exercises only use.
+ */
 const weightOf = ({ stop, kind }: ItemPlace): number =>
   stop !== null ? 2 : kind === 'lesson' ? 1.5 : 1;
 

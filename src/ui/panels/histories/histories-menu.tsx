@@ -1,4 +1,5 @@
-// The menu of a cluster's histories, which appears once there are two. It switches between them, and opens their list.
+// The menu for switching between a cluster's histories, which are alternative branches of its run. It appears once
+// there are at least two, and also opens the dialog that manages them.
 
 import { t } from '../../../language/translate.ts';
 import { historyName } from '../../../lab/histories/history.ts';

@@ -34,7 +34,7 @@ export function TransactionFacts({ startTs }: { readonly startTs: number }): Rea
           </Fragment>
         ))}
       </ol>
-      {/* Pinned accounts have their totals below the picture. */}
+      {/* If all of these accounts are pinned, their totals are already shown below the picture. */}
       {accounts.some((key) => !pinned.includes(key)) && <Totals keys={accounts} hasBoth />}
       <div className="txn-line">
         {rivals.map((rival) => (

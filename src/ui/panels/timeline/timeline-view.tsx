@@ -30,7 +30,7 @@ import { WritesRow } from './writes-row.tsx';
 export interface TimelineViewProps {
   readonly width: number;
   readonly height: number;
-  /** A phone has no room for the names of the rows. */
+  /** Whether to use the compact layout for phones, which leaves out row labels such as “Leader” and “Writes”. */
   readonly phone: boolean;
 }
 

@@ -1,4 +1,4 @@
-// The end of a chapter: what the same actions did to the simple design and to TiKV.
+// The comparison that ends a chapter. It shows how a simplified design and TiKV each fared under the same actions.
 
 import type { ReactNode } from 'react';
 import { must } from '../../../base/assert.ts';
@@ -19,7 +19,10 @@ import { useEndings, type FindScene } from './use-endings.ts';
 
 interface Props {
   readonly closing: Scene;
-  /** An embed has no library and cannot navigate, so it overrides how the opening scene is found and replayed. */
+  /**
+   * `find` looks up the chapter's opening scene, and `onReplay` plays it again. A lesson that is embedded in another
+   * page supplies both, because it has no lesson library and cannot navigate.
+   */
   readonly find?: FindScene;
   readonly onReplay?: (opening: Scene) => void;
 }

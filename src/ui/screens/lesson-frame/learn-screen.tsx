@@ -72,7 +72,7 @@ export function LearnScreen() {
   return isProgram ? <ProgramLesson /> : <ClusterScreen />;
 }
 
-/** A lesson about the calls of an outside program. */
+/** The layout for a lesson that shows an external program's calls to the cluster. */
 function ProgramLesson() {
   useLearnTime(useScene((state) => state.phase === 'running' && !state.touched));
   const { phone, narrow, low, threeColumns } = useScreenKind();
@@ -197,7 +197,10 @@ function Foot({ timeline, phone }: { readonly timeline: boolean; readonly phone:
   );
 }
 
-/** Shows the list of events, the selection's details, or Why. The last two have their own close buttons. */
+/**
+ * The side panel. It shows the list of events, the details of the selected item, or a “Why” explanation. The last two
+ * have their own close buttons.
+ */
 function Events() {
   const selection = useViewer((viewer) => viewer.selection);
   const isWhy = useWhy(({ open }) => open !== null);
@@ -248,7 +251,10 @@ export function SceneColumn() {
   );
 }
 
-/** The minimum number of tiles on a card. The tour uses four keys, and all four must stay visible. */
+/**
+ * Returns the minimum number of keys to show on each replica's card. In a small cluster it is four, so that all the
+ * keys that the introductory tour uses stay visible.
+ */
 const leastTilesOf = (world: World): number =>
   hasManyRegions(world) || storesOf(world).length > 3 ? 1 : 4;
 

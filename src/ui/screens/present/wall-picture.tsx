@@ -56,7 +56,8 @@ export function WallPicture({ wall, accounts, isBrief, children }: Props): React
   const { region, cast } = options;
   const traffic = useTraffic(options);
   const { topic } = traffic ?? options;
-  // The first split adds a row, so the scale must shrink in the same frame. Otherwise a key would lose its tile.
+  // In a small cluster, recompute the scale in step with the animation. The first Region split adds a row to the
+  // picture, and if the scale shrank any later, a key would briefly disappear for lack of room.
   const { box, scale, isAcross } = usePacedModel(
     hasMany || traffic !== null,
     (world, now) =>
@@ -101,7 +102,7 @@ export function WallPicture({ wall, accounts, isBrief, children }: Props): React
   );
 }
 
-/** A client or PD joins the picture while a demo points at it. */
+/** Returns the options with the clients or PD added to the picture, if a demo is highlighting one of them. */
 function withPointed(options: PictureOptions, pointed: readonly string[]): PictureOptions {
   const pointsAt = (kind: string): boolean => pointed.some((ref) => ref.startsWith(kind));
   if (pointsAt('pd')) return { ...options, cast: 'all' };

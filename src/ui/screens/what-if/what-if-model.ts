@@ -1,4 +1,4 @@
-// Computes what the pictures and bands of What if show for each history.
+// The view model of the “What if” screen, which compares two runs. Each has a cluster picture and a timeline band.
 
 import { countWhile } from '../../../base/sorted.ts';
 import { must } from '../../../base/assert.ts';
@@ -37,7 +37,10 @@ export function nameOf(scene: SceneState, { name }: Playable, side: Side): strin
   return isOwnRun(scene) ? t('Your run') : t('The lesson’s run');
 }
 
-/** Describes a change and attributes the command. Even in the visitor's own run, the lesson may have issued it. */
+/**
+ * Returns the texts for a “What if” change, naming either “you” or the lesson as the one who gave the command. This
+ * depends on the command's time, because a run can contain commands from both.
+ */
 export const changeInScene = (
   scene: SceneState,
   recording: Recording,
@@ -58,8 +61,8 @@ const isOnlyRaft = ({ world }: Frame): boolean =>
   Object.values(world.nodes).every(({ kind, status }) => kind === 'store' || status === 'up');
 
 /**
- * Chooses the nodes to draw. With one Region and only raw requests, the bands already show what the clients did, so the
- * picture needs only the stores, unless a client or PD goes down.
+ * Chooses the nodes to draw. With one Region and only raw requests, the timelines already show what the clients did, so
+ * the picture needs only the stores, unless a client or PD goes down.
  */
 export const castOf = ({ yours, other }: Playable): Cast =>
   [...yours.frames, ...other.frames].every(isOnlyRaft) ? 'stores' : 'all';
@@ -68,7 +71,7 @@ export interface Stretch {
   readonly from: Micros;
   readonly to: Micros;
   readonly words: string;
-  /** The label without the duration, for a narrow band. */
+  /** The label without the duration, for use where the full label does not fit. */
   readonly shortWords: string;
   readonly look: 'led' | 'nobody' | 'locked';
 }
@@ -85,7 +88,7 @@ const HAS_WORKING_LEADER: Readonly<Record<RegionStatus['kind'], boolean>> = {
   led: true,
 };
 
-/** The most notable thing about a world, in a few words. */
+/** Summarizes the cluster's state in a short label. It reports a missing leader, else locked keys, else who leads. */
 export function stateOf(world: World): Pick<Stretch, 'words' | 'look'> {
   const regions = Object.keys(world.regions).map(Number);
   const isMany = regions.length > 1;

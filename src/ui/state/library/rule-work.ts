@@ -13,9 +13,9 @@ import { t } from '../../../language/translate.ts';
 import { isRecord } from '../../../base/plain.ts';
 
 export interface RuleWork {
-  /** What is in the editor, right or wrong. */
+  /** The current text in the editor, which may be untested or wrong. */
   readonly text: string;
-  /** How many tests have finished with a verdict. */
+  /** How many times the student has tested an answer and received a result. */
   readonly tries: number;
   readonly hints: number;
   /** The text that was tested last, and its verdict. */
@@ -23,8 +23,8 @@ export interface RuleWork {
   /** The last text that was judged right. */
   readonly solved: string | null;
   /**
-   * The rule that the tested answer replaced. An assignment's custom exercises are not stored, so for them this field
-   * is the only record of the rule.
+   * The id of the engine rule that the exercise asks the student to write. An assignment's custom exercises are not
+   * stored, so their rule cannot be looked up later.
    */
   readonly rule?: string;
 }

@@ -1,4 +1,4 @@
-// The headline for the moment on the screen. If the view has its own headline, that replaces the narrator's.
+// Hooks for the headline that describes what is happening in the cluster. The current view can override it.
 
 import { invitation } from '../../../projections/explanations/narrator/accounts.ts';
 import { narration, useSpeaker } from './narration.ts';

@@ -1,4 +1,5 @@
-// A figure on the stage or in Present: its drawing, its handles, its verdict, and its text form for screen readers.
+// Renders a figure, in the main view or in presentation mode: its drawing, its draggable controls, its summary line,
+// and its text version for screen readers.
 
 import {
   useEffect,

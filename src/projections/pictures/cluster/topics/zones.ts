@@ -1,5 +1,5 @@
-// The topic for lessons about zones. It shows whether the first Region would survive the loss of a zone, and how far
-// away its nearest majority is.
+// Adapts the cluster picture to lessons about zones. It shows whether the first Region would survive the loss of a
+// zone, and the network delay between its leader and the nearest majority.
 
 import { rich, t } from '../../../../language/translate.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';

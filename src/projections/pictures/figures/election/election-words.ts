@@ -1,4 +1,4 @@
-// The words of the figure Election: its verdict, the titles and ballots of its rounds, and its text form.
+// The texts of the Election figure: its summary line, its labels for rounds and votes, and its text-only version.
 
 import { rich, t, type Part } from '../../../../language/translate.ts';
 import { requestWords } from '../../../topics/clients/request-words.ts';

@@ -1,4 +1,4 @@
-// What each store has applied of one raw key, and whether the stores agree.
+// Finds the value of one raw key in each store's applied data, and describes whether the stores agree.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import { rich, t } from '../../../../language/translate.ts';

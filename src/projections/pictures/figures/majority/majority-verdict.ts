@@ -1,4 +1,4 @@
-// The verdict of the figure Majority: whether the Region can write, and how many more stores may fail.
+// The summary line of the Majority figure: whether the Region accepts writes, and how many more stores may fail.
 
 import { rich, t } from '../../../../language/translate.ts';
 import { capital, counted, nodeName, nodeNames, shown } from '../../../state/format.ts';
@@ -73,7 +73,10 @@ function marginVerdict(count: Count, write: Request | null, isOutlined: boolean)
   return judged(up, may, 'commit');
 }
 
-/** Loom knows a store's zone only from its label, and a label can be wrong. */
+/**
+ * Says whether the Region would survive the loss of any one zone. The sentence is hedged, because Loom knows a store's
+ * zone only from its label, which can be wrong.
+ */
 function zoneVerdict({ weakZone, voters }: Count): FigureVerdict {
   if (weakZone === null)
     return judged(

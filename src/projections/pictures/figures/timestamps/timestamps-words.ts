@@ -1,4 +1,4 @@
-// The verdict of the figure Timestamps, and the whole figure in sentences.
+// The summary line of the Timestamps figure, and the figure's text-only version.
 
 import { assertNever } from '../../../../base/assert.ts';
 import { rich, t } from '../../../../language/translate.ts';

@@ -1,4 +1,5 @@
-// Places the replicas' cards and their key tiles in a plan, which is either a ring or columns.
+// Lays out the replicas in the cluster picture. Each replica is drawn as a card, and its keys as tiles on that card.
+// The stores have already been positioned by a `Plan`, either in a ring or in columns.
 
 import type { Card, OpenRow, OpenRows } from '../../../../projections/pictures/cluster/cards.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
@@ -9,12 +10,12 @@ import { largePerLine, smallTiles, topicGrid } from './topic-tiles.ts';
 const TILE_GAP = 4;
 export const LOW_TILE = 40;
 const NAMED_LOG = 32;
-/** In a log of this height, each entry has its index above its name. */
+/** The height in pixels of a Raft log that shows each entry's index above its name. */
 export const NUMBERED_LOG = 50;
-/** “commit ann” fits in a cell of this width. */
+/** The width in pixels of a labeled log entry. It is enough for a label such as “commit ann”. */
 const NAMED_CELL = 88;
 
-/** How a card is divided. */
+/** How the space on a replica's card is divided among its header, its key tiles and its log. */
 export interface CardRoom {
   readonly head: number;
   readonly padding: number;
@@ -23,7 +24,7 @@ export interface CardRoom {
   readonly perLine: number;
   readonly tiles: number;
   readonly cells: number;
-  /** The space to reserve for each upcoming split point, measured in tiles. It is 0 unless the tiles are small. */
+  /** How many key tiles to leave out to make room for the marker of each pending split. It is 0 for full-size tiles. */
   readonly perCut: number;
 }
 
@@ -56,7 +57,10 @@ export function cardRoom(plan: Plan, store?: NodeId): CardRoom {
   return { head, padding, log, perLine, tiles: perLine * lines, cells, perCut: 0, ...own };
 }
 
-/** All cards of a row show the same keys, so the card with the least room decides how many. */
+/**
+ * Returns how many keys and log entries each replica's card shows. All replicas in a row show the same keys, so the
+ * smallest card limits their number.
+ */
 export function sharedRoom(plan: Plan): Pick<CardRoom, 'tiles' | 'perCut' | 'cells'> {
   const { tiles, perCut, cells } = cardRoom(plan);
   const fitting = plan.stores.map((store) => cardRoom(plan, store).tiles);
@@ -76,7 +80,7 @@ export interface Layout {
   readonly plan: Plan;
   readonly cards: readonly Card[];
   readonly boxes: Boxes;
-  /** Maps each open Region to one of its rows, provided that the Region's last known leader has a card. */
+  /** Maps each expanded Region to one of its rows in the picture, if the Region's last known leader has a card. */
   readonly led: ReadonlyMap<RegionId, OpenRow>;
 }
 
@@ -100,8 +104,8 @@ export function layoutCards(plan: Plan, { rows, cards }: OpenRows): Layout {
       boxes.set(idOf.leader(region), box);
       led.set(region, ledRow);
     }
-    // Small tiles flow across the whole card until the replica splits. Without a gutter, the rows' names are in the
-    // way, so each row is laid out separately.
+    // A replica that has not applied a split yet has a card that spans several rows. In the `sizes` picture, its tiles
+    // flow across the whole card. That needs a gutter for the row labels, which would otherwise lie between the rows.
     const isOneRun = plan.topic === 'sizes' && plan.gutter > 0;
     const runs = isOneRun
       ? [{ row: card.startKey, tiles: parts.flatMap((it) => it.tiles) }]
