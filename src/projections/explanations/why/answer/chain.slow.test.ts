@@ -21,7 +21,9 @@ test('an election leads to the last heartbeat and the kill, and a slow write to 
   expect(await ask(lab, 'why op 2')).toMatch(
     /has waited \S+ ms for a leader\.\n +\S+ {2}You killed S1\./,
   );
-  expect(await ask(lab, 'why r1')).toMatch(/^Region 1 has no leader\.\nBecause:\n.*You killed S1/);
+  expect(await ask(lab, 'why r1')).toMatch(
+    /^Region 1 has no leader\.\n.*\n  rule raft\/election-timeout\n.*\nBecause:\n.*You killed S1/,
+  );
   await runAll(lab, [DONE]);
   for (const line of ['why leader', 'why r1', 'why op 2'])
     expect(await ask(lab, line)).toMatch(
