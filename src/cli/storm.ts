@@ -89,7 +89,10 @@ interface Way {
   readonly folder: string | undefined;
 }
 
-/** Switches off each rule in turn. Returns the exit code, which is 1 if the storms miss a rule that should matter. */
+/**
+ * Switches off each rule in turn, and runs storms to see whether a safety check fails without it. Returns the exit
+ * code, which is 1 if no storm fails for some rule that is not known to be harmless.
+ */
 async function breakEach(names: readonly string[], search: Search, way: Way): Promise<number> {
   const rules = rulesToTry(names);
   const jobs = (index: number) => ({ rule: rules[index] ?? '', search, shrinks: way.shrinks });

@@ -1,4 +1,5 @@
-// Checks each `try` of a scene for its author: every handle must work, and some sequence of moves should meet the goal.
+// Validates each `try` of a scene, which is an exercise in which the student moves controls (handles) to reach a goal.
+// Every handle must work, and some sequence of moves should reach the goal.
 
 import { paragraph, t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
@@ -9,7 +10,7 @@ import type { Finding } from './scene-warnings.ts';
 import { startTry, type TryPlayer } from './try-player.ts';
 
 interface Checked {
-  /** The id of the try's step. */
+  /** The id of the lesson step that contains the `try`. */
   readonly step: string;
   readonly tried: Try;
   readonly player: TryPlayer;
@@ -27,8 +28,9 @@ export async function checkTries(scene: Scene): Promise<Finding[]> {
 }
 
 /**
- * A handle must have at least one position that works as the first move. Positions that are refused are tried again
- * after that move, because they may depend on it. For example, a store can restart only after it was killed.
+ * Checks that a handle (a control that the student moves) has at least one position that works as the first move.
+ * Refused positions are tried again after that move, because they may depend on it. For example, a store can restart
+ * only after it was killed.
  */
 async function checkHandle(
   { step, tried, player }: Checked,
@@ -61,7 +63,10 @@ async function checkHandle(
  */
 const RUNS_MAX = 600;
 
-/** The nodes' statuses without their names, so that killing S2 and killing S3 give the same situation. */
+/**
+ * Returns a key by which the search recognizes similar cluster states. It lists the nodes' statuses without their
+ * names, so killing S2 and killing S3 give the same key.
+ */
 const situationOf = ({ nodes }: World): string =>
   Object.values(nodes)
     .map(({ status }) => status)
@@ -69,9 +74,9 @@ const situationOf = ({ nodes }: World): string =>
     .join();
 
 /**
- * Searches for moves that meet the goal, alternating between two breadth-first searches. One tries every sequence, and
- * gets only about two moves deep if each store has a handle. The other gets deeper, because it continues only from
- * situations that have not been seen before.
+ * Searches for moves that reach the goal, alternating between two breadth-first searches. The first tries every
+ * sequence, so with many controls it reaches a depth of only about two moves. The second goes deeper, because it
+ * extends a sequence only if it led to a new combination of node statuses.
  */
 async function checkGoal({ step, tried, player }: Checked): Promise<Finding> {
   const choices = tried.handles.flatMap(({ name, values }) =>

@@ -1,4 +1,4 @@
-// The link from a question's principle to the rule of the engine that it rests on.
+// Reads and validates a question's `decidedBy` field, which names the engine rule that determines the answer.
 
 import { closestWord } from '../base/closest-word.ts';
 import type { FieldPath, FieldProblem } from '../lab/syntax/field-path.ts';
@@ -9,11 +9,11 @@ import { ALL_RULES } from '../tikv/node/all-rules.ts';
 import { switchesOf } from '../tikv/rules/switches.ts';
 import type { Ask, RuleLink } from './scene-format.ts';
 
-/** The ids that `decidedBy` accepts. */
+/** Returns the ids of the rules that a question's `decidedBy` field may name. */
 export const linkableRules = (): string[] =>
   ALL_RULES.map(({ id }) => id).filter((id) => !id.startsWith('mut:'));
 
-/** A question's link in its long form, or null if it has none. */
+/** Returns a question's `decidedBy` field with the string shorthand expanded, or null if the field is missing. */
 export const ruleLinkOf = ({ decidedBy }: Ask): RuleLink | null =>
   typeof decidedBy === 'string' ? { rule: decidedBy } : (decidedBy ?? null);
 
@@ -23,7 +23,10 @@ export function rulesSwitchedBy(name: string): string[] {
   return ALL_RULES.filter((rule) => switchesOf(rule).includes(id)).map((rule) => rule.id);
 }
 
-/** `steps` has the ids of the steps up to and including the question's own. */
+/**
+ * Validates a question's `decidedBy` field, and returns the problem or null. `steps` lists the ids of the steps that
+ * the field may refer to: the question's own step and all earlier ones.
+ */
 export function ruleLinkProblem(
   ask: Ask,
   path: FieldPath,

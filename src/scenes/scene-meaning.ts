@@ -21,7 +21,7 @@ import { steerLines } from './steer-lines.ts';
 
 type Problem = FieldProblem | null;
 
-/** Stubs of the referee's functions, so that a challenge's conditions can be parsed. */
+/** Stubs of the extra functions that a challenge's conditions may call, so that the conditions can be parsed. */
 const REFEREE = refereeFunctions(
   () => [],
   () => null,
@@ -169,8 +169,9 @@ const chipProblem = (text: Text, check: Check): string | null =>
     .find(Boolean) ?? null;
 
 /**
- * Checks a `try`. Its texts may use the names that are bound by the end of its step. With `from`, its console lines may
- * use only the names bound before that step (`atFork`), besides the try's own handles and bindings.
+ * Validates a step's interactive exercise (`try`). Its texts may use any variable that is bound by the end of the step.
+ * If the exercise rewinds to a step (`from`), its console lines may use only its own variables and those bound before
+ * that step, which `atFork` holds.
  */
 function tryWrong(tried: Try, path: FieldPath, check: Check, atFork = check): Problem {
   const words = check.apart();
@@ -186,8 +187,8 @@ function tryWrong(tried: Try, path: FieldPath, check: Check, atFork = check): Pr
   );
   const linesWrong = (list: readonly string[], place: FieldPath): Problem => {
     for (const [i, line] of list.entries()) {
-      // A line can be parsed now only if all names in it are handles. Other values are unknown until the scene is
-      // played.
+      // Parse the line only if all of its variables belong to handles, whose possible values are listed in the scene.
+      // The values of other variables are unknown until the scene is played.
       const isKnown = boundNames(line).every((name) => Object.hasOwn(firsts, name));
       const message =
         lines.text(line) ?? (isKnown ? lines.line(plainText(line, firsts), true) : null);
@@ -220,8 +221,8 @@ const circle = (name: string, other: string): string =>
       });
 
 /**
- * Checks a question. It is shown before its step is played, so it may use only names that earlier steps have bound.
- * Names that an option's `world` binds are visible only in that world.
+ * Validates a question. It is shown before its step is played, so it may use only variables that earlier steps have
+ * bound. Variables bound in an option's alternative script (`world`) are local to that script.
  */
 function askWrong(ask: Ask, path: FieldPath, check: Check): Problem {
   const wrong = at([...path, 'question'], check.text(ask.question));

@@ -1,4 +1,5 @@
-// A rule makes many decisions during a run. This file finds the one that a lesson's step is about.
+// The engine evaluates a rule many times in a run. This file finds the evaluation (decision) that a lesson step
+// explains.
 
 import type { Asked } from '../projections/topics/journal/search.ts';
 import type { Decision } from '../projections/topics/rules/decision.ts';
@@ -16,8 +17,9 @@ export const rulesSwitchedIn = (lines: readonly string[]): string[] =>
   });
 
 /**
- * Returns a link to the rule that an option's world switches off, or null if there is none. If the question links to
- * the same rule, the link asks for the opposite outcome, because that is what differs in this world.
+ * An answer option can have an alternative script (its world) in which that answer is right. Returns a reference to the
+ * rule that the script switches off, or null if there is none. If the question refers to the same rule, the expected
+ * outcome (`holds`) is inverted, because the rule decides the other way in that script.
  */
 export function worldLinkOf(ask: Ask, { script }: OtherWorld): RuleLink | null {
   const rules = rulesSwitchedIn(script.flatMap((step) => step.do));
@@ -29,14 +31,14 @@ export function worldLinkOf(ask: Ask, { script }: OtherWorld): RuleLink | null {
 
 interface Candidate {
   readonly decision: Decision;
-  /** What the decision was about, written like highlights. */
+  /** The key, Region or log entry that the decision concerns, in the syntax of a step's highlights: `key:ann`. */
   readonly subjects: readonly string[];
 }
 
 /**
- * Returns the linked rule's last decision during the step that the link names, or else during the last of `steps`. If
- * the decisions in that step differ in outcome or subject, it is unclear which is meant. The rule is then returned
- * without any values, because those of the wrong decision would mislead.
+ * Returns the last evaluation of `link.rule` during the step `link.step`, which defaults to the last of `steps`. If the
+ * evaluations in that step differ in outcome or subject, it is unclear which one the lesson means. The rule is then
+ * returned without any values, because values from the wrong evaluation would mislead.
  */
 export function stepDecision(asked: Asked, link: RuleLink, steps: readonly StepDone[]): Decision {
   const index = steps.findLastIndex(({ id }) => id === (link.step ?? id));
@@ -59,10 +61,13 @@ export function stepDecision(asked: Asked, link: RuleLink, steps: readonly StepD
     : ruleAlone(asked, link.rule);
 }
 
-/** A leader evaluates the commit rules repeatedly until an entry commits, so only their last outcome matters. */
+/**
+ * Whether this is one of Raft's commit rules. A leader evaluates them repeatedly until an entry commits, so only their
+ * last outcome matters.
+ */
 const isCommitRule = ({ rule }: RuleLink): boolean => rule.startsWith('raft/commit-');
 
-/** A lock stands for its key, and one store's copy of an entry stands for the entry. */
+/** Normalizes a highlight for comparison: `lock:ann` becomes `key:ann`, and `entry:s1/7` becomes `entry:7`. */
 const asSubject = (highlight: string): string =>
   highlight.replace(/^lock:/, 'key:').replace(/^entry:s\d+\//, 'entry:');
 
@@ -85,7 +90,7 @@ function candidatesIn(asked: Asked, record: JournalRecord, link: RuleLink): Cand
     });
 }
 
-/** The records between the ends of two steps, which are given in milliseconds. */
+/** Returns the records between `from` and `to`, which are the end times of two steps in milliseconds. */
 function recordsBetween({ world, records }: Asked, from: number, to: number): JournalRecord[] {
   const found: JournalRecord[] = [];
   for (let n = records.wholeFrom; n < world.records; n++) {

@@ -12,7 +12,7 @@ import type { ClusterEntry } from '../storage/cluster-list.ts';
 import type { Release } from '../storage/locks.ts';
 import type { RunningCluster } from './running-cluster.ts';
 
-/** The default seed is fixed, so that all students who open the same address see the same cluster. */
+/** The seed to use if the URL gives none. It is fixed, so that all students who open the URL see the same cluster. */
 const USUAL_SEED = 1;
 
 /**
@@ -38,7 +38,10 @@ export async function chooseTraffic(
   return { ...TRAFFIC_CLUSTER, name, seed: seed ?? USUAL_SEED, isTraffic: true };
 }
 
-/** Restarts the traffic that a reload's power cut has ended. Traffic that the visitor stopped stays stopped. */
+/**
+ * Restarts the traffic after a page reload, which the simulation treats as a power cut that stops every client. Traffic
+ * that the visitor had stopped is not restarted.
+ */
 export async function sendAgain(
   { running, outbox, left }: RunningCluster,
   { id, isTraffic }: ClusterEntry,

@@ -19,13 +19,16 @@ interface Cluster extends Rehearser {
 
 interface Keeping {
   readonly entry: ClusterEntry;
-  /** Opens the list and the session again, and creates them if they are gone. */
+  /** Reopens the cluster list and the session database, and recreates them if the browser has deleted them. */
   reconnect(): Promise<SessionDb>;
-  /** Stores and shows the cluster's row. */
+  /** Saves the cluster's entry in the cluster list, and shows it on the page. */
   keep(entry: ClusterEntry): Promise<void>;
 }
 
-/** Must be called inside `lab.serve`. If storing fails, this throws, and the cluster keeps running in memory. */
+/**
+ * Writes the running cluster back to the browser's databases. Call this inside `lab.serve`. If storing fails, it
+ * throws, and the cluster keeps running in memory.
+ */
 export async function storeAgain(
   cluster: Cluster,
   running: Running,
@@ -33,7 +36,7 @@ export async function storeAgain(
 ): Promise<void> {
   const { entry } = keeping;
   const surroundings = cluster.surroundings(running.readers);
-  // The recording goes first, because it is quick to store and is all that a reload needs.
+  // Store the recording before the disks. It is quick to write, and is enough to restore the cluster after a reload.
   const reconnect = async (): Promise<SessionDb> => {
     const session = await keeping.reconnect();
     if (!(await session.has(entry.generation)))
@@ -74,8 +77,9 @@ async function replay(cluster: Cluster, running: Running): Promise<Rehearsal> {
 }
 
 /**
- * Deletes the old generation. The live history's row first moves to the new generation, so that it keeps its name and
- * number, unless a switch to another history has already claimed that generation.
+ * Deletes the cluster's previous stored copy (its old generation). First, the live history's row is updated to point to
+ * the new generation, so that the history keeps its name and number. That update is skipped if another history's row
+ * already points there.
  */
 async function leaveGeneration(entry: ClusterEntry, session: SessionDb): Promise<void> {
   const shelf = storedShelf(entry.id);

@@ -1,6 +1,6 @@
-// Manages the histories of one cluster. One is live, and the others are stored on the cluster's shelf. A switch has
-// three steps: replay a separate copy of the cluster to the new moment, store both histories in one transaction, and
-// only then make the copy live. A failure in the first two steps changes nothing. (histories.md)
+// Manages the histories (alternative timelines) of one cluster. One is live, and the others are in storage (the shelf).
+// A switch replays a separate copy of the cluster to the new moment, stores both histories in one transaction, and only
+// then makes the copy live. A failure in the first two steps changes nothing. (histories.md)
 
 import { must } from '../../base/assert.ts';
 import { equalPlain } from '../../base/plain.ts';
@@ -40,11 +40,11 @@ import {
   type Shelf,
 } from './shelf.ts';
 
-/** A separate copy of the cluster that has been replayed to a destination, but is not live yet. */
+/** A separate copy of the cluster that has been replayed to a chosen moment, but has not replaced the live one yet. */
 export interface Draft {
   readonly conductor: Conductor;
   readonly dropped: readonly string[];
-  /** Calls `store`, and makes this draft the live history if that succeeds. Meanwhile the old one does not advance. */
+  /** Calls `store`, and makes this draft the live history if that succeeds. The current history is paused meanwhile. */
   enter<T>(store: () => Promise<Read<T>>): Promise<Read<T>>;
 }
 
@@ -97,8 +97,8 @@ export class Histories<D extends Draft = Draft> {
   }
 
   /**
-   * Updates the live history's stored row. If there is none, it creates one only if `always` is set. Call this before
-   * the cluster starts over.
+   * Saves the live history's current recording. A history that has never been saved is skipped, unless `always` is set.
+   * Call this before the cluster starts over.
    */
   async store(always = false): Promise<void> {
     const { live } = this.#host.generations();
@@ -109,7 +109,7 @@ export class Histories<D extends Draft = Draft> {
     if (row !== undefined) await this.#host.shelf('write', (shelf) => this.#storeLive(shelf, row));
   }
 
-  /** Creates a draft at a past moment of the live history. */
+  /** Creates a separate copy of the cluster by replaying the live history up to `cut`. */
   async draftAt(cut: Cut): Promise<Read<{ readonly draft: D }>> {
     const conductor = this.#host.conductor();
     const begins = conductor.recording().cluster.begins ?? 0;
@@ -124,7 +124,10 @@ export class Histories<D extends Draft = Draft> {
     return this.#host.draft({ recording: conductor.recording(), cut });
   }
 
-  /** Creates a draft at the present moment, on which the caller can try something out under the given edition. */
+  /**
+   * Creates a copy of the cluster in its current state, on which the caller can try commands without affecting the
+   * original. The copy continues with the given edition (version) of the engine.
+   */
   async draftOfNow(edition: number): Promise<D | null> {
     const made = await this.#host.draft({ recording: this.#host.conductor().recording() });
     if (!made.ok) return null;
@@ -132,7 +135,7 @@ export class Histories<D extends Draft = Draft> {
     return made.draft;
   }
 
-  /** Makes the draft live as a new history. */
+  /** Stores the draft as a new history that branches off the live one, and switches to it. */
   branch(
     draft: D,
     facts: Pick<NumberedHistory, 'name' | 'line'> & { readonly from: Micros },
@@ -268,7 +271,7 @@ export class Histories<D extends Draft = Draft> {
     });
   }
 
-  /** An empty name restores the default, such as `History 2`. */
+  /** Renames a history. An empty name restores the default, such as `History 2`. */
   rename(number: number, name: string): Promise<Read<unknown>> {
     return this.#host.shelf('write', async (shelf) => {
       const rows = await fixNumbers(shelf);
@@ -289,7 +292,7 @@ export class Histories<D extends Draft = Draft> {
       if (live.number === number) return historyIsLive();
       const found = rows.find((row) => row.number === number);
       if (found === undefined) return missing(number);
-      // Without a stored row, the live history could lose its number.
+      // Store the live history first if it has no row yet. Otherwise the deletion could change its number.
       if (!rows.some(({ key }) => key === live.key)) await this.#storeLive(shelf, live);
       await removeFrom(shelf, found.key);
       return { ok: true };
@@ -311,7 +314,7 @@ export class Histories<D extends Draft = Draft> {
       : damaged(read.reason);
   }
 
-  /** Carries out a console line, and says what happened. */
+  /** Executes a console command about histories, and returns the text of its answer. */
   async run(request: HistoryRequest): Promise<Read<{ readonly text: string }>> {
     switch (request.type) {
       case 'list':
@@ -339,7 +342,7 @@ export class Histories<D extends Draft = Draft> {
 
 const LINE_MAX = 60;
 
-/** A command's line, short enough for a list. */
+/** Formats a command as a console line, truncated to fit in a list. */
 export function shortLine(command: Command): string {
   const line = printCommand(command);
   return clipped(line, LINE_MAX);

@@ -1,4 +1,4 @@
-// The console's verbs for settings, the seed, and rules that are switched off or written.
+// The console commands that change settings, reseed the simulation, and switch off or replace a rule of the engine.
 
 import { closestWord } from '../../base/closest-word.ts';
 import { oneLine } from '../../base/flat-rule.ts';

@@ -1,4 +1,4 @@
-// One change to a recording: which changes are possible, and what each does to the recording.
+// Validates and applies the change that What if makes to a recording, such as removing or moving a command.
 
 import { must } from '../../base/assert.ts';
 import { t } from '../../language/translate.ts';
@@ -15,7 +15,7 @@ import { brokenName } from '../../projections/topics/rules/mutation-words.ts';
 import { ruleIdOf } from '../../sim/broken-rules.ts';
 
 export interface RecordedAction extends TimedCommand {
-  /** Identifies the action: the index of its first command that the visitor asked for. */
+  /** The index in the recording of the action's first command, skipping its setup and an enclosing `begin`. */
   readonly index: number;
   readonly asked: readonly Command[];
 }
@@ -42,13 +42,14 @@ export const changedCommand = (
   { index }: Pick<CommandChange, 'index'>,
 ): RecordedAction => must(actionAt(recording, index), `command ${index + 1}`);
 
-/** The indexes of the recorded commands that the change is about. */
+/** Returns the indexes of the recorded commands that the change removes, moves or modifies. */
 export const changedPart = ({ commands }: Recording, change: Change): number[] =>
   change.type === 'rule-off' ? [] : ownPartOf(commands, change.index);
 
 /**
- * Returns the time span around `at` into which the action at `index` cannot be moved, or null if `at` is allowed. An
- * action cannot interrupt the setup commands of another action, or come before its own setup.
+ * Checks whether the action at `index` can be moved to the time `at`. Returns null if so, or else the forbidden time
+ * span around `at`. Loom prepares some actions with setup commands. An action can neither interrupt another action's
+ * setup nor come before its own.
  */
 export function closedAround(
   { commands }: Recording,
@@ -64,7 +65,7 @@ export function closedAround(
   return from < next && from !== own.from ? { from: timeOf(from), to: timeOf(to - 1) } : null;
 }
 
-/** The step at which a command kills a client; null for any other command. */
+/** Returns the commit step at which a `kill-at` command kills its client, or null for any other command. */
 export const stepOf = (command: Command): CommitStep | null =>
   command.type === 'kill-at' ? command.step : null;
 
@@ -89,7 +90,7 @@ function ruleChangeProblem({ commands, end }: Recording, { rule, at }: RuleChang
     : null;
 }
 
-/** Why the change cannot be made; null if it can. */
+/** Returns a message that explains why the change cannot be made, or null if it can. */
 export function changeProblem(recording: Recording, change: Change): string | null {
   if (change.type === 'rule-off') return ruleChangeProblem(recording, change);
   const { commands, end } = recording;
@@ -124,7 +125,7 @@ export function changeProblem(recording: Recording, change: Change): string | nu
   return null;
 }
 
-/** The commands that a changed history gives in place of recorded ones, by their index. */
+/** Maps the index of a recorded command to the commands that replace it in the changed history. */
 export type Replaced = ReadonlyMap<number, readonly TimedCommand[]>;
 
 export const commandsWith = (
@@ -136,8 +137,8 @@ export const commandsWith = (
   );
 
 /**
- * Runs the recording with the change. A removed action keeps its setup, because later actions rely on it. All reported
- * command indexes refer to the original `recording`.
+ * Replays the recording with the change applied. If an action is removed, the setup commands that prepared it still
+ * run, because later actions rely on them. All reported command indexes refer to the original `recording`.
  */
 export async function runChanged(
   recording: Recording,
@@ -169,11 +170,11 @@ export async function runChanged(
   return { ...rebased, dropped };
 }
 
-/** The instant before which both histories are the same. */
+/** Returns the time at which the changed history diverges from the original. */
 export function forkOf(recording: Recording, change: Change): Micros {
   if (change.type === 'rule-off') {
-    // A setup must not be interrupted, so the rule is switched off just before it. If the run begins with that setup,
-    // the rule is switched off at its end instead.
+    // The requested time may fall among the setup commands that prepare an action, which must not be interrupted. In
+    // that case, switch the rule off just before them, or at their end if the run begins with them.
     const setup = closedAround(recording, recording.commands.length, change.at);
     return setup === null ? change.at : setup.from > 0 ? setup.from - 1 : setup.to;
   }
@@ -181,7 +182,7 @@ export function forkOf(recording: Recording, change: Change): Micros {
   return change.type === 'move' ? Math.min(at, change.at) : at;
 }
 
-/** One line for each action, with the number that `what-if` and `--without` take. */
+/** Lists the recording's actions, one per line, each with the number that selects it in `what-if` and `--without`. */
 export const numberedCommands = (recording: Recording): string[] =>
   actionsIn(recording).map(
     (action) =>

@@ -1,4 +1,4 @@
-// A detective's case: a confirmed transfer has left no trace. Which rule did the stores not follow?
+// A challenge in which a confirmed transfer is lost, and the student must work out which rule the stores ignored.
 
 import { defineScene } from '../../scenes/scene-format.ts';
 

@@ -1,4 +1,5 @@
-// A client far from the leader reads in three ways. Only a stale read stays in its zone, up to the safe timestamp.
+// Compares leader, follower and stale reads by a client far from the leader. Only a stale read avoids contacting the
+// leader, provided that it reads at or before the follower's safe timestamp.
 
 import { defineScene, type HandleSource } from '../../scenes/scene-format.ts';
 
@@ -11,7 +12,7 @@ const took = (op: number): string => `op(${op}).at - op(${op}).started`;
 const servedByS3 = (op: number): string =>
   `op(${op}).ok && op(${op}).to == 's3' && op(${op}).attempts == 1`;
 
-/** A handle that sets the read's age in steps of half a second, from `oldest` seconds ago to now. */
+/** Creates a draggable control for the stale read's age, from `oldest` seconds ago to now in half-second steps. */
 const readAgo = (start: number, oldest: number): HandleSource => ({
   name: '$ago',
   on: 'read',

@@ -20,7 +20,7 @@ const LINKS = DISTANCES.flatMap(([a, b, ms]) => [
   { latency: { from: a, to: b, ms } },
   { latency: { from: b, to: a, ms } },
 ]);
-/** The milliseconds that the leader, S1, took to commit its newest proposal. `COMMITTED_AFTER` rounds them down. */
+/** An expression for the time, in milliseconds, that the leader S1 took to commit its latest proposal. */
 const TOOK =
   "(last('raft/committed', e => e.node == 's1').t - last('raftstore/proposed', e => e.node == 's1').t)";
 const COMMITTED_AFTER = `${TOOK} - ${TOOK} % 1`;

@@ -3,11 +3,17 @@
 import { defineScene } from '../../scenes/scene-format.ts';
 import { ALL_DONE, linesOf, RACE_IN_BANK, startOfC2, WAIT_FOR_C2 } from './race-setup.ts';
 
-/** Resets the balances. If `name` starts with `setup` or `reset`, the race figure begins a new round. */
+/**
+ * Returns the console lines that reset all balances to 100, in a transaction called `name`. The lesson's figure begins
+ * a new round of the race at each transaction whose name starts with `setup` or `reset`.
+ */
 const refill = (name: string): string[] =>
   linesOf('c1', [`begin as ${name}`, 'put ann 100', 'put bob 100', 'put joe 100', 'commit']);
 
-/** A condition that holds from 100 ms after the refill's commit, `op`, ends. By then c1 has begun its transfer. */
+/**
+ * Returns a condition that becomes true 100 ms after operation `op` ends. Callers pass the commit that resets the
+ * balances, so that the step ends just after c1 has begun its transfer.
+ */
 const soonAfter = (op: number): string => `op(${op}).ended && now >= op(${op}).at + 100`;
 
 const SETTLED = `${ALL_DONE} && locks().length == 0`;
@@ -30,7 +36,7 @@ export const txnLockFirst = defineScene({
   ...RACE_IN_BANK,
   cluster: {
     ...RACE_IN_BANK.cluster,
-    // The many versions must not split the Region, or later rounds would be slower than earlier ones.
+    // Each round writes more MVCC versions. Raise the split limits, because a split would slow down later rounds.
     config: {
       ...RACE_IN_BANK.cluster.config,
       'coprocessor.region-max-keys': 1000,

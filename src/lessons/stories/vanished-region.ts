@@ -1,4 +1,4 @@
-// The leader of a merge's source keeps trusting its lease, although the other stores have finished the merge.
+// A leader keeps serving reads under its lease, although the other stores have merged its Region into another one.
 
 import { STILL_PD, type TrueStory } from './true-story.ts';
 

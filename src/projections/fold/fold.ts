@@ -1,5 +1,5 @@
-// Applies one journal record to a world. A world changes only through records, each applied once and in journal order.
-// Folds store facts, and never produce text for the reader.
+// Applies (folds) one journal record to a `World`, the cluster state that the page displays. A world changes only
+// through records, each applied once and in journal order. The handlers store facts, never text for the reader.
 
 import { AssertionFailed } from '../../base/assert.ts';
 import { isSetup } from '../../sim/mark.ts';
@@ -118,7 +118,7 @@ const inNode: Fold<Exclude<EventOf<`node/${string}`>, EventOf<'node/rule-asked'>
   event,
 ) => foldNode(world, at, event);
 
-/** Folds the events in which a node loses its memory. */
+/** Handles the events in which a node dies and loses its in-memory state. */
 const inLostNode: Fold<EventOf<'node/killed' | 'node/destroyed' | 'node/panicked'>> = (
   world,
   at,
@@ -158,7 +158,7 @@ const inVote: Fold<EventOf<`raft/${string}`>> = (world, at, { node }, event) => 
 const inReplica: Fold<EventOf<`raftstore/${string}`>> = (world, at, { node }, event) =>
   foldRaftstore(world, at, node, event);
 
-/** Folds the events that change a replica and may also advance a merge. */
+/** Handles the events that change a replica's state and may also affect a Region merge. */
 const inMerge: Fold<EventOf<`raftstore/${string}`>> = (world, at, { node }, event) => {
   foldMerge(world, at, node, event);
   foldRaftstore(world, at, node, event);
@@ -203,7 +203,7 @@ const inPd: Fold<EventOf<`pd/${string}`>> = (world, at, { node }, event) => {
   foldTimestamps(world, event);
 };
 
-/** A new event does not compile until it has an entry here, or a place in ignored.ts. */
+/** The handler for each event type. The compiler requires every event type to be listed here or in ignored.ts. */
 const FOLDS: {
   readonly [Type in Exclude<LoomEvent['type'], IgnoredEvent | 'command/given'>]: Fold<
     EventOf<Type>
@@ -437,10 +437,13 @@ const FOLDS: {
   'pd/region-answered': (world, at, _id, { to }) => foldLookup(world, at, to),
 };
 
-/** Each fold takes the event type that it is listed under. The compiler cannot see that in a lookup, hence the cast. */
+/**
+ * `FOLDS` as a map. The cast is needed because the compiler cannot tell that a handler looked up by an event's type
+ * accepts that event.
+ */
 const BY_TYPE = new Map(Object.entries(FOLDS)) as ReadonlyMap<string, Fold<LoomEvent>>;
 
-/** Keeps track of the settings, and of the rules that are written or switched off. */
+/** Applies a command that changes a setting, switches a rule off or on, or replaces a rule with a student's version. */
 function foldRules(world: Own<World>, command: Command): void {
   if (command.type === 'config-set')
     world.settings = { ...world.settings, [command.name]: command.value };

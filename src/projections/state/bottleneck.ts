@@ -2,7 +2,7 @@
 
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 
-/** A store whose processor is busy for this share of the time is at its limit. */
+/** The CPU utilization at which a store counts as saturated. */
 export const FULL = 0.9;
 
 export type Limit = Readonly<
@@ -24,7 +24,7 @@ export type Limit = Readonly<
   | { type: 'replicas-full'; region: RegionId }
   /** All working stores are at or near their limit. With `copying`, every write is also replicated to all of them. */
   | { type: 'copying' | 'all-full' }
-  /** The busiest store is full, and the least busy one has room. */
+  /** The load is unbalanced: the busiest store is saturated, while the least busy one has spare capacity. */
   | { type: 'uneven'; most: StoreShare; least: StoreShare }
   /** The counters show no cause. For example, slow links or disks can limit a load while no processor is busy. */
   | { type: 'unexplained' }
@@ -66,15 +66,15 @@ export interface Bottleneck extends Reading {
 
 /** The state that carries over from one second's diagnosis to the next. It is replaced, never mutated. */
 export interface LoadVerdict {
-  /** The diagnosis on the screen. It stays while newer ones say much the same. */
+  /** The diagnosis that is displayed. It is kept as long as newer diagnoses roughly agree with it. */
   readonly held: Bottleneck;
   /** For how many seconds in a row the new diagnosis has disagreed with `held`. */
   readonly doubts: number;
-  /** When the diagnosis was last an outage. */
+  /** The last time at which an outage was diagnosed. */
   readonly outageAt: Micros;
   /**
-   * `last` is the latest conclusive diagnosis that was shown. `before` is the one from before the visitor last changed
-   * the cluster. It is null if the loads asked for a different rate then.
+   * `last` is the latest conclusive diagnosis that was displayed. `before` is the value that `last` had when the
+   * visitor last changed the cluster, and serves as a baseline. It is null if the requested rate was different then.
    */
   readonly last: Bottleneck | null;
   readonly before: Bottleneck | null;

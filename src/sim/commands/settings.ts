@@ -24,7 +24,7 @@ export type SettingsCommand =
       readonly on: boolean;
       readonly missed?: Missed;
     }
-  /** Makes every node decide by this expression in place of one of TiKV's rules. Null restores TiKV's rule. */
+  /** Replaces one of TiKV's rules with the expression `text` on every node. If `text` is null, restores the rule. */
   | {
       readonly type: 'write-rule';
       readonly rule: string;
@@ -40,10 +40,10 @@ export type SettingsCommand =
     }
   /** Reseeds every random stream. Values that were already drawn, such as a timeout or a delay, do not change. */
   | { readonly type: 'reseed'; readonly seed: number; readonly missed?: Missed }
-  /** Every node follows the rules of this edition from now on. The conductor gives this command by itself. */
+  /** Switches every node to a newer edition (version) of the engine's rules. Loom issues this command automatically. */
   | { readonly type: 'upgrade'; readonly edition: number; readonly missed?: Missed };
 
-/** Settings that PD keeps. */
+/** Matches the names of the settings that are stored in PD. */
 const OF_PD = /^(replication|schedule)\./;
 
 export const settings: CommandTable<SettingsCommand> = {

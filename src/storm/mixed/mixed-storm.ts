@@ -1,5 +1,5 @@
-// A mixed storm draws its clients, faults and settings from its seed. After the faults end, it checks that the cluster
-// makes progress again.
+// A mixed storm is a fault-injection test whose clients, faults and settings are chosen at random from its seed. After
+// the faults end, it checks that the cluster makes progress again.
 
 import { between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
 import { openOperations, storesOf } from '../../projections/topics/cluster/questions.ts';
@@ -71,12 +71,15 @@ const STEPS: Readonly<Record<Chapter, Record<'frequent' | 'rare', readonly Step[
   },
 };
 
-/** Bugs also show up as a fault ends, so some targets get a second strike (an encore) this long before the end. */
+/**
+ * How long before a fault ends its target may get a second fault (an encore). This exposes bugs that appear only around
+ * the end of a fault.
+ */
 const ENCORE_BEFORE: Micros = 50_000;
 
 /**
- * These actions cut links. They are used just before held messages are released, because a late message does the most
- * harm when its sender cannot receive the answers.
+ * Whether the action cuts network links. Such actions are used just before held messages are released, because a late
+ * message does the most harm when its sender cannot receive the answers.
  */
 const isCut = (action: Action): boolean =>
   ['partitions', 'cut-links', 'cut-off-leaders'].includes(action);
@@ -88,7 +91,10 @@ const RETRY_WITHIN: Micros = 2_500_000;
 
 const KEYS = ['a', 'b', 'c', 'd', 'e', 'f'];
 
-/** The limit on a storm's records. It is several times what the busiest storm needs, and takes seconds to reach. */
+/**
+ * Returns the maximum number of journal records that a storm may produce. The limit is several times what the busiest
+ * storm needs, yet a runaway storm reaches it within seconds.
+ */
 const recordsMax = ({ seconds }: Mix): number => 200_000 + seconds * 10_000;
 
 /** Runs the seed's storm, but skips the replay that checks its recording. */
@@ -122,30 +128,30 @@ export class SwarmStorm implements StormKind {
   readonly #mix: Mix;
   readonly #rng: Rng;
   readonly #strikes = new Strikes();
-  /** Null in a storm without transactions. */
+  /** Drives the clients that run bank transactions. It is null in a storm without transactions. */
   readonly #tellers: Tellers | null;
-  /** Null unless the storm drew `shrinking-regions`. */
+  /** Removes voters until a Region has only one. It is null unless the mix includes `shrinking-regions`. */
   readonly #shrinks: Shrinks | null;
-  /** Null unless the storm drew `merges`. */
+  /** Keeps splitting and merging Regions. It is null unless the mix includes `merges`. */
   readonly #merges: Merges | null;
-  /** Null unless the storm drew `pd-comebacks`. */
+  /** Cuts off PD's leader until another member takes over. It is null unless the mix includes `pd-comebacks`. */
   readonly #comebacks: Comebacks | null;
-  /** Null unless the storm drew `lost-majority`. */
+  /** Kills a majority for good, then runs unsafe recovery. It is null unless the mix includes `lost-majority`. */
   readonly #disaster: Disaster | null;
-  /** Null unless the storm drew `replaced-stores`. */
+  /** Replaces the stores while one of them is away. It is null unless the mix includes `replaced-stores`. */
   readonly #replacement: Replacement | null;
-  /** Null unless the storm drew `lasting-full-disk`. */
+  /** The store whose disk stays almost full. It is null unless the mix includes `lasting-full-disk`. */
   readonly #full: NodeId | null;
-  /** Null unless the storm has `resolved-ts`. */
+  /** Sends stale reads, and checks that safe-ts catches up. It is null unless the mix includes `resolved-ts`. */
   readonly #staleReads: StaleReads | null;
-  /** Null unless the storm has `traffic`. */
+  /** Keeps the stores busy with varying traffic. It is null unless the mix includes `traffic`. */
   readonly #busy: BusyStores | null;
   readonly #raw: Nemesis;
   readonly #rawClients: readonly NodeId[];
   readonly #replicaReads = new ReplicaReads();
   readonly #misrouted: Breach[] = [];
   readonly #lost: NodeId[] = [];
-  /** Null until the clients have started. */
+  /** The time at which fault injection ends. It is null until the clients have started. */
   #endsAt: Micros | null = null;
   #strikeAt: Micros = 0;
   #struckAt: Micros = 0;
@@ -155,7 +161,9 @@ export class SwarmStorm implements StormKind {
     readonly actions: readonly Action[];
   }[] = [];
   #hounded: { readonly context: FaultContext; readonly until: Micros } | null = null;
-  /** New faults last at least until this time. `#hound` sets it so that they can last until the client gives up. */
+  /**
+   * The earliest time at which a new fault may end. `#hound` raises it so that faults can outlast a client's retries.
+   */
   #noEndBefore: Micros = 0;
   #calmSince: Micros = 0;
 
@@ -173,7 +181,7 @@ export class SwarmStorm implements StormKind {
     this.#busy = this.#has('traffic') ? new BusyStores(seed, `c${clients}`) : null;
     const full = storeNode(between(newRng(seed, 'full disk'), 1, stores));
     this.#full = this.#has('lasting-full-disk') ? full : null;
-    // Use the profile `elections` for follower reads, because it also sends reads to followers.
+    // To test follower reads, use the `elections` profile, whose clients send some of their reads to followers.
     this.#raw = {
       ...newNemesis(seed, this.#has('follower-reads') ? 'elections' : 'calm'),
       keys: KEYS,
@@ -243,8 +251,8 @@ export class SwarmStorm implements StormKind {
     for (const node of this.#lost)
       if (world.nodes[node]?.status !== 'down') await conductor.give({ type: 'kill', node });
     storm.breaches.push(...this.#misrouted.splice(0));
-    // An unsafe recovery may lose a payment, which excuses a wrong total. That can be checked only on the final disks,
-    // so after a recovery, wrong totals are not reported until the end.
+    // An unsafe recovery may legitimately lose a payment, and so change the bank's total. Only the final state of the
+    // disks shows whether it did, so after a recovery, wrong totals are not reported until the storm ends.
     if (this.#disaster?.hasRecovered !== true)
       storm.breaches.push(...(this.#tellers?.wrong.splice(0) ?? []));
   }
@@ -253,7 +261,7 @@ export class SwarmStorm implements StormKind {
     const { conductor, world } = storm;
     const rng = this.#rng;
     const strikes = this.#strikes;
-    // A strike that is due waits for one of the wanted steps. If none occurs within `pace`, it happens anyway.
+    // Inject faults if an awaited protocol step has occurred, or if the next injection is overdue by `pace`.
     if (reached !== null || conductor.now >= this.#strikeAt + this.#mix.pace)
       await this.#strike(storm, this.#contextAt(world, reached));
     const due = this.#encores.filter(({ at }) => conductor.now >= at - ENCORE_BEFORE);
@@ -268,8 +276,8 @@ export class SwarmStorm implements StormKind {
   }
 
   /**
-   * Forces a client to retry a prewrite, and strikes again during the retry. Returns true while this is in progress, so
-   * that the caller holds back its ordinary strikes.
+   * Forces a client to retry a prewrite, and injects more faults during the retry. Returns true while this is in
+   * progress, so that the caller postpones its regular faults.
    */
   async #hound(storm: Storm, reached: JournalRecord | null): Promise<boolean> {
     const { conductor, world } = storm;
@@ -327,7 +335,7 @@ export class SwarmStorm implements StormKind {
       const at = lasts === undefined ? this.#later(storm) : conductor.now + lasts;
       for (const command of end) this.#strikes.endAt(at, null, command);
       if (lasts !== undefined) {
-        // This fault has a fixed duration, and other faults could cut it short. So the next strike waits for its end.
+        // This fault has a fixed duration. Other faults could cut it short, so postpone the next ones until it ends.
         this.#encores.push({ at, context, actions: actions.filter(isCut) });
         this.#strikeAt = this.#struckAt = at;
         return;
@@ -343,8 +351,8 @@ export class SwarmStorm implements StormKind {
   }
 
   /**
-   * Picks the targets of a strike. It prefers the node that took the step, the step's Region, and a client that is
-   * waiting for that node.
+   * Picks the store, Region and client that the next faults will target. It prefers the node and the Region of the
+   * triggering record (`step`), and a client that is waiting for that node.
    */
   #contextAt(world: World, step: JournalRecord | null): FaultContext {
     const rng = this.#rng;
@@ -412,7 +420,9 @@ function regionOf(step: JournalRecord | null): number | null {
   return typeof named === 'number' ? named : null;
 }
 
-/** Null if the storm drew no transactions. */
+/**
+ * Returns the transaction modes and workload settings of the bank's clients, or null if the mix has no transactions.
+ */
 function habitsOf({ drawn, stores }: Mix): Habits | null {
   const has = (name: IngredientName) => drawn.includes(name);
   const optimistic: TxnMode[] = [

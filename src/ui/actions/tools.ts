@@ -41,12 +41,12 @@ export async function runLine(
   return { said, answer };
 }
 
-/** A longer answer does not fit in a notice, so it appears only in the palette. */
+/** The maximum length of a console answer that is shown as a notice. Longer ones appear only in the command palette. */
 const LONGEST_ANSWER = 200;
 
 function needsNotice(answer: RunAnswer, said: SaidLine): boolean {
   if (!answer.ok) return true;
-  // A notice would only repeat the verdict of the figure that has just opened.
+  // The command has opened a figure whose caption already gives the answer, so a notice would be redundant.
   if (answer.kind === 'text' && answer.look?.type === 'figure' && isOnBench(routeNow()))
     return false;
   return (

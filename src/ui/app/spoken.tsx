@@ -46,7 +46,7 @@ function tell(world: World, _now: Micros, region: RegionId) {
   };
 }
 
-/** Thousands of messages can be in flight, so the list is limited to the oldest ones. */
+/** The maximum number of in-flight messages to list. There can be thousands, so only the oldest are listed. */
 const MOST_MESSAGES = 40;
 
 function inFlight(world: World, now: Micros): string[] {
@@ -70,7 +70,8 @@ export const Spoken = memo(function Spoken() {
   const told = useModel(tell);
   const isInScene = useInScene();
   const isVisitors = useVisitorActs();
-  // The first screen, Present and a lesson's script announce their own words.
+  // Skip the headline on the first screen, in presentation mode and during a lesson's script. Each of those announces
+  // its own text to screen readers.
   const hasHeadline = useRoute((route) => !route.present && (isInScene || isOnBench(route)));
   return (
     <section className="unseen" aria-label={t('The cluster in words')}>
@@ -88,7 +89,9 @@ export const Spoken = memo(function Spoken() {
   );
 });
 
-/** The messages change constantly. They have their own component so that the other lists do not render with them. */
+/**
+ * Lists the messages in flight. It is a separate component so that its frequent updates do not rerender other lists.
+ */
 function Messages() {
   const { playing } = useSessionState();
   return <ul aria-label={t('Messages in flight')}>{playing ? <Sampled /> : <Exact />}</ul>;
@@ -100,7 +103,9 @@ const Exact = () => items(useModel(inFlight));
 
 const SAMPLE_EVERY_MS = 1000;
 
-/** Updates the list only once a second. A screen reader cannot keep up with twelve changes a second. */
+/**
+ * Renders the messages in flight while time runs. It updates only once a second, so that a screen reader can keep up.
+ */
 function Sampled() {
   const { source } = useLive();
   const [messages, setMessages] = useState(() => inFlight(source.world, source.shownAt()));

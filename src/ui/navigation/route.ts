@@ -1,9 +1,9 @@
-// The route: which screen the page shows, and what lies over it. `address.ts` reads and writes it as an address.
+// A route describes which screen and overlays the page shows. `address.ts` converts routes to and from URLs.
 
 import type { TraceSubject } from '../../projections/explanations/why/traced.ts';
 import type { ViewAddress } from '../../projections/pictures/views/names.ts';
 
-/** The page `hand-ins` is the gradebook, opened on individual challenges. */
+/** The pages for teachers. `hand-ins` is the gradebook, opened at the submissions for individual challenges. */
 export const TEACHERS_PAGES = [
   'run-sheet',
   'handouts',
@@ -24,7 +24,9 @@ export interface Place {
 
 export const SAY_MAX = 200;
 
-/** The screens of the visitor's own cluster. `moment` is an `#m=` link that has not been followed yet. */
+/**
+ * The screens that show the visitor's own cluster. `moment` is a link to a recorded run (`#m=`) that is yet to load.
+ */
 export type ClusterScreen =
   | { readonly screen: 'first'; readonly moment?: string | undefined }
   | {
@@ -40,19 +42,22 @@ export type ClusterScreen =
 
 type Screen =
   | ClusterScreen
-  /** `fold` is the id of the chapter whose “Go deeper” is open. */
+  /** The course overview. `fold` is the id of the chapter whose “Go deeper” section is expanded. */
   | { readonly screen: 'course'; readonly fold?: string | undefined }
   | { readonly screen: 'operators' }
-  /** `plan` is the id of the plan on the run sheet. */
+  /** The pages for teachers. `plan` is the id of the teaching plan that the `run-sheet` page shows. */
   | {
       readonly screen: 'teachers';
       readonly page?: TeachersPage | undefined;
       readonly plan?: string | undefined;
     }
   | { readonly screen: 'editor' }
-  /** `source` is a scene's name, the path of its file, or its `#s=` link. */
+  /** A lesson or a challenge. `source` is the scene's name, the path of its file, or its `#s=` link. */
   | { readonly screen: 'scene'; readonly source: string; readonly place?: Place | undefined }
-  /** `link` is an `#x=` link that carries the exercise, and `answer` a rule to offer in its editor. */
+  /**
+   * An exercise in which the student writes a rule. `link` is an `#x=` link that contains the exercise, and `answer` is
+   * the text of a rule to offer in the editor.
+   */
   | {
       readonly screen: 'rule';
       readonly name: string;
@@ -61,7 +66,10 @@ type Screen =
     }
   /** `source` is an experiment's name, the path of its file, or its `#e=` link. */
   | { readonly screen: 'experiment'; readonly source: string }
-  /** `link` is the run's `#m=` link. A run that is too long for a link exists only in this tab's memory. */
+  /**
+   * Shows how likely an outcome of a run is. `link` is the `#m=` link that encodes the run. A run that is too long for
+   * a link exists only in this tab's memory.
+   */
   | {
       readonly screen: 'odds';
       readonly outcome?: string | undefined;
@@ -69,23 +77,23 @@ type Screen =
     }
   /** Shows one run from a chart in the workbench. `from` is the chart's route. The run exists only in memory. */
   | { readonly screen: 'watch'; readonly from: Route }
-  /** `body` is the encoded assignment, which follows `#a=`. */
+  /** An assignment. `body` is its encoded form, which follows `#a=` in the URL. */
   | { readonly screen: 'assignment'; readonly body: string }
-  /** `task` is the task's key, such as `lesson:elect`. */
+  /** One task of an assignment. `task` is the task's key, such as `lesson:elect`. */
   | { readonly screen: 'task'; readonly body: string; readonly task: string }
   /**
-   * A challenge's hand-in (`#m=`), or the work for an assignment (`#w=`). `query` holds the hand-in's parameters
-   * exactly as they appear in the student's link.
+   * A student's submission for a challenge (`hand-in`, `#m=`) or for an assignment (`work`, `#w=`). `query` holds the
+   * submission's parameters exactly as they appear in the student's link.
    */
   | { readonly screen: 'hand-in' | 'work'; readonly query: string; readonly link: string }
-  /** A hand-in opened from a teacher's table, or from a file if `table` is unset. It exists only in memory. */
+  /** A student's submitted run, opened from a teacher's table or, without `table`, a file. It exists only in memory. */
   | { readonly screen: 'run'; readonly table?: 'hand-ins' | 'gradebook' | undefined };
 
 /** The overlays that can cover a screen. Each has its own entry in the browser's history, so that Back closes it. */
 export interface Layers {
   /** A place in the manual, such as `views.md#keyboard`. An empty string lets Help choose where to open. */
   readonly help?: string | undefined;
-  /** The number of the operation that Why explains. */
+  /** The number of the client operation that the Why overlay explains. */
   readonly why?: number | undefined;
   /**
    * The change that What if explores: the number of a command (counted from 1), or a rule to switch off at a time in
@@ -94,12 +102,12 @@ export interface Layers {
   readonly whatIf?: number | { readonly rule: string; readonly at: number } | undefined;
 }
 
-/** Other ways to draw the same screen. */
+/** Options that change how a screen is displayed. */
 export interface Modes {
   readonly present?: boolean | undefined;
-  /** The scene is shown in the workbench. */
+  /** Whether the open lesson is shown inside the workbench. */
   readonly tools?: boolean | undefined;
-  /** The selected step in Why, counted from 1. It is ignored while Why is closed. */
+  /** The selected step of the Why overlay's explanation, counted from 1. It is ignored while the overlay is closed. */
   readonly whyStep?: number | undefined;
   /**
    * The operation or transaction that the side panel explains and the view `trace` draws. Only the workbench uses it.

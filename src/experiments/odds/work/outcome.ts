@@ -17,8 +17,8 @@ import type { ClientRequest } from '../../../tikv/client/request.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 
 /**
- * The Region's first election at or after `since` has several candidates and no winner. `term` is that election's term
- * in the original run.
+ * The outcome of a split vote: the Region's first election at or after `since` has several candidates and no winner.
+ * `term` is that election's term in the original run.
  */
 export interface Vote {
   readonly kind: 'split-vote';
@@ -27,15 +27,18 @@ export interface Vote {
   readonly since: Micros;
 }
 
-/** `store` is the first leader that the Region elects at or after `since`. In the original run, it wins `term`. */
+/**
+ * The outcome in which `store` wins: it is the first leader that the Region elects at or after `since`. `term` is the
+ * term that it won in the original run.
+ */
 export interface Win extends Omit<Vote, 'kind'> {
   readonly kind: 'elected';
   readonly store: NodeId;
 }
 
 /**
- * A client operation fails. Another run may number its operations differently, so the operation is identified by the
- * time of its request (`at`) and its position among the requests of that instant (`rank`).
+ * The outcome in which a client operation fails. Another run may number its operations differently, so the operation is
+ * identified by the time of its request (`at`) and its position among the requests of that instant (`rank`).
  */
 export interface Operation {
   readonly kind: 'failed-op';
@@ -49,7 +52,7 @@ export type Outcome =
   | Vote
   | Win
   | Operation
-  /** Without a name, any invariant counts. */
+  /** The invariant called `name` is violated. If `name` is null, a violation of any invariant counts. */
   | { readonly kind: 'broken-rule'; readonly name: string | null }
   | { readonly kind: 'condition'; readonly text: string; readonly expression: Expression };
 
@@ -109,7 +112,10 @@ function readUnbrokenRule(name: string | null): Read<Candidate> {
   );
 }
 
-/** Adds the function `broken`, so that a condition can test for violated invariants, as a challenge's goal can. */
+/**
+ * Returns the names and functions that a condition may use. Besides the usual ones, it includes the function `broken`,
+ * which tests whether an invariant has been violated.
+ */
 export function conditionVocabulary(
   seen: Seen,
   verdicts: () => readonly InvariantStatus[],

@@ -6,7 +6,7 @@ import type { KeySpace } from '../../../tikv/raftstore/key-space.ts';
 import type { MemberRole } from '../../topics/cluster/pd-group.ts';
 import type { NodeStatus } from '../../state/cluster.ts';
 
-/** Each tone has one color everywhere in the picture. */
+/** A semantic color. Each tone is drawn in the same color everywhere in the picture. */
 export type Tone = 'plain' | 'replication' | 'election' | 'lock' | 'commit' | 'fault';
 
 export interface KeyName {
@@ -35,10 +35,10 @@ export type KeyState =
   | 'committed'
   /** A write was just rolled back, or was cut from this replica's log. */
   | 'undone'
-  /** The World no longer knows what this replica holds. */
+  /** The value is unknown, because the projection no longer has this replica's data for the key. */
   | 'not-kept';
 
-/** A key as one replica has it. */
+/** The state and value of a key on one replica. */
 export interface HeldKey {
   readonly state: KeyState;
   /** The applied value. It is null if there is none. */
@@ -48,21 +48,21 @@ export interface HeldKey {
   readonly lock?: { readonly startTs: number; readonly isPrimary: boolean };
 }
 
-/** What one transaction has left on a key of one replica. */
+/** A caption that describes a transaction's lock, commit record or rollback record on one replica's copy of a key. */
 export interface SmallPrint {
   readonly kind: 'lock' | 'none' | 'commit' | 'rollback';
   /** The key was rolled back without ever having been locked. */
   readonly wasMissing?: boolean;
-  /** The alternative wordings of each line, the longest first. */
+  /** The caption's lines. Each is a list of alternative wordings, from longest to shortest. */
   readonly lines: readonly (readonly string[])[];
 }
 
-/** A state in a word or two, such as “no leader” under a Region's name or “disk full” in a store's head. */
+/** A short status label, such as “no leader” under a Region's name or “disk full” in a store's header. */
 export interface Remark<Kind extends string = string> {
   readonly kind: Kind;
   readonly words: string;
   readonly tone: Tone;
-  /** How full its meter is, from 0 to 1. */
+  /** The fill level of the meter that is drawn with the label, from 0 to 1. */
   readonly share?: number;
 }
 
@@ -84,7 +84,7 @@ export type StoreRemark = Remark<
   'down' | 'destroyed' | 'paused' | 'disk' | 'lying' | 'clock' | 'cut-off' | 'retiring' | 'evicted'
 >;
 
-/** PD moves a Region's replica from one store to another. */
+/** A move of a Region's replica from one store to another, ordered by PD. */
 export interface Move {
   readonly region: RegionId;
   readonly from: NodeId;
@@ -94,7 +94,7 @@ export interface Move {
 /** One step of a request or a transaction. */
 export interface Step {
   readonly words: string;
-  /** A narrow card uses these words. */
+  /** A shorter form of `words`, for narrow cards. */
   readonly shortWords: string;
   readonly state: 'to-do' | 'running' | 'blocked' | 'done' | 'committed' | 'failed';
 }
@@ -104,7 +104,7 @@ export interface Step {
  * client, or to a lock that it left behind when it died.
  */
 export interface Wait {
-  /** `served` leads to a store that has answered a stale read alone. */
+  /** What the line means. A `served` line is not a wait: it points to a store that answered a stale read locally. */
   readonly kind: 'no-answer' | 'waits' | 'holds' | 'left' | 'served';
   readonly words: string;
   /** The index of the step where the line starts. */
@@ -117,14 +117,14 @@ export interface Wait {
 export interface ClientCard {
   /** The client's node. It is the empty string for a program that has no node yet. */
   readonly node: NodeId;
-  /** Without a name, the card shows the node's id. */
+  /** The name to display on the card. It defaults to the node's id. */
   readonly name?: string;
   readonly status: NodeStatus;
   /** The phrase that follows the client's name, such as “moves 30 from ann to zoe”. */
   readonly doing: string;
-  /** The transaction that the steps belong to. */
+  /** The start timestamp of the transaction that `steps` describes, or null if there is none. */
   readonly startTs: number | null;
-  /** A card has at most five steps, and none before the client's first request. */
+  /** The steps of the client's request or transaction, at most five. The list is empty before the first request. */
   readonly steps: readonly Step[];
   /** Whether the card shows just one answer, in large type. */
   readonly isLarge?: boolean;
@@ -152,7 +152,7 @@ export interface PdMember {
   readonly name: string;
   readonly status: NodeStatus;
   readonly role: MemberRole;
-  /** Its role or its fault, in a word. */
+  /** A short label for the member's role or, if it has a fault, for that fault. */
   readonly words: string;
 }
 

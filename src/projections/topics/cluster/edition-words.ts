@@ -1,10 +1,10 @@
-// What it means that a history began with an earlier edition of the engine.
+// Tells the user how a history is replayed if it began with an earlier edition (version) of the engine.
 
 import { t } from '../../../language/translate.ts';
 import { lackedBy } from '../../../tikv/node/all-rules.ts';
 import { series } from '../../state/format.ts';
 
-/** Returns null if no rules have been added since this edition. */
+/** Returns a note that lists the rules added to the engine since `edition`, or null if there are none. */
 export function editionWords(edition: number): string | null {
   const lacked = lackedBy(edition);
   if (lacked.length === 0) return null;

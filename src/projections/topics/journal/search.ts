@@ -1,5 +1,5 @@
-// Looks up records for a trace or a tree of causes. Each search starts at a place in the journal, so it stays short in
-// a long history.
+// Searches the journal for the records that traces and explanations need. Each search starts from a given position, so
+// it stays fast even in a long history.
 
 import { countWhile } from '../../../base/sorted.ts';
 import type { Command } from '../../../sim/command.ts';
@@ -12,10 +12,10 @@ import type { EventType as Type, RecordOf } from '../../../sim/judges/record-of.
 
 export type { RecordOf };
 
-/** The records that are kept, by type, oldest first. */
+/** An index of the journal records that are still available. Each list is ordered from oldest to newest. */
 interface Records {
   ofType(type: string): readonly JournalRecord[];
-  /** The record at this place in the journal, or null if it is not kept. */
+  /** Returns the record at position `n` in the journal, or null if it is not available. */
   numbered(n: number): JournalRecord | null;
   /** All records from this position on are kept. Earlier ones may have been dropped. */
   readonly wholeFrom: number;
@@ -27,11 +27,11 @@ export interface Asked {
   readonly records: Records;
   /** The moment of interest, if it is later than the world's last record. Unfinished waits are measured up to it. */
   readonly now?: Micros;
-  /** The edition that the cluster runs. The default is the newest. */
+  /** The edition (version) of the engine that the cluster runs. The default is the newest. */
   readonly edition?: number;
   /** The edition that the cluster's history began with. The default is `edition`. */
   readonly firstEdition?: number;
-  /** The violations that the judges have found, if the caller has them. */
+  /** The invariant violations that have been detected, if the caller has them. */
   readonly violations?: readonly Violation[];
 }
 
@@ -69,7 +69,7 @@ export const instantAt = (at: Micros): Span => ({ from: at, to: at });
 
 export const present = ({ world }: Asked): Span => instantAt(world.at);
 
-/** The upper bound of a search. A record is an exclusive bound, and an instant is an inclusive one. */
+/** The upper bound of a search: either a record (exclusive) or a time (inclusive). */
 export type Limit = JournalRecord | Micros;
 
 const listOf = <T extends Type>({ records }: Asked, type: T): readonly RecordOf<T>[] =>

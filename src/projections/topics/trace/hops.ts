@@ -1,4 +1,4 @@
-// The messages and disk writes that led to a node's input, found by following the records' causes back.
+// Finds the messages and disk writes that led to an event on a node, by following each record back to its cause.
 
 import { t } from '../../../language/translate.ts';
 import { sameId } from '../../../sim/record-id.ts';
@@ -30,11 +30,11 @@ export function travelSpan(
 export const pausedSpan = ({ world }: Asked, node: NodeId, since: Moment, to: Micros): TraceSpan =>
   waitSpan(since, to, { wait: 'paused', nodes: [node], name: nameIn(world, node) });
 
-/** One kind of work that a node does for a call. */
+/** Describes one kind of work that a node does to serve a request, and how that work appears in a trace. */
 export interface Work {
   readonly kind: SpanKind;
   readonly facts: SpanFacts;
-  /** Labels a message of this work. Returns null for an unrelated message that merely happened to end a wait. */
+  /** Returns the label for a message that is part of this work, or null if the message is unrelated. */
   readonly labelOf: (message: Message, receiver: string) => string | null;
 }
 
@@ -65,8 +65,9 @@ export function hopsTo(asked: Asked, end: Input, since: Micros, work: Work): Tra
       // If the network held this message back, its time counts as a wait and not as a hop.
       if (sent.event.message.type === 'raft' && wasHeld(asked, sent, at)) break;
       const hasWaited = arrival.at < at;
-      // The input ran after the message arrived. Unless the node has just resumed, the real trigger was a timer: if
-      // handling a message leaves no record, the timers that it sets name the message as their cause.
+      // A node handles a message as soon as it arrives, unless the node is paused. Any other delay means that the real
+      // trigger was a timer, so the chain ends here. The message only appears to be the cause: if handling a message
+      // produces no record, the timers that it sets are attributed to the message itself.
       if (hasWaited && !hasResumed(asked, id.node, at)) break;
       if (hasWaited) hops.unshift(pausedSpan(asked, id.node, arrival, at));
       hops.unshift(travelSpan(asked, sent, arrival.at, { kind, label, facts }));

@@ -13,8 +13,8 @@ type Refused = RecordOf<'raftstore/request-refused'>;
 export interface RefusalFacts {
   readonly was: PastState;
   /**
-   * `lagging` means that the client had newer information about the Region than the store did. `crowded` means that the
-   * store's queue was full.
+   * The real reason for the refusal, or null if the error's name already gives it. `lagging` means that the client had
+   * newer information about the Region than the store did. `crowded` means that the store's queue was full.
    */
   readonly hidden: HiddenReason | 'lagging' | 'crowded' | null;
 }

@@ -1,4 +1,5 @@
-// The list of a cluster's histories, to open, name, share and delete them. Those that Undo left behind are folded away.
+// Lists a cluster's histories, with buttons to open, rename, share and delete them. Histories that were replaced by an
+// undo are in a collapsed section.
 
 import { useState, type FormEvent } from 'react';
 import type { Done } from '../../../browser/protocol/session-types.ts';

@@ -1,5 +1,5 @@
-// Suggests the next step below the headline while keys are pinned: one transfer, two at once, or waiting for a dead
-// client's locks to expire.
+// Suggests the visitor's next action while the picture shows bank accounts: making one transfer, making two at once, or
+// waiting for a dead client's locks to expire. The suggestion appears below the headline.
 
 import { useEffect } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
@@ -23,7 +23,7 @@ interface BankStep {
   readonly run: (live: Live) => unknown;
 }
 
-/** Returns the bank's next step, or null to let the narrator suggest one. */
+/** Returns the next action to suggest for the bank accounts, or null to fall back to the general suggestions. */
 export function useBankStep(): BankStep | null {
   const live = useLive();
   const { session, source } = live;
@@ -35,8 +35,8 @@ export function useBankStep(): BankStep | null {
     [keys],
   );
   const label = useStageModel((world, now) => stepAt(world, now, keys)?.label, [keys]);
-  // The stored total differs from the total that a reader sees for only a moment. Pause the first time this happens, so
-  // that the visitor can compare them.
+  // Halfway through a commit, the sum of the stored balances briefly differs from the sum that a read would return.
+  // Pause the first time this happens, so that the visitor can compare the two.
   useEffect(() => {
     if (!isHalf || hasStopped || !session.state().playing) return;
     hasStopped = true;
@@ -81,7 +81,8 @@ function stepAt(world: World, now: Micros, keys: readonly Bytes[]): BankStep | n
   const alive = tellers.find(({ dead }) => !dead);
   if (alive === undefined || tellers.some(({ busy }) => busy)) return null;
   const expiries = accounts.flatMap(({ expiresAt }) => expiresAt ?? []);
-  // If a reader has already skipped a dead client's unexpired locks, another read would change nothing.
+  // Check whether a read has already skipped a dead client's unexpired locks. Another read would do the same, so
+  // suggest waiting for the locks to expire instead.
   const wasPassed = accounts.some(
     ({ state, txn }) =>
       state === 'locked' &&

@@ -1,10 +1,11 @@
-// Chooses the rule that Why offers right below its sentence. The others are under Details.
+// Chooses the rule that the Why panel shows directly below its explanation. The other rules appear under Details.
 
 import type { WhyAnswer } from '../../../projections/explanations/why/why.ts';
 import type { ShownRule } from '../../state/selection/shown-rule.ts';
 
 /**
- * Returns the first decision among the answer's reasons. If they have none, returns the shallowest one in the chain.
+ * Returns the first rule decision among the answer's top-level reasons. If they have none, it returns the decision that
+ * is closest to the root of the tree of causes, or null.
  */
 export function mainRule({ reasons, chain }: WhyAnswer): ShownRule | null {
   const steps = chain.toSorted((a, b) => a.depth - b.depth);

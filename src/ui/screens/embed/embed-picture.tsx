@@ -1,4 +1,5 @@
-// An embed's picture: the step's figure, or the cluster, in which a click kills or restarts a store.
+// The picture that Loom shows when it is embedded in another page. This is either the current step's figure or the
+// cluster, where clicking a store kills or restarts it.
 
 import { useEffect, useMemo, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -114,8 +115,8 @@ function Cluster({ name, width, height }: ViewProps): ReactNode {
   const tried = tryShown(state) && about.topic;
   const verdict = useModel((world) => tried?.verdict?.(world), [tried]);
   const isBank = accounts.length > 0 && about.topic === undefined;
-  // A lesson's tags are valid only at the moment of their step. While a question is open, clicking a store can answer
-  // it, so the tags also wait until the question is on the screen.
+  // The labels (tags) that a lesson adds to the picture describe its current step, so hide them at any other moment.
+  // Clicking a labeled store can answer a question, so also hide them until a pending question is on the screen.
   const isTagged = !isPast && !isFree(state) && (!isQuestionOpen(state) || isQuestionShown(state));
   const onNode = (node: NodeId): boolean => {
     const isTaken = about.onNode?.(node) === true || (isTagged && lesson.onNode?.(node) === true);
@@ -123,7 +124,7 @@ function Cluster({ name, width, height }: ViewProps): ReactNode {
     return true;
   };
   const cast = useModel(castOf);
-  // Outside a lesson's steps, the text comes from the narrator. It may mention any node involved, so draw them all.
+  // Outside a lesson's steps, the text is generated from events. It may mention any node involved, so draw them all.
   const isNarrated = state.scene === null || isFree(state) || isPast;
   const foot = isBank || verdict ? FOOT : 0;
   return (

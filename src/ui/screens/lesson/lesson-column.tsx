@@ -1,5 +1,5 @@
 // A lesson's text column. It describes each step, asks the reader to predict outcomes, explains the answers, and offers
-// a world in which another answer is right. The single black button is always the next thing to do.
+// an alternative run (a world) in which another answer is right. The one black button is always the next thing to do.
 
 import { useEffect, useLayoutEffect, useRef, type ReactNode } from 'react';
 import type { Ask, Option, Scene, Step } from '../../../scenes/scene-format.ts';
@@ -52,8 +52,8 @@ export function LessonColumn() {
 }
 
 /**
- * While a step plays, a short caption replaces the text. The box keeps its previous height, so that neither the picture
- * nor the buttons jump.
+ * Renders the lesson's current text, or a short caption while a step plays. The caption's box keeps the height of the
+ * previous text, so that neither the picture nor the buttons jump.
  */
 function Said(state: SceneState): ReactNode {
   const doing = useDoing();
@@ -183,7 +183,7 @@ function useAnswerKeys(ask: Ask, asking: boolean): void {
   }, [ask, asking]);
 }
 
-/** The wrong answer that was just given, if the lesson can show a world in which it is right. */
+/** Returns the wrong option that the reader just chose, if it has an alternative run (`world`) in which it is right. */
 function worldOfOwnAnswer({ scene, steps, answers }: SceneState): Option | undefined {
   const step = steps.at(-1);
   const chosen = step && answers[step.id];

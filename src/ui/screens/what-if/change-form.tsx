@@ -24,7 +24,7 @@ interface Props {
   readonly onChange: (change: CommandChange) => void;
 }
 
-/** How many commands before and after the chosen one the list offers. A program can give thousands. */
+/** How many commands the dropdown lists on each side of the selected one. A recording can contain thousands. */
 const NEIGHBORS = 150;
 
 export const ChangeForm = memo(function ChangeForm({ recording, change, onChange }: Props) {

@@ -46,7 +46,7 @@ import type { Layers } from '../../navigation/route.ts';
 const close = (): void => closeLayer('whatIf');
 
 const LONGER: Micros = 5_000_000;
-/** In a long run, the bands initially show only this much time after the change. */
+/** How much time after the change the two timelines show initially. The user can zoom out to see the rest. */
 const ZOOMED: Micros = 15_000_000;
 
 type Subject = NonNullable<Layers['whatIf']>;

@@ -28,12 +28,12 @@ export function noteAssignment({ tasks }: Pick<Assignment, 'tasks'>): void {
 export const isAssigned = (name: string): boolean =>
   useAssigned.getState().exercises.some((exercise) => exercise.name === name);
 
-/** Maps a rule to an exercise whose answer its code would reveal, although the exercise replaces a different rule. */
+/** Maps a rule's id to an exercise about a similar rule. Showing the rule's code would give away that exercise. */
 const TWINS: Readonly<Record<string, string>> = {
   'raftstore/read-own-term': 'read',
 };
 
-/** Returns a rule's topic. Two rules share a topic if the code of one would reveal the other. */
+/** Returns a key that groups related rules. Two rules have the same key if the code of one would reveal the other. */
 function topicOf(name: string): string {
   const rule = ruleById(name);
   return TWINS[name] ?? (rule?.holds && rule.exercise?.name) ?? name;

@@ -27,8 +27,8 @@ export const regionNow = ({ source }: Live): RegionId =>
   regionShown(source.world, useViewer.getState().region);
 
 /**
- * Whether the cluster has several Regions. Until the first split this is checked on every frame. If it lagged, the
- * picture of one Region would briefly lose half of its keys.
+ * Whether the cluster has several Regions. Until the first split, this is recomputed on every frame. Otherwise the
+ * single-Region picture would stay on the screen briefly after the split, with half of its keys missing.
  */
 export function useManyRegions(): boolean {
   const isCalm = hasManyRegions(useShown().world);
@@ -60,7 +60,7 @@ export const pinsNow = (): readonly Bytes[] =>
 
 interface ViewFacts {
   readonly chosen: ViewName | null;
-  /** Whether a demo chose the view. A demo's choice overrides even a lesson's picture of keys. */
+  /** Whether `chosen` was set by a demo. A demo's view takes priority over any picture that a lesson asks for. */
   readonly isDemo: boolean;
   readonly scene: Scene | null;
   readonly picture: Picture | null;
@@ -75,10 +75,11 @@ interface ViewFacts {
 function viewOf(facts: ViewFacts): ViewName {
   const { chosen, isDemo, scene, picture, tools, many, calls, isBank } = facts;
   const { view: own, isWhole, isPlain, topic } = named(picture);
-  // A Region that was opened in one step must not hide the figure of the next.
+  // Decide whether the user's choice of view yields to the lesson's figure. A view of the cluster does, so that zooming
+  // in on a Region in one step does not hide the next step's figure.
   const yields = chosen === null || (!isDemo && !isApart(chosen));
-  // A lesson's picture of keys stays when the workbench opens, because the workbench has a tab for it. Any other
-  // picture gives way to the cluster.
+  // When the workbench opens beside a lesson, the cluster normally replaces the lesson's picture. A picture of keys is
+  // the exception, because the workbench can show it in its Keys tab.
   const keepsOwn =
     familyOf(own) === 'keys' ? chosen === null || (!tools && !isDemo) : yields && !tools;
   if (replacesCluster(own) && keepsOwn) return own;
@@ -128,7 +129,7 @@ export function openedByClusterTab(live: Live): ViewName | null {
   return facts.many ? 'weave' : 'ring';
 }
 
-/** Whether the view shows something other than the replicas. Such a view never shows the bank. */
+/** Whether the view shows something other than the cluster's replicas. Such a view never shows the bank accounts. */
 export const isApart = (view: ViewName | null): boolean => familyOf(view) !== 'cluster';
 
 /** Returns the view that a tab selects. In a lesson about keys, the Keys tab returns to the lesson's own picture. */

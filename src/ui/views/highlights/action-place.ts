@@ -20,7 +20,7 @@ import { selectorOf } from './mark-places.ts';
 const CONTROLS = 'input, select, [role="slider"], [role="switch"]';
 const LINES = '.wire > path:first-child, .cluster-tear, .figure-arrow > line';
 const SHAPES = '[data-names]:not(g), .store-card, .figure-tile, .key-tile, button';
-/** The gap between a target and its button, and how far the button may be from the target. */
+/** `GAP` is the space between the action button and its target, and `REACH` is the maximum distance, in pixels. */
 const GAP = 8;
 const REACH = 60;
 /** Curves are approximated by straight segments of at most this length. */
@@ -68,8 +68,8 @@ export function thingBox(ref: string, stage: Element): Box | null {
 }
 
 /**
- * Returns the ring around a target. It leaves room for a highlight, unless it would then cross text or leave the
- * picture.
+ * Returns the box for the outline that is drawn around an action's target. The box is padded to leave room for a
+ * highlight, unless the padding would make it cross text or extend beyond the picture.
  */
 export function ringAround(thing: Box, stage: Element): Box {
   const wide = grown(thing, GAP - 1);
@@ -105,7 +105,7 @@ function wordsIn(stage: Element): Box[] {
   return boxes;
 }
 
-/** The picture's links, cuts and tears, in the window's coordinates. */
+/** Returns the picture's lines, such as links, arrows and partition borders, as segments in window coordinates. */
 const linesIn = (stage: Element): Segment[] =>
   [...stage.querySelectorAll<SVGGeometryElement>(LINES)].flatMap((path) => {
     const length = path.getTotalLength();

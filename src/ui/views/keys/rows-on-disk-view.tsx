@@ -1,5 +1,5 @@
-// The ordered map with one row per version, newest first: where a read's Seek lands, which reads see each row, and what
-// garbage collection has removed.
+// Shows MVCC versions as they are sorted on disk: one row per version, by key and then newest first. It marks where a
+// read's Seek lands, which reads see each row, and what garbage collection has removed.
 
 import { useMemo, type KeyboardEvent, type ReactNode } from 'react';
 import { printable } from '../../../base/printable.ts';
@@ -44,7 +44,8 @@ import { useSaying } from '../../state/selection/view-words.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 
 /**
- * Picks the key for the example. If the user has written a raw key `ann`, another name avoids two keys called `ann`.
+ * Returns the key that the example transactions write. This is `ann`, unless the user has written a raw key with that
+ * name. In that case it picks an unused name, so that two different keys are not both called `ann`.
  */
 const nameToWrite = (world: World): string =>
   kindOfKey(world, 'ann') === 'raw' && !world.samples.raw.includes('ann')
@@ -76,7 +77,7 @@ function measuresOf({ width, height, wall }: PictureProps, rows: number, span: [
     fitting < 14 ? 36 : Math.max(wall ? 22 : narrow ? 26 : 28, Math.min(narrow ? 44 : 84, fitting));
   const rowHeight = Math.min(60, pitch - (pitch > 40 ? 10 : 4));
   const [from, to] = span;
-  // A narrow picture has no bars, so its ruler takes the whole width.
+  // A narrow picture omits the bars that show each version's lifetime, so its time axis spans the whole width.
   const start = narrow ? margin : left + rowWidth + 24;
   const step = (width - margin - start - 16) / (to - from + 0.6);
   const axis = {
@@ -133,7 +134,7 @@ export function RowsOnDiskView(props: PictureProps) {
         : model.rows.find((each) => each.key > key);
     if (row !== undefined) choose({ key: row.key, at: position });
   };
-  // End the read line at the last row. A longer line would seem to point at the safe point's label.
+  // End the line that marks the read's timestamp at the last row, or it would seem to point at the safe point's label.
   const lineEnd = (tops.at(-1) ?? 0) + at.rowHeight / 2;
   useSaying({
     what: t('Each version of a key is a row on disk.'),
@@ -241,7 +242,7 @@ interface ItemProps {
   readonly safePoint: number | null;
   /** The read's position on the time axis if it finds this row, or null otherwise. */
   readonly readAt: number | null;
-  /** The position of the read line, which runs through all rows. */
+  /** The read's position on the time axis, where a vertical line runs through all rows. */
   readonly lineAt: number | null;
   readonly onPick: (() => void) | undefined;
 }

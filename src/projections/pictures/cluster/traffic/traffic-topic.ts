@@ -1,4 +1,5 @@
-// Under traffic, a replica shows its rates in place of its keys, and one client's card stands for the load.
+// Adapts the cluster picture to generated traffic. Replicas show their request rates instead of their keys, and one
+// client's card represents the whole load.
 
 import { t } from '../../../../language/translate.ts';
 import type { World } from '../../../state/world.ts';
@@ -9,11 +10,14 @@ import type { Topic } from '../topics/topic.ts';
 import { trafficPicture, type TrafficPicture } from '../traffic-picture.ts';
 import { copiesWordings, perSecond, servesWordings, workRemarks } from './traffic-words.ts';
 
-/** Whether a Region's remark is worth showing under traffic. “Hot” is shown only if the Region has most of the load. */
+/** Whether to show a Region's status label while traffic runs. “Hot” is shown only if it has most of the load. */
 const isNews = ({ kind, share = 0 }: Remark, rows: number): boolean =>
   kind === 'hot' ? rows > 1 && share > 0.6 : kind !== 'new' && kind !== 'filling';
 
-/** Returns the rate of each replica's stripe. All stripes share one scale, on which the busiest replica is full. */
+/**
+ * Returns a label and a meter for each replica's request rate, grouped by store. The meters are scaled so that the
+ * busiest replica's is full.
+ */
 function amountsOf({ stores }: TrafficPicture, { rows }: Overview): Record<string, Remark[]> {
   const all = Object.values(stores).flatMap(({ replicas }) => Object.values(replicas));
   const most = Math.max(1, ...all.map(({ served }) => served));
@@ -35,8 +39,8 @@ function amountsOf({ stores }: TrafficPicture, { rows }: Overview): Record<strin
 }
 
 /**
- * Returns the wordings of a replica's rate in the last second. Work that it did in a previous role is left out, so that
- * a follower never appears to serve writes.
+ * Returns alternative labels for a replica's rate in the last second. Its card shows the first one that fits. Work that
+ * the replica did in a previous role is left out, so that a follower never appears to serve writes.
  */
 function ratesOn(world: World, { stores }: TrafficPicture, card: Card): string[] {
   const { store, region, status } = card;
@@ -71,7 +75,8 @@ export const TRAFFIC: Topic = {
       pd: usual.pd?.tone === 'plain' ? { ...usual.pd, doing: t('no moves under way') } : usual.pd,
       amounts: amountsOf(traffic, usual),
       remarks: Object.fromEntries(remarks),
-      // Under traffic every Region is eventful. List none, so that the rows keep their places.
+      // The picture expands the rows of Regions in which something is happening. While traffic runs, that is true of
+      // all Regions, so list none to keep the layout stable.
       eventful: [],
     };
   },

@@ -20,7 +20,7 @@ import type { World } from '../../../state/world.ts';
 import type { FigureRun } from '../kit/run.ts';
 
 export type Refusal =
-  /** `key` is the newest write that the candidate lacks, if the voter's log still shows it. */
+  /** The candidate's log is behind the voter's. `key` is the key of the newest write that it lacks, if known. */
   | { readonly kind: 'old-log'; readonly key: Bytes | null }
   /** The voter sent no answer, because it leads or has just heard from its leader. */
   | { readonly kind: 'ignored'; readonly isLeader: boolean }
@@ -68,8 +68,8 @@ export const countOf = ({ votes }: Candidacy): number =>
   votes.filter(({ state }) => state === 'counted').length;
 
 /**
- * Stores that ask for votes within this time of each other count as asking at once. A pre-vote does not raise the term,
- * so the term alone cannot separate rounds of pre-votes. They are also grouped by this time.
+ * The time window within which candidates count as campaigning simultaneously. It is also used to group pre-votes into
+ * rounds. Terms alone cannot separate those rounds, because a pre-vote does not increase the term.
  */
 export const TOGETHER: Micros = 200_000;
 

@@ -1,4 +1,4 @@
-// The figure Logs in sentences: its verdict, and its text form.
+// The text of the Logs figure: its one-sentence summary (the verdict), and its description for screen readers.
 
 import { rich, t, type Part } from '../../../../language/translate.ts';
 import {
@@ -20,7 +20,10 @@ import { dataText, readText, readVerdict } from './read-words.ts';
 
 const said = (hue: Hue, parts: readonly Part[]): FigureVerdict => ({ parts, hues: [hue] });
 
-/** None of these sentences begins with the entry's name, because the key in that name must not be capitalized. */
+/**
+ * Returns a sentence that says whether a log entry is committed, pending or lost. No sentence begins with the entry's
+ * name, because that name contains a key, which must not be capitalized.
+ */
 function fateVerdict({ voters, needed }: LogsFacts, { entry, kind, disks }: Fate): FigureVerdict {
   const write = entryName(entry);
   const count = disks.length;
@@ -96,7 +99,10 @@ function winnersVerdict(facts: LogsFacts, { entry, kind }: Fate): FigureVerdict 
   );
 }
 
-/** While every store is down, nothing can commit an entry, so the verdict says what will become of it. */
+/**
+ * If every store is down, returns a sentence that predicts whether an uncommitted entry will survive the next election.
+ * Returns null in any other situation, or if no possible leader has the entry.
+ */
 function outageVerdict(facts: LogsFacts, { entry, kind, disks }: Fate): FigureVerdict | null {
   const isOpen = kind === 'minority' || kind === 'uncounted';
   const isDark = facts.rows.every(({ status }) => status === 'down');
@@ -181,7 +187,7 @@ function cellText(cell: Cell, { from, to }: Column): string {
   );
 }
 
-/** Stores with equal rows share a sentence, so that a listener hears only the differences. */
+/** Describes each store's log for screen readers. Stores with identical logs share a sentence, to avoid repetition. */
 function rowsText({ rows, columns }: LogsFacts): string[] {
   const groups = new Map<string, string[]>();
   for (const [at, row] of rows.entries()) {

@@ -1,4 +1,4 @@
-// The figure Merge in words: its verdict, and its text form.
+// The text of the Merge figure: its short summary (the verdict), and its description for screen readers.
 
 import { rich, t, type Part } from '../../../../language/translate.ts';
 import { requestWords } from '../../../topics/clients/request-words.ts';
@@ -101,8 +101,8 @@ function errandVerdict(errand: Errand): FigureVerdict {
 }
 
 /**
- * Returns the verdict's second sentence. A refused split takes priority over the last client operation, because the
- * figure draws that operation but has nothing to show for the split.
+ * Returns the second sentence of the figure's summary, which normally describes the last client operation. If a split
+ * was refused, the sentence reports that instead, because nothing in the drawing shows the refusal.
  */
 function sequelOf(
   subject: MergeSubject | SplitSubject,

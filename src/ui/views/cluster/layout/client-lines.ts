@@ -22,7 +22,8 @@ function storesJoinedTo({ node, asked }: ClientCard, { overview, layout }: Drawn
   );
   if (asked && asked.region === rows[0]?.region && near.includes(asked.store)) return [asked.store];
   const leaders = near.filter((store) => stripes[store]?.[0] === 'leader');
-  // The stores of a side share one lane, so a line to any of them shows which side the client is on.
+  // If the client's side of a partition has no leader, draw a line to the first store there. That is enough to show
+  // which side the client is on.
   return leaders.length === 0 && groupedBy === 'side' ? near.slice(0, 1) : leaders;
 }
 
@@ -71,7 +72,7 @@ export function waitLines({ overview, layout: { plan, boxes }, routes }: Drawn):
       const link = routes.link(client, node);
       const door = link?.at(-1);
       if (link === null || door === undefined) return [];
-      // In a narrow picture, this line would cross the rows' names.
+      // In a narrow picture, omit the line to a dead client's lock, because it would cross the row labels.
       if (kind === 'left' && isNarrow(plan.width)) return [];
       const look = { id: `${client} ${i}`, tone: WAIT_TONES[kind], mark: 'wait', words } as const;
       const store = boxIn(boxes, node);
