@@ -28,6 +28,8 @@ test('a principle shows its decision after the answer, and what ran with the rul
   await expect(showRule(page)).toHaveCount(0);
   await playUntil(page, showRule(page));
   await expectRule(page, /index\D*8.*myIndex\D*9.*false/);
+  // The heading is the principle, so the buttons are followed directly by the reason.
+  await expectRule(page, /Write it yourselfEvery majority includes/);
   await page.getByRole('button', { name: /^See what happens if S3/ }).click();
   await expect(page.getByText('Switched off in this world')).toBeVisible();
   await expectRule(page, /true.*Normally.*myIndex/);

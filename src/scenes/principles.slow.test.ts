@@ -5,6 +5,8 @@ import { expect, test } from 'vitest';
 import { mainText } from '../language/authored.ts';
 import { recordsOf } from '../projections/topics/journal/search.ts';
 import type { Decision } from '../projections/topics/rules/decision.ts';
+import { REASONS } from '../projections/topics/rules/rule-reasons.ts';
+import { hasFinding } from '../projections/topics/rules/rule-words.ts';
 import { playScene } from './play-scene.ts';
 import { ruleLinkOf } from './rule-link.ts';
 import type { OtherWorld, RuleLink, Scene } from './scene-format.ts';
@@ -27,7 +29,12 @@ async function decisionAt(
   const last = await (world === undefined ? run.next() : run.other(world));
   expect(last.ok).toBe(true);
   const done = [...steps, last].filter((step) => step.ok);
-  return stepDecision({ world: lab.world, records: recordsOf(records) }, link, done);
+  const decision = stepDecision({ world: lab.world, records: recordsOf(records) }, link, done);
+  // Under a principle, the panel describes what the rule found, and gives the reason without restating the rule.
+  const { rule, values } = decision;
+  expect.soft(values === null || hasFinding(rule), `${rule} has a finding`).toBe(true);
+  expect.soft(rule in REASONS, `${rule} has a separate reason`).toBe(true);
+  return decision;
 }
 
 function lineOf({ rule, override, holds, values }: Decision): string {

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { cache, root } from './house.mjs';
 import { checkMessages } from './message-check.mjs';
 import { filesUnder } from './listing.mjs';
+import { factComments } from './rule-code.mjs';
 
 /** These have no prose outside a message. */
 const CONVERTED =
@@ -42,5 +43,5 @@ export function scanSources() {
 /** The messages that a language must translate, once each and in the order of the sources. @returns {string[]} */
 export function pageMessages() {
   const shipped = scanSources().filter(({ path }) => !/^(testing|scripts)\//.test(path));
-  return [...new Set(shipped.flatMap(({ messages }) => messages))];
+  return [...new Set(shipped.flatMap(({ messages }) => messages).concat(factComments()))];
 }

@@ -8,6 +8,7 @@ import { root } from './house.mjs';
  * @typedef {{ type: string, start: number, end: number, [field: string]: any }} Node
  * @typedef {{ path: string, text: string, body: Node[], comments: Node[] }} Source
  * @typedef {import('../projections/topics/rules/rule-code.ts').RuleCode} RuleCode
+ * @typedef {import('../projections/topics/rules/rule-code.ts').FactCode} FactCode
  */
 
 const MODULE = 'virtual:rule-code';
@@ -94,17 +95,45 @@ function predicateOf(source, node) {
   };
 }
 
-/** The fields of a type that is written inline or declared in the same file. @param {Source} source @param {Node | undefined} type @returns {Node[]} */
-function fieldsOf(source, type) {
+/** @param {Source} source @param {Node} field @returns {FactCode} */
+function factOf(source, field) {
+  const type = source.text.slice(field.key.end, field.end);
+  const comment = commentAbove(source, field).replaceAll("'", '’');
+  if (/[{}]/.test(comment))
+    throw problemAt(source, field, 'A fact’s comment is a message, so it cannot contain braces.');
+  return {
+    name: field.key.name,
+    comment,
+    isTimestamp: /\b(?:Plain)?Ts\b/.test(type),
+    isPeer: /\bPeerId\b/.test(type),
+  };
+}
+
+/**
+ * Returns the fields of a type that is written inline, declared in the same file, or imported under its own name.
+ * @param {Source} source @param {Node | undefined} type @returns {FactCode[]}
+ */
+function factsOf(source, type) {
   if (type === undefined) return [];
-  if (type.type === 'TSTypeLiteral') return type.members;
   const name = (type.typeName ?? type.expression)?.name;
+  const imported = source.body.find(({ specifiers }) =>
+    specifiers?.some((/** @type {Node} */ { local }) => local.name === name),
+  );
+  if (imported?.source) {
+    const path = posix.join(posix.dirname(source.path), imported.source.value);
+    return factsOf(parse(path, read(path)), type);
+  }
   const declared = source.body
     .map((statement) => statement.declaration ?? statement)
     .find(({ id }) => id && id.name === name);
   /** @type {Node[]} */
   const parts = type.types ?? declared?.extends ?? [declared?.typeAnnotation];
-  return [...parts.flatMap((part) => fieldsOf(source, part)), ...(declared?.body?.body ?? [])];
+  /** @type {Node[]} */
+  const fields = type.members ?? declared?.body?.body ?? [];
+  return [
+    ...parts.flatMap((part) => factsOf(source, part)),
+    ...fields.map((field) => factOf(source, field)),
+  ];
 }
 
 /** @param {Node | undefined} object @returns {Record<string, Node>} */
@@ -131,11 +160,7 @@ function ruleOf(source, statement) {
     file: source.path,
     name: variable.name,
     comment: commentAbove(source, statement),
-    facts: fieldsOf(source, factsType).map((field) => ({
-      name: field.key.name,
-      comment: commentAbove(source, field),
-      isTimestamp: /\b(?:Plain)?Ts\b/.test(source.text.slice(field.key.end, field.end)),
-    })),
+    facts: factsOf(source, factsType),
     holds: holds === undefined ? null : predicateOf(source, holds),
     off: off === undefined ? null : predicateOf(source, off),
     variants: Object.fromEntries(
@@ -145,6 +170,15 @@ function ruleOf(source, statement) {
       ]),
     ),
   };
+  const unexplained = [code.holds, code.off, ...Object.values(code.variants)]
+    .flatMap((predicate) => predicate?.facts ?? [])
+    .find((used) => !code.facts.find(({ name }) => name === used)?.comment);
+  if (unexplained !== undefined)
+    throw problemAt(
+      source,
+      id,
+      `A predicate uses \`${unexplained}\`, which has no comment. Put a /** … */ above that field in the rule’s type, because the page explains the fact with it.`,
+    );
   return [id.value, code];
 }
 
@@ -164,6 +198,12 @@ const ruleFiles = () =>
 /** The code of every rule, by id. @returns {Record<string, RuleCode>} */
 export const readRuleCode = () =>
   Object.fromEntries(ruleFiles().flatMap((path) => Object.entries(rulesIn(path, read(path)))));
+
+/** The page shows the comments on facts in the reader's language, so each one is a message. @returns {string[]} */
+export const factComments = () =>
+  Object.values(readRuleCode()).flatMap(({ facts }) =>
+    facts.flatMap(({ comment }) => comment || []),
+  );
 
 /** @returns {import('vite').Plugin} */
 export const ruleCode = () => ({

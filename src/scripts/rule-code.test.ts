@@ -14,7 +14,7 @@ interface Read {
  *
  * It may commit.
  */
-export const waits: Rule<Read & { keys: string[] }> = {
+export const waits: Rule<Read & { /** The reader's keys. */ keys: string[]; from: PeerId }> = {
   id: 'mvcc/waits',
   holds: ({ ts, keys }) =>
     (ts !== TS_MAX || keys.length > 1) &&
@@ -33,7 +33,8 @@ export const retries: Procedure = { id: 'client/retries' };`;
       comment: 'A read waits (§2.2) for a lock.\nIt may commit.',
       facts: [
         { name: 'ts', comment: 'The reader’s timestamp.', isTimestamp: true },
-        { name: 'keys', comment: '', isTimestamp: false },
+        { name: 'keys', comment: 'The reader’s keys.', isTimestamp: false, isPeer: false },
+        { name: 'from', comment: '', isPeer: true },
       ],
       holds: { text: "(ts !== TS_MAX || keys.length > 1) && !(keys[0] === 'a')" },
       off: { text: 'false', facts: [] },
@@ -52,9 +53,19 @@ test.each([
   ['holds: ({ a }) => a > LIMIT', 'cannot use `LIMIT`'],
   ['holds: ({ a }) => a.some((b) => b)', 'cannot use `(b) => b`'],
   ["variants: { 'mut:M99': ({ a }) => a[i] }", 'cannot use `i`'],
+  ['holds: ({ a }) => a', 'uses `a`, which has no comment'],
+  ["variants: { 'mut:M99': ({ b }) => b }", 'uses `b`, which has no comment'],
 ])('%s is refused with its place', (field, problem) => {
   const source = `export const rule = {\nid: 'a/b', ${field} };`;
   expect(() => rulesIn('rules.ts', source)).toThrow(`rules.ts:2: A predicate ${problem}`);
+});
+
+test.each([
+  ['/** Both terms. */ a: number; b: number', '`b`, which has no comment'],
+  ['/** One of {1, 2}. */ a: number', 'cannot contain braces'],
+])('the facts %s are refused', (facts, problem) => {
+  const source = `export const rule: Rule<{ ${facts} }> = { id: 'a/b', holds: ({ a, b }) => a > b };`;
+  expect(() => rulesIn('rules.ts', source)).toThrow(problem);
 });
 
 test('every rule of the engine has its code', () => {

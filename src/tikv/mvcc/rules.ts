@@ -12,7 +12,7 @@ import type { Ts } from './timestamp.ts';
  * commits stay invisible, so all reads of a transaction see the same snapshot, however long it runs.
  */
 export const versionVisible: Rule<{
-  /** When the version was committed. */
+  /** The timestamp at which the version was committed. */
   commitTs: Ts;
   /** The timestamp of the reader's snapshot. */
   readTs: Ts;
@@ -33,16 +33,20 @@ export const lockBlocksRead: Rule<{
   readTs: Ts;
   /** The start timestamp of the transaction that holds the lock. */
   lockTs: Ts;
-  /** Only a Put or a Delete changes the key's value. */
+  /** The type of the lock. Only a `Put` or a `Delete` changes the key's value. */
   lockType: LockType;
-  /** The earliest timestamp at which the lock may be committed. */
+  /** The earliest timestamp at which the lock may be committed, or 0 if the lock sets no such limit. */
   minCommitTs: Ts;
-  /** The read may skip the lock: either `isResolved` is true, or it reads the latest value of a two-phase primary. */
+  /**
+   * True if the reader already knows that it may skip this lock, or reads the latest value of a two-phase commit's
+   * primary key.
+   */
   isBypassed: boolean;
-  /** The client has learned that the lock's transaction cannot commit at or before the read's timestamp. */
+  /** True if the client has learned that the lock's transaction cannot commit at or before the read's timestamp. */
   isResolved: boolean;
-  /** The exercise uses the lock's time to live and the store's max_ts to say whether the lock has expired. */
+  /** The lock's time to live, in milliseconds. */
   ttl: number;
+  /** The store's `max_ts`, which is the highest timestamp at which it may have served a read. */
   maxTs: Ts;
 }> = {
   id: 'mvcc/lock-blocks-read',
@@ -66,6 +70,7 @@ export const lockBlocksRead: Rule<{
 export const gcFencePassed: Rule<{
   /** The commit timestamp of the next newer version. It is 0 if there was none, and null if the record has no fence. */
   gcFence: Ts | null;
+  /** The timestamp of the reader's snapshot. */
   readTs: Ts;
   startTs: Ts;
 }> = {

@@ -11,6 +11,7 @@ type Ts = number;
  * locks at the safe point itself.
  */
 export const safePointBehindReaders: Rule<{
+  /** The timestamp that would become the new safe point. */
   safePoint: Ts;
   /** The start timestamp of the oldest open transaction, or null if there is none. */
   oldestReader: Ts | null;

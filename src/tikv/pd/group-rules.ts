@@ -9,9 +9,9 @@ import type { Rule } from '../rules/rule.ts';
  * been replaced, and would otherwise hand out timestamps below those of its successor.
  */
 export const leaderLease: Rule<{
-  /** The time on the leader's own monotonic clock. */
+  /** The time on this member's monotonic clock, in microseconds. */
   now: Micros;
-  /** The lease ends at this time, unless a majority of the members renews it first. */
+  /** The time at which the lease ends unless a majority renews it, in microseconds. */
   leaseEnd: Micros;
 }> = {
   id: 'pd/leader-lease',
@@ -25,10 +25,11 @@ export const leaderLease: Rule<{
  * keep serving until then, and two leaders would hand out timestamps out of order.
  */
 export const waitOutLease: Rule<{
+  /** The time on this member's monotonic clock, in microseconds. */
   now: Micros;
-  /** The time at which this member became the Raft leader. */
+  /** The time at which this member became the Raft leader, in microseconds. */
   electedAt: Micros;
-  /** The length of a lease, plus a margin for clock drift. */
+  /** The length of a lease plus a margin for clock drift, in microseconds. */
   leaseWait: Micros;
 }> = {
   id: 'pd/wait-out-lease',
@@ -60,8 +61,9 @@ export const deleteByRevision: Rule<{
  * leader's clock is slow.
  */
 export const tsoAboveSavedBound: Rule<{
+  /** The time on the new leader's wall clock, in milliseconds. */
   clockMs: number;
-  /** The last bound that any leader saved, or 0 in a new cluster. */
+  /** The last bound that any leader saved, in milliseconds, or 0 in a new cluster. */
   savedBoundMs: number;
 }> = {
   id: 'pd/tso-above-saved-bound',
@@ -76,7 +78,7 @@ export const tsoAboveSavedBound: Rule<{
  * bound, and timestamps would go backward.
  */
 export const tsoStaysCleared: Rule<{
-  /** The physical part of the member's timestamp. Clearing the timestamp sets it to 0. */
+  /** The physical part of the member's timestamp, in milliseconds, or 0 if it has been cleared. */
   physicalMs: number;
 }> = {
   id: 'pd/tso-stays-cleared',

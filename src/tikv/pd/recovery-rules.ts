@@ -32,6 +32,7 @@ export const salvageKeys: Procedure = { id: 'pd/salvage-keys', source: null, edi
 export const forceAboveTerms: Rule<{
   /** The highest term among the Region's survivors. */
   highestTerm: number;
+  /** The term of the survivor that PD chose as leader. */
   chosenTerm: number;
 }> = {
   id: 'pd/force-above-terms',
@@ -65,6 +66,7 @@ export const outrankMissedSplit: Procedure = {
 export const buryWithWholeMap: Rule<{
   /** The number of key ranges for which PD knows no Region. */
   unknownRanges: number;
+  /** True if an unsafe recovery is running. */
   isRecovering: boolean;
 }> = {
   id: 'pd/bury-with-whole-map',

@@ -4,12 +4,29 @@ import { NUMBER_OR_NULL } from '../../base/flat-rule.ts';
 import type { Micros } from '../ids.ts';
 import type { Procedure, Rule } from '../rules/rule.ts';
 
-/** The id of the Region that a heartbeat describes, its leader's term, and the two parts of its epoch. */
-type Reported = { region: number; term: number; version: number; confVer: number };
+/** What a heartbeat says about its Region. */
+type Reported = {
+  region: number;
+  /** The term of the leader that sent the heartbeat. */
+  term: number;
+  /** The Region's version in the heartbeat. Every split and merge raises it. */
+  version: number;
+  /** The `conf_ver` in the heartbeat. Every membership change raises it. */
+  confVer: number;
+};
 
-/** The id, term and epoch that PD has on record for the heartbeat's keys. All are null if PD has no such record. */
+/** What PD has on record for the heartbeat's keys. */
 type Known =
-  | { knownRegion: number; knownTerm: number; knownVersion: number; knownConfVer: number }
+  | {
+      /** The id of the Region that PD has on record for these keys, or null if it has none. */
+      knownRegion: number;
+      /** The term in PD's record, or null if there is no record. */
+      knownTerm: number;
+      /** The version in PD's record, or null if there is no record. */
+      knownVersion: number;
+      /** The `conf_ver` in PD's record, or null if there is no record. */
+      knownConfVer: number;
+    }
   | { knownRegion: null; knownTerm: null; knownVersion: null; knownConfVer: null };
 
 /**
@@ -47,8 +64,9 @@ export const heartbeatFresh: Rule<Reported & Known> = {
  * store's data is expensive, and most outages are short.
  */
 export const storeDown: Rule<{
-  /** The time since the store's last heartbeat. */
+  /** The time since the store's last heartbeat, in microseconds. */
   silentFor: Micros;
+  /** The setting `pd.max-store-down-time`, in microseconds. */
   maxDownTime: Micros;
 }> = {
   id: 'pd/store-down',

@@ -1,5 +1,6 @@
 // The rules of elections: when a peer campaigns, who gets its vote, and when a leader steps down.
 
+import type { PeerId } from '../ids.ts';
 import type { Procedure, Rule } from '../rules/rule.ts';
 import { VOTE, VOTE_AGAIN } from './exercise-questions.ts';
 
@@ -10,6 +11,7 @@ import { VOTE, VOTE_AGAIN } from './exercise-questions.ts';
 export const electionTimeout: Rule<{
   /** The number of ticks since the election timer was last restarted. */
   electionElapsed: number;
+  /** This peer's election timeout, in ticks. It is random, so that peers rarely campaign at the same time. */
   randomizedElectionTimeout: number;
 }> = {
   id: 'raft/election-timeout',
@@ -27,6 +29,7 @@ export const electionTimeout: Rule<{
 export const voteMajority: Rule<{
   /** The number of votes for the candidate, including its own. */
   votes: number;
+  /** The number of voters in the Raft group, including any that are down. */
   voters: number;
 }> = {
   id: 'raft/vote-majority',
@@ -41,14 +44,17 @@ export const voteMajority: Rule<{
  * term promises nothing, so this rule always allows one.
  */
 export const voteOnce: Rule<{
-  candidate: number;
-  /** The candidate that this peer has voted for in its current term, or 0 if it has not voted. */
-  vote: number;
-  /** The leader that this peer follows, or 0 if it knows none. */
-  leader: number;
+  /** The id of the peer that asks for the vote. */
+  candidate: PeerId;
+  /** The id of the candidate that this peer voted for in its current term, or 0 if it has not voted. */
+  vote: PeerId;
+  /** The id of the current leader, or 0 if this peer knows of none. */
+  leader: PeerId;
   /** True if the candidate asks only for a pre-vote. */
   pre: boolean;
+  /** This peer's current term. */
   term: number;
+  /** The term in the message that has arrived. */
   messageTerm: number;
   /** True if the candidate's log is longer than the voter's. Only a student's rule uses this fact. */
   longerLog: boolean;
@@ -77,11 +83,13 @@ export const voteOnce: Rule<{
  * voters, so a candidate that lacks it cannot win and overwrite it.
  */
 export const voteLog: Rule<{
-  /** The term and index of the candidate's last entry. */
+  /** The term of the candidate's last entry. */
   term: number;
+  /** The index of the candidate's last entry. */
   index: number;
-  /** The term and index of the voter's last entry. */
+  /** The term of the voter's last entry. */
   myTerm: number;
+  /** The index of the voter's last entry. */
   myIndex: number;
 }> = {
   id: 'raft/vote-log',
@@ -101,7 +109,12 @@ export const voteLog: Rule<{
  * finds out that an election has taken place without it. A request for a pre-vote is an exception, because it only
  * asks about a future term.
  */
-export const higherTerm: Rule<{ messageTerm: number; term: number }> = {
+export const higherTerm: Rule<{
+  /** The term in the message that has arrived. */
+  messageTerm: number;
+  /** This peer's current term. */
+  term: number;
+}> = {
   id: 'raft/higher-term',
   paper: 'Raft §5.1',
   source: 'raft-rs src/raft.rs step',
@@ -116,6 +129,7 @@ export const higherTerm: Rule<{ messageTerm: number; term: number }> = {
 export const checkQuorum: Rule<{
   /** The number of voters that have responded since the last check, including the leader itself. */
   active: number;
+  /** The number of voters in the Raft group, including any that are down. */
   voters: number;
 }> = {
   id: 'raft/check-quorum',
@@ -130,9 +144,11 @@ export const checkQuorum: Rule<{
  * reads under its lease.
  */
 export const voteStickiness: Rule<{
+  /** True if leaders are configured to step down when they lose contact with a majority. */
   checkQuorum: boolean;
-  /** The leader that this peer follows, or 0 if it knows none. */
-  leader: number;
+  /** The id of the current leader, or 0 if this peer knows of none. */
+  leader: PeerId;
+  /** The number of ticks since the election timer was last restarted. */
   electionElapsed: number;
   /** The shortest election timeout, in ticks. */
   electionTick: number;
@@ -159,11 +175,13 @@ export const voteStickiness: Rule<{
  * preferred peers, without blocking an election while those peers are behind.
  */
 export const votePriority: Rule<{
+  /** The candidate's priority. A peer with a higher number is preferred as leader. */
   priority: number;
   /** The voter's own priority. */
   mine: number;
   /** The index of the candidate's last entry. */
   index: number;
+  /** The index of the voter's last entry. */
   myIndex: number;
 }> = {
   id: 'raft/vote-priority',
@@ -178,7 +196,7 @@ export const votePriority: Rule<{
  * counted twice could elect a leader without a majority.
  */
 export const voteCountOnce: Rule<{
-  from: number;
+  from: PeerId;
   /** True if this voter has already responded in this election. */
   counted: boolean;
 }> = {
@@ -212,6 +230,7 @@ export const campaignVoter: Rule<{
 export const transferCaughtUp: Rule<{
   /** The last index that the successor has acknowledged. */
   matched: number;
+  /** The index of the leader's last entry. */
   lastIndex: number;
 }> = {
   id: 'raft/transfer-caught-up',

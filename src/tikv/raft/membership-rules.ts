@@ -28,6 +28,7 @@ export const confOneVoter: Rule<{
 export const confChangePending: Rule<{
   /** The highest index at which the log may contain a membership change. */
   pending: number;
+  /** The index of the last entry that this peer has applied. */
   applied: number;
 }> = {
   id: 'raft/conf-change-pending',
@@ -42,7 +43,12 @@ export const confChangePending: Rule<{
  * In a joint configuration, the only change allowed is to leave it, and at other times there is nothing to leave. The
  * leader checks this in advance, because no peer could apply a change that breaks this rule.
  */
-export const confChangeJoint: Rule<{ joint: boolean; leaving: boolean }> = {
+export const confChangeJoint: Rule<{
+  /** True if the Raft group is in a joint configuration. */
+  joint: boolean;
+  /** True if the proposed change is to leave the joint configuration. */
+  leaving: boolean;
+}> = {
   id: 'raft/conf-change-joint',
   source: 'raft-rs src/raft.rs step_leader',
   holds: ({ joint, leaving }) => joint === leaving,
@@ -71,7 +77,10 @@ export const campaignPendingConf: Rule<{
  * A peer accepts a snapshot only if it is a member of the snapshot's configuration. It adopts that configuration along
  * with the data, so it would otherwise drop out of its own group.
  */
-export const snapshotMember: Rule<{ member: boolean }> = {
+export const snapshotMember: Rule<{
+  /** True if the snapshot lists the receiver as a member. */
+  member: boolean;
+}> = {
   id: 'raft/snapshot-member',
   source: 'raft-rs src/raft.rs restore',
   holds: ({ member }) => member,

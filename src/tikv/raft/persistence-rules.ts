@@ -1,5 +1,6 @@
 // The rules of persistence: what a peer must have on disk before other peers may rely on it.
 
+import type { PeerId } from '../ids.ts';
 import type { Rule } from '../rules/rule.ts';
 import type { MessageType } from './message.ts';
 
@@ -9,7 +10,9 @@ import type { MessageType } from './message.ts';
  * message that has to wait, `raftstore/persisted-before-send` decides when the wait is over.
  */
 export const persistBeforeSend: Rule<{
+  /** The type of the Raft message. */
   message: MessageType;
+  /** True if this peer considers itself the leader. */
   leader: boolean;
   /** True if a new term or vote has not reached the disk yet. */
   hardStateChanged: boolean;
@@ -31,6 +34,7 @@ export const persistBeforeSend: Rule<{
  * committed entry on less than a majority of the voters.
  */
 export const leaderCountsPersisted: Rule<{
+  /** The index of the entry that the leader would count. */
   index: number;
   /** The index of the last entry on the leader's disk. */
   persisted: number;
@@ -51,7 +55,9 @@ export const leaderCountsPersisted: Rule<{
 export const mustSync: Rule<{
   /** True if the term or the vote has changed. */
   hardState: boolean;
+  /** The number of log entries in the write. */
   entries: number;
+  /** True if the write contains a snapshot. */
   snapshot: boolean;
 }> = {
   id: 'raft/must-sync',
@@ -68,9 +74,10 @@ export const mustSync: Rule<{
  * second candidate in the same term, and both could win.
  */
 export const persistVote: Rule<{
-  vote: number;
+  /** The id of the candidate that this peer voted for in its current term, or 0 if it has not voted. */
+  vote: PeerId;
   /** The vote that is stored for the current term, or 0 if there is none. */
-  stored: number;
+  stored: PeerId;
 }> = {
   id: 'raft/persist-vote',
   paper: 'Raft thesis §3.8',
@@ -85,7 +92,12 @@ export const persistVote: Rule<{
  * A peer writes its term to disk whenever the term changes. If it restarted in an older term, it could vote twice, or
  * accept entries from a leader that has been replaced.
  */
-export const persistTerm: Rule<{ term: number; stored: number }> = {
+export const persistTerm: Rule<{
+  /** This peer's current term. */
+  term: number;
+  /** The term that this peer last saved. */
+  stored: number;
+}> = {
   id: 'raft/persist-term',
   paper: 'Raft thesis §3.8',
   source: 'raft-rs src/raw_node.rs ready',

@@ -7,9 +7,10 @@ import type { Rule } from '../rules/rule.ts';
  * behind its predecessor's, so a read could miss a write that was already acknowledged.
  */
 export const readIndexOwnTerm: Rule<{
+  /** The leader's current term. */
   term: number;
   committed: number;
-  /** The term of the entry at the commit index. */
+  /** The term of the entry at the leader's commit index. */
   committedTerm: number;
 }> = {
   id: 'raft/read-index-own-term',
@@ -27,11 +28,13 @@ export const readIndexOwnTerm: Rule<{
  * Otherwise, a leader that was replaced without noticing could return a value that its successor has overwritten.
  */
 export const readIndexQuorum: Rule<{
+  /** How the leader confirms its role: by asking (`acks`), by its `lease`, or by being the only voter (`alone`). */
   by: 'acks' | 'alone' | 'lease';
   /** The number of peers that have confirmed the leader since the read arrived. The leader and learners count too. */
   acks: number;
-  /** The number of those peers that are voters. */
+  /** The number of voters that have confirmed the leader since the read arrived, including the leader itself. */
   voterAcks: number;
+  /** The number of voters in the Raft group, including any that are down. */
   voters: number;
   /** True in a joint configuration, until a majority of the old voters has confirmed the leader too. */
   awaitsOldVoters: boolean;

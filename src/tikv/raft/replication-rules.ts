@@ -11,6 +11,7 @@ import { FIT } from './exercise-questions.ts';
 export const commitQuorum: Rule<{
   /** The number of voters that are known to have the entry on disk. */
   holders: number;
+  /** The number of voters in the Raft group, including any that are down. */
   voters: number;
   /** True if the entry is on the leader's own disk. */
   leaderHasIt: boolean;
@@ -32,7 +33,13 @@ export const commitQuorum: Rule<{
  * still be overwritten by another leader, even when a majority has it. It becomes committed together with the first
  * entry of the current term.
  */
-export const commitCurrentTerm: Rule<{ index: number; entryTerm: number; term: number }> = {
+export const commitCurrentTerm: Rule<{
+  index: number;
+  /** The term of the entry that the leader wants to commit. */
+  entryTerm: number;
+  /** The leader's current term. */
+  term: number;
+}> = {
   id: 'raft/commit-current-term',
   paper: 'Raft §5.4.2',
   source: 'raft-rs src/raft_log.rs maybe_commit',
@@ -47,7 +54,12 @@ export const commitCurrentTerm: Rule<{ index: number; entryTerm: number; term: n
  * A peer accepts entries only from a leader whose term is at least its own. A leader of an older term may have been
  * replaced, and its entries could overwrite those of its successor.
  */
-export const appendTerm: Rule<{ messageTerm: number; term: number }> = {
+export const appendTerm: Rule<{
+  /** The term in the message that has arrived. */
+  messageTerm: number;
+  /** This peer's current term. */
+  term: number;
+}> = {
   id: 'raft/append-term',
   paper: 'Raft §5.1',
   source: 'raft-rs src/raft.rs step',
@@ -63,11 +75,13 @@ export const appendTerm: Rule<{ messageTerm: number; term: number }> = {
  * Because every append is checked in this way, two logs that agree on one entry also agree on all earlier ones.
  */
 export const appendMatch: Rule<{
-  /** The index and term of the entry that precedes the new ones in the leader's log. */
+  /** The index of the entry just before the new ones in the leader's log. */
   index: number;
+  /** The term of the leader's entry at `index`. */
   logTerm: number;
-  /** The term of the follower's entry at that index, or 0 if it has none. */
+  /** The term of the follower's entry at `index`, or 0 if it has none. */
   myTerm: number;
+  /** The index of the follower's last entry. */
   lastIndex: number;
 }> = {
   id: 'raft/append-match',
@@ -86,12 +100,12 @@ export const appendMatch: Rule<{
  */
 export const appendTruncate: Rule<{
   /**
-   * The index of the first entry in the message that the follower lacks or has with another term, or 0 if all entries
-   * match. An index above `lastIndex` is not a real conflict, because that entry only extends the log.
+   * The index of the first entry in the message that is missing or different in the follower's log, or 0 if all match.
    */
   conflict: number;
   /** The index of the last entry in the message. */
   lastNew: number;
+  /** The index of the follower's last entry. */
   lastIndex: number;
 }> = {
   id: 'raft/append-truncate',
@@ -127,6 +141,7 @@ export const appendCommitBound: Rule<{
  * does not compare logs when it gets a heartbeat, so it could otherwise commit another leader's entries.
  */
 export const heartbeatCommitBound: Rule<{
+  /** The leader's commit index. */
   committed: number;
   /** The last index that the follower has acknowledged. */
   matched: number;
@@ -145,6 +160,7 @@ export const heartbeatCommitBound: Rule<{
 export const snapshotNewer: Rule<{
   /** The index of the last entry that the snapshot covers. */
   index: number;
+  /** The follower's commit index. */
   committed: number;
 }> = {
   id: 'raft/snapshot-newer',

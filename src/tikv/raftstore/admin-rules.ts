@@ -9,9 +9,11 @@ import type { Rule } from '../rules/rule.ts';
 export const splitSize: Rule<{
   /** The Region's size in bytes. */
   size: number;
+  /** The setting `coprocessor.region-max-size`, in bytes. */
   maxSize: number;
   /** The number of raw keys and MVCC versions in the Region. */
   count: number;
+  /** The setting `coprocessor.region-max-keys`. */
   maxKeys: number;
 }> = {
   id: 'raftstore/split-size',
@@ -24,8 +26,9 @@ export const splitSize: Rule<{
  * request could otherwise remove a replica that the Region now needs.
  */
 export const confVerCurrent: Rule<{
-  /** The `conf_ver` in the request's epoch. Every membership change raises it. */
+  /** The `conf_ver` in the request. Every membership change raises it. */
   confVer: number;
+  /** The Region's current `conf_ver` on this store. */
   currentConfVer: number;
 }> = {
   id: 'raftstore/conf-ver-current',
@@ -40,7 +43,7 @@ export const confVerCurrent: Rule<{
 export const changeKeepsLog: Rule<{
   /** The highest index that a majority of the new voters is known to have. */
   majorityHas: number;
-  /** The oldest entry that is still in the leader's log. */
+  /** The index of the oldest entry that is still in the leader's log. */
   firstIndex: number;
 }> = {
   id: 'raftstore/change-keeps-log',
@@ -53,10 +56,11 @@ export const changeKeepsLog: Rule<{
  * stays available. If most of them are already silent, it allows the change, which may be an attempt at repair.
  */
 export const changeKeepsQuorum: Rule<{
-  /** Whether a majority of the current voters is responding. */
+  /** True if a majority of the current voters is responding. */
   answersNow: boolean;
   /** The number of voters that would be responding after the change. */
   normal: number;
+  /** The number of voters that are not responding, including any that the change would promote. */
   silent: number;
 }> = {
   id: 'raftstore/change-keeps-quorum',
@@ -76,14 +80,16 @@ export const transferReady: Rule<TransferFacts> = {
 };
 
 export interface TransferFacts {
-  /** Whether the target of the transfer is a voter. */
+  /** True if the successor is a voter. */
   voter: boolean;
   /** The number of peers that are waiting for a snapshot from the leader. */
   snapshots: number;
-  /** Raft's `pendingConfIndex`. No entry after this index is a membership change. */
+  /** The highest index at which the log may contain a membership change. */
   pendingConf: number;
-  /** The last index that the target has applied. */
+  /** The index of the last entry that the successor has applied. */
   index: number;
+  /** The index of the leader's last entry. */
   lastIndex: number;
+  /** The setting `raftstore.leader-transfer-max-log-lag`, in entries. */
   maxLag: number;
 }

@@ -18,7 +18,10 @@ export const roomAmongAnswering: Procedure = {
  * A forced leader sends entries even to stores that are low on space. It commits an entry only when every surviving
  * voter has it, so skipping one of them would stall the recovery.
  */
-export const forceFeedsSurvivors: Rule<{ isForcedLeader: boolean }> = {
+export const forceFeedsSurvivors: Rule<{
+  /** True if an unsafe recovery has made this peer the leader by force. */
+  isForcedLeader: boolean;
+}> = {
   id: 'raftstore/force-feeds-survivors',
   source: null,
   edition: 3,
@@ -30,7 +33,10 @@ export const forceFeedsSurvivors: Rule<{ isForcedLeader: boolean }> = {
  * A store whose disk is full or almost full reports correspondingly little free space to PD. Otherwise PD would keep
  * placing new replicas on it.
  */
-export const reportFullDisk: Rule<{ usage: Usage }> = {
+export const reportFullDisk: Rule<{
+  /** How full the store's disk is: `Normal`, `AlmostFull` or `AlreadyFull`. */
+  usage: Usage;
+}> = {
   id: 'raftstore/report-full-disk',
   source: 'tikv components/raftstore/src/store/worker/pd.rs handle_store_heartbeat',
   edition: 5,

@@ -9,9 +9,9 @@ import type { PeerRole } from './region.ts';
  * that is still in its log can undo the repair.
  */
 export const recoverThroughLog: Rule<{
-  /** Whether the stores that have not failed can still elect a leader. */
+  /** True if the stores that have not failed can still elect a leader. */
   hasMajority: boolean;
-  /** Whether PD's recovery plan chooses this replica. */
+  /** True if PD's recovery plan chooses this replica. */
   isChosen: boolean;
 }> = {
   id: 'raftstore/recover-through-log',
@@ -28,7 +28,7 @@ export const recoverThroughLog: Rule<{
 export const forceNeedsSurvivors: Rule<{
   /** The role of another peer of the Region. */
   role: PeerRole;
-  /** Whether the recovery treats that peer's store as lost. */
+  /** True if the recovery treats that peer's store as lost. */
   hasFailed: boolean;
 }> = {
   id: 'raftstore/force-needs-survivors',

@@ -9,6 +9,7 @@ import type { Procedure, Rule } from '../rules/rule.ts';
  * same peer.
  */
 export const createsPeer: Rule<{
+  /** The type of the Raft message. */
   message: MessageType;
   /** The commit index in the message. A leader sends 0 to a peer that has acknowledged nothing yet. */
   commit: number;
@@ -29,13 +30,15 @@ export const createsPeer: Rule<{
  * every entry after the snapshot, and the snapshot must list the Region's current members.
  */
 export const snapshotValid: Rule<{
-  /** The last index that the snapshot includes. */
+  /** The index of the last entry that the snapshot covers. */
   index: number;
   /** The lowest index that the receiver asked for, or 0 if it did not ask. */
   requestIndex: number;
   /** The last index that the leader has removed from its log. */
   truncated: number;
+  /** The `conf_ver` in the snapshot. Every membership change raises it. */
   confVer: number;
+  /** The Region's current `conf_ver` on this store. */
   regionConfVer: number;
 }> = {
   id: 'raftstore/snapshot-valid',
@@ -58,9 +61,9 @@ export const snapshotAcceptable: Rule<SnapshotFacts> = {
 };
 
 export interface SnapshotFacts {
-  /** Whether the snapshot lists the receiver as a member of the Region. */
+  /** True if the snapshot lists the receiver as a member. */
   member: boolean;
-  /** Whether the snapshot's epoch is older than the receiver's. */
+  /** True if the snapshot's epoch is older than the receiver's. */
   stale: boolean;
   /** The number of other Regions on this store that share keys with the snapshot. */
   overlaps: number;
@@ -72,7 +75,7 @@ export interface SnapshotFacts {
  * the removed peer again.
  */
 export const tombstoneKeepsId: Rule<{
-  /** Whether the peer has received its Region's data and members. */
+  /** True if the peer has received its Region's data and members. */
   initialized: boolean;
 }> = {
   id: 'raftstore/tombstone-keeps-id',
@@ -104,10 +107,11 @@ export const dropLeftovers: Procedure = {
  * a peer, and nothing else would ever remove it.
  */
 export const dropUnusedPeers: Rule<{
+  /** True if the peer has received its Region's data and members. */
   initialized: boolean;
-  /** Whether PD lists the peer as a member of the Region. */
+  /** True if PD lists the peer as a member of the Region. */
   isListed: boolean;
-  /** Whether the peer's term or vote is still on its way to the disk. */
+  /** True if the peer's term or vote is still on its way to the disk. */
   isWriting: boolean;
 }> = {
   id: 'raftstore/drop-unused-peers',

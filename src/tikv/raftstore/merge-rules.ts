@@ -6,7 +6,10 @@ import type { Rule } from '../rules/rule.ts';
  * The source stops serving requests once it has applied PrepareMerge. CommitMerge carries the source's log only up to
  * that entry, so a later write could be lost.
  */
-export const mergeFreezesSource: Rule<Pick<PrepareFacts, 'prepareApplied'>> = {
+export const mergeFreezesSource: Rule<{
+  /** True if the source has applied PrepareMerge and has not rolled it back. */
+  prepareApplied: boolean;
+}> = {
   id: 'raftstore/merge-freezes-source',
   source: 'tikv components/raftstore/src/store/peer.rs propose_normal',
   holds: ({ prepareApplied }) => prepareApplied,
@@ -30,7 +33,7 @@ export interface PrepareFacts {
   committed: number;
   /** The index of PrepareMerge in the source's log. */
   prepareIndex: number;
-  /** Whether the source has applied PrepareMerge and has not rolled it back. */
+  /** True if the source has applied PrepareMerge and has not rolled it back. */
   prepareApplied: boolean;
 }
 
@@ -39,11 +42,13 @@ export interface PrepareFacts {
  * membership change, the target may no longer be adjacent or on the same stores, so the source asks for a rollback.
  */
 export const mergeTargetUnchanged: Rule<{
-  /** The epoch of the target's replica on this store. */
+  /** The target's version on this store. Every split and merge raises it. */
   version: number;
+  /** The target's `conf_ver` on this store. Every membership change raises it. */
   confVer: number;
-  /** The target's epoch when the merge began. */
+  /** The target's version when the merge began. */
   expectedVersion: number;
+  /** The target's `conf_ver` when the merge began. */
   expectedConfVer: number;
 }> = {
   id: 'raftstore/merge-target-unchanged',
@@ -57,7 +62,7 @@ export const mergeTargetUnchanged: Rule<{
  * data, so any write that the source had not applied would be missing from this store for good.
  */
 export const mergeCatchesUp: Rule<{
-  /** The last index that the source has applied on this store. */
+  /** The index of the last entry that the source has applied on this store. */
   applied: number;
   /** The index of PrepareMerge in the source's log. */
   commit: number;
@@ -76,6 +81,7 @@ export const mergeCatchesUp: Rule<{
 export const mergeRollbackQuorum: Rule<{
   /** The number of voters that have asked for a rollback. */
   requests: number;
+  /** The number of voters in the Raft group, including any that are down. */
   voters: number;
 }> = {
   id: 'raftstore/merge-rollback-quorum',
@@ -89,7 +95,10 @@ export const mergeRollbackQuorum: Rule<{
  * been on another store, and served reads with timestamps that this store never saw. An async commit must get a
  * timestamp above all of those reads.
  */
-export const mergeSyncsMaxTs: Rule<{ leadsTarget: boolean }> = {
+export const mergeSyncsMaxTs: Rule<{
+  /** True if this store is the leader of the merge's target. */
+  leadsTarget: boolean;
+}> = {
   id: 'raftstore/merge-syncs-max-ts',
   source: 'tikv components/raftstore/src/store/fsm/peer.rs on_ready_commit_merge',
   holds: ({ leadsTarget }) => leadsTarget,

@@ -11,9 +11,11 @@ import type { LeaseState } from './lease.ts';
  * everything that earlier leaders committed.
  */
 export const leaseValid: Rule<{
+  /** The state of the leader's lease: `valid`, `expired`, or `suspect` if another store may be about to take over. */
   lease: LeaseState;
-  /** The term of the last entry that the leader has applied. */
+  /** The term of the last entry that this peer has applied. */
   appliedTerm: number;
+  /** The leader's current term. */
   term: number;
 }> = {
   id: 'raftstore/lease-valid',
@@ -30,9 +32,11 @@ export const leaseValid: Rule<{
  * before it went down, and an early vote could elect a second leader while that lease is still valid.
  */
 export const voteAfterStart: Rule<{
+  /** The type of the Raft message. */
   message: MessageType;
-  /** The time since the store started. */
+  /** The time since the store started, in microseconds. */
   waited: Micros;
+  /** The shortest election timeout, in microseconds. */
   electionTimeout: Micros;
 }> = {
   id: 'raftstore/vote-after-start',
@@ -51,6 +55,7 @@ export const voteAfterStart: Rule<{
 export const readOwnTerm: Rule<{
   /** The term of the entry at the leader's commit index. */
   committedTerm: number;
+  /** The leader's current term. */
   term: number;
 }> = {
   id: 'raftstore/read-own-term',
@@ -66,7 +71,12 @@ export const readOwnTerm: Rule<{
  * A read waits until the replica has applied its log up to the read index. Every write that finished before the read
  * began is at or below that index, so the read sees all of them.
  */
-export const readApplied: Rule<{ applied: number; readIndex: number }> = {
+export const readApplied: Rule<{
+  /** The index of the last entry that this peer has applied. */
+  applied: number;
+  /** The commit index that the leader confirmed for this read. */
+  readIndex: number;
+}> = {
   id: 'raftstore/read-applied',
   paper: 'Raft thesis §6.4',
   source: 'tikv components/raftstore/src/store/peer.rs ready_to_handle_unsafe_replica_read',

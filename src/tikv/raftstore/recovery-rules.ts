@@ -19,7 +19,9 @@ export const cancelOwnRemoval: Procedure = {
  * it leads by force. The missing entries would normally come from the leader, but there is no leader left to send them.
  */
 export const forceFromApplied: Rule<{
+  /** The index of the last entry that this peer has applied. */
   applied: number;
+  /** The index of the last entry in this peer's log. */
   lastIndex: number;
 }> = {
   id: 'raftstore/force-from-applied',

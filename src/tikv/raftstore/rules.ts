@@ -8,8 +8,13 @@ import type { Rule } from '../rules/rule.ts';
  * exceptions, because they have their own ways to prove that the replica's data is recent enough.
  */
 export const leaderOnly: Rule<{
+  /** True if this peer considers itself the leader. */
   isLeader: boolean;
+  /**
+   * True if the request is a replica read, which a follower may serve after it has asked the leader for a read index.
+   */
   isReplicaRead: boolean;
+  /** True if the request is a stale read, which asks for the data as of a past timestamp. */
   isStaleRead: boolean;
 }> = {
   id: 'raftstore/leader-only',
@@ -25,6 +30,7 @@ export const leaderOnly: Rule<{
 export const termRecent: Rule<{
   /** The term that the request names, or 0 if it names none. */
   known: number;
+  /** This peer's current term. */
   term: number;
 }> = {
   id: 'raftstore/term-recent',
@@ -37,8 +43,9 @@ export const termRecent: Rule<{
  * so a client with a different one may be asking for keys that now belong to another Region.
  */
 export const epochCurrent: Rule<{
-  /** The version in the request's epoch. */
+  /** The Region's version in the request. Every split and merge raises it. */
   version: number;
+  /** The Region's current version on this store. */
   currentVersion: number;
 }> = {
   id: 'raftstore/epoch-current',
@@ -54,9 +61,11 @@ export const epochCurrent: Rule<{
  * check two Raft groups could change the same key, in a different order on each store.
  */
 export const keyInRegion: Rule<{
+  /** The key that the request reads or writes. */
   key: Bytes;
+  /** The first key in the Region's range, or the empty string if the Region has no lower bound. */
   startKey: Bytes;
-  /** The first key after the Region, or the empty string if the Region has no upper bound. */
+  /** The first key after the Region's range, or the empty string if the Region has no upper bound. */
   endKey: Bytes;
 }> = {
   id: 'raftstore/key-in-region',
@@ -68,7 +77,12 @@ export const keyInRegion: Rule<{
  * A command that reads before it writes must propose its write in the term of its read. Latches only block writers on
  * this store, so after an election another leader may have changed the key.
  */
-export const writeInTermOfRead: Rule<{ readTerm: number; term: number }> = {
+export const writeInTermOfRead: Rule<{
+  /** The term in which the command read its data. */
+  readTerm: number;
+  /** This peer's current term. */
+  term: number;
+}> = {
   id: 'raftstore/write-in-term-of-read',
   source: 'tikv src/storage/txn/scheduler.rs execute',
   holds: ({ readTerm, term }) => readTerm === term,
@@ -95,11 +109,13 @@ export const persistedBeforeSend: Rule<{
  * or its index, the entry will never be applied, so the client can safely try again.
  */
 export const proposalAlive: Rule<{
-  /** The position at which the proposal entered the log. */
+  /** The index of the proposal's entry. */
   index: number;
+  /** The term of the proposal's entry. */
   term: number;
-  /** The position of the entry that was just committed. */
+  /** The index of the entry that was just committed. */
   committedIndex: number;
+  /** The term of the entry that was just committed. */
   committedTerm: number;
 }> = {
   id: 'raftstore/proposal-alive',

@@ -15,7 +15,12 @@ interface LockFacts {
  * A store raises its `max_ts` to the timestamp that it is about to resolve. Async and one-phase commits compute their
  * commit timestamps from `max_ts`, so they could otherwise commit below the resolved timestamp.
  */
-export const raiseMaxTs: Rule<{ roundTs: number; maxTs: number }> = {
+export const raiseMaxTs: Rule<{
+  /** The timestamp from PD that the leader is trying to resolve. */
+  roundTs: number;
+  /** The store's `max_ts`, which is the highest timestamp at which it may have served a read. */
+  maxTs: number;
+}> = {
   id: 'resolved-ts/raise-max-ts',
   source: 'tikv components/resolved_ts/src/advance.rs advance_ts_for_regions',
   holds: ({ roundTs, maxTs }) => roundTs > maxTs,
@@ -51,6 +56,7 @@ export const countMemoryLocks: Rule<LockFacts> = {
 export const confirmLeader: Rule<{
   /** The number of voters that know the same leader, term and epoch, including the leader. */
   confirmations: number;
+  /** The number of voters in the Raft group, including any that are down. */
   voters: number;
 }> = {
   id: 'resolved-ts/confirm-leader',
@@ -64,9 +70,11 @@ export const confirmLeader: Rule<{
  * that the previous leader has already acknowledged.
  */
 export const scanBeforeResolving: Rule<{
+  /** True if this peer considers itself the leader. */
   isLeader: boolean;
-  /** The term of the last entry that the peer has applied. */
+  /** The term of the last entry that this peer has applied. */
   appliedTerm: number;
+  /** This peer's current term. */
   term: number;
 }> = {
   id: 'resolved-ts/scan-before-resolving',

@@ -30,7 +30,9 @@ export const commitTsAfterPrewrite: Rule<{
 export const primaryFirst: Rule<{
   /** The keys that the client wants to commit now. */
   keys: readonly Bytes[];
+  /** The transaction's primary key. */
   primary: Bytes;
+  /** True if the client knows that the primary key is committed. */
   primaryCommitted: boolean;
 }> = {
   id: 'txn/primary-first',
@@ -85,11 +87,13 @@ export const asyncAllLocked: Rule<{
  * and each step supplies one of the three facts.
  */
 export const certainOutcome: Rule<{
-  /** An async or one-phase prewrite got no answer, so it may have committed the transaction. */
+  /** True if an async or one-phase prewrite got no answer, so it may have committed the transaction. */
   hasUnansweredPrewrite?: boolean;
-  /** A uniqueness check could fail after the locks of an async commit have already committed the transaction. */
+  /**
+   * True if a uniqueness check could fail after the locks of an async commit have already committed the transaction.
+   */
   hasPendingCheck?: boolean;
-  /** The key has no lock and no record of the transaction, so garbage collection may have removed its commit. */
+  /** True if the key has no lock and no record of the transaction. Garbage collection may have removed its commit. */
   isRecordMissing?: boolean;
 }> = {
   id: 'client/certain-outcome',

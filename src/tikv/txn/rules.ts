@@ -31,7 +31,7 @@ export const lockBlocksWrite: Rule<{
  */
 export const writeConflict: Rule<{
   key: Bytes;
-  /** The timestamp at which the writer read: its start_ts, or its for_update_ts if it takes a pessimistic lock. */
+  /** The timestamp at which the writer read: its `start_ts`, or its `for_update_ts` if it takes a pessimistic lock. */
   ts: Ts;
   conflictStartTs: Ts;
   /** The commit timestamp of the key's newest record. */
@@ -56,7 +56,7 @@ export const ownLockStands: Rule<{
   key: Bytes;
   /** The start timestamp of the transaction that wants to commit. */
   startTs: Ts;
-  /** The start timestamp in the key's lock, or null if the key is not locked. */
+  /** The start timestamp of the transaction that holds the lock, or null if the key is not locked. */
   lockTs: Ts | null;
 }> = {
   id: 'txn/own-lock-stands',
@@ -79,7 +79,7 @@ export const lockExpired: Rule<{
   lockTs: Ts;
   /** The lock's time to live, in milliseconds. */
   ttl: number;
-  /** A fresh timestamp, which the caller got from PD. */
+  /** A fresh timestamp from PD. `physicalOf` gives a timestamp's time in milliseconds. */
   currentTs: Ts;
 }> = {
   id: 'txn/lock-expired',
@@ -96,7 +96,7 @@ export const pushMinCommitTs: Rule<{
   key: Bytes;
   /** The reader's timestamp. A reader at `TS_MAX` leaves the lock unchanged, because no later timestamp exists. */
   callerStartTs: Ts;
-  /** The earliest timestamp at which the lock may be committed, or 0 if its client does not support pushing. */
+  /** The earliest timestamp at which the lock may be committed, or 0 if the lock sets no such limit. */
   minCommitTs: Ts;
 }> = {
   id: 'txn/push-min-commit-ts',
@@ -110,7 +110,13 @@ export const pushMinCommitTs: Rule<{
  * A commit timestamp below the lock's min_commit_ts is too old, and the client must get a new one. A reader may already
  * have read past the lock, and such an early commit would change that reader's snapshot.
  */
-export const commitTsExpired: Rule<{ key: Bytes; commitTs: Ts; minCommitTs: Ts }> = {
+export const commitTsExpired: Rule<{
+  key: Bytes;
+  /** The timestamp at which the client wants to commit. */
+  commitTs: Ts;
+  /** The earliest timestamp at which the lock may be committed, or 0 if the lock sets no such limit. */
+  minCommitTs: Ts;
+}> = {
   id: 'txn/commit-ts-expired',
   source: 'tikv src/storage/txn/actions/commit.rs commit',
   holds: ({ commitTs, minCommitTs }) => commitTs < minCommitTs,
@@ -141,11 +147,13 @@ export const rollbackLeavesMark: Rule<{
  */
 export const selfRolledBack: Rule<{
   key: Bytes;
+  /** The transaction's start timestamp. */
   startTs: Ts;
-  /** The timestamp and type of the record that was found. */
+  /** The timestamp of the record that was found on the key. */
   foundTs: Ts;
+  /** The type of the record that was found on the key. */
   foundType: WriteType;
-  /** The record is another transaction's commit, which also stands for a rollback at the same timestamp. */
+  /** True if the record is another transaction's commit that also stands for a rollback at the same timestamp. */
   hasOverlappedRollback: boolean;
 }> = {
   id: 'txn/self-rolled-back',
@@ -159,7 +167,13 @@ export const selfRolledBack: Rule<{
  * The rollback record of a primary key is protected, because it holds the outcome of the whole transaction. Other
  * rollback records may be replaced by the key's next rollback to save space.
  */
-export const rollbackProtected: Rule<{ key: Bytes; primary: Bytes; startTs: Ts }> = {
+export const rollbackProtected: Rule<{
+  /** The key that is being rolled back. */
+  key: Bytes;
+  /** The transaction's primary key. */
+  primary: Bytes;
+  startTs: Ts;
+}> = {
   id: 'txn/rollback-protected',
   source: 'tikv src/storage/txn/actions/check_txn_status.rs rollback_lock',
   holds: ({ key, primary }) => key === primary,
@@ -173,7 +187,12 @@ export type CommitKind = 'two-phase' | 'async' | 'one-phase';
  * max_ts, the latest timestamp at which it has served a read, or the commit would change what that read should have
  * returned. A two-phase commit is safe without this, because it gets a fresh timestamp from PD after locking its keys.
  */
-export const minCommitTsAboveReads: Rule<{ maxTs: Ts; startTs: Ts; commitKind: CommitKind }> = {
+export const minCommitTsAboveReads: Rule<{
+  maxTs: Ts;
+  startTs: Ts;
+  /** How the transaction commits: `two-phase`, `async` or `one-phase`. */
+  commitKind: CommitKind;
+}> = {
   id: 'txn/min-commit-ts-above-reads',
   source: 'tikv src/storage/txn/actions/prewrite.rs async_commit_timestamps',
   holds: ({ commitKind }) => commitKind === 'async' || commitKind === 'one-phase',
@@ -187,8 +206,9 @@ export const minCommitTsAboveReads: Rule<{ maxTs: Ts; startTs: Ts; commitKind: C
  * not know which reads the previous leader served, so a commit timestamp that it chose could fall below one of them.
  */
 export const maxTsSynced: Rule<{
-  /** PD has sent a timestamp since this peer became the leader, or since its Region last merged. */
+  /** True if PD has sent a timestamp since this peer became the leader and since its Region last merged. */
   isMaxTsSynced: boolean;
+  /** How the transaction commits: `two-phase`, `async` or `one-phase`. */
   commitKind: CommitKind;
 }> = {
   id: 'txn/max-ts-synced',
@@ -203,8 +223,9 @@ export const maxTsSynced: Rule<{
  */
 export const amendAllowed: Rule<{
   key: Bytes;
+  /** The start timestamp of the transaction that wants to commit. */
   startTs: Ts;
-  /** The timestamp of the key's newest record, or null if it has none. */
+  /** The commit timestamp of the key's newest record, or null if it has none. */
   newestCommitTs: Ts | null;
 }> = {
   id: 'txn/amend-allowed',
@@ -218,9 +239,9 @@ export const amendAllowed: Rule<{
  * chain leads back to the waiter, none of these transactions could ever continue, so the new wait is refused.
  */
 export const deadlock: Rule<{
-  /** The transaction that wants to wait. */
+  /** The start timestamp of the transaction that is about to wait. */
   waiter: Ts;
-  /** A transaction that it would wait for, either directly or through others. */
+  /** The start timestamp of a transaction that the waiter would wait for, directly or through others. */
   waitsFor: Ts;
 }> = {
   id: 'txn/deadlock',
@@ -233,11 +254,13 @@ export const deadlock: Rule<{
  * safe point. Nobody may read at an earlier timestamp, so no read can notice that the other records are gone.
  */
 export const gcRemovesVersion: Rule<{
+  /** The record's commit timestamp. */
   commitTs: Ts;
+  /** The oldest timestamp at which reads are still allowed. */
   safePoint: Ts;
-  /** The key has a newer Put or Delete that is also at or before the safe point. */
+  /** True if the key has a newer `Put` or `Delete` that is also at or before the safe point. */
   isSuperseded: boolean;
-  /** Only a Put holds a value. */
+  /** The type of the record. Only a `Put` holds a value. */
   writeType: WriteType;
 }> = {
   id: 'txn/gc-removes-version',

@@ -4,7 +4,7 @@ import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { whyOf } from '../../../testing/harness/drivers/why-of.ts';
 import { ALL_RULES } from '../../../tikv/node/all-rules.ts';
 import type { Decision } from '../../topics/rules/decision.ts';
-import { latestDecision, ruleAlone } from '../../topics/rules/decisions.ts';
+import { ruleAlone } from '../../topics/rules/decisions.ts';
 import { sourceWords } from '../../topics/rules/source-words.ts';
 
 const run = (lab: Lab, lines: string): Promise<void> => runAll(lab, lines.split('; '));
@@ -106,11 +106,6 @@ test('a write conflict is found from the operation, the transaction and the even
   );
   const conflict = { rule: 'txn/write-conflict', holds: true };
   await expectFirst(lab, ['c1', 'txn T', lastEvent(lab, 'txn/prewrite-rejected')], conflict);
-  const asked = { world: lab.world, records: lab.journal };
-  const latest = (to: number): Decision =>
-    latestDecision(asked, conflict.rule, { from: 0, to }, true);
-  expect(latest(Infinity)).toEqual((await decisionsOn(lab, 'c1'))[0]);
-  expect(latest(latest(Infinity).record!)).toMatchObject({ record: null, values: null });
 });
 
 test.each(['read ann bob', 'begin; c2: get bob', 'begin; c2: scan a z'])(

@@ -46,7 +46,7 @@ describe('why', () => {
       new RegExp(`^S\\d committed entry ${index} at .*\\d of 3 voters had entry \\d+ on disk`),
     );
     expect(committed).toContain(
-      'because any two majorities share a store.\n  rule raft/commit-quorum, ',
+      'involves a store that has the entry.\n  rule raft/commit-quorum, ',
     );
     expect(committed).toMatch(new RegExp(`record ${leader}#\\d+, at`));
     await runAll(lab, [

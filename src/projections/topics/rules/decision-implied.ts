@@ -1,4 +1,5 @@
-// Many rules record no verdict. Some events still prove what such a rule said, and often determine its facts exactly.
+// Infers the verdicts that the journal does not record. Some events can happen only if a rule gave a certain answer,
+// and the surrounding records often determine the rule's facts exactly.
 
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import { sameId } from '../../../sim/record-id.ts';
@@ -28,9 +29,9 @@ import type { Peer } from '../../../tikv/raftstore/region.ts';
 export interface ImpliedVerdict {
   readonly rule: string;
   readonly holds: boolean;
-  /** This is null unless the journal determines the facts. */
+  /** The facts that the rule was given, or null if they cannot be reconstructed from the journal. */
   readonly facts: Verdict['facts'] | null;
-  /** The facts were concluded from the outcome, so they are unknown if other code decided in the rule's place. */
+  /** True if the facts were inferred from the outcome. That inference is valid only if the rule's own predicate ran. */
   readonly assumesRule?: true;
 }
 
@@ -53,7 +54,7 @@ const no = (rule: string, facts: ImpliedVerdict['facts']): ImpliedVerdict => ({
 
 const READERS: { readonly [Type in LoomEvent['type']]?: Reader<Type> } = {
   'raft/became-pre-candidate': electionTimeout,
-  // Becoming a candidate draws a new timeout, so the one that ran out is a record further back.
+  // A new candidate draws a new timeout and records it. The timeout that expired is in the record before that one.
   'raft/became-candidate': (asked, record) => {
     const drawn = timerSetRightBefore(asked, record);
     return drawn && electionTimeout(asked, drawn);
@@ -122,13 +123,17 @@ function timerSetRightBefore(asked: Asked, record: OfReplica): RecordOf<'raft/ti
   return set?.n === record.n - 1 && isSameInput(set, record) ? set : null;
 }
 
-/** A timer that runs out restarts just before the campaign. A campaign that has another cause does not restart it. */
+/**
+ * Infers that an election timeout caused this campaign. An expired timer restarts just before the campaign begins, so
+ * without that restart the campaign had another cause, and this returns null.
+ */
 function electionTimeout(asked: Asked, record: OfReplica): ImpliedVerdict | null {
   const restarted = timerSetRightBefore(asked, record);
   if (restarted === null) return null;
   const isOurs = isOf(replicaOf(record));
   const set = last(asked, 'raft/timeout-set', restarted, isOurs);
-  // A learner's timer runs past its end, so the count is unknown if the replica may have been promoted meanwhile.
+  // A learner cannot campaign, so its timer keeps counting past the timeout. If a membership change may have promoted
+  // the replica since the timer was set, the number of elapsed ticks is unknown.
   const changed = last(asked, 'raft/conf-changed', restarted, isOurs);
   if (set === null || set.n < (changed?.n ?? -1)) return yes('raft/election-timeout', null);
   const { randomizedElectionTimeout } = restarted.event;
@@ -136,7 +141,10 @@ function electionTimeout(asked: Asked, record: OfReplica): ImpliedVerdict | null
   return yes('raft/election-timeout', { electionElapsed, randomizedElectionTimeout });
 }
 
-/** Null if the voters are unknown, or in a joint configuration, where a rule counts the old and the new ones separately. */
+/**
+ * Returns the Region's voters at this record, or null if they are unknown. It also returns null in a joint
+ * configuration, where the old and the new voters are counted separately.
+ */
 function votersAt(asked: Asked, record: OfReplica): Peer[] | null {
   const replica = replicaOf(record);
   const region = lastStart(asked, replica, record) && regionAt(asked, replica, record);
@@ -163,7 +171,10 @@ function winningVotes(asked: Asked, won: RecordOf<'raft/became-leader'>): Implie
   return yes('raft/vote-majority', { votes, voters: voters.length });
 }
 
-/** A leader counts an entry's copies whenever it learns of one. If it does not commit its own entry then, they were too few. */
+/**
+ * A leader counts an entry's copies whenever it learns of a new one. If the entry is from the leader's own term and
+ * stays uncommitted, there must have been too few copies.
+ */
 function tooFewCopies(asked: Asked, record: OfReplica, index: number): ImpliedVerdict | null {
   const replica = replicaOf(record);
   const isOurs = isOf(replica);
@@ -316,13 +327,15 @@ function refusal(
     const currentVersion =
       error.currentRegions.find(({ id }) => id === region)?.epoch.version ?? version;
     if (currentVersion === version) return null;
-    // A write that waited behind a split or a merge is refused as soon as that is done, without a comparison of versions.
+    // A write that was queued behind a split or a merge is refused when that change completes. No versions are compared
+    // in that case, so there are no facts to show.
     const proposals = during(asked, 'raftstore/proposed', { from: sent.at, to: record.at });
     const wasCompared = isOnArrival || proposals.some(having({ client, request }));
     return no('raftstore/epoch-current', wasCompared ? { version, currentVersion } : null);
   }
   if (error.type !== 'NotLeader' || read === 'replica' || read === 'stale') return null;
-  // A leader gives the same error during a transfer, and for the requests that it still holds when it steps down.
+  // A leader also answers NotLeader during a transfer, and for requests that are pending when it steps down. The error
+  // comes from this rule only if the replica was not the leader when the request arrived.
   const role = lastRole(asked, replicaOf(record), record);
   return isOnArrival &&
     role !== null &&

@@ -28,13 +28,16 @@ function commandsAround<Type extends Command['type']>(
 function editionAt(asked: Asked, n: number): number {
   const { edition = NEWEST_EDITION, firstEdition = edition, records } = asked;
   const { before, since } = commandsAround(asked, 'upgrade', n);
-  // An upgrade may be older than the records that are kept.
+  // If old records have been dropped, an upgrade may have been among them, so the first edition cannot be assumed.
   return (
     before.at(-1)?.edition ?? (since.length > 0 || records.wholeFrom === 0 ? firstEdition : edition)
   );
 }
 
-/** The switches at record `n`, oldest first. It works back from the present, because old commands may no longer be kept. */
+/**
+ * Returns the switches that were active at record `n`, oldest first. It starts from the current switches and undoes the
+ * later commands, because the earlier commands may have been dropped from the journal.
+ */
 function switchesAt(asked: Asked, n: number): string[] {
   const { before, since } = commandsAround(asked, 'mutate', n);
   const names = new Set(asked.world.broken);
@@ -68,10 +71,16 @@ function writtenAt(asked: Asked, name: string, n: number): Override | null {
 export const exerciseOf = (rule: AnyRule): string | null =>
   rule.holds === undefined ? null : (rule.exercise?.name ?? null);
 
-/** In Raft, an expression under the rule's id wins over a switch. In the other layers the switch wins, as in `decide`. */
+/**
+ * Says which override applies if a rule is both switched off and replaced by a written expression. In Raft the
+ * expression applies, and in the other layers the switch does. This must agree with `decide`.
+ */
 const isSwitchStronger = ({ id }: AnyRule): boolean => !id.startsWith('raft/');
 
-/** What decided in the rule's place at record `n`. The answer to an exercise wins over everything else. */
+/**
+ * Returns the override that applied to the rule at record `n`, or null if there was none. A student's answer to an
+ * exercise takes precedence over all other overrides.
+ */
 export function overrideAt(asked: Asked, rule: AnyRule, n: number): Override | null {
   const exercise = exerciseOf(rule);
   const answer = exercise === null ? null : writtenAt(asked, exercise, n);

@@ -1,4 +1,5 @@
-// A few verdicts are recorded without some facts that their predicates use. This restores those that the rest determine.
+// Some verdicts are recorded without all the facts that their predicates use. This file reconstructs the missing facts
+// from the recorded ones, where that is possible.
 
 import type { Verdict } from '../../../tikv/rules/rule.ts';
 
@@ -6,16 +7,19 @@ type Facts = Verdict['facts'];
 
 /** Each entry returns the missing facts that the expression evaluates, or null if one of them is unknown. */
 const MISSING: Readonly<Record<string, (facts: Facts, holds: boolean) => Facts | null>> = {
-  // Without a majority, the switched-off rule commits only what the leader has. No other predicate reads this fact.
+  // Only the switched-off rule reads `leaderHasIt`. If that rule committed an entry without a majority, the leader must
+  // have had the entry.
   'raft/commit-quorum': ({ holders, voters, broken }) =>
     broken === true && Number(holders) <= Number(voters) / 2 ? { leaderHasIt: true } : {},
-  // The recorded count includes learners and old voters. If it is the smallest majority, all of it came from voters.
+  // `acks` also counts learners and outgoing voters. If the quorum was reached with the smallest possible number of
+  // acknowledgments, however, all of them must have come from current voters.
   'raft/read-index-quorum': ({ by, acks = 0, voters, quorum }) => {
     if (by === 'lease') return {};
     const isSmallest = quorum === true && acks === Math.floor(Number(voters) / 2) + 1;
     return isSmallest ? { voterAcks: acks, awaitsOldVoters: false } : null;
   },
-  // `passed` is the first reason to ignore the lock, so after any other reason the expression never reaches `isBypassed`.
+  // `passed` records the first reason to ignore the lock. With any reason other than these, the expression short-
+  // circuits before `isBypassed`, so that value is not needed.
   'mvcc/lock-blocks-read': ({ passed }) =>
     passed === null || passed === 'resolved' || passed === 'latest-of-primary'
       ? { isBypassed: passed !== null }

@@ -1,4 +1,5 @@
-// A written rule reports its own facts in a separate record. This finds the record that belongs to a verdict.
+// When a user's expression replaces a rule, its facts and its answer go into a separate record. This file finds the
+// record that belongs to a given verdict.
 
 import type { JournalRecord } from '../../../sim/record.ts';
 import type { Verdict } from '../../../tikv/rules/rule.ts';
@@ -6,7 +7,7 @@ import type { RuleAnswer } from '../../../tikv/rules/written-rules.ts';
 import { last, type Asked, type RecordOf } from '../journal/search.ts';
 import { inputOf, recordsIn } from '../journal/inputs.ts';
 
-/** Exercises give these facts simpler names. Each pair has the exercise's name for a fact, and then the verdict's. */
+/** Exercises use simpler names for some facts. For each exercise, this maps its names to those in the verdict. */
 const RENAMED: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   fit: { prevIndex: 'index', prevTerm: 'logTerm', myLastIndex: 'lastIndex' },
   accept: { senderTerm: 'messageTerm', myTerm: 'term' },
@@ -25,8 +26,8 @@ const agrees = ({ rule, said, facts }: RuleAnswer, verdict: Verdict): boolean =>
   });
 
 /**
- * The distinct answers that may have decided this verdict, from the rule that was written under `name`. One step of a
- * node can ask a rule many times, so the facts are certain only if there is exactly one.
+ * Returns the distinct answers of the written rule `name` that could have produced this verdict. A node can ask a rule
+ * many times in one step, so the facts are certain only if exactly one answer matches.
  */
 export function answersBehind(
   asked: Asked,

@@ -1,4 +1,4 @@
-// Reads the decisions of rules from the journal. Nothing is decided again here.
+// Reads the decisions of rules from the journal. It never evaluates a predicate, so it reports only what happened.
 
 import type { JournalRecord } from '../../../sim/record.ts';
 import { ALL_RULES, ruleById } from '../../../tikv/node/all-rules.ts';
@@ -13,7 +13,10 @@ import { valuesOf } from './decision-values.ts';
 import { answersBehind } from './decision-written.ts';
 import { predicateUnder } from '../../../tikv/rules/switches.ts';
 
-/** A rule without a recorded verdict, as it was at this record, or else as it is now. */
+/**
+ * Describes a rule for which no verdict was recorded. The result has the override that applied at `record`, or the
+ * current override if no record is given.
+ */
 export function ruleAlone(asked: Asked, id: string, record: JournalRecord | null = null): Decision {
   const rule = ruleById(id);
   const override = rule ? overrideAt(asked, rule, record?.n ?? asked.world.records) : null;
@@ -29,7 +32,8 @@ export function verdictsIn({ event }: JournalRecord): readonly Verdict[] {
 export function decisionOf(asked: Asked, record: JournalRecord, verdict: Verdict): Decision {
   const rule = must(ruleById(verdict.rule), `the rule ${verdict.rule}`);
   const override = switchBehind(asked, record, verdict, rule);
-  // An exercise leaves special cases to the rule itself, so only the verdict's mark shows that a written rule was asked.
+  // Even during an exercise, the engine's own rule decides special cases. Only the fact `written` proves that the
+  // student's expression made this decision.
   const written = 'written' in verdict.facts ? writtenDecision(asked, record, verdict, rule) : null;
   const { holds } = verdict;
   return (
@@ -43,7 +47,10 @@ export function decisionOf(asked: Asked, record: JournalRecord, verdict: Verdict
   );
 }
 
-/** A transaction's rules name their switch in the verdict. Their record comes later, when the switch may have changed. */
+/**
+ * Returns the switch or edition that applied to a verdict. A transaction's verdict is recorded some time after the
+ * decision, and the switches may have changed in between, so its switch is taken from the verdict itself.
+ */
 function switchBehind(
   asked: Asked,
   { n }: JournalRecord,
@@ -55,7 +62,10 @@ function switchBehind(
   return typeof name === 'string' ? { type: 'switch', name } : null;
 }
 
-/** Most switches leave a constant in the rule's place, which needs no facts. For any other code this returns null. */
+/**
+ * Returns an empty set of values if a switch replaced the rule with a constant, because a constant needs no facts.
+ * Otherwise it returns null, which means that the values are unknown.
+ */
 const noValuesNeeded = (rule: AnyRule, override: Override | null): Decision['values'] =>
   override?.type === 'switch' &&
   rule.holds !== undefined &&
@@ -99,14 +109,14 @@ const MAIN_RULES: Readonly<Record<string, string>> = {
   read: 'raft/read-index-quorum',
 };
 
-/** One answer of a written rule, as a decision of the rule that it replaces. */
+/** Converts an answer of a written rule into a decision of the rule that it replaces. */
 export function decisionOfAnswer({ n, event }: RecordOf<'node/rule-asked'>): Decision {
   const name = event.rule;
   const rule = MAIN_RULES[name] ?? ALL_RULES.find((each) => exerciseOf(each) === name)?.id ?? name;
   return { rule, record: n, override: overrideBy(event), holds: event.said, values: event.facts };
 }
 
-/** The decision that an event proves without having its verdict, or null if there is none. */
+/** Returns the decision that can be inferred from an event that records no verdict for it, or null if there is none. */
 export function impliedDecision(asked: Asked, record: JournalRecord): Decision | null {
   const implied = impliedVerdict(asked, record);
   if (implied === null) return null;
@@ -122,34 +132,10 @@ export function impliedDecision(asked: Asked, record: JournalRecord): Decision |
     : { rule: id, record: record.n, override, holds, values };
 }
 
-/** All decisions of one record. */
+/** Returns the decisions that a record contains, followed by the one that it implies, if any. */
 export function decisionsIn(asked: Asked, record: JournalRecord): Decision[] {
   const { event } = record;
   if (event.type === 'node/rule-asked') return [decisionOfAnswer({ ...record, event })];
   const recorded = verdictsIn(record).map((verdict) => decisionOf(asked, record, verdict));
   return recorded.concat(impliedDecision(asked, record) ?? []);
-}
-
-/** The records from number `from` up to, but not including, number `to`. */
-interface Stretch {
-  readonly from: number;
-  readonly to: number;
-}
-
-/** The rule's last decision in a stretch of the journal, optionally with this outcome. If there is none, the rule alone. */
-export function latestDecision(
-  asked: Asked,
-  rule: string,
-  { from, to }: Stretch,
-  holds?: boolean,
-): Decision {
-  for (let n = Math.min(to, asked.world.records) - 1; n >= from; n--) {
-    const record = asked.records.numbered(n);
-    if (record === null) break;
-    const found = decisionsIn(asked, record).findLast(
-      (each) => each.rule === rule && each.holds === (holds ?? each.holds),
-    );
-    if (found !== undefined) return found;
-  }
-  return ruleAlone(asked, rule);
 }

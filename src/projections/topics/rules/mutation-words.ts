@@ -1,4 +1,4 @@
-// What nodes do while a rule is broken on purpose, and the name of the rule.
+// Names the mutations, and describes how nodes behave while a rule is broken on purpose.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { ruleIdOf } from '../../../sim/broken-rules.ts';
@@ -44,8 +44,8 @@ const MUTATIONS: Readonly<Record<string, () => string>> = {
 };
 
 /**
- * The mutation that means the same as switching this rule off by its id. Raft's rules have words and storms of their
- * own, because some of its mutations also change the store.
+ * Returns the mutation that has the same effect as switching this rule off, if there is one. Raft's rules are excluded,
+ * because some of their mutations also change the store's behavior.
  */
 export const equivalentMutation = (id: string): string | undefined =>
   id.startsWith('raft/') ? undefined : ruleById(id)?.mutation;
@@ -53,7 +53,7 @@ export const equivalentMutation = (id: string): string | undefined =>
 /** The name that people type, such as `M03` or `raft/vote-log`. */
 export const brokenName = (id: string): string => id.replace(/^mut:/, '');
 
-/** Says what nodes do while `id` is switched off. If no mutation describes that, it states the rule that they ignore. */
+/** Says what nodes do while `id` is switched off. Without a matching mutation, it states the ignored rule. */
 export function brokenWords(id: string): string {
   const mutation = id in HARMLESS_ALONE ? undefined : equivalentMutation(id);
   const known = MUTATIONS[mutation ?? id];
@@ -73,7 +73,7 @@ export const mutations = (): (readonly [id: string, words: string])[] =>
     .filter(([id]) => ruleIdOf(id) !== null)
     .map(([id, words]) => [id, words()]);
 
-/** Rules that do no harm when they alone are broken, and why. */
+/** Breaking one of these rules does no harm as long as all other rules are on. Each entry explains why. */
 export const HARMLESS_ALONE: Readonly<Record<string, () => string>> = {
   'client/options-in-transactions': () => t('The leader gives the same answer as a follower.'),
   'client/release-unanswered-locks': () => t('A lock that is left behind expires.'),

@@ -9,12 +9,23 @@ export const RAFT_RULES: Readonly<Record<string, RuleWords>> = {
       t(
         'A store starts an election when it has not heard from a leader for a whole election timeout.',
       ),
+    found: (f) =>
+      t('its election timer had counted {elapsed} of {timeout} ticks', {
+        elapsed: f('electionElapsed'),
+        timeout: f('randomizedElectionTimeout'),
+      }),
   },
   'raft/vote-majority': {
     rule: () => t('A candidate wins when more than half of the voters have voted for it.'),
+    found: (f) => t('it had {votes} of {voters} votes', { votes: f('votes'), voters: f('voters') }),
   },
   'raft/higher-term': {
     rule: () => t('A store that learns of a higher term adopts it and becomes a follower.'),
+    found: (f) =>
+      t('it was in term {term}, and received a message from term {messageTerm}', {
+        term: f('term'),
+        messageTerm: f('messageTerm'),
+      }),
   },
   'raft/check-quorum': {
     rule: () =>
@@ -116,10 +127,7 @@ export const RAFT_RULES: Readonly<Record<string, RuleWords>> = {
       }),
   },
   'raft/commit-quorum': {
-    rule: () =>
-      t(
-        'An entry is committed when a majority has it on disk, because any two majorities share a store.',
-      ),
+    rule: () => t('An entry is committed when a majority has it on disk.'),
     found: (f) =>
       t('the leader knew that {holders} of {voters} voters had entry {index} on disk', {
         index: f('index'),

@@ -1,5 +1,5 @@
-// A rule's source text, as `scripts/rule-code.mjs` takes it from the engine, and the code that ran in one decision, with
-// the value of each fact.
+// Defines the form in which `scripts/rule-code.mjs` extracts a rule's source text, and combines that text with the
+// values of one decision for display.
 
 import type { Plain } from '../../../base/plain.ts';
 import { printable } from '../../../base/printable.ts';
@@ -16,9 +16,14 @@ export interface PredicateCode {
 
 export interface FactCode {
   readonly name: string;
-  /** The comment above the fact, or an empty string. */
+  /**
+   * The comment above the fact, which is also a translatable message. It can be empty only if no predicate uses the
+   * fact.
+   */
   readonly comment: string;
   readonly isTimestamp: boolean;
+  /** True if the value is the id of a peer. */
+  readonly isPeer: boolean;
 }
 
 export interface RuleCode {
@@ -29,7 +34,7 @@ export interface RuleCode {
   /** The comment above the declaration, with one line for each paragraph. */
   readonly comment: string;
   readonly facts: readonly FactCode[];
-  /** A procedure has no predicate, so this is null. */
+  /** The rule's own predicate, or null if the rule is a procedure. */
   readonly holds: PredicateCode | null;
   readonly off: PredicateCode | null;
   readonly variants: Readonly<Record<string, PredicateCode>>;
@@ -41,26 +46,35 @@ export interface Piece {
   /** The fact that the piece reads, or null for an operator, a literal or a space. */
   readonly fact: string | null;
   /**
-   * What the piece was in this decision, or null if that is unknown. It is written as code, such as `6`, `'Put'` or
-   * `TS_MAX`, except that a timestamp between PD's 12th and 13th is `12½`.
+   * The piece's value in this decision, or null if it is unknown. The value is written as code, such as `6`, `'Put'` or
+   * `TS_MAX`. A timestamp between the 12th and the 13th that PD issued is written as `12½`.
    */
   readonly value: string | null;
 }
 
 export interface ShownCode {
-  /** Together, their texts are the whole expression. */
+  /** Concatenating the texts of these pieces gives the whole expression. */
   readonly pieces: readonly Piece[];
-  /** The recorded verdict, or null if the code is shown without values. */
+  /** The recorded verdict, or null if this code did not run or its values are unknown. */
   readonly result: boolean | null;
-  /** Whether timestamps are numbered in PD's order as elsewhere on the page, or given in full. Null if none is shown. */
+  /**
+   * Says whether timestamps are shown in full, or numbered in the order in which PD issued them. It is null if no
+   * timestamp is shown.
+   */
   readonly timestamps: 'numbered' | 'full' | null;
 }
 
-/** A token that may use a fact captures the fact's name, and the member that it reads. */
+/**
+ * Matches one token. If the token could be a fact, the groups capture its name and any member access, such as
+ * `.length`.
+ */
 const TOKEN =
   /'[^']*'|"[^"]*"|physicalOf\((?<timed>\w+)\)|(?<!\.)(?<name>[A-Za-z_]\w*)(?<member>\.length\b|\[\d+\])?|\w+|[-+*/%<>=!&|?:]+\s*|./gsu;
 
-/** With arithmetic or a constant, the result depends on more than the order of the timestamps. */
+/**
+ * Matches arithmetic and nonzero constants. An expression that contains either depends on the exact timestamps, so they
+ * cannot be replaced by their positions.
+ */
 const COMPUTES = /^(?:[-+*/%1-9]|[<>=]+-|physicalOf)/;
 
 /** The predicate that decided, or null for a procedure. */
@@ -85,7 +99,7 @@ export function shownCode(
     const whole = fact === null ? undefined : values?.[fact];
     if (timed !== undefined && typeof whole === 'number')
       return { text, fact, value: physicalOf(whole), isTimestamp: false };
-    const isTimestamp = fact !== null && member !== '.length' && isTimestampIn(code, fact);
+    const isTimestamp = fact !== null && member !== '.length' && factIs('isTimestamp', code, fact);
     return { text, fact, value: memberOf(whole, member), isTimestamp };
   });
   const timestamps = tokens
@@ -107,9 +121,30 @@ export function shownCode(
   };
 }
 
-/** An exercise renames the facts. If its rule is about timestamps, so are all of its numbers. */
-const isTimestampIn = ({ facts }: RuleCode, fact: string): boolean =>
-  facts.find(({ name }) => name === fact)?.isTimestamp ?? facts.some((each) => each.isTimestamp);
+/**
+ * Returns the rule's own expression for a decision that other code made, or null for a procedure. The expression has
+ * values only if the decision has all of its facts. It never has a result, because it did not run.
+ */
+export function usualCode(
+  code: RuleCode,
+  decision: Decision,
+  transactions: Transactions,
+): ShownCode | null {
+  const hasAllFacts = code.holds?.facts.every((fact) => decision.values?.[fact] !== undefined);
+  const values = hasAllFacts === true ? decision.values : null;
+  const shown = shownCode(code, { ...decision, override: null, values }, transactions);
+  return shown && { ...shown, result: null };
+}
+
+/**
+ * Returns whether a fact is a timestamp, or a peer's id. An exercise can use a name that the rule does not declare. A
+ * number under such a name counts as a timestamp or an id if the rule has any fact of that kind.
+ */
+export const factIs = (
+  kind: 'isTimestamp' | 'isPeer',
+  { facts }: RuleCode,
+  fact: string,
+): boolean => facts.find(({ name }) => name === fact)?.[kind] ?? facts.some((each) => each[kind]);
 
 function memberOf(whole: Plain | undefined, member: string | undefined): Plain | undefined {
   if (member === undefined) return whole;
@@ -119,7 +154,10 @@ function memberOf(whole: Plain | undefined, member: string | undefined): Plain |
 
 type Numbers = ReadonlyMap<number, string | null>;
 
-/** The page's number for each timestamp. It is null if one has no number or two share one, because a comparison would then change. */
+/**
+ * Maps each timestamp to its position among those that PD has issued. Returns null if a position is unknown or two
+ * timestamps share one, because comparing the positions could then give a different result.
+ */
 function numbered(timestamps: readonly number[], transactions: Transactions): Numbers | null {
   const numbers = new Map(timestamps.map((ts) => [ts, ordinalOf(transactions, ts)]));
   const distinct = new Set(numbers.values());

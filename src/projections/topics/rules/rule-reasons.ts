@@ -1,4 +1,5 @@
-// Why a rule is there: what would go wrong without it. Rules that give their reason themselves are not here.
+// Explains why each rule exists, usually by saying what would go wrong without it. A rule is not listed if its own
+// sentence includes the reason. A rule that a lesson teaches must be listed, because lessons show the reason alone.
 
 import { t, paragraph } from '../../../language/translate.ts';
 import { ruleWords } from './rule-words.ts';
@@ -32,6 +33,10 @@ export const REASONS: Readonly<Record<string, () => string>> = {
   'raft/append-commit-bound': () => t('Later entries may come from an old leader and be replaced.'),
   'raft/heartbeat-commit-bound': () =>
     t('It could mistake an old leader’s entry for the committed one.'),
+  'raft/commit-quorum': () =>
+    t(
+      'Any two majorities share a store, so every later election involves a store that has the entry.',
+    ),
   'raft/commit-current-term': () =>
     t(
       'A store without an old entry can still be elected and replace it, however many disks have it.',
@@ -75,24 +80,38 @@ export const REASONS: Readonly<Record<string, () => string>> = {
   'raftstore/epoch-current': () => t('After a split, the key may belong to another Region.'),
   'raftstore/conf-ver-current': () => t('The members may have changed since then.'),
   'raftstore/term-recent': () => t('The client’s knowledge is too old to trust.'),
+  'raftstore/lease-valid': () =>
+    t('Followers wait for longer than the lease lasts before they elect another leader.'),
   'raftstore/read-applied': () =>
     t('Before that, the newest writes are in the log, not yet in the data.'),
   'raftstore/read-own-term': () => t('Until then it cannot know which entries are committed.'),
   'raftstore/vote-after-start': () =>
-    t('Its vote could elect a second leader while the first still reads alone.'),
+    t(
+      'A restarted store that voted at once could elect a second leader while the first still reads under its lease.',
+    ),
   'raftstore/persisted-before-send': () =>
     t('A power cut would make the store forget what others rely on.'),
   'raftstore/creates-peer': () =>
     t('A late message must not bring back a replica that was removed.'),
   'raftstore/tombstone-keeps-id': () =>
-    t('Otherwise a late vote request could bring back an older replica that was removed.'),
+    t(
+      'Without the peer’s id in the tombstone, a late vote request could bring back an older replica that was removed.',
+    ),
   'raftstore/snapshot-acceptable': () =>
     t('Two Regions on one store must never hold the same key.'),
+  'raftstore/merge-freezes-source': () =>
+    t(
+      'The target takes over the source’s log only up to PrepareMerge, so a later write could be lost.',
+    ),
+  'raftstore/merge-suspects-lease': () =>
+    t('Other stores can finish the merge and accept new writes without this leader.'),
   'raftstore/merge-catches-up': () =>
     t('Otherwise this store would lack the source’s last writes forever.'),
   'raftstore/merge-rollback-quorum': () =>
     t('One store alone may have skipped the merge with a snapshot of the target.'),
   'raftstore/change-keeps-quorum': () => t('Without a majority nobody could undo the change.'),
+  'raftstore/recover-through-log': () =>
+    t('The log gives all survivors the same membership changes in the same order.'),
   'raftstore/cancel-own-removal': () =>
     t('The forced leader may hold the last copy of the Region.'),
   'raftstore/force-from-applied': () =>
@@ -188,8 +207,9 @@ export const REASONS: Readonly<Record<string, () => string>> = {
   'pd/tso-above-saved-bound': () => t('The old leader’s clock may have been ahead of its own.'),
   'pd/tso-stays-cleared': () =>
     t(
-      'If it is elected again, it would answer from before the timestamps that other leaders gave out meanwhile.',
+      'A reelected member that kept its old timestamp would fall behind those that other leaders gave out meanwhile.',
     ),
+  'pd/store-down': () => t('Copying a store’s data is expensive, and most outages are short.'),
   'pd/heartbeat-fresh': () => t('A leader that was cut off may still report an outdated state.'),
   'client/cache-covers-key': () => t('Otherwise every request would have to wait for PD.'),
   'client/outcome-unknown': () =>
@@ -210,22 +230,41 @@ export const REASONS: Readonly<Record<string, () => string>> = {
     ),
   'client/release-unanswered-locks': () =>
     t('The store may have taken the lock, and others would wait until it expires.'),
+  'resolved-ts/stop-at-locks': () =>
+    t('An unfinished transaction may still commit at any timestamp after its start.'),
+  'mvcc/version-visible': () =>
+    t('If later commits were visible, a transaction’s snapshot would change between its reads.'),
   'mvcc/lock-blocks-read': () => t('The reader would see only half of the transaction.'),
-  'txn/write-conflict': () => t('It would undo a change that it has never seen.'),
+  'txn/commit-ts-after-prewrite': () =>
+    t(
+      'If the commit timestamp came before the locks, a later reader could find a key unlocked and miss the commit.',
+    ),
+  'txn/primary-first': () => t('The primary’s record decides the outcome for all the other keys.'),
+  'txn/primary-decides': () =>
+    t('The lock’s owner may have committed the primary just before it crashed.'),
+  'txn/async-all-locked': () =>
+    t('Any client can work out the outcome from the transaction’s keys.'),
+  'txn/write-conflict': () =>
+    t('Without this check, a transaction could overwrite a change that it has never seen.'),
   'txn/self-rolled-back': () => t('Others have already been told that it failed.'),
-  'txn/lock-expired': () => t('A client that died would block the key forever.'),
+  'txn/lock-expired': () =>
+    t('If locks never expired, a client that died would block its keys forever.'),
   'txn/own-lock-stands': () => t('Without the lock, another transaction may have changed the key.'),
   'txn/rollback-protected': () => t('The transaction would be rolled back and committed at once.'),
   'txn/push-min-commit-ts': () => t('So a reader need not wait for a slow writer.'),
   'txn/rollback-leaves-mark': () => t('A message may arrive long after its sender gave up on it.'),
   'txn/min-commit-ts-above-reads': () =>
     t('A commit below an earlier read would change what that read returned.'),
-  'txn/max-ts-synced': () => t('It does not know which reads the old leader has answered.'),
+  'txn/max-ts-synced': () =>
+    t('A new leader does not know which reads the old leader has answered.'),
+  'txn/deadlock': () => t('In a cycle of waits, no transaction can continue.'),
+  'txn/gc-removes-version': () =>
+    t('Reads before the safe point are not allowed, so nobody can see the older versions anymore.'),
   'txn/safe-point-behind-readers': () =>
     t('It would delete versions that a transaction still reads.'),
 };
 
-/** The rule with what would go wrong without it. */
+/** Returns the sentence that states the rule, followed by its reason. */
 export function reasonedRule(rule: string): string {
   return paragraph([ruleWords(rule), REASONS[rule]?.() ?? null]);
 }

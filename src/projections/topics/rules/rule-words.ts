@@ -1,7 +1,8 @@
-// The rules by name: what each says, and what a verdict found. The numbers are the verdict's facts.
+// Looks up the sentence that states a rule, and describes a verdict using its facts.
 
 import type { Plain } from '../../../base/plain.ts';
 import { t } from '../../../language/translate.ts';
+import type { Verdict } from '../../../tikv/rules/rule.ts';
 import { journalWords } from '../journal/journal-sentences.ts';
 import { CLIENT_RULES } from './client-rules.ts';
 import { RAFT_RULES } from './raft-rules.ts';
@@ -10,13 +11,6 @@ import { STALE_READ_RULES } from './stale-read-rules.ts';
 import { STORE_RULES } from './store-rules.ts';
 import { TXN_RULES } from './txn-rules.ts';
 import { inQuotes, yesOrNo } from './written-words.ts';
-
-/** A verdict from any chapter of the engine. */
-export interface AnyVerdict {
-  readonly rule: string;
-  readonly holds: boolean;
-  readonly facts: Readonly<Record<string, Plain>>;
-}
 
 const RULES: Readonly<Record<string, RuleWords>> = {
   ...RAFT_RULES,
@@ -31,8 +25,8 @@ const factText = (value: Plain | undefined): string =>
     ? String(value)
     : '?';
 
-/** What a verdict found, without a full stop: `it has already voted in this term`. */
-export function verdictWords(verdict: AnyVerdict): string {
+/** Describes what a verdict found, as a clause without a period: `it has already voted in this term`. */
+export function verdictWords(verdict: Verdict): string {
   const { written } = verdict.facts;
   if (typeof written === 'string')
     return t('your rule said {answer}, because {reason}', {
@@ -47,7 +41,7 @@ export function verdictWords(verdict: AnyVerdict): string {
 
 export const hasFinding = (rule: string): boolean => RULES[rule]?.found !== undefined;
 
-/** The rule as a sentence; its id where it has no words yet. */
+/** Returns the sentence that states the rule, or the rule's id if there is no such sentence. */
 export function ruleWords(rule: string): string {
   return RULES[rule]?.rule() ?? rule;
 }

@@ -1,4 +1,4 @@
-// The answer to `rules`: the rules that nodes decide by, and which of them are broken on purpose.
+// Builds the output of the console command `rules`, which lists the engine's rules and says which ones are overridden.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { World } from '../../state/world.ts';
@@ -15,7 +15,10 @@ const ruleOff = (name: string): string => `rule ${name} off`;
 // Untranslated: this is a console line.
 const mutateOff = (id: string): string => `mutate ${brokenName(id)} off`;
 
-/** Lists all rules with their sentences, after those that are changed. With the id of a rule or a mutation, it describes only that. */
+/**
+ * Lists the overridden rules first, and then every rule with its sentence. If `id` names a rule or a mutation, only
+ * that one is described.
+ */
 export function rulesText({ broken, written }: World, id: string | null, asked: Asked): string {
   if (id !== null) return oneRuleText(asked, id);
   const rules = ALL_RULES.map((rule) => rule.id).filter((each) => !each.startsWith('mut:'));
@@ -29,13 +32,13 @@ export function rulesText({ broken, written }: World, id: string | null, asked: 
   return [...yours, ...brokenLines(broken), ...rules.map(ruleLine)].join('\n');
 }
 
-/** A mutation is followed by the rules that it changes. */
+/** Describes one rule or mutation. For a mutation, it also lists the rules that the mutation changes. */
 function oneRuleText(asked: Asked, id: string): string {
   const { broken, records } = asked.world;
   const rules = ALL_RULES.filter((rule) => rule.id === id || switchesOf(rule).includes(id));
   const origins = rules.flatMap((rule) => {
     const override = overrideAt(asked, rule, records);
-    // The last lines describe each switch, and say how to restore the rule.
+    // A switch is omitted here, because `brokenLines` describes it at the end of the output.
     const lines = originLines({
       rule: rule.id,
       override: override?.type === 'switch' ? null : override,

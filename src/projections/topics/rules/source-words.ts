@@ -7,7 +7,7 @@ import { ruleById } from '../../../tikv/node/all-rules.ts';
 import type { Decision, Override } from './decision.ts';
 import { brokenName } from './mutation-words.ts';
 
-/** The place in a paper, if any, then the repository and function: `Raft §5.4.1 · raft-rs is_up_to_date`. */
+/** Cites the paper, if there is one, and then the repository and function: `Raft §5.4.1 · raft-rs is_up_to_date`. */
 export function sourceWords({ paper, source }: Pick<AnyRule, 'paper' | 'source'>): string {
   const code = source === null ? t('Loom’s own rule') : source.split(' ').toSpliced(1, 1).join(' ');
   return paper === undefined ? code : `${paper} · ${code}`;

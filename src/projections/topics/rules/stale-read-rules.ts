@@ -1,4 +1,4 @@
-// The rules of stale reads, in words.
+// The sentences that describe the rules for stale reads.
 
 import { t } from '../../../language/translate.ts';
 import type { RuleWords } from './rule-entry.ts';
@@ -30,9 +30,7 @@ export const STALE_READ_RULES: Readonly<Record<string, RuleWords>> = {
   },
   'resolved-ts/stop-at-locks': {
     rule: () =>
-      t(
-        'A resolved timestamp stays at or below the start of the Region’s oldest prewrite, because that may commit at any time after that.',
-      ),
+      t('A resolved timestamp stays at or below the start of the Region’s oldest prewrite.'),
   },
   'resolved-ts/freeze-source': {
     rule: () =>

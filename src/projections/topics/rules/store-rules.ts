@@ -1,4 +1,4 @@
-// The rules of the raftstore and of PD in words.
+// The sentences that describe the rules of the raftstore and of PD, and their verdicts.
 
 import { t } from '../../../language/translate.ts';
 import type { RuleWords } from './rule-entry.ts';
@@ -7,6 +7,10 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
   'raftstore/leader-only': {
     rule: () =>
       t('Only a Region’s leader accepts requests, except for replica reads and stale reads.'),
+    found: (_, holds) =>
+      holds
+        ? t('it was the leader, or the request did not need one')
+        : t('it was not the leader, and only the leader may serve this request'),
   },
   'raftstore/key-in-region': {
     rule: () => t('A Region reads and writes only the keys in its own range.'),
@@ -107,10 +111,7 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
       }),
   },
   'raftstore/lease-valid': {
-    rule: () =>
-      t(
-        'A leader answers reads alone only while its lease is valid, because its followers wait that long before they elect another.',
-      ),
+    rule: () => t('A leader answers reads alone only while its lease is valid.'),
     found: (_, holds) => (holds ? t('the lease is valid') : t('the lease has expired')),
   },
   'raftstore/creates-peer': {
@@ -125,16 +126,10 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
     found: (_, holds) => (holds ? t('it does') : t('it does not')),
   },
   'raftstore/merge-freezes-source': {
-    rule: () =>
-      t(
-        'After PrepareMerge, the source of a merge rejects reads and writes, because its target takes over only the log up to there.',
-      ),
+    rule: () => t('After PrepareMerge, the source of a merge rejects reads and writes.'),
   },
   'raftstore/merge-suspects-lease': {
-    rule: () =>
-      t(
-        'A leader stops trusting its lease as soon as PrepareMerge is committed, because other stores can finish the merge without it.',
-      ),
+    rule: () => t('A leader stops trusting its lease as soon as PrepareMerge is committed.'),
   },
   'raftstore/merge-catches-up': {
     rule: () =>
@@ -161,10 +156,7 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
       ),
   },
   'raftstore/recover-through-log': {
-    rule: () =>
-      t(
-        'Unsafe recovery takes failed stores out of a Region with a log entry, so that all survivors agree on the members.',
-      ),
+    rule: () => t('Unsafe recovery takes failed stores out of a Region with a log entry.'),
   },
   'raftstore/cancel-own-removal': {
     rule: () =>
@@ -256,7 +248,7 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
   'pd/store-down': {
     rule: () =>
       t(
-        'PD replaces a store’s replicas only after the store has been silent for pd.max-store-down-time, because most outages are short.',
+        'PD replaces a store’s replicas only after the store has been silent for pd.max-store-down-time.',
       ),
   },
   'pd/liveness-by-heartbeat': {

@@ -1,4 +1,4 @@
-// The rules of versions, locks and transactions in words.
+// The sentences that describe the rules for MVCC and transactions, and their verdicts.
 
 import { t } from '../../../language/translate.ts';
 import type { RuleWords } from './rule-entry.ts';
@@ -94,34 +94,27 @@ export const TXN_RULES: Readonly<Record<string, RuleWords>> = {
     found: (_, holds) => (holds ? t('PD has answered') : t('PD has not answered yet')),
   },
   'txn/primary-first': {
-    rule: () =>
-      t(
-        'A client commits the primary first, because its record decides the fate of all the other keys.',
-      ),
+    rule: () => t('A client commits the primary first.'),
     found: (_, holds) =>
       holds ? t('the primary comes first') : t('the primary is not committed yet'),
   },
   'txn/commit-ts-after-prewrite': {
-    rule: () =>
-      t(
-        'A client takes its commit_ts only after every key is locked, so that no read can have missed it.',
-      ),
+    rule: () => t('A client takes its commit_ts only after every key is locked.'),
     found: (f) =>
       t('{prewritten} of {keys} keys are locked', { prewritten: f('prewritten'), keys: f('keys') }),
   },
   'txn/primary-decides': {
-    rule: () =>
-      t(
-        'A client asks a lock’s primary before it resolves the lock, because only the primary knows what became of the transaction.',
-      ),
+    rule: () => t('A client asks a lock’s primary before it resolves the lock.'),
     found: (_, holds) =>
       holds ? t('the primary has answered') : t('nobody has asked the primary'),
   },
   'mvcc/version-visible': {
-    rule: () =>
-      t(
-        'A read sees only versions that were committed at or before its timestamp, so that its snapshot never changes.',
-      ),
+    rule: () => t('A read sees only versions that were committed at or before its timestamp.'),
+    found: (f) =>
+      t('the version was committed at {commitTs}, and the reader’s snapshot is at {readTs}', {
+        commitTs: f('commitTs'),
+        readTs: f('readTs'),
+      }),
   },
   'mvcc/gc-fence-passed': {
     rule: () =>
@@ -137,20 +130,19 @@ export const TXN_RULES: Readonly<Record<string, RuleWords>> = {
   },
   'txn/deadlock': {
     rule: () =>
-      t(
-        'A transaction must not wait for one that is waiting for it, directly or through others, because neither could continue.',
-      ),
+      t('A transaction must not wait for one that is waiting for it, directly or through others.'),
+    found: (_, holds) =>
+      holds
+        ? t('the chain of waits led back to the transaction that was about to wait')
+        : t('the chain of waits led to a different transaction'),
   },
   'txn/async-all-locked': {
-    rule: () =>
-      t(
-        'An async commit is committed once all its keys are locked, because any client can then tell its outcome from those keys.',
-      ),
+    rule: () => t('An async commit is committed once all its keys are locked.'),
   },
   'txn/gc-removes-version': {
     rule: () =>
       t(
-        'Garbage collection keeps each key’s value at the safe point and removes its older versions, because no read can see them anymore.',
+        'Garbage collection keeps each key’s value at the safe point and removes its older versions.',
       ),
   },
   'txn/resolved-before-gc': {

@@ -1,4 +1,4 @@
-// Sentences about rules that a learner wrote.
+// The sentences that describe rules written by a student.
 
 import { filledIn } from '../../../base/flat-rule.ts';
 import { t } from '../../../language/translate.ts';
@@ -9,7 +9,7 @@ import type { World } from '../../state/world.ts';
 export const culpritOf = ({ hasStrayed }: Pick<World, 'hasStrayed'>): string =>
   hasStrayed ? t('your rule') : t('a bug in Loom');
 
-/** Without a period: “index >= myIndex” is “9 >= 8” here. */
+/** Shows an expression with its values filled in, as a clause without a period: “index >= myIndex” is “9 >= 8” here. */
 export const answerWords = ({ text, facts }: RuleAnswer): string =>
   t('“{rule}” is “{filledIn}” here', { rule: text, filledIn: filledIn(text, facts) });
 

@@ -1,10 +1,11 @@
-// Groups the pieces of an expression, so that a narrow panel breaks its line at the weakest operator first.
+// Groups the pieces of an expression into nested clauses, so that a long line wraps at the operator with the lowest
+// precedence first.
 
 import type { Piece } from '../../../projections/topics/rules/rule-code.ts';
 
 export type Clause = Piece | Clause[];
 
-/** The operators after which a line may break, weakest first. */
+/** A line may break after these operators. They are listed from the lowest precedence to the highest. */
 const BREAKS = [/^[?:,]\s*$/, /^(?:\|\||\?\?)/, /^&&/, /^(?:[<>=]|!=)/, /^[-+*/%]\s/];
 
 /** How tightly each piece binds to the next one. Operators inside parentheses bind more tightly than any outside. */

@@ -1,4 +1,4 @@
-// The place of the rule's panel. The panel and the text of all rules are downloaded only when they are needed.
+// The container for the rule panel. The panel and the source text of the rules are downloaded when it first opens.
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';

@@ -21,10 +21,10 @@ interface Props {
 export function RuleExperiments({ rule, model }: Props): ReactNode {
   const route = useRoute((now) => now);
   const isChallenge = useScene(({ scene }) => scene !== null && scene.challenge !== null);
-  // A challenge decides which rules may change, and a talk has no room for other tools.
+  // A challenge restricts which rules may be changed, and presentation mode has no room for these tools.
   if (isChallenge || route.present === true) return null;
   const canSwitchOff = model.change === null && switchesOf(rule).includes(rule.id);
-  // Without a recorded decision, the rule is off for the whole run.
+  // What if switches the rule off just before the decision, or from the start if no decision was recorded.
   const at = Math.max(0, (model.decidedAt ?? 0) - 1);
   const write = wayToWrite({ rule, model }, route);
   return (
@@ -47,7 +47,10 @@ export function RuleExperiments({ rule, model }: Props): ReactNode {
   );
 }
 
-/** Opens the rule's exercise, or else its console line. It is null if this screen leads to neither. */
+/**
+ * Returns a function that opens the rule's exercise or, if it has none, starts a `rule` command in the console. Returns
+ * null if neither is available on this screen.
+ */
 function wayToWrite({ rule, model }: Props, route: Route): (() => void) | null {
   if (rule.holds === undefined) return null;
   const name = rule.exercise?.name;
@@ -56,7 +59,7 @@ function wayToWrite({ rule, model }: Props, route: Route): (() => void) | null {
   if (isPackaged() || (kindOf(route) !== 'cluster' && route.screen !== 'scene')) return null;
   if (name !== undefined) return () => navigate({ screen: 'rule', name });
   if (rule.writable === undefined) return null;
-  // The palette takes the panel's place, so the line starts with the code that was shown, if a written rule can say that.
+  // The palette hides this panel, so the command is prefilled with the shown code if that is a valid written rule.
   const text = model.ran?.pieces.map((piece) => piece.text).join('') ?? '';
   const start = compileRule(text, rule.writable).ok ? `{${text}}` : '{';
   // Untranslated: this is a console line.

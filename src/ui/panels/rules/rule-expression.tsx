@@ -18,11 +18,9 @@ export function RuleExpression({ code }: { readonly code: ShownCode }): ReactNod
 /** A screen reader gets the whole expression first, because values in the middle of it would be hard to follow. */
 function spoken({ pieces, result }: ShownCode): string {
   const expression = pieces.map(({ text }) => text).join('');
-  if (result === null) return expression;
   const values = pieces.flatMap(({ text, value }) => (value === null ? [] : `${text} = ${value}`));
-  return [expression, ...new Set(values), t('Result: {result}', { result: String(result) })].join(
-    '; ',
-  );
+  const outcome = result === null ? [] : [t('Result: {result}', { result: String(result) })];
+  return [expression, ...new Set(values), ...outcome].join('; ');
 }
 
 function drawn(clause: Clause, key: number): ReactNode {

@@ -5,10 +5,11 @@ import { builtInExercises } from '../../../exercises/catalog.ts';
 import { readOwnRule } from '../../../grading/own-rule.ts';
 import { recordsOf, type Asked } from '../../../projections/topics/journal/search.ts';
 import type { Decision } from '../../../projections/topics/rules/decision.ts';
-import { latestDecision, ruleAlone } from '../../../projections/topics/rules/decisions.ts';
+import { decisionsIn, ruleAlone } from '../../../projections/topics/rules/decisions.ts';
 import type { ShownCode } from '../../../projections/topics/rules/rule-code.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { inScrambled } from '../../../testing/scrambled-language.ts';
 import { ALL_RULES } from '../../../tikv/node/all-rules.ts';
 import { keepExercise } from '../../state/library/own-exercises.ts';
 import { noteWork } from '../../state/library/rule-work.ts';
@@ -16,7 +17,7 @@ import { noteAssignment } from '../../state/library/unsolved-rules.ts';
 import { clausesOf, type Clause } from './clauses.ts';
 import { ruleModel, type RuleModel } from './rule-model.ts';
 
-// The stores of a learner's work listen to other tabs as soon as they are imported.
+// The modules that keep a student's work start listening to other tabs as soon as they are imported.
 vi.hoisted(() => vi.stubGlobal('addEventListener', () => undefined));
 
 const VOTE_LOG = 'term > myTerm || (term === myTerm && index >= myIndex)';
@@ -29,7 +30,10 @@ async function after(...lines: string[]): Promise<Asked> {
 }
 
 function modelOf(asked: Asked, id: string, change: Partial<Decision> = {}): RuleModel {
-  const decision = latestDecision(asked, id, { from: 0, to: Infinity });
+  const decision =
+    Array.from({ length: asked.world.records }, (_, n) => asked.records.numbered(n))
+      .flatMap((record) => (record === null ? [] : decisionsIn(asked, record)))
+      .findLast(({ rule }) => rule === id) ?? ruleAlone(asked, id);
   return ruleModel(asked, must(RULE_CODE[id], id), { ...decision, ...change });
 }
 
@@ -69,8 +73,36 @@ test.each([
   ['rule raft/vote-log {term>=myTerm}', '5>=5', /Your rule/],
 ])('after `%s`, the panel shows what ran and what normally does', async (line, code, words) => {
   const { ran, usual, change } = modelOf(await after(line, 'wait 3s'), 'raft/vote-log');
-  expect([filled(ran), filled(usual)]).toEqual([code, VOTE_LOG]);
+  expect([filled(ran), textOf(usual)]).toEqual([code, VOTE_LOG]);
+  expect([filled(usual), usual?.result]).toEqual(['5 > 5 || (5 === 5 && 5 >= 5)', null]);
   expect(change).toMatch(words);
+});
+
+test('the usual code has no values unless the decision has all of them', async () => {
+  const asked = await after('mutate M02 on', 'wait 3s');
+  const { usual } = modelOf(asked, 'raft/vote-log', { values: { index: 5, myIndex: 5 } });
+  expect(filled(usual)).toBe(VOTE_LOG);
+});
+
+test('the legend follows the expression’s order and the reader’s language', async () => {
+  const asked = await after();
+  const legend = () => modelOf(asked, 'raft/vote-log').meanings;
+  expect(legend().map(({ name }) => name)).toEqual(['term', 'myTerm', 'index', 'myIndex']);
+  expect(legend()[0]?.about).toBe('The term of the candidate’s last entry.');
+  expect((await inScrambled(legend))[0]?.about).not.toContain('candidate');
+});
+
+test('a peer’s id comes with its store, and other numbers do not', async () => {
+  const asked = await after('wait 3s');
+  const values = { vote: 102, candidate: 103, leader: 0, pre: false, term: 101, messageTerm: 101 };
+  const both = 'Peer 102 is on S2. Peer 103 is on S3.';
+  expect(modelOf(asked, 'raft/vote-once', { values }).peers).toBe(both);
+  const withoutRegion = { ...asked, world: { ...asked.world, regions: {} } };
+  expect(modelOf(withoutRegion, 'raft/vote-once', { values }).peers).toBe(both);
+  const override = { type: 'written', name: 'vote-again', text: 'votedFor == candidate' } as const;
+  const answer = { override, values: { votedFor: 102, candidate: 103 } };
+  expect(modelOf(asked, 'raft/vote-once', answer).peers).toBe(both);
+  expect(modelOf(asked, 'raft/vote-once', { values: null }).peers).toBe('');
 });
 
 test('timestamps have the page’s numbers, unless those would change the result', async () => {
@@ -130,6 +162,7 @@ test('an assignment hides the rules that it asks for, with their twins and their
     ran: null,
     usual: null,
     words: null,
+    reason: null,
     finding: null,
     meanings: [],
   });

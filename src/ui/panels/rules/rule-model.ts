@@ -1,6 +1,6 @@
-// What the panel says about a rule and one of its decisions. Whatever would give an exercise away is left out here.
+// Works out what the panel shows about a rule and one of its decisions. It omits anything that would give away the
+// answer to an unsolved exercise.
 
-import { builtInExercises } from '../../../exercises/catalog.ts';
 import { t } from '../../../language/translate.ts';
 import { nodeName, seconds } from '../../../projections/state/format.ts';
 import { during, type Asked } from '../../../projections/topics/journal/search.ts';
@@ -8,26 +8,29 @@ import type { Decision } from '../../../projections/topics/rules/decision.ts';
 import { brokenName } from '../../../projections/topics/rules/mutation-words.ts';
 import {
   shownCode,
+  usualCode,
   type RuleCode,
   type ShownCode,
 } from '../../../projections/topics/rules/rule-code.ts';
 import { hasFinding, verdictWords } from '../../../projections/topics/rules/rule-words.ts';
-import { reasonedRule } from '../../../projections/topics/rules/rule-reasons.ts';
+import { reasonedRule, REASONS } from '../../../projections/topics/rules/rule-reasons.ts';
 import { withPositions } from '../../../projections/explanations/why/answer/cause.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { isUnsolved } from '../../state/library/unsolved-rules.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
-
-export interface Meaning {
-  readonly name: string;
-  readonly about: string;
-}
+import { meaningsOf, peerWords, type Meaning } from './rule-legend.ts';
 
 export interface RuleModel {
-  /** The rule and its reason in the reader's language. It is null, like `declared`, while the rule is an unsolved exercise. */
+  /** The rule and its reason in the reader's language, or null while the rule is hidden for an unsolved exercise. */
   readonly words: string | null;
+  /**
+   * The reason alone, for a panel whose heading already states the rule. If the rule has no separate reason, this is
+   * the same as `words`.
+   */
+  readonly reason: string | null;
+  /** The rule's declaration, or null while the rule is hidden. */
   readonly declared: RuleCode | null;
-  /** Says that something else decided in the rule's place. */
+  /** Says which switch, edition or written rule replaced this rule. It is null if none did. */
   readonly change: string | null;
   readonly ran: ShownCode | null;
   /** The rule's own expression, if another one ran. */
@@ -38,37 +41,42 @@ export interface RuleModel {
   readonly finding: string | null;
   readonly decidedAt: Micros | null;
   readonly meanings: readonly Meaning[];
+  /** Says which store each peer in the code is on. It is empty if the code shows no peer. */
+  readonly peers: string;
 }
 
 export function ruleModel(asked: Asked, code: RuleCode, decision: Decision): RuleModel {
   const { rule, override, holds } = decision;
   const isHidden = isUnsolved(rule, everWritten(asked));
-  // A weakened rule is most of the answer, so only the learner's own expression may show.
+  // A weakened predicate would give away most of the answer, so a hidden rule shows only the student's own expression.
   const mayShow = !isHidden || override?.type === 'written';
   const ran = mayShow ? shownCode(code, decision, asked.world.transactions) : null;
-  const plain = { ...decision, override: null, holds: null };
-  const usual = isHidden || override === null ? null : shownCode(code, plain);
+  const usual =
+    isHidden || override === null ? null : usualCode(code, decision, asked.world.transactions);
   const record =
     holds === null || decision.record === null ? null : asked.records.numbered(decision.record);
-  const used = [ran, usual].flatMap((each) => each?.pieces ?? []).map(({ fact }) => fact);
+  const pieces = [ran, usual].flatMap((each) => each?.pieces ?? []);
   return {
     words: isHidden ? null : reasonedRule(rule),
+    reason: isHidden ? null : (REASONS[rule]?.() ?? reasonedRule(rule)),
     declared: isHidden ? null : code,
     change: changeWords(code, decision),
     ran,
     usual,
     note: isHidden
       ? t('This rule’s code stays hidden until you have solved its exercise.')
-      : noteOn(ran, decision),
+      : noteOn(ran, usual, decision),
     finding: isHidden || record === null ? null : findingOf(asked, record, decision),
     decidedAt: record?.at ?? null,
-    meanings: (exerciseMeanings(decision) ?? (isHidden ? [] : meaningsIn(code))).filter(
-      ({ name }) => used.includes(name),
-    ),
+    meanings: meaningsOf(pieces, isHidden ? null : code, decision),
+    peers: record === null ? '' : peerWords(pieces, code, asked, record),
   };
 }
 
-/** Restoring TiKV's rule does not end an exercise, so earlier commands count too. */
+/**
+ * Returns the names of all rules that were ever written in this cluster. Restoring TiKV's rule does not solve an
+ * exercise, so rules that have since been restored are included.
+ */
 function everWritten(asked: Asked): string[] {
   const given = [...during(asked, 'command/given', { from: 0, to: asked.world.at })];
   return [
@@ -101,23 +109,17 @@ function changeWords({ variants }: RuleCode, { override }: Decision): string | n
     : t('This rule is switched off here.');
 }
 
-function noteOn(ran: ShownCode | null, { record }: Decision): string | null {
+function noteOn(
+  ran: ShownCode | null,
+  usual: ShownCode | null,
+  { record }: Decision,
+): string | null {
   if (ran === null) return t('This rule is a series of steps, so it has no single expression.');
   if (ran.result === null)
     return record === null
       ? t('There is no recorded decision to take values from.')
       : t('Loom did not record the values of this decision.');
-  return ran.timestamps === 'full'
+  return ran.timestamps === 'full' || usual?.timestamps === 'full'
     ? t('Timestamps are shown in full here, because the exact values matter.')
     : null;
 }
-
-/** The answer to an exercise uses that exercise's names for the facts. */
-function exerciseMeanings({ override }: Decision): readonly Meaning[] | undefined {
-  if (override?.type !== 'written') return undefined;
-  const exercise = builtInExercises().find(({ rule }) => rule === override.name);
-  return exercise?.facts;
-}
-
-const meaningsIn = ({ facts }: RuleCode): Meaning[] =>
-  facts.flatMap(({ name, comment }) => (comment === '' ? [] : { name, about: comment }));

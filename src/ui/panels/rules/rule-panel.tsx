@@ -17,21 +17,23 @@ import { useLive } from '../../state/cluster/live.ts';
 import { useShownRule, type ShownRule } from '../../state/selection/shown-rule.ts';
 import { RuleExperiments } from './rule-experiments.tsx';
 import { RuleExpression } from './rule-expression.tsx';
-import { ruleModel, type Meaning } from './rule-model.ts';
+import type { Meaning } from './rule-legend.ts';
+import { ruleModel } from './rule-model.ts';
 
 export function RulePanel(): ReactNode {
   const shown = useShownRule((state) => state.shown);
   return shown && <OpenRule key={shown.sentence} {...shown} />;
 }
 
-function OpenRule({ decision, sentence, isAboutDecision = false }: ShownRule): ReactNode {
+function OpenRule({ decision, sentence, states }: ShownRule): ReactNode {
   const live = useLive();
   const rule = must(ruleById(decision.rule), `the rule ${decision.rule}`);
   const model = useMemo(() => {
     const code = must(RULE_CODE[decision.rule], `the code of ${decision.rule}`);
     return ruleModel(askedAt(live, live.source.live, live.source.liveAt()), code, decision);
   }, [live, decision]);
-  const { change, ran, usual, note, finding, words, meanings, declared } = model;
+  const { change, ran, usual, note, finding, meanings, peers, declared } = model;
+  const words = states === 'rule' ? model.reason : model.words;
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus({ preventScroll: true }), []);
   return (
@@ -49,7 +51,7 @@ function OpenRule({ decision, sentence, isAboutDecision = false }: ShownRule): R
         </h2>
         {change !== null && <p className="rule-change">{change}</p>}
         {ran !== null && <RuleExpression code={ran} />}
-        {finding !== null && !isAboutDecision && <p>{unbroken(finding)}</p>}
+        {finding !== null && states !== 'decision' && <p>{unbroken(finding)}</p>}
         {note !== null && <p className="rule-aside">{note}</p>}
         {usual !== null && (
           <div className="rule-usual">
@@ -59,6 +61,7 @@ function OpenRule({ decision, sentence, isAboutDecision = false }: ShownRule): R
         )}
         <RuleExperiments rule={rule} model={model} />
         {words !== null && <p className="rule-reason">{words}</p>}
+        {peers !== '' && <p className="rule-aside">{peers}</p>}
         {meanings.length > 0 && <Meanings meanings={meanings} />}
         {declared !== null && <Declaration rule={rule} code={declared} />}
       </WholeLines>
@@ -66,7 +69,7 @@ function OpenRule({ decision, sentence, isAboutDecision = false }: ShownRule): R
   );
 }
 
-/** A comment puts names between backticks. */
+/** Renders the parts of a comment that are between backticks as code. */
 const withCode = (comment: string): ReactNode =>
   comment.split('`').map((part, i) => (i % 2 === 0 ? part : <code key={i}>{part}</code>));
 

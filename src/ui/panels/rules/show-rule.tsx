@@ -10,14 +10,14 @@ import { useLive } from '../../state/cluster/live.ts';
 import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
 
 interface Props extends Omit<ShownRule, 'decision'> {
-  /** A function puts off the search for the decision until the click. */
+  /** Pass a function to delay searching the journal until the button is clicked. */
   readonly decision: Decision | (() => Decision);
   readonly look?: string;
 }
 
 export function ShowRule({ look = 'text', decision, ...shown }: Props): ReactNode {
   const live = useLive();
-  // In a true story, even the place of this button could point to the rule that the reader has to find.
+  // A true story asks the reader to find the broken rule, and even the position of this button could give it away.
   if (useScene(isCaseOpen)) return null;
   const find = typeof decision === 'function' ? decision : () => decision;
   return (

@@ -10,6 +10,6 @@ import type { ShownRule } from '../../state/selection/shown-rule.ts';
 export function mainRule({ reasons, chain }: WhyAnswer): ShownRule | null {
   const steps = chain.toSorted((a, b) => a.depth - b.depth);
   for (const { decision, sentence } of [...reasons, ...steps])
-    if (decision !== null) return { decision, sentence };
+    if (decision !== null) return { decision, sentence, states: 'decision' };
   return null;
 }

@@ -42,7 +42,7 @@ export function MainRule({ answer }: { readonly answer: WhyAnswer }): ReactNode 
   if (!main || !rule || isSecret) return null;
   return (
     <p className="why-rule">
-      <ShowRule {...main} isAboutDecision /> <span>{sourceWords(rule)}</span>
+      <ShowRule {...main} /> <span>{sourceWords(rule)}</span>
     </p>
   );
 }
@@ -67,7 +67,7 @@ export function WhyDetails({ answer }: { readonly answer: WhyAnswer }) {
         <p key={sentence} className="why-reason">
           {sentence}{' '}
           {decision !== null && (
-            <ShowRule decision={decision} sentence={sentence} isAboutDecision />
+            <ShowRule decision={decision} sentence={sentence} states="decision" />
           )}
         </p>
       ))}
@@ -92,7 +92,7 @@ export function WhyDetails({ answer }: { readonly answer: WhyAnswer }) {
                 <ShowRule
                   decision={step.decision}
                   sentence={stepInVoice(step, voiceOfAct(scene, step))}
-                  isAboutDecision
+                  states="decision"
                 />
               )}
             </li>

@@ -70,7 +70,11 @@ export function NamedRule(): ReactNode {
   const step = steps.at(-1);
   if (scene === null || step === undefined) return null;
   return (
-    <RuleButton text={stepWords(scene, step).title ?? ''} link={linkNamedAt(scene, steps.length)} />
+    <RuleButton
+      text={stepWords(scene, step).title ?? ''}
+      link={linkNamedAt(scene, steps.length)}
+      states="neither"
+    />
   );
 }
 
@@ -98,14 +102,19 @@ export function RuleInTalk(): ReactNode {
   return <RuleButton text={say(ask.rule)} link={ruleLinkOf(ask)} look="small" />;
 }
 
-function RuleButton({ text, link, look = 'text' }: Props & { readonly look?: string }): ReactNode {
+interface ButtonProps extends Props {
+  readonly look?: string;
+  readonly states?: 'rule' | 'neither';
+}
+
+function RuleButton({ text, link, look = 'text', states = 'rule' }: ButtonProps): ReactNode {
   const live = useLive();
   if (link === null) return null;
   const decision = (): Decision => {
     const asked = askedAt(live, live.source.live, live.source.liveAt());
     return stepDecision(asked, link, stepsPlayed(useScene.getState()));
   };
-  return <ShowRule decision={decision} sentence={text} look={look} />;
+  return <ShowRule decision={decision} sentence={text} states={states} look={look} />;
 }
 
 /**

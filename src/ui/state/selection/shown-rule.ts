@@ -9,8 +9,11 @@ export interface ShownRule {
   readonly decision: Decision;
   /** The sentence shown with the rule. It describes either what happened or a principle that follows from the rule. */
   readonly sentence: string;
-  /** Whether the sentence describes this decision. If not, the panel adds who decided, when, and what they found. */
-  readonly isAboutDecision?: boolean;
+  /**
+   * What the sentence already states, so that the panel does not repeat it: this very decision, the rule in general, or
+   * neither of them.
+   */
+  readonly states: 'decision' | 'rule' | 'neither';
 }
 
 interface ShownRuleState {

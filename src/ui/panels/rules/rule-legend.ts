@@ -1,0 +1,62 @@
+// Builds the legend under a rule's code, which says what each name means and which store each peer is on.
+
+import { builtInExercises } from '../../../exercises/catalog.ts';
+import { paragraph, t, worded } from '../../../language/translate.ts';
+import { nodeName } from '../../../projections/state/format.ts';
+import { storeOfPeer } from '../../../projections/topics/cluster/region.ts';
+import type { Asked } from '../../../projections/topics/journal/search.ts';
+import { regionAt } from '../../../projections/topics/raft/past-state.ts';
+import type { Decision } from '../../../projections/topics/rules/decision.ts';
+import { factIs, type Piece, type RuleCode } from '../../../projections/topics/rules/rule-code.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+
+export interface Meaning {
+  readonly name: string;
+  readonly about: string;
+}
+
+/** Explains the facts in the order of their first use. Pass null for `code` while the rule must stay hidden. */
+export function meaningsOf(
+  pieces: readonly Piece[],
+  code: RuleCode | null,
+  { override }: Decision,
+): Meaning[] {
+  // A student's answer uses the exercise's names for the facts, so the exercise's explanations take precedence.
+  const exercise =
+    override?.type === 'written'
+      ? builtInExercises().find(({ rule }) => rule === override.name)
+      : undefined;
+  const declared = (code?.facts ?? [])
+    .filter(({ comment }) => comment !== '')
+    .map(({ name, comment }) => ({ name, about: worded({ message: comment, values: {} }) }));
+  const known = [...(exercise?.facts ?? []), ...declared];
+  const used = new Set(pieces.map(({ fact }) => fact));
+  return [...used].flatMap((fact) => known.find(({ name }) => name === fact) ?? []);
+}
+
+/** Names the store of each peer whose id is among the shown values. Returns an empty string if there is none. */
+export function peerWords(
+  pieces: readonly Piece[],
+  code: RuleCode,
+  asked: Asked,
+  record: JournalRecord,
+): string {
+  const { id, event } = record;
+  // A peer may have been removed since the decision, so the members at that time are searched too.
+  const past =
+    'region' in event && typeof event.region === 'number'
+      ? regionAt(asked, { store: id.node, region: event.region }, record)
+      : undefined;
+  const regions = [past, ...Object.values(asked.world.regions).map(({ region }) => region)];
+  const peers = pieces
+    .filter(({ fact }) => fact !== null && factIs('isPeer', code, fact))
+    .map(({ value }) => Number(value));
+  return paragraph(
+    [...new Set(peers)].map((peer) => {
+      const [store] = regions.flatMap((region) => storeOfPeer(region, peer) ?? []);
+      return store === undefined
+        ? null
+        : t('Peer {peer} is on {store}.', { peer, store: nodeName(store) });
+    }),
+  );
+}
