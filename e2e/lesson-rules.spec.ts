@@ -32,7 +32,7 @@ test('a principle shows its decision after the answer, and what ran with the rul
   await expectRule(page, /Write it yourselfEvery majority includes/);
   await page.getByRole('button', { name: /^See what happens if S3/ }).click();
   await expect(page.getByText('Switched off in this world')).toBeVisible();
-  await expectRule(page, /true.*Normally.*myIndex/);
+  await expectRule(page, /true.*Normally.*index\d+ >= myIndex\d+\)/);
   const chip = (await page.locator('.referee').boundingBox())!;
   const title = (await page
     .locator('.learn-picture')

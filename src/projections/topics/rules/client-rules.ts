@@ -6,12 +6,20 @@ import type { RuleWords } from './rule-entry.ts';
 export const CLIENT_RULES: Readonly<Record<string, RuleWords>> = {
   'client/cache-covers-key': {
     rule: () => t('A client uses a cached Region for every key in that Region’s range.'),
+    found: (_, holds) =>
+      holds
+        ? t('the key was in the range of a cached Region')
+        : t('the key was outside the cached Region'),
   },
   'client/outcome-unknown': {
     rule: () =>
       t(
         'A transaction’s outcome is unknown if a request that could have committed it got no answer.',
       ),
+    found: (_, holds) =>
+      holds
+        ? t('a request that could have committed the transaction got no answer')
+        : t('no unanswered request could have committed the transaction'),
   },
   'client/certain-outcome': {
     rule: () =>

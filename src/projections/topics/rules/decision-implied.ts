@@ -276,7 +276,10 @@ function blockingLock(
     : null;
 }
 
-/** The journal does not record lookups, so the key is known only if a raw request for one key is sent as it starts. */
+/**
+ * Infers that the client found a key's Region in its cache. The journal does not record which key was looked up, so the
+ * facts are known only for a raw operation on one key that is sent in the same step in which it starts.
+ */
 function cachedRoute(asked: Asked, record: RecordOf<'client/routed'>): ImpliedVerdict | null {
   const { op, regionId, cached, attempt } = record.event;
   if (!cached || attempt > 1) return null;
@@ -302,7 +305,10 @@ function cachedRoute(asked: Asked, record: RecordOf<'client/routed'>): ImpliedVe
   return yes('client/cache-covers-key', facts);
 }
 
-/** Returns a Region's bound as a user would type it, or null if it is not a raw key. Decoding keeps the order of raw keys. */
+/**
+ * Returns a Region's bound as a user would type it, or null if it is not a raw key. Decoded raw keys compare in the
+ * same order as encoded ones.
+ */
 function rawBound(encoded: string): string | null {
   if (encoded === '') return '';
   const key = decodeBytes(encoded);

@@ -212,6 +212,11 @@ export const RAFT_RULES: Readonly<Record<string, RuleWords>> = {
       t(
         'A leader sends a snapshot if the next entry that a follower needs is no longer in its log.',
       ),
+    found: (f) =>
+      t('the follower needed entry {nextIndex}, and the leader’s log began at entry {firstIndex}', {
+        nextIndex: f('nextIndex'),
+        firstIndex: f('firstIndex'),
+      }),
   },
   'raft/snapshot-newer': {
     rule: () => t('A store takes a snapshot only if it brings something new.'),

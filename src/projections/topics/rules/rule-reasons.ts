@@ -244,6 +244,8 @@ export const REASONS: Readonly<Record<string, () => string>> = {
     t('The lock’s owner may have committed the primary just before it crashed.'),
   'txn/async-all-locked': () =>
     t('Any client can work out the outcome from the transaction’s keys.'),
+  'txn/lock-blocks-write': () =>
+    t('The lock’s owner relies on the key staying unchanged until it commits.'),
   'txn/write-conflict': () =>
     t('Without this check, a transaction could overwrite a change that it has never seen.'),
   'txn/self-rolled-back': () => t('Others have already been told that it failed.'),

@@ -19,10 +19,12 @@ export const TXN_RULES: Readonly<Record<string, RuleWords>> = {
           }),
   },
   'txn/lock-blocks-write': {
-    rule: () =>
-      t(
-        'A transaction cannot lock or write a key that another has locked, because the lock’s owner relies on the key staying unchanged.',
-      ),
+    rule: () => t('A transaction cannot lock or write a key that another has locked.'),
+    found: (f) =>
+      t('the lock’s owner began at {lockTs}, and the writer at {startTs}', {
+        lockTs: f('lockTs'),
+        startTs: f('startTs'),
+      }),
   },
   'txn/write-conflict': {
     rule: () => t('A transaction must not overwrite a version that was committed after it began.'),
