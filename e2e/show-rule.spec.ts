@@ -51,6 +51,9 @@ test('a refused vote, a commit, a write conflict and a reader at a lock are thre
     /^term > myTerm .*; index = 6; myIndex = 7; Result: false$/,
   );
   await expect(panel(page).getByRole('heading')).toBeFocused();
+  await expect(panel(page).getByRole('heading')).toHaveText(
+    /^S1 refused S3 a pre-vote in term\s7\.$/,
+  );
   await expect(panel(page)).toContainText('Raft §5.4.1 · raft-rs is_up_to_date');
   expect(await axeFindings(page)).toEqual([]);
   await button(page, 'What if this rule were off?').click();
@@ -75,6 +78,27 @@ test('a refused vote, a commit, a write conflict and a reader at a lock are thre
   await fromStory(/You asked to read x/, /^lockTs <= readTs .*; lockTs = \d;.*Result: true$/);
   await button(page, 'Write it yourself').click();
   await expect(page).toHaveURL(/\?rule=lock/);
+});
+
+test('a row of All events is three clicks from its code', async ({ page }) => {
+  await openStopped(page, `?bench&seed=2&clients=2${REST}`);
+  await runAll(page, 'wait 3s', 'begin', 'put x 1', 'wait 1s', 'c2: begin', 'c2: put x 2');
+  await runAll(
+    page,
+    'kill c2 at before-primary-commit',
+    'c2: commit',
+    'wait 1s',
+    'commit',
+    'wait 200ms',
+  );
+  await button(page, 'All events').click();
+  await expectCode(
+    button(page, /rejected the prewrite of A/),
+    /^lockTs !== startTs; .*Result: true$/,
+  );
+  await expect(panel(page).getByRole('heading')).toHaveText(
+    /rejected transaction\sA’s prewrite of x\.$/,
+  );
 });
 
 test('in a talk the rule is a slide, and Esc returns to the talk', async ({ page }) => {

@@ -249,5 +249,5 @@ test('a busy store shows its queue, and Why says each thing once', async ({ page
   await expect(why(page)).toContainText(
     'You started a load on c1, and S1’s processor is 100% busy.',
   );
-  await expect(steps(page)).toHaveText([/This is when it happened/]);
+  await expect(steps(page)).toHaveText([/This is when the command was given/]);
 });

@@ -110,8 +110,8 @@ function whyRecord(asked: Asked, record: JournalRecord): Explanation {
   const own = causesOf(asked, record);
   const causes = own.length > 0 ? own : triggered(asked, record);
   const ruling = event.type === 'node/rule-asked' ? null : rulingBehind(asked, record);
-  // If a rule decided this very event, that is a better answer than the message that triggered it.
-  const isDecided = ruling?.record === record && ruling.sentence !== '';
+  // If a rule decided this event or the content of this reply, that is a better answer than the message that triggered it.
+  const isDecided = ruling !== null && ruling.sentence !== '';
   const root = explained(isDecided ? ruling : rootOf(asked, record, causes), () => causes);
   return explain(asked, {
     question: t('Why did this happen?'),

@@ -309,7 +309,8 @@ function followerState(asked: Asked, replica: Replica): Root {
     timer === null || sleep.asleep || !replica.initialized ? -1 : timer.endsAt - world.at;
   const next = left < 0 ? null : t('It will ask for votes in {time}.', { time: duration(left) });
   const decision = next === null ? null : ruleAlone(asked, 'raft/election-timeout');
-  return { ...answer(null, paragraph([known, next])), decision };
+  const heading = t('{store}’s election timer is running.', { store });
+  return { ...answer(null, paragraph([known, next])), decision, heading };
 }
 
 function victoryWords(asked: Asked, replica: Replica, won: Won | null): string {
@@ -393,7 +394,8 @@ function candidateState(asked: Asked, replica: Replica): Root {
       ? asSentence(tally)
       : t('{tally}; {silences}.', { tally, silences: series(silent) });
   const rule = order === null ? 'raft/vote-majority' : 'raftstore/force-needs-survivors';
-  return { ...answer(null, sentence), decision: ruleAlone(asked, rule) };
+  const heading = t('{store} does not have enough votes yet.', { store });
+  return { ...answer(null, sentence), decision: ruleAlone(asked, rule), heading };
 }
 
 export function whyVote(asked: Asked, member: Member): Explanation {

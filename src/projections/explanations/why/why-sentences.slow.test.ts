@@ -159,7 +159,7 @@ test('a blocked read is not said to have failed', async () => {
     'wait 3s; begin as t1; put a 1; put b 2; kill c1 at before-primary-commit; commit; wait 1s; c2: read b; wait 700ms; why key b',
     { clients: 2 },
   );
-  expect(text).toMatch(/could not pass it without checking/);
+  expect(text).toMatch(/had to check on its owner/);
 });
 
 test('a split is dated by the first replica that applied it', async () => {

@@ -26,9 +26,13 @@ import { whyTransaction } from './clients/transaction.ts';
 import { whyLink } from './replicas/why-down.ts';
 import type { Decision } from '../../topics/rules/decision.ts';
 import { originLines } from '../../topics/rules/source-words.ts';
+import { nearestRuling } from './answer/main-rule.ts';
+import { headingOf } from './answer/statements.ts';
 
 export interface WhyAnswer {
   readonly brief: Brief;
+  /** The decision that the brief's sentence rests on, or null if it rests on no rule. */
+  readonly main: { readonly decision: Decision; readonly heading: string } | null;
   /**
    * The roots of the tree of causes. A reason without a record comes from the present state. A reason with an empty
    * sentence only names a decision.
@@ -39,6 +43,8 @@ export interface WhyAnswer {
     readonly rule: string | null;
     /** The decision that the sentence rests on, even if something else decided in the rule's place. */
     readonly decision: Decision | null;
+    /** The sentence above the code of the decision's rule. */
+    readonly heading: string;
     readonly record: RecordId | null;
     readonly at: Micros | null;
     /** Set if the brief's summary already says this. */
@@ -72,26 +78,34 @@ const SUBJECTS: ByType<WhySubject, Explanation, [asked: Asked]> = {
 export function why(question: Asked, subject: WhySubject): WhyAnswer {
   const asked = atNow(question);
   const isDecided = !['link', 'route', 'message', 'event'].includes(subject.type);
-  const { brief, roots: own, claims } = byType(SUBJECTS, subject, asked);
+  const { brief, roots: own, grounds, claims } = byType(SUBJECTS, subject, asked);
   const roots = [
     ...own,
     ...(isDecided ? writtenAnswers(asked, 'store' in subject ? subject.store : null) : []),
   ];
   // The chain is shown below the answer, so it starts with the causes of the answer's last sentence.
   const causes = roots.toReversed().flatMap((root) => root.because());
-  const chain = chainOf(causes, 'n' in brief.reason.root ? brief.reason.root.n : null);
+  const chain = chainOf(asked, causes, 'n' in brief.reason.root ? brief.reason.root.n : null);
+  const ruling = nearestRuling(grounds ?? roots);
   return {
     brief,
+    main: ruling?.decision
+      ? { decision: ruling.decision, heading: headingOf(asked, ruling) }
+      : null,
     reasons: roots
       .filter(({ sentence, decision }) => sentence !== '' || decision)
-      .map(({ sentence, decision = null, record, isInBrief }) => ({
-        ...(isInBrief && { isInBrief }),
-        sentence,
-        rule: decision?.override === null ? decision.rule : null,
-        decision,
-        record: record?.id ?? null,
-        at: record?.at ?? null,
-      })),
+      .map((root) => {
+        const { sentence, decision = null, record, isInBrief } = root;
+        return {
+          ...(isInBrief && { isInBrief }),
+          sentence,
+          rule: decision?.override === null ? decision.rule : null,
+          decision,
+          heading: headingOf(asked, root),
+          record: record?.id ?? null,
+          at: record?.at ?? null,
+        };
+      }),
     chain: chain.steps,
     claims: [
       ...claims,
@@ -102,7 +116,7 @@ export function why(question: Asked, subject: WhySubject): WhyAnswer {
 }
 
 /** Formats an answer for the console: the summary, each reason with its sources, then the chain, indented by depth. */
-export function whyText({ brief, reasons, chain }: WhyAnswer): string {
+export function whyText({ brief, main, reasons, chain }: WhyAnswer): string {
   const answer = reasons.flatMap(({ sentence, rule, decision, record, at }) => {
     const sources = [
       ...(decision === null ? [] : [t('rule {rule}', { rule: decision.rule })]),
@@ -117,10 +131,12 @@ export function whyText({ brief, reasons, chain }: WhyAnswer): string {
       ...(decision === null ? [] : originLines(decision)),
     ];
   });
-  // If no reason cites a rule, show the rule of the step nearest to the question, as the page does.
-  const ruled = reasons.some(({ decision }) => decision !== null)
+  // The page names the main rule's source. If no reason has named it here, the step that rests on that rule does.
+  const isMain = ({ decision }: Pick<Step, 'decision'>): boolean =>
+    main !== null && decision?.rule === main.decision.rule;
+  const ruled = reasons.some(isMain)
     ? undefined
-    : chain.toSorted((a, b) => a.depth - b.depth).find(({ decision }) => decision !== null);
+    : chain.toSorted((a, b) => a.depth - b.depth).find(isMain);
   const steps = chain.flatMap((step) => {
     const { depth, at, sentence, decision } = step;
     const origin = step === ruled && decision !== null ? originLines(decision) : [];

@@ -25,7 +25,7 @@ export function RulePanel(): ReactNode {
   return shown && <OpenRule key={shown.sentence} {...shown} />;
 }
 
-function OpenRule({ decision, sentence, states }: ShownRule): ReactNode {
+function OpenRule({ decision, sentence, statesRule = false }: ShownRule): ReactNode {
   const live = useLive();
   const rule = must(ruleById(decision.rule), `the rule ${decision.rule}`);
   const model = useMemo(() => {
@@ -33,7 +33,7 @@ function OpenRule({ decision, sentence, states }: ShownRule): ReactNode {
     return ruleModel(askedAt(live, live.source.live, live.source.liveAt()), code, decision);
   }, [live, decision]);
   const { change, ran, usual, note, finding, meanings, peers, declared } = model;
-  const words = states === 'rule' ? model.reason : model.words;
+  const words = statesRule ? model.reason : model.words;
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus({ preventScroll: true }), []);
   return (
@@ -51,7 +51,7 @@ function OpenRule({ decision, sentence, states }: ShownRule): ReactNode {
         </h2>
         {change !== null && <p className="rule-change">{change}</p>}
         {ran !== null && <RuleExpression code={ran} />}
-        {finding !== null && states !== 'decision' && <p>{unbroken(finding)}</p>}
+        {finding !== null && <p>{unbroken(finding)}</p>}
         {note !== null && <p className="rule-aside">{note}</p>}
         {usual !== null && (
           <div className="rule-usual">

@@ -8,7 +8,6 @@ import { isRepeat, reasonSentence } from '../../../projections/explanations/why/
 import type { Step } from '../../../projections/explanations/why/answer/chain.ts';
 import type { WhyAnswer } from '../../../projections/explanations/why/why.ts';
 import { ShowRule } from '../rules/show-rule.tsx';
-import { mainRule } from './main-rule.ts';
 import { sourceWords } from '../../../projections/topics/rules/source-words.ts';
 import { ruleById } from '../../../tikv/node/all-rules.ts';
 import { useLive, useLooking } from '../../state/cluster/live.ts';
@@ -36,13 +35,13 @@ export function WhyAnswerView({ answer }: { readonly answer: WhyAnswer }) {
 
 /** Shows a button that opens the answer's main rule, and names that rule's source. */
 export function MainRule({ answer }: { readonly answer: WhyAnswer }): ReactNode {
-  const main = mainRule(answer);
+  const { main } = answer;
   const rule = main && ruleById(main.decision.rule);
   const isSecret = useScene(isCaseOpen);
   if (!main || !rule || isSecret) return null;
   return (
     <p className="why-rule">
-      <ShowRule {...main} /> <span>{sourceWords(rule)}</span>
+      <ShowRule decision={main.decision} sentence={main.heading} /> <span>{sourceWords(rule)}</span>
     </p>
   );
 }
@@ -63,12 +62,10 @@ export function WhyDetails({ answer }: { readonly answer: WhyAnswer }) {
   const { chain } = answer;
   return (
     <div className="why">
-      {details.map(({ sentence, decision }) => (
-        <p key={sentence} className="why-reason">
-          {sentence}{' '}
-          {decision !== null && (
-            <ShowRule decision={decision} sentence={sentence} states="decision" />
-          )}
+      {details.map(({ sentence, decision, heading }, i) => (
+        <p key={i} className="why-reason">
+          {sentence || heading}{' '}
+          {decision !== null && <ShowRule decision={decision} sentence={heading} />}
         </p>
       ))}
       {chain.length > 0 && (
@@ -89,11 +86,7 @@ export function WhyDetails({ answer }: { readonly answer: WhyAnswer }) {
                 <span>{stepInVoice(step, voiceOfAct(scene, step))}</span>
               </button>
               {step.decision !== null && (
-                <ShowRule
-                  decision={step.decision}
-                  sentence={stepInVoice(step, voiceOfAct(scene, step))}
-                  states="decision"
-                />
+                <ShowRule decision={step.decision} sentence={step.heading} />
               )}
             </li>
           ))}

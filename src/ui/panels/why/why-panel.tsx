@@ -4,7 +4,11 @@
 import { useEffect, useRef, type SyntheticEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import { seconds } from '../../../projections/state/format.ts';
-import { isOnlyMoment, type Brief } from '../../../projections/explanations/why/answer/brief.ts';
+import {
+  isOnlyMoment,
+  momentWords,
+  type Brief,
+} from '../../../projections/explanations/why/answer/brief.ts';
 import {
   replayWords,
   stepInVoice,
@@ -92,7 +96,7 @@ function Steps({ brief }: { readonly brief: Brief }) {
   const current = useWhyMarks(({ marks }) => marks?.current ?? null);
   const sentences = steps.map((step) =>
     isOnlyMoment(brief, step)
-      ? t('This is when it happened.')
+      ? momentWords(step)
       : unbroken(stepInVoice(step, voiceOfAct(scene, step))),
   );
   const list = useRef<HTMLOListElement>(null);

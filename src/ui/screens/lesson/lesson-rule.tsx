@@ -73,7 +73,7 @@ export function NamedRule(): ReactNode {
     <RuleButton
       text={stepWords(scene, step).title ?? ''}
       link={linkNamedAt(scene, steps.length)}
-      states="neither"
+      statesRule={false}
     />
   );
 }
@@ -104,17 +104,17 @@ export function RuleInTalk(): ReactNode {
 
 interface ButtonProps extends Props {
   readonly look?: string;
-  readonly states?: 'rule' | 'neither';
+  readonly statesRule?: boolean;
 }
 
-function RuleButton({ text, link, look = 'text', states = 'rule' }: ButtonProps): ReactNode {
+function RuleButton({ text, link, look = 'text', statesRule = true }: ButtonProps): ReactNode {
   const live = useLive();
   if (link === null) return null;
   const decision = (): Decision => {
     const asked = askedAt(live, live.source.live, live.source.liveAt());
     return stepDecision(asked, link, stepsPlayed(useScene.getState()));
   };
-  return <ShowRule decision={decision} sentence={text} states={states} look={look} />;
+  return <ShowRule decision={decision} sentence={text} statesRule={statesRule} look={look} />;
 }
 
 /**

@@ -9,11 +9,8 @@ export interface ShownRule {
   readonly decision: Decision;
   /** The sentence shown with the rule. It describes either what happened or a principle that follows from the rule. */
   readonly sentence: string;
-  /**
-   * What the sentence already states, so that the panel does not repeat it: this very decision, the rule in general, or
-   * neither of them.
-   */
-  readonly states: 'decision' | 'rule' | 'neither';
+  /** Whether the sentence already states the rule, in which case the panel does not repeat it. */
+  readonly statesRule?: boolean;
 }
 
 interface ShownRuleState {

@@ -146,3 +146,9 @@ export const isRepeat = (
 export const isOnlyMoment = (brief: Brief, step: BriefStep): boolean =>
   isRepeat(brief, step) ||
   (brief.steps.length === 1 && 'n' in brief.reason.root && brief.reason.root.n === step.n);
+
+/** Labels a step that adds only its time. A command may come long before the event that the question is about. */
+export const momentWords = ({ act }: BriefStep): string =>
+  act?.type === 'command'
+    ? t('This is when the command was given.')
+    : t('This is when it happened.');

@@ -78,6 +78,8 @@ export interface Cause<Source extends JournalRecord | null = JournalRecord> {
   readonly record: Source;
   /** The decision of a rule that the sentence rests on. */
   readonly decision?: Decision | null;
+  /** Replaces a long or empty `sentence` above the rule's code. A decision with a known verdict needs none. */
+  readonly heading?: string;
   readonly act?: Act;
   readonly claims?: readonly Claim[];
   /** The sentence as a clause. The brief, which is the short answer, uses it to say what the root cause led to. */

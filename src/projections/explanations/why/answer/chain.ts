@@ -6,6 +6,8 @@ import type { Act } from '../../../state/acts.ts';
 import { CHANCE_KINDS, ofKind, type Cause } from './cause.ts';
 import type { Claim } from './claims.ts';
 import type { Decision } from '../../../topics/rules/decision.ts';
+import type { Asked } from '../../../topics/journal/search.ts';
+import { headingOf } from './statements.ts';
 
 /** One line of a chain. It explains the nearest line above it that is less deep. */
 export interface Step {
@@ -17,6 +19,8 @@ export interface Step {
   readonly act?: Act;
   /** The decision of a rule that this step rests on. */
   readonly decision: Decision | null;
+  /** The sentence above the code of that rule. */
+  readonly heading: string;
   readonly record: RecordId;
   /** The record's place in the journal. */
   readonly n: number;
@@ -37,6 +41,7 @@ export interface Placed {
 
 /** Returns the steps in reading order, with their claims. A top-level command is not repeated further down. */
 export function chainOf(
+  asked: Asked,
   causes: readonly Cause[],
   blamed: number | null,
 ): { steps: Step[]; claims: Claim[] } {
@@ -49,16 +54,21 @@ export function chainOf(
   const way = all.filter((each) => each === root || root?.path.includes(each.cause));
   const kept = [...new Set([...way, ...byDepth])].slice(0, STEPS_MAX);
   const told = all.filter((each) => kept.includes(each));
-  const steps = told.map(({ cause: { kind, sentence, record, act, decision }, path }): Step => ({
-    depth: path.length,
-    sentence,
-    origin: kind === 'action' ? kind : CHANCE_KINDS.some((each) => each === kind) ? 'chance' : null,
-    decision: decision ?? null,
-    record: record.id,
-    n: record.n,
-    at: record.at,
-    ...(act && { act }),
-  }));
+  const steps = told.map(({ cause, path }): Step => {
+    const { kind, sentence, record, act, decision } = cause;
+    return {
+      depth: path.length,
+      sentence,
+      origin:
+        kind === 'action' ? kind : CHANCE_KINDS.some((each) => each === kind) ? 'chance' : null,
+      decision: decision ?? null,
+      heading: headingOf(asked, cause),
+      record: record.id,
+      n: record.n,
+      at: record.at,
+      ...(act && { act }),
+    };
+  });
   return { steps, claims: told.flatMap(({ cause }) => cause.claims ?? []) };
 }
 

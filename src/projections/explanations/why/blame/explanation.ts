@@ -23,12 +23,14 @@ export interface Explanation {
   readonly brief: Brief;
   /** The details. Each has the causes that the chain shows. */
   readonly roots: readonly Root[];
+  /** The causes that the brief's sentence rests on. The main rule is chosen among them. They default to `roots`. */
+  readonly grounds?: readonly Root[] | undefined;
   /** The claims of the brief. A root or a cause carries its own. */
   readonly claims: readonly Claim[];
 }
 
 /** The findings about a question without a duration. */
-export interface Topic extends Partial<Omit<Explanation, 'brief'>> {
+export interface Topic extends Partial<Omit<Explanation, 'brief' | 'grounds'>> {
   readonly question: string;
   /** Its sentence is the answer if no cause can be blamed. By default it is also all of the details. */
   readonly answer: Root;

@@ -19,7 +19,9 @@ import type { Claim } from '../answer/claims.ts';
 import { requestOf } from './requests.ts';
 import type { Verdict } from '../../../../tikv/rules/rule.ts';
 import type { Decision } from '../../../topics/rules/decision.ts';
-import { decisionOf } from '../../../topics/rules/decisions.ts';
+import { decisionOf, impliedDecision } from '../../../topics/rules/decisions.ts';
+import { expiryOf, rulingIn } from './rulings.ts';
+import type { PlainTs } from '../../../../tikv/mvcc/timestamp.ts';
 
 /** Names the transaction that got to the key first. The result is empty if the error is not about such a conflict. */
 export function cameFirst(asked: Asked, error: PlainTxnError, before: JournalRecord): Cause[] {
@@ -72,7 +74,52 @@ function conflictDecision(
     ),
   );
   const verdict = rejected?.event.verdicts.find(isConflict);
-  return rejected && verdict ? decisionOf(asked, rejected, verdict) : null;
+  if (rejected && verdict) return decisionOf(asked, rejected, verdict);
+  return newerLock(asked, startTs, before)?.decision ?? null;
+}
+
+/**
+ * Finds the prewrite that met the lock of a newer transaction. The store answers KeyIsLocked, and the client turns that
+ * into a WriteConflict, so no store has a record of the conflict.
+ */
+function newerLock(asked: Asked, startTs: PlainTs, before: JournalRecord): Cause | null {
+  const lockIn = ({ event }: RecordOf<'txn/prewrite-rejected'>) =>
+    event.errors
+      .filter((error) => error.kind === 'KeyIsLocked')
+      .find(({ lockVersion }) => Number(lockVersion) > Number(startTs));
+  const rejected = last(
+    asked,
+    'txn/prewrite-rejected',
+    before,
+    (each) => each.event.startTs === startTs && lockIn(each) !== undefined,
+  );
+  const lock = rejected && lockIn(rejected);
+  if (!rejected || !lock) return null;
+  const { key, lockVersion: lockTs } = lock;
+  const sentence = t(
+    'The newer transaction {txn} had locked {key}, which counts as a write conflict.',
+    {
+      txn: txnLabel(asked.world, lockTs),
+      key: shown(key),
+    },
+  );
+  // The prewrite may have met several locks, so show the values of the one that caused the conflict.
+  const implied = impliedDecision(asked, rejected);
+  const decision = implied && { ...implied, values: { key, lockTs, startTs } };
+  return { ...cause(['conflict', key], rejected, sentence), decision };
+}
+
+/** Finds the decision that made a transfer's attempt fail with an error of this kind. `end` is the client's record. */
+export function whyDiscarded(asked: Asked, kind: string | undefined, end: JournalRecord): Cause[] {
+  const begun = last(asked, 'client/txn-begun', end, ({ id }) => id.node === end.id.node);
+  if (begun === null) return [];
+  const { startTs } = begun.event;
+  const lock = kind === 'WriteConflict' ? newerLock(asked, startTs, end) : null;
+  if (lock !== null) return [lock];
+  const deadlock =
+    kind === 'Deadlock' ? last(asked, 'txn/deadlock-found', end, having({ startTs })) : null;
+  const ruling = deadlock ? rulingIn(asked, deadlock) : expiryOf(asked, startTs, end);
+  return ruling?.record ? [{ ...ruling, kind: 'conflict', record: ruling.record }] : [];
 }
 
 type Kind = PessimisticLockNotFoundReason | ReturnType<typeof conflictKind>;

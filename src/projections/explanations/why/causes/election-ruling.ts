@@ -1,5 +1,7 @@
 // Finds the decision that best explains an election that nobody has won yet.
 
+import { t } from '../../../../language/translate.ts';
+import { nodeName } from '../../../state/format.ts';
 import type { RegionId } from '../../../../tikv/ids.ts';
 import { leaderOf, replicasOf } from '../../../topics/cluster/questions.ts';
 import { stateIn } from '../../../topics/cluster/replica-state.ts';
@@ -31,7 +33,11 @@ export function electionRuling(asked: Asked, region: RegionId): Root | null {
     const isCounting =
       isVacant && voters.some(({ timer, sleep }) => timer !== null && !sleep.asleep);
     return isCounting
-      ? { ...answer(null, ''), decision: ruleAlone(asked, 'raft/election-timeout') }
+      ? {
+          ...answer(null, ''),
+          decision: ruleAlone(asked, 'raft/election-timeout'),
+          heading: t('The followers’ election timers are running.'),
+        }
       : null;
   }
   const refusal = newest(asked, 'raft/voted', having({ region, granted: false }));
@@ -39,5 +45,8 @@ export function electionRuling(asked: Asked, region: RegionId): Root | null {
   // If too few stores can answer, that explains more than the timeout does.
   if (ofKind(leadership(asked, region, world.at), 'no-majority').length > 0) return null;
   const decision = asking.decision ?? ruleAlone(asked, 'raft/vote-majority');
-  return { ...answer(asking.record, ''), decision };
+  const heading = t('{store} does not have enough votes yet.', {
+    store: nodeName(asking.record.id.node),
+  });
+  return { ...answer(asking.record, ''), decision, heading };
 }

@@ -134,9 +134,14 @@ export function noMajority(
   const rule = typeof need === 'object' ? 'raft/commit-quorum' : MAJORITY_RULES[need];
   // `record` belongs to a fault, which may be old. Look up the rule as it was at the end of the wait instead.
   const end = latest([record, last(asked, 'network/sent', span.to)]);
+  const heading = t('{store} had to wait for a majority.', { store: nodeName(store) });
   const decision = rule === null ? null : ruleAlone(asked, rule, end);
   return [
-    { ...cause(['no-majority', store, ...others], record, sentence, () => causes), decision },
+    {
+      ...cause(['no-majority', store, ...others], record, sentence, () => causes),
+      decision,
+      heading,
+    },
   ];
 }
 

@@ -4,7 +4,6 @@ import { t } from '../../../../language/translate.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
 import type { PlainTs } from '../../../../tikv/mvcc/timestamp.ts';
 import type { Verdict } from '../../../../tikv/rules/rule.ts';
-import { nodeName, shown } from '../../../state/format.ts';
 import {
   during,
   having,
@@ -15,7 +14,7 @@ import {
   type RecordOf,
   type Span,
 } from '../../../topics/journal/search.ts';
-import { decisionOf, impliedDecision, verdictsIn } from '../../../topics/rules/decisions.ts';
+import { impliedDecision, verdictsIn } from '../../../topics/rules/decisions.ts';
 import {
   callId,
   callSent,
@@ -25,10 +24,11 @@ import {
   type Sent,
 } from '../../../topics/journal/calls.ts';
 import { inputOf } from '../../../topics/journal/inputs.ts';
-import { tsWord, txnLabel } from '../../../topics/transactions/txn-words.ts';
+import { txnLabel } from '../../../topics/transactions/txn-words.ts';
 import { answer, decided, decisive, isMarked, type Root } from '../answer/cause.ts';
 import type { Course } from '../../../topics/trace/path.ts';
-import { peerName } from '../../../topics/cluster/region.ts';
+import { statementOf } from '../answer/statements.ts';
+import { hasFinding } from '../../../topics/rules/rule-words.ts';
 
 /** The verdicts with which a store turns a call away. Those that end a transaction come before those that delay it. */
 const OBSTACLES: readonly (readonly [rule: string, holds: boolean])[] = [
@@ -44,63 +44,59 @@ const OBSTACLES: readonly (readonly [rule: string, holds: boolean])[] = [
 const isObstacle = (verdict: Verdict): boolean =>
   OBSTACLES.some(([rule, holds]) => verdict.rule === rule && verdict.holds === holds);
 
-/** What a rule decided in this record, or null if none did. The sentence is empty if the event says enough. */
+/** Returns what a rule decided in this record, or null if none did. */
 export function rulingIn(asked: Asked, record: JournalRecord): Root | null {
-  const { id, event } = record;
-  const verdicts = verdictsIn(record);
-  // A storage command can continue past some obstacles, so the last obstacle is the one that stopped it.
-  const obstacle = verdicts.findLast(isObstacle);
-  if (
-    obstacle !== undefined &&
-    (event.type === 'mvcc/read-blocked' || event.type === 'txn/read-rejected')
-  ) {
-    const statement = t(
-      'A read at {readTs} met lock {lockTs} and could not pass it without checking on its owner',
-      {
-        readTs: tsWord(asked.world, obstacle.facts['readTs'] as PlainTs),
-        lockTs: tsWord(asked.world, obstacle.facts['lockTs'] as PlainTs),
-      },
-    );
-    return decided(asked, record, statement, obstacle);
-  }
-  if ('errors' in event) {
-    const statement = t('{store} rejected it', { store: nodeName(id.node) });
-    const verdict =
-      obstacle ?? verdicts.find(({ rule, holds }) => holds && rule === 'txn/commit-ts-expired');
-    return verdict === undefined
-      ? impliedRuling(asked, record)
-      : decided(asked, record, statement, verdict);
-  }
+  const { event } = record;
   if (event.type === 'raft/voted' || event.type === 'raft/vote-ignored')
     return voteRuling(asked, { ...record, event });
-  // Every read checks the GC fence. Skip that routine verdict, because the version that the read found says more.
-  const telling = verdicts.filter(({ rule, holds }) => rule !== 'mvcc/gc-fence-passed' || !holds);
-  const verdict = telling.find(isMarked) ?? telling[0];
+  const verdict = mainVerdict(record);
   if (verdict === undefined) return impliedRuling(asked, record);
-  return { ...answer(record, ''), decision: decisionOf(asked, record, verdict) };
+  const ruling = decided(asked, record, statementOf(asked.world, record), verdict);
+  return hasFinding(verdict.rule) ? ruling : { ...ruling, sentence: '' };
 }
 
+function mainVerdict(record: JournalRecord): Verdict | undefined {
+  const { event } = record;
+  const verdicts = verdictsIn(record);
+  // A storage command can continue past some obstacles, so the last obstacle is the one that stopped it.
+  if ('errors' in event || event.type === 'mvcc/read-blocked')
+    return (
+      verdicts.findLast(isObstacle) ??
+      verdicts.find(({ rule, holds }) => holds && rule === 'txn/commit-ts-expired')
+    );
+  // Every read checks the GC fence. Skip that routine verdict, because the version that the read found says more.
+  const telling = verdicts.filter(({ rule, holds }) => rule !== 'mvcc/gc-fence-passed' || !holds);
+  return telling.find(isMarked) ?? telling[0];
+}
+
+/**
+ * Returns the decision that a record implies without having a verdict. Only decisions about locks get a sentence. Other
+ * events, such as an election, are better explained by their causes.
+ */
 function impliedRuling(asked: Asked, record: JournalRecord): Root | null {
   const decision = impliedDecision(asked, record);
-  return decision && { ...answer(record, ''), decision };
+  if (decision === null) return null;
+  const { event } = record;
+  const lockTs = event.type === 'txn/deadlock-found' ? event.lockTs : decision.values?.['lockTs'];
+  if (lockTs === undefined) return { ...answer(record, ''), decision };
+  const sentence = t('{statement}: transaction {txn} held the lock.', {
+    statement: statementOf(asked.world, record),
+    txn: txnLabel(asked.world, lockTs as PlainTs),
+  });
+  return { ...answer(record, sentence), decision };
 }
 
 export function voteRuling(
   asked: Asked,
   record: RecordOf<'raft/voted' | 'raft/vote-ignored'>,
 ): Root {
-  const { id, event } = record;
-  const { region, term } = event;
-  const store = nodeName(id.node);
-  const candidate = peerName(asked.world, region, event.candidate);
-  const isGranted = event.type === 'raft/voted' && event.granted;
-  const result = isGranted ? 'granted' : 'refused';
-  const deed = event.type !== 'raft/voted' ? 'ignored' : event.pre ? `pre${result}` : result;
-  const statement = t(
-    '{deed, select, ignored {{store} ignored {candidate}’s vote request for term {term}} granted {{store} voted for {candidate} in term {term}} refused {{store} refused to vote for {candidate} in term {term}} pregranted {{store} granted a pre-vote to {candidate} in term {term}} other {{store} refused {candidate} a pre-vote in term {term}}}',
-    { store, deed, candidate, term },
+  const isGranted = record.event.type === 'raft/voted' && record.event.granted;
+  return decided(
+    asked,
+    record,
+    statementOf(asked.world, record),
+    decisive(verdictsIn(record), isGranted),
   );
-  return decided(asked, record, statement, decisive(verdictsIn(record), isGranted));
 }
 
 /** The decision behind an event. For a reply and its arrival, that is the decision of the node that replied. */
@@ -161,13 +157,8 @@ export function expiryOf(asked: Asked, startTs: PlainTs, limit: Limit): Root | n
     ({ event }) => event.startTs === startTs && event.verdicts.some(isExpiry),
   );
   if (checked === null) return null;
-  const { primary, verdicts } = checked.event;
-  const statement = t('{store} checked the lock of transaction {txn} on {key}', {
-    store: nodeName(checked.id.node),
-    txn: txnLabel(asked.world, startTs),
-    key: shown(primary),
-  });
-  return decided(asked, checked, statement, verdicts.find(isExpiry) ?? null);
+  const verdict = checked.event.verdicts.find(isExpiry) ?? null;
+  return decided(asked, checked, statementOf(asked.world, checked), verdict);
 }
 
 /**

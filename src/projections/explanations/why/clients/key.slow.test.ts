@@ -101,7 +101,7 @@ test('a secondary is explained by its own commit, and says who resolved it', asy
   await runAll(lab, ['c2: read zed', 'wait 2s']);
   const { first, text, claims } = ask(lab, 'zed');
   expect(first).toMatch(/^You asked c1 to commit.*c2 finished that commit/);
-  expect(text).toMatch(/zed is not locked\.\nA read at .* met lock/);
+  expect(text).toMatch(/zed is not locked\.\nA read of zed met a lock/);
   expect(claims).toContainEqual(claim({ type: 'wrote', value: '1', op: 5 }));
 });
 

@@ -14,7 +14,7 @@ import { lengthOf } from '../../../topics/trace/spans.ts';
 import type { TraceSpan } from '../../../topics/trace/trace.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
 import { answer, type Root } from '../answer/cause.ts';
-import type { Journey } from '../waits/delays.ts';
+import type { Delay, Journey } from '../waits/delays.ts';
 import { handled } from '../causes/requests.ts';
 import { entryProgress } from '../replicas/entry.ts';
 import { journeyCauses } from './failures.ts';
@@ -23,6 +23,7 @@ import { was, type Claim } from '../answer/claims.ts';
 import { stateBehind } from '../../../topics/raft/past-state.ts';
 import { electionRuling } from '../causes/election-ruling.ts';
 import { obstaclesTo } from '../causes/rulings.ts';
+import { isHop } from '../waits/stretches.ts';
 
 export function operationDetails(asked: Asked, journey: Journey): Root[] {
   const { op, client, ended, trace } = journey;
@@ -48,6 +49,19 @@ export function operationDetails(asked: Asked, journey: Journey): Root[] {
     ...howServed(asked, journey),
     ...(time === 0 ? [] : [took]),
   ];
+}
+
+/**
+ * Returns the causes among which to look for the rule behind a delay. The operation's commit is one of them only if the
+ * delay was a wait for that commit.
+ */
+export function groundsOf(asked: Asked, journey: Journey, delay: Delay): Root[] {
+  const { cost, cause, node, nodes, client, facts } = delay;
+  if (cost === 'leader') return [...awaitedElection(asked, journey), cause];
+  const isAmongReplicas = isHop(delay) && facts.region !== undefined && !nodes.includes(client);
+  const isFollowerPaused = cost === 'paused' && nodes[0] !== client && nodes[0] !== node;
+  const isReplicating = cost === 'majority' || isAmongReplicas || isFollowerPaused;
+  return isReplicating ? [...howServed(asked, journey), cause] : [cause];
 }
 
 /** An unfinished operation whose Region has no leader is waiting for the election. */

@@ -27,7 +27,7 @@ import { whyFailed } from './failures.ts';
 import { lostMajority } from '../waits/lost-majority.ts';
 import { whyDown } from '../replicas/why-down.ts';
 import { commandCause, whyStopped } from '../causes/obstacles.ts';
-import { endedSentence, operationDetails } from './operation-details.ts';
+import { endedSentence, groundsOf, operationDetails } from './operation-details.ts';
 import { harmTo } from './operation-harms.ts';
 import { endOf, servedStep, symptomOf, turnsOf } from './operation-steps.ts';
 import { requestOf } from '../causes/requests.ts';
@@ -45,6 +45,7 @@ import {
 import { shiftOf } from '../safe-ts/read-moment.ts';
 import { detourOf, servingsOf } from './servers.ts';
 import { settingAt } from '../../../topics/cluster/past-settings.ts';
+import { obstaclesTo } from '../causes/rulings.ts';
 
 export function whyClient(asked: Asked, id: NodeId): Explanation {
   const state = asked.world.clients[id];
@@ -69,6 +70,7 @@ interface Finding extends Partial<Candidates> {
   readonly question?: string;
   readonly remarks?: readonly string[];
   readonly roots?: readonly Root[];
+  readonly grounds?: Explanation['grounds'];
   readonly claims?: readonly Claim[];
 }
 
@@ -148,6 +150,7 @@ function explanationOf(asked: Asked, journey: Journey, finding: Finding): Explan
   return {
     brief: { question, reason, trace: lengthOf(trace) > 0 ? trace : null, remarks, ...steps },
     roots: [...operationDetails(asked, journey), ...roots],
+    grounds: finding.grounds,
     claims: [
       { type: 'took', op, from: started.at, to },
       ...delays.flatMap((delay) => delay.claims),
@@ -276,6 +279,7 @@ function refused(asked: Asked, journey: Journey): Finding | null {
   return {
     ...(outcome?.status === 'ok' && { question }),
     reason: withEffect(blame, effect),
+    grounds: [...causes, ...obstaclesTo(asked, journey)],
     claims: suspect.cause.kind === 'action' ? [causedBy(suspect, journey.trace)] : [],
     root: step,
     symptom: death === null ? (turns[0] ?? null) : request,
@@ -347,6 +351,7 @@ function delayed(asked: Asked, journey: Journey): Finding | null {
   if (reason === null) claims.push({ type: 'cannot-tell', isKept: delay.cost !== 'unknown' });
   return {
     reason: reason ?? plain(t('{effect}, and Loom cannot tell why', { effect })),
+    grounds: stray === null ? groundsOf(asked, journey, delay) : undefined,
     remarks: crowds.map(({ sentence }) => sentence),
     claims,
     root,

@@ -196,7 +196,7 @@ function absent(asked: Asked, { store, log: { lastIndex } }: Replica, wanted: En
         );
   const decision = cut && ruleAlone(asked, 'raft/append-truncate', cut);
   const bare = t('{store} deleted {entry}.', { store: name, entry });
-  return { ...answer(cut, decision?.override ? bare : sentence), decision };
+  return { ...answer(cut, decision?.override ? bare : sentence), decision, heading: bare };
 }
 
 function commitState(asked: Asked, wanted: Entry): Root {
@@ -248,7 +248,8 @@ function uncommitted(asked: Asked, best: Replica, wanted: Entry): Root {
   const sentence = paragraph([copies, missingWords(world, best, index)]);
   const leader = leaderOf(world, region);
   const claims = leader === null ? [] : [led(leader, world.at)];
-  return { ...answer(null, sentence), decision, claims };
+  const heading = t('{entry} is not committed yet.', { entry });
+  return { ...answer(null, sentence), decision, heading, claims };
 }
 
 /** The last time that this leader counted the entry's copies and found too few. */

@@ -37,7 +37,7 @@ import { operationsOf, transactionTrace } from '../../../topics/trace/transactio
 import { txnLabel } from '../../../topics/transactions/txn-words.ts';
 import { cause, ofKind, type Cause } from '../answer/cause.ts';
 import type { Claim } from '../answer/claims.ts';
-import { cameFirst } from '../causes/conflicts.ts';
+import { cameFirst, whyDiscarded } from '../causes/conflicts.ts';
 import { latchLine, whyQueued } from '../causes/crowds.ts';
 import type { Queued } from '../../../topics/trace/queue-spans.ts';
 import { stretchWords } from './delay-words.ts';
@@ -388,7 +388,9 @@ function conflictOf(asked: Asked, { client, facts, from, to }: Stretch): Cause[]
   const end = asked.records.numbered(facts.record ?? -1);
   const answers = during(asked, 'network/sent', { from, to }, ({ event }) => event.to === client);
   const error = answers.flatMap(keyErrorsIn).findLast(({ kind }) => kind === facts.error);
-  return error === undefined || end === null ? [] : cameFirst(asked, error, end);
+  if (end === null) return [];
+  const first = error === undefined ? [] : cameFirst(asked, error, end);
+  return first.length > 0 ? first : whyDiscarded(asked, facts.error, end);
 }
 
 type Lock = NonNullable<Leaf['facts']['lock']>;

@@ -1,0 +1,13 @@
+// Chooses the rule that Why offers right below its summary. The other rules appear in the details.
+
+import type { Root } from './cause.ts';
+import { treeOf } from './chain.ts';
+
+/** Returns the first of these causes that rests on a decision. If none does, returns the nearest one below them. */
+export function nearestRuling(causes: readonly Root[]): Root | null {
+  const own = causes.find(({ decision }) => decision);
+  if (own !== undefined) return own;
+  const below = treeOf(causes.toReversed().flatMap((each) => each.because()));
+  const byDepth = below.toSorted((a, b) => a.path.length - b.path.length);
+  return byDepth.find(({ cause }) => cause.decision)?.cause ?? null;
+}

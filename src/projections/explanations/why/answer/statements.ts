@@ -1,0 +1,196 @@
+// Says in a few words what a node did when it asked a rule. The statement leaves out what the rule found, so it is true
+// even if the rule was switched off, and it does not give away the answer to an exercise.
+
+import { t } from '../../../../language/translate.ts';
+import type { JournalRecord, LoomEvent } from '../../../../sim/record.ts';
+import { storeNode } from '../../../../tikv/ids.ts';
+import { nameIn, nodeName, shown } from '../../../state/format.ts';
+import type { World } from '../../../state/world.ts';
+import { peerName } from '../../../topics/cluster/region.ts';
+import type { Asked, RecordOf } from '../../../topics/journal/search.ts';
+import { keysWord, tsWord, txnLabel } from '../../../topics/transactions/txn-words.ts';
+import { asSentence } from '../../../topics/wording/line.ts';
+import type { Root } from './cause.ts';
+
+/** Returns the sentence above the code of a cause's rule. It is empty if the cause rests on no rule. */
+export function headingOf(
+  { world, records }: Asked,
+  { decision, heading, sentence }: Root,
+): string {
+  if (!decision) return '';
+  // If the verdict is unknown, the decision's record only marks a moment, and may be about something else.
+  const record = decision.holds === null ? null : records.numbered(decision.record ?? -1);
+  return record === null ? (heading ?? sentence) : asSentence(statementOf(world, record));
+}
+
+/** Describes a record that holds a decision. The result has no final period. */
+export function statementOf(world: World, { id, event }: JournalRecord): string {
+  const store = nameIn(world, id.node);
+  const state = STATEMENTS[event.type] as Statement<LoomEvent['type']> | undefined;
+  if (state !== undefined) return state(event, store, world);
+  if ('errors' in event) return rejection(event, store, world);
+  return 'startTs' in event && event.startTs !== null
+    ? t('{store} handled a request about transaction {txn}', {
+        store,
+        txn: txnLabel(world, event.startTs),
+      })
+    : t('{store} applied this rule', { store });
+}
+
+type Statement<Type extends LoomEvent['type']> = (
+  event: RecordOf<Type>['event'],
+  store: string,
+  world: World,
+) => string;
+
+function rejection(
+  event: Extract<LoomEvent, { errors: unknown }>,
+  store: string,
+  world: World,
+): string {
+  const refused = event.errors.flatMap((error) => ('key' in error ? error.key : []));
+  const keys = keysWord(refused.length > 0 ? refused : event.keys);
+  if (event.type === 'txn/read-rejected')
+    return t('A read of {keys} met a lock on {store}, and had to check on its owner', {
+      store,
+      keys,
+    });
+  const request = event.type.slice('txn/'.length, -'-rejected'.length);
+  return t(
+    '{store} rejected transaction {txn}’s {request, select, prewrite {prewrite of} commit {commit of} rollback {rollback of} lock {request to lock} other {request for}} {keys}',
+    { store, txn: txnLabel(world, event.startTs), request, keys },
+  );
+}
+
+const vote: Statement<'raft/voted' | 'raft/vote-ignored'> = (event, store, world) => {
+  const candidate = peerName(world, event.region, event.candidate);
+  const result = event.type === 'raft/voted' && event.granted ? 'granted' : 'refused';
+  const deed = event.type !== 'raft/voted' ? 'ignored' : event.pre ? `pre${result}` : result;
+  return t(
+    '{deed, select, ignored {{store} ignored {candidate}’s vote request for term {term}} granted {{store} voted for {candidate} in term {term}} refused {{store} refused to vote for {candidate} in term {term}} pregranted {{store} granted a pre-vote to {candidate} in term {term}} other {{store} refused {candidate} a pre-vote in term {term}}}',
+    { store, deed, candidate, term: event.term },
+  );
+};
+
+const campaign = (_: unknown, store: string): string => t('{store} started an election', { store });
+
+const uncommitted = ({ index }: { readonly index: number }, store: string): string =>
+  t('{store} could not commit entry {index} yet', { store, index });
+
+const snapshot: Statement<'raft/snapshot-sent' | 'raft/snapshot-postponed'> = (
+  { region, to },
+  store,
+  world,
+) =>
+  t('{follower} needed a snapshot from {store}', { store, follower: peerName(world, region, to) });
+
+const accepted =
+  (
+    action: string,
+  ): Statement<`txn/${'prewritten' | 'keys-locked' | 'committed' | 'rolled-back' | 'locks-resolved'}`> =>
+  ({ keys, startTs }, store, world) =>
+    t(
+      '{store} {action, select, prewrite {prewrote} lock {locked} commit {committed} rollback {rolled back} other {resolved}} {keys} for transaction {txn}',
+      { store, action, keys: keysWord(keys), txn: txnLabel(world, startTs) },
+    );
+
+const STATEMENTS: { readonly [Type in LoomEvent['type']]?: Statement<Type> } = {
+  'raft/became-pre-candidate': campaign,
+  'raft/became-candidate': campaign,
+  'raft/campaign-refused': (_, store) => t('{store} cannot start an election', { store }),
+  'raft/voted': vote,
+  'raft/vote-ignored': vote,
+  'raft/vote-received': ({ region, from }, store, world) =>
+    t('{store} got {voter}’s answer to its vote request', {
+      store,
+      voter: peerName(world, region, from),
+    }),
+  'raft/became-leader': ({ term }, store) =>
+    t('{store} became the leader of term {term}', { store, term }),
+  'raft/became-follower': ({ term }, store) =>
+    t('{store} became a follower in term {term}', { store, term }),
+  'raft/transfer-started': ({ region, to }, store, world) =>
+    t('{store} began to transfer its leadership to {follower}', {
+      store,
+      follower: peerName(world, region, to),
+    }),
+
+  'raft/stale-ignored': ({ region, from }, store, world) =>
+    t('{store} ignored an append from {leader}', { store, leader: peerName(world, region, from) }),
+  'raft/append-rejected': ({ region, leader }, store, world) =>
+    t('{store} rejected an append from {leader}', {
+      store,
+      leader: peerName(world, region, leader),
+    }),
+  'raft/committed': ({ index }, store) => t('{store} committed entry {index}', { store, index }),
+  'raft/commit-held': uncommitted,
+  'raft/persisted': uncommitted,
+  'raft/progress-changed': ({ matched }, store) => uncommitted({ index: matched }, store),
+  'raft/read-index-confirmed': (_, store) =>
+    t('{store} checked its leadership for a read', { store }),
+  'raft/conf-change-refused': (_, store) => t('{store} refused a membership change', { store }),
+  'raft/snapshot-sent': snapshot,
+  'raft/snapshot-postponed': snapshot,
+
+  'raftstore/request-refused': ({ client, error }, store) =>
+    t('{store} rejected {client}’s request ({error})', {
+      store,
+      client: nodeName(client),
+      error: error.type,
+    }),
+  'raftstore/read-served': ({ client }, store) =>
+    t('{store} answered {client}’s read by itself', { store, client: nodeName(client) }),
+  'raftstore/split-asked': ({ region }, store) =>
+    t('{store} asked to split Region {region}', { store, region }),
+  'raftstore/peer-created': ({ region }, store) =>
+    t('{store} created a replica of Region {region}', { store, region }),
+  'raftstore/snapshot-refused': ({ region }, store) =>
+    t('{store} refused a snapshot of Region {region}', { store, region }),
+  'resolved-ts/resolved': (_, store) =>
+    t('A lock held back {store}’s resolved timestamp', { store }),
+
+  'mvcc/key-read': ({ key, readTs }, store, world) =>
+    t('{store} read {key} at timestamp {ts}', {
+      store,
+      key: shown(key),
+      ts: tsWord(world, readTs),
+    }),
+  'mvcc/read-blocked': ({ key }, store) =>
+    t('A read of {keys} met a lock on {store}, and had to check on its owner', {
+      store,
+      keys: shown(key),
+    }),
+  'txn/prewritten': accepted('prewrite'),
+  'txn/keys-locked': accepted('lock'),
+  'txn/committed': accepted('commit'),
+  'txn/rolled-back': accepted('rollback'),
+  'txn/locks-resolved': accepted('resolve'),
+  'txn/status-checked': ({ startTs, primary }, store, world) =>
+    t('{store} checked the lock of transaction {txn} on {key}', {
+      store,
+      txn: txnLabel(world, startTs),
+      key: shown(primary),
+    }),
+  'txn/lock-wait-started': ({ startTs, key }, store, world) =>
+    t('{store} made transaction {txn} wait for {key}', {
+      store,
+      txn: txnLabel(world, startTs),
+      key: shown(key),
+    }),
+  'txn/deadlock-found': ({ startTs, key }, store, world) =>
+    t('{store} found a deadlock when transaction {txn} asked for {key}', {
+      store,
+      txn: txnLabel(world, startTs),
+      key: shown(key),
+    }),
+
+  'pd/heartbeat-refused': ({ leader }) =>
+    t('PD ignored a heartbeat from {store}', { store: nodeName(storeNode(leader.storeId)) }),
+  'pd/store-changed': ({ store }) =>
+    t('PD marked {store} as down', { store: nodeName(storeNode(store.id)) }),
+  'client/routed': ({ regionId: region }, client) =>
+    t('{client} used its cached route to Region {region}', { client, region }),
+  'client/op-ended': (_, client) =>
+    t('{client} cannot know whether its transaction committed', { client }),
+  'node/rule-asked': ({ rule }, store) => t('{store} asked your rule “{rule}”', { store, rule }),
+};
