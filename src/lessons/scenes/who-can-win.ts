@@ -99,7 +99,7 @@ export const whoCanWin = defineScene({
                   highlight: ['entry:{{$joe}}', 'store:s3'],
                   picture: 'logs',
                   title: 'S3 wins, and joe is gone.',
-                  say: 'c1 heard that joe = 30 is saved. But [S3](store:s3) never had it, and has replaced [entry {{$joe}}](entry:{{$joe}}) on S2 with an entry of its own.',
+                  say: 'c1 heard that joe = 30 is saved. But [S3](store:s3) never had it. It has written an [entry {{$joe}}](entry:{{$joe}}) of its own, so a read of joe finds nothing.',
                 },
               ],
             },
