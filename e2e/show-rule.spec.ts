@@ -55,6 +55,12 @@ test('a refused vote, a commit, a write conflict and a reader at a lock are thre
     /^S1 refused S3 a pre-vote in term\s7\.$/,
   );
   await expect(panel(page)).toContainText('Raft §5.4.1 · raft-rs is_up_to_date');
+  await expect(panel(page).getByRole('figure')).toContainText('The code that Loom runs');
+  await expect(panel(page)).toContainText(/In Loom\s*src\/tikv\/raft\/.*In raft-rs/);
+  await expect(panel(page).getByRole('link')).toHaveAttribute(
+    'href',
+    'https://github.com/tikv/raft-rs/blob/HEAD/src/raft_log.rs',
+  );
   expect(await axeFindings(page)).toEqual([]);
   await button(page, 'What if this rule were off?').click();
   await expect(page.getByRole('dialog')).toContainText(/a leader lacks a committed entry/i);
@@ -101,6 +107,33 @@ test('a row of All events is three clicks from its code', async ({ page }) => {
   );
 });
 
+test('a new action closes the rule and Why, and time runs again', async ({ page }) => {
+  await openStopped(page, `?bench&seed=2&clients=2${REST}`);
+  await runAll(page, 'wait 3s');
+  await nodeOf(page, 's2').click();
+  await button(page, 'Run time').click();
+  await button(page, 'Why?').click();
+  await button(page, 'Show the rule').click();
+  // An action in the past would start a new history, which closes both panels anyway.
+  await page.keyboard.press('End');
+  await settled(page);
+  await expect(panel(page).getByRole('img')).toBeVisible();
+  await button(page, 'Two at once').click();
+  await expect(panel(page)).toBeHidden();
+  await expect(story(page)).toBeVisible();
+  await button(page, 'Stop time').click();
+});
+
+test('without the majority rule, the write that it committed is confirmed too early', async ({
+  page,
+}) => {
+  await openStopped(page, `?scene=write-done&step=3${REST}`);
+  await button(page, 'Show the rule').click();
+  await button(page, 'What if this rule were off?').click();
+  await expect(page.getByRole('dialog')).toContainText('would have failed');
+  await expect(page.getByRole('dialog')).toContainText(/any two majorities share a store/i);
+});
+
 test('in a talk the rule is a slide, and Esc returns to the talk', async ({ page }) => {
   await openStopped(page, `?scene=who-can-win&step=5&present${REST}`);
   await button(page, 'Show the rule').press('Enter');
@@ -120,7 +153,11 @@ test('an assignment’s lesson and an open true story give no rule away', async 
   await button(page, 'Show the rule').click();
   await expect(panel(page)).toContainText('stays hidden until you have solved');
   expect(await panel(page).innerHTML()).not.toMatch(/myTerm|up to date/);
-  await button(page, 'Write it yourself').click();
+  await button(page, 'What if this rule were off?').click();
+  await expect(page.getByRole('dialog')).toContainText('Both histories end');
+  await expect(page.getByRole('dialog')).not.toContainText('up to date');
+  await button(page, 'Close What if').click();
+  await button(page, 'Open the exercise').click();
   await expect(page.getByRole('heading', { name: 'Who gets a vote?' })).toBeVisible();
   await expect(page).toHaveURL(/#a=/);
 

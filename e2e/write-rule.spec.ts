@@ -57,6 +57,9 @@ test('a wrong rule is written, refuted by its reproduction, and kept across a re
   await expect(page.getByRole('group', { name: 'S3' })).toContainText('joe = 30');
   const asked = await page.locator('.rule-row .rule-tag').allTextContents();
   expect(asked).toHaveLength(4);
+  await page.setViewportSize({ width: 1366, height: 660 });
+  await settled(page);
+  expect(await page.getByRole('region', { name: 'The verdict' }).evaluateAll(clipped)).toBe(0);
   await button(page, 'Play the reproduction').click();
   await expect(button(page, 'Pause')).toBeVisible();
   await button(page, 'Fix the rule').click();
@@ -122,6 +125,7 @@ test('the other verdicts, a stopped test, a shared rule, and the rule in a clust
     /^term >= myTerm && index >= myIndex;.*false$/,
   );
   await expect(rule).toContainText('stays hidden until you have solved');
+  await expect(rule.getByRole('button', { name: 'Open the exercise' })).toBeVisible();
   await page.locator('.invariants-chip').click();
   await button(page, 'Open the exercise').click();
   await expect(headline(page)).toHaveText('Your rule is safe, but nobody can win.');

@@ -1,5 +1,6 @@
 // Lists every built-in principle with the decision that Show the rule opens for it. After `-u`, read the changed lines of
 // principles.txt, and make sure that the values fit the sentence above them.
+// For the stops of the course, the list also has What if's answer without the rule.
 
 import { expect, test } from 'vitest';
 import { mainText } from '../language/authored.ts';
@@ -13,14 +14,18 @@ import type { OtherWorld, RuleLink, Scene } from './scene-format.ts';
 import { stepDecision, worldLinkOf } from './step-decision.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { readBuiltIn } from '../lessons/read-built-in.ts';
+import { whatIf } from '../lab/what-if/what-if.ts';
+import { ROAD } from '../lessons/road.ts';
+import { switchOffTime } from '../projections/topics/rules/switch-off-time.ts';
+import { ruleIdOf } from '../sim/broken-rules.ts';
 import { STORIES } from '../lessons/stories/all.ts';
 
-async function decisionAt(
+async function linesAt(
   scene: Scene,
   index: number,
   link: RuleLink,
   world?: OtherWorld,
-): Promise<Decision> {
+): Promise<string> {
   const records: JournalRecord[] = [];
   const { lab, run, steps } = await playScene(scene, {
     steps: index,
@@ -29,12 +34,19 @@ async function decisionAt(
   const last = await (world === undefined ? run.next() : run.other(world));
   expect(last.ok).toBe(true);
   const done = [...steps, last].filter((step) => step.ok);
-  const decision = stepDecision({ world: lab.world, records: recordsOf(records) }, link, done);
+  const asked = { world: lab.world, records: recordsOf(records) };
+  const decision = stepDecision(asked, link, done);
   // Under a principle, the panel describes what the rule found, and gives the reason without restating the rule.
   const { rule, values } = decision;
   expect.soft(values === null || hasFinding(rule), `${rule} has a finding`).toBe(true);
   expect.soft(rule in REASONS, `${rule} has a separate reason`).toBe(true);
-  return decision;
+  const canSwitchOff = decision.override === null && ruleIdOf(rule) === rule;
+  if (!canSwitchOff || !ROAD.some(({ id }) => id === scene.id)) return lineOf(decision);
+  const { sentence } = await whatIf(
+    { ...lab.conductor.recording(), end: { at: lab.conductor.now + 5_000_000, after: null } },
+    { type: 'rule-off', rule, at: switchOffTime(asked, decision) },
+  );
+  return `${lineOf(decision)}\n  without it: ${sentence}`;
 }
 
 function lineOf({ rule, override, holds, values }: Decision): string {
@@ -57,14 +69,11 @@ test('each principle opens the decision that its step was about', async () => {
       const link = ruleLinkOf(ask);
       lines.push(
         `${scene.id}/${id}: ${mainText(ask.rule)}`,
-        `  ${link === null ? 'no rule' : lineOf(await decisionAt(scene, i, link))}`,
+        `  ${link === null ? 'no rule' : await linesAt(scene, i, link)}`,
       );
       for (const { world } of ask.options) {
         const off = world && worldLinkOf(ask, world);
-        if (off)
-          lines.push(
-            `  if ${mainText(world.name)}: ${lineOf(await decisionAt(scene, i, off, world))}`,
-          );
+        if (off) lines.push(`  if ${mainText(world.name)}: ${await linesAt(scene, i, off, world)}`);
       }
     }
   await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot('./principles.txt');

@@ -159,7 +159,6 @@ function ruleOf(source, statement) {
   const code = {
     file: source.path,
     name: variable.name,
-    comment: commentAbove(source, statement),
     facts: factsOf(source, factsType),
     holds: holds === undefined ? null : predicateOf(source, holds),
     off: off === undefined ? null : predicateOf(source, off),

@@ -30,7 +30,6 @@ export const retries: Procedure = { id: 'client/retries' };`;
     'mvcc/waits': {
       file: 'rules.ts',
       name: 'waits',
-      comment: 'A read waits (§2.2) for a lock.\nIt may commit.',
       facts: [
         { name: 'ts', comment: 'The reader’s timestamp.', isTimestamp: true },
         { name: 'keys', comment: 'The reader’s keys.', isTimestamp: false, isPeer: false },
@@ -40,7 +39,7 @@ export const retries: Procedure = { id: 'client/retries' };`;
       off: { text: 'false', facts: [] },
       variants: { 'mut:M99': { text: 'Math.max(physicalOf(ts), 1) > 1', facts: ['ts'] } },
     },
-    'client/retries': { comment: '', holds: null, off: null },
+    'client/retries': { holds: null, off: null },
   });
 });
 

@@ -51,14 +51,17 @@ const NAMED = 3;
 /** The smallest difference in waiting time to report. Latency is random, so any change shifts later waits a bit. */
 const NOTICEABLE: Micros = 50_000;
 
-/**
- * Describes how the changed run, `other`, differs from the original run, `yours`. `removed` identifies the operations
- * that the change itself removed, so that their absence is not reported as a difference.
- */
+interface ChangeMade {
+  /** Identifies the operations that the change removed, so that their absence is not reported as a difference. */
+  readonly removed: readonly string[];
+  readonly isRuleOff: boolean;
+}
+
+/** Describes how the changed run, `other`, differs from the original run, `yours`. */
 export function verdictOf(
   yours: Outcome,
   other: Outcome,
-  removed: readonly string[],
+  { removed, isRuleOff }: ChangeMade,
   actor: Actor,
 ): WhatIfVerdict {
   const others = new Map(other.operations.map((asked) => [asked.id, asked]));
@@ -95,12 +98,7 @@ export function verdictOf(
   if (first === undefined) {
     const isUnsettled =
       openOperations(yours.world).length > 0 || keys.some((pair) => pair.yours.locked);
-    const words = isUnsettled
-      ? t(
-          'So far it would have made no difference, but a request or a lock is still open. Run longer to see how it ends.',
-        )
-      : t('It would have made no difference.');
-    return { sentence: words, more: jitter(twins) };
+    return { sentence: noDifferenceWords(isRuleOff, isUnsettled), more: jitter(twins) };
   }
   if (data !== null || rates.length > 0 || !isSound)
     return { sentence: sentence(first), more: more.map(sentence) };
@@ -109,6 +107,21 @@ export function verdictOf(
     ? t('The most recently written data would be the same. But {difference}.', { difference })
     : t('The data would be the same. But {difference}.', { difference });
   return { sentence: both, more: more.map(sentence) };
+}
+
+/** One run cannot show that a rule is useless, so the sentences about a rule speak only of this run. */
+function noDifferenceWords(isRuleOff: boolean, isUnsettled: boolean): string {
+  if (isRuleOff)
+    return isUnsettled
+      ? t(
+          'So far this run has not needed the rule, but a request or a lock is still open. Run longer to see how it ends.',
+        )
+      : t('This run did not need the rule, but another run may.');
+  return isUnsettled
+    ? t(
+        'So far it would have made no difference, but a request or a lock is still open. Run longer to see how it ends.',
+      )
+    : t('It would have made no difference.');
 }
 
 const sentence = ({ text, beginsWithName }: Clause): string =>

@@ -137,7 +137,9 @@ test('with a rule off, a store that lacks a write is elected', async () => {
   const text = await ask(lab, 'what-if mutate raft/vote-log at 2s');
   expect(text).toContain('With one more command at 2.000 s (mutate raft/vote-log on)');
   expect(text).toMatch(/a leader lacks a committed entry/i);
-  expect(await ask(lab, 'what-if mutate raft/vote-log at 6s')).not.toMatch(/lacks/);
+  expect(await ask(lab, 'what-if mutate raft/vote-log at 6s')).toContain(
+    'This run did not need the rule',
+  );
   expect(await ask(lab, 'what-if mutate raft/vote-log at 60s')).toMatch(/^This run ends at/);
   await runAll(lab, ['mutate M02 on', 'wait 3s']);
   expect(await ask(lab, 'what-if mutate M02 at 8s')).toMatch(/^M02 is already switched off/);

@@ -121,7 +121,7 @@ export async function whatIf(
     yours,
     other,
     ...changeWords(recording, change, voice),
-    ...verdictOf(yours, other, removed, voice.actor),
+    ...verdictOf(yours, other, { removed, isRuleOff: change.type === 'rule-off' }, voice.actor),
     dropped: [...leftOutLines(recording, leftOut), ...droppedWords(dropped, refusalWithoutAdvice)],
   };
 }

@@ -5,9 +5,10 @@
 import type { Facts as FlatFacts, FactType } from '../../base/flat-rule.ts';
 import type { Plain } from '../../base/plain.ts';
 
+export type Repository = 'raft-rs' | 'tikv' | 'pd' | 'client-go' | 'tidb' | 'etcd';
+
 /** Names a repository, a file, and a function or type, such as `raft-rs src/raft_log.rs is_up_to_date`. */
-export type SourcePlace =
-  `${'raft-rs' | 'tikv' | 'pd' | 'client-go' | 'tidb' | 'etcd'} ${string} ${string}`;
+export type SourcePlace = `${Repository} ${string} ${string}`;
 
 /** A numbered bug that can be planted on purpose, such as `mut:M03`. */
 export type MutationId = `mut:${string}`;

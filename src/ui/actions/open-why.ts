@@ -25,6 +25,7 @@ import { useWhy } from '../state/selection/why-store.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { answerAbout, operationIn } from './why-answer.ts';
 import { wallClock } from '../clock/wall-clock.ts';
+import { onCommand } from './on-command.ts';
 import { showWithTrace } from './open-trace.ts';
 
 /** What closing Why has to put back. It lasts from the first question through any that follow. */
@@ -152,6 +153,7 @@ function watch({ source }: Live, brief: Brief, op: number | null): () => void {
       : useViewer.subscribe(({ panelOpen, selection }) => {
           if (!panelOpen || selection !== null) closeWhy();
         }),
+    onCommand(closeWhy),
     listenToKeys('why', (event) => (isEscapeFor(event) ? closeWhy : null)),
   ];
   return () => {

@@ -10,6 +10,7 @@ import { usePanels } from '../state/selection/panels.ts';
 import { closeRule, useShownRule, type ShownRule } from '../state/selection/shown-rule.ts';
 import { useViewer } from '../state/selection/viewer-store.ts';
 import { useWhy } from '../state/selection/why-store.ts';
+import { onCommand } from './on-command.ts';
 
 interface Store<State> {
   subscribe(listener: (now: State, before: State) => void): () => void;
@@ -35,6 +36,7 @@ export function showRule({ source }: Live, shown: ShownRule, opener: HTMLElement
     source.subscribeStage(() => {
       if (source.history !== history) closeRule();
     }),
+    onCommand(closeRule),
     listenToKeys('rule', (event) => (isEscapeFor(event) ? leaveRule : null)),
     useShownRule.subscribe(() => {
       for (const stop of stops) stop();

@@ -23,6 +23,9 @@ export function ruleAlone(asked: Asked, id: string, record: JournalRecord | null
   return { rule: id, record: record?.n ?? null, override, holds: null, values: null };
 }
 
+/** Whether the rule's verdicts can be recorded some time after the decision, as happens in transactions. */
+export const isRecordedLate = ({ id }: AnyRule): boolean => /^(txn|mvcc)\//.test(id);
+
 export function verdictsIn({ event }: JournalRecord): readonly Verdict[] {
   if ('verdicts' in event) return event.verdicts;
   return 'verdict' in event && event.verdict ? [event.verdict] : [];
@@ -57,7 +60,7 @@ function switchBehind(
   { facts }: Verdict,
   rule: AnyRule,
 ): Override | null {
-  if (!/^(txn|mvcc)\//.test(rule.id)) return switchAt(asked, rule, n);
+  if (!isRecordedLate(rule)) return switchAt(asked, rule, n);
   const { broken: name } = facts;
   return typeof name === 'string' ? { type: 'switch', name } : null;
 }

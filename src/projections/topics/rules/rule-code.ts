@@ -31,8 +31,6 @@ export interface RuleCode {
   readonly file: string;
   /** The name under which that file exports the rule. */
   readonly name: string;
-  /** The comment above the declaration, with one line for each paragraph. */
-  readonly comment: string;
   readonly facts: readonly FactCode[];
   /** The rule's own predicate, or null if the rule is a procedure. */
   readonly holds: PredicateCode | null;

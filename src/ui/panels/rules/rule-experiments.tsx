@@ -9,7 +9,7 @@ import { Button } from '../../components/button.tsx';
 import { isPackaged, navigate, openLayer, useRoute } from '../../navigation/navigate.ts';
 import { kindOf, type Route } from '../../navigation/route.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import { isAssigned } from '../../state/library/unsolved-rules.ts';
+import { assignedRoute } from '../../state/library/unsolved-rules.ts';
 import { openPalette } from '../../state/selection/palette-store.ts';
 import type { RuleModel } from './rule-model.ts';
 
@@ -24,8 +24,6 @@ export function RuleExperiments({ rule, model }: Props): ReactNode {
   // A challenge restricts which rules may be changed, and presentation mode has no room for these tools.
   if (isChallenge || route.present === true) return null;
   const canSwitchOff = model.change === null && switchesOf(rule).includes(rule.id);
-  // What if switches the rule off just before the decision, or from the start if no decision was recorded.
-  const at = Math.max(0, (model.decidedAt ?? 0) - 1);
   const write = wayToWrite({ rule, model }, route);
   return (
     <div className="rule-experiments">
@@ -33,14 +31,14 @@ export function RuleExperiments({ rule, model }: Props): ReactNode {
         <Button
           look="text"
           aria-haspopup="dialog"
-          onClick={() => openLayer('whatIf', { rule: rule.id, at })}
+          onClick={() => openLayer('whatIf', { rule: rule.id, at: model.offAt })}
         >
           {t('What if this rule were off?')}
         </Button>
       )}
       {write !== null && (
         <Button look="text" onClick={write}>
-          {t('Write it yourself')}
+          {model.exercise === null ? t('Write it yourself') : t('Open the exercise')}
         </Button>
       )}
     </div>
@@ -54,8 +52,11 @@ export function RuleExperiments({ rule, model }: Props): ReactNode {
 function wayToWrite({ rule, model }: Props, route: Route): (() => void) | null {
   if (rule.holds === undefined) return null;
   const name = rule.exercise?.name;
-  if (route.screen === 'task' && name !== undefined && isAssigned(name))
-    return () => navigate({ screen: 'task', body: route.body, task: `rule:${name}` });
+  const isInTask = route.screen === 'task' && name !== undefined;
+  const posed = model.exercise?.route ?? (isInTask ? assignedRoute(name) : null);
+  // A packaged assignment can open only its own tasks.
+  if (posed !== null && (posed.screen === 'task' || !isPackaged())) return () => navigate(posed);
+  if (model.exercise !== null) return null;
   if (isPackaged() || (kindOf(route) !== 'cluster' && route.screen !== 'scene')) return null;
   if (name !== undefined) return () => navigate({ screen: 'rule', name });
   if (rule.writable === undefined) return null;

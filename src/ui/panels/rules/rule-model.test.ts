@@ -132,20 +132,22 @@ test('a line breaks at the weakest operator first', async () => {
   expect((clauses[1] as Clause[]).map(flat)).toEqual(['(term === myTerm && ', 'index >= myIndex)']);
 });
 
-test('a cluster that ran an answer shows only that answer, until the exercise is solved', async () => {
-  const lines = ['rule vote {index >= myIndex}', 'wait 3s'];
-  const asked = await after(...lines);
+test('an attempt hides its rule in every cluster, until the exercise is solved', async () => {
+  noteWork('vote', { text: 'index >= myIndex' });
+  noteWork('conflict', { hints: 1 });
+  const asked = await after('rule vote {index >= myIndex}', 'wait 3s');
   const model = modelOf(asked, 'raft/vote-log');
   expect(filled(model.ran)).toBe('5 >= 5');
   expect(JSON.stringify(model)).not.toMatch(/myTerm|up to date/);
-  expect(hiddenIn(await after(...lines, 'rule vote off'))).toEqual(['raft/vote-log']);
+  expect(hiddenIn(await after())).toEqual(['raft/vote-log']);
   noteWork('vote', { solved: VOTE_LOG });
   expect(textOf(modelOf(asked, 'raft/vote-log').usual)).toBe(VOTE_LOG);
 });
 
 test('an assignment hides the rules that it asks for, with their twins and their mutations', async () => {
   const asked = await after('mutate M02 on', 'wait 3s');
-  const assign = (id: string): void => noteAssignment({ tasks: [{ kind: 'rule', id, own: null }] });
+  const assign = (id: string): void =>
+    noteAssignment({ tasks: [{ kind: 'rule', id, own: null }] }, '1.a');
   expect(hiddenIn(asked)).toEqual([]);
   for (const { name } of builtInExercises()) {
     assign(name);
@@ -165,6 +167,7 @@ test('an assignment hides the rules that it asks for, with their twins and their
     reason: null,
     finding: null,
     meanings: [],
+    exercise: { route: { screen: 'task', body: '1.a', task: 'rule:vote' } },
   });
 });
 
@@ -180,18 +183,21 @@ const OWN = JSON.stringify({
 });
 
 test.each<[string, () => unknown]>([
-  ['stored', () => keepExercise(OWN)],
-  ['tested before a reload', () => noteWork('epochs-1', { rule: 'raftstore/epoch-current' })],
+  ['stored and started', () => [keepExercise(OWN), noteWork('epochs', { text: 'true' })]],
+  [
+    'tested before a reload',
+    () => noteWork('epochs-1', { tries: 1, rule: 'raftstore/epoch-current' }),
+  ],
   [
     'assigned',
     () => {
       const read = readOwnRule(OWN);
       if (!read.ok) throw new Error(read.reason);
-      noteAssignment({ tasks: [read.task] });
+      noteAssignment({ tasks: [read.task] }, '1.a');
     },
   ],
 ])('a teacher’s exercise that was %s hides its rule', async (_, pose) => {
-  const asked = await after('rule raftstore/epoch-current {true}');
+  const asked = await after();
   expect(hiddenIn(asked)).toEqual([]);
   pose();
   expect(hiddenIn(asked)).toEqual(['raftstore/epoch-current']);

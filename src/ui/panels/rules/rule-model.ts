@@ -3,7 +3,7 @@
 
 import { t } from '../../../language/translate.ts';
 import { nodeName, seconds } from '../../../projections/state/format.ts';
-import { during, type Asked } from '../../../projections/topics/journal/search.ts';
+import type { Asked } from '../../../projections/topics/journal/search.ts';
 import type { Decision } from '../../../projections/topics/rules/decision.ts';
 import { brokenName } from '../../../projections/topics/rules/mutation-words.ts';
 import {
@@ -14,9 +14,10 @@ import {
 } from '../../../projections/topics/rules/rule-code.ts';
 import { hasFinding, verdictWords } from '../../../projections/topics/rules/rule-words.ts';
 import { reasonedRule, REASONS } from '../../../projections/topics/rules/rule-reasons.ts';
+import { switchOffTime } from '../../../projections/topics/rules/switch-off-time.ts';
 import { withPositions } from '../../../projections/explanations/why/answer/cause.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { isUnsolved } from '../../state/library/unsolved-rules.ts';
+import { unsolvedExercise, type Posed } from '../../state/library/unsolved-rules.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { meaningsOf, peerWords, type Meaning } from './rule-legend.ts';
 
@@ -39,7 +40,10 @@ export interface RuleModel {
   readonly note: string | null;
   /** Who decided, when, and what they found. */
   readonly finding: string | null;
-  readonly decidedAt: Micros | null;
+  /** The time from which What if runs without the rule. */
+  readonly offAt: Micros;
+  /** The unsolved exercise for which the rule is hidden, or null if it is not hidden. */
+  readonly exercise: Posed | null;
   readonly meanings: readonly Meaning[];
   /** Says which store each peer in the code is on. It is empty if the code shows no peer. */
   readonly peers: string;
@@ -47,7 +51,8 @@ export interface RuleModel {
 
 export function ruleModel(asked: Asked, code: RuleCode, decision: Decision): RuleModel {
   const { rule, override, holds } = decision;
-  const isHidden = isUnsolved(rule, everWritten(asked));
+  const exercise = unsolvedExercise(rule);
+  const isHidden = exercise !== null;
   // A weakened predicate would give away most of the answer, so a hidden rule shows only the student's own expression.
   const mayShow = !isHidden || override?.type === 'written';
   const ran = mayShow ? shownCode(code, decision, asked.world.transactions) : null;
@@ -63,29 +68,21 @@ export function ruleModel(asked: Asked, code: RuleCode, decision: Decision): Rul
     change: changeWords(code, decision),
     ran,
     usual,
-    note: isHidden
-      ? t('This rule’s code stays hidden until you have solved its exercise.')
-      : noteOn(ran, usual, decision),
+    note: isHidden ? hiddenNote(exercise) : noteOn(ran, usual, decision),
     finding: isHidden || record === null ? null : findingOf(asked, record, decision),
-    decidedAt: record?.at ?? null,
+    offAt: switchOffTime(asked, decision),
+    exercise,
     meanings: meaningsOf(pieces, isHidden ? null : code, decision),
     peers: record === null ? '' : peerWords(pieces, code, asked, record),
   };
 }
 
-/**
- * Returns the names of all rules that were ever written in this cluster. Restoring TiKV's rule does not solve an
- * exercise, so rules that have since been restored are included.
- */
-function everWritten(asked: Asked): string[] {
-  const given = [...during(asked, 'command/given', { from: 0, to: asked.world.at })];
-  return [
-    ...Object.keys(asked.world.written),
-    ...given.flatMap(({ event: { command } }) =>
-      command.type === 'write-rule' ? command.rule : [],
-    ),
-  ];
-}
+const hiddenNote = ({ route }: Posed): string =>
+  route === null
+    ? t(
+        'This rule’s code stays hidden until you have solved its exercise. To continue, open your teacher’s link again.',
+      )
+    : t('This rule’s code stays hidden until you have solved its exercise.');
 
 function findingOf({ world }: Asked, { id, at }: JournalRecord, decision: Decision): string {
   const { rule, override, holds, values } = decision;

@@ -4,10 +4,8 @@ import { useEffect, useMemo, useRef, type ReactNode } from 'react';
 import { RULE_CODE } from 'virtual:rule-code';
 import { must } from '../../../base/assert.ts';
 import { t } from '../../../language/translate.ts';
-import type { RuleCode } from '../../../projections/topics/rules/rule-code.ts';
 import { sourceWords } from '../../../projections/topics/rules/source-words.ts';
 import { ruleById } from '../../../tikv/node/all-rules.ts';
-import type { AnyRule } from '../../../tikv/rules/rule.ts';
 import { leaveRule } from '../../actions/show-rule.ts';
 import { askedAt } from '../../actions/why-answer.ts';
 import { Icon } from '../../components/icon.tsx';
@@ -19,6 +17,7 @@ import { RuleExperiments } from './rule-experiments.tsx';
 import { RuleExpression } from './rule-expression.tsx';
 import type { Meaning } from './rule-legend.ts';
 import { ruleModel } from './rule-model.ts';
+import { RulePlaces } from './rule-places.tsx';
 
 export function RulePanel(): ReactNode {
   const shown = useShownRule((state) => state.shown);
@@ -50,7 +49,16 @@ function OpenRule({ decision, sentence, statesRule = false }: ShownRule): ReactN
           {unbroken(sentence)}
         </h2>
         {change !== null && <p className="rule-change">{change}</p>}
-        {ran !== null && <RuleExpression code={ran} />}
+        {ran !== null && (
+          <figure className="rule-code">
+            <figcaption>
+              {change === null
+                ? t('The code that Loom runs')
+                : t('The code that Loom runs instead')}
+            </figcaption>
+            <RuleExpression code={ran} />
+          </figure>
+        )}
         {finding !== null && <p>{unbroken(finding)}</p>}
         {note !== null && <p className="rule-aside">{note}</p>}
         {usual !== null && (
@@ -63,7 +71,7 @@ function OpenRule({ decision, sentence, statesRule = false }: ShownRule): ReactN
         {words !== null && <p className="rule-reason">{words}</p>}
         {peers !== '' && <p className="rule-aside">{peers}</p>}
         {meanings.length > 0 && <Meanings meanings={meanings} />}
-        {declared !== null && <Declaration rule={rule} code={declared} />}
+        {declared !== null && <RulePlaces rule={rule} code={declared} />}
       </WholeLines>
     </>
   );
@@ -85,26 +93,5 @@ function Meanings({ meanings }: { readonly meanings: readonly Meaning[] }): Reac
         </div>
       ))}
     </dl>
-  );
-}
-
-function Declaration({
-  rule,
-  code,
-}: {
-  readonly rule: AnyRule;
-  readonly code: RuleCode;
-}): ReactNode {
-  return (
-    <details className="why-fold rule-declaration">
-      <summary>
-        <Icon name="right" />
-        {t('In the source code')}
-      </summary>
-      <p lang="en">{withCode(code.comment)}</p>
-      <p>
-        <code>{[rule.id, `${code.file} ${code.name}`, rule.source].join('\n')}</code>
-      </p>
-    </details>
   );
 }

@@ -107,17 +107,16 @@ export function Refuted({
               <Icon name={playing ? 'pause' : 'play'} />
               <strong>{playing ? t('Pause') : t('Play the reproduction')}</strong>
             </button>
+            {reproduction !== null && (
+              <button
+                type="button"
+                className="lesson-link"
+                onClick={() => void askAbout(live, reproduction)}
+              >
+                {t('Open it in a cluster, and ask why')}
+              </button>
+            )}
           </div>
-          {reproduction !== null && (
-            <button
-              type="button"
-              className="lesson-link"
-              onClick={() => void askAbout(live, reproduction)}
-            >
-              {t('Open it in a cluster, and ask why')}
-            </button>
-          )}
-          <p className="lesson-foot">{t('You can try your fix on this same case.')}</p>
         </div>
       </section>
       <section

@@ -113,7 +113,7 @@ export function loadHomework(body: string): Done {
   if (!read.ok) return read;
   const { assignment } = read;
   useHomework.setState({ assignment, body, sheet: null });
-  noteAssignment(assignment);
+  noteAssignment(assignment, body);
   if (isPackaged()) joinPlatform(assignment);
   const before = joined.use.getState().entries.find(({ name }) => name === assignment.id);
   if (lms === null) signAs(before?.value.by ?? '');

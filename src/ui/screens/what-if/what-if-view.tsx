@@ -29,6 +29,7 @@ import { voiceOfRun } from '../../state/lesson/scene-voice.ts';
 import { ChangeForm } from './change-form.tsx';
 import { HistoryBands } from './history-bands.tsx';
 import { HistoryPicture } from './history-picture.tsx';
+import { RuleReason } from './rule-reason.tsx';
 import { useComparison } from './use-comparison.ts';
 import { usePlayhead } from './use-playhead.ts';
 import {
@@ -57,12 +58,16 @@ const firstChange = (subject: Subject): Change =>
     : { type: 'rule-off', ...subject };
 
 /**
- * Extends the recording past the time at which a rule is switched off. Readers often pause right at the rule's
- * decision, so the run would otherwise end before the missing rule had any effect.
+ * Extends the recording if a rule is switched off. Readers often pause right at the rule's decision, so the run would
+ * otherwise end before the missing rule had any effect.
  */
 function longEnough(recording: Recording, subject: Subject): Recording {
-  const at = typeof subject === 'number' ? 0 : Math.min(TIME_MAX, subject.at + LONGER);
-  return at > (recording.end?.at ?? 0) ? { ...recording, end: { at, after: null } } : recording;
+  return typeof subject === 'number' ? recording : extended(recording);
+}
+
+function extended(recording: Recording): Recording {
+  const at = Math.min(TIME_MAX, (recording.end?.at ?? 0) + LONGER);
+  return { ...recording, end: { at, after: null } };
 }
 
 /** Returns why What if cannot open, or null. The URL may name a command or a time that this run does not have. */
@@ -149,8 +154,7 @@ function Comparison({ given, subject }: { given: Recording; subject: Subject }) 
   };
   useEffect(() => listenToSpace(() => result !== null && playBoth(), '.what-if'));
   const runLonger = (): void => {
-    const longer = Math.min(TIME_MAX, (recording.end?.at ?? 0) + LONGER);
-    setRecording({ ...recording, end: { at: longer, after: null } });
+    setRecording(extended(recording));
     go(null, false);
   };
   return (
@@ -251,6 +255,7 @@ function Details({ result: { change, more, dropped, end } }: { result: Playable 
         </p>
       )}
       {list(t('Also'), more)}
+      {change.type === 'rule-off' && <RuleReason name={change.rule} />}
       {list(t('Left out, because it no longer applies'), dropped)}
       <p className="what-if-note">{t('Both histories end at {time}.', { time: seconds(end) })}</p>
     </>

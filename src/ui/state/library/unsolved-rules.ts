@@ -3,14 +3,18 @@
 import { create } from 'zustand';
 import { builtInExercises } from '../../../exercises/catalog.ts';
 import type { Exercise } from '../../../exercises/exercise.ts';
-import type { Assignment } from '../../../grading/assignment.ts';
+import { keyOf, type Assignment } from '../../../grading/assignment.ts';
 import { exerciseOfTask } from '../../../grading/own-rule.ts';
 import { ruleById } from '../../../tikv/node/all-rules.ts';
+import type { Route } from '../../navigation/route.ts';
 import { storedExercises } from './own-exercises.ts';
 import { useRuleWork, workOn } from './rule-work.ts';
 
 /** The name under which the student's work is stored, and the rule that the exercise asks for. */
-type Posed = Pick<Exercise, 'name' | 'rule'>;
+export interface Posed extends Pick<Exercise, 'name' | 'rule'> {
+  /** Where the exercise opens. It is null if this browser has the student's work, but not the exercise itself. */
+  readonly route: Route | null;
+}
 
 /**
  * The exercises of the last assignment opened in this tab. Their rules stay hidden when the student leaves the
@@ -18,15 +22,21 @@ type Posed = Pick<Exercise, 'name' | 'rule'>;
  */
 const useAssigned = create<{ readonly exercises: readonly Posed[] }>()(() => ({ exercises: [] }));
 
-export function noteAssignment({ tasks }: Pick<Assignment, 'tasks'>): void {
+/** `body` is the assignment as it is encoded in its link. */
+export function noteAssignment({ tasks }: Pick<Assignment, 'tasks'>, body: string): void {
   const exercises = tasks
     .filter((task) => task.kind === 'rule')
-    .map((task) => ({ name: task.own?.workName ?? task.id, rule: exerciseOfTask(task).rule }));
+    .map((task): Posed => ({
+      name: task.own?.workName ?? task.id,
+      rule: exerciseOfTask(task).rule,
+      route: { screen: 'task', body, task: keyOf(task) },
+    }));
   useAssigned.setState({ exercises });
 }
 
-export const isAssigned = (name: string): boolean =>
-  useAssigned.getState().exercises.some((exercise) => exercise.name === name);
+/** Returns the route to this exercise within the open assignment, or null if it is not assigned. */
+export const assignedRoute = (name: string): Route | null =>
+  useAssigned.getState().exercises.find((exercise) => exercise.name === name)?.route ?? null;
 
 /** Maps a rule's id to an exercise about a similar rule. Showing the rule's code would give away that exercise. */
 const TWINS: Readonly<Record<string, string>> = {
@@ -39,21 +49,33 @@ function topicOf(name: string): string {
   return TWINS[name] ?? (rule?.holds && rule.exercise?.name) ?? name;
 }
 
+const withRoute = ({ name, rule }: Exercise): Posed => ({
+  name,
+  rule,
+  route: { screen: 'rule', name },
+});
+
 const knownExercises = (): Posed[] => [
-  ...builtInExercises(),
-  ...storedExercises.use.getState().entries.map(({ value }) => value.exercise),
+  ...builtInExercises().map(withRoute),
+  ...storedExercises.use.getState().entries.map(({ value }) => withRoute(value.exercise)),
   ...Object.entries(useRuleWork.getState()).flatMap(([name, { rule }]) =>
-    rule === undefined ? [] : { name, rule },
+    rule === undefined ? [] : { name, rule, route: null },
   ),
 ];
 
+function isStarted({ name }: Posed): boolean {
+  const { text, tries } = workOn(name);
+  return tries > 0 || text.trim() !== '';
+}
+
 /**
- * Whether this rule's code would reveal the answer to an unsolved exercise. An exercise counts only if it is assigned,
- * or if the student has tried an answer in the cluster. `written` names the rules that such answers have replaced.
+ * Returns an unsolved exercise whose answer this rule's code would reveal, or null if there is none. An exercise counts
+ * only if it is assigned, or if the student has started it.
  */
-export function isUnsolved(id: string, written: readonly string[]): boolean {
-  const tried = knownExercises().filter(({ rule }) => written.includes(rule));
-  return [...useAssigned.getState().exercises, ...tried].some(
-    ({ name, rule }) => topicOf(rule) === topicOf(id) && workOn(name).solved === null,
+export function unsolvedExercise(id: string): Posed | null {
+  const posed = [...useAssigned.getState().exercises, ...knownExercises().filter(isStarted)];
+  return (
+    posed.find(({ name, rule }) => topicOf(rule) === topicOf(id) && workOn(name).solved === null) ??
+    null
   );
 }

@@ -1,0 +1,56 @@
+// Lists where a rule can be found: in Loom's source, in the real system's source, and in the console.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import type { RuleCode } from '../../../projections/topics/rules/rule-code.ts';
+import type { AnyRule, Repository, SourcePlace } from '../../../tikv/rules/rule.ts';
+
+const PROJECTS: Readonly<Record<Repository, { readonly name: string; readonly owner: string }>> = {
+  'raft-rs': { name: 'raft-rs', owner: 'tikv' },
+  tikv: { name: 'TiKV', owner: 'tikv' },
+  pd: { name: 'PD', owner: 'tikv' },
+  'client-go': { name: 'client-go', owner: 'tikv' },
+  tidb: { name: 'TiDB', owner: 'pingcap' },
+  etcd: { name: 'etcd', owner: 'etcd-io' },
+};
+
+interface Props {
+  readonly rule: AnyRule;
+  readonly code: RuleCode;
+}
+
+export function RulePlaces({ rule, code }: Props): ReactNode {
+  return (
+    <dl className="rule-places">
+      <dt>{t('In Loom')}</dt>
+      <dd>
+        <code>{code.file}</code>
+      </dd>
+      {rule.source !== null && <Upstream source={rule.source} />}
+      <dt>{t('Rule id')}</dt>
+      <dd>
+        <code>{rule.id}</code>
+      </dd>
+    </dl>
+  );
+}
+
+/** The link names only the file, because the top of the panel already names the function. */
+function Upstream({ source }: { readonly source: SourcePlace }): ReactNode {
+  const [repository, path] = source.split(' ') as [Repository, string];
+  const { name, owner } = PROJECTS[repository];
+  return (
+    <>
+      <dt>{t('In {project}', { project: name })}</dt>
+      <dd>
+        <a
+          href={`https://github.com/${owner}/${repository}/blob/HEAD/${path}`}
+          target="_blank"
+          rel="noreferrer"
+        >
+          <code>{path}</code>
+        </a>
+      </dd>
+    </>
+  );
+}

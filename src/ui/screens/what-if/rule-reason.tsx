@@ -1,0 +1,22 @@
+// Says why a switched-off rule exists. A run may go just as well without the rule, or even faster, so the comparison
+// alone could suggest that the rule is useless.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { reasonedRule } from '../../../projections/topics/rules/rule-reasons.ts';
+import { rulesSwitchedBy } from '../../../scenes/rule-link.ts';
+import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
+import { unsolvedExercise } from '../../state/library/unsolved-rules.ts';
+
+/** `name` is a rule's id or a mutation. */
+export function RuleReason({ name }: { readonly name: string }): ReactNode {
+  const isSecret = useScene(isCaseOpen);
+  const [rule] = rulesSwitchedBy(name);
+  if (rule === undefined || isSecret || unsolvedExercise(rule) !== null) return null;
+  return (
+    <section className="what-if-note">
+      <h3>{t('Why the rule exists')}</h3>
+      <p>{reasonedRule(rule)}</p>
+    </section>
+  );
+}
