@@ -104,6 +104,14 @@ test.each([
   expect(answer.brief.steps.map(({ n }) => n)).toContain(answer.main?.decision.record);
 });
 
+test('a check that did not cause the event is not given as its reason', async () => {
+  const lab = await after('transfer-leader s2; wait 1s');
+  for (const type of ['raft/transfer-started', 'txn/committed'])
+    expect(leadOf(await whyOf(lab, `why event ${lab.journal.ofType(type).at(-1)?.n}`))).toMatch(
+      /^You /,
+    );
+});
+
 test('the time of a command is not passed off as the time of the event', async () => {
   const lab = await after('move 1 ann bob; wait 1s');
   const { brief } = await whyOf(

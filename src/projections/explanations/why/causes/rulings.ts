@@ -44,6 +44,16 @@ const OBSTACLES: readonly (readonly [rule: string, holds: boolean])[] = [
 const isObstacle = (verdict: Verdict): boolean =>
   OBSTACLES.some(([rule, holds]) => verdict.rule === rule && verdict.holds === holds);
 
+/** In these events, a store did what it was asked to do. Their verdicts describe checks along the way, not the cause. */
+const REQUESTED: readonly JournalRecord['event']['type'][] = [
+  'raft/transfer-started',
+  'txn/prewritten',
+  'txn/keys-locked',
+  'txn/committed',
+  'txn/rolled-back',
+  'txn/locks-resolved',
+];
+
 /** Returns what a rule decided in this record, or null if none did. */
 export function rulingIn(asked: Asked, record: JournalRecord): Root | null {
   const { event } = record;
@@ -52,7 +62,8 @@ export function rulingIn(asked: Asked, record: JournalRecord): Root | null {
   const verdict = mainVerdict(record);
   if (verdict === undefined) return impliedRuling(asked, record);
   const ruling = decided(asked, record, statementOf(asked.world, record), verdict);
-  return hasFinding(verdict.rule) ? ruling : { ...ruling, sentence: '' };
+  const isReason = hasFinding(verdict.rule) && !REQUESTED.includes(event.type);
+  return isReason ? ruling : { ...ruling, sentence: '' };
 }
 
 function mainVerdict(record: JournalRecord): Verdict | undefined {
