@@ -24,6 +24,9 @@ import { drawMix } from './mix.ts';
 
 const STORMS = Number(process.env['LOOM_DECISION_STORMS'] ?? sampled(6, 20));
 const FIRST_SEED = Number(process.env['LOOM_DECISION_SEED'] ?? 0);
+/** In this storm, a leader under M06 counts its own copy of an entry before the copy is on disk. */
+const EARLY_COUNT_SEED = 3053;
+const SEEDS = [...Array.from({ length: STORMS }, (_, i) => FIRST_SEED + i), EARLY_COUNT_SEED];
 /** A wrong rule can make stores exchange messages without end. */
 const RECORDS_MAX = 100_000;
 
@@ -227,7 +230,7 @@ test('the shown code gives the recorded verdict on the shown values', async () =
   };
   const wrong: string[] = [];
   const questions = listenToRules();
-  for (let seed = FIRST_SEED; seed < FIRST_SEED + STORMS; seed++) {
+  for (const seed of SEEDS) {
     const journal: (readonly [record: JournalRecord, from: number, to: number])[] = [];
     questions.length = 0;
     const end = await play(seed, (batch) => {

@@ -24,6 +24,8 @@ import { isSameInput, ownCause } from '../journal/turns.ts';
 import { lastRole, lastStart, regionAt } from '../raft/past-state.ts';
 import { callSent, routeOf, type Sent } from '../journal/calls.ts';
 import type { Peer } from '../../../tikv/raftstore/region.ts';
+import { leaderCountsPersisted } from '../../../tikv/raft/persistence-rules.ts';
+import { overrideAt } from './decision-overrides.ts';
 
 /** What a rule must have said for an event to happen. */
 export interface ImpliedVerdict {
@@ -187,6 +189,17 @@ function tooFewCopies(asked: Asked, record: OfReplica, index: number): ImpliedVe
     return null;
   const voters = votersAt(asked, record);
   if (voters === null) return null;
+  // If the leader may have counted its own copy before it was on disk, the journal does not determine the count.
+  const appended = last(
+    asked,
+    'raft/appended',
+    record,
+    (each) => isOurs(each) && each.event.from <= index,
+  );
+  if (
+    [appended ?? won, record].some(({ n }) => overrideAt(asked, leaderCountsPersisted, n) !== null)
+  )
+    return null;
   const hasEntry = ({ id: peer, storeId }: Peer): boolean => {
     const isSoFar = (each: OfReplica): boolean => isOurs(each) && each.n <= record.n;
     const news =
