@@ -1,4 +1,4 @@
-// Takes the text of every rule from the files of rules, so that the code on the page cannot drift from the code that runs.
+// Extracts each rule's source text at build time, so that the code on the page always matches the code that runs.
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { parseSync } from 'vite';
@@ -14,7 +14,7 @@ import { root } from './house.mjs';
 const MODULE = 'virtual:rule-code';
 const LIST = 'src/tikv/node/all-rules.ts';
 
-/** Besides its facts, a predicate may use only these names. */
+/** The only identifiers that a rule's predicate may use besides its own inputs (its facts). */
 const KNOWN_NAMES = ['Math', 'physicalOf', 'TS_MAX'];
 
 /** The syntax that a predicate may use, with the fields that hold its operands. @type {Record<string, string[]>} */
@@ -198,7 +198,7 @@ const ruleFiles = () =>
 export const readRuleCode = () =>
   Object.fromEntries(ruleFiles().flatMap((path) => Object.entries(rulesIn(path, read(path)))));
 
-/** The page shows the comments on facts in the reader's language, so each one is a message. @returns {string[]} */
+/** Lists the doc comments on the rules' inputs, which the page shows in translation. @returns {string[]} */
 export const factComments = () =>
   Object.values(readRuleCode()).flatMap(({ facts }) =>
     facts.flatMap(({ comment }) => comment || []),

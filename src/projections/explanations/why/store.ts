@@ -111,7 +111,8 @@ function regionTopic(asked: Asked, region: RegionId): Topic {
   }
   const leader = leaderOf(asked.world, region);
   const topic = leader === null ? vacancyTopic(asked, region) : leaderTopic(asked, leader);
-  // A leader that is paused or cut off keeps its role while the others vote. Their election matters more than its own.
+  // A paused or isolated leader keeps its role while the other stores hold a new election. In that case, show the rule
+  // behind the new election, not the rule that elected the old leader.
   const ruling = topic.isWell ? null : electionRuling(asked, region);
   return ruling === null
     ? topic
@@ -414,7 +415,7 @@ export function whyVote(asked: Asked, member: Member): Explanation {
   const candidate = peerName(asked.world, region, event.candidate);
   const isGranted = event.type === 'raft/voted' && event.granted;
   const claim = { region, store: member.store, candidate: event.candidate, term, isGranted, at };
-  // A vote answers a request, so its causes are the candidate's.
+  // A vote is explained by whatever made the candidate send its request.
   const request = withId(asked, 'network/sent', record, record.cause);
   const causes = request === null ? [] : causesOf(asked, request);
   const effect = isGranted

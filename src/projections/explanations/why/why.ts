@@ -31,7 +31,7 @@ import { headingOf } from './answer/statements.ts';
 
 export interface WhyAnswer {
   readonly brief: Brief;
-  /** The decision that the brief's sentence rests on, or null if it rests on no rule. */
+  /** The rule decision to show below the summary, or null if no rule is involved. */
   readonly main: { readonly decision: Decision; readonly heading: string } | null;
   /**
    * The roots of the tree of causes. A reason without a record comes from the present state. A reason with an empty
@@ -39,9 +39,9 @@ export interface WhyAnswer {
    */
   readonly reasons: readonly {
     readonly sentence: string;
-    /** The rule that is the reason. It is null if that rule was switched off or replaced. */
+    /** The id of the deciding rule. It is null if there is none, or if the rule was switched off or replaced. */
     readonly rule: string | null;
-    /** The decision that the sentence rests on, even if something else decided in the rule's place. */
+    /** The rule decision behind the sentence. Unlike `rule`, it is also set if the rule was overridden. */
     readonly decision: Decision | null;
     /** The sentence above the code of the decision's rule. */
     readonly heading: string;
@@ -131,7 +131,8 @@ export function whyText({ brief, main, reasons, chain }: WhyAnswer): string {
       ...(decision === null ? [] : originLines(decision)),
     ];
   });
-  // The page names the main rule's source. If no reason has named it here, the step that rests on that rule does.
+  // Like the page, the console cites the source code of the main rule. If none of the reasons above cites it, add the
+  // citation to the shallowest step that uses the rule.
   const isMain = ({ decision }: Pick<Step, 'decision'>): boolean =>
     main !== null && decision?.rule === main.decision.rule;
   const ruled = reasons.some(isMain)

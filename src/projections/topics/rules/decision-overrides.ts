@@ -1,4 +1,5 @@
-// Finds the switch, edition or written rule that had taken a rule's place at some point in the journal.
+// Finds what overrode a rule at some point in the journal: a switch that disabled it, an older edition (version) of the
+// engine that lacks it, or an expression that a user wrote to replace it.
 
 import type { Command } from '../../../sim/command.ts';
 import { NEWEST_EDITION } from '../../../tikv/editions.ts';
@@ -59,7 +60,7 @@ export function switchAt(asked: Asked, rule: AnyRule, n: number): Override | nul
   return name === undefined ? null : { type: 'switch', name };
 }
 
-/** The expression that was written under this name at record `n`, or null if there was none. */
+/** Returns the user's expression for the rule or exercise `name` as of record `n`, or null if there was none. */
 function writtenAt(asked: Asked, name: string, n: number): Override | null {
   const { before, since } = commandsAround(asked, 'write-rule', n);
   const text = since.some(({ rule }) => rule === name)

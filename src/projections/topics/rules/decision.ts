@@ -20,8 +20,8 @@ export interface Decision {
   /** The recorded verdict, or null if the journal has none. */
   readonly holds: boolean | null;
   /**
-   * The values of the facts in the code that ran, or null if the journal lacks one that the result depends on. `TS_MAX`
-   * is represented as `'max'`.
+   * The predicate's inputs by name, or null if the journal lacks one that the result depends on. `TS_MAX` is
+   * represented as `'max'`.
    */
   readonly values: Readonly<Record<string, Plain>> | null;
 }

@@ -15,7 +15,10 @@ export interface Meaning {
   readonly about: string;
 }
 
-/** Explains the facts in the order of their first use. Pass null for `code` while the rule must stay hidden. */
+/**
+ * Returns a legend entry for each input of the rule, in order of first use. Pass null for `code` while the rule must
+ * stay hidden from the student.
+ */
 export function meaningsOf(
   pieces: readonly Piece[],
   code: RuleCode | null,

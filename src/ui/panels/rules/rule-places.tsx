@@ -35,7 +35,7 @@ export function RulePlaces({ rule, code }: Props): ReactNode {
   );
 }
 
-/** The link names only the file, because the top of the panel already names the function. */
+/** Links to the rule's file in the upstream project. It omits the function, which the top of the panel names. */
 function Upstream({ source }: { readonly source: SourcePlace }): ReactNode {
   const [repository, path] = source.split(' ') as [Repository, string];
   const { name, owner } = PROJECTS[repository];

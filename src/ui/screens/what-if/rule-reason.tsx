@@ -8,7 +8,7 @@ import { rulesSwitchedBy } from '../../../scenes/rule-link.ts';
 import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
 import { unsolvedExercise } from '../../state/library/unsolved-rules.ts';
 
-/** `name` is a rule's id or a mutation. */
+/** Shows why a rule exists, unless that would spoil a puzzle or an exercise. `name` is a rule or mutation id. */
 export function RuleReason({ name }: { readonly name: string }): ReactNode {
   const isSecret = useScene(isCaseOpen);
   const [rule] = rulesSwitchedBy(name);

@@ -1,5 +1,5 @@
-// The short answer to why: the question, one sentence, where the time went, and at most five steps. It is plain data, and
-// whatever says who acted stays a fact, so that the page can say it in a lesson's voice.
+// The brief, which is the short answer to a why question: a one-sentence summary, a trace of where the time went, and
+// at most five steps. Actions are stored as data, not text, so that a lesson can choose how to name the actor.
 
 import { t } from '../../../../language/translate.ts';
 import type { RegionId, Micros, NodeId } from '../../../../tikv/ids.ts';
@@ -21,11 +21,11 @@ export interface Deed {
   readonly n: number;
 }
 
-/** A root that is a `Deed` is the command that “What if you had not?” leaves out. */
+/** The root cause that the summary names. If it is a command, “What if you had not?” replays the run without it. */
 export type BriefRoot =
   /** If the command is one of several kills at one instant, `killed` has all their nodes. */
   | ({ readonly kind: 'command'; readonly killed?: readonly NodeId[] } & Deed)
-  /** A written rule gave another answer than TiKV's own. */
+  /** A rule that a student wrote gave a different answer from TiKV's rule. */
   | ({ readonly kind: 'written'; readonly rule: string; readonly said: boolean } & Deed)
   /** The cluster began with this rule switched off. */
   | { readonly kind: 'rule'; readonly rule: string }
@@ -35,11 +35,11 @@ export type BriefRoot =
 
 export interface Reason {
   readonly root: BriefRoot;
-  /** What came of the root, as a clause. */
+  /** A clause that says what the root cause led to. */
   readonly effect: string | null;
-  /** A setting or a fact that made the effect what it was, as a clause. */
+  /** A clause that names a contributing setting or fact. It follows “because” in the summary. */
   readonly because: string | null;
-  /** How many other roots there are. */
+  /** The number of other root causes, which the summary counts but does not name. */
   readonly more: number;
 }
 
@@ -49,11 +49,11 @@ export interface Exchange {
   readonly to: NodeId;
   readonly isAnswered: boolean;
   readonly isRefused: boolean;
-  /** The reply in quotation marks, or that none came. */
+  /** The text to show: the reply in quotation marks, or a note that no reply came. */
   readonly words: string;
 }
 
-/** The figure Election shows a term without a winner at this moment. */
+/** A link that opens the Election figure at a moment when a term had no winner. */
 export interface ElectionLink {
   readonly region: RegionId;
   readonly at: Micros;
@@ -61,7 +61,7 @@ export interface ElectionLink {
 
 export interface BriefStep {
   readonly sentence: string;
-  /** The facts of a step that says who acted. */
+  /** The command or PD operator that this step describes, if any. */
   readonly act?: Act;
   readonly at: Micros;
   readonly n: number;
@@ -75,13 +75,13 @@ export interface BriefStep {
 export interface Brief {
   readonly question: string;
   readonly reason: Reason;
-  /** Null for a question without a duration. */
+  /** A breakdown of where the time went, or null if the question is not about something with a duration. */
   readonly trace: Trace | null;
   /** Sentences that follow the reason. */
   readonly remarks: readonly string[];
   /** Oldest first. */
   readonly steps: readonly BriefStep[];
-  /** The index of the first symptom, if a step shows one. */
+  /** The index of the step that shows the first sign of trouble, or null if no step does. */
   readonly symptom: number | null;
 }
 
@@ -119,7 +119,7 @@ function rootWords(root: BriefRoot, voiceAt: VoiceAt): string {
   }
 }
 
-/** The one sentence. */
+/** Builds the brief's one-sentence summary from the root cause and its effect. */
 export function reasonSentence(
   { root, effect, because, more }: Reason,
   voiceAt: VoiceAt = () => OWN_VOICE,
@@ -136,18 +136,24 @@ export function reasonSentence(
       );
 }
 
-/** Whether the one sentence already says all that this reason or step does. */
+/** Whether a reason or step only repeats the brief's summary. */
 export const isRepeat = (
   { reason }: Brief,
   told: { readonly sentence: string; readonly isInBrief?: true },
 ): boolean => told.isInBrief === true || told.sentence === reasonSentence(reason);
 
-/** A step that adds nothing to the one sentence but its moment: it says the same, or it is the sentence's root and stands alone. */
+/**
+ * Whether a step adds only a time to the summary. That is the case if it repeats the summary, or if it is the only step
+ * and shows the command that the summary blames.
+ */
 export const isOnlyMoment = (brief: Brief, step: BriefStep): boolean =>
   isRepeat(brief, step) ||
   (brief.steps.length === 1 && 'n' in brief.reason.root && brief.reason.root.n === step.n);
 
-/** Labels a step that adds only its time. A command may come long before the event that the question is about. */
+/**
+ * Returns the label that replaces a step's sentence when the summary already says the same. A command gets its own
+ * wording, because it may come long before the event in question.
+ */
 export const momentWords = ({ act }: BriefStep): string =>
   act?.type === 'command'
     ? t('This is when the command was given.')

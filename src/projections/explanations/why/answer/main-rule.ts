@@ -3,7 +3,7 @@
 import type { Root } from './cause.ts';
 import { treeOf } from './chain.ts';
 
-/** Returns the first of these causes that rests on a decision. If none does, returns the nearest one below them. */
+/** Returns the first cause that carries a rule's decision. If none does, searches their descendants breadth-first. */
 export function nearestRuling(causes: readonly Root[]): Root | null {
   const own = causes.find(({ decision }) => decision);
   if (own !== undefined) return own;

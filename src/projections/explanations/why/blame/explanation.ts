@@ -1,4 +1,4 @@
-// What the function for each subject gives: the short answer and its details, from the same findings.
+// Builds the explanation for a why question. The short answer (the brief) and the details come from the same causes.
 
 import { t } from '../../../../language/translate.ts';
 import type { Violation } from '../../../../sim/judges/judge.ts';
@@ -21,35 +21,35 @@ import {
 
 export interface Explanation {
   readonly brief: Brief;
-  /** The details. Each has the causes that the chain shows. */
+  /** The top-level statements of the detailed answer. Their causes are listed below them as a chain of steps. */
   readonly roots: readonly Root[];
-  /** The causes that the brief's sentence rests on. The main rule is chosen among them. They default to `roots`. */
+  /** The causes behind the summary, which are searched for the rule to show below it. Defaults to `roots`. */
   readonly grounds?: readonly Root[] | undefined;
-  /** The claims of the brief. A root or a cause carries its own. */
+  /** What the brief asserts, as data that tests check against the journal. Each cause carries its own claims. */
   readonly claims: readonly Claim[];
 }
 
-/** The findings about a question without a duration. */
+/** The input to `explain`: a question about a state or an event, and the causes that were found for it. */
 export interface Topic extends Partial<Omit<Explanation, 'brief' | 'grounds'>> {
   readonly question: string;
-  /** Its sentence is the answer if no cause can be blamed. By default it is also all of the details. */
+  /** The direct answer. It supplies the summary if no cause can be blamed, and is the default for `roots`. */
   readonly answer: Root;
-  /** The causes that answer this very question. By default they are all of the answer's. */
+  /** The causes to search for a root cause. Defaults to all causes of `answer`. */
   readonly causes?: readonly Cause[];
-  /** What the root led to. By default the causes say it. */
+  /** A clause that says what the root cause led to. By default it is derived from the causes. */
   readonly effect?: string | undefined;
-  /** What to say in place of the answer's own sentence, without a period. */
+  /** A summary to use instead of the answer's sentence when no cause is blamed. It has no final period. */
   readonly plain?: string | undefined;
-  /** A rule decided, so the answer is the reason, and the causes are only its history. */
+  /** Set if the answer is a sufficient reason, such as a rule's verdict. Its causes then only supply the steps. */
   readonly isDecided?: boolean;
-  /** Nothing holds the replica up, so another question about its store may come first. */
+  /** Set if the replica is healthy. The answer may then focus on something else, such as the store's CPU load. */
   readonly isWell?: boolean;
   readonly region?: RegionId | null;
-  /** Since when something has been stuck. A written rule that has said no since then is the reason. */
+  /** When the subject got stuck. If a student's rule has wrongly said no since then, that rule is blamed. */
   readonly since?: Micros | undefined;
   /** When the thing in question happened, if it is over. */
   readonly until?: Micros | undefined;
-  /** Whether a judge's finding is about this thing. */
+  /** Tests whether an invariant violation is relevant to the question. */
   readonly concerns?: (violation: Violation) => boolean;
 }
 
@@ -79,7 +79,8 @@ function reasonFor(asked: Asked, topic: Topic, blame: Blame | null): Reason {
   const { answer, isDecided = false } = topic;
   if (blame !== null && !isDecided) {
     if (!blame.isWhole) return withEffect(blame, topic.effect ?? blame.reason.effect);
-    // A split or a plan says enough, unless the question is about an election or a plan that followed.
+    // A root cause such as a split or a PD operator explains itself. Add an effect only if it led to an election or to
+    // another operator.
     const sequels = ofKind(blame.suspect.path, 'elected', 'campaign', 'operator');
     return withEffect(blame, effectAlong(asked, sequels));
   }
@@ -90,10 +91,10 @@ function reasonFor(asked: Asked, topic: Topic, blame: Blame | null): Reason {
   return reasonOf({ kind: 'none', clause });
 }
 
-/** These causes sum up a time, and borrow the record of another one. */
+/** The kinds of causes that describe a period. They have no record of their own, so they are not shown as steps. */
 const TIMELESS: readonly CauseKind[] = ['vacancy', 'no-majority', 'behind', 'held-up', 'waited'];
 
-/** The root and what followed from it, oldest first. */
+/** Returns the steps for the root cause and the events that followed from it, oldest first. */
 function historyOf({ answer, isDecided = false }: Topic, blame: Blame | null): BriefStep[] {
   const { record, sentence, kind } = answer;
   const root = blame?.step ?? null;
@@ -107,7 +108,10 @@ function historyOf({ answer, isDecided = false }: Topic, blame: Blame | null): B
   return root === null ? later : [root, ...later];
 }
 
-/** Null unless a changed rule is behind the thing in question. */
+/**
+ * Builds a brief that blames a disabled or rewritten rule, or a disk or clock fault that broke an invariant. Returns
+ * null if there is no evidence for any of these.
+ */
 function ruleBehind(
   asked: Asked,
   { question, answer: { record }, concerns, since }: Topic,
@@ -124,7 +128,7 @@ function ruleBehind(
       (isOverturned(record) ? switchedOff(asked, record.at) : null));
   const culprit = judged ?? blocking ?? own;
   if (culprit === null) return null;
-  // The answer's own sentence would quote the rule that did not decide.
+  // The last step uses the effect, because the answer's sentence would quote the original rule, which was overridden.
   const result = judged ? harm : !blocking && record && effect ? { record, effect } : null;
   const end = result && harmStep(result);
   const [root = null, ...strays] = culprit.steps;

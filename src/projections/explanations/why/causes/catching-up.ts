@@ -45,7 +45,7 @@ export function lastIndexAt(asked: Asked, member: Member, at: Micros): number {
   return (event?.type === 'raft/appended' ? event.entries.at(-1)?.index : event?.index) ?? 0;
 }
 
-/** The last entry that a replica had applied by then. An idle one may have no record of that left. */
+/** Returns a replica's applied index at `at`. If no record of it is left, falls back to the current index. */
 export function appliedAt(asked: Asked, member: Member, at: Micros): number {
   const types = ['raftstore/applied', 'raftstore/snapshot-installed'] as const;
   const records = types.map((type) => last(asked, type, at, isOf(member)));
@@ -54,7 +54,10 @@ export function appliedAt(asked: Asked, member: Member, at: Micros): number {
   return 'index' in event ? event.index : event.applied;
 }
 
-/** Says so if, as its leader saw it, a follower was catching up during this time. One that is cut off or down is not. */
+/**
+ * Returns a cause if the leader was waiting for this follower to catch up during `span`. Returns none if the follower
+ * is down or cut off at the end of the span.
+ */
 export function catchingUp(
   asked: Asked,
   leader: Member,
@@ -73,7 +76,7 @@ export function catchingUp(
   if (!stalled || outages(asked, member.store, end).length > 0) return [];
   if (cutsBetween(asked, leader.store, member.store, end).length > 0) return [];
   const wanted = snapshotWanted(asked, member, peer, span);
-  // A new leader probes every follower, also one that lacks nothing.
+  // A new leader also probes followers that are up to date, so check that this one really lacked entries.
   const committed = last(asked, 'raft/committed', span.from, isOf(leader))?.event.index ?? 0;
   if (wanted === null && lastIndexAt(asked, member, span.from) >= committed) return [];
   const store = nodeName(member.store);
@@ -100,7 +103,7 @@ export function catchingUp(
 
 const SNAPSHOT_RATE = 'server.snap-io-max-bytes-per-sec';
 
-/** What kept a leader's snapshot, or its other messages, from a replica. */
+/** Finds the faults and settings that delayed a leader's snapshot, or its other messages, to a replica. */
 function holdUps(
   asked: Asked,
   leader: NodeId,
@@ -114,7 +117,7 @@ function holdUps(
     wait.to,
     isOf({ ...member, store: leader }),
   );
-  // The limit matters if building the snapshot alone takes a tenth of the wait.
+  // Blame the snapshot rate limit only if building the snapshot took more than a tenth of the wait.
   const isThrottled = wait.isSnapshot && 10 * (made?.event.microseconds ?? 0) > wait.to - wait.from;
   return [
     ...silence(asked, leader, member.store, { ...wait, awaited }),
@@ -135,7 +138,7 @@ function firstSnapshot(asked: Asked, leader: NodeId, member: Member, added: Span
   ];
 }
 
-/** When a leader first set about the snapshot that a follower still lacked as this time began. */
+/** Finds the leader's first attempt to build or send the snapshot that a follower needed during `span`. */
 function snapshotWanted(asked: Asked, member: Member, peer: PeerId, span: Span) {
   const since = { from: (lastGrowth(asked, member, span.from)?.at ?? -1) + 1, to: span.to };
   const isFor = having({ region: member.region, to: peer });
@@ -191,7 +194,10 @@ export function whyBehind(
     .map(({ record }) => cause(['behind', store], record, sentence, () => missed));
 }
 
-/** The change that gave a store its replica, or took it away if it has none by then, as the first replica applied it. */
+/**
+ * Finds the membership change that added, demoted or removed a store's replica, whichever explains its state at `at`.
+ * The cause points to the record of the first replica that applied the change.
+ */
 export function whyMembership(asked: Asked, member: Member, at: Micros): Cause[] {
   const { store, region } = member;
   const ever = { from: 0, to: at };
@@ -205,7 +211,8 @@ export function whyMembership(asked: Asked, member: Member, at: Micros): Cause[]
   const turn = has.lastIndexOf(!has.at(-1)) + 1;
   const change = changes[turn];
   if (change === undefined) return [];
-  // The oldest change on record has none before it to compare with. A replica begins as a learner without a log.
+  // The oldest change on record cannot be compared with an earlier member list. It counts only if it lists the store as
+  // a learner, which is how new replicas start, or if it omits a store that had a log.
   const role = roles[turn];
   const hadLog = lastGrowth(asked, member, change.at - 1) !== null;
   if (turn === 0 && role !== 'Learner' && !(hadLog && role === undefined)) return [];

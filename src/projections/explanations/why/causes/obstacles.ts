@@ -27,7 +27,7 @@ import { culpritOf } from '../../../topics/rules/written-words.ts';
 import { newLink } from '../../../state/world.ts';
 import { withZonesAt } from './past-zones.ts';
 
-/** A command in the words of the timeline: `You killed S1`. */
+/** Turns a command's record into a cause, worded as on the timeline: `You killed S1`. */
 export const commandCause = (given: RecordOf<'command/given'> | null): Cause[] =>
   namedCause(LONE_PD, given);
 
@@ -95,14 +95,14 @@ export interface Way {
 
 const isOn = ({ from, to }: Way) => having({ from, to });
 
-/** Whether somebody waited for this message. */
+/** A predicate that selects the messages that a wait depended on. */
 export type Awaited = (sent: Sent) => boolean;
 
 /** The time span of a wait, with optional details that narrow down which faults count. */
 export interface Waiting extends Span {
-  /** By default, every message is awaited. */
+  /** Selects the messages that the wait depended on. By default, all messages count. */
   readonly awaited?: Awaited;
-  /** If this is only part of a wait, a delay is measured against the whole. */
+  /** The full wait, if this span is only part of it. A delay must be significant relative to the full wait. */
   readonly whole?: Span;
 }
 
@@ -215,7 +215,7 @@ function isOvertaken(asked: Asked, stall: Fate, at: Micros): boolean {
 export const regionOf = (message: Message): RegionId | null =>
   'regionId' in message ? message.regionId : null;
 
-/** The command that held or delayed a message: one for this very message, or a hold of its kind. */
+/** Finds the command that held or delayed a message. It may target that one message or all messages of its kind. */
 export function stallerOf(asked: Asked, stall: Fate): RecordOf<'command/given'> | null {
   const own = withId(asked, 'command/given', stall, stall.cause);
   if (own !== null) return own;
@@ -310,7 +310,7 @@ export function diskTroubles(
   );
 }
 
-/** A change to a node's clock during this time, or a drift that lasts into it. */
+/** Finds the command that changed a node's clock during `span`, or that started a drift that was still active. */
 export function clockTroubles(asked: Asked, node: NodeId, span: Span): Cause[] {
   const set = last(asked, 'node/clock-set', span.to, having({ node }));
   return set !== null && (set.at >= span.from || set.event.ppm !== 0)

@@ -28,7 +28,7 @@ export function ofCalls(asked: Asked, calls: readonly TraceSpan[]): (message: Se
   return (message) => ids.includes(callId(message));
 }
 
-/** The stores' records that name these calls. */
+/** Finds the records of the given type that stores emitted while handling these calls. */
 export const handled = <Type extends `raftstore/${'proposed' | 'read-served' | 'request-refused'}`>(
   asked: Asked,
   calls: readonly TraceSpan[],
@@ -42,7 +42,7 @@ export const handled = <Type extends `raftstore/${'proposed' | 'read-served' | '
     });
   });
 
-/** Who asked for an operation: a person, or a load that a person started. */
+/** Finds the command that started an operation. For an operation of a workload, that is the `load` command. */
 export function requestOf(
   asked: Asked,
   op: number | null,

@@ -90,7 +90,7 @@ function heldSafePoint(asked: Asked, ended: Ended): Cause[] {
   return [{ ...cause('held-up', begun, sentence, () => requestOf(asked, op)), effect, decision }];
 }
 
-/** A statement found no open transaction, because its client lost its memory, or the `begin` before it had failed. */
+/** Explains why a statement found no open transaction: either its client crashed, or the preceding `begin` failed. */
 function whyNoTransaction(asked: Asked, ended: Ended): Cause[] {
   const client = ended.id.node;
   const edge = last(

@@ -31,7 +31,7 @@ const REPLIES: Readonly<Partial<Record<string, () => string>>> = {
   RaftEntryTooLarge: () => t('“That is too large.”'),
 };
 
-/** The first sign that the operation was held up by this wait. */
+/** Returns the step that shows the first sign of this delay, such as a rejected or unanswered request. */
 export function symptomOf(
   asked: Asked,
   { calls, client: id }: Journey,
@@ -100,7 +100,7 @@ const TURNS: readonly CauseKind[] = [
   'committed',
 ];
 
-/** Returns the turning points of a wait, the most informative first. */
+/** Returns the steps for the key events of a wait, such as an election or a crash, the most informative first. */
 export function turnsOf(asked: Asked, journey: Journey, delay: Delay | null): BriefStep[] {
   const own = treeOf(delay === null ? [] : [delay.cause]).map(({ cause }) => cause);
   const others = [...journey.delays.map((each) => each.cause), ...journey.causes].filter(

@@ -1,4 +1,4 @@
-// Why a transaction is where it is, and where its time went.
+// Explains a transaction's current state, and where its time went.
 
 import { paragraph, t } from '../../../../language/translate.ts';
 import { requestWords } from '../../../topics/clients/request-words.ts';
@@ -49,7 +49,7 @@ export function whyTransaction(asked: Asked, name: string): Explanation {
   );
   const roots = [root, ...rulingsOn(asked, txn, step)];
   if (request.type === 'move') return { ...whyJourney(asked, step), roots };
-  // A request that failed, or that is held up now, matters more than the time before it.
+  // If the latest request failed or is still delayed, explain that request instead of the whole transaction.
   const status = step.ended?.event.outcome.status;
   if (status === 'ok' && ended === null) return { ...whyLeft(asked, txn), roots };
   const own = whyJourney(asked, step);

@@ -36,7 +36,7 @@ export interface Probe {
   readonly known: KnownRegion;
 }
 
-/** A scheduler takes the first Region that it can move, so this view offers it only one. */
+/** A view in which only one Region can be scheduled. Otherwise a scheduler might pick a different Region. */
 export class OneRegionView extends ClusterView {
   readonly #region: RegionId;
 
@@ -50,7 +50,7 @@ export class OneRegionView extends ClusterView {
   }
 }
 
-/** Null if PD knows no leader of the Region. */
+/** Builds PD's view for a question about a Region. Returns null if PD does not know the Region's leader. */
 export function probeOf(asked: Asked, region: RegionId): Probe | null {
   const parts = partsOf(asked);
   const known = parts.regions.byId(region);
@@ -108,7 +108,7 @@ function splitAt(asked: Asked, region: RegionId): Micros {
   return Math.max(given?.at ?? 0, startOfPd(asked.world));
 }
 
-/** Since when a store has been stopped, or cut off from PD. Null if it is neither. */
+/** Returns the time at which a store stopped or was cut off from PD, or null if it is running and connected. */
 export function silentSince(asked: Asked, from: NodeId): Micros | null {
   const { world } = asked;
   const to = pdNode(world);

@@ -28,7 +28,10 @@ export interface Shift {
 
 const timeIn = (ts: number): Micros => microsOf(physicalOf(ts));
 
-/** Converts the chosen timestamp to simulated time: when PD's timestamps passed it, or would at their usual pace. */
+/**
+ * Converts the read's timestamp to simulated time by extrapolating from the closest earlier timestamp that PD issued.
+ * The result is capped at the time when PD first issued a greater one.
+ */
 function momentOf(asked: Asked, chosen: Chosen): Micros | null {
   const { readTs } = chosen.event;
   const before = last(asked, 'pd/tso-given', chosen, ({ event }) => event.timestamp <= readTs);
@@ -42,7 +45,10 @@ function momentOf(asked: Asked, chosen: Chosen): Micros | null {
 const timestampIn = ({ event: { message } }: Sent): number | null =>
   message.type === 'pd-response' && message.answer.type === 'tso' ? message.answer.timestamp : null;
 
-/** Explains how a clock shifted the last timestamp that the read chose before `limit`. Returns null if none did. */
+/**
+ * Explains how clock skew made a stale read see an earlier or later moment than it asked for. It examines the last
+ * timestamp that the read chose before `limit`, and returns null if there was no significant skew.
+ */
 export function shiftOf(asked: Asked, { op, client, started }: Course, limit: Limit): Shift | null {
   const { request } = started.event;
   if (!isStaleRead(request) || request.at !== null) return null;
