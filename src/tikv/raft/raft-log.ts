@@ -190,7 +190,7 @@ export class RaftLog {
     return limitSize(stored.concat(unstable.slice(unstable.offset, high)), maxSize);
   }
 
-  /** The first index in [low, high) that holds a conf change; 0 if none does. */
+  /** Returns the index of the first conf change in [low, high), or 0 if there is none. */
   findConfChange(low: number, high: number): number {
     const PAGE = 256;
     for (let from = Math.max(low, this.firstIndex()); from < high; from += PAGE) {

@@ -28,7 +28,7 @@ import { wallClock } from '../clock/wall-clock.ts';
 import { onCommand } from './on-command.ts';
 import { showWithTrace } from './open-trace.ts';
 
-/** What closing Why has to put back. It lasts from the first question through any that follow. */
+/** The state of the open Why panel, including what to restore on closing. It carries over to follow-up questions. */
 interface Stay {
   readonly live: Live;
   readonly visit: string;
@@ -36,21 +36,24 @@ interface Stay {
   /** The moment that was on the screen when the newest question was asked. */
   readonly askedAt: Micros;
   readonly focus: Element | null;
-  /** Stops watching for whatever closes this question. */
+  /** Removes the listeners that `watch` installed for the current question. */
   readonly stop: () => void;
 }
 
 let stay: Stay | null = null;
-/** The step that was last chosen. The playhead may have left it since. */
+/** The index of the answer's most recently selected step. The user may since have moved to another time. */
 let chosen: number | null = null;
 
-/** Opens Why about a thing, by default the selected one, for the moment on the screen. */
+/** Opens the Why panel to explain `about` at the time being shown. It defaults to the current selection. */
 export const askWhy = (
   live: Live,
   about: Selection | null = useViewer.getState().selection,
 ): void => openWhy(live, about);
 
-/** `step` is the index of the step to begin at. By default that is the first symptom. */
+/**
+ * Pauses the simulation and opens the Why panel to explain `about`. `step` is the index of the answer's step to show
+ * first, and defaults to the step with the first symptom.
+ */
 export function openWhy(live: Live, about: Selection | null, step?: number): void {
   if (about === null)
     return showStatus('why', t('Select something first, such as a store or a write.'), true);
@@ -83,7 +86,8 @@ export function openWhy(live: Live, about: Selection | null, step?: number): voi
   };
 }
 
-// The answer is already worded, so the question is asked again, at the moment that the picture has since left.
+// The answer holds translated text, so it must be rebuilt when the language changes. Showing a step has moved the
+// playhead, so first return to the time at which the question was asked.
 onLanguageChange(() => {
   const about = useWhy.getState().open?.about;
   if (stay === null || about === undefined) return;
@@ -93,7 +97,7 @@ onLanguageChange(() => {
   openWhy(live, about, chosen ?? undefined);
 });
 
-/** Moves the picture to a step of the open question. */
+/** Pauses the simulation and shows the cluster as it was at the given step of the current answer. */
 export function showWhyStep(index: number): void {
   const { open } = useWhy.getState();
   if (stay === null || open === null) return;
@@ -102,7 +106,7 @@ export function showWhyStep(index: number): void {
   if (routeNow().why !== undefined) setMode({ whyStep: index + 1 });
 }
 
-/** Leaves Why for the figure Election, with time stopped at that election. */
+/** Closes the Why panel and opens the Election figure, paused at the given election. */
 export function showElection({ region, at }: ElectionLink): void {
   if (stay === null) return;
   const { source } = stay.live;
@@ -128,7 +132,10 @@ function mark({ steps, trace }: Brief, current: number | null): void {
   useShownStep.setState({ step: shown ? { ...shown, number: (current ?? 0) + 1 } : null });
 }
 
-/** Closes Why once anything else takes its place, and unmarks its step once the playhead has left it. */
+/**
+ * Installs listeners that close the Why panel when the user moves on, for example by navigating or running a command.
+ * They also highlight the selected step only while the playhead is on it. Returns a function that removes them.
+ */
 function watch({ source }: Live, brief: Brief, op: number | null): () => void {
   const { history } = source;
   const { visit, route } = useNavigation.getState();
@@ -136,7 +143,7 @@ function watch({ source }: Live, brief: Brief, op: number | null): () => void {
   const stops = [
     source.subscribeStage(() => {
       if (source.history !== history) return closeWhy();
-      // The step is on its way to the screen.
+      // A jump to the past has been requested but not drawn yet, so leave the highlight as it is.
       if (source.looking === null && !source.lookBack.isLive) return undefined;
       const isThere = chosen !== null && brief.steps[chosen]?.at === source.shownAt();
       const current = isThere ? chosen : null;
@@ -161,14 +168,17 @@ function watch({ source }: Live, brief: Brief, op: number | null): () => void {
   };
 }
 
-/** Esc first belongs to a menu, a dialog, the tool in hand and the selection. */
+/**
+ * Whether this key press is an Esc that should close the Why panel. An open menu or dialog, an active tool and a
+ * selection all take priority.
+ */
 function isEscapeFor(event: KeyboardEvent): boolean {
   const { selection, tool } = useViewer.getState();
   if (event.key !== 'Escape' || event.defaultPrevented || isInside(event, FIELDS)) return false;
   return selection === null && tool === null;
 }
 
-/** Returns to the present, and to how time ran. */
+/** Closes the Why panel, returns to the present, and resumes the simulation if it was playing before. */
 export function closeWhy(): void {
   if (stay === null) return;
   const { live, visit, wasPlaying, focus, stop } = stay;
@@ -181,7 +191,8 @@ export function closeWhy(): void {
   live.source.lookBack.backToNow();
   closeSide('why');
   if (useViewer.getState().selection === null) setViewer({ panelOpen: false });
-  // Another screen has an address of its own, which may ask another question.
+  // Remove the question from the URL only if the user is still on the same screen. After navigation, the URL belongs to
+  // the new screen and may contain a different question.
   if (isCurrent(visit)) closeLayer('why');
   const isShown = isCurrent(visit) || kindOf(routeNow()) === 'cluster';
   if (wasPlaying && isShown) live.session.play();

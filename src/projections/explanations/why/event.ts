@@ -172,7 +172,7 @@ function reaction(asked: Asked, record: JournalRecord, causes: readonly Cause[])
   return { plain, isDecided: true };
 }
 
-/** Returns a more specific question or effect for the event types that have one. */
+/** Returns custom wording for the question or the outcome, for event types where the generic text is too vague. */
 function ownQuestion(asked: Asked, { id, event }: JournalRecord): Partial<Topic> {
   const node = nameIn(asked.world, id.node);
   switch (event.type) {

@@ -5,7 +5,10 @@ import type { Verdict } from '../../../tikv/rules/rule.ts';
 
 type Facts = Verdict['facts'];
 
-/** Each entry returns the missing facts that the expression evaluates, or null if one of them is unknown. */
+/**
+ * Maps a rule's id to a function that reconstructs the inputs (facts) that its verdicts do not record. The function
+ * returns null if the rule's expression needs an input that cannot be reconstructed.
+ */
 const MISSING: Readonly<Record<string, (facts: Facts, holds: boolean) => Facts | null>> = {
   // Only the switched-off rule reads `leaderHasIt`. If that rule committed an entry without a majority, the leader must
   // have had the entry.
@@ -18,8 +21,8 @@ const MISSING: Readonly<Record<string, (facts: Facts, holds: boolean) => Facts |
     const isSmallest = quorum === true && acks === Math.floor(Number(voters) / 2) + 1;
     return isSmallest ? { voterAcks: acks, awaitsOldVoters: false } : null;
   },
-  // `passed` records the first reason to ignore the lock. With any reason other than these, the expression short-
-  // circuits before `isBypassed`, so that value is not needed.
+  // `passed` is the first reason that the read had to ignore the lock. For any reason not listed here, the rule's
+  // expression returns before it evaluates `isBypassed`, so that value is not needed.
   'mvcc/lock-blocks-read': ({ passed }) =>
     passed === null || passed === 'resolved' || passed === 'latest-of-primary'
       ? { isBypassed: passed !== null }
@@ -34,7 +37,7 @@ const MISSING: Readonly<Record<string, (facts: Facts, holds: boolean) => Facts |
       : { knownRegion: null, knownTerm: null, knownVersion: null, knownConfVer: null },
 };
 
-/** The facts on which the rule's own code decided, or null if the journal lacks one that the result depends on. */
+/** Returns the input values from which a rule reached this verdict, or null if a required value is unknown. */
 export function valuesOf({ rule, holds, facts }: Verdict): Facts | null {
   const missing = MISSING[rule]?.(facts, holds);
   const { broken: _broken, written: _written, ...recorded } = facts;

@@ -14,8 +14,8 @@ import { answersBehind } from './decision-written.ts';
 import { predicateUnder } from '../../../tikv/rules/switches.ts';
 
 /**
- * Describes a rule for which no verdict was recorded. The result has the override that applied at `record`, or the
- * current override if no record is given.
+ * Creates a `Decision` that names a rule but has no verdict or values. Its `override` says whether the rule was
+ * switched off or replaced at the time of `record`, or at present if no record is given.
  */
 export function ruleAlone(asked: Asked, id: string, record: JournalRecord | null = null): Decision {
   const rule = ruleById(id);
@@ -31,7 +31,7 @@ export function verdictsIn({ event }: JournalRecord): readonly Verdict[] {
   return 'verdict' in event && event.verdict ? [event.verdict] : [];
 }
 
-/** The decision behind one of a record's verdicts. */
+/** Expands a recorded verdict into a `Decision`, which also says which code ran and with which input values. */
 export function decisionOf(asked: Asked, record: JournalRecord, verdict: Verdict): Decision {
   const rule = must(ruleById(verdict.rule), `the rule ${verdict.rule}`);
   const override = switchBehind(asked, record, verdict, rule);
@@ -51,8 +51,9 @@ export function decisionOf(asked: Asked, record: JournalRecord, verdict: Verdict
 }
 
 /**
- * Returns the switch or edition that applied to a verdict. A transaction's verdict is recorded some time after the
- * decision, and the switches may have changed in between, so its switch is taken from the verdict itself.
+ * Returns the switch or older engine edition that disabled or weakened the rule for this verdict, if any. A
+ * transaction's verdict is recorded some time after the decision, and a switch may have been toggled in between. For
+ * those verdicts, the switch's name is read from the verdict itself.
  */
 function switchBehind(
   asked: Asked,
@@ -76,7 +77,9 @@ const noValuesNeeded = (rule: AnyRule, override: Override | null): Decision['val
     ? {}
     : null;
 
-/** The decision as a written rule made it, or null if none was in force. */
+/**
+ * Returns the decision made by a student's expression that replaced the rule, or null if no such expression decided.
+ */
 function writtenDecision(
   asked: Asked,
   record: JournalRecord,
@@ -91,7 +94,8 @@ function writtenDecision(
       .find((answers) => answers.length > 0) ?? [];
   if (answer === undefined)
     return override?.type === 'written' ? { ...decision, override, values: null } : null;
-  // A store or PD still asks an expression that was written under the rule's id, even if a switch then overrules it.
+  // If a rule is both rewritten and switched off, the node still evaluates the student's expression, but the switch
+  // determines the result.
   if (answer.rule === rule.id && override?.type === 'switch') return null;
   return {
     ...decision,
@@ -106,13 +110,13 @@ const overrideBy = ({ rule: name, text }: RuleAnswer): Override => ({
   text,
 });
 
-/** These exercises replace two rules each. Their answers are shown with the rule that counts the majority. */
+/** For each exercise that replaces two rules, the rule under which its results are shown: the majority check. */
 const MAIN_RULES: Readonly<Record<string, string>> = {
   commit: 'raft/commit-quorum',
   read: 'raft/read-index-quorum',
 };
 
-/** Converts an answer of a written rule into a decision of the rule that it replaces. */
+/** Converts a recorded evaluation of a student's expression into a `Decision` for the rule that it replaces. */
 export function decisionOfAnswer({ n, event }: RecordOf<'node/rule-asked'>): Decision {
   const name = event.rule;
   const rule = MAIN_RULES[name] ?? ALL_RULES.find((each) => exerciseOf(each) === name)?.id ?? name;

@@ -10,15 +10,15 @@ import type { Decision } from './decision.ts';
 export interface PredicateCode {
   /** The expression, on one line. */
   readonly text: string;
-  /** The names in the text that are facts. */
+  /** The identifiers in `text` that refer to the rule's inputs, which are called facts. */
   readonly facts: readonly string[];
 }
 
 export interface FactCode {
   readonly name: string;
   /**
-   * The comment above the fact, which is also a translatable message. It can be empty only if no predicate uses the
-   * fact.
+   * The doc comment on this input in the rule's source, which also serves as a translatable message. It may be empty
+   * only if no predicate uses the input.
    */
   readonly comment: string;
   readonly isTimestamp: boolean;
@@ -32,7 +32,7 @@ export interface RuleCode {
   /** The name under which that file exports the rule. */
   readonly name: string;
   readonly facts: readonly FactCode[];
-  /** The rule's own predicate, or null if the rule is a procedure. */
+  /** The rule's normal predicate, or null if the rule is a series of steps with no single expression. */
   readonly holds: PredicateCode | null;
   readonly off: PredicateCode | null;
   readonly variants: Readonly<Record<string, PredicateCode>>;
@@ -41,7 +41,7 @@ export interface RuleCode {
 /** One token of an expression. A use of a fact, such as `keys.length` or `physicalOf(lockTs)`, counts as one token. */
 export interface Piece {
   readonly text: string;
-  /** The fact that the piece reads, or null for an operator, a literal or a space. */
+  /** The name of the rule input that this token reads, or null for an operator, a literal or a space. */
   readonly fact: string | null;
   /**
    * The piece's value in this decision, or null if it is unknown. The value is written as code, such as `6`, `'Put'` or
@@ -70,19 +70,22 @@ const TOKEN =
   /'[^']*'|"[^"]*"|physicalOf\((?<timed>\w+)\)|(?<!\.)(?<name>[A-Za-z_]\w*)(?<member>\.length\b|\[\d+\])?|\w+|[-+*/%<>=!&|?:]+\s*|./gsu;
 
 /**
- * Matches arithmetic and nonzero constants. An expression that contains either depends on the exact timestamps, so they
- * cannot be replaced by their positions.
+ * Matches arithmetic and nonzero constants. An expression that contains either depends on exact values, so its
+ * timestamps must be shown in full rather than numbered in the order in which PD issued them.
  */
 const COMPUTES = /^(?:[-+*/%1-9]|[<>=]+-|physicalOf)/;
 
-/** The predicate that decided, or null for a procedure. */
+/** Returns the predicate that made the decision: the rule's own or its replacement. Returns null if there is none. */
 function predicateThatRan(code: RuleCode, { override, values }: Decision): PredicateCode | null {
   if (override === null) return code.holds;
   if (override.type === 'written') return { text: override.text, facts: Object.keys(values ?? {}) };
   return (override.type === 'switch' ? code.variants[override.name] : undefined) ?? code.off;
 }
 
-/** The code that made this decision, or null for a procedure. Without `transactions`, timestamps are given in full. */
+/**
+ * Splits the expression that made a decision into tokens with their values, for display. Returns null if the rule has
+ * no single expression. Timestamps are shown in full if `transactions` is omitted.
+ */
 export function shownCode(
   code: RuleCode,
   decision: Decision,
@@ -120,8 +123,8 @@ export function shownCode(
 }
 
 /**
- * Returns the rule's own expression for a decision that other code made, or null for a procedure. The expression has
- * values only if the decision has all of its facts. It never has a result, because it did not run.
+ * Returns the normal expression of a rule that was switched off or replaced, or null if the rule has none. Values are
+ * filled in only if the decision has all the inputs. `result` is always null, because this expression did not run.
  */
 export function usualCode(
   code: RuleCode,

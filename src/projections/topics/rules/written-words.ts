@@ -5,7 +5,9 @@ import { t } from '../../../language/translate.ts';
 import type { RuleAnswer } from '../../../tikv/rules/written-rules.ts';
 import type { World } from '../../state/world.ts';
 
-/** The cause of a node's crash, as a noun phrase. */
+/**
+ * Names what to blame for a node's crash: the student's rule if it has disagreed with TiKV's, or else a bug in Loom.
+ */
 export const culpritOf = ({ hasStrayed }: Pick<World, 'hasStrayed'>): string =>
   hasStrayed ? t('your rule') : t('a bug in Loom');
 
@@ -13,7 +15,7 @@ export const culpritOf = ({ hasStrayed }: Pick<World, 'hasStrayed'>): string =>
 export const answerWords = ({ text, facts }: RuleAnswer): string =>
   t('“{rule}” is “{filledIn}” here', { rule: text, filledIn: filledIn(text, facts) });
 
-/** The journal puts a rule's text between backticks, which a sentence on the page should not show. */
+/** Replaces backticks with quotation marks for display. The journal uses backticks around a rule's text. */
 export const inQuotes = (text: string): string =>
   text.replaceAll(/`([^`]*)`/g, (_, quoted: string) => t('“{quoted}”', { quoted }));
 

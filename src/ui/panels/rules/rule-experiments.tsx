@@ -60,7 +60,8 @@ function wayToWrite({ rule, model }: Props, route: Route): (() => void) | null {
   if (isPackaged() || (kindOf(route) !== 'cluster' && route.screen !== 'scene')) return null;
   if (name !== undefined) return () => navigate({ screen: 'rule', name });
   if (rule.writable === undefined) return null;
-  // The palette hides this panel, so the command is prefilled with the shown code if that is a valid written rule.
+  // The command palette will cover this panel, so copy the displayed expression into the command, provided that the
+  // `rule` command can compile it.
   const text = model.ran?.pieces.map((piece) => piece.text).join('') ?? '';
   const start = compileRule(text, rule.writable).ok ? `{${text}}` : '{';
   // Untranslated: this is a console line.

@@ -25,22 +25,22 @@ export interface RuleModel {
   /** The rule and its reason in the reader's language, or null while the rule is hidden for an unsolved exercise. */
   readonly words: string | null;
   /**
-   * The reason alone, for a panel whose heading already states the rule. If the rule has no separate reason, this is
-   * the same as `words`.
+   * The text that says why the rule exists, for a panel whose heading already states the rule. If the rule has no such
+   * text, this is the same as `words`.
    */
   readonly reason: string | null;
-  /** The rule's declaration, or null while the rule is hidden. */
+  /** The code extracted from the rule's declaration, or null while it is hidden for an unsolved exercise. */
   readonly declared: RuleCode | null;
-  /** Says which switch, edition or written rule replaced this rule. It is null if none did. */
+  /** A sentence saying that the rule was switched off, weakened, rewritten or absent, or null if it ran unchanged. */
   readonly change: string | null;
   readonly ran: ShownCode | null;
-  /** The rule's own expression, if another one ran. */
+  /** The rule's normal expression, shown for comparison when the rule was switched off or replaced. */
   readonly usual: ShownCode | null;
   /** Says why the code or its values are missing, or how to read the values. */
   readonly note: string | null;
-  /** Who decided, when, and what they found. */
+  /** A sentence that says which node made the decision, when, and what it found. */
   readonly finding: string | null;
-  /** The time from which What if runs without the rule. */
+  /** The simulated time at which the "What if this rule were off?" experiment switches the rule off. */
   readonly offAt: Micros;
   /** The unsolved exercise for which the rule is hidden, or null if it is not hidden. */
   readonly exercise: Posed | null;
@@ -53,7 +53,8 @@ export function ruleModel(asked: Asked, code: RuleCode, decision: Decision): Rul
   const { rule, override, holds } = decision;
   const exercise = unsolvedExercise(rule);
   const isHidden = exercise !== null;
-  // A weakened predicate would give away most of the answer, so a hidden rule shows only the student's own expression.
+  // While the rule's exercise is unsolved, show only code that the student wrote. Even a weakened version of the real
+  // predicate would give away most of the solution.
   const mayShow = !isHidden || override?.type === 'written';
   const ran = mayShow ? shownCode(code, decision, asked.world.transactions) : null;
   const usual =

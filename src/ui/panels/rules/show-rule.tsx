@@ -10,14 +10,15 @@ import { useLive } from '../../state/cluster/live.ts';
 import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
 
 interface Props extends Omit<ShownRule, 'decision'> {
-  /** Pass a function to delay searching the journal until the button is clicked. */
+  /** The decision to show. Pass a function to delay searching the journal until the button is clicked. */
   readonly decision: Decision | (() => Decision);
   readonly look?: string;
 }
 
 export function ShowRule({ look = 'text', decision, ...shown }: Props): ReactNode {
   const live = useLive();
-  // A true story asks the reader to find the broken rule, and even the position of this button could give it away.
+  // Hide the button while a "true story" lesson is asking the reader to find the broken rule. Even the button's
+  // position could give away the answer.
   if (useScene(isCaseOpen)) return null;
   const find = typeof decision === 'function' ? decision : () => decision;
   return (

@@ -69,27 +69,36 @@ export type CauseKind =
 
 type Detail = string | number;
 
-/** Only a root may lack a record, because the present state alone can answer a question. */
+/**
+ * One node in the tree that answers a why question: a sentence, its journal record, and its own causes. Only a root may
+ * lack a record, because the present state alone can answer a question.
+ */
 export interface Cause<Source extends JournalRecord | null = JournalRecord> {
   readonly kind: CauseKind;
-  /** These tell apart the causes of one kind that come from one record, such as the waits for two stores. */
+  /** Values that distinguish causes with the same kind and record, such as the waits for two different stores. */
   readonly details: readonly Detail[];
   readonly sentence: string;
   readonly record: Source;
   /** The decision of a rule that the sentence rests on. */
   readonly decision?: Decision | null;
-  /** Replaces a long or empty `sentence` above the rule's code. A decision with a known verdict needs none. */
+  /**
+   * The text to show above the rule's code when `sentence` is too long or empty. It is not needed if the decision has a
+   * known verdict, because the heading is then built from the decision's record.
+   */
   readonly heading?: string;
   readonly act?: Act;
   readonly claims?: readonly Claim[];
   /** The sentence as a clause. The brief, which is the short answer, uses it to say what the root cause led to. */
   readonly effect?: string;
   readonly election?: ElectionLink;
-  /** Set if the brief's summary already says this, so that it is not repeated right below the summary. */
+  /** True if the short answer already says this, in which case the sentence is not repeated right below it. */
   readonly isInBrief?: true;
-  /** The length of a wait. */
+  /** How long the wait lasted, if this cause describes a wait. */
   readonly took?: Micros;
-  /** Lazy, because two branches often meet and a long history has more causes than anyone reads. */
+  /**
+   * Returns the causes of this cause. They are computed on demand, because branches often overlap and a long history
+   * has more causes than anyone reads.
+   */
   readonly because: () => readonly Cause[];
 }
 
@@ -120,7 +129,7 @@ export const claiming = <Told extends { readonly claims?: readonly Claim[] }>(
   ...claims: readonly Claim[]
 ): Told => ({ ...told, claims: [...(told.claims ?? []), ...claims] });
 
-/** What a person commanded, or what PD planned. */
+/** Creates a cause that describes a user's command or an operator that PD planned. */
 export function acted(record: JournalRecord, act: Act, because: Cause['because'] = NONE): Cause {
   const kind = act.type === 'command' ? 'action' : 'operator';
   return { ...cause(kind, record, asSentence(actWords(act)), because), act };
@@ -144,10 +153,13 @@ export function unexplained(asked: Asked, known: string | null): Root {
 /** Whether the records reach back to the start of the cluster. */
 export const isWhole = ({ records }: Asked): boolean => records.wholeFrom === 0;
 
-/** The findings of these rules only count stores, so they are true even while the rule is switched off. */
+/** Rules whose verdicts are described by just a count of stores, which stays true when the rule is switched off. */
 const COUNTING_RULES: readonly string[] = ['raft/commit-quorum', 'raft/read-index-quorum'];
 
-/** An answer that ends with what a rule found. `statement` has no final period. */
+/**
+ * Builds an answer of the form "statement: finding.", where the finding describes the rule's verdict in words. Pass
+ * `statement` without a final period.
+ */
 export function decided(
   asked: Asked,
   record: JournalRecord,
@@ -192,7 +204,7 @@ export function decisive(verdicts: readonly Verdict[], holds: boolean): Verdict 
   return agreeing.find(isMarked) ?? agreeing[0] ?? verdicts.at(-1) ?? null;
 }
 
-/** Attaches the rule decision that the cause's record implies. */
+/** Returns a copy of the cause with the rule decision that can be inferred from its journal record, if any. */
 export const withDecision = <Told extends Root>(asked: Asked, told: Told): Told => ({
   ...told,
   decision: told.record && impliedDecision(asked, told.record),

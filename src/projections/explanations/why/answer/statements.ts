@@ -12,7 +12,7 @@ import { keysWord, tsWord, txnLabel } from '../../../topics/transactions/txn-wor
 import { asSentence } from '../../../topics/wording/line.ts';
 import type { Root } from './cause.ts';
 
-/** Returns the sentence above the code of a cause's rule. It is empty if the cause rests on no rule. */
+/** Returns the heading to show above the code of the rule behind a cause, or '' if no rule was involved. */
 export function headingOf(
   { world, records }: Asked,
   { decision, heading, sentence }: Root,
@@ -23,7 +23,7 @@ export function headingOf(
   return record === null ? (heading ?? sentence) : asSentence(statementOf(world, record));
 }
 
-/** Describes a record that holds a decision. The result has no final period. */
+/** Describes what a node did in a record that involves a rule, such as "S1 committed entry 7", without a period. */
 export function statementOf(world: World, { id, event }: JournalRecord): string {
   const store = nameIn(world, id.node);
   const state = STATEMENTS[event.type] as Statement<LoomEvent['type']> | undefined;

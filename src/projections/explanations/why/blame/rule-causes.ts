@@ -36,7 +36,7 @@ export interface Harm {
 
 export interface Culprit {
   readonly root: BriefRoot;
-  /** The steps that show the command and, if a student wrote the rule, its wrong answer. */
+  /** The steps to list in the short answer: the command to blame and, for a student's rule, its wrong answer. */
   readonly steps: readonly BriefStep[];
   readonly more: number;
 }
@@ -44,7 +44,7 @@ export interface Culprit {
 export const harmStep = ({ record, effect }: Harm): BriefStep =>
   stepAt(record, asSentence(capital(effect)));
 
-/** Returns the first violation that passes `test`, among those the judges had found by the time of the question. */
+/** Describes the first invariant violation that passes `test`, ignoring any found after the moment in question. */
 export function judgedHarm(asked: Asked, test: (violation: Violation) => boolean): Harm | null {
   const found = asked.violations?.find((each) => each.record < asked.world.records && test(each));
   const record = found === undefined ? null : asked.records.numbered(found.record);
@@ -109,7 +109,7 @@ export function strayIn(
   };
 }
 
-/** Finds what made a harm possible: a changed rule, a disk that lies about syncing, or a drifting clock. */
+/** Finds what let the cluster violate a guarantee: a changed rule, a disk that fakes syncs, or a drifting clock. */
 export function culpritFor(asked: Asked, { record: { at } }: Harm): Culprit | null {
   const rule = strayIn(asked, { from: 0, to: at }) ?? switchedOff(asked, at);
   if (rule !== null) return rule;

@@ -109,7 +109,10 @@ function newerLock(asked: Asked, startTs: PlainTs, before: JournalRecord): Cause
   return { ...cause(['conflict', key], rejected, sentence), decision };
 }
 
-/** Finds the decision that made a transfer's attempt fail with an error of this kind. `end` is the client's record. */
+/**
+ * Finds the rule decision that forced a transaction to start over: a newer transaction's lock, a deadlock, or the
+ * expiry of its own lock. `kind` is the kind of error, and `end` is the client's record that ends the failed attempt.
+ */
 export function whyDiscarded(asked: Asked, kind: string | undefined, end: JournalRecord): Cause[] {
   const begun = last(asked, 'client/txn-begun', end, ({ id }) => id.node === end.id.node);
   if (begun === null) return [];
@@ -133,7 +136,7 @@ const PRECEDED_BY: Readonly<Partial<Record<Kind, 'lock' | 'commit' | 'record'>>>
   rollback: 'record',
 };
 
-/** Returns the claims that an operation's error message makes about other transactions. */
+/** Returns what an operation's error message asserts about other transactions, as data that tests can verify. */
 export function errorClaims({ event: { op, outcome } }: RecordOf<'client/op-ended'>): Claim[] {
   if (outcome.status !== 'failed' || outcome.why.type !== 'txn-refused') return [];
   const { error } = outcome.why;

@@ -55,14 +55,14 @@ const memberOf = ({ id, event }: Won | Campaign | RecordOf<'raft/became-follower
 export const lastElection = (asked: Asked, region: RegionId, limit: Limit): Won | null =>
   last(asked, 'raft/became-leader', limit, having({ region }));
 
-/** The shortest election timeout. A store draws its own between this and the maximum. */
+/** Returns the minimum election timeout. Each store picks a random timeout between this and the maximum. */
 export const electionTimeout = ({ world: { settings } }: Asked): Micros =>
   microsOf(settings['raftstore.raft-base-tick-interval']) *
   settings['raftstore.raft-election-timeout-ticks'];
 
 /**
- * Turns a span into a wait whose delays are compared with at least one election timeout. Otherwise any delay would look
- * significant in a very short span.
+ * Adds a reference period, `whole`, that is at least one election timeout long. A delay is judged by its share of that
+ * period, because any delay would look significant if it were compared with a very short span.
  */
 export function patiently(asked: Asked, { from, to }: Span) {
   return { from, to, whole: { from: Math.min(from, to - electionTimeout(asked)), to } };
@@ -118,7 +118,7 @@ export function votersOf(asked: Asked, won: Won): NodeId[] {
 
 const CAMPAIGNS = ['raft/became-candidate', 'raft/became-pre-candidate'] as const;
 
-/** The newest campaign of a store, up to that point. */
+/** Explains the last election or pre-vote that a store started up to `limit`. The result is empty if there was none. */
 export function lastCampaign(asked: Asked, member: Member, limit: Limit): Cause[] {
   const found = latest<Campaign>(CAMPAIGNS.map((type) => last(asked, type, limit, isOf(member))));
   return found === null ? [] : [campaign(asked, found)];
@@ -219,7 +219,8 @@ function timedOut(asked: Asked, asking: Campaign): Grounds {
 export function whyTransfer(asked: Asked, started: RecordOf<'raft/transfer-started'>): Cause[] {
   const { region } = started.event;
   const store = nodeName(started.id.node);
-  // A store asks the follower whether it is ready first, so the request lies a round trip back.
+  // Search earlier records for the transfer request. The leader first asks the follower whether it is ready, so the
+  // transfer starts a round trip after the request.
   const given = lastCommand(
     asked,
     started,
@@ -258,7 +259,7 @@ export function whyTransfer(asked: Asked, started: RecordOf<'raft/transfer-start
     : commandCause(given);
 }
 
-/** The split that made a Region, as the first replica applied it. */
+/** Finds the record of the split that created a Region, from the first replica that applied the split. */
 export const splitOff = (asked: Asked, region: RegionId, at: Micros) =>
   during(asked, 'raftstore/region-split', { from: 0, to: at }, ({ event }) =>
     event.regions.some(({ id }) => id === region && id !== event.region),
@@ -309,10 +310,10 @@ function whyNow(asked: Asked, asking: Campaign, since: Micros): Cause[] {
 }
 
 type Candidacy = RecordOf<'raft/became-candidate'>;
-/** The candidacies of one term. */
+/** One election round: the records of all the stores that became candidates in the same term. */
 type Round = readonly [Candidacy, ...Candidacy[]];
 
-/** The terms before `next` in which stores asked for votes during this time, and which nobody won. */
+/** Returns the election rounds in `span` that nobody won. Only terms before `next` are considered. */
 function unwonRounds(asked: Asked, region: RegionId, next: number, span: Span): Round[] {
   const rivals = during(asked, 'raft/became-candidate', span, having({ region }));
   const terms = new Set(rivals.map(({ event }) => event.term).filter((term) => term < next));
@@ -380,7 +381,7 @@ function whyFirst(asked: Asked, asking: Campaign, since: Micros): Cause[] {
       each.region === region &&
       each.timers.some(([node]) => node === store),
   );
-  // A timer that a person set keeps its length until the store draws a new one.
+  // If a user set the timeout and the store has not picked a random one since, the user's command is the cause.
   if (given !== null && set.at <= given.at) return commandCause(given);
   const sentence = t('By chance, {store}’s election timeout was {ticks} ticks.', {
     store: nodeName(store),
@@ -389,7 +390,7 @@ function whyFirst(asked: Asked, asking: Campaign, since: Micros): Cause[] {
   return [cause('timeout-drawn', set.at < since ? asking : set, sentence)];
 }
 
-/** The record with which the winner of an election stopped leading, if it did by then. */
+/** Finds the record that ended the leadership gained in `won`. Returns undefined if it had not ended by `to`. */
 function leadershipEnd(asked: Asked, won: Won, to: Micros): JournalRecord | undefined {
   const member = memberOf(won);
   const term = { from: won.at, to };
@@ -405,7 +406,9 @@ function leadershipEnd(asked: Asked, won: Won, to: Micros): JournalRecord | unde
 export const ledUntil = (asked: Asked, won: Won, to: Micros): Micros | null =>
   leadershipEnd(asked, won, to)?.at ?? null;
 
-/** Why the winner of that election stopped acting as the leader during this time. Empty if it did not. */
+/**
+ * Explains why the leader elected in `won` was not leading for some of `span`. The result is empty if it kept leading.
+ */
 export function leaderLost(asked: Asked, won: Won, span: Span): Cause[] {
   const member = memberOf(won);
   const { store, region } = member;
@@ -454,7 +457,10 @@ export function stepDown(asked: Asked, record: RecordOf<'raft/became-follower'>)
   );
 }
 
-/** The reason as a clause, its causes, and the rule that decided if the record itself does not imply it. */
+/**
+ * Explains why a store became a follower, or returns null if no reason is found. The result holds the reason as a
+ * clause, the causes behind it, and the deciding rule's id if that cannot be inferred from the record.
+ */
 function whyFollower(
   asked: Asked,
   record: RecordOf<'raft/became-follower'>,

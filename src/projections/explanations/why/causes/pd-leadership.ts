@@ -117,7 +117,7 @@ export function pdLeadership(asked: Asked): Cause[] {
   return isOver ? pdOutages(asked, present(asked)) : [pdElection(asked, elected)];
 }
 
-/** Why PD did not serve at some point in this time. */
+/** Returns the causes of any PD outage during `span`, such as a lost leader or a majority of members being down. */
 export function pdOutages(asked: Asked, span: Span): Cause[] {
   if (!isPdGroup(asked.world)) return outages(asked, PD_NODE, span);
   const down = pdMembers(asked.world).map((member) => outages(asked, member, span));

@@ -30,7 +30,10 @@ import type { Course } from '../../../topics/trace/path.ts';
 import { statementOf } from '../answer/statements.ts';
 import { hasFinding } from '../../../topics/rules/rule-words.ts';
 
-/** The verdicts with which a store turns a call away. Those that end a transaction come before those that delay it. */
+/**
+ * The rule verdicts that make a store reject a request. Those that abort a transaction are listed before those that
+ * only delay it.
+ */
 const OBSTACLES: readonly (readonly [rule: string, holds: boolean])[] = [
   ['txn/write-conflict', true],
   ['txn/self-rolled-back', true],
@@ -44,7 +47,10 @@ const OBSTACLES: readonly (readonly [rule: string, holds: boolean])[] = [
 const isObstacle = (verdict: Verdict): boolean =>
   OBSTACLES.some(([rule, holds]) => verdict.rule === rule && verdict.holds === holds);
 
-/** In these events, a store did what it was asked to do. Their verdicts describe checks along the way, not the cause. */
+/**
+ * The events in which a store simply carried out a request. Their verdicts only record checks made along the way, so
+ * they are not presented as the reason for the event.
+ */
 const REQUESTED: readonly JournalRecord['event']['type'][] = [
   'raft/transfer-started',
   'txn/prewritten',
@@ -69,7 +75,7 @@ export function rulingIn(asked: Asked, record: JournalRecord): Root | null {
 function mainVerdict(record: JournalRecord): Verdict | undefined {
   const { event } = record;
   const verdicts = verdictsIn(record);
-  // A storage command can continue past some obstacles, so the last obstacle is the one that stopped it.
+  // A storage command can continue after some failed checks, so the last failed check is the one that stopped it.
   if ('errors' in event || event.type === 'mvcc/read-blocked')
     return (
       verdicts.findLast(isObstacle) ??
@@ -81,8 +87,8 @@ function mainVerdict(record: JournalRecord): Verdict | undefined {
 }
 
 /**
- * Returns the decision that a record implies without having a verdict. Only decisions about locks get a sentence. Other
- * events, such as an election, are better explained by their causes.
+ * Infers a rule's decision from a record that contains no verdict for it. The result's sentence is empty unless the
+ * decision is about a lock, because other events, such as an election, are better explained by their causes.
  */
 function impliedRuling(asked: Asked, record: JournalRecord): Root | null {
   const decision = impliedDecision(asked, record);
@@ -110,7 +116,10 @@ export function voteRuling(
   );
 }
 
-/** The decision behind an event. For a reply and its arrival, that is the decision of the node that replied. */
+/**
+ * Describes the rule decision behind an event. If the event is the sending or arrival of a reply, this looks for the
+ * decision of the node that replied.
+ */
 export function rulingBehind(asked: Asked, record: JournalRecord): Root | null {
   const { event } = record;
   if (event.type === 'network/sent') return rulingInReply(asked, { ...record, event });
@@ -158,7 +167,7 @@ function rulingInReply(asked: Asked, reply: Sent): Root | null {
   return record === undefined ? null : rulingIn(asked, record);
 }
 
-/** The check that found a transaction's primary lock expired, or null if none had by then. */
+/** Describes the last status check up to `limit` that found a transaction's primary lock expired, or returns null. */
 export function expiryOf(asked: Asked, startTs: PlainTs, limit: Limit): Root | null {
   const isExpiry = ({ rule, holds }: Verdict): boolean => rule === 'txn/lock-expired' && holds;
   const checked = last(
@@ -206,7 +215,10 @@ export function obstaclesTo(asked: Asked, { op, client, started, ended, to }: Co
 export const isBlockedWrite = ({ decision }: Root): boolean =>
   decision?.rule === 'txn/lock-blocks-write';
 
-/** A store sends no reply while a lock request waits in its queue, so the wait is found by the transaction's timestamp. */
+/**
+ * Explains the operation's last wait in a store's lock queue. The store sends no reply while the request waits, so the
+ * wait is looked up by the transaction's start timestamp.
+ */
 function lockWaitOf(asked: Asked, op: number, span: Span): Root | null {
   const startTs = during(asked, 'client/txn-locking', span, having({ op })).at(-1)?.event.startTs;
   const wait = during(

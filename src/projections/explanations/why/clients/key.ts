@@ -44,11 +44,11 @@ import { callSent } from '../../../topics/journal/calls.ts';
 import { ruleAlone } from '../../../topics/rules/decisions.ts';
 import { expiryOf, rulingIn } from '../causes/rulings.ts';
 
-/** What is known of a key in one key space. */
+/** The current state and the history of a key in one key space, either raw or transactional. */
 interface Findings {
   readonly space: KeySpace;
   readonly key: Bytes;
-  /** Null if no replica is known to be up to date. */
+  /** The key's data on an up-to-date replica, or null if no replica is known to be up to date. */
   readonly stored: StoredKey | null;
   /** `writes` and `locks` are sorted oldest first, and include changes that an unsafe recovery has lost. */
   readonly writes: readonly KeyWrite[];
@@ -83,13 +83,16 @@ const findingsOf = (asked: Asked, space: KeySpace, key: Bytes): Findings => ({
   locks: space === 'raw' ? [] : lockChangesOf(asked, key),
 });
 
-/** Ranks the findings of a key space: 2 if the key was written or is locked, 1 if a write was only tried, else 0. */
+/**
+ * Scores a key's activity, so that `whyKey` can choose between the raw and the transactional key of that name. The
+ * score is 2 if the key was written or is locked, 1 if a write was only attempted, and 0 otherwise.
+ */
 function weightOf(asked: Asked, found: Findings): number {
   if (found.writes.length > 0 || (found.stored?.value ?? lockIn(found)) !== null) return 2;
   return attemptOn(asked, found) === null ? 0 : 1;
 }
 
-/** The newest request to give the key a value. */
+/** Finds the last request that tried to write a value to the key, whether or not it succeeded. */
 const attemptOn = (asked: Asked, { space, key }: Findings): RecordOf<'client/op-started'> | null =>
   newest(
     asked,
@@ -199,7 +202,7 @@ function lostCauses(asked: Asked, { key, writes, locks }: Findings): Cause[] {
 interface Origin {
   readonly causes: readonly Cause[];
   readonly claims: readonly Claim[];
-  /** What the request behind the causes led to. */
+  /** A clause that describes the result of the client's request, such as "that made the last change to a". */
   readonly effect?: string;
   /** A sentence to show when no request can be named as the origin. */
   readonly remark?: string;
@@ -306,8 +309,8 @@ function unknownOrigin(asked: Asked, key: Bytes, write: KeyWrite | undefined): O
 }
 
 /**
- * Finds the command behind an operation number. An outside program's request has such a number too, but the client only
- * forwards it, so it has no `client/op-started` record.
+ * Finds the command that started operation `op`. Requests from external programs are looked up separately: the
+ * simulated client only forwards them, so they have no `client/op-started` record.
  */
 function askerOf(asked: Asked, op: number | null): Cause[] {
   if (op === null) return [];
@@ -405,7 +408,8 @@ function primaryWords(world: World, key: Bytes, own: LockRow): string {
 }
 
 /**
- * The newest read that the key's lock has blocked. If the key is free again, this is about the last lock that it had.
+ * Describes the last read that the key's lock blocked, and any check that found the transaction's lock expired. If the
+ * key is no longer locked, its most recent lock is used.
  */
 function blockedRead(asked: Asked, found: Findings): Root[] {
   const { key, locks } = found;
@@ -424,12 +428,15 @@ type Applied = RecordOf<'raftstore/applied'>;
 
 interface Change {
   readonly applied: Applied;
-  /** Null unless an unsafe recovery took back what the entry did to this key. */
+  /** Says which entry was lost and when, if an unsafe recovery undid this change. Otherwise it is null. */
   readonly loss: LostEntry | null;
 }
 
 interface KeyWrite extends Change {
-  /** Null stands for a delete. It is undefined for a long value whose record is no longer kept. */
+  /**
+   * The value written, or null for a delete. A long value has a separate journal record, and this is undefined if that
+   * record has been dropped.
+   */
   readonly value: Bytes | null | undefined;
   /** The start timestamp of the transaction that wrote this version. It is null for a raw write or a range delete. */
   readonly startTs: PlainTs | null;
@@ -566,7 +573,10 @@ function changesOf<Row extends { applied: Applied }>(asked: Asked, bound: Bytes,
 const proposalOf = (asked: Asked, { at, event: { region, index, term } }: Applied) =>
   last(asked, 'raftstore/proposed', at, having({ region, index, term }));
 
-/** The call that became this entry: who sent it, for which operation, and its type. Null if that is no longer kept. */
+/**
+ * Finds the RPC that produced this log entry, and returns its client, operation number and request type. Returns null
+ * if the journal no longer has those records.
+ */
 function callBehind(asked: Asked, applied: Applied) {
   const proposed = proposalOf(asked, applied);
   if (proposed === null) return null;
@@ -587,7 +597,9 @@ function onlyOperation(records: readonly { event: { op: number } }[]): number | 
   return ops.size === 1 ? (records[0]?.event.op ?? null) : null;
 }
 
-/** What a request wants the key to hold. Undefined if it leaves the key alone. */
+/**
+ * Returns the value that a request would write to the key: null for a delete, or undefined if it writes nothing there.
+ */
 function wantedBy(request: ClientRequest, key: Bytes): Bytes | null | undefined {
   if (request.type === 'batch-put') return request.pairs.findLast(([each]) => each === key)?.[1];
   if (request.type === 'batch-delete') return request.keys.includes(key) ? null : undefined;
@@ -596,7 +608,10 @@ function wantedBy(request: ClientRequest, key: Bytes): Bytes | null | undefined 
   return 'value' in request ? request.value : request.type.endsWith('delete') ? null : undefined;
 }
 
-/** The operation behind a write whose messages are no longer kept, if that is certain. */
+/**
+ * Infers which operation made a write after the journal has dropped the write's messages. Returns null unless exactly
+ * one operation matches.
+ */
 function onlyAsker(asked: Asked, key: Bytes, { applied, value, startTs }: KeyWrite): number | null {
   if (startTs !== null)
     return onlyOperation(soFar(asked, 'client/txn-prewriting', having({ startTs })));
@@ -609,7 +624,10 @@ function onlyAsker(asked: Asked, key: Bytes, { applied, value, startTs }: KeyWri
   return onlyOperation(started.filter(({ event }) => wantedBy(event.request, key) === value));
 }
 
-/** Whether the records show the outcome of every entry that names the key, since the cluster was bootstrapped. */
+/**
+ * Whether the journal has the key's complete write history since the cluster was bootstrapped. Only then does finding
+ * no write prove that the key was never written.
+ */
 function isOnRecord(asked: Asked, space: KeySpace, key: Bytes): boolean {
   if (!isWhole(asked) || soFar(asked, 'raftstore/store-bootstrapped').length === 0) return false;
   // The journal drops old records type by type, starting with the frequent types. So check that the records of entries
@@ -629,7 +647,8 @@ function isOnRecord(asked: Asked, space: KeySpace, key: Bytes): boolean {
     !first ||
     (first.event.region === taken[0]?.event.region &&
       first.event.index === RAFT_INIT_LOG_INDEX + 1);
-  // An entry that commits only a Lock record names the key too.
+  // A commit may write just a Lock record, which leaves the value unchanged. Count write records of every type, so that
+  // such a commit is not mistaken for a gap in the journal.
   const rows = soFar(asked, 'mvcc/write-written', having({ key }));
   const seen = withEntries(asked, rows, () => ({})).map((row) => row.applied.event.digest);
   const ran = new Set(applied.map(({ event }) => event.digest));

@@ -90,8 +90,8 @@ export function whyJourney(asked: Asked, journey: Journey): Explanation {
 }
 
 /**
- * Reports that a clock shifted the moment that a stale read saw. If there is no other finding, the shift is the answer.
- * Otherwise it is added as a remark.
+ * Extends the explanation of a stale read if clock skew changed its read timestamp. The skew becomes the main answer if
+ * `finding` is null, and is otherwise added as a remark.
  */
 function withShift(asked: Asked, journey: Journey, finding: Finding | null): Finding | null {
   const shift = shiftOf(asked, journey, journey.to)?.cause;
@@ -131,7 +131,7 @@ function decidedBy(asked: Asked, { to }: Journey, cause: Cause): Finding {
   };
 }
 
-/** Where the time of a whole transaction went. */
+/** Explains what a transaction spent its time on, from start to finish. */
 export function whyTook(asked: Asked, journey: Journey): Explanation {
   const finding = delayed(asked, journey) ?? timeShares(asked, journey);
   return explanationOf(asked, journey, {
@@ -213,7 +213,7 @@ function requestStep(asked: Asked, { op, started, client }: Journey): BriefStep 
     : stepOf(request);
 }
 
-/** Explains an operation that suffered a harm, which is something that a correct cluster never allows. */
+/** Explains an operation for which the cluster violated a guarantee, for example by losing a confirmed write. */
 function harmed(asked: Asked, journey: Journey): Finding | null {
   const harm = harmTo(asked, journey);
   const culprit = harm && culpritFor(asked, harm);
@@ -327,7 +327,7 @@ function delayed(asked: Asked, journey: Journey): Finding | null {
       : { ...reasonOf(stray.root, effect), more: suspects.length };
   const own = blame?.reason.root.kind === 'chance' ? null : (blame?.step ?? null);
   const root = stray?.steps[0] ?? own;
-  // A repair after the wait's end came too late to matter.
+  // List the commands that repaired the faults. Skip those given after the wait ended, which cannot have helped.
   const repairs = suspects
     .flatMap(({ cause }) => commandCause(repairOf(asked, cause)))
     .filter(({ record }) => record.at <= (gap ?? delay).to);

@@ -151,12 +151,15 @@ function unhindered(asked: Asked, entry: Entry, root: Root): Pick<Topic, 'answer
   return { answer: root, plain };
 }
 
-/** A store that restarts may have forgotten how far its log was committed, so the records count too. */
+/**
+ * Whether the entry has been committed. This checks the journal as well as the replicas, because a store can lose its
+ * latest commit index when it restarts.
+ */
 const isCommitted = (asked: Asked, entry: Entry): boolean =>
   replicasOf(asked.world, entry.region).some(({ commit }) => commit >= entry.index) ||
   historyOf(asked, entry, asked.world.at).committed !== null;
 
-/** How far an entry has come, without the causes. */
+/** Describes whether an entry is absent, uncommitted or committed, without attaching any causes. */
 export function entryProgress(asked: Asked, entry: Entry): Root {
   const { index, region } = entry;
   const replicas = replicasOf(asked.world, region).toSorted((a, b) => b.commit - a.commit);
@@ -252,7 +255,7 @@ function uncommitted(asked: Asked, best: Replica, wanted: Entry): Root {
   return { ...answer(null, sentence), decision, heading, claims };
 }
 
-/** The last time that this leader counted the entry's copies and found too few. */
+/** Returns the leader's latest decision that too few replicas had the entry to commit it, or null if there is none. */
 function lastCount(asked: Asked, replica: Replica, index: number): Decision | null {
   if (replica.role !== 'leader') return null;
   const { store, region, since } = replica;
@@ -283,7 +286,7 @@ function missingWords(world: World, holder: Replica, index: number): string | nu
 export interface Entry {
   readonly region: RegionId;
   readonly index: number;
-  /** If the term is omitted, this refers to whichever entry is at the index at the time. */
+  /** The entry's term. If it is omitted, any entry at `index` matches. */
   readonly term?: number;
 }
 
@@ -325,13 +328,13 @@ function historyOf(asked: Asked, entry: Entry, at: Micros) {
   return { appended, committed: commits?.[0] ?? null };
 }
 
-/** The term of the appended entries, if a majority committed them only in a later one. */
+/** Returns the term of the appended entries if a majority committed them in a later term, and null otherwise. */
 function olderTerm(appended: Appended | null, { event }: Committed): number | null {
   const term = appended?.event.entries.at(-1)?.term ?? event.term;
   return term < event.term && event.by === 'quorum' ? term : null;
 }
 
-/** If a commit rule was switched off or replaced, Raft's usual reason for a commit may be untrue. */
+/** Whether any of these rules was switched off or replaced. If so, Raft's usual reason for a commit may not apply. */
 const isChanged = (decisions: readonly Decision[]): boolean =>
   decisions.some(({ override }) => override !== null);
 
@@ -404,7 +407,7 @@ function acknowledgments(asked: Asked, index: number, from: Micros, commit: Comm
   return found.toSorted((a, b) => a.record.n - b.record.n);
 }
 
-/** Why the log has this entry. */
+/** Explains why the leader appended this entry: for a client's request, for an admin command, or to begin its term. */
 export function sourceOf(asked: Asked, wanted: Entry, at: Micros): Cause[] {
   const appended = lastAppend(asked, wanted, at);
   if (appended === null) return [];

@@ -32,7 +32,10 @@ const INTERVAL = 'resolved-ts.advance-ts-interval';
 const ROUNDS = ['resolved-ts/resolved', 'resolved-ts/stalled'] as const;
 type Round = RecordOf<(typeof ROUNDS)[number]>;
 
-/** What holds a safe-ts back. Its effect is a clause in the past tense, so that it also fits an earlier read. */
+/**
+ * A cause that kept a replica's safe-ts from advancing. Its `effect` text is in the past tense, so that it can also
+ * explain a read that happened earlier.
+ */
 export type Hold = Cause & { readonly hold: HoldKind };
 
 export const held = (
@@ -42,7 +45,7 @@ export const held = (
   causes: readonly Cause[] = [],
 ): Hold => ({ ...outcome(['fact', hold], record, effect, () => causes), hold });
 
-/** The time between two rounds, and the longest round trip of a healthy link. */
+/** Returns the interval at which leaders advance their resolved timestamps, and the longest healthy round-trip time. */
 export const paceAt = (asked: Asked, at: Micros) => ({
   interval: microsOf(settingAt(asked, INTERVAL, at)),
   trip: 2 * longestWay(withZonesAt(asked, at)),
@@ -101,8 +104,8 @@ export function leaderHold(asked: Asked, region: RegionId, at: Micros): Hold | n
 }
 
 /**
- * Finds a fault that made a round slow. Over slow links, rounds still start on time, but each round's timestamp is
- * already old when it is resolved.
+ * Finds a fault that slowed down a round, which is one attempt by the leader to advance its resolved timestamp. Over
+ * slow links, rounds still start on time, but the timestamp is already old when the round finishes.
  */
 export function slowRound(asked: Asked, { region, from, to }: Member & Span): Hold | null {
   const round = lastRound(asked, region, from) ?? lastRound(asked, region, to);
@@ -139,7 +142,10 @@ function pdHold(asked: Asked, store: NodeId, since: Cause['record'], to: Micros)
   return held('pd', since, effect, [...causes, ...clock]);
 }
 
-/** Finds what held this round back. Returns null if it resolved the timestamp that PD gave it. */
+/**
+ * Explains why this attempt to advance the resolved timestamp stalled or was limited by a lock. Returns null if the
+ * attempt reached the timestamp from PD.
+ */
 export function roundHold(asked: Asked, round: Round): Hold | null {
   const { id, at, event } = round;
   if (event.type === 'resolved-ts/stalled') return stallHold(asked, round, event.why);

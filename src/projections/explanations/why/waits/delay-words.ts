@@ -24,7 +24,9 @@ export function gapEffect(asked: Asked, gap: LeaderGap): string {
   );
 }
 
-/** More precise wordings for some waits. The other waits use the trace's label. */
+/**
+ * The phrase that completes "waited for …", by kind of wait. Kinds that are not listed use their label in the trace.
+ */
 const AWAITED: Readonly<Partial<Record<Cost, (name: string) => string>>> = {
   network: () => t('the network'),
   disk: () => t('a disk write'),
@@ -74,7 +76,9 @@ export function delayEffect({ world }: Asked, stretch: Stretch, time: string): s
   });
 }
 
-/** Describes one stretch of a trace as a step in a chain. For a slow message or write, it names the link or disk. */
+/**
+ * Returns a sentence about one delay in an operation's trace. For a slow message or write, it names the link or disk.
+ */
 export function stretchWords(asked: Asked, stretch: Stretch): string {
   const { cost, isOpen } = stretch;
   const time = duration(lengthOf(stretch));
