@@ -1,4 +1,5 @@
-// Checks every source for its messages. Two tests and a command need the result, so it is kept until a source changes.
+// Extracts and checks the translatable messages in all source files. Tests and a command share the result, so it is
+// cached on disk until a source file changes.
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -7,7 +8,7 @@ import { checkMessages } from './message-check.mjs';
 import { filesUnder } from './listing.mjs';
 import { factComments } from './rule-code.mjs';
 
-/** These have no prose outside a message. */
+/** Matches the folders in which all user-facing text must be in translatable messages. */
 const CONVERTED =
   /^(language|projections|lab|scenes|storm|exercises|experiments|grading|browser|ui|sim\/judges)\//;
 
@@ -16,7 +17,7 @@ const CONVERTED =
 /** @param {string} path @returns {string} */
 const read = (path) => readFileSync(join(root, 'src', path), 'utf8');
 
-/** In the order of their paths. @returns {Checked[]} */
+/** Returns the messages and problems in each source file, sorted by path. @returns {Checked[]} */
 export function scanSources() {
   const sources = filesUnder(join(root, 'src'))
     .filter((path) => /\.tsx?$/.test(path) && !/\.(test|d)\.tsx?$/.test(path))
@@ -33,7 +34,7 @@ export function scanSources() {
     path,
     ...checkMessages(path, source, CONVERTED.test(path)),
   }));
-  // Another test may be reading the file.
+  // Write a temporary file and rename it, so that a concurrent test never reads a half-written cache.
   mkdirSync(cache, { recursive: true });
   writeFileSync(`${file}.${process.pid}`, JSON.stringify({ stamp, checked }));
   renameSync(`${file}.${process.pid}`, file);

@@ -15,7 +15,7 @@ export const txnUnknown = defineScene({
   show: ['keys'],
   cluster: {
     ...RACE_IN_BANK.cluster,
-    // It gives up soon, so nobody has to wait for it.
+    // Short timeouts make the client give up quickly, so the student does not have to wait long.
     config: {
       ...RACE_IN_BANK.cluster.config,
       'client.rpc-timeout': 500,

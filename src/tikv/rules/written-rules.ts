@@ -14,7 +14,7 @@ import type { Broken, Verdict } from './rule.ts';
 /** The expressions, keyed by the exercise or rule that each one replaces. */
 export type WrittenRules = ReadonlyMap<string, FlatRule>;
 
-/** What a written rule said, and what TiKV's own would have said. */
+/** One evaluation of a user's expression: its inputs, its result, and the result that TiKV's rule would have given. */
 export interface RuleAnswer {
   readonly rule: string;
   readonly text: string;
@@ -39,7 +39,7 @@ export function withWrittenRule(
 
 const compiled = new WeakMap<Broken, WrittenRules | null>();
 
-/** The written rules in a node's list, or null if it has none. */
+/** Parses the user's expressions in a node's `Broken` list, and caches them. Returns null if there are none. */
 export function writtenIn(broken: Broken): WrittenRules | null {
   if (broken.length === 0) return null;
   const known = compiled.get(broken);
@@ -56,12 +56,12 @@ export function writtenIn(broken: Broken): WrittenRules | null {
 }
 
 /**
- * Collects the answers for the journal during one synchronous step of one node. It is a module variable because rules
- * are asked from pure functions, which have no outbox to write to.
+ * Collects the results of the user's expressions during one synchronous step of one node, for the journal. It is a
+ * module variable because rules are evaluated in pure functions, which cannot emit events.
  */
 let heard: RuleAnswer[] | null = null;
 
-/** Runs `work`, and adds every answer of a written rule to `answers`, even if it throws. */
+/** Runs `work`, and appends each evaluation of a user's expression to `answers`. They are kept if `work` throws. */
 export function hearingAnswers<T>(answers: RuleAnswer[], work: () => T): T {
   heard = answers;
   try {
@@ -71,7 +71,7 @@ export function hearingAnswers<T>(answers: RuleAnswer[], work: () => T): T {
   }
 }
 
-/** Asks the written rule of this name, which must exist. */
+/** Evaluates the user's expression for `rule`, which must exist, and records the result for the journal. */
 export function ask(written: WrittenRules, rule: string, facts: Facts, tikvSays: boolean): boolean {
   const flat = must(written.get(rule), `the written rule ${rule}`);
   const said = ruleSays(flat, facts);
@@ -80,8 +80,8 @@ export function ask(written: WrittenRules, rule: string, facts: Facts, tikvSays:
 }
 
 /**
- * Returns the verdict with a written rule's answer. The added fact `written` holds the expression and its values, which
- * the `why` command shows in place of TiKV's reason.
+ * Returns a copy of `verdict` that has the result of the user's expression. The added fact `written` holds the
+ * expression and its values, which the `why` command shows in place of TiKV's reason.
  */
 export function decidedBy(
   verdict: Verdict,

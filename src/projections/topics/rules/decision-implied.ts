@@ -1,5 +1,5 @@
-// Infers the verdicts that the journal does not record. Some events can happen only if a rule gave a certain answer,
-// and the surrounding records often determine the rule's facts exactly.
+// Infers the results of rule checks (verdicts) that the journal does not record. Some events can happen only if a rule
+// gave a certain result, and the surrounding records often determine the rule's inputs (its facts) exactly.
 
 import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import { sameId } from '../../../sim/record-id.ts';
@@ -27,13 +27,16 @@ import type { Peer } from '../../../tikv/raftstore/region.ts';
 import { leaderCountsPersisted } from '../../../tikv/raft/persistence-rules.ts';
 import { overrideAt } from './decision-overrides.ts';
 
-/** What a rule must have said for an event to happen. */
+/** The result that a rule must have returned, given that a certain event happened. */
 export interface ImpliedVerdict {
   readonly rule: string;
   readonly holds: boolean;
   /** The facts that the rule was given, or null if they cannot be reconstructed from the journal. */
   readonly facts: Verdict['facts'] | null;
-  /** True if the facts were inferred from the outcome. That inference is valid only if the rule's own predicate ran. */
+  /**
+   * True if `facts` were inferred from the outcome. They are then valid only if the rule was not switched off or
+   * replaced.
+   */
   readonly assumesRule?: true;
 }
 
@@ -56,7 +59,8 @@ const no = (rule: string, facts: ImpliedVerdict['facts']): ImpliedVerdict => ({
 
 const READERS: { readonly [Type in LoomEvent['type']]?: Reader<Type> } = {
   'raft/became-pre-candidate': electionTimeout,
-  // A new candidate draws a new timeout and records it. The timeout that expired is in the record before that one.
+  // A new candidate picks a new random election timeout and records it. Skip that record to find the timeout that
+  // expired.
   'raft/became-candidate': (asked, record) => {
     const drawn = timerSetRightBefore(asked, record);
     return drawn && electionTimeout(asked, drawn);
@@ -174,8 +178,8 @@ function winningVotes(asked: Asked, won: RecordOf<'raft/became-leader'>): Implie
 }
 
 /**
- * A leader counts an entry's copies whenever it learns of a new one. If the entry is from the leader's own term and
- * stays uncommitted, there must have been too few copies.
+ * Infers that an entry failed the majority check. A leader runs that check whenever it learns of a new copy. If the
+ * entry is from the leader's own term and stays uncommitted, there must have been too few copies.
  */
 function tooFewCopies(asked: Asked, record: OfReplica, index: number): ImpliedVerdict | null {
   const replica = replicaOf(record);
@@ -237,7 +241,10 @@ function higherTerm(asked: Asked, record: RecordOf<'raft/became-follower'>): Imp
     : null;
 }
 
-/** A leader sends a snapshot because its log is too short, unless the follower has asked for one. */
+/**
+ * Infers that a leader needed a snapshot because it had compacted entries that the follower lacks. Returns null if the
+ * follower requested the snapshot itself.
+ */
 function compactedLog(
   asked: Asked,
   record: RecordOf<'raft/snapshot-sent' | 'raft/snapshot-postponed'>,
@@ -260,7 +267,7 @@ function compactedLog(
   if (progress === null || progress.n < asked.records.wholeFrom || firstIndex === null)
     return yes('raft/needs-snapshot', null);
   const nextIndex = progress.event.nextIdx;
-  // A delayed copy of an old request can still cause a snapshot that the follower does not need.
+  // If the log still has the entries, the snapshot had another cause, such as a delayed copy of an old request.
   return nextIndex < firstIndex ? yes('raft/needs-snapshot', { nextIndex, firstIndex }) : null;
 }
 
@@ -371,7 +378,7 @@ function staleReadFacts(sent: Sent | null, safeTs: number): ImpliedVerdict['fact
     : null;
 }
 
-/** A replica answers a read by itself if its lease or its safe-ts allows that. */
+/** Infers which check let a replica serve a read without Raft: the lease check or the safe-ts check. */
 function readWithoutRaft(
   asked: Asked,
   record: RecordOf<'raftstore/read-served'>,

@@ -1,5 +1,5 @@
-// When a user's expression replaces a rule, its facts and its answer go into a separate record. This file finds the
-// record that belongs to a given verdict.
+// When a user's expression replaces a rule, the journal stores the expression's inputs and result in a separate record.
+// This file finds that record for a given verdict.
 
 import type { JournalRecord } from '../../../sim/record.ts';
 import type { Verdict } from '../../../tikv/rules/rule.ts';
@@ -7,7 +7,7 @@ import type { RuleAnswer } from '../../../tikv/rules/written-rules.ts';
 import { last, type Asked, type RecordOf } from '../journal/search.ts';
 import { inputOf, recordsIn } from '../journal/inputs.ts';
 
-/** Exercises use simpler names for some facts. For each exercise, this maps its names to those in the verdict. */
+/** Maps each exercise's simplified names for a rule's inputs (its facts) to the names that the engine uses. */
 const RENAMED: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   fit: { prevIndex: 'index', prevTerm: 'logTerm', myLastIndex: 'lastIndex' },
   accept: { senderTerm: 'messageTerm', myTerm: 'term' },
@@ -17,7 +17,7 @@ const RENAMED: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   'commit-key': { lockStart: 'lockTs', myStart: 'startTs' },
 };
 
-/** Whether an answer and a verdict agree on the result, and on every fact that both have. */
+/** Whether an evaluation of the user's expression matches a verdict in its result and in all shared inputs. */
 const agrees = ({ rule, said, facts }: RuleAnswer, verdict: Verdict): boolean =>
   said === verdict.holds &&
   Object.entries(facts).every(([name, value]) => {
@@ -26,8 +26,8 @@ const agrees = ({ rule, said, facts }: RuleAnswer, verdict: Verdict): boolean =>
   });
 
 /**
- * Returns the distinct answers of the written rule `name` that could have produced this verdict. A node can ask a rule
- * many times in one step, so the facts are certain only if exactly one answer matches.
+ * Returns the distinct evaluations of the user's rule `name` that could have produced this verdict. A node can evaluate
+ * a rule many times in one step, so the inputs are certain only if exactly one evaluation matches.
  */
 export function answersBehind(
   asked: Asked,
@@ -37,7 +37,8 @@ export function answersBehind(
 ): RuleAnswer[] {
   const isCandidate = ({ n, id, event }: RecordOf<'node/rule-asked'>): boolean =>
     n < record.n && id.node === record.id.node && event.rule === name && agrees(event, verdict);
-  // A transaction's command is recorded only after its write, some steps after it asked the rules.
+  // A store records a transaction's command only after the write has finished. The rules were evaluated in an earlier
+  // step, so search backward for that step.
   const asking = record.event.type.startsWith('txn/')
     ? last(asked, 'node/rule-asked', record, isCandidate)
     : record;

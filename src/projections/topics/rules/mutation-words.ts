@@ -1,4 +1,4 @@
-// Names the mutations, and describes how nodes behave while a rule is broken on purpose.
+// Names and describes the mutations, which are deliberate bugs that make nodes break a rule.
 
 import { paragraph, t } from '../../../language/translate.ts';
 import { ruleIdOf } from '../../../sim/broken-rules.ts';
@@ -50,7 +50,7 @@ const MUTATIONS: Readonly<Record<string, () => string>> = {
 export const equivalentMutation = (id: string): string | undefined =>
   id.startsWith('raft/') ? undefined : ruleById(id)?.mutation;
 
-/** The name that people type, such as `M03` or `raft/vote-log`. */
+/** Returns the name that users type for a mutation or a rule, such as `M03` or `raft/vote-log`. */
 export const brokenName = (id: string): string => id.replace(/^mut:/, '');
 
 /** Says what nodes do while `id` is switched off. Without a matching mutation, it states the ignored rule. */

@@ -26,7 +26,10 @@ function overrideWords(rule: AnyRule, override: Override): string {
     : t('Switched off on purpose: {name}.', { name });
 }
 
-/** The indented lines that the console prints under a rule: its source, and what took its place, if anything did. */
+/**
+ * Returns the indented lines that the console prints under a rule. They cite the rule's source, and add a note if it
+ * was replaced, weakened or switched off.
+ */
 export function originLines({ rule: id, override }: Pick<Decision, 'rule' | 'override'>): string[] {
   const rule = must(ruleById(id), `the rule ${id}`);
   return [sourceWords(rule), ...(override === null ? [] : [overrideWords(rule, override)])].map(

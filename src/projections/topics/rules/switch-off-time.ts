@@ -1,4 +1,5 @@
-// Chooses when What if switches a rule off, so that the comparison shows what the rule did for one of its decisions.
+// The "What if" feature replays a run with one rule switched off. This file chooses when to switch the rule off, so
+// that the replay shows the effect of a given decision.
 
 import { must } from '../../../base/assert.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -11,9 +12,10 @@ import type { Decision } from './decision.ts';
 import { isRecordedLate } from './decisions.ts';
 
 /**
- * Returns the time just before the decision, if switching the rule off would reverse it. Otherwise the rule did its
- * work earlier: by the time an entry has a majority, the majority rule has already made it wait. In that case the time
- * is just before the activity that led to the decision. Without a recorded decision, it is the start of the run.
+ * Returns the time at which to switch off the rule behind a decision. If that would reverse the decision, the time is
+ * just before the decision. Otherwise it is just before the activity that led to the decision, because the rule had its
+ * effect earlier. For example, the majority rule makes an entry wait before it finally allows the commit. If the
+ * decision was not recorded, the time is the start of the run.
  */
 export function switchOffTime(asked: Asked, { rule: id, record: n, holds }: Decision): Micros {
   const record = n === null || holds === null ? null : asked.records.numbered(n);
@@ -21,7 +23,7 @@ export function switchOffTime(asked: Asked, { rule: id, record: n, holds }: Deci
   const rule = must(ruleById(id), `the rule ${id}`);
   const isReversed = constantWhenOff(rule) === !holds && !isRecordedLate(rule);
   const from = isReversed ? record.at : startOfActivity(asked, record);
-  // If the user restored the rule in between, that command would undo an earlier switch.
+  // Never go back past the user's last command for this rule, because replaying it could switch the rule on again.
   const restored = lastCommand(
     asked,
     record,

@@ -15,7 +15,10 @@ export function RuleExpression({ code }: { readonly code: ShownCode }): ReactNod
   );
 }
 
-/** A screen reader gets the whole expression first, because values in the middle of it would be hard to follow. */
+/**
+ * Returns the text for screen readers: the expression, then its values, then the result. Values in the middle of the
+ * expression would be hard to follow by ear.
+ */
 function spoken({ pieces, result }: ShownCode): string {
   const expression = pieces.map(({ text }) => text).join('');
   const values = pieces.flatMap(({ text, value }) => (value === null ? [] : `${text} = ${value}`));

@@ -1,4 +1,4 @@
-// The reproduction that refutes a rule. It opens paused at the moment at which the rule decided wrongly.
+// Shows a step-by-step replay of the run in which a student's rule failed. It opens paused at the wrong decision.
 
 import { Fragment, useEffect, useRef, useState, type ReactNode } from 'react';
 import type { Facts } from '../../../base/flat-rule.ts';
@@ -29,10 +29,10 @@ import type { Attempt, Refutation } from './use-attempt.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 import { listenToSpace } from '../../navigation/keys.ts';
 
-/** Wall time for reading one step's caption. */
+/** How long playback shows each step, in real time, so that the student can read the caption. */
 const STEP_MS = 2000;
 
-/** The step on the screen. Playing runs from the first step and stops at `stop`. */
+/** Tracks which step is shown, initially `stop`. Playback starts at the first step and ends at `stop`. */
 function usePlayer(stop: number) {
   const [{ at, playing }, set] = useState({ at: stop, playing: false });
   useEffect(() => {
@@ -172,12 +172,15 @@ const Score = ({ exercise, progress }: { exercise: Exercise; progress: RefereePr
 interface RowsProps {
   readonly exercise: Exercise;
   readonly step: StepPicture;
-  /** Set at the deciding step. */
+  /** The decision that the student's rule made in this step, if the step shows one. */
   readonly decision: Decision | undefined;
   readonly children: ReactNode;
 }
 
-/** The rule stands between the store that asked and the store that answered, or else above all rows. */
+/**
+ * Draws the rows of one step. `children` shows the student's rule, and goes below the row of the store that sent the
+ * message. If there is no such row, it goes above all rows.
+ */
 function Rows({ exercise, step: { rows, text, judged }, decision, children }: RowsProps) {
   const asker = rows.find(({ id }) => id === decision?.from && id !== decision.node);
   const hasDecider = rows.some(({ id }) => id === decision?.node);
@@ -218,7 +221,7 @@ function Rows({ exercise, step: { rows, text, judged }, decision, children }: Ro
 const tags = (names: readonly string[], facts: Facts) =>
   names.map((name) => <Tag key={name} name={name} value={facts[name]} />);
 
-/** The facts that describe the sender of a message. */
+/** The names of the rule inputs that describe a message's sender. They are shown in the sender's row. */
 const THEIRS = [
   'index',
   'term',
@@ -230,7 +233,7 @@ const THEIRS = [
   'lastSent',
 ];
 
-/** Indexes are written above their entry, and its term below it. */
+/** The names of the rule inputs that are log indexes. Each is shown above the entry that it points to. */
 const INDEXES = ['index', 'myIndex', 'prevIndex', 'myLastIndex', 'lastSent'];
 const INDEX_OF_TERM: Readonly<Record<string, string>> = {
   term: 'index',
@@ -242,12 +245,15 @@ const INDEX_OF_TERM: Readonly<Record<string, string>> = {
 interface ReproductionRowProps {
   readonly row: Row;
   readonly facts: Facts;
-  /** The facts that are about this row. */
+  /** The names of the `facts` to show in this row. */
   readonly names: readonly string[];
   /** The index of the entry that the rule was asked about. */
   readonly judged: number | null;
   readonly small: boolean;
-  /** Nothing else is in focus, so the row and its cut are shown on every screen. */
+  /**
+   * Whether to mark the row's network cut, and to show the row on a phone even if it is `small`. This is true when none
+   * of the rows belongs to the store that made the decision.
+   */
   readonly shows: boolean;
 }
 

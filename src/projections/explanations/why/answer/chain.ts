@@ -9,17 +9,23 @@ import type { Decision } from '../../../topics/rules/decision.ts';
 import type { Asked } from '../../../topics/journal/search.ts';
 import { headingOf } from './statements.ts';
 
-/** One line of a chain. It explains the nearest line above it that is less deep. */
+/**
+ * One line in the indented list of causes under an answer. It explains the nearest line above it that has a smaller
+ * `depth`.
+ */
 export interface Step {
   readonly depth: number;
   readonly sentence: string;
-  /** Set for a cause that needs no further cause. */
+  /** Marks a root cause as either a person's action or a random event. It is null for any other step. */
   readonly origin: 'action' | 'chance' | null;
-  /** Who did what, if the step describes an action. `stepInVoice` uses this to reword the sentence. */
+  /**
+   * Who did what, if the step describes an action. `stepInVoice` uses it to rebuild the sentence with another name for
+   * the actor.
+   */
   readonly act?: Act;
-  /** The decision of a rule that this step rests on. */
+  /** The rule check that led to this step, if there was one. */
   readonly decision: Decision | null;
-  /** The sentence above the code of that rule. */
+  /** The heading to show above the code of the rule in `decision`. It is empty if there is no decision. */
   readonly heading: string;
   readonly record: RecordId;
   /** The record's place in the journal. */
@@ -27,19 +33,25 @@ export interface Step {
   readonly at: Micros;
 }
 
-/** The most steps in a chain. The path to the blamed command is kept first, then the steps nearest the question. */
+/**
+ * The maximum number of steps shown under an answer. If there are more, the path to the blamed command is kept first,
+ * and then the least deeply nested steps.
+ */
 export const STEPS_MAX = 40;
 
-/** The most causes that a search visits, which is more than a chain can show. */
+/** The maximum number of causes that `treeOf` visits. It is larger than the number of steps that can be shown. */
 const CAUSES_MAX = 120;
 
-/** A cause, with the causes above it from the question down. */
+/** A cause and its position in the tree. `path` lists its ancestors, starting at the top level. */
 export interface Placed {
   readonly cause: Cause;
   readonly path: readonly Cause[];
 }
 
-/** Returns the steps in reading order, with their claims. A top-level command is not repeated further down. */
+/**
+ * Turns a tree of causes into steps in reading order, and collects their claims (the assertions that tests check
+ * against the journal). A command that appears at the top level is not repeated further down.
+ */
 export function chainOf(
   asked: Asked,
   causes: readonly Cause[],

@@ -1,5 +1,5 @@
-// Chooses the root cause to blame. The order of preference is a disturbance, a setting, PD's own plan, a crash, a
-// request, and finally chance.
+// Chooses the root cause to blame. In order of preference, that is a command that disturbed the cluster, a split
+// threshold, PD's own plan, a crash, a client's request, and finally chance.
 
 import { t } from '../../../../language/translate.ts';
 import type { NodeId, RegionId } from '../../../../tikv/ids.ts';
@@ -28,7 +28,7 @@ import { settingAt } from '../../../topics/cluster/past-settings.ts';
 export interface Blame {
   readonly reason: Reason;
   readonly suspect: Suspect;
-  /** The step of the brief that shows the root cause. */
+  /** The step that shows the root cause in the short answer. */
   readonly step: BriefStep | null;
   /** The other root causes that share the blame. */
   readonly others: readonly Cause[];
@@ -86,13 +86,17 @@ export function blameOn(
   const equal = cause.kind === 'split-vote' && switchedOff(asked, cause.record.at, 'mut:D3');
   if (equal) return { ...base, reason: reasonOf(equal.root, effect), step: equal.steps[0] ?? null };
   const clause = chanceWords(asked, cause);
-  // The election's usual effect mentions the split vote, which `clause` has already named.
+  // The default text for the election's result mentions the split vote, and so does `clause`. Use a different text
+  // here, so that the sentence does not say it twice.
   const won = cause.kind === 'split-vote' && path[0]?.kind === 'elected' ? path[0].record : null;
   const sequel = won && t('{node} won a later election', { node: nodeName(won.id.node) });
   return { ...base, reason: reasonOf({ kind: 'chance', clause }, sequel ?? effect) };
 }
 
-/** Returns all nodes killed at the same instant as this kill, because the reader sees that as a single action. */
+/**
+ * If `cause` is a kill command, returns all nodes that were killed at the same instant. The user sees those kills as a
+ * single action.
+ */
 function killedWith(cause: Cause, others: readonly Cause[]): NodeId[] {
   const kills = [cause, ...others]
     .filter((each) => commandOf(each)?.type === 'kill' && each.record.at === cause.record.at)
@@ -140,8 +144,8 @@ function aggravation(asked: Asked, { cause, path }: Suspect): string | null {
 }
 
 /**
- * Sets the effect of the blame's reason. A root cause that explains itself may already have an effect, in which case
- * the new one is appended as its consequence.
+ * Returns the blame's reason with `effect`, the clause that says what the root cause led to. If the reason is already a
+ * complete explanation with such a clause, the two clauses are joined with "so".
  */
 export function withEffect({ reason, isWhole }: Blame, effect: string | null): Reason {
   const own = isWhole ? reason.effect : null;
@@ -162,8 +166,8 @@ export function withLongTimeout(asked: Asked, reason: Reason, at: number): Reaso
 }
 
 /**
- * Says what a root cause led to, using the effect on `path` that is nearest to the question. Returns null if no cause
- * on the path has an effect worth stating.
+ * Returns a clause that says what a root cause led to. `path` runs from the question down to the root cause, and the
+ * first cause on it that has such a clause provides the result. Returns null if none has one.
  */
 export function effectAlong({ world }: Asked, path: readonly Cause[]): string | null {
   const has = (kind: CauseKind): boolean => path.some((each) => each.kind === kind);
@@ -185,10 +189,10 @@ export function effectAlong({ world }: Asked, path: readonly Cause[]): string | 
 const storeIn = ({ details: [store] }: Cause, otherwise: string): string =>
   typeof store === 'string' ? nodeName(store) : otherwise;
 
-/** `node` is where the cause's record was made. */
+/** Describes a cause as a clause, such as "S1 stepped down". `node` names the node that recorded the event. */
 type Effect = (cause: Cause, node: string) => string | null;
 
-/** The default effect for each kind of cause. It is used when a cause has no `effect` of its own. */
+/** The default clause for each kind of cause. It is used when a cause has no `effect` text of its own. */
 const EFFECTS: Readonly<Partial<Record<CauseKind, Effect>>> = {
   'disk-wait': (cause, node) =>
     t('{store} had to wait for its disk', { store: storeIn(cause, node) }),

@@ -1,4 +1,4 @@
-// Explains things by settings: the value that a setting had at some moment, whether that is unusual, and who set it.
+// Helps to blame a setting: finds its value at a given moment, whether that value is unusual, and who set it.
 
 import { t } from '../../../../language/translate.ts';
 import {
@@ -21,7 +21,7 @@ type NumberName = {
   [Name in SettingName]: Settings[Name] extends number ? Name : never;
 }[SettingName];
 
-/** A setting explains a wait if it is at least twice what Loom starts with. */
+/** Whether a setting was at least twice Loom's default, which is high enough to blame it for a wait. */
 export const isRaised = (asked: Asked, name: NumberName, at: Micros): boolean =>
   settingAt(asked, name, at) >= 2 * SETTINGS[name].teach;
 
@@ -43,7 +43,7 @@ const TIMEOUT_SETTINGS = [
 
 const LONGEST_TIMEOUT = 'raftstore.raft-max-election-timeout-ticks';
 
-/** The bounds of a store's election timeout, in milliseconds. They hold for the life of a cluster. */
+/** Returns the shortest and longest election timeout, in milliseconds. Neither changes while a cluster runs. */
 function timeoutsOf(settings: Settings): { readonly shortest: number; readonly longest: number } {
   const [ticks = 0, tick = 0] = TIMEOUT_SETTINGS.map((name) => settings[name]);
   return { shortest: ticks * tick, longest: maxElectionTicks(settings) * tick };

@@ -38,9 +38,9 @@ const loadClient = ({ act }: Cause): NodeId | null =>
   act?.type === 'command' && act.given.command.type === 'load' ? act.given.command.client : null;
 
 interface Senders {
-  /** Up to three commands that caused the most calls, in descending order. */
+  /** The commands that caused the most calls, in descending order. There are at most three. */
   readonly commands: readonly Cause[];
-  /** The first command's share of the calls, if that command started a load. */
+  /** How many of the calls came from the first of `commands`. It is null unless that is a `load` command. */
   readonly load: Share | null;
   readonly sentence: string | null;
 }
@@ -53,7 +53,7 @@ function sendersOf(asked: Asked, calls: readonly Sent[], total: number): Senders
   const all = calls.flatMap((sent) =>
     requestOf(asked, routeOf(asked, sent)?.event.op ?? null, sent),
   );
-  // Among equal shares a load comes first, because it goes on filling the queue.
+  // If two commands caused equally many calls, rank a `load` command first, because it keeps filling the queue.
   all.sort((a, b) => Number(loadClient(b) !== null) - Number(loadClient(a) !== null));
   const isKept = all.length === total || asked.records.wholeFrom === 0;
   const shares = isKept ? sharesOf(all.map(({ record }) => record.n)).slice(0, 3) : [];
@@ -122,7 +122,7 @@ function crowdBefore(asked: Asked, record: JournalRecord, count: number): Cause[
   ];
 }
 
-/** The requests that left no room for this one. */
+/** Describes the requests that filled a store's queue at the moment when the store rejected another request. */
 export function fullQueue(asked: Asked, refused: JournalRecord): Cause[] {
   const store = refused.id.node;
   const newest = last(asked, 'cpu/queued', refused, having({}, store));
@@ -135,7 +135,7 @@ export function fullQueue(asked: Asked, refused: JournalRecord): Cause[] {
   return crowdBefore(asked, refused, newest.event.length - gone.length);
 }
 
-/** Explains this part of a request's wait in the queue. The cause that took the most time comes first. */
+/** Explains why a request was in a store's queue during `wait`. The cause that took the most time comes first. */
 export function whyQueued(asked: Asked, queued: Queued, wait: Span): Cause[] {
   const store = queued.id.node;
   const crowd = crowdBefore(asked, queued, queued.event.length - 1);
@@ -152,7 +152,8 @@ export function whyQueued(asked: Asked, queued: Queued, wait: Span): Cause[] {
   const lost = timeLost(asked, turn ?? served.at(-1));
   if (lost !== 0)
     return 4 * lost < lengthOf(wait) ? crowd : [...slowClock(asked, queued, wait), ...crowd];
-  // A processor with a queue is never idle, so it copies whenever it does not serve.
+  // A processor is never idle while requests are queued. Any time that it did not spend serving requests was therefore
+  // spent copying log entries from other stores.
   const time = served.reduce(
     (rest, { at, event }) => rest - Math.min(event.cost, at - from),
     to - from,
@@ -170,7 +171,7 @@ export function whyQueued(asked: Asked, queued: Queued, wait: Span): Cause[] {
   return 2 * time > lengthOf(wait) ? [copying, ...crowd] : [...crowd, copying];
 }
 
-/** How much longer a request was in the queue than its store's clock showed. */
+/** Returns a request's real time in the queue minus the time that the store measured with its own clock. */
 function timeLost(asked: Asked, turn: Turn | undefined): Micros {
   if (turn === undefined) return 0;
   const { client, request, waited } = turn.event;
@@ -187,7 +188,7 @@ function slowClock(asked: Asked, queued: Queued, { to }: Span): Cause[] {
   return skew === null ? [] : [cause('fact', queued, sentence, () => commandCause(skew))];
 }
 
-/** Finds the command behind the newest entry that the store copied in this record. */
+/** Finds the user's command that produced the newest of the log entries that a store copied in `copied`. */
 export function writersOf(asked: Asked, copied: RecordOf<'cpu/copied'>): Cause[] {
   const { region } = copied.event;
   const entries = recordsIn(inputOf(asked, copied), 'raftstore/entries-taken')

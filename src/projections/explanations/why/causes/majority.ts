@@ -35,7 +35,7 @@ import { ruleAlone } from '../../../topics/rules/decisions.ts';
 type Need = Logged | 'answers' | 'confirmations' | 'votes';
 type Logged = Readonly<Record<'index', number>>;
 
-/** The messages of a Region that serve this need, in either direction. */
+/** Returns a predicate that matches the requests and responses for `need`, such as a Region's vote messages. */
 export const messagesFor =
   (region: RegionId, need: Need): Awaited =>
   ({ event: { message } }) => {
@@ -77,7 +77,7 @@ function keptBy(asked: Asked, member: Member, peer: Peer, span: Needing): Troubl
   if (to <= span.from && span.from < span.to) return { ...voter, causes: [] };
   const wait = { ...span, to, awaited: messagesFor(region, need) };
   const disk = need === 'confirmations' ? [] : diskTroubles(asked, other, wait, SLOW_DISK);
-  // A leader counts itself as having answered, whatever its disk does.
+  // A leader counts itself as having answered a heartbeat, so its own slow disk cannot delay that majority.
   if (other === store) return { ...voter, causes: need === 'answers' ? [] : disk };
   const silent = silence(asked, store, other, wait);
   const behind = isEntry ? catchingUp(asked, member, { store: other, peer: peer.id }, wait) : [];
@@ -111,8 +111,8 @@ export function noMajority(
   const troublesFrom = (from: Micros): Troubled[] =>
     peers.map((peer) => keptBy(asked, member, peer, { whole: span, ...span, from, need }));
   const troubled = troublesFrom(span.from);
-  // Prefer the voters that were still awaited at the end. A slow voter that answered earlier is blamed only if those do
-  // not explain the wait.
+  // First blame the voters that the store was still waiting for at the end of `span`. A slow voter that answered
+  // earlier is blamed only if they are too few to block a majority.
   const awaited = blocking(troubled, (_, voter) => voter.isAwaited);
   const kept = awaited.length > 0 ? awaited : blocking(troubled, () => true);
   // One fault may have been enough to block the majority from the start of the wait into its second half. In that case,
@@ -145,7 +145,10 @@ export function noMajority(
   ];
 }
 
-/** The rule behind each need. `answers` has none, because both reads and the leader's quorum check rely on answers. */
+/**
+ * The rule to show for each kind of wait for a majority. `answers` has no single rule, because both reads and the
+ * leader's quorum check wait for the followers' answers.
+ */
 const MAJORITY_RULES = {
   votes: 'raft/vote-majority',
   confirmations: 'resolved-ts/confirm-leader',
@@ -177,7 +180,10 @@ function blocking(
   return [...new Set(sides)];
 }
 
-/** Explains a forced leader's wait. Instead of a majority, it needs every voter that is not listed as failed. */
+/**
+ * Explains the wait of a leader that an unsafe recovery appointed. Instead of a majority, such a leader needs every
+ * voter that is not listed as failed.
+ */
 function noSurvivors(asked: Asked, member: Member, order: Stage, span: Span): Cause[] {
   const { store } = member;
   const kept = (regionAt(asked, member, span.to)?.peers ?? []).flatMap((peer) => {

@@ -191,10 +191,10 @@ function whyNotLeader(asked: Asked, { store, region }: Member, refused: Refused)
   const { at } = refused;
   const won = lastElection(asked, region, at);
   const leader = won?.id.node ?? store;
-  // A store that is cut off from the leader cannot say who leads.
+  // A store that is cut off from the leader cannot redirect the client to it, so the cut is also a cause.
   const cut =
     leader === store ? [] : cuts(asked, { from: leader, to: store }, { from: at, to: at });
-  // A replica read does not need this store to lead, so it does not matter who won.
+  // A follower can serve a replica read if it can reach the leader. So blame only the cut, and not the election.
   if (cut.length > 0 && isReplicaRead(asked, refused)) return cut;
   return [...vacancy(asked, region, at), ...cut];
 }

@@ -74,7 +74,10 @@ export function whyLabeled(asked: Asked, limit: Limit, store: StoreId): Cause[] 
   return set.length > 0 ? set : commandCause(joinOf(asked, limit, store));
 }
 
-/** Who ordered the change that a record is part of: PD's operator or recovery, or a person's command to the store. */
+/**
+ * Finds what ordered the Region change that `record` belongs to: a PD operator, an unsafe recovery, or a user's command
+ * to the store.
+ */
 export function whyOrdered(asked: Asked, region: RegionId, record: JournalRecord | null): Cause[] {
   if (record === null) return [];
   const { event } = record;
@@ -87,7 +90,7 @@ export function whyOrdered(asked: Asked, region: RegionId, record: JournalRecord
   };
   if (event.type.startsWith('pd/operator-') && 'operator' in event)
     return planned((plan) => plan.id === event.operator);
-  // A Region has one operator at a time, and only that one sends orders.
+  // A Region has only one operator at a time, so PD's order must have come from the newest one.
   if (event.type === 'network/sent')
     return event.message.type === 'pd-order' && event.message.regionId === region
       ? planned(() => true)
@@ -188,7 +191,10 @@ export function whyPlanned(asked: Asked, plan: Proposal, at: Micros): Cause[] {
   }
 }
 
-/** Why PD evicted a store as slow. The store's slow score can lag behind its disk by up to one heartbeat. */
+/**
+ * Explains why PD evicted the leaders from a slow store. The disk may have recovered by the time PD acts, so this looks
+ * for disk faults at the moment when the store sent its report.
+ */
 export function whySlow(asked: Asked, store: StoreId, limit: Limit): Cause[] {
   const found = last(asked, 'pd/slow-store-evicted', limit, having({ store }));
   if (found === null) return [];
@@ -260,7 +266,7 @@ export function whySplitWanted(asked: Asked, wanted: RecordOf<'raftstore/split-a
   return [withDecision(asked, cause('grown', wanted, sentence))];
 }
 
-/** The newest PrepareMerge of a source before that record, and the order behind it. */
+/** Explains why the source Region of a merge froze: its last PrepareMerge before `before`, and who ordered it. */
 export function whyFrozen(asked: Asked, source: RegionId, before: JournalRecord): Cause[] {
   const isOurs = having({ region: source, command: 'prepare-merge' });
   const proposed = last(asked, 'raftstore/admin-proposed', before, isOurs);
@@ -272,7 +278,7 @@ export function whyFrozen(asked: Asked, source: RegionId, before: JournalRecord)
   return [cause('fact', proposed, sentence, () => whyOrdered(asked, source, proposed))];
 }
 
-/** The CommitMerge that took the source over, and the freeze behind it. */
+/** Explains a merge with the CommitMerge that absorbed `source`, and the PrepareMerge that came before it. */
 export function whyMerged(asked: Asked, source: RegionId, before: JournalRecord): Cause[] {
   const isOurs = having({ command: 'commit-merge', detail: `r${source}` });
   const proposed = last(asked, 'raftstore/admin-proposed', before, isOurs);
@@ -301,7 +307,7 @@ export function whyRolledBack(asked: Asked, source: RegionId, before: JournalRec
   ];
 }
 
-/** The newest change of a Region's epoch before that record, or its end in a merge. */
+/** Explains the last change to a Region before `before`: a split, a membership change, or a step of a merge. */
 export function whyChanged(asked: Asked, region: RegionId, before: JournalRecord): Cause[] {
   const isOurs = having({ region });
   const split = last(asked, 'raftstore/region-split', before, isOurs);

@@ -38,7 +38,8 @@ export function operationDetails(asked: Asked, journey: Journey): Root[] {
   const { fallback } = found ?? {};
   const servers = fallback === undefined ? [] : [fallback.store, ...(fallback.others ?? [])];
   const claims = servers.map((store): Claim => ({ type: 'served', op, store, way: null }));
-  // The sentence may mention a rejection that is not on the trace's deciding path, so add its claim here.
+  // The sentence may mention a rejection that is not on the operation's critical path. Add a claim about the rejecting
+  // replica's state, so that tests can check that part of the sentence too.
   const isAsked = having({ client, region: fallback?.region }, fallback?.asked);
   for (const refused of during(asked, 'raftstore/request-refused', trace, isAsked))
     claims.push(was(stateBehind(asked, refused)));
@@ -52,8 +53,8 @@ export function operationDetails(asked: Asked, journey: Journey): Root[] {
 }
 
 /**
- * Returns the causes among which to look for the rule behind a delay. The operation's commit is one of them only if the
- * delay was a wait for that commit.
+ * Returns the causes that the caller searches for the rule responsible for a delay. They include how the store served
+ * the operation only if the delay was a wait for replication.
  */
 export function groundsOf(asked: Asked, journey: Journey, delay: Delay): Root[] {
   const { cost, cause, node, nodes, client, facts } = delay;
@@ -64,7 +65,7 @@ export function groundsOf(asked: Asked, journey: Journey, delay: Delay): Root[] 
   return isReplicating ? [...howServed(asked, journey), cause] : [cause];
 }
 
-/** An unfinished operation whose Region has no leader is waiting for the election. */
+/** Explains the election that an unfinished operation is waiting for, if its Region has no leader. */
 function awaitedElection(asked: Asked, { op, ended }: Journey): Root[] {
   const region = operation(asked.world, op)?.region ?? null;
   if (ended !== null || region === null || leaderOf(asked.world, region) !== null) return [];
@@ -106,8 +107,8 @@ type Ended = Pick<Operation, 'op' | 'client' | 'request' | 'outcome' | 'unseen' 
 export function endedSentence(found: Ended): string {
   const { op, outcome, setback = null } = found;
   if (outcome === null) return '';
-  // If the operation failed after losing its lock, say that instead of the error. Any other setback gets its own
-  // sentence.
+  // If the operation failed because its transaction lost a lock, report the lost lock instead of the error. Any other
+  // problem that the operation met is described in a separate sentence.
   const isApart = setback?.type !== 'lost-lock' || outcome.status !== 'failed';
   const result = endedWords(nodeName(found.client), {
     ...found,
@@ -118,7 +119,7 @@ export function endedSentence(found: Ended): string {
   return asSentence(withSetback(statement, isApart ? setback : null));
 }
 
-/** What the store did with the operation's last call: which entry it became, or how it was read. */
+/** Describes how a store handled the operation: the log entry that a write became, or how a read was served. */
 function howServed(asked: Asked, journey: Journey): Root[] {
   const { op, ended, calls } = journey;
   const servings = servingsOf(asked, journey);
@@ -132,6 +133,7 @@ function howServed(asked: Asked, journey: Journey): Root[] {
   if (ended === null ? !call.isOpen : ended.event.outcome.status !== 'ok') return [];
   const proposed = handled(asked, [call], 'raftstore/proposed').at(-1);
   if (proposed !== undefined) return [entryProgress(asked, proposed.event)];
-  // A store reads before every step of a transaction, and how it read does not explain such a step.
+  // A store also reads data before each step of a transaction, such as a prewrite. That internal read does not explain
+  // the step, so it is left out.
   return ['read', 'write'].includes(call.kind) ? reads : [];
 }

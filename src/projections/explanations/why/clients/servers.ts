@@ -1,4 +1,4 @@
-// Which stores served an operation's read, how each knew that it could, and why a nearer one did not.
+// Explains which stores served an operation's read, why each was allowed to, and why a nearer store was skipped.
 
 import { t } from '../../../../language/translate.ts';
 import { clock, nodeName } from '../../../state/format.ts';
@@ -23,8 +23,8 @@ export interface Serving {
 }
 
 /**
- * Returns one serving for each store whose answer the client used, oldest first. If the `World` does not know which
- * answers were used, the last call is assumed.
+ * Returns how the read was served by each store whose response the client used, oldest first. If the `World` does not
+ * say which responses were used, this assumes that it was the response to the last call.
  */
 export function servingsOf(asked: Asked, { op, client, calls, trace }: Journey): Serving[] {
   const used = operation(asked.world, op)?.used?.map(({ call }) => call);
@@ -57,7 +57,8 @@ export function howRead(asked: Asked, { read, way, claim }: Serving, isPart: boo
   const decision = confirmed
     ? decisionOf(asked, confirmed, confirmed.event.verdict)
     : impliedDecision(asked, read);
-  // If the rule was changed, the store may have had neither a lease nor a confirmation.
+  // If the read rule was switched off or replaced, the store may have answered without a lease and without confirming
+  // its leadership. Use a sentence that mentions neither.
   if (decision?.override && way !== 'stale') {
     const sentence = t('{store} answered at {time} with everything up to entry {index}.', {
       store: nodeName(read.id.node),
@@ -70,7 +71,10 @@ export function howRead(asked: Asked, { read, way, claim }: Serving, isPart: boo
   return claiming({ ...root, decision }, claim);
 }
 
-/** Why a read that may use any replica skipped one: the replica was not ready, or the client was avoiding its store. */
+/**
+ * Explains why a read that could use any replica skipped one of them. Either that replica was not ready, or the client
+ * was avoiding its store.
+ */
 export function detourOf(asked: Asked, journey: Journey): Cause | null {
   const { client, started, calls, causes } = journey;
   const { request } = started.event;
@@ -95,7 +99,7 @@ export function detourOf(asked: Asked, journey: Journey): Cause | null {
   return avoided ? avoidance(asked, avoided, call.from) : null;
 }
 
-/** Why a client still avoided a store at `at`. */
+/** Explains why a client was still avoiding an unresponsive store at the time `at`. */
 export function avoidance(
   asked: Asked,
   avoided: RecordOf<'client/store-avoided'>,

@@ -76,7 +76,7 @@ export function whyRoute(asked: Asked, region: RegionId): Explanation {
   });
 }
 
-/** The evidence that nothing needs to move. */
+/** Returns a sentence that says why PD does not need to move the Region's replicas or its leader. */
 function calm(findings: readonly Finding[]): string | undefined {
   const [replicas, leader] = findings.map(({ effect }) => effect);
   if (replicas === undefined || leader === undefined) return undefined;
@@ -106,7 +106,10 @@ function knownRoute(asked: Asked, region: RegionId): Root {
   return { ...answer(learned, sentence), claims: [{ type: 'pd-routes', region, store, since }] };
 }
 
-/** Reports that PD still routes clients to a silent leader, as it does until another leader sends a heartbeat. */
+/**
+ * Reports that PD still routes clients to a leader whose store is down or disconnected. PD keeps that route until a new
+ * leader sends a heartbeat.
+ */
 function silentLeader({ world }: Asked, region: RegionId): Root | null {
   const leader = world.pd.regions[region]?.leader.storeId;
   if (leader === undefined || pdLeader(world) === null || !isReported(world, region)) return null;

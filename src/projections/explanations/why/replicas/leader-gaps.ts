@@ -45,7 +45,7 @@ export interface LeaderGap extends Span {
   readonly causes: readonly Cause[];
 }
 
-/** The gaps that overlap this time, oldest first. */
+/** Returns the periods without a working leader that overlap `span`, oldest first. */
 export function leaderGaps(asked: Asked, region: RegionId, span: Span): LeaderGap[] {
   const since = { from: span.from + 1, to: asked.world.at };
   const later = during(asked, 'raft/became-leader', since, having({ region }));
@@ -60,7 +60,10 @@ export function leaderGaps(asked: Asked, region: RegionId, span: Span): LeaderGa
     .filter(({ from, to }) => from < span.to && to >= span.from && from < to);
 }
 
-/** The merge or the recovery that ended a Region. Null if it exists, or if its end is not on record. */
+/**
+ * Finds the merge or unsafe recovery that removed a Region. Returns null if the Region still exists, or if the journal
+ * has no record of its removal.
+ */
 export function regionEnd(asked: Asked, region: RegionId): Cause | null {
   if (asked.world.regions[region] !== undefined) return null;
   const to = asked.world.at;
@@ -94,7 +97,7 @@ function firstGap(asked: Asked, region: RegionId, next: Won | null): LeaderGap |
   const split = splitOff(asked, region, to);
   const starts = during(asked, 'raftstore/peer-started', { from: 0, to });
   const made = split ?? starts.find(({ event }) => event.region.id === region);
-  // Without the start of the history, an earlier leader may simply no longer be on record.
+  // If the journal has dropped its oldest records, the Region may have had a leader whose election was among them.
   if (made === undefined || (split === null && !isWhole(asked))) return null;
   const causes = next === null ? leadership(asked, region, to) : [election(asked, next)];
   return { region, kind: 'vacant', leader: null, from: made.at, to, next, causes };

@@ -78,7 +78,8 @@ interface Lag extends Member, Span {
 function lagOf(asked: Asked, { store, region }: Member, limit: Limit, safeTs: number): Lag {
   const past = stateAt(asked, { store, region }, limit);
   const to = past.at;
-  // Prefer the time of PD's record to the timestamp's physical part, which can be skewed or jump at a restart.
+  // Take the time at which PD issued the timestamp from the journal, if possible. The timestamp's physical part is less
+  // reliable, because PD's clock can be skewed and timestamps can jump ahead when PD restarts.
   const issued = last(asked, 'pd/tso-given', to, ({ event }) => event.timestamp <= safeTs);
   const from = issued?.at ?? Math.min(to, 1000 * physicalOf(safeTs));
 
@@ -196,7 +197,10 @@ function undelivered(asked: Asked, lag: Lag, missing: readonly Sent[]): Hold | n
   return causes.length === 0 ? null : held('link', first, effect, causes);
 }
 
-/** Finds a recent event, such as a restart or a merge, after which even a healthy replica needs a round or two. */
+/**
+ * Finds a recent event, such as a restart or a merge, that explains the lag. After such an event, even a healthy
+ * replica needs one or two resolved-ts rounds to catch up.
+ */
 function freshStart(asked: Asked, lag: Lag): Hold | null {
   const { store, region, to, started } = lag;
   const set = changeOf(asked, ENABLE, to);
@@ -227,7 +231,7 @@ function freshStart(asked: Asked, lag: Lag): Hold | null {
   return held('fresh', record, effect, causes || whyMembership(asked, lag, to));
 }
 
-/** Whose lock it was, why it counts, and what removes it. */
+/** Returns sentences about the lock that held back the resolved timestamp: who took it, and how it goes away. */
 function lockRemarks(asked: Asked, { event, id, at }: JournalRecord): string[] {
   if (event.type !== 'resolved-ts/resolved' || event.lock === null) return [];
   const { key, startTs, isInMemory } = event.lock;
@@ -260,8 +264,8 @@ function lockRemarks(asked: Asked, { event, id, at }: JournalRecord): string[] {
 }
 
 /**
- * Explains a lag. `statement` describes its consequence. For a stale read, `wanted` is the moment that the read asked
- * for.
+ * Explains why a safe-ts lags. `statement` describes the symptom, such as a refused read. For a stale read, `wanted` is
+ * the point in time that the client asked to read at.
  */
 function findingOf(asked: Asked, lag: Lag, statement: string, wanted: Micros | null = null) {
   const { store, region, to, safeTs, isLate, isLeader } = lag;
@@ -269,8 +273,8 @@ function findingOf(asked: Asked, lag: Lag, statement: string, wanted: Micros | n
   const isOn = settingAt(asked, ENABLE, to);
   const { interval } = paceAt(asked, to);
   const rounds = (isLeader ? 1 : 2) * interval;
-  // If the lag is within the normal range, only a lock is worth blaming. Even a lock is not blamed if the read asked
-  // for a moment after the lock's round, because that read would have missed anyway.
+  // If the lag is within the normal range, only a lock is worth blaming. The exception is a read for a time after the
+  // resolved-ts round that the lock held back: that read would have been too recent even without the lock.
   const isLocked = found?.hold === 'lock' && found.record.at >= (wanted ?? 0);
   const hold = isLate || !isOn || isLocked || to - lag.from > rounds ? found : null;
   const kind = hold?.hold ?? (isOn ? (isLate ? 'unknown' : 'ordinary') : 'off');
@@ -387,7 +391,7 @@ export function missedSafeTs(asked: Asked, journey: Journey) {
     { store, isRefused: refusal !== null },
   );
   const shift = shiftOf(asked, journey, miss);
-  // Blame a clock only if the safe-ts covered the moment that the read originally asked for.
+  // Blame clock skew only if the safe-ts was high enough for the time that the client meant to read at.
   const finding =
     shift !== null && lag.safeTs > 0 && shift.wanted <= lag.from
       ? shiftFinding(asked, shift, statement)

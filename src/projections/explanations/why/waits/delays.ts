@@ -1,5 +1,5 @@
-// Explains the delays in an operation's trace. A delay is a wait on the deciding path, or a message or disk write that
-// took longer than the settings allow. The search for its causes is limited to its own time span and nodes.
+// Explains the delays in an operation's trace. A delay is a wait on the critical path, or a message or disk write that
+// took longer than the settings allow. The search for a delay's causes is limited to its time span and its nodes.
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import { t } from '../../../../language/translate.ts';
@@ -78,20 +78,20 @@ export interface Delay extends Stretch {
   readonly claims: readonly Claim[];
 }
 
-/** An operation with its time measured and explained. */
+/** A client operation, together with its trace and the explanations of its delays. */
 export interface Journey extends Course {
   readonly trace: Trace;
-  /** The calls on the deciding path. */
+  /** The calls on the critical path, which are those that the client had to wait for. */
   readonly calls: readonly TraceSpan[];
   readonly delays: readonly Delay[];
   /** What happened to the operation besides its delays, such as redirects and its commit. */
   readonly causes: readonly Cause[];
 }
 
-/** Caches journeys, because explaining operations that wait for each other looks up the same ones many times. */
+/** Caches the results of `journeyOf`. When operations wait for each other, the same ones are looked up many times. */
 const known = new WeakMap<Asked, Map<number, Journey | null>>();
 
-/** Null if the operation's start is not on record. */
+/** Traces an operation and explains its delays. Returns null if the journal does not contain its start. */
 export function journeyOf(asked: Asked, op: number): Journey | null {
   const journeys = known.get(asked) ?? new Map<number, Journey | null>();
   known.set(asked, journeys);
@@ -103,9 +103,9 @@ export function journeyOf(asked: Asked, op: number): Journey | null {
 }
 
 /**
- * Combines a transaction's operations into one journey, `whole`. `step` is the running operation, or else the last. The
- * time that these operations spend queued behind each other does not count as a delay. Returns null if the
- * transaction's start is not on record.
+ * Combines the traces and delays of a transaction's operations into `whole`. `step` is the running operation, or the
+ * last one if all have ended. Time that the operations spend queued behind each other does not count as a delay.
+ * Returns null if the journal does not contain the transaction's start.
  */
 export function transactionJourney(asked: Asked, startTs: number) {
   const [first, ...rest] = operationsOf(asked, startTs).flatMap(
@@ -128,7 +128,7 @@ function explained(asked: Asked, course: Course): Journey {
   const trace = traceOf(asked, course);
   const calls = callsIn(trace);
   const delays = stretchesOf(trace, calls).flatMap((each) => delayOf(asked, op, each, calls) ?? []);
-  // A refusal that never reached the client changed nothing.
+  // Collect the rejections that no delay already covers. Only those that reached the client affected the operation.
   const redirects = calls
     .filter(
       ({ facts, from }) =>
@@ -156,7 +156,7 @@ function longestUsual(asked: Asked, isDisk: boolean, at: Micros): Micros {
 /** These waits can last a round trip even in a healthy cluster, for example when one message overtakes another. */
 const ORDINARY: readonly Leaf['cost'][] = ['majority', 'apply', 'latch', 'store', 'pd', 'answer'];
 
-/** Explains a stretch as a delay, or returns null if it is ordinary work. */
+/** Explains one section of a trace as a delay. Returns null if the time was spent on ordinary work. */
 function delayOf(
   asked: Asked,
   op: number,
@@ -169,8 +169,8 @@ function delayOf(
   const { latency, jitter } = newLink(withZonesAt(asked, from, stretch.n), sender, receiver);
   if (cost === 'network' && to - from <= latency + jitter) return null;
   const isUsual = isHop(stretch) && to - from <= longestUsual(asked, cost === 'disk', from);
-  // Only a disk write can be dismissed here. A message's travel time may be normal between distant zones, and still
-  // point to a fault on a short link.
+  // A disk write of normal length is not a delay. A message cannot be ruled out the same way, because the limit is that
+  // of the slowest link, and a time below it can still indicate a fault on a faster link.
   if (cost === 'disk' && isUsual) return null;
   const own = calls.filter((call) => call.n === facts.record || (call.from < to && call.to > from));
   const [gap = null] = cost === 'leader' ? leaderGaps(asked, facts.region ?? 0, stretch) : [];
@@ -179,7 +179,8 @@ function delayOf(
     (found ??= upTo(reasonsFor(asked, stretch, own, gap), to));
   const roundTrip = 2 * (longestUsual(asked, false, from) + longestUsual(asked, true, from));
   const isShort = ORDINARY.includes(cost) && to - from <= roundTrip && facts.error === undefined;
-  // These waits count only if they have a cause. Even on a healthy disk, a write can wait for the previous one.
+  // A short wait or a disk write counts as a delay only if a cause is found for it. Even on a healthy disk, a write can
+  // take longer because it waits for the previous one.
   if ((isShort || isUsual || cost === 'disk') && because().length === 0) return null;
   const record = asked.records.numbered((cost === 'lock' ? facts.record : undefined) ?? stretch.n);
   if (record === null) return null;
@@ -256,7 +257,7 @@ function reasonsFor(
       return awaitedPeers(asked, { store, region }, { from: called.from, to });
     }
     case 'pd': {
-      // The client may have called an earlier leader first.
+      // Check every PD member that the client called, because it may have tried a former PD leader first.
       const members = [
         ...calls.map(({ nodes }) => nodes[1] ?? store),
         ...requestsOf(asked, calls).map(({ event }) => event.to),
@@ -383,7 +384,7 @@ function latchHolder(asked: Asked, store: NodeId, { to, facts, isOpen }: Stretch
   return call === null || isRoutine(call) ? [] : requestOf(asked, operationOfMessage(asked, only));
 }
 
-/** Explains the conflict that made a transfer start over, using the last such error that its client was sent. */
+/** Explains the conflict that made a money transfer restart, using the last matching error sent to its client. */
 function conflictOf(asked: Asked, { client, facts, from, to }: Stretch): Cause[] {
   const end = asked.records.numbered(facts.record ?? -1);
   const answers = during(asked, 'network/sent', { from, to }, ({ event }) => event.to === client);
@@ -405,7 +406,7 @@ function lockCause(
     key: shown(key),
     txn: txnLabel(asked.world, startTs),
   });
-  // A client hears of a lock only when the store's answer arrives.
+  // The lock may be gone by the time the client learns of it, so use the time at which the store sent its response.
   const reply =
     record.event.type === 'client/lock-met'
       ? withId(asked, 'network/sent', record, record.cause)
@@ -439,7 +440,7 @@ function locksRefused(asked: Asked, course: Course, delays: readonly Delay[]): C
   return [lockCause(asked, met, { key, startTs: Number(lockTs) }, because)];
 }
 
-/** What first killed a node during this time. */
+/** Explains a node's first death during `span`. The result is empty if the node did not die. */
 export function deathOf(asked: Asked, node: NodeId, span: Span): Cause[] {
   const [death] = deathsIn(asked, node, span);
   return death === undefined ? [] : whyStopped(asked, death, node);
@@ -484,7 +485,7 @@ function stuckCleanups(asked: Asked, ops: readonly number[], span: Span): Cause[
   });
 }
 
-/** The record with which a transaction asked for the lock that it had at this moment. */
+/** Finds the record of the pessimistic lock request or prewrite that took the lock that a transaction held at `at`. */
 function lockingOf(asked: Asked, startTs: number | 'max', at: Micros, key?: Bytes) {
   const isOfKey = ({ event }: RecordOf<'client/txn-locking' | 'client/txn-prewriting'>): boolean =>
     event.startTs === startTs && (key === undefined || event.keys.includes(key));
@@ -503,8 +504,8 @@ function lockingOf(asked: Asked, startTs: number | 'max', at: Micros, key?: Byte
 }
 
 /**
- * Why a transaction held its locks during this time: the request that took them, and what kept it from finishing. With
- * a `key`, it is about the request that locked that key.
+ * Explains why a transaction held locks during `span`: which request took them, and what kept the transaction from
+ * finishing. If `key` is given, only a request that locked that key is considered.
  */
 export function whyLocked(asked: Asked, startTs: number | 'max', span: Span, key?: Bytes): Cause[] {
   const locking = lockingOf(asked, startTs, span.from, key);
