@@ -197,7 +197,7 @@ function checkSide(node: Expression, type: RuleType, place: AnswerPlace): 'boole
   throw new Refused(node, { type: 'not-an-answer', place, found: type });
 }
 
-/** Checks that `node` can be a condition. A number counts as true unless it is 0 or null, as in `!votedFor`. */
+/** Checks that `node` can be a condition. Numbers are allowed, so `!votedFor` is valid. Both 0 and null are false. */
 function asCondition(node: Expression, types: FactTypes, place: AnswerPlace): 'boolean' {
   const type = typeOf(node, types);
   if (type === 'boolean' || isNumeric(type)) return 'boolean';

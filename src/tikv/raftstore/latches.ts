@@ -1,6 +1,6 @@
-// Latches allow one raw write at a time for each key, in order of arrival. A batch or a range holds every key from its
-// first to its last. Latches exist only in memory, because they only have to order the commands of one leader. (TiKV:
-// src/storage/txn/latch.rs)
+// Latches allow one raw write at a time for each key, in order of arrival. A batch or a range latches the whole span
+// from its first key to its last, including keys that it does not write. Latches exist only in memory, because they
+// only have to order the commands of one leader. (TiKV: src/storage/txn/latch.rs)
 
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';

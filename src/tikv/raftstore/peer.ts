@@ -392,7 +392,7 @@ export class PeerFsm extends PeerState {
     this.handleReady();
   }
 
-  /** Tells Raft that messages to the peer on this store are not being delivered. */
+  /** Tells Raft that the peer on the given store is unreachable. */
   unreachable(storeId: StoreId): void {
     const peer = peerOn(this.region, storeId);
     if (peer === undefined) return;

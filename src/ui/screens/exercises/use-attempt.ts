@@ -1,5 +1,5 @@
-// The state of an open exercise: the rule that the student has written, the sample inputs (facts) in the picture, and
-// the test of that rule, which runs in its own thread.
+// The state of an open exercise: the student's rule, the sample inputs on the screen, and the status of the test.
+// The test runs in a separate thread.
 
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Compiled, Facts, FlatRule } from '../../../base/flat-rule.ts';

@@ -94,7 +94,8 @@ function Words(state: SceneState) {
         </h2>
       )}
       <p className="lesson-say">
-        <Marked text={source?.say ?? ''} bound={step?.bound ?? {}} /> <NamedRule />
+        <Marked text={source?.say ?? ''} bound={step?.bound ?? {}} />
+        <NamedRule />
       </p>
       <TryIt />
       <StoryTools />

@@ -69,12 +69,13 @@ export function NamedRule(): ReactNode {
   const { scene, steps } = useScene();
   const step = steps.at(-1);
   if (scene === null || step === undefined) return null;
+  const link = linkNamedAt(scene, steps.length);
+  if (link === null) return null;
   return (
-    <RuleButton
-      text={stepWords(scene, step).title ?? ''}
-      link={linkNamedAt(scene, steps.length)}
-      statesRule={false}
-    />
+    <>
+      {' '}
+      <RuleButton text={stepWords(scene, step).title ?? ''} link={link} statesRule={false} />
+    </>
   );
 }
 

@@ -88,7 +88,10 @@ const HAS_WORKING_LEADER: Readonly<Record<RegionStatus['kind'], boolean>> = {
   led: true,
 };
 
-/** Summarizes the cluster's state in a short label. It reports a missing leader, else locked keys, else who leads. */
+/**
+ * Summarizes the cluster's state in a short label. In order of priority, it reports a missing leader, locked keys or
+ * the current leader.
+ */
 export function stateOf(world: World): Pick<Stretch, 'words' | 'look'> {
   const regions = Object.keys(world.regions).map(Number);
   const isMany = regions.length > 1;

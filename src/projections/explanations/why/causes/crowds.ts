@@ -188,7 +188,7 @@ function slowClock(asked: Asked, queued: Queued, { to }: Span): Cause[] {
   return skew === null ? [] : [cause('fact', queued, sentence, () => commandCause(skew))];
 }
 
-/** Finds the user's command that produced the newest of the log entries that a store copied in `copied`. */
+/** `copied` records a store copying a batch of log entries. Finds the user's command behind the newest one. */
 export function writersOf(asked: Asked, copied: RecordOf<'cpu/copied'>): Cause[] {
   const { region } = copied.event;
   const entries = recordsIn(inputOf(asked, copied), 'raftstore/entries-taken')

@@ -255,7 +255,7 @@ function uncommitted(asked: Asked, best: Replica, wanted: Entry): Root {
   return { ...answer(null, sentence), decision, heading, claims };
 }
 
-/** Returns the leader's latest decision that too few replicas had the entry to commit it, or null if there is none. */
+/** Returns the leader's last failed quorum check for this entry, or null if there is none. */
 function lastCount(asked: Asked, replica: Replica, index: number): Decision | null {
   if (replica.role !== 'leader') return null;
   const { store, region, since } = replica;
