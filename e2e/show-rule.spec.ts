@@ -86,7 +86,7 @@ test('a refused vote, a commit, a write conflict and a reader at a lock are thre
   await expect(page).toHaveURL(/\?rule=lock/);
 });
 
-test('a row of All events is three clicks from its code', async ({ page }) => {
+test('a row of All events and a switched-off rule lead to their code', async ({ page }) => {
   await openStopped(page, `?bench&seed=2&clients=2${REST}`);
   await runAll(page, 'wait 3s', 'begin', 'put x 1', 'wait 1s', 'c2: begin', 'c2: put x 2');
   await runAll(
@@ -105,6 +105,14 @@ test('a row of All events is three clicks from its code', async ({ page }) => {
   await expect(panel(page).getByRole('heading')).toHaveText(
     /rejected transaction\sA’s prewrite of x\.$/,
   );
+  await leave(page);
+
+  await runAll(page, 'mutate M06 on');
+  await page.locator('.invariants-chip').click();
+  const weakened = button(page.getByRole('region', { name: 'Switched off' }), 'Show the rule');
+  await expect(weakened).toHaveCount(3);
+  await weakened.last().click();
+  await expect(panel(page)).toContainText(/M06 weakens.*MsgAppendResponse.*Normally/);
 });
 
 test('a new action closes the rule and Why, and time runs again', async ({ page }) => {
@@ -113,7 +121,11 @@ test('a new action closes the rule and Why, and time runs again', async ({ page 
   await nodeOf(page, 's2').click();
   await button(page, 'Run time').click();
   await button(page, 'Why?').click();
+  await page.locator('.why-step').first().click();
+  await expect(nodeOf(page, 's2')).not.toHaveAccessibleName(/leader|leads/);
   await button(page, 'Show the rule').click();
+  // The rule moves the picture on to the winning vote.
+  await expect(nodeOf(page, 's2')).toHaveAccessibleName(/leader|leads/);
   // An action in the past would start a new history, which closes both panels anyway.
   await page.keyboard.press('End');
   await settled(page);
@@ -143,7 +155,9 @@ test('in a talk the rule is a slide, and Esc returns to the talk', async ({ page
   await expect(page).toHaveURL(/&present/);
 });
 
-test('an assignment’s lesson and an open true story give no rule away', async ({ page }) => {
+test('an assignment’s lesson, an open true story and a puzzle give no rule away', async ({
+  page,
+}) => {
   const week = assignmentWith([{ lesson: 'who-can-win' }, { rule: 'vote' }]);
   await openStopped(page, `?seed=1${REST}#a=${assignmentBody(week)}`);
   await page.getByRole('textbox').fill('Ann');
@@ -167,4 +181,12 @@ test('an assignment’s lesson and an open true story give no rule away', async 
   await button(page, 'Why?').click();
   await expect(button(page, 'Close Why')).toBeVisible();
   await expect(page.locator('.show-rule, .why-rule')).toHaveCount(0);
+  const switchedOff = page.getByRole('region', { name: 'Switched off' }).getByRole('button');
+  await page.locator('.invariants-chip').click();
+  await expect(switchedOff).toHaveText(['Restore the rule']);
+
+  await openStopped(page, `?scene=case-lost-write&question=1&tools${REST}`);
+  await stepEnded(page);
+  await page.locator('.invariants-chip').click();
+  await expect(switchedOff).toHaveText(['Restore the rule']);
 });

@@ -37,6 +37,18 @@ export function meaningsOf(
   return [...used].flatMap((fact) => known.find(({ name }) => name === fact) ?? []);
 }
 
+/** Returns a legend entry for each shown timestamp that is not a whole number, such as `TS_MAX` or `7½`. */
+export function specialValues(pieces: readonly Piece[]): Meaning[] {
+  const shown = pieces.map(({ text, value }) => value ?? /\bTS_MAX\b/.exec(text)?.[0] ?? '');
+  return [...new Set(shown)].flatMap((name) => {
+    if (name === 'TS_MAX')
+      return { name, about: t('The largest possible timestamp, which is later than all others.') };
+    if (!name.endsWith('½')) return [];
+    const n = Number.parseInt(name);
+    return { name, about: t('A timestamp after {n}, but before the next one from PD.', { n }) };
+  });
+}
+
 /** Names the store of each peer whose id is among the shown values. Returns an empty string if there is none. */
 export function peerWords(
   pieces: readonly Piece[],

@@ -56,7 +56,8 @@ test('a decision shows its values, and a rule without one says why it has none',
   expect(finding).toMatch(/^S\d decided this at .*entry 5 of term 5/);
   const bare = modelOf(asked, 'raft/vote-log', { values: null });
   expect([filled(bare.ran), bare.ran?.result]).toEqual([VOTE_LOG, null]);
-  expect(bare.note).toMatch(/did not record/);
+  expect(bare.note).toMatch(/does not record/);
+  expect(modelOf(asked, 'txn/gc-removes-version').note).toBe(bare.note);
   const procedure = must(
     ALL_RULES.find(({ holds }) => holds === undefined),
     'a procedure',
@@ -113,6 +114,11 @@ test('timestamps have the page’s numbers, unless those would change the result
   expect(conflict({ conflictCommitTs: ts + 1, ts })).toBe(`${n}½ > ${n}`);
   expect(conflict({ conflictCommitTs: 'max', ts })).toBe(`TS_MAX > ${n}`);
   expect(conflict({ conflictCommitTs: ts + 2, ts: ts + 1 })).toBe(`${ts + 2} > ${ts + 1}`);
+  const legend = (values: Decision['values']) =>
+    modelOf(asked, 'txn/write-conflict', { holds: true, values }).meanings.map(({ name }) => name);
+  const names = ['conflictCommitTs', 'ts'];
+  expect(legend({ conflictCommitTs: 'max', ts: ts + 1 })).toEqual(['TS_MAX', `${n}½`, ...names]);
+  expect(legend({ conflictCommitTs: ts + 2, ts: ts + 1 })).toEqual(names);
   const written = (text: string) =>
     conflict({ myStart: ts }, { type: 'written', name: 'conflict', text });
   expect(written('myStart > 0')).toBe(`${n} > 0`);

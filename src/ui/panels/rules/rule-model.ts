@@ -19,7 +19,7 @@ import { withPositions } from '../../../projections/explanations/why/answer/caus
 import type { Micros } from '../../../tikv/ids.ts';
 import { unsolvedExercise, type Posed } from '../../state/library/unsolved-rules.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
-import { meaningsOf, peerWords, type Meaning } from './rule-legend.ts';
+import { meaningsOf, peerWords, specialValues, type Meaning } from './rule-legend.ts';
 
 export interface RuleModel {
   /** The rule and its reason in the reader's language, or null while the rule is hidden for an unsolved exercise. */
@@ -69,11 +69,11 @@ export function ruleModel(asked: Asked, code: RuleCode, decision: Decision): Rul
     change: changeWords(code, decision),
     ran,
     usual,
-    note: isHidden ? hiddenNote(exercise) : noteOn(ran, usual, decision),
+    note: isHidden ? hiddenNote(exercise) : noteOn(ran, usual),
     finding: isHidden || record === null ? null : findingOf(asked, record, decision),
     offAt: switchOffTime(asked, decision),
     exercise,
-    meanings: meaningsOf(pieces, isHidden ? null : code, decision),
+    meanings: [...specialValues(pieces), ...meaningsOf(pieces, isHidden ? null : code, decision)],
     peers: record === null ? '' : peerWords(pieces, code, asked, record),
   };
 }
@@ -107,16 +107,9 @@ function changeWords({ variants }: RuleCode, { override }: Decision): string | n
     : t('This rule is switched off here.');
 }
 
-function noteOn(
-  ran: ShownCode | null,
-  usual: ShownCode | null,
-  { record }: Decision,
-): string | null {
+function noteOn(ran: ShownCode | null, usual: ShownCode | null): string | null {
   if (ran === null) return t('This rule is a series of steps, so it has no single expression.');
-  if (ran.result === null)
-    return record === null
-      ? t('There is no recorded decision to take values from.')
-      : t('Loom did not record the values of this decision.');
+  if (ran.result === null) return t('Loom does not record the values here.');
   return ran.timestamps === 'full' || usual?.timestamps === 'full'
     ? t('Timestamps are shown in full here, because the exact values matter.')
     : null;

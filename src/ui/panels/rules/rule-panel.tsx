@@ -11,7 +11,8 @@ import { askedAt } from '../../actions/why-answer.ts';
 import { Icon } from '../../components/icon.tsx';
 import { WholeLines } from '../../components/whole-lines.tsx';
 import { unbroken } from '../../drawing/words.ts';
-import { useLive } from '../../state/cluster/live.ts';
+import { useLive, type Live } from '../../state/cluster/live.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
 import { useShownRule, type ShownRule } from '../../state/selection/shown-rule.ts';
 import { RuleExperiments } from './rule-experiments.tsx';
 import { RuleExpression } from './rule-expression.tsx';
@@ -35,6 +36,7 @@ function OpenRule({ decision, sentence, statesRule = false }: ShownRule): ReactN
   const words = statesRule ? model.reason : model.words;
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus({ preventScroll: true }), []);
+  useEffect(() => advanceTo(live, decision.record), [live, decision]);
   return (
     <>
       <p className="job-back rule-top">
@@ -75,6 +77,17 @@ function OpenRule({ decision, sentence, statesRule = false }: ShownRule): ReactN
       </WholeLines>
     </>
   );
+}
+
+/**
+ * Moves the picture to the decision's record if it shows an earlier moment, which would contradict the panel. A lesson
+ * controls its own picture, so nothing moves there.
+ */
+function advanceTo({ session, source }: Live, record: number | null): void {
+  if (record === null || useScene.getState().scene !== null) return;
+  if (source.looking === null || source.looking.records > record) return;
+  session.stop();
+  source.lookBack.toRecord(record);
 }
 
 /** Renders the parts of a comment that are between backticks as code. */

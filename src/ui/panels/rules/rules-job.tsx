@@ -1,9 +1,11 @@
 // The safety checks, with the evidence for those that failed, and the rules that are switched off or rewritten.
 
+import type { ReactNode } from 'react';
 import type { Objection } from '../../../browser/protocol/session-types.ts';
 import { builtInExercises } from '../../../exercises/catalog.ts';
 import { t, worded } from '../../../language/translate.ts';
 import { brokenWords } from '../../../projections/topics/rules/broken-words.ts';
+import { ruleAlone } from '../../../projections/topics/rules/decisions.ts';
 import { invariantTitle } from '../../../projections/topics/rules/invariant-titles.ts';
 import { invariantWords } from '../../../projections/topics/rules/invariant-words.ts';
 import { brokenWords as switchedOffWords } from '../../../projections/topics/rules/mutation-words.ts';
@@ -12,15 +14,19 @@ import type { World } from '../../../projections/state/world.ts';
 import { asSentence } from '../../../projections/topics/wording/line.ts';
 import { secretRuleWords } from '../../../projections/topics/wording/voice.ts';
 import { allJudges } from '../../../sim/judges/invariant-monitor.ts';
+import { ALL_RULES } from '../../../tikv/node/all-rules.ts';
+import { switchesOf } from '../../../tikv/rules/switches.ts';
 import { findTheHarm, restoreAction } from '../../actions/table/rule-actions.ts';
 import { act } from '../../actions/tools.ts';
+import { askedAt } from '../../actions/why-answer.ts';
 import { BreakMenu } from './break-menu.tsx';
+import { ShowRule } from './show-rule.tsx';
 import { Witnesses } from './witnesses.tsx';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { navigate } from '../../navigation/navigate.ts';
 import { useLive, useModel, useSession, useSessionState } from '../../state/cluster/live.ts';
-import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
+import { isCaseOpen, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
 import { JobFrame } from '../job-frame/job-frame.tsx';
 
 const JUDGES = allJudges().map(({ id, name }) => ({ id, name }));
@@ -119,11 +125,40 @@ function SwitchedOff() {
             <Button look="small" onClick={() => restore.run(live)}>
               {restore.label}
             </Button>
+            {!isSecret && <RulesUnder name={rule} />}
           </div>
         );
       })}
     </section>
   );
+}
+
+/** Whether the scene started with a rule switched off, and may still ask the reader which one it is. */
+const isPuzzleOpen = ({ scene, steps }: SceneState): boolean =>
+  scene !== null &&
+  scene.cluster.mutations.length > 0 &&
+  scene.script.findLastIndex(({ ask }) => ask !== null) >= steps.length;
+
+/** Shows a button for each rule that a switch affects. If there are several, each is labeled with its id. */
+function RulesUnder({ name }: { readonly name: string }): ReactNode {
+  const live = useLive();
+  if (useScene(isPuzzleOpen)) return null;
+  const { source } = live;
+  const rules = ALL_RULES.filter((rule) => switchesOf(rule).includes(name));
+  return rules.map(({ id }) => (
+    <div key={id}>
+      {rules.length > 1 && (
+        <p>
+          <code>{id}</code>
+        </p>
+      )}
+      <ShowRule
+        look="small"
+        decision={() => ruleAlone(askedAt(live, source.world, source.shownAt()), id)}
+        sentence={switchedOffWords(name) || name}
+      />
+    </div>
+  ));
 }
 
 const writtenOf = (world: World): World['written'] => world.written;

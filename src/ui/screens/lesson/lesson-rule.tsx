@@ -36,7 +36,13 @@ export function Principle({ text, link }: Props): ReactNode {
     </span>
   );
   return folds ? (
-    <details className="lesson-rule">
+    <details
+      className="lesson-rule"
+      onToggle={({ currentTarget: fold }) => {
+        // Center the text, because the lesson's buttons cover the bottom of the column.
+        if (fold.open) fold.scrollIntoView({ block: 'center' });
+      }}
+    >
       <summary>{t('The principle')}</summary>
       {words} {button}
     </details>
