@@ -36,3 +36,11 @@ test('help and the remedy for a wrong line keep their examples', async () => {
   for (const { plain, kept } of await answers(['help mutate', 'mutate nothing on']))
     expect(kept).toEqual(plain);
 });
+
+test('why does not cite the source of the rule that it blames', async () => {
+  const told = await answers(['wait 4s', 'put a 1', 'wait 2s', 'why c1'], 'M10');
+  expect(JSON.stringify(told.at(-1)?.plain)).toMatch(/on purpose/);
+  expect(told.at(-1)?.kept).toMatchObject({
+    text: expect.not.stringMatching(/§|raft-rs|commit-quorum|on purpose/),
+  });
+});

@@ -8,11 +8,28 @@ import type { World } from '../../projections/state/world.ts';
 import { recordsOf } from '../../projections/topics/journal/search.ts';
 import { secretRuleWords } from '../../projections/topics/wording/voice.ts';
 import { RULE_NAMES } from '../../sim/broken-rules.ts';
+import { citationLines } from '../../projections/topics/rules/source-words.ts';
+import { ALL_RULES } from '../../tikv/node/all-rules.ts';
+import { switchesOf } from '../../tikv/rules/switches.ts';
 
 /** All names are hidden alike, because the one that is missing from a list would stand out. */
 const NAMES = new RegExp(`(?<![\\w/-])(?:${RULE_NAMES.map(brokenName).join('|')})(?![\\w/-])`, 'g');
 
 const withoutNames = (text: string): string => text.replace(NAMES, '???');
+
+/** Removes the lines that cite any rule's source or switch, because they identify a rule as well as its name does. */
+function withoutCitations(text: string): string {
+  const citations = ALL_RULES.flatMap((rule) =>
+    [rule.id, ...switchesOf(rule)].flatMap((name) =>
+      citationLines({ rule: rule.id, override: { type: 'switch', name } }),
+    ),
+  );
+  const hidden = new Set(citations.map((line) => line.trim()));
+  return text
+    .split('\n')
+    .filter((line) => !hidden.has(line.trim()))
+    .join('\n');
+}
 
 export async function keepSecret(
   line: string,
@@ -23,7 +40,10 @@ export async function keepSecret(
   if (!answer.ok)
     return answer.kind === 'bad-line' ? answer : { ...answer, reason: withoutNames(answer.reason) };
   if (answer.kind !== 'text' || answer.look?.type === 'help') return answer;
-  return { ...answer, text: (await rulesAnswer(line, world)) ?? withoutNames(answer.text) };
+  return {
+    ...answer,
+    text: (await rulesAnswer(line, world)) ?? withoutNames(withoutCitations(answer.text)),
+  };
 }
 
 /** Answers `rules` as if none were broken. Null for any other line. */

@@ -289,6 +289,13 @@ function settledParts(
         key,
       });
     case 'pushed':
+      // A read of the latest value has no start timestamp. The store reports a push, but leaves the lock unchanged.
+      if (event.startTs === 0)
+        return rich('{holder} is undecided, so {finder} reads past its lock on {key}', {
+          holder,
+          finder,
+          key,
+        });
       return rich('{holder} is undecided, and can now only commit after timestamp {ts}', {
         holder,
         ts: tsWord(world, event.startTs),

@@ -147,3 +147,46 @@ test.each([3, 133, 100_019])(
     expect([...headings].filter(isPoor)).toEqual([]);
   },
 );
+
+const RACE = 'move 30 ann zoe; wait 100ms; c2: move 20 ann bob; wait 5s';
+const LOST =
+  'isolate s3; put a 1; wait 500ms; kill s1; set-timer r1 s2 1900ms; wait 1200ms; heal; campaign s3; wait 4s; get a; wait 3s';
+const ALONE = 'kill s2; kill s3; put a 1; wait 500ms';
+const HALF =
+  'split m --txn; wait 2s; read ann zoe; wait 2s; kill c1 at before-answer; move 1 ann zoe; wait 2s';
+
+test.each([
+  ['mutate M19 on', RACE, 'txn/write-conflict', false],
+  ['mutate txn/write-conflict on', RACE, 'txn/write-conflict', false],
+  ['mutate M19 on', `${RACE}; mutate M19 off`, 'txn/write-conflict', false],
+  ['rule conflict {theirCommit < 0}', RACE, 'txn/write-conflict', false],
+  ['mutate M01 on', LOST, 'raft/vote-log', true],
+  ['mutate M10 on', ALONE, 'raft/commit-quorum', true],
+  ['mutate M20 on', `${HALF}; c2: read ann zoe; wait 2s`, 'mvcc/lock-blocks-read', false],
+])('a summary that blames `%s` shows that rule (%#)', async (change, lines, rule, holds) => {
+  const lab = await after(`${change}; ${lines}`);
+  let blamed = 0;
+  const ops = lab.journal.ofType('client/op-started').map((_, i) => `op ${i + 1}`);
+  for (const subject of [...ops, 'key ann', 'key zoe']) {
+    const answer = await whyOf(lab, `why ${subject}`);
+    if (!/^You (switched off|rewrote)/.test(leadOf(answer))) continue;
+    blamed++;
+    const { decision } = answer.main ?? {};
+    expect(decision, answer.text).toMatchObject({ rule, holds, override: expect.anything() });
+    expect(answer.text).toContain(`rule ${rule}`);
+    const { conflictCommitTs = Infinity, ts = 0 } = decision?.values ?? {};
+    expect(conflictCommitTs).toBeGreaterThan(Number(ts));
+  }
+  expect(blamed).toBeGreaterThan(0);
+});
+
+test('a read of the latest value has no timestamp, and pushes no lock', async () => {
+  const lab = await after(`${LOCKED}; c2: read bob; wait 1s`);
+  expect(lab.journal.ofType('txn/status-checked').at(-1)?.event).toMatchObject({
+    verdicts: [{}, { rule: 'txn/push-min-commit-ts', holds: false }],
+  });
+  const { brief } = await whyOf(lab, 'why c2');
+  expect.soft(brief.steps.map(({ sentence }) => sentence).join()).toContain('had not committed');
+  const { text } = await whyOf(lab, `why event ${lab.journal.ofType('mvcc/read-blocked')[0]?.n}`);
+  expect(text).toContain('asks for the latest value');
+});

@@ -25,8 +25,9 @@ import type { WhySubject } from './answer/subject.ts';
 import { whyTransaction } from './clients/transaction.ts';
 import { whyLink } from './replicas/why-down.ts';
 import type { Decision } from '../../topics/rules/decision.ts';
-import { originLines } from '../../topics/rules/source-words.ts';
+import { citationLines, originLines } from '../../topics/rules/source-words.ts';
 import { nearestRuling } from './answer/main-rule.ts';
+import { blamedRuling } from './blame/blamed-decision.ts';
 import { headingOf } from './answer/statements.ts';
 
 export interface WhyAnswer {
@@ -86,7 +87,7 @@ export function why(question: Asked, subject: WhySubject): WhyAnswer {
   // The chain is shown below the answer, so it starts with the causes of the answer's last sentence.
   const causes = roots.toReversed().flatMap((root) => root.because());
   const chain = chainOf(asked, causes, 'n' in brief.reason.root ? brief.reason.root.n : null);
-  const ruling = nearestRuling(grounds ?? roots);
+  const ruling = blamedRuling(asked, brief) ?? nearestRuling(grounds ?? roots);
   return {
     brief,
     main: ruling?.decision
@@ -132,12 +133,15 @@ export function whyText({ brief, main, reasons, chain }: WhyAnswer): string {
     ];
   });
   // Like the page, the console cites the source code of the main rule. If none of the reasons above cites it, add the
-  // citation to the shallowest step that uses the rule.
+  // citation to the shallowest step that uses the rule. An overridden rule is cited right below the summary instead.
   const isMain = ({ decision }: Pick<Step, 'decision'>): boolean =>
     main !== null && decision?.rule === main.decision.rule;
-  const ruled = reasons.some(isMain)
-    ? undefined
-    : chain.toSorted((a, b) => a.depth - b.depth).find(isMain);
+  const isCited = reasons.some(isMain);
+  const overridden = main?.decision.override && !isCited ? citationLines(main.decision) : [];
+  const ruled =
+    isCited || overridden.length > 0
+      ? undefined
+      : chain.toSorted((a, b) => a.depth - b.depth).find(isMain);
   const steps = chain.flatMap((step) => {
     const { depth, at, sentence, decision } = step;
     const origin = step === ruled && decision !== null ? originLines(decision) : [];
@@ -147,7 +151,7 @@ export function whyText({ brief, main, reasons, chain }: WhyAnswer): string {
   const first = reasonSentence(brief.reason);
   const [opening] = reasons;
   const details = opening && isRepeat(brief, opening) ? answer.slice(1) : answer;
-  return [first, ...brief.remarks, ...details, ...heading, ...steps]
+  return [first, ...overridden, ...brief.remarks, ...details, ...heading, ...steps]
     .filter((line) => line !== '')
     .join('\n');
 }

@@ -20,10 +20,12 @@ const RULES: Readonly<Record<string, RuleWords>> = {
   ...CLIENT_RULES,
 };
 
-const factText = (value: Plain | undefined): string =>
-  typeof value === 'number' || typeof value === 'string' || typeof value === 'boolean'
-    ? String(value)
-    : '?';
+const factText = (name: string, value: Plain | undefined): string =>
+  value === 'max' && /^ts$|Ts$/.test(name)
+    ? 'TS_MAX'
+    : typeof value === 'number' || typeof value === 'string' || typeof value === 'boolean'
+      ? String(value)
+      : '?';
 
 /** Describes what a verdict found, as a clause without a period: `it has already voted in this term`. */
 export function verdictWords(verdict: Verdict): string {
@@ -36,7 +38,7 @@ export function verdictWords(verdict: Verdict): string {
   const words = RULES[verdict.rule];
   return words?.found === undefined
     ? verdict.rule
-    : words.found((name) => factText(verdict.facts[name]), verdict.holds);
+    : words.found((name) => factText(name, verdict.facts[name]), verdict.holds);
 }
 
 export const hasFinding = (rule: string): boolean => RULES[rule]?.found !== undefined;

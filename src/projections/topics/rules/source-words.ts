@@ -13,6 +13,8 @@ export function sourceWords({ paper, source }: Pick<AnyRule, 'paper' | 'source'>
   return paper === undefined ? code : `${paper} · ${code}`;
 }
 
+const indented = (line: string): string => `  ${line}`;
+
 function overrideWords(rule: AnyRule, override: Override): string {
   if (override.type === 'written')
     return t('Replaced by your rule: {text}', { text: override.text });
@@ -33,6 +35,12 @@ function overrideWords(rule: AnyRule, override: Override): string {
 export function originLines({ rule: id, override }: Pick<Decision, 'rule' | 'override'>): string[] {
   const rule = must(ruleById(id), `the rule ${id}`);
   return [sourceWords(rule), ...(override === null ? [] : [overrideWords(rule, override)])].map(
-    (line) => `  ${line}`,
+    indented,
   );
 }
+
+/** Like `originLines`, but begins with a line that names the rule. */
+export const citationLines = (decision: Pick<Decision, 'rule' | 'override'>): string[] => [
+  indented(t('rule {rule}', { rule: decision.rule })),
+  ...originLines(decision),
+];

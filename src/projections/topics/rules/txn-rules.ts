@@ -8,15 +8,20 @@ export const TXN_RULES: Readonly<Record<string, RuleWords>> = {
     rule: () =>
       t('A read must not pass the lock of a transaction that could still commit before it.'),
     found: (f, holds) =>
-      holds
-        ? t('lock {lockTs} is older than the read at {readTs}', {
-            lockTs: f('lockTs'),
-            readTs: f('readTs'),
-          })
-        : t('lock {lockTs} does not block the read at {readTs}', {
-            lockTs: f('lockTs'),
-            readTs: f('readTs'),
-          }),
+      f('readTs') === 'TS_MAX'
+        ? t(
+            '{holds, select, true {the read asks for the latest value, and the owner of lock {lockTs} may already have committed} other {lock {lockTs} does not block a read of the latest value}}',
+            { holds, lockTs: f('lockTs') },
+          )
+        : holds
+          ? t('lock {lockTs} is older than the read at {readTs}', {
+              lockTs: f('lockTs'),
+              readTs: f('readTs'),
+            })
+          : t('lock {lockTs} does not block the read at {readTs}', {
+              lockTs: f('lockTs'),
+              readTs: f('readTs'),
+            }),
   },
   'txn/lock-blocks-write': {
     rule: () => t('A transaction cannot lock or write a key that another has locked.'),
@@ -113,10 +118,14 @@ export const TXN_RULES: Readonly<Record<string, RuleWords>> = {
   'mvcc/version-visible': {
     rule: () => t('A read sees only versions that were committed at or before its timestamp.'),
     found: (f) =>
-      t('the version was committed at {commitTs}, and the reader’s snapshot is at {readTs}', {
-        commitTs: f('commitTs'),
-        readTs: f('readTs'),
-      }),
+      f('readTs') === 'TS_MAX'
+        ? t('the version was committed at {commitTs}, and the read asks for the latest value', {
+            commitTs: f('commitTs'),
+          })
+        : t('the version was committed at {commitTs}, and the reader’s snapshot is at {readTs}', {
+            commitTs: f('commitTs'),
+            readTs: f('readTs'),
+          }),
   },
   'mvcc/gc-fence-passed': {
     rule: () =>

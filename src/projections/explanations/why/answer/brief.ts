@@ -4,6 +4,7 @@
 import { t } from '../../../../language/translate.ts';
 import type { RegionId, Micros, NodeId } from '../../../../tikv/ids.ts';
 import type { OperatorPlan } from '../../../../tikv/pd/operator-types.ts';
+import type { Decision } from '../../../topics/rules/decision.ts';
 import { brokenName } from '../../../topics/rules/mutation-words.ts';
 import { yesOrNo } from '../../../topics/rules/written-words.ts';
 import type { Act, GivenCommand } from '../../../state/acts.ts';
@@ -26,7 +27,12 @@ export type BriefRoot =
   /** If the command is one of several kills at one instant, `killed` has all their nodes. */
   | ({ readonly kind: 'command'; readonly killed?: readonly NodeId[] } & Deed)
   /** A rule that a student wrote gave a different answer from TiKV's rule. */
-  | ({ readonly kind: 'written'; readonly rule: string; readonly said: boolean } & Deed)
+  | ({
+      readonly kind: 'written';
+      readonly rule: string;
+      readonly said: boolean;
+      readonly decision: Decision;
+    } & Deed)
   /** The cluster began with this rule switched off. */
   | { readonly kind: 'rule'; readonly rule: string }
   | { readonly kind: 'operator'; readonly plan: OperatorPlan; readonly at: Micros }

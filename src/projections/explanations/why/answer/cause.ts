@@ -185,9 +185,7 @@ export function decided(
 export function withPositions(world: World, verdict: Verdict): Verdict {
   const facts = Object.entries(verdict.facts).map(([name, value]) => [
     name,
-    /^ts$|Ts$/.test(name) && (typeof value === 'number' || value === 'max')
-      ? tsWord(world, value)
-      : value,
+    /^ts$|Ts$/.test(name) && typeof value === 'number' ? tsWord(world, value) : value,
   ]);
   return { ...verdict, facts: Object.fromEntries(facts) };
 }

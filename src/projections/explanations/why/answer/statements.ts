@@ -150,11 +150,13 @@ const STATEMENTS: { readonly [Type in LoomEvent['type']]?: Statement<Type> } = {
     t('A lock held back {store}’s resolved timestamp', { store }),
 
   'mvcc/key-read': ({ key, readTs }, store, world) =>
-    t('{store} read {key} at timestamp {ts}', {
-      store,
-      key: shown(key),
-      ts: tsWord(world, readTs),
-    }),
+    readTs === 'max'
+      ? t('{store} read the latest value of {key}', { store, key: shown(key) })
+      : t('{store} read {key} at timestamp {ts}', {
+          store,
+          key: shown(key),
+          ts: tsWord(world, readTs),
+        }),
   'mvcc/read-blocked': ({ key }, store) =>
     t('A read of {keys} met a lock on {store}, and had to check on its owner', {
       store,

@@ -102,8 +102,9 @@ export function strayIn(
   );
   if (written?.act?.type !== 'command') return null;
   const { at, n } = written.record;
+  const decision = decisionOfAnswer(stray);
   return {
-    root: { kind: 'written', rule, said, given: written.act.given, at, n },
+    root: { kind: 'written', rule, said, decision, given: written.act.given, at, n },
     steps: [stepOf(written), stepAt(stray, writtenAnswer(stray).sentence)],
     more: 0,
   };

@@ -121,6 +121,16 @@ function lockEnd(asked: Asked, { op, client }: Journey, delay: Delay | null): Br
     const ended = ends.find(({ event }) => ['released', 'resumed'].includes(event.reason));
     return ended === undefined ? [] : [stepAt(ended, t('The lock was released.'))];
   }
+  // A read of the latest value has no start timestamp. The store reports a push, but leaves the lock unchanged.
+  if (settled.event.status === 'pushed' && settled.event.startTs === 0)
+    return [
+      stepAt(
+        settled,
+        t('{client} learned that the lock’s owner had not committed, and read past the lock.', {
+          client: nodeName(client),
+        }),
+      ),
+    ];
   const sentence = t(
     '{status, select, committed {{client} learned that the lock’s owner had committed.} pushed {{client} pushed the lock’s owner to a later timestamp, and read on.} other {{client} found the lock expired or given up, and removed it.}}',
     { status: settled.event.status, client: nodeName(client) },

@@ -1,0 +1,80 @@
+// Finds the decision to show when a summary blames a rule that was switched off, weakened or rewritten.
+
+import type { JournalRecord } from '../../../../sim/record.ts';
+import { TS_MAX } from '../../../../tikv/mvcc/timestamp.ts';
+import { ALL_RULES, ruleById } from '../../../../tikv/node/all-rules.ts';
+import type { Verdict } from '../../../../tikv/rules/rule.ts';
+import { switchesOf } from '../../../../tikv/rules/switches.ts';
+import type { Asked } from '../../../topics/journal/search.ts';
+import { valuesOf } from '../../../topics/rules/decision-values.ts';
+import { decisionOf, ruleAlone, verdictsIn } from '../../../topics/rules/decisions.ts';
+import { asSentence } from '../../../topics/wording/line.ts';
+import type { Brief, BriefRoot } from '../answer/brief.ts';
+import { answer, type Root } from '../answer/cause.ts';
+import { ruleOffWords } from '../answer/deed-words.ts';
+
+/**
+ * Returns a decision that the blamed override changed, or the rule alone if the journal has no such decision. Returns
+ * null if the summary blames no rule.
+ */
+export function blamedRuling(asked: Asked, { reason: { root }, steps }: Brief): Root | null {
+  if (root.kind === 'written') return { ...answer(null, ''), decision: root.decision };
+  const name = switchIn(root);
+  if (name === null) return null;
+  const ids = ALL_RULES.filter((rule) => switchesOf(rule).includes(name)).map(({ id }) => id);
+  if (ids[0] === undefined) return null;
+  const until = steps.at(-1)?.at ?? asked.world.at;
+  const clues = [
+    ...steps.flatMap(({ n }) => asked.records.numbered(n)?.event ?? []),
+    ...(asked.violations ?? [])
+      .filter(({ record }) => steps.some(({ n }) => n === record))
+      .map(({ facts }) => facts),
+  ].flatMap(cluesIn);
+  // The switch may have changed many decisions. Choose the newest of those that share the most with the brief's steps.
+  let best: { record: JournalRecord; verdict: Verdict; shared: number } | null = null;
+  const first = Math.max('n' in root ? root.n : 0, asked.records.wholeFrom);
+  for (let n = first; n < asked.world.records; n++) {
+    const record = asked.records.numbered(n);
+    if (record === null || record.at > until) break;
+    for (const verdict of verdictsIn(record)) {
+      if (!ids.includes(verdict.rule) || !wasChanged(verdict)) continue;
+      const own = cluesIn({ ...verdict.facts, ...record.event });
+      const shared = own.filter((clue) => clues.includes(clue)).length;
+      if (shared >= (best?.shared ?? 0)) best = { record, verdict, shared };
+    }
+  }
+  return {
+    ...answer(null, asSentence(ruleOffWords())),
+    decision: best
+      ? decisionOf(asked, best.record, best.verdict)
+      : { ...ruleAlone(asked, ids[0]), override: { type: 'switch', name } },
+  };
+}
+
+function switchIn(root: BriefRoot): string | null {
+  if (root.kind === 'rule') return root.rule;
+  const command = root.kind === 'command' ? root.given.command : null;
+  return command?.type === 'mutate' && command.on ? command.rule : null;
+}
+
+/** Lists the fields that say which Region, entry, key, transaction or client an event or a violation is about. */
+const cluesIn = (fields: object): string[] =>
+  Object.entries(fields)
+    .filter(([name]) => ['region', 'index', 'key', 'startTs', 'readTs', 'client'].includes(name))
+    .map(([name, value]) => `${name}=${value}`);
+
+/**
+ * Whether a switch changed the verdict. A transaction's verdict names the switch even if it made no difference, so it
+ * is compared with the answer of the rule's own predicate.
+ */
+function wasChanged(verdict: Verdict): boolean {
+  const { broken } = verdict.facts;
+  if (typeof broken !== 'string') return broken === true;
+  const values = valuesOf(verdict);
+  if (values === null) return false;
+  const facts = Object.entries(values).map(([name, value]) => [
+    name,
+    value === 'max' ? TS_MAX : value,
+  ]);
+  return ruleById(verdict.rule)?.holds?.(Object.fromEntries(facts) as never) === !verdict.holds;
+}
