@@ -13,6 +13,9 @@ const SHORT_LOCALS = {
   codegen: { removeWhitespace: false },
 };
 
+/** The engine stays in one file, because Raft runs measurably slower when its rules are imported from another. */
+const ENGINE = { name: 'engine', test: /[/\\]src[/\\]tikv[/\\]/ };
+
 /**
  * Writes `NAME.mjs` for each entry into `folder`, which is emptied first.
  * @param {string[]} entries paths from the project's root
@@ -38,6 +41,7 @@ export async function bundleForNode(entries, folder, { isPackage = false } = {})
           entryFileNames: '[name].mjs',
           chunkFileNames: 'chunk-[hash].mjs',
           format: 'es',
+          codeSplitting: { groups: [ENGINE] },
           // The declarations carry the documentation, so the package need not ship it twice.
           comments: { jsdoc: false },
           ...(isPackage && { minify: SHORT_LOCALS }),

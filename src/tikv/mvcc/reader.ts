@@ -88,13 +88,12 @@ export class MvccReader {
   /** Yields the key's records that a read at `readTs` can see, newest first. */
   *visibleWrites(key: Bytes, readTs: Ts): Generator<WriteAt> {
     const encoded = encodeKey(key);
-    let skipped = 0;
     for (const [at, record] of this.snapshot.range('write', appendTs(encoded, TS_MAX))) {
       if (!isVersionOf(at, encoded)) return;
       const commitTs = tsOfKey(at, 'write');
-      if (versionVisible.holds({ commitTs, readTs }))
-        yield { commitTs, write: decodeWrite(record, at) };
-      else if (++skipped === SEEK_BOUND) return yield* this.writes(key, readTs);
+      // Most reads can see the newest version. An older read seeks to its timestamp, past all that it cannot see.
+      if (!versionVisible.holds({ commitTs, readTs })) return yield* this.writes(key, readTs);
+      yield { commitTs, write: decodeWrite(record, at) };
     }
   }
 
