@@ -38,9 +38,6 @@ export interface OverlappedWrite {
   readonly gcFence: Ts;
 }
 
-/** After stepping over this many versions of one key, a reader seeks past the rest, because that is cheaper. */
-export const SEEK_BOUND = 8;
-
 export class MvccReader {
   readonly snapshot: KvSnapshot;
   /** Pessimistic locks that exist only in memory, by user key. They take precedence over the lock column family. */

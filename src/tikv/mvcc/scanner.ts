@@ -8,7 +8,10 @@ import { afterVersions, decodeKey, truncateTs } from './key.ts';
 import { decodeLock } from './lock.ts';
 import { readKey } from './point-getter.ts';
 import type { ReadOptions, ReadResult } from './point-getter.ts';
-import { SEEK_BOUND, type MvccReader } from './reader.ts';
+import type { MvccReader } from './reader.ts';
+
+/** After stepping over this many versions of one key, a scan seeks past the rest, because that is cheaper. */
+const SEEK_BOUND = 8;
 
 /**
  * A range of encoded keys without timestamps. It includes `from` and excludes `to`, which is null if there is no end.
