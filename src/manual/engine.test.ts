@@ -16,9 +16,10 @@ const steps = read('engine.md')
   );
 
 const declares = (code: string, name: string) =>
-  new RegExp(`(?:function\\*?|const|interface) ${name}\\b|^  \\*?${name}[(<].*[({]\\r?$`, 'm').test(
-    code,
-  );
+  new RegExp(
+    `(?:function\\*?|class|const|interface) ${name}\\b|^  \\*?${name}[(<].*[({]\\r?$`,
+    'm',
+  ).test(code);
 
 test('each linked function is declared in the linked file', () => {
   const functions = steps.flat().filter(({ isRule }) => !isRule);

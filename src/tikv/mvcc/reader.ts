@@ -85,12 +85,12 @@ export class MvccReader {
   /** Yields the key's records that a read at `readTs` can see, newest first. */
   *visibleWrites(key: Bytes, readTs: Ts): Generator<WriteAt> {
     const encoded = encodeKey(key);
-    for (const [at, record] of this.snapshot.range('write', appendTs(encoded, TS_MAX))) {
+    // Versions are sorted newest first, so one seek skips all that the rule would reject.
+    for (const [at, record] of this.snapshot.range('write', appendTs(encoded, readTs))) {
       if (!isVersionOf(at, encoded)) return;
       const commitTs = tsOfKey(at, 'write');
-      // Most reads can see the newest version. An older read seeks to its timestamp, past all that it cannot see.
-      if (!versionVisible.holds({ commitTs, readTs })) return yield* this.writes(key, readTs);
-      yield { commitTs, write: decodeWrite(record, at) };
+      if (versionVisible.holds({ commitTs, readTs }))
+        yield { commitTs, write: decodeWrite(record, at) };
     }
   }
 
