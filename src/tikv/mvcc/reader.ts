@@ -84,14 +84,9 @@ export class MvccReader {
 
   /** Yields the key's records that a read at `readTs` can see, newest first. */
   *visibleWrites(key: Bytes, readTs: Ts): Generator<WriteAt> {
-    const encoded = encodeKey(key);
     // Versions are sorted newest first, so one seek skips all that the rule would reject.
-    for (const [at, record] of this.snapshot.range('write', appendTs(encoded, readTs))) {
-      if (!isVersionOf(at, encoded)) return;
-      const commitTs = tsOfKey(at, 'write');
-      if (versionVisible.holds({ commitTs, readTs }))
-        yield { commitTs, write: decodeWrite(record, at) };
-    }
+    for (const found of this.writes(key, readTs))
+      if (versionVisible.holds({ commitTs: found.commitTs, readTs })) yield found;
   }
 
   /** Returns the Put that is visible at `ts`, or null if the key has no value at that time. It ignores locks. */
