@@ -13,3 +13,10 @@ export const openingAddress = (): string | undefined => contents('loom-opens')[0
 
 /** The links of the lessons in a file for a class. */
 export const carriedLessons = (): string[] => contents('loom-lesson');
+
+/**
+ * Whether this page offers the teachers' pages and the editor, which show solutions. A copy that was made for a class
+ * does not, although their addresses still work in it.
+ */
+export const offersTeaching = (): boolean =>
+  openingAddress() === undefined && packagedAssignment() === undefined;
