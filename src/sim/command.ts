@@ -16,3 +16,7 @@ export type Command =
   | AskPd
   | ClientsCommand
   | SettingsCommand;
+
+/** Loom or an outside program gives the other commands. */
+export const isVisitorsCommand = ({ type }: Command): boolean =>
+  type !== 'upgrade' && type !== 'power-cut' && type !== 'crash' && type !== 'outside';

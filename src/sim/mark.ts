@@ -23,6 +23,10 @@ export interface Marked {
 export const isSetup = ({ mark }: Marked): boolean =>
   mark?.role === 'convert' || mark?.role === 'setup';
 
+/** Loom gave the command, as setup or as part of the opening, so no story tells of it. */
+export const isUnseen = (marked: Marked): boolean =>
+  isSetup(marked) || marked.mark?.isOpening === true;
+
 /** The run began on the first screen. */
 export const opensWithSamples = ([first]: readonly Marked[]): boolean =>
   first?.mark?.isOpening === true && first.mark.role === 'sample';

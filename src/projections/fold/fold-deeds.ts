@@ -1,6 +1,6 @@
 // Keeps the visitor's last commands, and follows a write among them to the disks.
 
-import { isSetup, type Mark } from '../../sim/mark.ts';
+import { isUnseen, type Mark } from '../../sim/mark.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
 import type { CpuEvent } from '../../tikv/cpu/event.ts';
 import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
@@ -15,10 +15,10 @@ import { CALLS_KEPT } from '../state/clients.ts';
 export function foldDeed(world: Own<World>, deed: Omit<Deed, 'action'>, mark?: Mark): void {
   const { actions, list } = world.deeds;
   const action = mark?.continues ? actions : actions + 1;
-  const isUnseen = mark?.isOpening || isSetup({ mark }) || deed.command.type === 'upgrade';
+  const isHidden = isUnseen({ mark }) || deed.command.type === 'upgrade';
   world.deeds = {
     actions: action,
-    list: isUnseen ? list : [...list, { ...deed, action }].slice(-DEEDS_KEPT),
+    list: isHidden ? list : [...list, { ...deed, action }].slice(-DEEDS_KEPT),
   };
 }
 

@@ -1,7 +1,7 @@
 // The story of a run: one row for each action, however many commands it took, and one for each outcome.
 
 import { paragraph, t } from '../../../language/translate.ts';
-import type { Command } from '../../../sim/command.ts';
+import { isVisitorsCommand, type Command } from '../../../sim/command.ts';
 import { askedIn } from '../../../sim/recording.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
 import { SECOND, type Micros } from '../../../tikv/ids.ts';
@@ -9,7 +9,6 @@ import type { ActivityItem } from '../../state/activity.ts';
 import { counted, shown } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
 import { firstFew, requestWords } from '../../topics/clients/request-words.ts';
-import { isVisitorsCommand } from '../../topics/commands/given.ts';
 import { brokenWords } from '../../topics/rules/broken-words.ts';
 import { asSentence } from '../../topics/wording/line.ts';
 import { actorSubject, OWN_VOICE, type Voice, type VoiceAt } from '../../topics/wording/voice.ts';

@@ -8,7 +8,7 @@ import type { GivenCommand, Standing } from '../../state/acts.ts';
 import { flightSentBy } from '../../state/flights.ts';
 import { LONE_PD, type WithPds } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
-import { isSetup, type Marked } from '../../../sim/mark.ts';
+import { isUnseen, type Marked } from '../../../sim/mark.ts';
 import { actorSubject, type Voice } from '../wording/voice.ts';
 
 /** For a reader that no longer has the world of that moment. */
@@ -22,7 +22,7 @@ export const givenAlone = (command: Command, { settings }: WithPds = LONE_PD): G
 
 /** Notes that Loom gave the command, if its mark says so. */
 export const withMark = (given: GivenCommand, { mark }: Marked): GivenCommand =>
-  isSetup({ mark }) || mark?.isOpening ? { ...given, isSetup: true } : given;
+  isUnseen({ mark }) ? { ...given, isSetup: true } : given;
 
 /** Who gave the command, at the start of a sentence. */
 // Untranslated: this is a name.
@@ -57,7 +57,3 @@ function flightNamedBy(world: World, command: Command): GivenCommand['flight'] {
     ? null
     : { from: flight.from, to: flight.to, message: flight.message };
 }
-
-/** Loom or an outside program gives the other commands. */
-export const isVisitorsCommand = ({ type }: Command): boolean =>
-  type !== 'upgrade' && type !== 'power-cut' && type !== 'crash' && type !== 'outside';

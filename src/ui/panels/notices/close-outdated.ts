@@ -1,7 +1,7 @@
 // Closes a passing notice once the visitor has moved on. It reads the journal, so it does not matter whether a button, the
 // palette or `window.lab` gave the next command.
 
-import { isVisitorsCommand } from '../../../projections/topics/commands/given.ts';
+import { isVisitorsCommand } from '../../../sim/command.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { closeNotice, passingNotice } from '../../platform/notices.ts';
 import type { Live } from '../../state/cluster/live.ts';
