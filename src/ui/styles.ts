@@ -73,6 +73,7 @@ import './screens/lesson/earlier-steps.css';
 import './views/versions/versions-panel.css';
 import './panels/panel.css';
 import './screens/present/present.css';
+import './screens/workshop/workshop.css';
 import './screens/designs/designs.css';
 import './screens/embed/embed.css';
 import './app/help/markdown.css';

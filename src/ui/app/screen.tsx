@@ -136,6 +136,7 @@ function pageOf(route: Route): ReactNode {
     case 'bench':
     case 'bank':
     case 'editor':
+    case 'slides':
     case 'scene':
     case 'hand-in':
     case 'run':

@@ -23,6 +23,8 @@ async function nameOf(route: Route): Promise<string | null> {
       return t('For operators');
     case 'teachers':
       return route.page === undefined ? t('For teachers') : teachersPageName(route.page);
+    case 'slides':
+      return t('Talk');
     case 'odds':
       return t('When was it decided?');
     case 'work':

@@ -23,6 +23,7 @@ export const ROUTE_PARAMETERS = new Set([
     ' ',
   ),
   ...'bench replica traffic bank odds watch tools present trace why what-if help'.split(' '),
+  ...'slides review slide'.split(' '),
 ]);
 
 /** Splits a query string into its `name=value` pairs, without decoding them. */
@@ -79,6 +80,7 @@ function namedScreen(query: URLSearchParams, hash: string): Route {
     return { screen: 'rule', name, answer: query.get('answer') ?? undefined, link };
   const experiment = query.get('experiment');
   if (experiment !== null) return { screen: 'experiment', source: experiment };
+  if (query.has('slides') || query.has('review')) return slidesScreen(query);
   if (query.has('teachers')) return teachersScreen(query);
   if (query.has('operators')) return { screen: 'operators' };
   if (query.has('course')) return { screen: 'course', fold: query.get('course') || undefined };
@@ -87,6 +89,14 @@ function namedScreen(query: URLSearchParams, hash: string): Route {
   if (query.has('traffic')) return { ...benchOf(query), traffic: true };
   return query.has('bench') ? benchOf(query) : { screen: 'first' };
 }
+
+const slidesScreen = (query: URLSearchParams): Route => ({
+  screen: 'slides',
+  assignment: query.get('review') ?? query.get('slides') ?? '',
+  onlyReview: query.has('review') || undefined,
+  slide: query.get('slide') ?? undefined,
+  place: placeOf(query),
+});
 
 function teachersScreen(query: URLSearchParams): Route {
   if (query.get('teachers') === 'write') return { screen: 'editor' };
@@ -171,6 +181,10 @@ function written(route: Route): Written {
       return { parameters: { [route.screen]: true } };
     case 'teachers':
       return { parameters: { teachers: route.page ?? true, plan: route.plan } };
+    case 'slides': {
+      const { assignment, onlyReview, slide, place } = route;
+      return { parameters: { [onlyReview ? 'review' : 'slides']: assignment, slide, ...place } };
+    }
     case 'editor':
       return { parameters: { teachers: 'write' } };
     case 'run':

@@ -51,6 +51,16 @@ type Screen =
       readonly page?: TeachersPage | undefined;
       readonly plan?: string | undefined;
     }
+  /** The slides of a plan's meeting, which has its assignment's id. Without `present`, the screen shows their outline. */
+  | {
+      readonly screen: 'slides';
+      readonly assignment: string;
+      /** If set, only the review is presented, and the assignment need not belong to a plan. */
+      readonly onlyReview?: true | undefined;
+      /** The id of the current slide. If that slide is a lesson, `place` is the step or question within it. */
+      readonly slide?: string | undefined;
+      readonly place?: Place | undefined;
+    }
   | { readonly screen: 'editor' }
   /** A lesson or a challenge. `source` is the scene's name, the path of its file, or its `#s=` link. */
   | { readonly screen: 'scene'; readonly source: string; readonly place?: Place | undefined }
@@ -138,6 +148,7 @@ const KINDS: Readonly<Record<Route['screen'], RouteKind>> = {
   course: 'page',
   operators: 'page',
   teachers: 'page',
+  slides: 'page',
   rule: 'page',
   experiment: 'page',
   assignment: 'page',

@@ -52,6 +52,8 @@ export function placeFor({ route, view, scene, isWhyOpen, isPlayground }: Shown)
       return SCENES.drill;
     case 'teachers':
       return route.page === undefined ? 'teaching.md' : TEACHERS[route.page];
+    case 'slides':
+      return 'teaching.md#presenting';
     case 'editor':
       return 'writing-lessons.md';
     case 'scene':
