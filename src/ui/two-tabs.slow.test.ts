@@ -15,7 +15,7 @@ const loadPage = async () => ({
   ...(await import('./state/library/own-exercises.ts')),
   ...(await import('./state/library/rule-work.ts')),
   ...(await import('./state/library/progress.ts')),
-  ...(await import('./screens/authoring/editor-store.ts')),
+  ...(await import('./state/library/editor-store.ts')),
   ...(await import('./app/palette/recall.ts')),
   ...(await import('./platform/memory.ts')),
   ...(await import('./platform/notices.ts')),

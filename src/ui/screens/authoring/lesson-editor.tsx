@@ -18,7 +18,7 @@ import { useScene } from '../../state/lesson/scene-store.ts';
 import { useLive } from '../../state/cluster/live.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
 import { CopyLesson } from './copy-lesson.tsx';
-import { chooseDraft, useEditor, writeLesson } from './editor-store.ts';
+import { chooseDraft, useEditor, writeLesson } from '../../state/library/editor-store.ts';
 import { newYamlEditor, showWrong, type Wrong } from '../../components/yaml-editor.ts';
 import { sceneCompletions } from '../../../scenes/scene-completions.ts';
 import { translationProblems } from '../../../scenes/scene-translations.ts';

@@ -12,7 +12,7 @@ import { clusterName } from '../../state/selection/cluster-name.ts';
 import { useSession, useSessionState } from '../../state/cluster/live.ts';
 import { ActionRow, Rows } from '../course/rows.tsx';
 import { CopyLesson } from '../authoring/copy-lesson.tsx';
-import { openEditor } from '../authoring/editor-store.ts';
+import { openEditor } from '../../state/library/editor-store.ts';
 import type { Say } from './stored-rows.tsx';
 import { openLesson } from '../../actions/files/open-file.ts';
 

@@ -20,7 +20,7 @@ import { sceneAddress } from '../../actions/lesson/scene-address.ts';
 import { checkPersistence, usePersistence } from '../../platform/persistence.ts';
 import { showLessonLink } from '../../actions/lesson/share.ts';
 import { Rows } from '../course/rows.tsx';
-import { openEditor } from '../authoring/editor-store.ts';
+import { openEditor } from '../../state/library/editor-store.ts';
 import { DraftRows, OwnTitle, SaveAndRemove, UnreadableRows, type Say } from './stored-rows.tsx';
 import { canStore, noRoomWords } from '../../platform/memory.ts';
 

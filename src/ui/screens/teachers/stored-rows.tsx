@@ -12,7 +12,7 @@ import type { Collection } from '../../platform/stored-collection.ts';
 import { offerFile } from '../../actions/say-done.ts';
 import { removeUnreadableProgress, useUnreadableProgress } from '../../state/library/progress.ts';
 import type { Item, Unreadable } from '../../platform/memory.ts';
-import { drafts, removeDraft } from '../authoring/editor-store.ts';
+import { drafts, removeDraft } from '../../state/library/editor-store.ts';
 
 export type Say = (words: string, undo?: () => void) => void;
 
