@@ -14,7 +14,7 @@ import { problemWords } from '../lab/syntax/field-path.ts';
 import type { Scene, SceneSource } from '../scenes/scene-format.ts';
 import { readScene, writeScene } from '../scenes/scene-reader.ts';
 import { failureWords, type StepAnswer } from '../scenes/scene-run.ts';
-import { readSceneText, type SceneTextRead } from '../scenes/scene-text.ts';
+import { readSceneText, writeSceneText, type SceneTextRead } from '../scenes/scene-text.ts';
 import type { Finding } from '../scenes/scene-warnings.ts';
 import type { Mistake } from '../scenes/yaml-text.ts';
 import { sceneTitle, stepWords } from '../scenes/scene-words.ts';
@@ -28,12 +28,15 @@ import { exerciseFile } from './rule.ts';
 /** From the root of the sources, where the program is started. */
 const GOLDEN_FILE = 'src/lessons/scenes/golden.json';
 
-/** Plays one scene, step by step. `--json` prints its canonical text instead, `--save FILE` writes its recording. */
+/** Plays one scene, step by step. `--json` and `--yaml` print it instead, and `--save FILE` writes its recording. */
 export async function runScene(args: readonly string[]): Promise<void> {
-  const usage = 'Write: scene NAME|FILE [--json] [--save FILE]';
+  const usage = 'Write: scene NAME|FILE [--json|--yaml] [--save FILE]';
   const which = `The scene is missing. Name a file, or one of: ${ids()}.`;
-  const { name, json, save } = readOptions(args, OPTIONS, { usage, which });
+  const { name, json, yaml, save } = readOptions(args, OPTIONS, { usage, which });
+  if (yaml === true && (json === true || save !== undefined))
+    throw new ExitError(2, '--yaml only prints the lesson. Use it without --json and --save.');
   const scene = sceneNamed(name);
+  if (yaml === true) return say(writeSceneText(scene).slice(0, -1));
   if (json === true) return say(writeScene(scene));
   say(`${sceneTitle(scene)} (${scene.id}, seed ${scene.seed}, ${scene.cluster.stores} stores)\n`);
   const operations = new OperationLog();
@@ -49,7 +52,11 @@ export async function runScene(args: readonly string[]): Promise<void> {
   say(`hash ${hash}`);
 }
 
-const OPTIONS = { json: { type: 'boolean' }, save: { type: 'string' } } as const;
+const OPTIONS = {
+  json: { type: 'boolean' },
+  yaml: { type: 'boolean' },
+  save: { type: 'string' },
+} as const;
 
 /** What an author wants to know before a class plays it. */
 export async function checkFiles(names: readonly string[]): Promise<void> {

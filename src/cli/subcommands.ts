@@ -72,9 +72,10 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
   {
     name: 'scene',
     summary: 'Plays a built-in scene or a YAML file, step by step.',
-    usage: `loom scene NAME|FILE [--json] [--save FILE]
+    usage: `loom scene NAME|FILE [--json|--yaml] [--save FILE]
 
   --json       prints the scene as canonical JSON instead
+  --yaml       prints it as a lesson file to edit instead
   --save FILE  writes a recording of this run to FILE`,
     main: runScene,
   },

@@ -4,7 +4,7 @@ import { stringify } from 'yaml';
 import { SCENE_BYTES_MAX, sizeProblem } from '../lab/recording/limits.ts';
 import { t } from '../language/translate.ts';
 import { refuse } from '../lab/recording/recording-format.ts';
-import { withoutDefaults } from '../scenes/scene-text.ts';
+import { withoutDefaults } from '../scenes/scene-layout.ts';
 import { readYaml } from '../scenes/yaml-text.ts';
 import {
   assignmentData,

@@ -1,12 +1,13 @@
 // Reads a scene from YAML, which includes JSON. Errors have a line and a column.
 
-import { isAlias, isNode, LineCounter, parseDocument, stringify, visit, type Document } from 'yaml';
+import { isAlias, isNode, LineCounter, parseDocument, visit, type Document } from 'yaml';
 import { refuse } from '../lab/recording/recording-format.ts';
 import type { Scene } from './scene-format.ts';
 import { plainLines } from '../lab/files/decode.ts';
 import { problemWords, type FieldProblem } from '../lab/syntax/field-path.ts';
 import { t } from '../language/translate.ts';
 import { cutsIn } from './cut-text.ts';
+import { writeFields } from './scene-layout.ts';
 import { readScene } from './scene-reader.ts';
 import {
   offsetOf,
@@ -94,25 +95,8 @@ export function onLines(problems: readonly FieldProblem[], text: string): Mistak
   }));
 }
 
-/** The scene as its author would write it: without what may be left out. A text stays on one line, which the editor wraps. */
-export const writeSceneText = (scene: Scene): string =>
-  stringify(withoutDefaults(scene), { lineWidth: 0 });
-
-export function withoutDefaults(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(withoutDefaults);
-  if (typeof value !== 'object' || value === null) return value;
-  const fields = Object.entries(value).map(([name, field]): [string, unknown] => [
-    name,
-    withoutDefaults(field),
-  ]);
-  return Object.fromEntries(fields.filter(([name, field]) => !isDefault(name, field)));
-}
-
-/** An empty `show` is not a default: it hides the parts that the lesson shows. */
-const isDefault = (name: string, field: unknown): boolean =>
-  field === null ||
-  (name === 'within' && field === '30s') ||
-  (name !== 'show' && typeof field === 'object' && Object.keys(field).length === 0);
+/** Writes a scene as its author would. `readSceneText` reads the same scene back. */
+export const writeSceneText = (scene: Scene): string => writeFields('', scene);
 
 export function aliasIn(document: Document.Parsed): number | null {
   let found: number | null = null;

@@ -22,7 +22,7 @@ export interface RunAction {
 /** The opening, reloads, upgrades and the calls of outside programs belong to no action. */
 export function actionsOf(commands: readonly TimedCommand[]): RunAction[] {
   const actions: RunAction[] = [];
-  for (let from = 0; from < commands.length; ) {
+  for (let from = 0; from < commands.length;) {
     const { to } = actionAround(commands, from);
     const group = commands.slice(from, to);
     const own = group.filter((each) => !isUnseen(each) && isVisitorsCommand(each.command));
