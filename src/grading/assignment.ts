@@ -36,12 +36,16 @@ import type { AnswerKey } from './lesson-revision.ts';
 export const ASSIGNMENT_FORMAT = 'loom-assignment/1';
 export const TASKS_MAX = 30;
 export const POINTS_MAX = 1000;
+const REVISION_MAX = 1000;
+const BLOCK_MAX = 100;
 
 /** `taskTitle` gives a task's title. */
 interface Weighted {
   readonly id: string;
   /** This is the task's weight in the score. Read it with `pointsOf`. */
   readonly points?: number;
+  /** Tasks with the same number form a block. Read it with `blocksOf`. */
+  readonly block?: number;
 }
 
 interface WithScene extends Weighted {
@@ -85,11 +89,15 @@ export type Task = ChallengeTask | LessonTask | RuleTask | ExperimentTask;
 
 export interface Assignment {
   readonly id: string;
+  /** Hand-ins name the revision, so that other tasks or points never grade them. Read it with `revisionNumber`. */
+  readonly revision?: number;
   readonly title: Text;
   /** What the teacher says above the tasks. */
   readonly about: Text | null;
   /** The score, in percent, from which a learning platform hears "passed". */
   readonly pass: number | null;
+  /** With `made`, a prediction earns its credit even if it is wrong. By default, only right answers count. */
+  readonly predictions?: 'made';
   readonly tasks: readonly Task[];
 }
 
@@ -118,6 +126,9 @@ export type AssignmentRead = Read<{ readonly assignment: Assignment }> & {
 
 /** A lesson and a rule exercise may have the same id. */
 export const keyOf = ({ kind, id }: Pick<Task, 'kind' | 'id'>): string => `${kind}:${id}`;
+
+/** An assignment or a hand-in that names no revision belongs to the first. */
+export const revisionNumber = ({ revision = 1 }: Pick<Assignment, 'revision'>): number => revision;
 
 export const pointsOf = ({ points = 1 }: Task): number => points;
 
@@ -202,6 +213,16 @@ function either<const Word extends string>(...words: [Word, Word]) {
   return v.pipe(v.string(message), v.toLowerCase(), v.picklist(words, message));
 }
 
+function wholeNumberUpTo(most: number) {
+  const message = () => t('must be a whole number from 1 to {most}, such as 2', { most });
+  return v.pipe(
+    v.number(message),
+    v.integer(message),
+    v.minValue(1, message),
+    v.maxValue(most, message),
+  );
+}
+
 const notAPercentage = () => t('must be a whole number from 1 to 100, such as 70');
 const notPoints = (): string =>
   t('must be a number above 0 and at most {most}, such as 3', { most: POINTS_MAX });
@@ -219,6 +240,7 @@ const TaskSchema = v.strictObject(
     seed: v.optional(either('name', 'fixed')),
     answers: v.optional(either('shown', 'hidden')),
     points: v.optional(v.pipe(v.number(notPoints), v.check(isPoints, notPoints))),
+    block: v.optional(wholeNumberUpTo(BLOCK_MAX)),
   },
   () => t('must name its kind, as in challenge: stop-writes'),
 );
@@ -226,6 +248,7 @@ const TaskSchema = v.strictObject(
 const Schema = v.strictObject({
   format: v.literal(ASSIGNMENT_FORMAT),
   id: v.pipe(v.string(notAnId), v.regex(/^[a-z][a-z0-9-]{0,39}$/, notAnId)),
+  revision: v.optional(wholeNumberUpTo(REVISION_MAX), 1),
   title: inLanguages(text(80)),
   about: v.nullish(inLanguages(text(600)), null),
   pass: v.nullish(
@@ -237,6 +260,7 @@ const Schema = v.strictObject({
     ),
     null,
   ),
+  predictions: v.optional(either('made', 'right')),
   tasks: v.pipe(
     v.array(TaskSchema, () => t('must be a list, with lines such as - challenge: stop-writes')),
     v.minLength(1, () => t('is empty. Add a line such as - challenge: stop-writes')),
@@ -267,7 +291,7 @@ export function readAssignment(
     );
   const checked = readShape(Schema, data);
   if (!checked.ok) return refuseAt(checked.problem.path, checked.problem.message);
-  const { id, title, about, pass } = checked.value;
+  const { id, revision, title, about, pass, predictions } = checked.value;
   const tasks: Task[] = [];
   for (const [i, given] of checked.value.tasks.entries()) {
     const read = readTask(given, library, open);
@@ -277,9 +301,22 @@ export function readAssignment(
         ['tasks', i],
         t('{task} is in this assignment twice. Remove one.', { task: read.task.id }),
       );
+    const before = tasks.findLast(({ block }) => block !== undefined)?.block ?? 1;
+    if (given.block !== undefined && given.block < before)
+      return refuseAt(
+        ['tasks', i],
+        t('Block {block} cannot follow block {before}. Move this task up, or change its block.', {
+          block: given.block,
+          before,
+        }),
+      );
     tasks.push(read.task);
   }
-  return { ok: true, assignment: { id, title, about, pass, tasks } };
+  const options = {
+    ...(revision > 1 && { revision }),
+    ...(predictions === 'made' && { predictions }),
+  };
+  return { ok: true, assignment: { id, title, about, pass, ...options, tasks } };
 }
 
 const READERS = {
@@ -290,7 +327,7 @@ const READERS = {
 };
 
 function readTask(
-  { seed, answers, points, ...kinds }: v.InferOutput<typeof TaskSchema>,
+  { seed, answers, points, block, ...kinds }: v.InferOutput<typeof TaskSchema>,
   library: Library,
   open: OpenFile,
 ): Read<{ readonly task: Task }> {
@@ -303,7 +340,7 @@ function readTask(
     );
   const read = READERS[kind as Task['kind']](what, library, open);
   if (!read.ok) return read;
-  const task = points === undefined ? read.task : { ...read.task, points };
+  const task = { ...read.task, ...(points && { points }), ...(block && { block }) };
   if (seed !== undefined && task.kind !== 'challenge')
     return refuse(t('Only a challenge with goals has a seed to choose. Remove `seed`.'));
   if (answers !== undefined && !('answers' in task && task.isOwn))
@@ -410,15 +447,26 @@ function idOfTitle(title: string, library: Library): string | null {
 }
 
 /** What `readAssignment` reads. Own scenes, exercises and experiments are inside it, so it needs no other file. */
-export function assignmentData({ id, title, about, pass, tasks }: Assignment): {
+export function assignmentData({
+  id,
+  revision,
+  title,
+  about,
+  pass,
+  predictions,
+  tasks,
+}: Assignment): {
   readonly tasks: readonly object[];
 } {
-  const head = { format: ASSIGNMENT_FORMAT, id, title, about, pass };
-  return { ...head, tasks: tasks.map(taskData) };
+  const head = { format: ASSIGNMENT_FORMAT, id, ...(revision && { revision }), title, about, pass };
+  return { ...head, ...(predictions && { predictions }), tasks: tasks.map(taskData) };
 }
 
-const taskData = (task: Task): object =>
-  pointsOf(task) === 1 ? contentData(task) : { ...contentData(task), points: task.points };
+const taskData = (task: Task): object => ({
+  ...contentData(task),
+  ...(pointsOf(task) !== 1 && { points: task.points }),
+  ...(task.block && { block: task.block }),
+});
 
 function contentData(task: Task): object {
   if (task.kind === 'rule') return { rule: task.own?.file ?? task.own?.forStudents ?? task.id };

@@ -12,6 +12,7 @@ export interface ExperimentTask {
   readonly kind: 'experiment';
   readonly id: string;
   readonly points?: number;
+  readonly block?: number;
   readonly experiment: AskingExperiment;
   /** A teacher's own experiment travels with the assignment, and only such a one can hide its answer. */
   readonly isOwn: boolean;

@@ -13,8 +13,8 @@ export interface Sheet {
   readonly standings: Readonly<Record<string, Standing>>;
 }
 
-export const emptySheet = ({ id }: Assignment, by: string): Sheet => ({
-  work: { assignment: id, by, tasks: {} },
+export const emptySheet = ({ id, revision }: Assignment, by: string): Sheet => ({
+  work: { assignment: id, ...(revision && { revision }), by, tasks: {} },
   standings: {},
 });
 

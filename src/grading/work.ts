@@ -62,6 +62,8 @@ export type TaskWork = RunWork | RuleWork | LessonWork | ExperimentWork | Damage
 export interface Work {
   /** The assignment's id; null: the hand-in of a single challenge. */
   readonly assignment: string | null;
+  /** This is the revision of the assignment. Work on the first revision names none. */
+  readonly revision?: number;
   readonly by: string;
   /** By `keyOf` each task. */
   readonly tasks: Readonly<Record<string, TaskWork>>;
@@ -112,6 +114,7 @@ const TaskSchema = v.variant('kind', [
 const Schema = v.object({
   format: v.literal(WORK_FORMAT),
   assignment: short,
+  revision: v.optional(v.pipe(count, v.minValue(1)), 1),
   by: v.string(),
   tasks: v.record(short, v.unknown()),
 });
@@ -135,9 +138,10 @@ export function readWork(data: unknown): Reading<{ readonly work: Work }> {
         : t('This hand-in is damaged. Ask for it again.'),
     );
   }
-  const { assignment, by, tasks } = checked.output;
+  const { assignment, revision, by, tasks } = checked.output;
   const read = Object.entries(tasks).map(([key, task]) => [key, readTask(task)] as const);
-  return { ok: true, work: { assignment, by: tidyName(by), tasks: Object.fromEntries(read) } };
+  const work = { assignment, by: tidyName(by), tasks: Object.fromEntries(read) };
+  return { ok: true, work: revision > 1 ? { ...work, revision } : work };
 }
 
 function readTask(data: unknown): TaskWork {

@@ -6,7 +6,10 @@ import { CHAPTERS, type Chapter } from './road.ts';
 /** Time that belongs to no task. */
 interface Talk {
   readonly minutes: number;
+  /** The run sheet gives the teacher this advice. */
   readonly words?: () => string;
+  /** The class discusses this question. */
+  readonly question?: () => string;
 }
 
 export interface Block {
@@ -31,11 +34,13 @@ export interface Plan {
   readonly meetings: readonly Meeting[];
 }
 
-const talk = (minutes: number, words: () => string): Talk => ({ minutes, words });
+const discuss = (minutes: number, question: () => string): Talk => ({ minutes, question });
+
+const advice = (minutes: number, words: () => string): Talk => ({ minutes, words });
 
 const WELCOME: Block = {
   kind: 'welcome',
-  talk: talk(5, () =>
+  talk: advice(5, () =>
     t(
       'Everybody opens the class file and enters a name. Show Loom’s first screen, press “Kill the leader”, and ask why nothing is lost.',
     ),
@@ -46,7 +51,7 @@ const BREAK: Block = { kind: 'break', talk: { minutes: 5 } };
 
 const REVIEW: Block = {
   kind: 'review',
-  talk: talk(10, () =>
+  talk: advice(10, () =>
     t(
       'Everybody presses “Save a file to hand in” and sends you that file. Drop the files on the Gradebook, and replay one solution and one failed attempt.',
     ),
@@ -54,12 +59,12 @@ const REVIEW: Block = {
 };
 
 const QUESTIONS: Readonly<Record<Chapter['id'], () => string>> = {
-  leaders: () => t('Discuss: what would go wrong if all stores had the same election timeout?'),
-  log: () => t('Discuss: why does a write wait for a majority, and not for every store?'),
-  majorities: () => t('Discuss: what does a client on the smaller side of a partition see?'),
-  regions: () => t('Discuss: why does a split copy no data?'),
-  growth: () => t('Discuss: when does adding a store not help?'),
-  transactions: () => t('Discuss: at which moment is a transaction committed?'),
+  leaders: () => t('What would go wrong if all stores had the same election timeout?'),
+  log: () => t('Why does a write wait for a majority, and not for every store?'),
+  majorities: () => t('What does a client on the smaller side of a partition see?'),
+  regions: () => t('Why does a split copy no data?'),
+  growth: () => t('When does adding a store not help?'),
+  transactions: () => t('At which moment is a transaction committed?'),
 };
 
 const RAFT: Meeting = {
@@ -67,23 +72,23 @@ const RAFT: Meeting = {
   title: () => t('Raft in 90 minutes'),
   blocks: [
     WELCOME,
-    { kind: 'present', tasks: ['elect', 'lose-the-leader'], talk: talk(3, QUESTIONS.leaders) },
+    { kind: 'present', tasks: ['elect', 'lose-the-leader'], talk: discuss(3, QUESTIONS.leaders) },
     {
       kind: 'practice',
       tasks: ['write-done', 'power-cut', 'who-can-win'],
-      talk: talk(4, QUESTIONS.log),
+      talk: discuss(4, QUESTIONS.log),
     },
-    { kind: 'present', tasks: ['partition'], talk: talk(4, QUESTIONS.majorities) },
+    { kind: 'present', tasks: ['partition'], talk: discuss(4, QUESTIONS.majorities) },
     {
       kind: 'practice',
       tasks: ['two-leaders'],
-      talk: talk(2, () => t('Discuss: why do two leaders do no harm?')),
+      talk: discuss(2, () => t('Why do two leaders do no harm?')),
     },
     BREAK,
     {
       kind: 'practice',
       tasks: ['case-lost-write', 'lose-a-write', 'rule:vote'],
-      talk: talk(4, () => t('Discuss: which rules protect a confirmed write?')),
+      talk: discuss(4, () => t('Which rules protect a confirmed write?')),
     },
     REVIEW,
   ],
@@ -94,23 +99,23 @@ const TIKV: Meeting = {
   title: () => t('TiKV in 90 minutes'),
   blocks: [
     WELCOME,
-    { kind: 'present', tasks: ['lose-the-leader', 'write-done'], talk: talk(5, QUESTIONS.log) },
+    { kind: 'present', tasks: ['lose-the-leader', 'write-done'], talk: discuss(5, QUESTIONS.log) },
     {
       kind: 'practice',
       tasks: ['one-map', 'first-split', 'client-map'],
-      talk: talk(4, QUESTIONS.regions),
+      talk: discuss(4, QUESTIONS.regions),
     },
-    { kind: 'present', tasks: ['store-joins', 'hot-region'], talk: talk(4, QUESTIONS.growth) },
+    { kind: 'present', tasks: ['store-joins', 'hot-region'], talk: discuss(4, QUESTIONS.growth) },
     BREAK,
     {
       kind: 'practice',
       tasks: ['txn-two-keys', 'versions-seek', 'txn-same-key', 'txn-client-dies'],
-      talk: talk(5, QUESTIONS.transactions),
+      talk: discuss(5, QUESTIONS.transactions),
     },
     {
       kind: 'practice',
       tasks: ['replace-store'],
-      talk: talk(5, () => t('Discuss: why does PD wait before it replaces a silent store?')),
+      talk: discuss(5, () => t('Why does PD wait before it replaces a silent store?')),
     },
     REVIEW,
   ],
@@ -141,7 +146,7 @@ const weekOf = ({ id, title, stops }: Chapter, index: number): Meeting => ({
   id: `six-weeks-${index + 1}`,
   title: () => t('Week {number}: {title}', { number: index + 1, title: title() }),
   blocks: [
-    { kind: 'present', tasks: stops, talk: talk(10, QUESTIONS[id]) },
+    { kind: 'present', tasks: stops, talk: discuss(10, QUESTIONS[id]) },
     { kind: 'homework', tasks: HOMEWORK[id] },
   ],
 });

@@ -2,6 +2,7 @@
 
 import { must } from '../base/assert.ts';
 import { keyOf, type Assignment, type Task } from '../grading/assignment.ts';
+import { blocksOf, type TaskBlock } from '../grading/blocks.ts';
 import { t } from '../language/translate.ts';
 import type { Block, Meeting } from './plans.ts';
 import { familyOf, ITEMS } from './road.ts';
@@ -9,6 +10,8 @@ import { taskAt, totalMinutes } from './tasks.ts';
 
 interface Part extends Omit<Block, 'tasks'> {
   readonly tasks: readonly Task[];
+  /** Only practice and homework have a block, which numbers their tasks as the students' list does. */
+  readonly block?: TaskBlock;
 }
 
 /** Its minutes count from the start of the meeting, of which homework takes none. */
@@ -52,10 +55,14 @@ function adapted(parts: readonly Part[], { tasks }: Assignment): Part[] {
   const assigned = parts.filter(isAssigned);
   const partFor = (task: Task): Part | undefined =>
     assigned.find((part) => part.tasks.map(keyOf).includes(keyOf(task))) ?? assigned.at(-1);
+  const numbered = blocksOf({ tasks }).flatMap((block) => block.tasks);
+  let number = 0;
   return parts.flatMap((part) => {
     if (!isAssigned(part)) return part;
-    const kept = tasks.filter((task) => partFor(task) === part);
-    return kept.length === 0 ? [] : { ...part, tasks: kept };
+    const kept = numbered.filter(({ task }) => partFor(task) === part);
+    if (kept.length === 0) return [];
+    const block = { id: assigned.indexOf(part) + 1, number: ++number, tasks: kept };
+    return { ...part, tasks: kept.map(({ task }) => task), block };
   });
 }
 

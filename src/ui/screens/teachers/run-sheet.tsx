@@ -95,7 +95,11 @@ const SlotRow = ({ slot: { kind, from, to, tasks, talk } }: { slot: Slot }): Rea
       ))}
       {talk && (
         <p>
-          <i>{talk.words?.()}</i>
+          <i>
+            {talk.question
+              ? t('Discuss: {question}', { question: talk.question() })
+              : talk.words?.()}
+          </i>
           <small>{t('{minutes} min', { minutes: talk.minutes })}</small>
         </p>
       )}
