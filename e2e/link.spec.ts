@@ -187,7 +187,7 @@ test('Share copies the link; where the clipboard is closed it stands in a dialog
     });
   });
   await openStopped(page, '?seed=7&host=one');
-  await fromShareMenu(page, 'Share this moment');
+  await fromShareMenu(page, 'Copy link');
   await expect(noticeBar(page)).toContainText(/Copied a link to [\d.]+\ss/);
   const copied = await page.evaluate(() => (globalThis as unknown as { copied: string[] }).copied);
   expect(readLink(copied[0] ?? '')).toMatchObject({ ok: true });

@@ -26,11 +26,7 @@ test('no view needs anything but the page’s own files, and nothing else can be
   await expect(answers(page)).toContainText('kill');
   await page.keyboard.press('Escape');
   const saved = page.waitForEvent('download');
-  await fromShareMenu(page, 'Export');
-  await page
-    .getByRole('dialog')
-    .getByRole('button', { name: /recording/i })
-    .click();
+  await fromShareMenu(page, 'Save the recording');
   expect(await (await saved).failure()).toBeNull();
   await page.goto('/?scene=elect');
   await expect(page.locator('.lesson[data-phase="standing"]')).toBeVisible();

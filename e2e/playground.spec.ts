@@ -113,8 +113,7 @@ test('a program runs while tabs kill its leader, hide, look back, and save the r
     const hash = playground.lab.hash();
     await expect.poll(() => hashOf(page)).toBe(hash);
     const saving = page.waitForEvent('download');
-    await fromShareMenu(page, 'Export');
-    await page.getByRole('button', { name: /^Save the recording/ }).click();
+    await fromShareMenu(page, 'Save the recording');
     const file = readFileSync(await (await saving).path(), 'utf8');
     expect(await page.evaluate(() => indexedDB.databases())).toEqual([]);
 
@@ -159,7 +158,7 @@ test('a short run opens from its link, and a long one from its file, with no pla
     await expect.poll(() => hashOf(page)).toBe(hash);
     return { hash, calls: await callsOn(page) };
   };
-  const share = () => fromShareMenu(page, 'Share this moment');
+  const share = () => fromShareMenu(page, 'Copy link');
   let link = '';
   let short = { hash: '', calls: [''] };
   let long = { hash: '', calls: [''] };

@@ -75,9 +75,8 @@ for (let seed = first; seed <= last; seed++) {
     await page.locator('.bench').waitFor();
     for (let move = 0; move < 20; move++) await act(page, rng);
     await page.evaluate(() => window.lab.stop());
-    await fromShareMenu(page, 'Export');
     const saving = page.waitForEvent('download');
-    await click(page, 'Playwright demo');
+    await fromShareMenu(page, 'Save as a Playwright demo');
     const file = info.outputPath((await saving).suggestedFilename());
     await (await saving).saveAs(file);
     await expect(noticeBar(page)).toContainText('npx playwright test');

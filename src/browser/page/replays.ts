@@ -3,9 +3,11 @@
 
 import type { Exercise } from '../../exercises/exercise.ts';
 import type { RefereeProgress } from '../../exercises/verdict.ts';
+import type { RecordingFile } from '../../lab/recording/recording-format.ts';
 import type { handoutOf } from '../../scenes/handout.ts';
 import type { Scene } from '../../scenes/scene-format.ts';
 import type { sceneFromRun } from '../../scenes/scene-from-run.ts';
+import type { Recording } from '../../sim/recording.ts';
 import type { SearchProgress } from '../../storm/shrink/find-reproduction.ts';
 import type { ReproductionAnswer } from '../../storm/shrink/tell-reproduction.ts';
 import { startConductor } from '../worker/conductor-thread.ts';
@@ -13,16 +15,15 @@ import type { ReplayCalls, Tested } from '../protocol/replay-calls.ts';
 import { connect } from '../protocol/rpc.ts';
 
 /** As in scenes/scene-from-run.ts. */
-export async function sceneOfRun(
-  ...args: Parameters<typeof sceneFromRun>
-): ReturnType<typeof sceneFromRun> {
-  const { call, end } = await startReplays();
-  try {
-    return await call.sceneFromRun(...args);
-  } finally {
-    end();
-  }
-}
+export const sceneOfRun = (
+  recording: Recording,
+  names: Parameters<typeof sceneFromRun>[1],
+  signal: AbortSignal,
+) => inThread((call) => call.sceneFromRun(recording, names), signal);
+
+/** As in scenes/demo-from-run.ts. */
+export const demoOfRun = (file: RecordingFile, build: string, signal: AbortSignal) =>
+  inThread((call) => call.demoFromRun(file, build), signal);
 
 /** As in scenes/handout.ts, of one lesson after the other. An aborted signal ends it early. */
 export async function handOut(
@@ -52,29 +53,44 @@ const PROGRESS_MS = 250;
 
 type Call = Awaited<ReturnType<typeof startReplays>>['call'];
 
-/** Long work in a thread of its own, which is asked for its progress. An aborted signal ends it, and the answer is null. */
+/** Runs long work in a thread of its own. An aborted signal ends the work, and the answer is then null. */
+async function inThread<Answer>(
+  work: (call: Call) => Promise<Answer>,
+  signal: AbortSignal,
+): Promise<Answer | null> {
+  if (signal.aborted) return null;
+  const aborted = new Promise<null>((done) => signal.addEventListener('abort', () => done(null)));
+  const { call, end } = await startReplays();
+  try {
+    return await Promise.race([work(call), aborted]);
+  } finally {
+    // Without workers the work runs in the page's own thread, which `end` cannot stop.
+    call.stopReproduction().catch(() => undefined);
+    end();
+  }
+}
+
+/** Runs work as `inThread` does, and keeps asking the thread for its progress. */
 async function watched<Answer, Progress>(
   work: (call: Call) => Promise<Answer>,
   progressOf: (call: Call) => Promise<Progress | null>,
   onProgress: (progress: Progress) => void,
   signal: AbortSignal,
 ): Promise<Answer | null> {
-  const aborted = new Promise<null>((done) => signal.addEventListener('abort', () => done(null)));
-  const { call, end } = await startReplays();
   let isOver = false;
-  const poll = async (): Promise<void> => {
+  let timer: ReturnType<typeof setInterval> | undefined;
+  const poll = async (call: Call): Promise<void> => {
     const progress = await progressOf(call).catch(() => null);
     if (progress !== null && !signal.aborted && !isOver) onProgress(progress);
   };
-  const timer = setInterval(() => void poll(), PROGRESS_MS);
   try {
-    return await Promise.race([work(call), aborted]);
+    return await inThread((call) => {
+      timer = setInterval(() => void poll(call), PROGRESS_MS);
+      return work(call);
+    }, signal);
   } finally {
     isOver = true;
     clearInterval(timer);
-    // Without workers the work runs in the page's own thread, which `end` cannot stop.
-    call.stopReproduction().catch(() => undefined);
-    end();
   }
 }
 

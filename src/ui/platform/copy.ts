@@ -83,7 +83,6 @@ export async function copy(what: Copy): Promise<boolean> {
   const buttons: NoticeButton[] = [
     ...(local === null ? [] : [{ label: t('Change the address'), run: openDialog }]),
     ...(frail === '' || !link?.save ? [] : [{ label: t('Save as a file'), run: link.save }]),
-    ...(link?.embed ? [{ label: t('Copy embed code'), run: link.embed }] : []),
   ];
   const words = paragraph([feedback === 'note' ? t('Copied.') : null, local, frail]);
   const brief = local === null && frail === '';

@@ -3,8 +3,6 @@
 
 import { create } from 'zustand';
 import { forClass } from '../../../scenes/for-students.ts';
-import { isOnBench } from '../../navigation/route.ts';
-import { routeNow } from '../../navigation/navigate.ts';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
@@ -73,15 +71,21 @@ export function copyMoment(
   });
 }
 
+/** The open lesson or challenge, as long as its cluster has only followed the script. */
+export function unchangedLesson(): Scene | null {
+  const { scene, touched, handIn } = useScene.getState();
+  const hasActed = touched || (useAttempt.getState().attempt?.actions ?? 0) > 0;
+  return hasActed || handIn !== null ? null : scene;
+}
+
 /** Shares the open lesson, unless the visitor has changed its cluster; otherwise the moment that is shown. */
 export async function share(session: Session, form: 'link' | 'embed' = 'link'): Promise<void> {
-  const state = useScene.getState();
-  const hasActed = state.touched || (useAttempt.getState().attempt?.actions ?? 0) > 0;
-  if (state.scene !== null && !hasActed && state.handIn === null) {
+  const scene = unchangedLesson();
+  if (scene !== null) {
     const { sceneAddress } = await import('./scene-address.ts');
-    const lesson = sceneAddress(state.scene, placeNow(state));
+    const lesson = sceneAddress(scene, placeNow(useScene.getState()));
     const show = form === 'link' ? showLessonLink : embedLesson;
-    if (lesson.ok) return show(state.scene, lesson.address);
+    if (lesson.ok) return show(scene, lesson.address);
   }
   const made = await session.link();
   if (!made.ok) {
@@ -90,12 +94,8 @@ export async function share(session: Session, form: 'link' | 'embed' = 'link'): 
     return useTooLong.setState({ tooLong: { reason, recording } });
   }
   const { at, fragment } = made;
-  const embed = () => embedMoment(fragment, at, lastingWarning(session));
-  if (form === 'embed') return embed();
-  const isBench = isOnBench(routeNow());
-  const feedback = isBench ? 'caller' : 'note';
-  const isCopied = await copyMoment(fragment, at, feedback, lastingWarning(session));
-  if (!isCopied || !isBench) return;
+  if (form === 'embed') return embedMoment(fragment, at, lastingWarning(session));
+  if (!(await copyMoment(fragment, at, 'caller', lastingWarning(session)))) return;
   const time = clock(at);
   const warning = noticesNow().find(({ topic }) => topic === 'copy');
   // A warning about the link must stay in front.
@@ -106,7 +106,6 @@ export async function share(session: Session, form: 'link' | 'embed' = 'link'): 
       'Copied a link to {time}\u00a0s ({length} characters). It opens this cluster at that moment.',
       { time, length: addressOf(fragment).length },
     ),
-    buttons: [{ label: t('Copy embed code'), run: embed }],
   });
 }
 

@@ -1,20 +1,18 @@
-// Share and the cluster's menu: showing this cluster to others, changing it, and going to another one.
+// The cluster's menu and Present: changing this cluster, showing it, and going to another one.
 
 import type { SessionState } from '../../../browser/protocol/session-types.ts';
 import { t } from '../../../language/translate.ts';
-import { share } from '../lesson/share.ts';
 import { beginTalk } from '../lesson/talk.ts';
 import { openDialog } from '../../state/selection/dialogs.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import { saveRecording, startOver } from '../cluster-files.ts';
+import { startOver } from '../cluster-files.ts';
 import { toggleTraffic } from '../open-traffic.ts';
 import { undoStartOver } from '../say-done.ts';
 import type { Action } from './action.ts';
 import { clusterChanges } from './cluster-changes.ts';
 import { chooseRecording } from '../files/take-file.ts';
 
-const SHOW = { place: 'share', section: 'show' } as const;
 const MANAGE = { place: 'cluster', section: 'manage' } as const;
 
 export function clusterActions({ session, source }: Live): Action[] {
@@ -28,7 +26,7 @@ export function clusterActions({ session, source }: Live): Action[] {
     run: () => openDialog('settings'),
   };
   return [
-    ...showActions((scene?.challenge ?? null) !== null),
+    ...(scene?.challenge ? [] : [presentAction()]),
     ...clusterChanges(source.world, scene !== null),
     settings,
     // The cluster of a lesson or a chart is not one of the visitor's own.
@@ -59,56 +57,15 @@ export function trafficAction({ cluster, playground }: SessionState): Action {
   };
 }
 
-function showActions(isChallenge: boolean): Action[] {
-  const present: Action = {
-    place: 'page',
-    section: 'side',
-    id: 'present',
-    label: t('Present'),
-    title: t('Present on a projector'),
-    icon: 'stage',
-    run: beginTalk,
-  };
-  return [
-    {
-      ...SHOW,
-      id: 'share',
-      label: t('Share this moment'),
-      icon: 'link',
-      shortcut: 'C',
-      hint: t('Copies a link to the moment on the screen.'),
-      keywords: ['copy', 'link'],
-      run: ({ session }) => void share(session),
-    },
-    {
-      ...SHOW,
-      id: 'embed',
-      place: 'own',
-      label: t('Copy embed code'),
-      icon: 'console',
-      keywords: ['iframe', 'slides', 'article'],
-      run: ({ session }) => void share(session, 'embed'),
-    },
-    ...(isChallenge ? [] : [present]),
-    {
-      ...SHOW,
-      id: 'export',
-      label: t('Export…'),
-      icon: 'download',
-      // Untranslated: these are names of formats.
-      keywords: ['SVG', 'Mermaid', 'Perfetto', 'Playwright demo'],
-      run: () => openDialog('export'),
-    },
-    {
-      id: 'save-recording',
-      label: t('Save the recording'),
-      icon: 'download',
-      place: 'own',
-      section: 'show',
-      run: ({ session }) => void saveRecording(session),
-    },
-  ];
-}
+const presentAction = (): Action => ({
+  place: 'page',
+  section: 'side',
+  id: 'present',
+  label: t('Present'),
+  title: t('Present on a projector'),
+  icon: 'stage',
+  run: beginTalk,
+});
 
 const ownClusterActions = (canUndo: boolean): Action[] => [
   {

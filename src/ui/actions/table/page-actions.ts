@@ -107,7 +107,6 @@ function doorActions(): Action[] {
         t('Run sheet'),
         t('Open a lesson from a file'),
         t('Open a rule exercise'),
-        t('Save what I did'),
         t('Your own lessons'),
       ],
     },

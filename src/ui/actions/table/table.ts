@@ -31,6 +31,7 @@ import { pictureActions, rowActions } from './picture-actions.ts';
 import { regionActions } from './region-actions.ts';
 import { ruleActions } from './rule-actions.ts';
 import { evictionAction } from './scheduler-actions.ts';
+import { shareActions } from './share-actions.ts';
 import { detailsAction } from './thing-action.ts';
 import { thingName } from './thing-name.ts';
 import { timeActions } from './time-actions.ts';
@@ -55,6 +56,7 @@ const everyGeneralAction = (live: Live): Action[] =>
 
 function benchActions(live: Live): Action[] {
   return [
+    ...shareActions(live),
     ...clusterActions(live),
     ...viewActions(viewNow(live), hasCalls(live)),
     ...pictureActions(live),

@@ -1,7 +1,6 @@
 // The dialogs of the cluster's menu. The page has each of them once, whatever opened it.
 
 import { t } from '../../../language/translate.ts';
-import { saveRecording } from '../../actions/cluster-files.ts';
 import { HistoriesDialog } from '../histories/histories-dialog.tsx';
 import { SettingsDialog } from '../settings/settings-dialog.tsx';
 import { Button } from '../../components/button.tsx';
@@ -31,22 +30,17 @@ export function ClusterDialogs() {
 
 function ExportDialog({ open }: { readonly open: boolean }) {
   const live = useLive();
-  const recording = {
-    icon: 'download',
-    label: t('Save the recording'),
-    save: () => void saveRecording(live.session),
-  } as const;
   return (
     <Window
       className="dialog-narrow"
       title={t('Export')}
-      about={t('A recording opens in Loom again. The other files are for other programs.')}
+      about={t('These files are for other programs. Loom cannot open them.')}
       closes={t('Close')}
       open={open}
       onClose={closeDialog}
     >
       <div className="export-choices">
-        {[recording, ...exportFormats(live)].map(({ icon, label, save }) => (
+        {exportFormats(live).map(({ icon, label, save }) => (
           <Button
             key={label}
             icon={icon}

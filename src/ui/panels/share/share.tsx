@@ -1,5 +1,6 @@
-// The Share button beside a lesson, and the dialog that offers the recording if the history is too long for a link.
+// Share beside a lesson and on the first screen, and the dialog that offers the recording if it is too long for a link.
 
+import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { useScreenKind } from '../../components/use-size.ts';
 import { offerFile } from '../../actions/say-done.ts';
@@ -8,25 +9,48 @@ import { Window } from '../../components/window.tsx';
 import {
   RECORDING_FILE,
   share,
+  unchangedLesson,
   useTooLong,
   type TooLongProps,
 } from '../../actions/lesson/share.ts';
-import { useSession } from '../../state/cluster/live.ts';
+import { later } from '../../components/later.ts';
+import { leaveOut, Loading } from '../../components/loading.tsx';
+import { useLiveModel, useSession } from '../../state/cluster/live.ts';
+import { hasActions } from '../../state/cluster/readings.ts';
+import { useAttempt } from '../../state/lesson/referee-store.ts';
+import { useInScene, useScene } from '../../state/lesson/scene-store.ts';
 
-export function ShareButton() {
+const ActionMenu = later(() => import('../action-bar/action-menu.tsx'), 'ActionMenu');
+
+/** An unchanged lesson has only its link to share. Once the visitor has acted, this is the workbench's Share menu. */
+export function ShareButton(): ReactNode {
   const session = useSession();
   const { phone } = useScreenKind();
+  const isInScene = useInScene();
+  const hasRun = useLiveModel(hasActions);
+  // Either store can end the lesson's unchanged state.
+  useAttempt(unchangedLesson);
+  const lesson = useScene(unchangedLesson);
+  const look = {
+    look: phone ? 'bare' : 'plain',
+    icon: 'upload',
+    children: !phone && t('Share'),
+  } as const;
+  if (lesson !== null)
+    return (
+      <Button
+        {...look}
+        hint={t('Copy a link to the moment on the screen')}
+        shortcut="C"
+        aria-label={t('Copy a link to this moment')}
+        onClick={() => void share(session)}
+      />
+    );
+  if (!isInScene && !hasRun) return null;
   return (
-    <Button
-      look={phone ? 'bare' : 'plain'}
-      icon="upload"
-      hint={t('Copy a link to the moment on the screen')}
-      shortcut="C"
-      aria-label={t('Copy a link to this moment')}
-      onClick={() => void share(session)}
-    >
-      {!phone && t('Share')}
-    </Button>
+    <Loading failed={leaveOut}>
+      <ActionMenu menu="share" align="end" opener={<Button {...look} aria-label={t('Share')} />} />
+    </Loading>
   );
 }
 

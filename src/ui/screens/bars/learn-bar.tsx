@@ -53,7 +53,7 @@ export function LearnBar({ back, group, title, share = false, children }: Props)
       </div>
       <div className="top-right">
         {children}
-        {!phone && !challenge && (share || back === undefined) && (
+        {!phone && !challenge && share && (
           <Button look="plain" icon="stage" onClick={beginTalk}>
             {t('Present')}
           </Button>

@@ -288,7 +288,7 @@ function PlainPicture() {
 function PlainBar() {
   const { phone } = useScreenKind();
   return (
-    <LearnBar>
+    <LearnBar share>
       <Loading failed={leaveOut}>
         <HistoriesMenu short={phone} />
       </Loading>

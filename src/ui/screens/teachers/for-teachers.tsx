@@ -70,7 +70,7 @@ export function ForTeachers() {
           <PageRow page="assignments" icon="list" about={t('Set homework with one file or link')} />
           <PageRow page="gradebook" icon="check" about={t('Check homework or single challenges')} />
         </Rows>
-        <MakeLessons say={say} forget={forget} />
+        <MakeLessons say={say} />
       </div>
       <OwnLessons said={said} say={say} forget={forget} />
       <OfflineNote />

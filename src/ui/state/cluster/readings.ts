@@ -1,5 +1,6 @@
 // Small questions to a world that only views ask; what sentences and conditions ask too is in projections/topics/cluster/questions.ts.
 
+import { isVisitorsCommand } from '../../../sim/command.ts';
 import type { NodeState } from '../../../projections/state/cluster.ts';
 import { leaderOf, replicasOf } from '../../../projections/topics/cluster/questions.ts';
 import type { Replica } from '../../../projections/state/raft.ts';
@@ -43,3 +44,7 @@ export function isIsolated(world: StableWorld, node: NodeId): boolean {
 /** A store whose disk was destroyed does not count. */
 export const storeCount = (world: World): number =>
   nodesOf(world, 'store').filter(({ status }) => status !== 'destroyed').length;
+
+/** Whether anybody has acted in this run. Loom's own setup does not count. */
+export const hasActions = ({ deeds }: World): boolean =>
+  deeds.list.some(({ command }) => isVisitorsCommand(command));

@@ -1,4 +1,4 @@
-// The ways to save the view, the journal or the run for other programs. The code that does it is fetched on demand.
+// The ways to save the view or the journal for other programs. The code that does it is fetched on demand.
 
 import { t } from '../../../language/translate.ts';
 import type { IconName } from '../../components/icon.tsx';
@@ -12,7 +12,7 @@ interface ExportFormat {
 }
 
 export function exportFormats(live: Live): ExportFormat[] {
-  const as = (format: 'svg' | 'mermaid' | 'perfetto' | 'demo') => () =>
+  const as = (format: 'svg' | 'mermaid' | 'perfetto') => () =>
     void import('./export-view.ts')
       .then(({ SAVE }) => SAVE[format](live))
       .catch((error: unknown) =>
@@ -22,6 +22,5 @@ export function exportFormats(live: Live): ExportFormat[] {
     { icon: 'stage', label: t('This view as SVG'), save: as('svg') },
     { icon: 'zigzag', label: t('Messages as a Mermaid diagram'), save: as('mermaid') },
     { icon: 'list', label: t('Journal as a Perfetto trace'), save: as('perfetto') },
-    { icon: 'play', label: t('This run as a Playwright demo'), save: as('demo') },
   ];
 }

@@ -1,9 +1,7 @@
-// Saves what the page shows for other programs: the stage as SVG, the space-time range for Mermaid, the journal for Perfetto,
-// and the run for Playwright.
+// Saves what the page shows for other programs: the stage as SVG, the space-time range for Mermaid, and the journal for
+// Perfetto.
 
-import { startReplays } from '../../../browser/page/replays.ts';
-import { readRecording } from '../../../lab/recording/recording-format.ts';
-import { paragraph, t } from '../../../language/translate.ts';
+import { t } from '../../../language/translate.ts';
 import { mermaidOf } from '../../../projections/pictures/spacetime/mermaid.ts';
 import { TraceWriter } from '../../../projections/pictures/spacetime/perfetto.ts';
 import { clock, commas } from '../../../projections/state/format.ts';
@@ -56,18 +54,4 @@ function savePerfetto({ session, source }: Live): void {
   );
 }
 
-async function saveDemo({ session }: Live): Promise<void> {
-  showStatus('export', t('Loom is replaying what you did.'));
-  const read = readRecording(await session.exportRecording());
-  if (!read.ok) return showStatus('export', read.reason, true);
-  const { call, end } = await startReplays();
-  const made = await call.demoFromRun(read, __BUILD_ID__).finally(end);
-  if (!made.ok) return showStatus('export', made.reason, true);
-  // A browser adds a number to a name that is taken, and Playwright would not find `loom.spec (1).ts`.
-  const name = `loom-${made.hash.slice(0, 6)}.spec.ts`;
-  offerFile(made.text, name, 'text/plain');
-  const saved = t('Saved {name}. Run it with `npx playwright test`.', { name });
-  return showStatus('export', paragraph([saved, ...made.warnings]));
-}
-
-export const SAVE = { svg: saveSvg, mermaid: saveMermaid, perfetto: savePerfetto, demo: saveDemo };
+export const SAVE = { svg: saveSvg, mermaid: saveMermaid, perfetto: savePerfetto };

@@ -1,0 +1,112 @@
+// Saves what the visitor did as a lesson or as a Playwright demo. Both replay the run in another thread, so the visitor's
+// cluster stays as it is.
+
+import { demoOfRun, sceneOfRun } from '../../../browser/page/replays.ts';
+import { asWork } from '../../../browser/protocol/pending-work.ts';
+import type { Done } from '../../../browser/protocol/session-types.ts';
+import { readLink } from '../../../lab/recording/moment-link.ts';
+import {
+  readRecording,
+  refuse,
+  type Read,
+  type RecordingFile,
+} from '../../../lab/recording/recording-format.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
+import { sceneTitle } from '../../../scenes/scene-words.ts';
+import { isPhoneNow } from '../../components/use-size.ts';
+import { isCurrent, useNavigation } from '../../navigation/navigate.ts';
+import { closeNotice, showNotice } from '../../platform/notices.ts';
+import type { Live } from '../../state/cluster/live.ts';
+import { openEditor } from '../../state/library/editor-store.ts';
+import { freeSceneId, keepScene } from '../../state/library/own-scenes.ts';
+import { clusterName } from '../../state/selection/cluster-name.ts';
+import { REFUSED, showStatus } from '../../state/selection/viewer-store.ts';
+import { offerFile } from '../say-done.ts';
+import { sceneText } from './scene-file.ts';
+import { openScene } from './scene-player.ts';
+
+const ID_STEM = 'my-run';
+
+let saving: AbortController | null = null;
+
+/** Shows a notice with Cancel during the work, which returns null if it is canceled. A newer save cancels an older one. */
+async function withProgress(
+  heads: { readonly working: string; readonly refused: string },
+  work: (signal: AbortSignal) => Promise<Done | null>,
+): Promise<void> {
+  saving?.abort();
+  const controller = new AbortController();
+  saving = controller;
+  showNotice({
+    topic: 'saving',
+    icon: 'slow',
+    tone: 'replication',
+    head: heads.working,
+    text: t('Loom is replaying what you did.'),
+    cannotClose: true,
+    buttons: [{ label: t('Cancel'), run: () => controller.abort() }],
+  });
+  const done = await asWork('saving', work(controller.signal)).catch((error: unknown) =>
+    refuse(String(error)),
+  );
+  if (saving !== controller) return;
+  closeNotice('saving');
+  if (done?.ok === false) showNotice({ ...REFUSED, head: heads.refused, text: done.reason });
+}
+
+/** The run up to the moment on the screen. In the past, this is the recording that a link would carry. */
+async function runShown({ session, source }: Live): Promise<Read<RecordingFile>> {
+  if (source.looking === null) return readRecording(await session.exportRecording());
+  const made = await session.link();
+  if (!made.ok) return made.recording === null ? made : readRecording(made.recording);
+  const read = readLink(made.fragment);
+  return read.ok ? { ok: true, ...read.moment } : read;
+}
+
+/** A phone has no editor, so it plays the lesson. */
+async function openSaved(scene: Scene): Promise<void> {
+  if (isPhoneNow()) openScene(scene);
+  else openEditor(await sceneText(scene));
+}
+
+export function saveAsLesson(live: Live): Promise<void> {
+  const { visit } = useNavigation.getState();
+  const heads = { working: t('Making a lesson.'), refused: t('Loom could not make a lesson.') };
+  return withProgress(heads, async (signal) => {
+    const read = await runShown(live);
+    if (!read.ok) return read;
+    const { cluster } = live.session.state();
+    const name = cluster ? clusterName(cluster.name) : t('my cluster');
+    const title = t('What I did in {name}', { name }).slice(0, 80);
+    const made = await sceneOfRun(read.recording, { id: ID_STEM, title }, signal);
+    if (!made?.ok) return made;
+    // The id is chosen only now, because another tab may have taken one during the replay.
+    const scene = keepScene({ ...made.scene, id: freeSceneId(ID_STEM) });
+    // A visitor who has moved on to another screen is not pulled away from it.
+    if (isCurrent(visit)) await openSaved(scene);
+    else
+      showNotice({
+        icon: 'book',
+        text: t('Your lesson “{title}” is ready.', { title: sceneTitle(scene) }),
+        buttons: [{ label: t('Open'), isMain: true, run: () => void openSaved(scene) }],
+      });
+    return made;
+  });
+}
+
+export function saveAsDemo({ session }: Live): Promise<void> {
+  const heads = { working: t('Making a demo.'), refused: t('Loom could not make a demo.') };
+  return withProgress(heads, async (signal) => {
+    const read = readRecording(await session.exportRecording());
+    if (!read.ok) return read;
+    const made = await demoOfRun(read, __BUILD_ID__, signal);
+    if (!made?.ok) return made;
+    // A browser adds a number to a name that is taken, and Playwright would not find `loom.spec (1).ts`.
+    const name = `loom-${made.hash.slice(0, 6)}.spec.ts`;
+    offerFile(made.text, name, 'text/plain');
+    const saved = t('Saved {name}. Run it with `npx playwright test`.', { name });
+    showStatus('export', paragraph([saved, ...made.warnings]));
+    return made;
+  });
+}

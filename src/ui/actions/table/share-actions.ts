@@ -1,0 +1,89 @@
+// The Share menu: the ways to pass this run on to other people and programs.
+
+import { t } from '../../../language/translate.ts';
+import { offersTeaching } from '../../navigation/page-meta.ts';
+import type { Live } from '../../state/cluster/live.ts';
+import { hasActions } from '../../state/cluster/readings.ts';
+import { openDialog } from '../../state/selection/dialogs.ts';
+import { saveRecording } from '../cluster-files.ts';
+import { share, unchangedLesson } from '../lesson/share.ts';
+import { fetchLater } from '../../components/later.ts';
+import type { Action } from './action.ts';
+
+const COPY = { place: 'share', section: 'copy' } as const;
+const SAVE = { place: 'share', section: 'save' } as const;
+const FILES = { place: 'share', section: 'files' } as const;
+
+const loadSaveRun = fetchLater(() => import('../lesson/save-run.ts'));
+
+export const shareActions = (live: Live): Action[] => [
+  {
+    ...COPY,
+    id: 'share',
+    label: t('Copy link'),
+    icon: 'link',
+    shortcut: 'C',
+    hint: t('Copies a link to the moment on the screen.'),
+    keywords: [t('Share this moment')],
+    run: ({ session }) => void share(session),
+  },
+  {
+    ...COPY,
+    id: 'embed',
+    label: t('Copy embed code'),
+    icon: 'stage',
+    hint: t('Copies the HTML for a live figure in an article or a slide.'),
+    keywords: [t('Share'), 'iframe', 'slides', 'article'],
+    run: ({ session }) => void share(session, 'embed'),
+  },
+  // A copy for a class has neither the editor nor the list of one's own lessons.
+  ...(offersTeaching() ? [lessonAction(live)] : []),
+  {
+    ...SAVE,
+    id: 'save-demo',
+    label: t('Save as a Playwright demo'),
+    icon: 'console',
+    hint: t('Saves a test that repeats this run in a browser, up to the present.'),
+    keywords: [t('Share'), t('Export')],
+    run: (now) => void loadSaveRun().then(({ saveAsDemo }) => saveAsDemo(now)),
+  },
+  {
+    ...FILES,
+    id: 'save-recording',
+    label: t('Save the recording'),
+    icon: 'download',
+    hint: t('Saves this run as a file that Loom can open again.'),
+    run: ({ session }) => void saveRecording(session),
+  },
+  {
+    ...FILES,
+    id: 'export',
+    label: t('Export…'),
+    icon: 'upload',
+    hint: t('Saves a picture, a diagram or a trace for other programs.'),
+    // Untranslated: these are names of formats.
+    keywords: ['SVG', 'Mermaid', 'Perfetto'],
+    run: () => openDialog('export'),
+  },
+];
+
+const lessonAction = (live: Live): Action => ({
+  ...SAVE,
+  id: 'save-lesson',
+  label: t('Save as a lesson'),
+  icon: 'book',
+  hint: t('Turns what you did, up to the moment on the screen, into the steps of a lesson.'),
+  keywords: [t('Share'), t('Save what I did')],
+  unavailable: whyNoLesson(live),
+  run: (now) => void loadSaveRun().then(({ saveAsLesson }) => saveAsLesson(now)),
+});
+
+function whyNoLesson({ source }: Live): string | undefined {
+  if (unchangedLesson() !== null)
+    return t('This is already a lesson. To change it, copy or edit it under For teachers.');
+  if (!hasActions(source.live))
+    return t('A lesson is made of your actions. First do something, such as killing the leader.');
+  return hasActions(source.world)
+    ? undefined
+    : t('This moment is before your first action. Choose a later one, or go back to now.');
+}
