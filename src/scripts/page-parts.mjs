@@ -53,6 +53,7 @@ const PARTS = {
   ...Object.fromEntries(
     FACTS.map((name) => [`${name}-facts`, new RegExp(`/projections/pictures/figures/${name}/`)]),
   ),
+  reports: /\/verbs\/reports\.ts$/,
   explain: /\/lab\/explain\.ts$/,
   second: /\/(?:open-address|scene-address)\.tsx?$/,
   tools: /\/(?:bench|link-editor)\.tsx$/,
@@ -63,7 +64,16 @@ const PARTS = {
 };
 
 /** The chunks that are split further by `EMBED_NEEDS`, because an embedded page needs only some of their modules. */
-const DIVIDED = new Set(['first', 'soon', 'explain', 'second', 'tools', 'lessons', 'versions']);
+const DIVIDED = new Set([
+  'first',
+  'soon',
+  'reports',
+  'explain',
+  'second',
+  'tools',
+  'lessons',
+  'versions',
+]);
 
 /**
  * Returns the ids of the modules that match `roots`, and of everything that they import, directly or indirectly.

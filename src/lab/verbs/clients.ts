@@ -2,7 +2,6 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
-import { snapshotText } from '../../projections/topics/clients/versions-text.ts';
 import type { ClientRequest, ReadPath, TxnMode } from '../../tikv/client/request.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { durationOf } from '../syntax/read-duration.ts';
@@ -197,7 +196,10 @@ export const TXN_VERBS: readonly Verb[] = [
       const { read, age } = snapshotPath(args);
       if (read === null && args.has('at')) {
         const timestamp = args.timestamp();
-        return looks(snapshotText, timestamp, { type: 'snapshot', timestamp });
+        return looks((world, reports) => reports.snapshotText(world, timestamp), {
+          type: 'snapshot',
+          timestamp,
+        });
       }
       const keys = args.keys('at');
       const at = args.has('at') ? args.timestamp() : null;

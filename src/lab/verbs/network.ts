@@ -73,7 +73,7 @@ export const NETWORK_VERBS: readonly Verb[] = [
     usage: 'zones',
     what: () => t('Lists the nodes in each zone, and the latencies between zones.'),
     example: 'zones',
-    read: () => looks(zonesText, null),
+    read: () => looks(zonesText),
   },
   {
     usage: 'lag NODE DURATION',

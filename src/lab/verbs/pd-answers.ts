@@ -6,7 +6,7 @@ import type { PdCommand } from '../../tikv/pd/command.ts';
 import { isPdGroup, pdLeader } from '../../projections/topics/cluster/pd-group.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Args } from '../syntax/line-args.ts';
-import { does, looks, type Action, type CommandAction } from './verb.ts';
+import { does, looks, type Action, type CommandAction, type Reports } from './verb.ts';
 
 export const asks = (request: PdCommand): CommandAction => does({ type: 'pd', request });
 
@@ -18,12 +18,12 @@ function caveatOf(world: World): string | null {
 }
 
 /** A PD that is down answers no one, so this is the last thing that it knew. */
-export const knows = <T>(tell: (world: World, of: T) => string, of: T): Action =>
-  looks((world) => {
-    const text = tell(world, of);
+export const knows = (tell: (world: World, reports: Reports) => string): Action =>
+  looks((world, reports) => {
+    const text = tell(world, reports);
     const caveat = caveatOf(world);
     return caveat === null ? text : [caveat, text].join('\n');
-  }, null);
+  });
 
 export const numberOf = (node: NodeId): StoreId => parseNodeId(node)?.number ?? 0;
 

@@ -8,13 +8,6 @@ import type { SetRules } from '../../tikv/pd/command.ts';
 import type { LabelConstraint, PlacementRule, RuleRole } from '../../tikv/pd/placement-rules.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
-import { placementRulesJson, regionLabelsJson } from '../pd-ctl/pd-config-json.ts';
-import {
-  isolationLevelText,
-  locationLabelsText,
-  placementRulesText,
-  regionLabelsText,
-} from '../pd-ctl/pd-text.ts';
 import { does, looks, type Action } from './verb.ts';
 
 const LABEL_NAME = /^[a-z][a-z0-9_-]{0,30}$/i;
@@ -23,9 +16,13 @@ const LABEL_NAME = /^[a-z][a-z0-9_-]{0,30}$/i;
 export function pdConfig(args: Args, word: 'show' | 'set'): Action | null {
   const isNamed = (name: string) => args.has(name) || args.has(`replication.${name}`);
   if (isNamed('location-labels'))
-    return word === 'show' ? looks(locationLabelsText, null) : locationLabels(args);
+    return word === 'show'
+      ? looks((world, reports) => reports.locationLabelsText(world))
+      : locationLabels(args);
   if (isNamed('isolation-level'))
-    return word === 'show' ? looks(isolationLevelText, null) : isolationLevel(args);
+    return word === 'show'
+      ? looks((world, reports) => reports.isolationLevelText(world))
+      : isolationLevel(args);
   return null;
 }
 
@@ -55,7 +52,10 @@ function isolationLevel(args: Args): Action {
 
 export function placementRules(args: Args): Action {
   const word = args.oneOf(['show', 'set', 'delete'], 'placement-rules-command');
-  if (word === 'show') return looks(args.isPdCtl ? placementRulesJson : placementRulesText, null);
+  if (word === 'show')
+    return looks((world, reports) =>
+      (args.isPdCtl ? reports.placementRulesJson : reports.placementRulesText)(world),
+    );
   const group = nameOf(args, (word) =>
     t('`{word}` is not a name for rules. Write it like europe.', { word }),
   );
@@ -74,7 +74,10 @@ export function placementRules(args: Args): Action {
 /** Labels of ranges of keys. PD knows one that matters here: `schedule=deny`. */
 export function regionLabel(args: Args): Action {
   const word = args.oneOf(['show', 'set', 'delete'], 'region-label-command');
-  if (word === 'show') return looks(args.isPdCtl ? regionLabelsJson : regionLabelsText, null);
+  if (word === 'show')
+    return looks((world, reports) =>
+      (args.isPdCtl ? reports.regionLabelsJson : reports.regionLabelsText)(world),
+    );
   const id = nameOf(args, (word) =>
     t('`{word}` is not a name for labels. Write it like archive.', { word }),
   );

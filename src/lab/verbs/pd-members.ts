@@ -1,13 +1,6 @@
 // The verbs for PD's own members, in pd-ctl's spelling.
 
 import { t } from '../../language/translate.ts';
-import {
-  healthJson,
-  leaderJson,
-  leaderText,
-  membersJson,
-  membersText,
-} from '../pd-ctl/pd-members.ts';
 import { CONSOLE_NOTATION } from '../pd-ctl/pd-notation.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
@@ -26,12 +19,18 @@ export const MEMBER_VERBS: readonly Verb[] = [
     usage: 'health',
     what: () => t('Shows which of PD’s members are running.'),
     example: 'health',
-    read: (args) => looks(args.isPdCtl ? healthJson : membersText, CONSOLE_NOTATION),
+    read: (args) =>
+      looks((world, reports) =>
+        (args.isPdCtl ? reports.healthJson : reports.membersText)(world, CONSOLE_NOTATION),
+      ),
   },
 ];
 
 function member(args: Args): Action {
-  if (args.done) return looks(args.isPdCtl ? membersJson : membersText, CONSOLE_NOTATION);
+  if (args.done)
+    return looks((world, reports) =>
+      (args.isPdCtl ? reports.membersJson : reports.membersText)(world, CONSOLE_NOTATION),
+    );
   if (args.peek() === 'delete' || args.peek() === 'leader_priority')
     throw new LineProblem(
       t('In Loom, PD keeps the members that it began with, and all have the same priority.'),
@@ -39,7 +38,10 @@ function member(args: Args): Action {
     );
   args.oneOf(['leader'], 'subcommand');
   const word = args.done ? 'show' : args.oneOf(['show', 'resign', 'transfer'], 'subcommand');
-  if (word === 'show') return looks(args.isPdCtl ? leaderJson : leaderText, CONSOLE_NOTATION);
+  if (word === 'show')
+    return looks((world, reports) =>
+      (args.isPdCtl ? reports.leaderJson : reports.leaderText)(world, CONSOLE_NOTATION),
+    );
   const heir = word === 'resign' ? null : args.node(['pd'], 'pd-member');
   return asks({ type: 'transfer-pd-leader', member: heir });
 }

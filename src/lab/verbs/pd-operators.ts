@@ -15,19 +15,7 @@ import {
 import { notADuration, nodeOf, type Args } from '../syntax/line-args.ts';
 import { durationOf } from '../syntax/read-duration.ts';
 import { LineProblem, type Token } from '../syntax/line-tokens.ts';
-import { schedulerConfigJson, schedulersJson } from '../pd-ctl/pd-config-json.ts';
-import {
-  operatorHistoryJson,
-  operatorsJson,
-  operatorStatusJson,
-} from '../pd-ctl/pd-operator-json.ts';
 import { OPERATOR_WORDS, operatorsOf, type OperatorWord } from '../pd-ctl/pd-select.ts';
-import {
-  operatorHistoryText,
-  operatorsText,
-  operatorText,
-  schedulersText,
-} from '../pd-ctl/pd-text.ts';
 import { asks, knows, numberOf, storeOf } from './pd-answers.ts';
 import type { Action } from './verb.ts';
 
@@ -47,10 +35,16 @@ export function operator(args: Args): Action {
   const word = args.oneOf(['show', 'add', 'check', 'remove', 'history'], 'operator-command');
   if (word === 'remove') return asks({ type: 'remove-operator', region: args.region() });
   if (word === 'history')
-    return knows(args.isPdCtl ? operatorHistoryJson : operatorHistoryText, null);
+    return knows((world, reports) =>
+      (args.isPdCtl ? reports.operatorHistoryJson : reports.operatorHistoryText)(world),
+    );
   if (word === 'show' || args.done) return shown(args);
-  if (word === 'check')
-    return knows(args.isPdCtl ? operatorStatusJson : operatorText, args.region());
+  if (word === 'check') {
+    const region = args.region();
+    return knows((world, reports) =>
+      (args.isPdCtl ? reports.operatorStatusJson : reports.operatorText)(world, region),
+    );
+  }
   const type = args.oneOf(OPERATORS, 'operator');
   const region = args.region();
   switch (type) {
@@ -74,8 +68,8 @@ function shown(args: Args): Action {
     ? null
     : args.oneOf(OPERATOR_WORDS, 'kind-of-operator');
   return args.isPdCtl
-    ? knows(operatorsJson, [kind])
-    : knows((world) => operatorsText(operatorsOf(world, kind)), null);
+    ? knows((world, reports) => reports.operatorsJson(world, [kind]))
+    : knows((world, reports) => reports.operatorsText(operatorsOf(world, kind)));
 }
 
 const ROLES = ['leader', 'voter', 'follower', 'learner'] as const;
@@ -173,13 +167,15 @@ function schedulers(args: Args): Action {
       t('`{word}` is not a status. Use paused.', { word: status.text }),
       status,
     );
-  return knows(args.isPdCtl ? schedulersJson : schedulersText, status !== null);
+  return knows((world, reports) =>
+    (args.isPdCtl ? reports.schedulersJson : reports.schedulersText)(world, status !== null),
+  );
 }
 
 /** pd-ctl's way to give a running evict-leader-scheduler one more store. */
 function schedulerConfig(args: Args, name: SchedulerName, token: Token): Action {
   if (name === 'evict-slow-store-scheduler' && (args.done || args.has('show')))
-    return knows(schedulerConfigJson, name);
+    return knows((world, reports) => reports.schedulerConfigJson(world, name));
   if (!isForStores(name))
     throw new LineProblem(
       t(
@@ -188,7 +184,8 @@ function schedulerConfig(args: Args, name: SchedulerName, token: Token): Action 
       ),
       token,
     );
-  if (args.done || args.has('show')) return knows(schedulerConfigJson, name);
+  if (args.done || args.has('show'))
+    return knows((world, reports) => reports.schedulerConfigJson(world, name));
   const word = args.oneOf(['add-store', 'delete-store'], 'scheduler-change');
   const type = word === 'add-store' ? 'add-scheduler' : 'remove-scheduler';
   return asks({ type, name, store: storeOf(args) });

@@ -31,14 +31,13 @@ export const UNSAFE: Verb = {
   example: 'unsafe remove-failed-stores s2,s3 --dry-run',
   read(args): Action {
     args.oneOf(['remove-failed-stores'], 'unsafe-operation');
-    if (args.has('show'))
-      return looks(async (world) => (await loadWords()).recoveryText(world), null);
+    if (args.has('show')) return looks(async (world) => (await loadWords()).recoveryText(world));
     if (args.has('abort')) return asks({ type: 'abort-recovery' });
     const isDryRun = args.flag('dry-run');
     const timeout = timeoutOf(args);
     const stores = storesOf(args);
     const forecast = (world: World): Promise<string> => forecastOf(world, stores);
-    if (isDryRun) return looks(forecast, null);
+    if (isDryRun) return looks(forecast);
     return { ...asks({ type: 'remove-failed-stores', stores, timeout }), note: forecast };
   },
 };

@@ -11,15 +11,6 @@ import { encodeRawKey } from '../../tikv/raftstore/raw-codec.ts';
 import { noSuchRegion, type Args } from '../syntax/line-args.ts';
 import { wordOf } from '../../projections/topics/wording/line-word.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
-import { storeLimitsJson } from '../pd-ctl/pd-config-json.ts';
-import {
-  hotJson,
-  hotStoresJson,
-  oneRegionJson,
-  oneStoreJson,
-  regionsJson,
-  storesJson,
-} from '../pd-ctl/pd-json.ts';
 import {
   CHECK_WORDS,
   checkedRegions,
@@ -31,16 +22,6 @@ import {
   topRegions,
   type Select,
 } from '../pd-ctl/pd-select.ts';
-import {
-  hotStoresText,
-  hotText,
-  regionLines,
-  regionText,
-  storeLimitsText,
-  storeText,
-  storesText,
-  timestampText,
-} from '../pd-ctl/pd-text.ts';
 import { asks, knows, storeOf } from './pd-answers.ts';
 import { storeLimit } from './pd-config.ts';
 import { operator, scheduler } from './pd-operators.ts';
@@ -130,13 +111,18 @@ export const PD_VERBS: readonly Verb[] = [
         'Shows the parts of a timestamp: its milliseconds, and its position among the timestamps of that millisecond. Without one, shows PD’s newest.',
       ),
     example: 'tso',
-    read: (args) => looks(timestampText, args.done ? null : timestamp(args)),
+    read(args) {
+      const given = args.done ? null : timestamp(args);
+      return looks((world, reports) => reports.timestampText(world, given));
+    },
   },
 ];
 
 function region(args: Args): Action {
   const some = (select: Select): Action =>
-    knows((world) => (args.isPdCtl ? regionsJson : regionLines)(world, select(world)), null);
+    knows((world, reports) =>
+      (args.isPdCtl ? reports.regionsJson : reports.regionLines)(world, select(world)),
+    );
   if (args.has('key')) return regionOf(args);
   if (args.has('keys')) return some(between(args));
   const top = TOPS.find((word) => args.has(word));
@@ -151,7 +137,9 @@ function region(args: Args): Action {
   const byKey = (text: string) =>
     t('Which one holds a key: region key {key}', { key: wordOf(text) });
   const id = args.region(byKey);
-  return args.isPdCtl ? knows(oneRegionJson, id) : knows(regionText, id);
+  return args.isPdCtl
+    ? knows((world, reports) => reports.oneRegionJson(world, id))
+    : knows((world, reports) => reports.regionText(world, id));
 }
 
 const REGIONS_MAX = 10_000;
@@ -164,12 +152,12 @@ const encoded = (key: Bytes, isTxn: boolean): Bytes => (isTxn ? encodeKey : enco
 function regionOf(args: Args): Action {
   const { token, isTxn } = args.keyInSpace();
   const key = encoded(token.bytes, isTxn);
-  return knows((world) => {
+  return knows((world, reports) => {
     const [id] = regionsBetween(key, `${key}\0`, 1)(world);
     if (id === undefined)
       return t('PD does not know which Region holds {key}.', { key: printable(token.bytes) });
-    return (args.isPdCtl ? oneRegionJson : regionText)(world, id);
-  }, null);
+    return (args.isPdCtl ? reports.oneRegionJson : reports.regionText)(world, id);
+  });
 }
 
 function between(args: Args): Select {
@@ -182,10 +170,15 @@ function between(args: Args): Select {
 
 function hot(args: Args): Action {
   const kind = args.oneOf(['write', 'read', 'store'], 'kind-of-load');
-  if (kind === 'store') return knows(args.isPdCtl ? hotStoresJson : hotStoresText, null);
+  if (kind === 'store')
+    return knows((world, reports) =>
+      (args.isPdCtl ? reports.hotStoresJson : reports.hotStoresText)(world),
+    );
   const stores: StoreId[] = [];
   while (!args.done) stores.push(storeOf(args));
-  return knows(args.isPdCtl ? hotJson : hotText, { kind, stores });
+  return knows((world, reports) =>
+    (args.isPdCtl ? reports.hotJson : reports.hotText)(world, { kind, stores }),
+  );
 }
 
 const STATES = ['up', 'offline', 'tombstone', 'disconnected', 'down'] as const;
@@ -196,18 +189,21 @@ function store(args: Args): Action {
   if (args.has('label')) return label(args);
   if (args.has('limit'))
     return args.done
-      ? knows(args.isPdCtl ? storeLimitsJson : storeLimitsText, null)
+      ? knows((world, reports) =>
+          (args.isPdCtl ? reports.storeLimitsJson : reports.storeLimitsText)(world),
+        )
       : storeLimit(args, () => storeOf(args));
   const absence = absenceOf(args.peek() ?? '');
   if (absence !== null) throw new LineProblem(absence, args.place());
   const state = args.has('check') ? args.oneOf(STATES, 'state') : null;
   if (state === null && !args.done) {
     const id = storeOf(args);
-    return knows(args.isPdCtl ? oneStoreJson : storeText, id);
+    return knows((world, reports) =>
+      (args.isPdCtl ? reports.oneStoreJson : reports.storeText)(world, id),
+    );
   }
-  return knows(
-    (world) => (args.isPdCtl ? storesJson : storesText)(world, storesIn(world, state)),
-    null,
+  return knows((world, reports) =>
+    (args.isPdCtl ? reports.storesJson : reports.storesText)(world, storesIn(world, state)),
   );
 }
 

@@ -2,11 +2,9 @@
 
 import { printable } from '../../base/printable.ts';
 import { t } from '../../language/translate.ts';
-import { CALL_EVENTS } from '../../projections/topics/programs/program-calls.ts';
-import { callsText } from '../../projections/topics/programs/program-words.ts';
 import type { OutsideMessage } from '../../tikv/client/outside.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
-import { does, key, type Verb } from './verb.ts';
+import { does, key, looks, type Verb } from './verb.ts';
 
 export const CALLS: Verb = {
   usage: 'calls [KEY] [--slow] [--errors]',
@@ -19,15 +17,14 @@ export const CALLS: Verb = {
     const slow = args.flag('slow');
     const errors = args.flag('errors');
     const filter = { key: args.done ? '' : printable(key(args)), slow, errors };
-    return {
-      type: 'look',
-      tell: ({ world, records }) =>
-        callsText(
-          world,
-          CALL_EVENTS.flatMap((type) => records.ofType(type)).toSorted((a, b) => a.n - b.n),
-          filter,
-        ),
-    };
+    return looks((world, reports, { records }) => {
+      const events = reports.CALL_EVENTS.flatMap((type) => records.ofType(type));
+      return reports.callsText(
+        world,
+        events.toSorted((a, b) => a.n - b.n),
+        filter,
+      );
+    });
   },
 };
 

@@ -2,12 +2,6 @@
 
 import { paragraph, t } from '../../language/translate.ts';
 import { mutationRanges, ruleIdOf } from '../../sim/broken-rules.ts';
-import {
-  operationHistoryText,
-  raftLogText,
-  raftRegionText,
-} from '../../projections/topics/raft/raft-text.ts';
-import { rulesText } from '../../projections/topics/rules/rules-text.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { looks, type Verb } from './verb.ts';
 import { ruleById } from '../../tikv/node/all-rules.ts';
@@ -46,9 +40,10 @@ export const RAFT_LOOK_VERBS: readonly Verb[] = [
     read(args) {
       const what = args.oneOf(['region', 'log'], 'region-or-log');
       const region = args.done ? 1 : optional(args, '-r').region();
-      if (what === 'region') return looks(raftRegionText, region);
+      if (what === 'region')
+        return looks((world, reports) => reports.raftRegionText(world, region));
       const index = args.done ? null : optional(args, '-i').count('index', 999_999_999);
-      return looks((world) => raftLogText(world, region, index), null);
+      return looks((world, reports) => reports.raftLogText(world, region, index));
     },
   },
   {
@@ -68,7 +63,10 @@ export const RAFT_LOOK_VERBS: readonly Verb[] = [
     usage: 'rules [RULE]',
     what: () => t('Lists the rules that nodes follow, and which of them you have broken.'),
     example: 'rules raft/vote-log',
-    read: (args) => looks(rulesText, args.done ? null : ruleNamed(args)),
+    read(args) {
+      const rule = args.done ? null : ruleNamed(args);
+      return looks((world, reports, asked) => reports.rulesText(world, rule, asked));
+    },
   },
 ];
 
@@ -80,5 +78,8 @@ export const OPERATION_HISTORY: Verb = {
   usage: 'history [KEY]',
   what: () => t('Lists all operations of clients and how they ended, or those on one key.'),
   example: 'history ann',
-  read: (args) => looks(operationHistoryText, args.done ? null : args.optionalKey().bytes),
+  read(args) {
+    const key = args.done ? null : args.optionalKey().bytes;
+    return looks((world, reports) => reports.operationHistoryText(world, key));
+  },
 };

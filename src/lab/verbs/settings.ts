@@ -12,8 +12,6 @@ import { compileWritten, WRITABLE_RULES } from '../../tikv/node/writable-rules.t
 import { type Args } from '../syntax/line-args.ts';
 import { durationOf } from '../syntax/read-duration.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
-import { configJson } from '../pd-ctl/pd-config-json.ts';
-import { settingsText } from '../pd-ctl/pd-text.ts';
 import { pdConfig, placementRules, regionLabel } from './pd-config.ts';
 import { wholeName } from './pd.ts';
 import { switchNamed } from './raft-looks.ts';
@@ -126,8 +124,9 @@ function shown(args: Args): Action {
   const part = (['replication', 'schedule'] as const).find((each) => args.has(each)) ?? null;
   const isAll = part === null && (args.has('all') || args.done);
   if (args.isPdCtl && (part !== null || isAll))
-    return looks((world) => configJson(world, part), null);
-  return looks(settingsText, part ?? (isAll ? null : settingName(args)));
+    return looks((world, reports) => reports.configJson(world, part));
+  const shown = part ?? (isAll ? null : settingName(args));
+  return looks((world, reports) => reports.settingsText(world, shown));
 }
 
 const VALUE_ADVICE = {

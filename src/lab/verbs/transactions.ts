@@ -1,11 +1,6 @@
 // Console queries about versions, locks and transactions. Queries are not recorded and change nothing.
 
 import { t } from '../../language/translate.ts';
-import {
-  locksText,
-  mvccText,
-  transactionsText,
-} from '../../projections/topics/clients/versions-text.ts';
 import { AMOUNT_MAX } from '../syntax/argument-limits.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import { looks, type Verb, key } from './verb.ts';
@@ -15,7 +10,10 @@ export const LOOK_VERBS: readonly Verb[] = [
     usage: 'txn [NAME]',
     what: () => t('Shows each transaction: its start timestamp, its keys and its commit.'),
     example: 'txn t1',
-    read: (args) => looks(transactionsText, args.done ? null : args.transaction()),
+    read(args) {
+      const name = args.done ? null : args.transaction();
+      return looks((world, reports) => reports.transactionsText(world, name));
+    },
   },
   {
     usage: 'mvcc KEY',
@@ -23,7 +21,10 @@ export const LOOK_VERBS: readonly Verb[] = [
     example: 'mvcc ann',
     read: (args) => {
       const name = key(args);
-      return looks(mvccText, name, { type: 'versions', key: name });
+      return looks((world, reports) => reports.mvccText(world, name), {
+        type: 'versions',
+        key: name,
+      });
     },
   },
   {
@@ -33,7 +34,7 @@ export const LOOK_VERBS: readonly Verb[] = [
     read: (args) => {
       const from = args.done ? '' : args.optionalKey('first-key').bytes;
       const to = args.done ? '' : args.optionalKey('last-key').bytes;
-      return looks((world) => locksText(world, from, to), null);
+      return looks((world, reports) => reports.locksText(world, from, to));
     },
   },
   {

@@ -19,6 +19,7 @@ import { LineProblem } from '../syntax/line-tokens.ts';
 import type { Edit } from '../../sim/rebase.ts';
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
 import type { FigureName } from '../../projections/pictures/views/names.ts';
+import type * as reports from './reports.ts';
 
 /**
  * A request to show a figure. If `region` is null, the console's text describes the first Region, and the page draws
@@ -145,14 +146,15 @@ export interface Verb {
 /** Wraps a command in an action. */
 export const does = (command: Command): CommandAction => ({ type: 'command', command });
 
-/** Creates a read-only action, which answers by calling `tell` with the cluster's state and the argument `of`. */
-export const looks = <T>(
-  tell: (world: World, of: T, asked: Asked) => string | Promise<string>,
-  of: T,
+export type Reports = typeof reports;
+
+/** Creates a read-only action, which answers by calling `tell` with the cluster's state. */
+export const looks = (
+  tell: (world: World, reports: Reports, asked: Asked) => string | Promise<string>,
   look?: Look,
 ): Action => ({
   type: 'look',
-  tell: (asked) => tell(asked.world, of, asked),
+  tell: async (asked) => tell(asked.world, await import('./reports.ts'), asked),
   ...(look && { look }),
 });
 
