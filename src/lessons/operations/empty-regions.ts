@@ -39,7 +39,7 @@ export const emptyRegions = defineScene({
       until: 'op(2).ok',
       highlight: ['pd'],
       title: 'The rows are gone, but their Regions remain.',
-      say: 'The table was dropped minutes after its import. [PD](pd) should merge its empty Regions, but does not. “config show schedule” lists PD’s settings.',
+      say: 'The table was dropped minutes after its import. [PD](pd) should merge its empty Regions, but does not. Find out what holds it back.',
     },
   ],
   challenge: {
@@ -55,6 +55,7 @@ export const emptyRegions = defineScene({
     ],
     allow: ['config'],
     hints: [
+      'Two of PD’s settings are in the way. “config show schedule” lists them all.',
       `PD merges only if max-merge-region-keys is above 0. “${CHECKER_ON}” sets it.`,
       'PD also spares a Region for an hour after its split. Run “config set split-merge-interval 1s”.',
     ],

@@ -34,7 +34,7 @@ export const fullDisk = defineScene({
       expect: ['!op(2).ok'],
       highlight: ['store:s2', 'store:s3'],
       title: 'Writes have stopped.',
-      say: '[S2](store:s2) and [S3](store:s3) are full, so no Region has a majority with room, and c1’s write is refused. “join” starts a new store, and “store delete” empties an old one.',
+      say: '[S2](store:s2) and [S3](store:s3) are full, so no Region has a majority with room, and c1’s write is refused. All the data is still needed, and these disks cannot grow.',
     },
   ],
   challenge: {
@@ -55,7 +55,8 @@ export const fullDisk = defineScene({
     ],
     allow: ['join', 'store', 'put'],
     hints: [
-      'Three replicas need three stores with room. Run “join s4” and “join s5”.',
+      'Three replicas need three stores with room. “join” starts a new store, and “store delete” empties an old one.',
+      'Run “join s4” and “join s5”.',
       'Run “store delete s2” and “store delete s3”. If c1 has given up by then, write another key.',
     ],
     solution: [

@@ -33,7 +33,7 @@ export const loseAZone = defineScene({
       until: '200ms',
       highlight: ['store:s1', 'store:s2'],
       title: 'Are the labels true?',
-      say: '[S1](store:s1) and [S2](store:s2) are really in z1, S3 in z2, and S4 in z3. The cards and “store” show the labels that PD believes. “store label” corrects one, and “region” shows where the replicas are.',
+      say: '[S1](store:s1) and [S2](store:s2) are really in z1, S3 in z2, and S4 in z3. The cards show the labels that PD believes.',
     },
   ],
   challenge: {
@@ -62,7 +62,7 @@ export const loseAZone = defineScene({
     ],
     allow: ['store', 'kill'],
     hints: [
-      'Compare the labels that “store” shows with where the stores really are.',
+      'Compare the labels that “store” shows with where the stores really are. “store label” corrects one, and “region” shows where the replicas are.',
       'Run “store label s2 zone=z1”. Kill S1 and S2 only when the first goal is ticked.',
     ],
     solution: [

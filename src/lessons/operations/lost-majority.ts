@@ -37,7 +37,7 @@ export const lostMajority = defineScene({
       until: '200ms',
       highlight: ['mark:lost'],
       title: 'Two of three disks are gone.',
-      say: 'The disks of S1 and S2 are destroyed, and [ann = 60](mark:lost) with them. S3 cannot win an election alone. “unsafe remove-failed-stores” gives up on stores, and with --dry-run it says what that costs.',
+      say: 'The disks of S1 and S2 are destroyed, and [ann = 60](mark:lost) with them. S3 cannot win an election alone, so the Region serves nobody.',
     },
   ],
   challenge: {
@@ -55,6 +55,7 @@ export const lostMajority = defineScene({
     allow: ['unsafe', 'join'],
     hints: [
       'New stores alone do not help: adding a replica needs a majority, too.',
+      '“unsafe remove-failed-stores” gives up on stores, and with --dry-run it says what that costs.',
       `When “store” no longer shows S1 and S2 as Up, run “${RECOVER}”. Then run “join s4” and “join s5”.`,
     ],
     solution: [

@@ -24,7 +24,7 @@ export const replaceStore = defineScene({
       until: '200ms',
       highlight: ['store:s3'],
       title: 'Only two replicas are left.',
-      say: '[S3’s disk](store:s3) is destroyed, and one more failure would stop every Region. “join” starts a new store, and “store delete” tells PD that an old one will not return.',
+      say: '[S3’s disk](store:s3) is destroyed, and one more failure would stop every Region. PD still expects S3 back. A store that has left for good is called a Tombstone.',
     },
   ],
   challenge: {
@@ -39,6 +39,7 @@ export const replaceStore = defineScene({
     allow: ['join', 'store'],
     hints: [
       'PD refuses to delete a store if fewer than three would be left.',
+      '“join” starts a new store, and “store delete” tells PD that an old one will not return.',
       'Run “join s4”. When “store” shows it as Up, run “store delete s3”.',
     ],
     solution: [['join s4', "wait until {store('s4').pd == 'Up'}", 'store delete s3']],

@@ -34,7 +34,7 @@ export const rollingRestart = defineScene({
       until: '500ms',
       highlight: ['client:c1'],
       title: 'Requests cannot wait for an election.',
-      say: 'The application, [c1](client:c1), gives up on a request after one second, and an election takes longer. “store” shows who leads, and evict-leader-scheduler moves a store’s leaders away.',
+      say: 'The application, [c1](client:c1), gives up on a request after one second, and an election takes longer. Every Region needs a leader throughout the upgrade.',
     },
   ],
   challenge: {
@@ -71,6 +71,7 @@ export const rollingRestart = defineScene({
     ],
     allow: ['kill', 'restart', 'scheduler', 'operator'],
     hints: [
+      'A store that leads no Region can stop without an election. One of PD’s schedulers moves a store’s leaders away.',
       'Run “scheduler add evict-leader-scheduler s1”, and wait until “store” shows 0 leaders for S1.',
       'Kill and restart S1, and run “scheduler remove evict-leader-scheduler s1”. Then do the same for the next store.',
     ],

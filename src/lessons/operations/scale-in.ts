@@ -16,7 +16,7 @@ export const scaleIn = defineScene({
       ...THREE_REGIONS,
       highlight: ['store:s3'],
       title: 'Three of the four stores are enough.',
-      say: 'The machine that runs [S3](store:s3) is needed elsewhere. PD fills S4 by itself, but does not empty S3. “store delete” asks PD to empty a store, and “store” shows the progress.',
+      say: 'The machine that runs [S3](store:s3) is needed elsewhere. PD fills S4 by itself, but does not empty S3. Every Region must keep three running replicas throughout.',
     },
   ],
   challenge: {
@@ -37,7 +37,8 @@ export const scaleIn = defineScene({
     ],
     allow: ['store', 'kill'],
     hints: [
-      'Begin with “store delete s3”.',
+      'PD has to move S3’s replicas away while S3 still runs.',
+      '“store delete s3” asks PD to empty S3, and “store” shows the progress.',
       'Offline does not mean off. Kill S3 only when “store” shows it as Tombstone.',
     ],
     solution: [['store delete s3', "wait until {store('s3').pd == 'Tombstone'}", 'kill s3']],

@@ -11,7 +11,7 @@ import { operatorLines } from './operator-lines.ts';
 
 export function OperatorConsole({ allow }: { allow: readonly string[] }) {
   const live = useLive();
-  const lines = useModel((world) => operatorLines(world, allow), [allow]);
+  const groups = useModel((world) => operatorLines(world, allow), [allow]);
   const [line, setLine] = useState('');
   const [sentAt, setSentAt] = useState<number | null>(null);
   // What was said before this challenge opened is about another cluster.
@@ -69,8 +69,12 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
         onChange={({ target }) => setLine(target.value)}
       >
         <option value="">{t('Pick')}</option>
-        {lines.map((each) => (
-          <option key={each}>{each}</option>
+        {groups.map(({ purpose, lines }) => (
+          <optgroup key={purpose} label={purpose}>
+            {lines.map((each) => (
+              <option key={each}>{each}</option>
+            ))}
+          </optgroup>
         ))}
       </select>
       <input

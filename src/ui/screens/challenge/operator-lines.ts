@@ -1,44 +1,70 @@
 // The console lines that an operator's challenge offers to pick from, so that a phone needs no typing.
 // Untranslated file: These are console lines.
 
+import { t } from '../../../language/translate.ts';
 import type { Challenge, Scene } from '../../../scenes/scene-format.ts';
 import { storesOf } from '../../../projections/topics/cluster/questions.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { nextStore } from '../../../sim/commands/nodes.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 
-/** By the word of `allow` that permits them. `STORE` stands for each store in turn. */
-const LINES: Readonly<Record<string, (world: World) => readonly string[]>> = {
-  scheduler: () => [
-    'scheduler add evict-leader-scheduler STORE',
-    'scheduler remove evict-leader-scheduler STORE',
-    'scheduler add evict-slow-store-scheduler',
-    'scheduler remove evict-slow-store-scheduler',
-  ],
-  join: (world) => [`join ${nextStore(storesOf(world))}`],
-  store: (world) => [
-    'store delete STORE',
-    'store cancel-delete STORE',
-    ...labelsOf(world).map((label) => `store label STORE ${label}`),
-  ],
-  config: () => [
-    'config show schedule',
-    'config set max-merge-region-keys 4',
-    'config set merge-schedule-limit 16',
-    'config set split-merge-interval 1s',
-  ],
-  unsafe: (world) => {
-    const failed = storesOf(world).filter((store) => world.nodes[store]?.status !== 'up');
-    const line = `unsafe remove-failed-stores ${failed.join(',')}`;
-    return [
-      ...(failed.length > 0 ? [`${line} --dry-run`, line] : []),
-      'unsafe remove-failed-stores show',
-    ];
+interface Group {
+  /** A briefing names no commands, so the list says what they are for. */
+  readonly purpose: () => string;
+  /** `STORE` stands for each store in turn. */
+  readonly lines: (world: World) => readonly string[];
+}
+
+/** Each group is under the word of `allow` that permits its lines. */
+const GROUPS: Readonly<Record<string, Group>> = {
+  scheduler: {
+    purpose: () => t('Start or stop one of PD’s schedulers'),
+    lines: () => [
+      'scheduler add evict-leader-scheduler STORE',
+      'scheduler remove evict-leader-scheduler STORE',
+      'scheduler add evict-slow-store-scheduler',
+      'scheduler remove evict-slow-store-scheduler',
+    ],
+  },
+  join: {
+    purpose: () => t('Add a store'),
+    lines: (world) => [`join ${nextStore(storesOf(world))}`],
+  },
+  store: {
+    purpose: () => t('Tell PD to remove, keep or label a store'),
+    lines: (world) => [
+      'store delete STORE',
+      'store cancel-delete STORE',
+      ...labelsOf(world).map((label) => `store label STORE ${label}`),
+    ],
+  },
+  config: {
+    purpose: () => t('Show or change PD’s settings'),
+    lines: () => [
+      'config show schedule',
+      'config set max-merge-region-keys 4',
+      'config set merge-schedule-limit 16',
+      'config set split-merge-interval 1s',
+    ],
+  },
+  unsafe: {
+    purpose: () => t('Unsafe recovery'),
+    lines: (world) => {
+      const failed = storesOf(world).filter((store) => world.nodes[store]?.status !== 'up');
+      const line = `unsafe remove-failed-stores ${failed.join(',')}`;
+      return [
+        ...(failed.length > 0 ? [`${line} --dry-run`, line] : []),
+        'unsafe remove-failed-stores show',
+      ];
+    },
   },
 };
 
-/** These only look, so every challenge allows them. */
-const LOOKS = ['store', 'region', 'operator show', 'scheduler show'];
+/** These commands change nothing, so every challenge allows them. */
+const LOOKS: Group = {
+  purpose: () => t('Inspect the cluster'),
+  lines: () => ['store', 'region', 'operator show', 'scheduler show'],
+};
 
 function labelsOf({ pd }: World): string[] {
   const all = Object.values(pd.stores).flatMap(({ labels }) => labels);
@@ -47,17 +73,23 @@ function labelsOf({ pd }: World): string[] {
 
 /** Whether the challenge is solved with pd-ctl's commands, which have no buttons. */
 export const isOperated = ({ allow }: Pick<Challenge, 'allow'>): boolean =>
-  allow.some((word) => Object.hasOwn(LINES, word));
+  allow.some((word) => Object.hasOwn(GROUPS, word));
 
 /** Such a challenge has buttons for more capacity, so `join` alone needs no command line there. */
 export const hasBusyStores = ({ cluster }: Scene): boolean =>
   Number(cluster.config['cpu.request-time'] ?? 0) > 0;
 
-export function operatorLines(world: World, allow: readonly string[]): string[] {
+export function operatorLines(
+  world: World,
+  allow: readonly string[],
+): { purpose: string; lines: string[] }[] {
   const forEachStore = (line: string) =>
     line.includes('STORE')
       ? storesOf(world).map((id: NodeId) => line.replace('STORE', id))
       : [line];
-  const allowed = Object.entries(LINES).filter(([word]) => allow.includes(word));
-  return [...LOOKS, ...allowed.flatMap(([, lines]) => lines(world).flatMap(forEachStore))];
+  const allowed = Object.entries(GROUPS).filter(([word]) => allow.includes(word));
+  return [LOOKS, ...allowed.map(([, group]) => group)].map(({ purpose, lines }) => ({
+    purpose: purpose(),
+    lines: lines(world).flatMap(forEachStore),
+  }));
 }

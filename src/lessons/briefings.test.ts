@@ -1,0 +1,39 @@
+// A challenge states its goal and leaves the commands to its hints, so that solving it takes more than copying.
+
+import { expect, test } from 'vitest';
+import { must } from '../base/assert.ts';
+import { mainText } from '../language/authored.ts';
+import type { Scene } from '../scenes/scene-format.ts';
+import { sceneOf } from '../testing/harness/drivers/figure-runs.ts';
+import zh from '../translations/zh.json' with { type: 'json' };
+import { BUILT_IN } from './catalogue.ts';
+
+const CHINESE: Readonly<Record<string, Readonly<Record<string, string>>>> = zh.texts;
+
+/** Everything that a learner reads before acting or asking for a hint, in both languages. */
+function briefingOf(scene: Scene): string[] {
+  const { task, goals } = must(scene.challenge, 'a challenge');
+  const steps = scene.script.flatMap(({ title, say }) => [title ?? '', say]);
+  const english = [scene.title, ...steps, task, ...goals.map(({ text }) => text)].map(mainText);
+  return [...english, ...english.map((text) => CHINESE[`scene:${scene.id}`]?.[text] ?? '')];
+}
+
+/** A command shows as its quoted verb, as its first two words, or as a name such as evict-leader-scheduler. */
+function signsOf(line: string): string[] {
+  const words = line.replace(/^c\d: /, '').split(' ');
+  const [verb] = words;
+  if (verb === 'wait') return [];
+  const names = words.filter((word) => word.includes('-'));
+  return [`“${verb}`, `\`${verb}`, words.slice(0, 2).join(' '), ...names];
+}
+
+const challenges = BUILT_IN.filter(({ challenge }) => challenge !== undefined);
+
+test.each(challenges)('the briefing of $id names no command of its solution', (source) => {
+  const scene = sceneOf(source);
+  const signs = must(scene.challenge, 'a challenge').solution.flat().flatMap(signsOf);
+  expect(signs).not.toEqual([]);
+  const givesAway = (text: string): boolean =>
+    signs.some((sign) => text.toLowerCase().includes(sign));
+  expect(briefingOf(scene).filter(givesAway)).toEqual([]);
+});
