@@ -1,14 +1,16 @@
 // A challenge states its goal and leaves the commands to its hints, so that solving it takes more than copying.
 
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { mainText } from '../language/authored.ts';
 import type { Scene } from '../scenes/scene-format.ts';
 import { sceneOf } from '../testing/harness/drivers/figure-runs.ts';
-import zh from '../translations/zh.json' with { type: 'json' };
 import { BUILT_IN } from './catalogue.ts';
 
-const CHINESE: Readonly<Record<string, Readonly<Record<string, string>>>> = zh.texts;
+const { texts: CHINESE } = JSON.parse(
+  readFileSync(`${import.meta.dirname}/../translations/zh.json`, 'utf8'),
+) as { texts: Record<string, Record<string, string>> };
 
 /** Everything that a learner reads before acting or asking for a hint, in both languages. */
 function briefingOf(scene: Scene): string[] {

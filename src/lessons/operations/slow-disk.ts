@@ -25,7 +25,7 @@ export const slowDisk = defineScene({
       until: '500ms',
       highlight: ['store:s1'],
       title: 'A hanging disk starts no election.',
-      say: '[S1’s disk](store:s1) hangs, but its heartbeats go on, so it keeps leading. Its Regions will stop at their next split. Next time you may be asleep, so PD has to notice this without you.',
+      say: '[S1’s disk](store:s1) hangs, but its heartbeats go on, so it keeps leading. Its Regions will stop at their next split. Next time you may be asleep, so the cluster has to notice this without you.',
     },
   ],
   challenge: {

@@ -1,7 +1,8 @@
 // What a SCORM package (grading/scorm.ts) or a file for a class (grading/class-file.ts) has written into the page's head.
 
+/** Tests in Node have no document. */
 const contents = (name: string): string[] =>
-  [...document.querySelectorAll<HTMLMetaElement>(`meta[name="${name}"]`)].map(
+  [...(globalThis.document?.querySelectorAll<HTMLMetaElement>(`meta[name="${name}"]`) ?? [])].map(
     ({ content }) => content,
   );
 

@@ -47,7 +47,7 @@ export async function fetchBeside(
   if (location.protocol === 'file:')
     return refuse(
       t(
-        'This Loom is a file, and cannot read the files beside it. Choose Course, For teachers, and open {path} there.',
+        'This Loom is a file, and cannot read the files beside it. Drag {path} onto this page to open it.',
         { path: path.slice(0, 80) },
       ),
     );

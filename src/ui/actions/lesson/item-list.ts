@@ -9,7 +9,7 @@ import {
   routeNow,
   useNavigation,
 } from '../../navigation/navigate.ts';
-import { carriedLessons } from '../../navigation/page-meta.ts';
+import { offersTeaching } from '../../navigation/page-meta.ts';
 import type { Route } from '../../navigation/route.ts';
 
 export interface Way {
@@ -21,9 +21,9 @@ export const wayTo = (words: string, route: Route): Way => ({ words, go: () => n
 
 export const toTeachers = (): Way => wayTo(t('For teachers'), { screen: 'teachers' });
 
-/** In a file for a class, the course lists the teacher's lessons. */
+/** In a file for a class, a lesson that is not built in leads back to the course, unless it is being edited. */
 export const isFromTeacher = (screen: Route['screen']): boolean =>
-  screen === 'scene' && carriedLessons().length > 0;
+  screen !== 'editor' && !offersTeaching();
 
 let stopOfTour: string | null = null;
 

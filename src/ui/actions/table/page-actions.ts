@@ -10,6 +10,7 @@ import {
   routeNow,
   setMode,
 } from '../../navigation/navigate.ts';
+import { offersTeaching } from '../../navigation/page-meta.ts';
 import { isOnBench, kindOf, type Route } from '../../navigation/route.ts';
 import { chooseLanguage, otherLanguages } from '../../platform/language.ts';
 import { setTheme, useViewer } from '../../state/selection/viewer-store.ts';
@@ -86,41 +87,22 @@ const languageActions = (): Action[] =>
     run: () => void chooseLanguage(code),
   }));
 
+const door = (id: string, label: string, route: Route): Action => ({
+  ...OWN,
+  id,
+  label,
+  icon: 'book',
+  run: () => navigate(route),
+});
+
 /** The two doors of the course, the teachers' pages behind one of them, and the ways to make something. */
 function doorActions(): Action[] {
-  const door = (id: string, label: string, route: Route): Action => ({
-    ...OWN,
-    id,
-    label,
-    icon: 'book',
-    run: () => navigate(route),
-  });
   return [
     {
       ...door('operators', t('For operators'), { screen: 'operators' }),
       keywords: [t('Operations (context: running a cluster)')],
     },
-    {
-      ...door('teachers', t('For teachers'), { screen: 'teachers' }),
-      keywords: [
-        t('Workshop plans'),
-        t('Run sheet'),
-        t('Open a lesson from a file'),
-        t('Open a rule exercise'),
-        t('Your own lessons'),
-      ],
-    },
-    door('handouts', t('Handouts'), { screen: 'teachers', page: 'handouts' }),
-    door('class-links', t('Class links'), { screen: 'teachers', page: 'links' }),
-    door('assignments', t('Assignments'), { screen: 'teachers', page: 'assignments' }),
-    {
-      ...door('gradebook', t('Gradebook'), { screen: 'teachers', page: 'gradebook' }),
-      keywords: [t('Hand-ins'), t('Single challenges')],
-    },
-    {
-      ...door('write-lesson', t('Write a lesson'), { screen: 'editor' }),
-      keywords: [t('Edit or change a lesson'), t('Copy a built-in lesson')],
-    },
+    ...(offersTeaching() ? teachingActions() : []),
     {
       ...door('new-experiment', t('Make your own experiment'), {
         screen: 'experiment',
@@ -131,3 +113,27 @@ function doorActions(): Action[] {
     },
   ];
 }
+
+const teachingActions = (): Action[] => [
+  {
+    ...door('teachers', t('For teachers'), { screen: 'teachers' }),
+    keywords: [
+      t('Workshop plans'),
+      t('Run sheet'),
+      t('Open a lesson from a file'),
+      t('Open a rule exercise'),
+      t('Your own lessons'),
+    ],
+  },
+  door('handouts', t('Handouts'), { screen: 'teachers', page: 'handouts' }),
+  door('class-links', t('Class links'), { screen: 'teachers', page: 'links' }),
+  door('assignments', t('Assignments'), { screen: 'teachers', page: 'assignments' }),
+  {
+    ...door('gradebook', t('Gradebook'), { screen: 'teachers', page: 'gradebook' }),
+    keywords: [t('Hand-ins'), t('Single challenges')],
+  },
+  {
+    ...door('write-lesson', t('Write a lesson'), { screen: 'editor' }),
+    keywords: [t('Edit or change a lesson'), t('Copy a built-in lesson')],
+  },
+];

@@ -6,6 +6,7 @@ import { CHAPTERS, ROAD } from '../../../lessons/road.ts';
 import { Icon, type IconName } from '../../components/icon.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { navigate, useNavigation, useRoute } from '../../navigation/navigate.ts';
+import { offersTeaching } from '../../navigation/page-meta.ts';
 import { DRILLS } from './items.ts';
 import { nextOnRoad } from './marks.ts';
 import { RoadChapter } from './road-chapter.tsx';
@@ -36,19 +37,24 @@ export function Road() {
           </div>
         ))}
       </div>
-      <nav className="road-doors" aria-label={t('Operators and teachers')}>
+      <nav
+        className="road-doors"
+        aria-label={offersTeaching() ? t('Operators and teachers') : t('For operators')}
+      >
         <Door
           screen="operators"
           icon="disk"
           title={t('For operators')}
           about={t('{count} drills for what you will be paged for', { count: DRILLS.length })}
         />
-        <Door
-          screen="teachers"
-          icon="stage"
-          title={t('For teachers')}
-          about={t('Handouts, homework, grades and your own lessons')}
-        />
+        {offersTeaching() && (
+          <Door
+            screen="teachers"
+            icon="stage"
+            title={t('For teachers')}
+            about={t('Handouts, homework, grades and your own lessons')}
+          />
+        )}
       </nav>
     </RoadFrame>
   );

@@ -16,9 +16,10 @@ interface RowsProps {
   /** The heading is an `h3` in a chapter's sheet. */
   readonly Heading?: 'h2' | 'h3';
   readonly children: ReactNode;
+  readonly footer?: ReactNode;
 }
 
-export const Rows = ({ icon, title, about, Heading = 'h2', children }: RowsProps) => (
+export const Rows = ({ icon, title, about, Heading = 'h2', children, footer }: RowsProps) => (
   <div className="road-rows" role="group" aria-label={title}>
     <Heading>
       <Icon name={icon} />
@@ -26,6 +27,7 @@ export const Rows = ({ icon, title, about, Heading = 'h2', children }: RowsProps
     </Heading>
     <p>{about}</p>
     <ul>{children}</ul>
+    {footer}
   </div>
 );
 

@@ -14,7 +14,6 @@ import { ActionRow, Rows } from '../course/rows.tsx';
 import { MakeLessons } from './make-lessons.tsx';
 import { OwnLessons, type Said } from './own-lessons.tsx';
 import { PlanCard } from './plan-card.tsx';
-import { SaveForClass } from './save-for-class.tsx';
 import type { Say } from './stored-rows.tsx';
 
 const PageRow = ({ page, ...row }: { page: TeachersPage; icon: IconName; about: string }) => (
@@ -60,7 +59,6 @@ export function ForTeachers() {
           </PlanCard>
         ))}
       </div>
-      <SaveForClass />
       <div className="road-sheet">
         <Rows icon="stage" title={t('In class')} about={t('Everybody sees the same cluster.')}>
           <PageRow page="handouts" icon="print" about={t('Print questions or answers')} />

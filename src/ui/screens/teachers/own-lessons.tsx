@@ -21,6 +21,7 @@ import { checkPersistence, usePersistence } from '../../platform/persistence.ts'
 import { showLessonLink } from '../../actions/lesson/share.ts';
 import { Rows } from '../course/rows.tsx';
 import { openEditor } from '../../state/library/editor-store.ts';
+import { SaveForClass } from './save-for-class.tsx';
 import { DraftRows, OwnTitle, SaveAndRemove, UnreadableRows, type Say } from './stored-rows.tsx';
 import { canStore, noRoomWords } from '../../platform/memory.ts';
 
@@ -58,7 +59,7 @@ export function OwnLessons({ said, say, forget }: Props) {
   const about = paragraph(isStoring ? kept : lost);
   return (
     <div className="road-sheet own-lessons">
-      <Rows icon="book" title={t('Your own lessons')} about={about}>
+      <Rows icon="book" title={t('Your own lessons')} about={about} footer={<SaveForClass />}>
         {said !== null && <SaidRow key={said.words} said={said} forget={forget} />}
         {scenes.map((scene) => (
           <OwnLesson key={scene.id} scene={scene} stored={!unstored.includes(scene)} say={say} />

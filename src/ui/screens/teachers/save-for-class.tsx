@@ -24,7 +24,7 @@ export function SaveForClass(): ReactNode {
         {t('Save for my class')}
       </Button>
       <p role="status">
-        {said || t('One file with all of Loom and no assignment, to mail or post.')}
+        {said || t('One file with all of Loom and your lessons, but no assignment.')}
       </p>
       <Window
         className="dialog-narrow"

@@ -8,9 +8,10 @@ import { readScene, writeScene } from '../../../scenes/scene-reader.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { BUILT_IN } from '../../../lessons/catalogue.ts';
 import { noRoomWords } from '../../platform/memory.ts';
+import { offersTeaching } from '../../navigation/page-meta.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { askToPersist } from '../../platform/persistence.ts';
-import { t } from '../../../language/translate.ts';
+import { paragraph, t } from '../../../language/translate.ts';
 import { listScenes, storedScenes } from './stored-scenes.ts';
 
 interface OwnScenes {
@@ -48,10 +49,17 @@ export function keepScene(given: Scene): Scene {
   if (problem !== null)
     showNotice({
       topic: 'lesson',
-      text: t(
-        '“{title}” is not stored. {problem} It works until you close this tab. To keep it, save it as a file under For teachers, or remove another lesson and open it again.',
-        { title: sceneTitle(scene), problem },
-      ),
+      text: paragraph([
+        t('“{title}” is not stored. {problem} It works until you close this tab.', {
+          title: sceneTitle(scene),
+          problem,
+        }),
+        offersTeaching()
+          ? t(
+              'To keep it, save it as a file under For teachers, or remove another lesson and open it again.',
+            )
+          : null,
+      ]),
     });
   return scene;
 }
