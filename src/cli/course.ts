@@ -7,8 +7,8 @@ import { checkTask, judgesOf } from '../grading/judges.ts';
 import { collect } from '../grading/files/collect.ts';
 import { FILE_BYTES_MAX, SCENE_BYTES_MAX } from '../lab/recording/limits.ts';
 import { LIBRARY } from '../lessons/library.ts';
-import { meetingNamed, PLAN_IDS } from '../lessons/plans.ts';
-import { assignmentOf } from '../lessons/schedule.ts';
+import { meetingNamed, PLAN_IDS, type Meeting } from '../lessons/plans.ts';
+import { assignmentOf, plannedRevisions } from '../lessons/schedule.ts';
 import { builtPage } from '../package/built-page.ts';
 import { plural, withStop } from '../projections/state/format.ts';
 import { isAssignmentText, writeAssignmentLink } from '../grading/assignment-link.ts';
@@ -64,10 +64,14 @@ export function isAssignment(name: string): boolean {
   }
 }
 
-/** It reads a file, or else takes the plan of that name. */
+/** A file wins over a plan of the same name. */
+const planNamed = (name: string): Meeting | undefined =>
+  isFile(name) ? undefined : meetingNamed(name);
+
+/** Reads an assignment's file, or takes the current revision of the plan with that name. */
 export function assignmentIn(file: string): Assignment {
-  const meeting = meetingNamed(file);
-  if (meeting !== undefined && !isFile(file)) return assignmentOf(meeting);
+  const meeting = planNamed(file);
+  if (meeting !== undefined) return assignmentOf(meeting);
   if (file !== '-' && !existsSync(file))
     throw new ExitError(
       2,
@@ -195,11 +199,17 @@ export async function gradeClass(
   place: string,
   roster: readonly Student[],
   given: readonly string[] = [],
+  otherRevisions: readonly Assignment[] = [],
 ): Promise<Gradebook> {
   const progress = new Progress();
   const entries: Entry[] = [];
   const showProgress = () => progress.show(() => `Checking hand-in ${entries.length + 1}`);
-  const marker = new Marker(assignment, LIBRARY, judgesOf(__BUILD_ID__, showProgress));
+  const marker = new Marker(
+    assignment,
+    LIBRARY,
+    judgesOf(__BUILD_ID__, showProgress),
+    otherRevisions,
+  );
   for await (const submission of collect(sourcesUnder(place))) {
     showProgress();
     entries.push({ ...(await marker.check(submission)), work: null });
@@ -252,7 +262,9 @@ export async function gradeAnything(args: string[]): Promise<void> {
   const roster = rosterIn(flags.roster, flags.names, flags.headings);
   const fill =
     back === undefined ? null : prepareReturn(roster.table, assignmentTitle(assignment), flags);
-  const book = await gradeClass(assignment, place, roster.students, give.map(String));
+  // A file may be an edited plan, so only a plan's name brings in the plan's earlier revisions.
+  const earlier = planNamed(name) === undefined ? [] : plannedRevisions(name).slice(0, -1);
+  const book = await gradeClass(assignment, place, roster.students, give.map(String), earlier);
   if (!isList) process.stdout.write(resultsCsv(book));
   else if (out === undefined) process.stdout.write(listCsv(book));
   process.stderr.write(`${isList ? listSummary(book) : looksSummary(book)}\n`);

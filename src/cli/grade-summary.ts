@@ -1,9 +1,17 @@
 // What `loom grade` says on standard error, beside its table.
 
+import { revisionNumber } from '../grading/assignment.ts';
 import { concernNote, concernWords, someOf } from '../grading/concern.ts';
 import { stateOf, type State } from '../grading/diagnosis.ts';
 import { locationWords } from '../grading/files/place.ts';
-import type { Gradebook, Look, Row } from '../grading/gradebook.ts';
+import {
+  hasWorkIn,
+  isMixed,
+  sectionsOf,
+  type Gradebook,
+  type Look,
+  type Row,
+} from '../grading/gradebook.ts';
 import { equalRuns } from '../grading/hand-in-list.ts';
 import { handInCount, rowNote, studentWords, withoutHandIn } from '../grading/tables.ts';
 import { listed, plural } from '../projections/state/format.ts';
@@ -24,8 +32,16 @@ export function looksSummary(book: Gradebook): string {
     `${counts}: ${plural(looks.length, 'thing needs', 'things need')} a look.`,
     ...looks.map((look) => `${look.number}. ${wordsOf(look)}`),
     ...(book.waiting.length === 0 ? [] : [GIVE_ADVICE]),
+    ...(isMixed(book) ? sectionsOf(book).flatMap(revisionLine) : []),
     ...(missing.length === 0 ? [] : [`Nothing from ${listed(missing)}.`]),
   ].join('\n');
+}
+
+function revisionLine({ assignment, rows, waiting }: Gradebook): string[] {
+  const names = [...rows, ...waiting].filter(hasWorkIn).map(({ name }) => name);
+  return names.length === 0
+    ? []
+    : [`Graded by revision ${revisionNumber(assignment)}: ${someOf(names)}.`];
 }
 
 /** The files and the students that `--give` can name. */

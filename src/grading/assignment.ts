@@ -66,6 +66,8 @@ export interface LessonTask extends WithScene {
   readonly kind: 'lesson';
   /** Built-in lessons always show theirs, because they ship with the page. */
   readonly answers: 'shown' | 'hidden';
+  /** A built-in case is a puzzle, so its question is never a prediction. */
+  readonly isCase?: true;
 }
 
 export interface RuleTask extends Weighted {
@@ -110,6 +112,8 @@ export interface Library {
   answerKeys(id: string): readonly AnswerKey[];
   /** The built-in challenges whose solutions fail with some seeds. A sample of seeds could miss that. */
   readonly needFixedSeed: readonly string[];
+  /** These built-in scenes are set as challenges. One that has no goals is a case. */
+  readonly challengeIds: readonly string[];
   readonly rules: readonly RuleTask[];
   /** Reads a teacher's exercise from the text of its file, or from its fields. */
   ownRule(given: unknown): Read<{ readonly task: RuleTask }>;
@@ -129,6 +133,10 @@ export const keyOf = ({ kind, id }: Pick<Task, 'kind' | 'id'>): string => `${kin
 
 /** An assignment or a hand-in that names no revision belongs to the first. */
 export const revisionNumber = ({ revision = 1 }: Pick<Assignment, 'revision'>): number => revision;
+
+/** Browsers store each revision, and the work on it, under a name of its own, such as `raft-90@2`. */
+export const storageNameOf = ({ id, revision = 1 }: Assignment): string =>
+  revision === 1 ? id : `${id}@${revision}`;
 
 export const pointsOf = ({ points = 1 }: Task): number => points;
 
@@ -154,11 +162,14 @@ export function sceneTask(scene: Scene, isOwn: boolean): ChallengeTask | LessonT
     : { kind: 'challenge', id, scene, isOwn, seed: 'name' };
 }
 
-export function builtInTask(scene: Scene, { needFixedSeed }: Library): ChallengeTask | LessonTask {
+export function builtInTask(
+  scene: Scene,
+  { needFixedSeed, challengeIds }: Library,
+): ChallengeTask | LessonTask {
   const task = sceneTask(scene, false);
-  return task.kind === 'challenge' && needFixedSeed.includes(task.id)
-    ? { ...task, needsFixedSeed: true }
-    : task;
+  if (task.kind === 'lesson')
+    return challengeIds.includes(task.id) ? { ...task, isCase: true } : task;
+  return needFixedSeed.includes(task.id) ? { ...task, needsFixedSeed: true } : task;
 }
 
 /** Challenges as class links hand them out, where everybody has the same seed. */

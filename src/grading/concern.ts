@@ -41,6 +41,11 @@ export type Concern =
   | { readonly kind: 'waiting'; readonly locations: readonly Location[]; readonly count: number }
   /** Different hand-ins share a row only because of the name on them. */
   | (OfStudent & { readonly kind: 'several' })
+  /** The student has work on several revisions of the assignment. The first of `scores` counts. */
+  | (OfStudent & {
+      readonly kind: 'revisions';
+      readonly scores: readonly { readonly revision: number; readonly score: number }[];
+    })
   /** A row of the roster, such as `Total`, was left out. */
   | { readonly kind: 'summary'; readonly name: string }
   /** `names` are the first few of `count` students. */
@@ -78,6 +83,7 @@ export const LOOK_KINDS: Readonly<Record<Concern['kind'], LookKind | null>> = {
   stray: 'unknown',
   waiting: null,
   several: 'several',
+  revisions: 'several',
   summary: 'summary',
   aside: null,
   forwarded: null,
@@ -100,6 +106,7 @@ const PROBLEM_TITLES: Readonly<Record<Problem['kind'], (student: string) => stri
   nothing: (student) => t('{student} sent no link', { student }),
   assignment: (student) => t('{student} sent the assignment itself', { student }),
   'other-assignment': (student) => t('{student} handed in something else', { student }),
+  'other-revision': (student) => t('{student} worked on another revision', { student }),
   'other-challenge': (student) => t('{student} handed in something else', { student }),
 };
 
@@ -185,6 +192,17 @@ export function concernWords(
         text: t(
           'Different hand-ins have this name, and the best work counts. If they are from two people, add a roster that lists both.',
         ),
+      };
+    case 'revisions':
+      return {
+        title: t('{student} worked on more than one revision', { student }),
+        text: t('The scores are {scores}. The best one counts.', {
+          scores: listed(
+            concern.scores.map(({ score, revision }) =>
+              t('{score}% in revision {revision}', { score, revision }),
+            ),
+          ),
+        }),
       };
     case 'summary':
       return {

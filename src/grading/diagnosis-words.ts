@@ -2,6 +2,7 @@
 
 import { inLanguage } from '../language/authored.ts';
 import { paragraph, t } from '../language/translate.ts';
+import { series } from '../projections/state/format.ts';
 import { attemptFailureWords, unmetOf } from '../scenes/attempt.ts';
 import { sceneText } from '../scenes/scene-words.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
@@ -61,6 +62,11 @@ export function briefWords(diagnosis: Diagnosis, short: Shorten): string {
     case 'rule':
       return RULE_WORDS[diagnosis.verdict](diagnosis.tries);
     case 'lesson':
+      if (diagnosis.credited > diagnosis.right)
+        return t('{credited} of {all} credited', {
+          credited: diagnosis.credited,
+          all: diagnosis.questions,
+        });
       return t('{right} of {all} right', { right: diagnosis.right, all: diagnosis.questions });
     case 'experiment':
       return EXPERIMENT_WORDS[diagnosis.verdict]();
@@ -92,19 +98,29 @@ export function briefWords(diagnosis: Diagnosis, short: Shorten): string {
     case 'other-assignment':
     case 'other-challenge':
       return t('other homework');
+    case 'other-revision':
+      return t('other revision');
   }
 }
 
 /** What the brief words would hide, such as `2 unanswered`. */
-export const detailWords = (diagnosis: Diagnosis): string | null =>
-  diagnosis.kind === 'lesson' && diagnosis.unanswered > 0
-    ? t('{count} unanswered', { count: diagnosis.unanswered })
-    : null;
+export function detailWords(diagnosis: Diagnosis): string | null {
+  if (diagnosis.kind !== 'lesson') return null;
+  const { right, credited, unanswered } = diagnosis;
+  const details = [
+    ...(credited > right ? [t('{count} right', { count: right })] : []),
+    ...(unanswered > 0 ? [t('{count} unanswered', { count: unanswered })] : []),
+  ];
+  return details.length === 0 ? null : series(details);
+}
 
 /** What a teacher should know, in whole sentences; empty if there is nothing. */
 export const noteWords = (diagnosis: Diagnosis): string =>
   paragraph([
     reasonWords(diagnosis),
+    diagnosis.kind === 'lesson' && diagnosis.credited > diagnosis.right
+      ? t('A prediction earns its credit for being made, right or wrong.')
+      : null,
     isRun(diagnosis) && diagnosis.isRetired
       ? t('It was made with an earlier revision of the challenge.')
       : null,
@@ -154,6 +170,11 @@ function reasonWords(diagnosis: Diagnosis): string | null {
       return t('This is a hand-in for the assignment {assignment}.', {
         assignment: diagnosis.assignment,
       });
+    case 'other-revision':
+      return t(
+        'It was made with revision {revision} of this assignment. Grade it with that revision’s file, or with the plan’s name if it is an unchanged plan.',
+        { revision: diagnosis.revision },
+      );
     case 'other-challenge':
       return diagnosis.challenge === null
         ? t('This is a run of something, which is not in this assignment.')

@@ -38,6 +38,8 @@ interface LessonDiagnosis {
   readonly answers: LessonWork['answers'];
   readonly questions: number;
   readonly right: number;
+  /** This counts the right answers, and the other predictions too if the assignment credits them for being made. */
+  readonly credited: number;
   readonly unanswered: number;
   /** The questions that graded it, if the lesson has other ones now. */
   readonly earlier: AnswerKey | null;
@@ -64,6 +66,7 @@ export interface OtherSeed {
 export type Problem =
   | Unread
   | { readonly kind: 'other-assignment'; readonly assignment: string }
+  | { readonly kind: 'other-revision'; readonly revision: number }
   | {
       readonly kind: 'other-challenge';
       /** Null for a plain recording. */
@@ -126,7 +129,7 @@ export function stateOf(diagnosis: Diagnosis): State {
     case 'experiment':
       return diagnosis.verdict === 'right' ? 'solved' : 'attempted';
     case 'lesson':
-      return diagnosis.right === diagnosis.questions ? 'solved' : 'attempted';
+      return diagnosis.credited === diagnosis.questions ? 'solved' : 'attempted';
     case 'copied':
     case 'other-seed':
       return 'copied';
@@ -142,6 +145,7 @@ export function stateOf(diagnosis: Diagnosis): State {
     case 'nothing':
     case 'assignment':
     case 'other-assignment':
+    case 'other-revision':
     case 'other-challenge':
       return 'unreadable';
   }
@@ -150,7 +154,7 @@ export function stateOf(diagnosis: Diagnosis): State {
 /** From 0 to 1. Only a lesson earns a part. */
 export const creditOf = (diagnosis: Diagnosis): number =>
   diagnosis.kind === 'lesson'
-    ? diagnosis.right / diagnosis.questions
+    ? diagnosis.credited / diagnosis.questions
     : Number(stateOf(diagnosis) === 'solved');
 
 export const isRun = (diagnosis: Diagnosis | undefined): diagnosis is RunDiagnosis =>

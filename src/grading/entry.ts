@@ -3,7 +3,7 @@
 import { digestOf } from '../base/hash.ts';
 import { t } from '../language/translate.ts';
 import { ASSIGNMENT_MARK, isAssignmentText } from './assignment-link.ts';
-import { revisionsOf, type Assignment, type Library } from './assignment.ts';
+import { revisionNumber, revisionsOf, type Assignment, type Library } from './assignment.ts';
 import type { Marks, Problem } from './diagnosis.ts';
 import type { Owner, Submission } from './files/collect.ts';
 import { unread, type Reading } from './files/unread.ts';
@@ -30,14 +30,22 @@ export interface Entry extends Omit<Submission, 'payload'>, Marks {
   readonly fingerprint: string;
   /** Null if it has a problem, or if the work was let go to save memory. */
   readonly work: Work | null;
+  /** The work was made with this revision of the assignment. A submission with a problem has none. */
+  readonly gradedBy?: Assignment;
 }
 
 interface Course {
   readonly assignment: Assignment;
+  /** These are all the revisions of the assignment that can grade work, including its own. */
+  readonly revisions: readonly Assignment[];
   readonly library: Library;
 }
 
-type Found = { readonly work: Work } | Problem;
+type Found = { readonly work: Work; readonly gradedBy: Assignment } | Problem;
+
+/** The hand-in of a single challenge names no revision, so it belongs to the first one if that is known. */
+const forSingleRuns = ({ assignment, revisions }: Course): Assignment =>
+  revisions.find((each) => revisionNumber(each) === 1) ?? assignment;
 
 export const isSceneText = (text: string): boolean => /^script ?:|"script" ?:/im.test(text);
 
@@ -58,14 +66,14 @@ export function entryOf({ payload, ...origin }: Submission, course: Course): Ent
   const fields = isLink ? fieldsOf(/^\?([^#]*)/.exec(payload.link)?.[1] ?? '') : {};
   const label = tidyName(fields['by'] ?? '');
   if ('work' in found) {
-    const { work } = found;
+    const { work, gradedBy } = found;
     const relabeledBy = ownerOfLabel(label, work);
     const owner = origin.owner ?? relabeledBy;
     const fingerprint = digestOf(writeWork(work)).slice(0, 8);
-    return { ...blank, owner, relabeledBy, by: work.by, fingerprint, work };
+    return { ...blank, owner, relabeledBy, by: work.by, fingerprint, work, gradedBy };
   }
   const id = fields['challenge'];
-  const isAssigned = course.assignment.tasks.some((task) => task.id === id);
+  const isAssigned = forSingleRuns(course).tasks.some((task) => task.id === id);
   const by = isLink ? label : tidyName(nameInFile(payload.text));
   return { ...blank, by, problem: found, meantFor: isAssigned ? `challenge:${id}` : null };
 }
@@ -100,10 +108,14 @@ function inFile(text: string, course: Course): Found {
     : runIn(text, course);
 }
 
-function ifAssigned(read: Reading<{ readonly work: Work }>, { assignment }: Course): Found {
-  return !read.ok || read.work.assignment === assignment.id
-    ? read
-    : { kind: 'other-assignment', assignment: read.work.assignment ?? '' };
+function ifAssigned(read: Reading<{ readonly work: Work }>, course: Course): Found {
+  if (!read.ok) return read;
+  const { work } = read;
+  if (work.assignment !== course.assignment.id)
+    return { kind: 'other-assignment', assignment: work.assignment ?? '' };
+  const revision = revisionNumber(work);
+  const gradedBy = course.revisions.find((each) => revisionNumber(each) === revision);
+  return gradedBy === undefined ? { kind: 'other-revision', revision } : { work, gradedBy };
 }
 
 function readWorkFile(text: string): Reading<{ readonly work: Work }> {
@@ -115,21 +127,22 @@ function readWorkFile(text: string): Reading<{ readonly work: Work }> {
 }
 
 /** The hand-in of a single challenge counts for that task. A plain recording is tried on those with its seed. */
-function runIn(text: string, { assignment, library }: Course): Found {
+function runIn(text: string, course: Course): Found {
   const read = readHandIn(text);
   if (!read.ok) return read;
   const { challenge, hints, moment } = read.handIn;
-  const ids = assignment.tasks
+  const gradedBy = forSingleRuns(course);
+  const ids = gradedBy.tasks
     .filter((task) => task.kind === 'challenge')
     .filter((task) =>
       challenge === null
-        ? revisionsOf(task, library).some(({ seed }) => seed === moment.recording.seed)
+        ? revisionsOf(task, course.library).some(({ seed }) => seed === moment.recording.seed)
         : task.id === challenge,
     )
     .map(({ id }) => id);
   return ids.length === 0
     ? { kind: 'other-challenge', challenge, hints }
-    : { work: workOfHandIn(read.handIn, ids) };
+    : { work: workOfHandIn(read.handIn, ids), gradedBy };
 }
 
 /** The name comes early in the file, so one that lost its end still has it. */

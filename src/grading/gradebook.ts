@@ -3,7 +3,7 @@
 import { canonicalJson } from '../lab/recording/recording-format.ts';
 import { inEnglish, t } from '../language/translate.ts';
 import { must } from '../base/assert.ts';
-import { keyOf, type Assignment, type Task } from './assignment.ts';
+import { keyOf, revisionNumber, type Assignment, type Task } from './assignment.ts';
 import { Attribution, type Decisions, type Unknown } from './attribution.ts';
 import { LOOK_KINDS, type Concern, type LookKind } from './concern.ts';
 import {
@@ -36,7 +36,9 @@ export interface Cell {
 
 export interface Row {
   readonly name: string;
-  readonly cells: readonly Cell[];
+  /** This revision of the assignment grades the student, and the row has a cell for each of its tasks. */
+  assignment: Assignment;
+  cells: readonly Cell[];
   readonly entries: Entry[];
   readonly concerns: Concern[];
   /** Set if the name is not on the roster, or if students share it. */
@@ -63,7 +65,10 @@ export interface Outcome {
 }
 
 export interface Gradebook {
+  /** This is the newest revision that has a hand-in. Students without any work are listed under it. */
   readonly assignment: Assignment;
+  /** These revisions have hand-ins, newest first. Use `sectionsOf` to get rows that all have the same tasks. */
+  readonly revisions: readonly Assignment[];
   readonly roster: Roster;
   readonly rows: readonly Row[];
   /** These hand-ins wait for the teacher to say whose they are. */
@@ -82,16 +87,41 @@ export const stateIn = ({ best }: Cell): State | 'missing' =>
 
 export const creditIn = ({ best }: Cell): number => (best === null ? 0 : creditOf(best.diagnosis));
 
+export const hasWorkIn = ({ entries }: Row): boolean =>
+  entries.some(({ problem }) => problem === null);
+
 export const solvedIn = ({ cells }: Row): number =>
   cells.filter((cell) => stateIn(cell) === 'solved').length;
 
-export const scoreIn = ({ cells }: Row): number =>
+export const scoreIn = ({ cells }: Pick<Row, 'cells'>): number =>
   percentOf(cells.map((cell) => ({ task: cell.task, credit: creditIn(cell) })));
 
 const NOBODY: Cell['same'] = { names: [], count: 0 };
 
+const emptyCells = ({ tasks }: Assignment): Cell[] =>
+  tasks.map((task) => ({ task, best: null, same: NOBODY, look: null }));
+
+/** Lists the revisions that these entries were made with, newest first. */
+const revisionsIn = (entries: readonly Entry[]): Assignment[] =>
+  [...new Set(entries.flatMap(({ gradedBy }) => gradedBy ?? []))].toSorted(
+    (a, b) => revisionNumber(b) - revisionNumber(a),
+  );
+
+export const isMixed = ({ revisions }: Gradebook): boolean => revisions.length > 1;
+
+/** Splits a gradebook into one for each revision that grades somebody. */
+export function sectionsOf(book: Gradebook): Gradebook[] {
+  if (!isMixed(book)) return [book];
+  return book.revisions.flatMap((assignment) => {
+    const rows = book.rows.filter((row) => row.assignment === assignment);
+    const waiting = book.waiting.filter((row) => row.assignment === assignment);
+    if (rows.length + waiting.length === 0) return [];
+    return { ...book, assignment, revisions: [assignment], rows, waiting };
+  });
+}
+
 export function gradebookOf(
-  assignment: Assignment,
+  chosen: Assignment,
   received: readonly Entry[],
   listed: readonly Student[],
   decisions: Decisions = new Map(),
@@ -101,10 +131,16 @@ export function gradebookOf(
   const entries = settleMail(received, people);
   const roster = new Roster(people.length > 0 ? people : gatherRoster(entries));
   const attribution = new Attribution(entries, roster, decisions);
-  const newRow = (name: string, unknown: Row['unknown']): Row => {
-    const cells = assignment.tasks.map((task) => ({ task, best: null, same: NOBODY, look: null }));
-    return { name, cells, entries: [], concerns: [], unknown };
-  };
+  const revisions = revisionsIn(entries);
+  const [assignment = chosen] = revisions;
+  const newRow = (name: string, unknown: Row['unknown']): Row => ({
+    name,
+    assignment,
+    cells: emptyCells(assignment),
+    entries: [],
+    concerns: [],
+    unknown,
+  });
   const rows = new Map([...roster.students.keys()].map((name) => [name, newRow(name, null)]));
   const waiting = new Map<string, Row>();
   for (const entry of entries) {
@@ -118,12 +154,13 @@ export function gradebookOf(
     row.entries.push(entry);
   }
   const all = [...rows.values(), ...waiting.values()];
-  const checker = new Checker(assignment, { roster, attribution, isGiven: people.length > 0 }, all);
+  const checker = new Checker(revisions, { roster, attribution, isGiven: people.length > 0 }, all);
   for (const row of all) checker.fill(row);
   for (const row of rows.values()) noteWaiting(row, waiting.values());
   for (const { name } of summaries) checker.questionSummary(name);
   return {
     assignment,
+    revisions,
     roster,
     rows: [...rows.values()],
     waiting: [...waiting.values()],
@@ -212,7 +249,7 @@ interface Class {
 class Checker {
   readonly short: (student: string) => string;
   readonly outcomes = new Map<Entry, Outcome[]>();
-  readonly #assignment: Assignment;
+  readonly #revisions: readonly Assignment[];
   readonly #class: Class;
   readonly #rows: readonly Row[];
   readonly #rowNamed: ReadonlyMap<string, Row>;
@@ -221,8 +258,8 @@ class Checker {
   readonly #runs = new Map<string, Map<Row, Cell>>();
   #seeds: Map<string, string> | null = null;
 
-  constructor(assignment: Assignment, students: Class, rows: readonly Row[]) {
-    this.#assignment = assignment;
+  constructor(revisions: readonly Assignment[], students: Class, rows: readonly Row[]) {
+    this.#revisions = revisions;
     this.#class = students;
     this.#rows = rows;
     // A student's row wins over a waiting one of the same name.
@@ -239,10 +276,16 @@ class Checker {
   }
 
   fill(row: Row): void {
-    const hasWork = row.entries.some(({ problem }) => problem === null);
+    const hasWork = hasWorkIn(row);
+    const tried = revisionsIn(row.entries).map((assignment) => ({
+      assignment,
+      cells: emptyCells(assignment),
+    }));
     for (const entry of row.entries) {
       const authorship = this.#authorship(row, entry);
-      const found = row.cells.flatMap((cell) => {
+      const { cells } =
+        tried.find(({ assignment }) => assignment === entry.gradedBy) ?? tried[0] ?? row;
+      const found = cells.flatMap((cell) => {
         const diagnosis = diagnose(entry, cell.task, authorship);
         return diagnosis === null ? [] : [{ cell, diagnosis }];
       });
@@ -250,6 +293,7 @@ class Checker {
       if (entry.problem === null) this.#takeWork(row, entry, found, authorship);
       else this.#takeProblem(row, { ...entry, problem: entry.problem }, found, hasWork);
     }
+    this.#keepBest(row, tried);
     for (const entry of row.entries) this.#noteForwarder(row, entry);
     if (row.unknown === null) return this.#questionSeveral(row);
     const concern = waitingConcern(row, row.unknown);
@@ -271,6 +315,20 @@ class Checker {
         if (cell.same.count > 0 || stateIn(cell) === look.kind) cell.look ??= look;
     }
     return looks;
+  }
+
+  /** Revisions differ in tasks and points, so their work is never combined. Of equal scores, the newer one counts. */
+  #keepBest(row: Row, tried: readonly Pick<Row, 'assignment' | 'cells'>[]): void {
+    const ranked = tried.toSorted((a, b) => scoreIn(b) - scoreIn(a));
+    const [best = row] = ranked;
+    row.assignment = best.assignment;
+    row.cells = best.cells;
+    if (ranked.length < 2) return;
+    const scores = ranked.map((each) => ({
+      revision: revisionNumber(each.assignment),
+      score: scoreIn(each),
+    }));
+    this.#raise(row, { kind: 'revisions', student: row.name, scores });
   }
 
   /** A student may hand in again, but only a roster shows that nobody else has the name. */
@@ -394,14 +452,16 @@ class Checker {
 
   #allSeeds(): Map<string, string> {
     const seeds = new Map<string, string>();
-    const tasks = this.#assignment.tasks.filter((task) => task.kind === 'challenge');
+    const seeded = this.#revisions.flatMap((assignment) =>
+      assignment.tasks.flatMap((task) => (task.kind === 'challenge' ? { assignment, task } : [])),
+    );
     const signatures = this.#rows.flatMap(({ name, entries }) =>
       entries.map(({ by }) => [by, name] as const),
     );
     // A student's own name comes last, so that it wins over a classmate who signed with it.
     for (const [by, name] of [...signatures, ...this.#rows.map((row) => [row.name, row.name])])
-      for (const task of tasks)
-        seeds.set(`${task.id} ${seedFor(this.#assignment, task, by ?? '')}`, name ?? '');
+      for (const { assignment, task } of seeded)
+        seeds.set(`${task.id} ${seedFor(assignment, task, by ?? '')}`, name ?? '');
     return seeds;
   }
 

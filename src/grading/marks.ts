@@ -31,9 +31,9 @@ import { verdictOn } from './experiment-work.ts';
 import type { Submission } from './files/collect.ts';
 import { reading, unread, type Unread } from './files/unread.ts';
 import type { Grade } from './grade.ts';
+import { creditedAnswers, rightAnswers } from './lesson-credit.ts';
 import { earlierKeyOf, lessonRevisionOf, type KeyedQuestion } from './lesson-revision.ts';
 import { seededScene, seedFor } from './names.ts';
-import { rightAnswers } from './sheet.ts';
 import type { LessonWork, RuleWork, RunWork, TaskWork, Work } from './work.ts';
 
 /** What playing a lesson shows about one of its questions. It has no words, so it outlives a change of language. */
@@ -109,12 +109,20 @@ function damagedPart(recording: unknown): Unread {
 
 export class Marker {
   readonly assignment: Assignment;
+  readonly revisions: readonly Assignment[];
   readonly library: Library;
   readonly #judges: Judges;
   readonly #rules = new Map<string, Promise<RuleJudgment>>();
-  readonly #questions = new Map<string, Promise<readonly PlayedQuestion[]>>();
+  readonly #questions = new Map<Scene, Promise<readonly PlayedQuestion[]>>();
 
-  constructor(assignment: Assignment, library: Library, judges: Judges) {
+  /** `others` are the assignment's other revisions. Each grades the work that was made with it. */
+  constructor(
+    assignment: Assignment,
+    library: Library,
+    judges: Judges,
+    others: readonly Assignment[] = [],
+  ) {
+    this.revisions = [assignment, ...others];
     this.assignment = assignment;
     this.library = library;
     this.#judges = judges;
@@ -122,16 +130,23 @@ export class Marker {
 
   async check(submission: Submission): Promise<Entry> {
     const entry = entryOf(submission, this);
-    return entry.work === null ? entry : { ...entry, marks: await this.mark(entry.work) };
+    return entry.work === null
+      ? entry
+      : { ...entry, marks: await this.mark(entry.work, entry.gradedBy) };
   }
 
   /** By `keyOf` each task that was worked on. */
-  async mark({ assignment, by, tasks }: Work): Promise<Record<string, Diagnosis>> {
+  async mark(
+    { assignment, by, tasks }: Work,
+    gradedBy = this.assignment,
+  ): Promise<Record<string, Diagnosis>> {
     const marks: [key: string, mark: Diagnosis][] = [];
-    for (const task of this.assignment.tasks) {
+    for (const task of gradedBy.tasks) {
       const work = tasks[keyOf(task)];
       if (work === undefined) continue;
-      const mark = await this.#markTask(task, work, by).catch(() => ({ kind: 'crashed' }) as const);
+      const mark = await this.#markTask(gradedBy, task, work, by).catch(
+        () => ({ kind: 'crashed' }) as const,
+      );
       marks.push([keyOf(task), mark]);
     }
     if (assignment !== null) return Object.fromEntries(marks);
@@ -142,15 +157,20 @@ export class Marker {
 
   /** A lesson is played once for the whole class. */
   questions(scene: Scene): Promise<readonly PlayedQuestion[]> {
-    const known = this.#questions.get(scene.id) ?? this.#judges.questions(scene);
-    this.#questions.set(scene.id, known);
+    const known = this.#questions.get(scene) ?? this.#judges.questions(scene);
+    this.#questions.set(scene, known);
     return known;
   }
 
-  async #markTask(task: Task, work: TaskWork, by: string): Promise<Diagnosis> {
+  async #markTask(
+    gradedBy: Assignment,
+    task: Task,
+    work: TaskWork,
+    by: string,
+  ): Promise<Diagnosis> {
     if (task.kind === 'challenge' && work.kind === 'challenge') return this.#run(task, work, by);
     if (task.kind === 'rule' && work.kind === 'rule') return this.#rule(task, work);
-    if (task.kind === 'lesson' && work.kind === 'lesson') return this.#lesson(task, work);
+    if (task.kind === 'lesson' && work.kind === 'lesson') return this.#lesson(gradedBy, task, work);
     if (task.kind === 'experiment' && work.kind === 'experiment')
       return { ...work, experiment: task.experiment, verdict: verdictOn(task.experiment, work) };
     return work.kind === 'damaged'
@@ -176,7 +196,7 @@ export class Marker {
 
   /** Right rules look alike, so each text is judged once. */
   async #rule(task: RuleTask, { text, tries }: RuleWork): Promise<Diagnosis> {
-    const key = `${task.id} ${text
+    const key = `${task.own?.workName ?? task.id} ${text
       .replaceAll(/\s+/g, ' ')
       .replaceAll(/\b (?=\W)|(?<=\W) \b/g, '')
       .trim()}`;
@@ -185,7 +205,7 @@ export class Marker {
     return { ...(await judging), kind: 'rule', text, tries };
   }
 
-  async #lesson(task: LessonTask, work: LessonWork): Promise<Diagnosis> {
+  async #lesson(gradedBy: Assignment, task: LessonTask, work: LessonWork): Promise<Diagnosis> {
     const { scene, isOwn } = task;
     const { answers, revision } = work;
     const earlier = earlierKeyOf(work, scene, answerKeysFor(task, this.library));
@@ -196,6 +216,7 @@ export class Marker {
       answers,
       questions: questions.length,
       right: rightAnswers(questions, answers),
+      credited: creditedAnswers(gradedBy, task, questions, answers),
       unanswered: questions.filter(({ id }) => answers[id] === undefined).length,
       earlier,
       isUnknownRevision: isOther && earlier === null && !isOwn,

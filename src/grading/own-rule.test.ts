@@ -30,6 +30,7 @@ const library: Library = {
   revisions: () => [],
   answerKeys: () => [],
   needFixedSeed: [],
+  challengeIds: [],
   rules: [],
   ownRule: readOwnRule,
   experimentIds: [],

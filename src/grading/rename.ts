@@ -29,6 +29,7 @@ export function renaming({ tasks }: Assignment, from: Sheet, to: Sheet): Renamin
   const left = partOf(from, (key) => !moving.includes(key));
   return {
     renamed: {
+      ...to,
       work: { ...to.work, tasks: { ...to.work.tasks, ...moved.work.tasks } },
       standings: { ...to.standings, ...moved.standings },
     },
@@ -38,8 +39,8 @@ export function renaming({ tasks }: Assignment, from: Sheet, to: Sheet): Renamin
   };
 }
 
-function partOf({ work, standings }: Sheet, has: (key: string) => boolean): Sheet {
+function partOf({ work, standings, ...rest }: Sheet, has: (key: string) => boolean): Sheet {
   const only = <T>(all: Readonly<Record<string, T>>): Record<string, T> =>
     Object.fromEntries(Object.entries(all).filter(([key]) => has(key)));
-  return { work: { ...work, tasks: only(work.tasks) }, standings: only(standings) };
+  return { ...rest, work: { ...work, tasks: only(work.tasks) }, standings: only(standings) };
 }

@@ -3,19 +3,25 @@
 import { readBody, writeBody } from '../lab/recording/link-body.ts';
 import { canonicalJson } from '../lab/recording/recording-format.ts';
 import { keyOf, pointsOf, type Assignment, type Task } from './assignment.ts';
-import { readWork, WORK_FORMAT, type LessonWork, type TaskWork, type Work } from './work.ts';
+import { creditedAnswers, judgedSoFar } from './lesson-credit.ts';
+import { readWork, workData, type TaskWork, type Work } from './work.ts';
 
-/** How far a task is: goals that were met, or right answers. A teacher's Loom works it out again. */
+/** How far a task is: goals that were met, or answers that earn credit. A teacher's Loom works it out again. */
 export type Standing = readonly [reached: number, of: number];
 
 export interface Sheet {
   readonly work: Work;
   readonly standings: Readonly<Record<string, Standing>>;
+  /** The standings were counted with this option of the assignment. */
+  readonly predictions?: 'made';
+  /** A learning platform had this score for another revision. The better score counts, as in the gradebook. */
+  readonly earlierScore?: number;
 }
 
-export const emptySheet = ({ id, revision }: Assignment, by: string): Sheet => ({
+export const emptySheet = ({ id, revision, predictions }: Assignment, by: string): Sheet => ({
   work: { assignment: id, ...(revision && { revision }), by, tasks: {} },
   standings: {},
+  ...(predictions && { predictions }),
 });
 
 export const isSolved = (standing: Standing | undefined): boolean =>
@@ -31,16 +37,36 @@ export function withWork(sheet: Sheet, key: string, work: TaskWork, standing: St
   const replaces = hasMoved || kept?.kind === 'experiment';
   if (before !== undefined && before[0] > standing[0] && !replaces) return sheet;
   return {
+    ...sheet,
     work: { ...sheet.work, tasks: { ...sheet.work.tasks, [key]: work } },
     standings: { ...sheet.standings, [key]: standing },
   };
 }
 
-/** The student's page and the gradebook both count with this, so that they agree. */
-export const rightAnswers = (
-  questions: readonly { readonly id: string; readonly right: string | null }[],
-  answers: LessonWork['answers'],
-): number => questions.filter(({ id, right }) => right !== null && answers[id] === right).length;
+/**
+ * Fits a stored sheet to the assignment as it is now. All work stays. If predictions count differently now, each lesson
+ * starts from the credit that needs no verdict, and the page adds the right answers once it has played the lesson.
+ */
+export function fittedSheet(assignment: Assignment, sheet: Sheet): Sheet {
+  const { work, earlierScore } = sheet;
+  const standings = { ...sheet.standings };
+  for (const task of sheet.predictions === assignment.predictions ? [] : assignment.tasks) {
+    const kept = work.tasks[keyOf(task)];
+    if (task.kind !== 'lesson' || task.answers === 'hidden' || kept?.kind !== 'lesson') continue;
+    const questions = judgedSoFar(task, []);
+    standings[keyOf(task)] = [
+      creditedAnswers(assignment, task, questions, kept.answers),
+      questions.length,
+    ];
+  }
+  const empty = emptySheet(assignment, work.by);
+  return {
+    ...empty,
+    ...(earlierScore && { earlierScore }),
+    work: { ...empty.work, tasks: work.tasks },
+    standings,
+  };
+}
 
 /** Each task weighs its points. A credit is from 0 to 1, and only full credit for every task makes 100. */
 export function percentOf(
@@ -51,17 +77,17 @@ export function percentOf(
   return Math.min(earned < possible ? 99 : 100, Math.round((100 * earned) / possible));
 }
 
-/** A lesson earns a share for each right answer. Any other task counts only once it is solved. */
-export const scoreOf = ({ tasks }: Assignment, { standings }: Sheet): number =>
-  percentOf(
-    tasks.map((task) => {
-      const [reached, of] = standings[keyOf(task)] ?? [0, 1];
-      return { task, credit: task.kind === 'lesson' ? reached / of : Number(reached >= of) };
-    }),
-  );
+/** A lesson earns a share for each credited answer. Any other task counts only once it is solved. */
+export function scoreOf({ tasks }: Assignment, { standings, earlierScore = 0 }: Sheet): number {
+  const credits = tasks.map((task) => {
+    const [reached, of] = standings[keyOf(task)] ?? [0, 1];
+    return { task, credit: task.kind === 'lesson' ? reached / of : Number(reached >= of) };
+  });
+  return Math.max(earlierScore, percentOf(credits));
+}
 
-export const writeSheet = ({ work, standings }: Sheet): string =>
-  canonicalJson({ format: WORK_FORMAT, ...work, standings });
+export const writeSheet = ({ work, ...rest }: Sheet): string =>
+  canonicalJson({ ...workData(work), ...rest });
 
 const isStanding = (value: unknown): value is Standing =>
   Array.isArray(value) && value.length === 2 && value.every(Number.isInteger) && value[1] > 0;
@@ -69,8 +95,16 @@ const isStanding = (value: unknown): value is Standing =>
 export function readSheet(data: unknown): Sheet | null {
   const read = readWork(data);
   if (!read.ok) return null;
-  const given = Object.entries((data as { readonly standings?: object }).standings ?? {});
-  return { work: read.work, standings: Object.fromEntries(given.filter(([, s]) => isStanding(s))) };
+  const { standings, predictions, earlierScore } = data as Record<string, unknown>;
+  const valid = Object.entries(standings ?? {}).filter((pair): pair is [string, Standing] =>
+    isStanding(pair[1]),
+  );
+  return {
+    work: read.work,
+    standings: Object.fromEntries(valid),
+    ...(predictions === 'made' && { predictions }),
+    ...(typeof earlierScore === 'number' && { earlierScore }),
+  };
 }
 
 /** Packs a sheet into so many characters. The longest runs are left out first, and the standings never. */

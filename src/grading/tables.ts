@@ -2,7 +2,7 @@
 
 import { inEnglish, paragraph, t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
-import { hasPoints, keyOf, pointsOf, type Task } from './assignment.ts';
+import { hasPoints, keyOf, pointsOf, revisionNumber, type Task } from './assignment.ts';
 import { concernNote, someOf } from './concern.ts';
 import {
   briefWords,
@@ -19,6 +19,8 @@ import { locationWords } from './files/place.ts';
 import { writeSpreadsheet, writeTable } from './files/table.ts';
 import {
   creditIn,
+  hasWorkIn,
+  isMixed,
   scoreIn,
   solvedIn,
   stateIn,
@@ -61,7 +63,17 @@ function givenHeadings(task: Task): string[] {
   return task.kind === 'experiment' ? [`${title} (guess)`, `${title} (answer)`] : [];
 }
 
-function givenCells({ task, best }: Cell): string[] {
+const cellFor = ({ cells }: Row, task: Task): Cell | undefined =>
+  cells.find((cell) => keyOf(cell.task) === keyOf(task));
+
+// Untranslated: programs find the column by this name. Only a table with several revisions has it.
+const revisionHeading = (book: Gradebook): string[] => (isMixed(book) ? ['revision'] : []);
+
+const revisionCell = (book: Gradebook, row: Row): string[] =>
+  revisionHeading(book).fill(hasWorkIn(row) ? `${revisionNumber(row.assignment)}` : '');
+
+function givenCells(row: Row, task: Task): string[] {
+  const best = cellFor(row, task)?.best;
   if (best?.diagnosis.kind !== 'experiment') return givenHeadings(task).fill('');
   const { experiment, guess, answer } = best.diagnosis;
   return [guessWords(experiment, guess), optionWords(experiment, answer)];
@@ -82,10 +94,16 @@ function pointsCells(row: Row, separator: string): string[] {
 }
 
 /** Scores are whole percentages, because the decimal point depends on the spreadsheet's language. */
-export function gradebookCsv(
-  { assignment, roster, rows, waiting, short }: Gradebook,
-  separator = ',',
-): string {
+export function gradebookCsv(book: Gradebook, separator = ','): string {
+  const { roster, rows, waiting, short } = book;
+  const revisions = isMixed(book) ? book.revisions : [book.assignment];
+  const tasks = [
+    ...new Map(revisions.flatMap((each) => each.tasks).map((task) => [keyOf(task), task])).values(),
+  ];
+  const isWeighted = revisions.some(hasPoints);
+  // A task that the student's revision does not have gets empty cells, so that it cannot be taken for a zero.
+  const markCells = (cell: Cell | undefined): string[] =>
+    cell === undefined ? ['', ''] : [`${Math.round(100 * creditIn(cell))}`, cellWords(cell, short)];
   const listed = [...roster.students.values()].find((student) => student.columns?.length);
   const headings = listed?.columns?.map(([heading]) => heading) ?? [];
   const rosterCells = ({ name, unknown }: Row): string[] => {
@@ -101,25 +119,26 @@ export function gradebookCsv(
     row.name,
     `${solvedIn(row)}`,
     `${scoreIn(row)}`,
-    ...row.cells.flatMap((cell) => [`${Math.round(100 * creditIn(cell))}`, cellWords(cell, short)]),
+    ...tasks.flatMap((task) => markCells(cellFor(row, task))),
     paragraph([rowNote(row, short) || null, labelNote(row)]),
     row.entries.map(locationWords).join('; '),
-    ...row.cells.flatMap(givenCells),
-    ...(hasPoints(assignment) ? pointsCells(row, separator) : []),
+    ...tasks.flatMap((task) => givenCells(row, task)),
+    ...(isWeighted ? pointsCells(row, separator) : []),
+    ...revisionCell(book, row),
     ...rosterCells(row),
   ];
-  const titles = inEnglish(() => assignment.tasks.map(taskTitle));
-  const tasks = titles.flatMap((title) => [`${title} (%)`, title]);
+  const titles = inEnglish(() => tasks.map(taskTitle));
   // Untranslated: programs find the columns by these names.
   const columns = [
     'name',
     'solved',
     'score (%)',
-    ...tasks,
+    ...titles.flatMap((title) => [`${title} (%)`, title]),
     'note',
     'files',
-    ...assignment.tasks.flatMap(givenHeadings),
-    ...(hasPoints(assignment) ? ['points', 'points possible'] : []),
+    ...tasks.flatMap(givenHeadings),
+    ...(isWeighted ? ['points', 'points possible'] : []),
+    ...revisionHeading(book),
   ];
   for (const heading of headings) columns.push(freeHeading(heading, columns));
   return writeSpreadsheet(
@@ -167,10 +186,12 @@ export function figuresOf(diagnosis: Diagnosis | undefined): string[] {
 }
 
 /** The columns of a single challenge's table, and then the task. */
-export function resultsCsv({ rows, waiting }: Gradebook): string {
-  const linesOf = (row: Row) => row.cells.map((cell) => resultLine(row, cell));
+export function resultsCsv(book: Gradebook): string {
+  const { rows, waiting } = book;
+  const linesOf = (row: Row) =>
+    row.cells.map((cell) => [...resultLine(row, cell), ...revisionCell(book, row)]);
   const lines = inEnglish(() => [...rows, ...waiting].flatMap(linesOf));
-  return writeTable([[...COLUMNS, 'task'], ...lines]);
+  return writeTable([[...COLUMNS, 'task', ...revisionHeading(book)], ...lines]);
 }
 
 function resultLine({ name, concerns }: Row, cell: Cell): string[] {
@@ -211,18 +232,18 @@ function answerIn(diagnosis: Diagnosis | undefined, question: string): string | 
 
 /** How many students chose each option of a question. Copied hand-ins do not count. */
 export function tallyOf(
-  { assignment, rows }: Gradebook,
+  { rows }: Gradebook,
   task: Task,
   { id, options, right }: Question,
 ): { readonly text: string; readonly count: number; readonly isRight: boolean }[] {
-  const at = assignment.tasks.indexOf(task);
-  const given = rows.map(({ cells }) => answerIn(cells[at]?.best?.diagnosis, id));
+  const cells = rows.flatMap((row) => cellFor(row, task) ?? []);
+  const given = cells.map(({ best }) => answerIn(best?.diagnosis, id));
   const unsure = task.kind === 'lesson' ? [{ id: null, text: t('I don’t know') }] : [];
   const chosen = [...options, ...unsure].map((option) => ({
     text: option.text,
     count: given.filter((answer) => answer === option.id).length,
     isRight: option.id !== null && option.id === right,
   }));
-  const count = chosen.reduce((left, each) => left - each.count, rows.length);
+  const count = chosen.reduce((left, each) => left - each.count, cells.length);
   return [...chosen, { text: t('No answer'), count, isRight: false }];
 }

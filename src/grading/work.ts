@@ -18,7 +18,11 @@ import {
 import { reading, unread, type Reading } from './files/unread.ts';
 import { NAME_MAX, type HandIn } from './hand-in.ts';
 
-export const WORK_FORMAT = 'loom-work/1';
+const WORK_FORMAT = 'loom-work/1';
+/** A Loom that knows no revisions would grade such work by the wrong tasks. This format makes it refuse instead. */
+const REVISED_FORMAT = 'loom-work/2';
+const FORMATS = [WORK_FORMAT, REVISED_FORMAT];
+
 export const WORK_MARK = '#w=';
 
 export interface RunWork {
@@ -69,7 +73,12 @@ export interface Work {
   readonly tasks: Readonly<Record<string, TaskWork>>;
 }
 
-export const writeWork = (work: Work): string => canonicalJson({ format: WORK_FORMAT, ...work });
+export const workData = (work: Work): object => ({
+  format: work.revision === undefined ? WORK_FORMAT : REVISED_FORMAT,
+  ...work,
+});
+
+export const writeWork = (work: Work): string => canonicalJson(workData(work));
 
 /** The name is also before the `#`, so that a link that was cut off still says whose it is. */
 export function writeWorkLink(work: Work): Read<{ readonly rest: string }> {
@@ -112,7 +121,7 @@ const TaskSchema = v.variant('kind', [
 ]);
 
 const Schema = v.object({
-  format: v.literal(WORK_FORMAT),
+  format: v.picklist(FORMATS),
   assignment: short,
   revision: v.optional(v.pipe(count, v.minValue(1)), 1),
   by: v.string(),
@@ -133,7 +142,7 @@ export function readWork(data: unknown): Reading<{ readonly work: Work }> {
   if (!checked.success) {
     const format = (data as { readonly format?: unknown } | null)?.format;
     return unread('damaged', () =>
-      format !== WORK_FORMAT && typeof format === 'string' && format.startsWith('loom-work/')
+      typeof format === 'string' && !FORMATS.includes(format) && format.startsWith('loom-work/')
         ? t('A newer version of Loom made this hand-in. Open it with that version.')
         : t('This hand-in is damaged. Ask for it again.'),
     );

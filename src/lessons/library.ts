@@ -26,6 +26,7 @@ export const LIBRARY: Library = {
   },
   answerKeys: answerKeysOf,
   needFixedSeed: ['lose-a-write', 'read-old', 'full-disk'],
+  challengeIds: ITEMS.filter(({ kind }) => kind === 'challenge').map(({ id }) => id),
   rules: ITEMS.filter(({ kind }) => kind === 'rule').map(({ id }) => ({
     kind: 'rule',
     id,

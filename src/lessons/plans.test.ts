@@ -2,16 +2,18 @@
 
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
-import { assignmentData, readAssignment } from '../grading/assignment.ts';
+import { assignmentData, readAssignment, type Assignment } from '../grading/assignment.ts';
+import { blocksOf } from '../grading/blocks.ts';
 import { LIBRARY } from './library.ts';
 import { meetingNamed, MEETINGS, PLANS } from './plans.ts';
-import { assignmentOf, scheduleOf } from './schedule.ts';
+import { assignmentOf, plannedRevisions, scheduleOf } from './schedule.ts';
 import { placeOfTask } from './tasks.ts';
 
 const named = (id: string) => must(meetingNamed(id), 'a meeting');
 
 test.each(['raft-90', 'tikv-90'])('%s takes 90 minutes', (id) => {
-  expect(scheduleOf(named(id)).at(-1)?.to).toBe(90);
+  for (const revision of plannedRevisions(id))
+    expect(scheduleOf(named(id), revision).at(-1)?.to).toBe(90);
 });
 
 test.each(MEETINGS)('the assignment of $id can be stored, and hides no scene’s name', (meeting) => {
@@ -29,9 +31,38 @@ test.each(PLANS)('$id has no task before the stop that it needs', ({ meetings })
   }
 });
 
-test('the schedule follows an edited assignment', () => {
+test.each(MEETINGS)('$id shows a problem first, and ends each block in a challenge', (meeting) => {
+  const slots = scheduleOf(meeting);
+  const assigned = slots.filter(({ block }) => block !== undefined);
+  expect(assigned.map(({ block }) => block)).toEqual(blocksOf(assignmentOf(meeting)));
+  for (const { kind, tasks, talk } of assigned) {
+    expect(tasks.at(-1)?.kind).toBe('challenge');
+    expect(talk?.question !== undefined).toBe(kind === 'practice');
+  }
+  for (const { tasks } of slots.filter(({ kind }) => kind === 'present'))
+    expect(tasks.map((task) => placeOfTask(task)?.kind)).toContain('opening');
+  const stops = slots.flatMap(({ tasks }) =>
+    tasks.flatMap((task) => placeOfTask(task)?.stop ?? []),
+  );
+  expect(stops).toEqual(stops.toSorted((a, b) => a - b));
+});
+
+test('a block keeps its place when another is removed, and an added one comes last', () => {
   const raft = named('raft-90');
   const assignment = assignmentOf(raft);
+  const added = { ...must(LIBRARY.rules[0], 'a rule'), block: 4 };
+  const tasks = [...assignment.tasks.filter(({ block }) => block !== 2), added];
+  const lines = scheduleOf(raft, { ...assignment, tasks }).map(({ kind, block }) =>
+    block === undefined
+      ? kind
+      : `${block.number}:${block.tasks.map(({ number }) => number).join()}`,
+  );
+  expect(lines.join(' ')).toBe('welcome present 1:1,2 present break present 2:3,4 3:5 review');
+});
+
+test('an edited copy of the first revision keeps that revision’s schedule', () => {
+  const raft = named('raft-90');
+  const assignment = must(plannedRevisions('raft-90')[0], 'a revision');
   const tasks = [
     ...assignment.tasks.filter(({ id }) => id !== 'two-leaders'),
     ...LIBRARY.rules.filter(({ id }) => id === 'commit'),
@@ -41,21 +72,15 @@ test('the schedule follows an edited assignment', () => {
   expect(slots.at(-2)?.tasks.at(-1)?.id).toBe('commit');
 });
 
-// `loom grade` finds these by their ids, so other tasks would change old grades. Give a changed meeting a new id.
-test('each assignment keeps its tasks', () => {
-  const lines = MEETINGS.map(assignmentOf).map(
-    ({ id, tasks }) => `${id}: ${tasks.map((task) => task.id).join(' ')}`,
+function lineOf(assignment: Assignment): string {
+  const { id, revision = 1, predictions = 'right' } = assignment;
+  const tasks = assignmentData(assignment).tasks.map((task) =>
+    Object.entries(task).flat().slice(1).join(' '),
   );
-  expect(lines).toMatchInlineSnapshot(`
-    [
-      "raft-90: write-done power-cut who-can-win two-leaders case-lost-write lose-a-write vote",
-      "tikv-90: one-map first-split client-map txn-two-keys versions-seek txn-same-key txn-client-dies replace-store",
-      "six-weeks-1: split-vote election-range no-winner two-leaders vote-again",
-      "six-weeks-2: who-can-win figure-8 lose-a-write vote commit",
-      "six-weeks-3: lease new-leader-read stop-writes read-old read",
-      "six-weeks-4: range-or-hash hot-keys two-of-three-lost force-snapshot story-witness",
-      "six-weeks-5: split-under-a-write merge away-for-long store-dies removed story-voter",
-      "six-weeks-6: txn-same-key txn-client-dies leave-a-lock wrong-total lock",
-    ]
-  `);
+  return `${id} ${revision} ${predictions}: ${tasks.join(', ')}`;
+}
+
+// A change to one of these lines changes old grades. Retire the meeting's blocks instead, which adds a line.
+test('each revision keeps its tasks, seeds and points', () => {
+  expect(MEETINGS.flatMap(({ id }) => plannedRevisions(id)).map(lineOf)).toMatchInlineSnapshot();
 });

@@ -1,30 +1,17 @@
 // The ready-made plans for teachers. They name tasks, and leave each task's minutes to the task. (teaching.md#plans)
 
 import { t } from '../language/translate.ts';
-import { CHAPTERS, type Chapter } from './road.ts';
-
-/** Time that belongs to no task. */
-interface Talk {
-  readonly minutes: number;
-  /** The run sheet gives the teacher this advice. */
-  readonly words?: () => string;
-  /** The class discusses this question. */
-  readonly question?: () => string;
-}
-
-export interface Block {
-  readonly kind: 'welcome' | 'present' | 'practice' | 'break' | 'review' | 'homework';
-  /** Each is a scene's id, `rule:ID` or `experiment:ID`. */
-  readonly tasks?: readonly string[];
-  /** It follows the tasks. */
-  readonly talk?: Talk;
-}
+import { BREAK, discuss, QUESTIONS, REVIEW, WELCOME, type Block } from './plan-blocks.ts';
+import { FIRST_RAFT, FIRST_TIKV, firstWeekOf } from './retired-plans.ts';
+import { bookendId, CHAPTERS, type Chapter } from './road.ts';
 
 /** A meeting's assignment has its id, and the tasks that the teacher does not present. */
 export interface Meeting {
   readonly id: string;
   readonly title: () => string;
   readonly blocks: readonly Block[];
+  /** These are the blocks of the earlier revisions, oldest first. */
+  readonly retired: readonly (readonly Block[])[];
 }
 
 export interface Plan {
@@ -34,61 +21,41 @@ export interface Plan {
   readonly meetings: readonly Meeting[];
 }
 
-const discuss = (minutes: number, question: () => string): Talk => ({ minutes, question });
-
-const advice = (minutes: number, words: () => string): Talk => ({ minutes, words });
-
-const WELCOME: Block = {
-  kind: 'welcome',
-  talk: advice(5, () =>
-    t(
-      'Everybody opens the class file and enters a name. Show Loom’s first screen, press “Kill the leader”, and ask why nothing is lost.',
-    ),
-  ),
-};
-
-const BREAK: Block = { kind: 'break', talk: { minutes: 5 } };
-
-const REVIEW: Block = {
-  kind: 'review',
-  talk: advice(10, () =>
-    t(
-      'Everybody presses “Save a file to hand in” and sends you that file. Drop the files on the Gradebook, and replay one solution and one failed attempt.',
-    ),
-  ),
-};
-
-const QUESTIONS: Readonly<Record<Chapter['id'], () => string>> = {
-  leaders: () => t('What would go wrong if all stores had the same election timeout?'),
-  log: () => t('Why does a write wait for a majority, and not for every store?'),
-  majorities: () => t('What does a client on the smaller side of a partition see?'),
-  regions: () => t('Why does a split copy no data?'),
-  growth: () => t('When does adding a store not help?'),
-  transactions: () => t('At which moment is a transaction committed?'),
-};
-
 const RAFT: Meeting = {
   id: 'raft-90',
   title: () => t('Raft in 90 minutes'),
+  retired: [FIRST_RAFT],
   blocks: [
     WELCOME,
-    { kind: 'present', tasks: ['elect', 'lose-the-leader'], talk: discuss(3, QUESTIONS.leaders) },
+    { kind: 'present', tasks: ['leaders-opening', 'elect', 'lose-the-leader'] },
     {
       kind: 'practice',
-      tasks: ['write-done', 'power-cut', 'who-can-win'],
-      talk: discuss(4, QUESTIONS.log),
+      tasks: ['split-vote', 'no-winner'],
+      talk: discuss(3, () =>
+        t('A shorter election timeout replaces a dead leader sooner. Why not make it 1 ms?'),
+      ),
     },
-    { kind: 'present', tasks: ['partition'], talk: discuss(4, QUESTIONS.majorities) },
+    { kind: 'present', tasks: ['log-opening', 'write-done', 'log-closing'] },
     {
       kind: 'practice',
-      tasks: ['two-leaders'],
-      talk: discuss(2, () => t('Why do two leaders do no harm?')),
+      tasks: ['power-cut', 'who-can-win', 'lose-a-write'],
+      talk: discuss(3, () =>
+        t(
+          'Which rule did you switch off to lose a write, and what does it cost to keep that rule?',
+        ),
+      ),
     },
     BREAK,
     {
+      kind: 'present',
+      tasks: ['majorities-opening', 'two-stores', 'partition', 'majorities-closing'],
+    },
+    {
       kind: 'practice',
-      tasks: ['case-lost-write', 'lose-a-write', 'rule:vote'],
-      talk: discuss(4, () => t('Which rules protect a confirmed write?')),
+      tasks: ['stop-writes', 'two-leaders'],
+      talk: discuss(3, () =>
+        t('Two stores both believe that they lead. Why can only one of them confirm a write?'),
+      ),
     },
     REVIEW,
   ],
@@ -97,57 +64,68 @@ const RAFT: Meeting = {
 const TIKV: Meeting = {
   id: 'tikv-90',
   title: () => t('TiKV in 90 minutes'),
+  retired: [FIRST_TIKV],
   blocks: [
     WELCOME,
-    { kind: 'present', tasks: ['lose-the-leader', 'write-done'], talk: discuss(5, QUESTIONS.log) },
+    { kind: 'present', tasks: ['lose-the-leader', 'log-opening'] },
+    { kind: 'practice', tasks: ['write-done', 'stop-writes'], talk: discuss(3, QUESTIONS.log) },
+    {
+      kind: 'present',
+      tasks: ['regions-opening', 'one-map', 'first-split', 'growth-opening', 'client-map'],
+    },
     {
       kind: 'practice',
-      tasks: ['one-map', 'first-split', 'client-map'],
-      talk: discuss(4, QUESTIONS.regions),
+      tasks: ['store-joins', 'hot-region', 'keep-up', 'keep-up-2'],
+      talk: discuss(4, QUESTIONS.growth),
     },
-    { kind: 'present', tasks: ['store-joins', 'hot-region'], talk: discuss(4, QUESTIONS.growth) },
     BREAK,
+    { kind: 'present', tasks: ['transactions-opening', 'txn-two-keys'] },
     {
       kind: 'practice',
-      tasks: ['txn-two-keys', 'versions-seek', 'txn-same-key', 'txn-client-dies'],
-      talk: discuss(5, QUESTIONS.transactions),
-    },
-    {
-      kind: 'practice',
-      tasks: ['replace-store'],
-      talk: discuss(5, () => t('Why does PD wait before it replaces a silent store?')),
+      tasks: ['txn-client-dies', 'leave-a-lock'],
+      talk: discuss(3, () =>
+        t('A slow client looks like a dead one. Why is it safe to roll back its transaction?'),
+      ),
     },
     REVIEW,
   ],
 };
 
 const HOMEWORK: Readonly<Record<Chapter['id'], readonly string[]>> = {
-  leaders: [
-    'split-vote',
-    'experiment:election-range',
-    'no-winner',
-    'two-leaders',
-    'rule:vote-again',
-  ],
-  log: ['who-can-win', 'figure-8', 'lose-a-write', 'rule:vote', 'rule:commit'],
-  majorities: ['lease', 'new-leader-read', 'stop-writes', 'read-old', 'rule:read'],
+  leaders: ['split-vote', 'experiment:election-range', 'rule:vote-again', 'no-winner'],
+  log: ['who-can-win', 'rule:vote', 'figure-8', 'rule:commit', 'lose-a-write'],
+  majorities: ['stop-writes', 'two-leaders', 'lease', 'new-leader-read', 'rule:read', 'read-old'],
   regions: [
-    'range-or-hash',
-    'experiment:hot-keys',
     'two-of-three-lost',
     'force-snapshot',
-    'story-witness',
+    'range-or-hash',
+    'experiment:hot-keys',
+    'keep-up',
   ],
-  growth: ['split-under-a-write', 'merge', 'away-for-long', 'store-dies', 'removed', 'story-voter'],
-  transactions: ['txn-same-key', 'txn-client-dies', 'leave-a-lock', 'wrong-total', 'rule:lock'],
+  growth: [
+    'split-under-a-write',
+    'store-dies',
+    'removed',
+    'story-voter',
+    'replace-store',
+    'hot-region',
+    'keep-up-2',
+    'keep-up-3',
+  ],
+  transactions: ['txn-same-key', 'txn-client-dies', 'leave-a-lock', 'rule:lock', 'wrong-total'],
 };
 
-const weekOf = ({ id, title, stops }: Chapter, index: number): Meeting => ({
+const weekOf = (chapter: Chapter, index: number): Meeting => ({
   id: `six-weeks-${index + 1}`,
-  title: () => t('Week {number}: {title}', { number: index + 1, title: title() }),
+  title: () => t('Week {number}: {title}', { number: index + 1, title: chapter.title() }),
+  retired: [firstWeekOf(chapter)],
   blocks: [
-    { kind: 'present', tasks: stops, talk: discuss(10, QUESTIONS[id]) },
-    { kind: 'homework', tasks: HOMEWORK[id] },
+    {
+      kind: 'present',
+      tasks: [bookendId(chapter, 'opening'), ...chapter.stops, bookendId(chapter, 'closing')],
+      talk: discuss(10, QUESTIONS[chapter.id]),
+    },
+    { kind: 'homework', tasks: HOMEWORK[chapter.id] },
   ],
 });
 
@@ -160,7 +138,7 @@ const workshop = (meeting: Meeting, about: () => string): Plan => ({
 
 export const PLANS: readonly Plan[] = [
   workshop(RAFT, () => t('For newcomers: elections, the log and partitions.')),
-  workshop(TIKV, () => t('For engineers: Raft, splits, transactions and a drill.')),
+  workshop(TIKV, () => t('For engineers: Raft, Regions, traffic and transactions.')),
   {
     id: 'six-weeks',
     title: () => t('Six weeks'),

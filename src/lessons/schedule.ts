@@ -1,10 +1,19 @@
-// What follows from a plan's meeting: its assignment, and its schedule by the minute.
+// Derives a meeting's assignment, in each of its revisions, and its schedule by the minute.
 
 import { must } from '../base/assert.ts';
-import { keyOf, type Assignment, type Task } from '../grading/assignment.ts';
+import {
+  assignmentData,
+  keyOf,
+  revisionNumber,
+  sceneTask,
+  type Assignment,
+  type Task,
+} from '../grading/assignment.ts';
 import { blocksOf, type TaskBlock } from '../grading/blocks.ts';
 import { t } from '../language/translate.ts';
-import type { Block, Meeting } from './plans.ts';
+import { LIBRARY } from './library.ts';
+import type { Block } from './plan-blocks.ts';
+import { meetingNamed, type Meeting } from './plans.ts';
 import { familyOf, ITEMS } from './road.ts';
 import { taskAt, totalMinutes } from './tasks.ts';
 
@@ -32,43 +41,93 @@ export const BLOCK_NAMES: Readonly<Record<Block['kind'], () => string>> = {
 function taskNamed(name: string): Task {
   const whole = name.includes(':') ? name : `scene:${name}`;
   const place = ITEMS.find((item) => `${familyOf(item)}:${item.id}` === whole);
-  return must(place && taskAt(place), `the task ${name}`);
+  // An opening or a closing has nothing to grade, but a teacher can present it.
+  return (
+    (place && taskAt(place)) ??
+    sceneTask(must(LIBRARY.revisions(name).at(-1), `the task ${name}`), false)
+  );
 }
 
-const partsOf = ({ blocks }: Meeting): Part[] =>
-  blocks.map((block) => ({ ...block, tasks: block.tasks?.map(taskNamed) ?? [] }));
+const partsOf = ({ blocks, retired }: Meeting, revision: number): Part[] =>
+  (retired[revision - 1] ?? blocks).map((block) => ({
+    ...block,
+    tasks: block.tasks?.map(taskNamed) ?? [],
+  }));
 
 const isAssigned = ({ kind }: Part): boolean => kind === 'practice' || kind === 'homework';
 
-export const assignmentOf = (meeting: Meeting): Assignment => ({
-  id: meeting.id,
-  title: meeting.title(),
-  about: null,
-  pass: null,
-  tasks: partsOf(meeting)
-    .filter(isAssigned)
-    .flatMap(({ tasks }) => tasks),
-});
+/** Nobody solves a challenge or a rule by guessing, so those tasks carry most of the score. */
+const weighted = (task: Task): Task =>
+  task.kind === 'challenge' || task.kind === 'rule' ? { ...task, points: 3 } : task;
 
-/** Tasks that the teacher took out of the assignment go, and added ones join the students' last block. */
-function adapted(parts: readonly Part[], { tasks }: Assignment): Part[] {
-  const assigned = parts.filter(isAssigned);
+function assignmentAt(meeting: Meeting, revision: number): Assignment {
+  const head = { id: meeting.id, title: meeting.title(), about: null, pass: null };
+  const parts = partsOf(meeting, revision).filter(isAssigned);
+  // The first revision has no points and no blocks, and credits only right answers.
+  if (revision === 1) return { ...head, tasks: parts.flatMap(({ tasks }) => tasks) };
+  const tasks = parts.flatMap((part, i) =>
+    part.tasks.map((task) => ({ ...weighted(task), block: i + 1 })),
+  );
+  return { ...head, revision, predictions: 'made', tasks };
+}
+
+/** Returns the current revision of the meeting's assignment. */
+export const assignmentOf = (meeting: Meeting): Assignment =>
+  assignmentAt(meeting, meeting.retired.length + 1);
+
+/** Lists the revisions of the plan with this id, oldest first. Any other id has none. */
+export function plannedRevisions(id: string): Assignment[] {
+  const meeting = meetingNamed(id);
+  if (meeting === undefined) return [];
+  return [...meeting.retired, meeting.blocks].map((_, i) => assignmentAt(meeting, i + 1));
+}
+
+const gradingOf = (assignment: Assignment): string =>
+  JSON.stringify([assignment.predictions, assignmentData(assignment).tasks]);
+
+/** Tells whether an assignment is a revision of a plan that differs at most in its texts and its pass mark. */
+export function isAsPlanned(assignment: Assignment): boolean {
+  const planned = plannedRevisions(assignment.id)[revisionNumber(assignment) - 1];
+  return planned !== undefined && gradingOf(planned) === gradingOf(assignment);
+}
+
+/** If the assignment names no blocks, each task goes where the plan has it, and added tasks join the last block. */
+function blocksFor(assigned: readonly Part[], assignment: Assignment): TaskBlock[] {
+  const blocks = blocksOf(assignment);
+  if (assignment.tasks.some(({ block }) => block !== undefined)) return blocks;
+  const numbered = blocks.flatMap(({ tasks }) => tasks);
   const partFor = (task: Task): Part | undefined =>
     assigned.find((part) => part.tasks.map(keyOf).includes(keyOf(task))) ?? assigned.at(-1);
-  const numbered = blocksOf({ tasks }).flatMap((block) => block.tasks);
-  let number = 0;
+  return assigned
+    .map((part, i) => ({ id: i + 1, tasks: numbered.filter(({ task }) => partFor(task) === part) }))
+    .filter(({ tasks }) => tasks.length > 0)
+    .map((block, i) => ({ ...block, number: i + 1 }));
+}
+
+const filled = (part: Omit<Part, 'tasks'>, block: TaskBlock): Part => ({
+  ...part,
+  block,
+  tasks: block.tasks.map(({ task }) => task),
+});
+
+/** A block that the teacher emptied is dropped with its discussion. Blocks that the teacher added follow the plan's last one. */
+function adapted(parts: readonly Part[], assignment: Assignment): Part[] {
+  const assigned = parts.filter(isAssigned);
+  const blocks = blocksFor(assigned, assignment);
   return parts.flatMap((part) => {
     if (!isAssigned(part)) return part;
-    const kept = numbered.filter(({ task }) => partFor(task) === part);
-    if (kept.length === 0) return [];
-    const block = { id: assigned.indexOf(part) + 1, number: ++number, tasks: kept };
-    return { ...part, tasks: kept.map(({ task }) => task), block };
+    const own = blocks.filter(({ id }) => assigned[id - 1] === part);
+    const added = part === assigned.at(-1) ? blocks.filter(({ id }) => id > assigned.length) : [];
+    return [
+      ...own.map((block) => filled(part, block)),
+      ...added.map((block) => filled({ kind: part.kind }, block)),
+    ];
   });
 }
 
 export function scheduleOf(meeting: Meeting, assignment = assignmentOf(meeting)): Slot[] {
   let to = 0;
-  return adapted(partsOf(meeting), assignment).map((part) => {
+  return adapted(partsOf(meeting, revisionNumber(assignment)), assignment).map((part) => {
     const from = to;
     if (part.kind !== 'homework') to += totalMinutes(part.tasks) + (part.talk?.minutes ?? 0);
     return { ...part, from, to };

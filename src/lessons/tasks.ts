@@ -3,7 +3,7 @@
 import { builtInTask, questionCount, type Task } from '../grading/assignment.ts';
 import { experimentTask } from '../grading/experiment-task.ts';
 import { LIBRARY } from './library.ts';
-import { familyOf, placeOf, type ItemPlace } from './road.ts';
+import { familyOf, isBookend, placeOf, type ItemPlace } from './road.ts';
 
 /** It returns null for an item that has nothing to grade. */
 export function taskAt(place: ItemPlace): Task | null {
@@ -34,8 +34,14 @@ export const placeOfTask = (task: Task): ItemPlace | null =>
 /** Only a scene can give its own estimate, so any other task gets that of its kind. */
 const USUAL_MINUTES = { lesson: 5, experiment: 5, challenge: 10, rule: 10 } as const;
 
-export const taskMinutes = (task: Task): number =>
-  ('scene' in task ? task.scene.minutes : null) ?? USUAL_MINUTES[task.kind];
+/** A chapter's opening or closing has at most four steps and no question. */
+const BOOKEND_MINUTES = 2;
+
+export function taskMinutes(task: Task): number {
+  const place = placeOfTask(task);
+  if (place !== null && isBookend(place)) return BOOKEND_MINUTES;
+  return ('scene' in task ? task.scene.minutes : null) ?? USUAL_MINUTES[task.kind];
+}
 
 export const totalMinutes = (tasks: readonly Task[]): number =>
   tasks.reduce((sum, task) => sum + taskMinutes(task), 0);

@@ -36,9 +36,10 @@ export class ClassCheck {
     assignment: Assignment,
     library: Library,
     report: (change: Partial<Checked>) => void,
+    otherRevisions: readonly Assignment[] = [],
   ) {
     this.assignment = assignment;
-    this.#marker = new Marker(assignment, library, this.#pool.judges);
+    this.#marker = new Marker(assignment, library, this.#pool.judges, otherRevisions);
     this.#report = (change) => {
       if (!this.#isStopped) report(change);
     };
@@ -79,8 +80,12 @@ export class ClassCheck {
 
   async #finish(): Promise<void> {
     const questions = new Map<string, readonly PlayedQuestion[]>();
-    for (const task of this.assignment.tasks)
-      if (task.kind === 'lesson')
+    const used = new Set([
+      this.assignment,
+      ...this.#entries.flatMap((entry) => entry?.gradedBy ?? []),
+    ]);
+    for (const task of [...used].flatMap(({ tasks }) => tasks))
+      if (task.kind === 'lesson' && !questions.has(task.id))
         questions.set(task.id, await this.#marker.questions(task.scene).catch(() => []));
     // More submissions may have come in the meantime.
     if (this.#lanes > 0) return;

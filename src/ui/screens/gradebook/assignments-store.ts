@@ -7,6 +7,7 @@ import { SCENE_BYTES_MAX, sizeProblem } from '../../../lab/recording/limits.ts';
 import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
 import { t } from '../../../language/translate.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
+import { isSuperseded, upToDate } from '../../../lessons/plan-copies.ts';
 import type { Meeting } from '../../../lessons/plans.ts';
 import { assignmentOf } from '../../../lessons/schedule.ts';
 import { isAssignmentText } from '../../../grading/assignment-link.ts';
@@ -18,6 +19,7 @@ import {
   keyOf,
   pointsOf,
   readAssignment,
+  storageNameOf,
   TASKS_MAX,
   withheldProblem,
   type Assignment,
@@ -35,21 +37,37 @@ import { askToPersist } from '../../platform/persistence.ts';
 import { offerFile } from '../../actions/say-done.ts';
 import { bytesOfFile } from '../../platform/choose-file.ts';
 
-const stored = storedCollection<Assignment>('assignment', (text, name) => {
+/** `current` differs from `kept` only if that is an unedited plan that now has a newer revision. */
+interface Copy {
+  readonly kept: Assignment;
+  readonly current: Assignment;
+}
+
+const stored = storedCollection<Copy>('assignment', (text, name) => {
   const read = readAssignment(parseJson(text), LIBRARY);
-  return read.ok ? { ok: true, value: read.assignment } : { ...read, name };
+  if (!read.ok) return { ...read, name };
+  return { ok: true, value: { kept: read.assignment, current: upToDate(read.assignment) } };
 });
 
 interface Assignments {
+  /** This list has the newest revision of each assignment. */
   readonly all: readonly Assignment[];
-  /** What this version cannot read. It stays in storage. */
+  /** The teacher's copies of earlier revisions still grade the hand-ins that were made with them. */
+  readonly earlier: readonly Assignment[];
+  /** This version cannot read these assignments, but they stay in storage. */
   readonly unreadable: readonly string[];
 }
 
-const listOf = ({ entries, unreadable }: Contents<Assignment>): Assignments => ({
-  all: entries.map(({ value }) => value).toReversed(),
-  unreadable: unreadable.map(({ name, reason }) => `${name}: ${reason}`),
-});
+function listOf({ entries, unreadable }: Contents<Copy>): Assignments {
+  const copies = entries.map(({ value }) => value).toReversed();
+  const everyKept = copies.map(({ kept }) => kept);
+  const older = copies.filter(({ kept }) => isSuperseded(kept, everyKept));
+  return {
+    all: copies.filter((copy) => !older.includes(copy)).map(({ current }) => current),
+    earlier: older.filter(({ kept, current }) => kept === current).map(({ kept }) => kept),
+    unreadable: unreadable.map(({ name, reason }) => `${name}: ${reason}`),
+  };
+}
 
 export const useAssignments = create<Assignments>()(() => listOf(stored.use.getState()));
 
@@ -58,14 +76,18 @@ stored.use.subscribe((contents) => useAssignments.setState(listOf(contents)));
 export const assignmentNamed = (id: string): Assignment | undefined =>
   useAssignments.getState().all.find((each) => each.id === id);
 
+/** Finds the stored assignment with the same id and revision. */
+export const keptRevision = (assignment: Assignment): Assignment | undefined =>
+  stored.use.getState().entries.find(({ name }) => name === storageNameOf(assignment))?.value.kept;
+
 /** A plan's assignment, with any changes that the teacher has made. */
 export const usePlanned = (meeting: Meeting): Assignment =>
   useAssignments(({ all }) => all.find(({ id }) => id === meeting.id)) ?? assignmentOf(meeting);
 
-/** Stores it in place of the one with its id. */
+/** Stores an assignment in place of the one with the same id and revision. */
 export function keepAssignment(assignment: Assignment): void {
   const text = JSON.stringify(assignmentData(assignment));
-  if (stored.put(text, { name: assignment.id }).refusal === null) return askToPersist();
+  if (stored.put(text, { name: storageNameOf(assignment) }).refusal === null) return askToPersist();
   return showNotice({
     topic: 'lesson',
     text: t('“{title}” is not stored. {reason} Save its file before you close this tab.', {
@@ -76,7 +98,9 @@ export function keepAssignment(assignment: Assignment): void {
 }
 
 export function removeAssignment(assignment: Assignment): void {
-  stored.remove(stored.use.getState().entries.filter(({ value }) => value.id === assignment.id));
+  const isMeant = ({ kept, current }: Copy): boolean =>
+    [kept, current].map(storageNameOf).includes(storageNameOf(assignment));
+  stored.remove(stored.use.getState().entries.filter(({ value }) => isMeant(value)));
   showNotice({
     topic: 'lesson',
     text: t('Removed “{title}”.', { title: assignmentTitle(assignment) }),
@@ -113,7 +137,9 @@ export async function withExperimentFiles(
     const { task } = read;
     const withheld = withheldProblem([task]);
     if (withheld !== null) return refuse(`${name}: ${withheld}`);
-    byKey.set(keyOf(task), { ...task, points: pointsOf(byKey.get(keyOf(task)) ?? task) });
+    const before = byKey.get(keyOf(task)) ?? task;
+    const { block } = before;
+    byKey.set(keyOf(task), { ...task, points: pointsOf(before), ...(block && { block }) });
   }
   return byKey.size > TASKS_MAX
     ? refuse(t('An assignment has at most {most} tasks. Remove one first.', { most: TASKS_MAX }))
@@ -136,7 +162,7 @@ export async function openAssignmentFiles(files: readonly File[]): Promise<Assig
   if (!read.ok) return refuse(`${name}: ${read.reason}`);
   const withheld = withheldProblem(read.assignment.tasks);
   if (withheld !== null) return refuse(`${name}: ${withheld}`);
-  const old = assignmentNamed(read.assignment.id);
+  const old = keptRevision(read.assignment);
   keepAssignment(read.assignment);
   if (old !== undefined && writeAssignmentText(old) !== writeAssignmentText(read.assignment))
     showNotice({

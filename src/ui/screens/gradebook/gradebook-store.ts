@@ -3,6 +3,7 @@
 
 import { useEffect } from 'react';
 import { create } from 'zustand';
+import { shallow } from 'zustand/shallow';
 import { ClassCheck, type Checked } from '../../../browser/page/class-check.ts';
 import { assignmentOfChallenges, type Assignment } from '../../../grading/assignment.ts';
 import type { Decisions } from '../../../grading/attribution.ts';
@@ -12,6 +13,7 @@ import type { Layout } from '../../../grading/roster.ts';
 import { readWorkBody, WORK_MARK } from '../../../grading/work.ts';
 import { t } from '../../../language/translate.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
+import { otherRevisions } from '../../../lessons/plan-copies.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { noRoomWords, recall, remember } from '../../platform/memory.ts';
 import { showNotice } from '../../platform/notices.ts';
@@ -21,6 +23,7 @@ import {
   assignmentNamed,
   carriedAssignment,
   keepAssignment,
+  keptRevision,
   useAssignments,
 } from './assignments-store.ts';
 import type { Dropped } from './dropped-files.ts';
@@ -120,14 +123,17 @@ export function chooseAssignment(id: string): void {
 /** A file for a class grades its own assignment, unless this browser has the teacher's version. */
 export function adoptCarried(): void {
   const read = carriedAssignment();
-  if (read?.ok !== true || assignmentNamed(read.assignment.id) !== undefined) return;
+  if (read?.ok !== true || keptRevision(read.assignment) !== undefined) return;
   keepAssignment(read.assignment);
   chooseAssignment(read.assignment.id);
 }
 
-useAssignments.subscribe(({ all }) => {
+useAssignments.subscribe(({ all, earlier }, before) => {
   const id = useGradebook.getState().assignment?.id ?? '';
   chooseAssignment((assignmentNamed(id) ?? all.at(-1))?.id ?? '');
+  // Earlier revisions grade hand-ins too, so a change to one of them outdates the marks.
+  if (!shallow(earlier, before.earlier))
+    checkAgainst(useGradebook.getState().check?.assignment ?? null);
 });
 
 /** The runs are checked again whenever the assignment is another object, so each list of own scenes keeps its one. */
@@ -151,7 +157,9 @@ function checkAgainst(assignment: Assignment | null): void {
   const { check: before, submissions } = useGradebook.getState();
   before?.stop();
   const report = (change: Partial<Checked>) => useGradebook.setState(change);
-  const check = assignment && new ClassCheck(assignment, LIBRARY, report);
+  const { earlier } = useAssignments.getState();
+  const check =
+    assignment && new ClassCheck(assignment, LIBRARY, report, otherRevisions(assignment, earlier));
   useGradebook.setState({ ...UNCHECKED, check, submissions: [] });
   addSubmissions(submissions);
 }

@@ -1,11 +1,13 @@
 // Students by tasks. The arrow keys move between the cells, so the whole table is one stop for Tab.
 
-import { memo, useState, type KeyboardEvent } from 'react';
-import { keyOf, pointsWords, type Task } from '../../../grading/assignment.ts';
+import { memo, useState, type KeyboardEvent, type ReactNode } from 'react';
+import { keyOf, pointsWords, revisionNumber, type Task } from '../../../grading/assignment.ts';
 import { someOf } from '../../../grading/concern.ts';
 import { briefWords, detailWords } from '../../../grading/diagnosis-words.ts';
 import {
+  isMixed,
   scoreIn,
+  sectionsOf,
   solvedIn,
   stateIn,
   type Cell,
@@ -15,10 +17,11 @@ import {
 import { cellWords } from '../../../grading/tables.ts';
 import { taskTitle } from '../../../grading/own-rule.ts';
 import { t } from '../../../language/translate.ts';
+import { isAsPlanned } from '../../../lessons/schedule.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { sentence } from '../../components/sentence.tsx';
-import { useBusy } from './gradebook-store.ts';
+import { useBusy, useGradebook } from './gradebook-store.ts';
 import { openCell, show } from './open-cell.ts';
 
 const GROUPS: Readonly<Record<Task['kind'], () => string>> = {
@@ -125,13 +128,36 @@ function move(event: KeyboardEvent<HTMLTableSectionElement>): void {
   row?.cells[within(from.cellIndex + right, cells.length - 1)]?.querySelector('button')?.focus();
 }
 
-export const MarksTable = memo(function MarksTable({
-  book,
-  phone,
-}: {
-  book: Gradebook;
-  phone: boolean;
-}) {
+interface TableProps {
+  readonly book: Gradebook;
+  readonly phone: boolean;
+}
+
+/** Revisions have different tasks, so each gets a table. A heading names it unless it is simply the chosen one. */
+export const MarksTable = memo(function MarksTable({ book, phone }: TableProps): ReactNode {
+  const chosen = useGradebook(({ assignment }) => assignment);
+  if (!isMixed(book) && book.assignment === chosen)
+    return <RevisionTable book={book} phone={phone} />;
+  return sectionsOf(book).map((section) => {
+    const revision = revisionNumber(section.assignment);
+    const title = t('Revision {revision}', { revision });
+    return (
+      <section key={revision} className="marks-revision" aria-label={title}>
+        <h2>
+          {title}{' '}
+          <small>
+            {isAsPlanned(section.assignment)
+              ? t('Graded by the unchanged plan')
+              : t('Graded by your copy')}
+          </small>
+        </h2>
+        <RevisionTable book={section} phone={phone} />
+      </section>
+    );
+  });
+});
+
+function RevisionTable({ book, phone }: TableProps): ReactNode {
   const isBusy = useBusy();
   const [most, setMost] = useState(ROWS_AT_ONCE);
   const { tasks } = book.assignment;
@@ -227,7 +253,7 @@ export const MarksTable = memo(function MarksTable({
       {more}
     </div>
   );
-});
+}
 
 function FoldedRow({ book, row, cells }: { book: Gradebook; row: Row; cells: readonly Cell[] }) {
   const isBusy = useBusy();

@@ -6,13 +6,19 @@ import type { Done } from '../../../browser/protocol/session-types.ts';
 import { t } from '../../../language/translate.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
 import { readAssignmentBody } from '../../../grading/assignment-link.ts';
-import { assignmentTitle, keyOf, type Assignment, type Task } from '../../../grading/assignment.ts';
+import {
+  assignmentTitle,
+  keyOf,
+  storageNameOf,
+  type Assignment,
+  type Task,
+} from '../../../grading/assignment.ts';
 import { nameKey } from '../../../grading/names.ts';
 import { renaming, type Renaming } from '../../../grading/rename.ts';
 import {
   emptySheet,
+  fittedSheet,
   readSheet,
-  unpackSheet,
   withWork,
   writeSheet,
   type Sheet,
@@ -71,11 +77,14 @@ let lms: Lms | null = null;
 /** Sheets that the browser refused to store, by storage key. They are kept in memory until this tab closes. */
 const unstored = new Map<string, Sheet>();
 
-const sheetKey = ({ id }: Assignment, by: string): string => `sheet.${id}.${nameKey(by)}`;
+const sheetKey = (assignment: Assignment, by: string): string =>
+  `sheet.${storageNameOf(assignment)}.${nameKey(by)}`;
 
-const knownSheet = (assignment: Assignment, by: string): Sheet | null =>
-  unstored.get(sheetKey(assignment, by)) ??
-  readSheet(recall('localStorage', sheetKey(assignment, by)));
+function knownSheet(assignment: Assignment, by: string): Sheet | null {
+  const key = sheetKey(assignment, by);
+  const sheet = unstored.get(key) ?? readSheet(recall('localStorage', key));
+  return sheet && fittedSheet(assignment, sheet);
+}
 
 function sheetOf(assignment: Assignment, by: string): Sheet {
   const sheet = knownSheet(assignment, by) ?? emptySheet(assignment, by);
@@ -99,10 +108,10 @@ function sheetsFor(id: string): (Sheet | null)[] {
   ];
 }
 
-export const namesWithWork = ({ id, tasks }: Assignment): string[] =>
-  sheetsFor(id)
+export const namesWithWork = (assignment: Assignment): string[] =>
+  sheetsFor(storageNameOf(assignment))
     .flatMap((sheet) => sheet?.work ?? [])
-    .filter((work) => tasks.some((task) => keyOf(task) in work.tasks))
+    .filter((work) => assignment.tasks.some((task) => keyOf(task) in work.tasks))
     .map(({ by }) => by)
     .toSorted();
 
@@ -115,7 +124,9 @@ export function loadHomework(body: string): Done {
   useHomework.setState({ assignment, body, sheet: null });
   noteAssignment(assignment, body);
   if (isPackaged()) joinPlatform(assignment);
-  const before = joined.use.getState().entries.find(({ name }) => name === assignment.id);
+  const before = joined.use
+    .getState()
+    .entries.find(({ name }) => name === storageNameOf(assignment));
   if (lms === null) signAs(before?.value.by ?? '');
   return { ok: true };
 }
@@ -137,11 +148,12 @@ export function signAs(name: string): void {
 }
 
 function openSheet(assignment: Assignment, sheet: Sheet | null): void {
-  const { id, title } = assignment;
+  const { title } = assignment;
   const { body, platform } = useHomework.getState();
   const by = sheet?.work.by ?? '';
   useHomework.setState({ sheet, isStored: canStore() && !unstored.has(sheetKey(assignment, by)) });
-  if (platform === null) joined.put(JSON.stringify({ title, body, by }), { name: id });
+  if (platform === null)
+    joined.put(JSON.stringify({ title, body, by }), { name: storageNameOf(assignment) });
 }
 
 /** Previews the result of `correctName` without changing anything. */
@@ -170,8 +182,7 @@ function joinPlatform(assignment: Assignment): void {
   if (lms === null) return useHomework.setState({ platform: 'missing' });
   // Untranslated: The seeds follow from the name, so it is the same in every language.
   const by = tidyName(lms.student) || 'Student';
-  const sheet =
-    unpackSheet(lms.suspended, knownSheet(assignment, by)) ?? emptySheet(assignment, by);
+  const sheet = lms.resume(assignment, knownSheet(assignment, by)) ?? emptySheet(assignment, by);
   useHomework.setState({ sheet });
   report();
   addEventListener('pagehide', ({ persisted }) => {

@@ -13,7 +13,7 @@ interface Joined {
   readonly by: string;
 }
 
-/** By the assignment's id. */
+/** Each entry is named by `storageNameOf` its assignment. */
 export const joined = storedCollection<Joined>('homework', (text, name) => {
   const data = parseJson(text);
   const { title, body, by } = isRecord(data) ? data : {};

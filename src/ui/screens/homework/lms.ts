@@ -1,7 +1,14 @@
 // The learning platform around a SCORM 1.2 package: it names the student, keeps the sheet, and hears status and score.
 
 import { keyOf, type Assignment } from '../../../grading/assignment.ts';
-import { isSolved, packSheet, scoreOf, type Sheet } from '../../../grading/sheet.ts';
+import {
+  fittedSheet,
+  isSolved,
+  packSheet,
+  scoreOf,
+  unpackSheet,
+  type Sheet,
+} from '../../../grading/sheet.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 
 /** Every argument and every result is a string. */
@@ -57,6 +64,19 @@ export class Lms {
     this.#wasFinished = /^(?:passed|failed|completed)$/.test(
       api.LMSGetValue('cmi.core.lesson_status'),
     );
+  }
+
+  /**
+   * Returns the sheet that the platform kept, or null if it has none. If the teacher has replaced the package with another
+   * revision, the student keeps the work and the score. `local` is this browser's copy.
+   */
+  resume(assignment: Assignment, local: Sheet | null): Sheet | null {
+    const kept = unpackSheet(this.suspended, local);
+    if (kept === null) return null;
+    const sheet = fittedSheet(assignment, kept);
+    if (kept.work.revision === assignment.revision) return sheet;
+    const earlierScore = Number(this.#api.LMSGetValue('cmi.core.score.raw'));
+    return earlierScore > 0 ? { ...sheet, earlierScore } : sheet;
   }
 
   /** Whether the platform has taken all of it. */

@@ -15,10 +15,10 @@ import {
   type RuleTask,
   type Task,
 } from '../../../grading/assignment.ts';
+import { creditedAnswers, judgedSoFar } from '../../../grading/lesson-credit.ts';
 import { earlierKeyOf, withAnswers } from '../../../grading/lesson-revision.ts';
 import type { PlayedQuestion } from '../../../grading/marks.ts';
 import { seededScene } from '../../../grading/names.ts';
-import { rightAnswers } from '../../../grading/sheet.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
 import type { RouteTo } from '../../navigation/route.ts';
 import { isCurrent, navigate, redirect, useNavigation } from '../../navigation/navigate.ts';
@@ -65,7 +65,10 @@ export async function followHomework(
   const fresh = task.kind === 'lesson' ? task.scene : seededScene(assignment, task, by);
   const scene = isResumed ? before.scene : fresh;
   opened.set(visit, { assignment, by, scene });
-  stopOnLeaving(visit, task.kind === 'lesson' ? watchLesson(task) : watchRuns(task, scene));
+  stopOnLeaving(
+    visit,
+    task.kind === 'lesson' ? watchLesson(assignment, task) : watchRuns(task, scene),
+  );
   if (!isResumed) await playScene(scene, {});
 }
 
@@ -95,7 +98,7 @@ function unsettled(task: LessonTask) {
   const work = sheet?.work.tasks[keyOf(task)];
   const [reached = 0] = sheet?.standings[keyOf(task)] ?? [];
   const isOpen = work?.kind === 'lesson' && Object.keys(work.answers).length > reached;
-  return isOpen && assignment?.tasks.includes(task) ? { work, reached } : null;
+  return isOpen && assignment?.tasks.includes(task) ? { assignment, work, reached } : null;
 }
 
 /** An answer counts also if the student leaves before its verdict, so a thread plays the lesson as the gradebook does. */
@@ -105,8 +108,8 @@ function settle(task: LessonTask): void {
     const now = unsettled(task);
     if (now === null) return;
     const key = earlierKeyOf(now.work, task.scene, answerKeysFor(task, LIBRARY)) ?? questions;
-    const right = rightAnswers(key, now.work.answers);
-    if (right > now.reached) keepWork(task, now.work, [right, key.length]);
+    const credited = creditedAnswers(now.assignment, task, key, now.work.answers);
+    if (credited > now.reached) keepWork(task, now.work, [credited, key.length]);
   };
   // Verdicts on the screen still count if the thread fails, and the next answer or visit tries again.
   questionsIn(task.scene).then(count, () => played.delete(task.scene));
@@ -130,7 +133,7 @@ function watchRule(task: RuleTask, name: string): () => void {
 }
 
 /** Only the first answer to a question counts, because the lesson then shows the right one. */
-function watchLesson(task: LessonTask): () => void {
+function watchLesson(assignment: Assignment, task: LessonTask): () => void {
   const keys = answerKeysFor(task, LIBRARY);
   return useScene.subscribe(({ scene, steps, answers: given }, before) => {
     if (scene !== task.scene || (steps === before.steps && given === before.answers)) return;
@@ -143,14 +146,15 @@ function watchLesson(task: LessonTask): () => void {
     if (answered === 0) return;
     const earlier = earlierKeyOf(work, scene, keys);
     if (earlier !== null)
-      return keepWork(task, work, [rightAnswers(earlier, answers), earlier.length]);
-    const right = steps.filter(
-      ({ id, answer }) => answer !== null && answers[id] === answer,
-    ).length;
+      return keepWork(task, work, [
+        creditedAnswers(assignment, task, earlier, answers),
+        earlier.length,
+      ]);
+    const credited = creditedAnswers(assignment, task, judgedSoFar(task, steps), answers);
     // What was reached in an earlier revision may include questions that are gone, so `settle` counts again.
     const hasMoved = kept !== null && earlierKeyOf(kept, scene, keys) !== null;
     const [known = 0] = hasMoved ? [] : (sheet?.standings[keyOf(task)] ?? []);
-    const reached = Math.max(task.answers === 'hidden' ? answered : right, known);
+    const reached = Math.max(task.answers === 'hidden' ? answered : credited, known);
     keepWork(task, work, [reached, questionCount(scene)]);
     settle(task);
   });

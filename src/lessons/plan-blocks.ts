@@ -1,0 +1,54 @@
+// The blocks that plans are made of, and the ones that all revisions of the plans share.
+
+import { t } from '../language/translate.ts';
+import type { Chapter } from './road.ts';
+
+/** Time that belongs to no task. */
+interface Talk {
+  readonly minutes: number;
+  /** The run sheet gives the teacher this advice. */
+  readonly words?: () => string;
+  /** The class discusses this question. */
+  readonly question?: () => string;
+}
+
+export interface Block {
+  readonly kind: 'welcome' | 'present' | 'practice' | 'break' | 'review' | 'homework';
+  /** Each is a scene's id, `rule:ID` or `experiment:ID`. */
+  readonly tasks?: readonly string[];
+  /** It follows the tasks. */
+  readonly talk?: Talk;
+}
+
+export const discuss = (minutes: number, question: () => string): Talk => ({ minutes, question });
+
+const advice = (minutes: number, words: () => string): Talk => ({ minutes, words });
+
+export const WELCOME: Block = {
+  kind: 'welcome',
+  talk: advice(5, () =>
+    t(
+      'Everybody opens the class file and enters a name. Show Loom’s first screen, press “Kill the leader”, and ask why nothing is lost.',
+    ),
+  ),
+};
+
+export const BREAK: Block = { kind: 'break', talk: { minutes: 5 } };
+
+export const REVIEW: Block = {
+  kind: 'review',
+  talk: advice(10, () =>
+    t(
+      'Everybody presses “Save a file to hand in” and sends you that file. Drop the files on the Gradebook, and replay one solution and one failed attempt.',
+    ),
+  ),
+};
+
+export const QUESTIONS: Readonly<Record<Chapter['id'], () => string>> = {
+  leaders: () => t('What would go wrong if all stores had the same election timeout?'),
+  log: () => t('Why does a write wait for a majority, and not for every store?'),
+  majorities: () => t('What does a client on the smaller side of a partition see?'),
+  regions: () => t('Why does a split copy no data?'),
+  growth: () => t('When does adding a store not help?'),
+  transactions: () => t('At which moment is a transaction committed?'),
+};

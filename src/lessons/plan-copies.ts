@@ -1,0 +1,34 @@
+// Relates the assignments that a teacher has stored to the revisions of the plans. (teaching.md#revisions-of-a-plan)
+
+import { revisionNumber, type Assignment } from '../grading/assignment.ts';
+import { isAsPlanned, plannedRevisions } from './schedule.ts';
+
+/** Returns the plan's current revision with the teacher's texts and pass mark, or null if there is no newer one. */
+export function newerPlan(assignment: Assignment): Assignment | null {
+  const { id, title, about, pass } = assignment;
+  const current = plannedRevisions(id).slice(revisionNumber(assignment)).at(-1);
+  return current === undefined ? null : { ...current, title, about, pass };
+}
+
+/** An unedited copy of a retired revision holds none of the teacher's work, so the current plan takes its place. */
+export const upToDate = (stored: Assignment): Assignment =>
+  (isAsPlanned(stored) ? newerPlan(stored) : null) ?? stored;
+
+export const isSuperseded = (assignment: Assignment, among: readonly Assignment[]): boolean =>
+  among.some(
+    (other) => other.id === assignment.id && revisionNumber(other) > revisionNumber(assignment),
+  );
+
+/** Lists the other revisions that can grade hand-ins. The teacher's copy of a revision wins over the built-in one. */
+export function otherRevisions(
+  assignment: Assignment,
+  stored: readonly Assignment[],
+): Assignment[] {
+  const known = [
+    ...plannedRevisions(assignment.id),
+    ...stored.filter(({ id }) => id === assignment.id),
+  ];
+  const byNumber = new Map(known.map((each) => [revisionNumber(each), each]));
+  byNumber.delete(revisionNumber(assignment));
+  return [...byNumber.values()];
+}
