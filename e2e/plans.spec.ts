@@ -103,5 +103,5 @@ test('a workshop’s run sheet fits one page, and presents its lessons', async (
   }
   expect(await axeFindings(page)).toEqual([]);
   await button(page, 'What happens when the leader fails?').click();
-  await expect(page).toHaveURL(/scene=lose-the-leader.*&present/);
+  await expect(page).toHaveURL(/slide=lesson-lose-the-leader.*&present/);
 });

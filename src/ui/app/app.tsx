@@ -2,11 +2,11 @@
 
 import { Fragment, useEffect } from 'react';
 import { kindOf } from '../navigation/route.ts';
-import { useNavigation } from '../navigation/navigate.ts';
+import { useNavigation, useRoute } from '../navigation/navigate.ts';
 import { useLanguage } from '../platform/language.ts';
 import { PhasePage } from '../panels/clusters/pages.tsx';
 import { PageOverlays } from './page-overlays.tsx';
-import { Screen, ScreenWithoutCluster } from './screen.tsx';
+import { Screen, ScreenWithoutCluster, SlidesAround } from './screen.tsx';
 import { LiveContext, useSessionState, type Live } from '../state/cluster/live.ts';
 import { useScene } from '../state/lesson/scene-store.ts';
 import { useViewer } from '../state/selection/viewer-store.ts';
@@ -24,9 +24,22 @@ export function App({ live }: { live: Live }) {
   const language = useLanguage(({ code }) => code);
   return (
     <Fragment key={language}>
-      <Drawn live={live} />
+      <WithSlides live={live} />
       <PageOverlays session={live.session} />
     </Fragment>
+  );
+}
+
+function WithSlides({ live }: { live: Live }) {
+  const route = useRoute((now) => now.screen === 'slides' && now);
+  const scene = useScene((state) => state.live);
+  if (!route) return <Drawn live={live} />;
+  return (
+    <LiveContext value={scene ?? live}>
+      <SlidesAround route={route}>
+        <Drawn live={live} />
+      </SlidesAround>
+    </LiveContext>
   );
 }
 

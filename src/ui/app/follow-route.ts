@@ -19,6 +19,10 @@ async function open(navigation: Navigation): Promise<void> {
       const { followHomework } = await import('../screens/homework/open-task.ts');
       return isCurrent(visit) ? followHomework(route, visit) : undefined;
     }
+    case 'join': {
+      const { joinPlan } = await import('../screens/workshop/invitation.ts');
+      return isCurrent(visit) ? joinPlan(route.plan) : undefined;
+    }
     case 'work': {
       if (graded.has(visit)) return undefined;
       graded.add(visit);

@@ -11,6 +11,7 @@ import {
   isExperimentTask,
   kindOf,
   type Route,
+  type RouteTo,
   type TeachersPage,
 } from '../navigation/route.ts';
 import { closeLayer, useNavigation, useRoute } from '../navigation/navigate.ts';
@@ -41,6 +42,7 @@ const Homework = later(() => import('../screens/homework/homework-screen.tsx'), 
 const HelpDialog = later(() => import('./help/help-dialog.tsx'), 'HelpDialog');
 const Palette = later(() => import('./palette/palette.tsx'), 'Palette');
 const Present = later(() => import('../screens/present/present.tsx'), 'Present');
+const Workshop = later(() => import('../screens/workshop/workshop.tsx'), 'Workshop');
 const RulePage = later(() => import('../screens/exercises/rule-page.tsx'), 'RulePage');
 const ExperimentPage = later(
   () => import('../screens/experiments/experiment-page.tsx'),
@@ -137,6 +139,7 @@ function pageOf(route: Route): ReactNode {
     case 'bank':
     case 'editor':
     case 'slides':
+    case 'join':
     case 'scene':
     case 'hand-in':
     case 'run':
@@ -181,6 +184,23 @@ export function ScreenWithoutCluster({ children }: { children: ReactNode }) {
       <PaletteHost hasCluster={false} />
       <Help />
     </>
+  );
+}
+
+/** A plan's slides outlast the cluster of each lesson, so they surround the screen that draws it. */
+export function SlidesAround({
+  route,
+  children,
+}: {
+  route: RouteTo<'slides'>;
+  children: ReactNode;
+}) {
+  useEffect(() => fetchSoon(Present), []);
+  useLayoutMark();
+  return (
+    <WholeScreen>
+      <Workshop route={route} lesson={children} help={<Help />} />
+    </WholeScreen>
   );
 }
 

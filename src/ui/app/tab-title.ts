@@ -10,6 +10,7 @@ import { useScene } from '../state/lesson/scene-store.ts';
 async function nameOf(route: Route): Promise<string | null> {
   switch (route.screen) {
     case 'first':
+    case 'join':
       return null;
     case 'bench':
       return route.traffic ? t('Traffic') : t('Workbench');

@@ -18,8 +18,8 @@ const overflows = (element: Element): boolean =>
   (element.scrollHeight > element.clientHeight || element.scrollWidth > element.clientWidth) &&
   (element.matches('figure') || getComputedStyle(element).overflow.includes('auto'));
 
-/** The scale only gets smaller, until the size or what the frame `shows` changes. */
-export function useFittingScale(
+/** Returns a factor that falls from 1 until nothing in the frame scrolls. It starts over if the size or `shows` changes. */
+export function useShrinking(
   frame: RefObject<HTMLElement | null>,
   size: Size | null,
   shows: string,
@@ -47,8 +47,17 @@ export function useFittingScale(
       later.cancel();
     };
   }, [frame, setting, shrinks]);
+  return SHRINK ** shrinks;
+}
+
+export function useFittingScale(
+  frame: RefObject<HTMLElement | null>,
+  size: Size | null,
+  shows: string,
+): number {
+  const factor = useShrinking(frame, size, shows);
   if (!size?.width || !size.height) return 1;
   const shareOf = ({ width, height }: Size): number =>
     Math.min(size.width / width, size.height / height);
-  return Math.min(shareOf(LEAST), Math.max(1, shareOf(ROOMY))) * SHRINK ** shrinks;
+  return Math.min(shareOf(LEAST), Math.max(1, shareOf(ROOMY))) * factor;
 }

@@ -23,7 +23,7 @@ export const ROUTE_PARAMETERS = new Set([
     ' ',
   ),
   ...'bench replica traffic bank odds watch tools present trace why what-if help'.split(' '),
-  ...'slides review slide'.split(' '),
+  ...'slides review slide join'.split(' '),
 ]);
 
 /** Splits a query string into its `name=value` pairs, without decoding them. */
@@ -80,6 +80,8 @@ function namedScreen(query: URLSearchParams, hash: string): Route {
     return { screen: 'rule', name, answer: query.get('answer') ?? undefined, link };
   const experiment = query.get('experiment');
   if (experiment !== null) return { screen: 'experiment', source: experiment };
+  const plan = query.get('join');
+  if (plan !== null) return { screen: 'join', plan };
   if (query.has('slides') || query.has('review')) return slidesScreen(query);
   if (query.has('teachers')) return teachersScreen(query);
   if (query.has('operators')) return { screen: 'operators' };
@@ -205,6 +207,8 @@ function written(route: Route): Written {
       const chart = written(route.from);
       return { ...chart, parameters: { ...chart.parameters, watch: true } };
     }
+    case 'join':
+      return { parameters: { join: route.plan } };
     case 'assignment':
       return { link: `#a=${route.body}` };
     case 'task':

@@ -89,6 +89,8 @@ type Screen =
   | { readonly screen: 'watch'; readonly from: Route }
   /** An assignment. `body` is its encoded form, which follows `#a=` in the URL. */
   | { readonly screen: 'assignment'; readonly body: string }
+  /** The short address of a plan's unedited assignment. `plan` names the meeting and its revision. */
+  | { readonly screen: 'join'; readonly plan: string }
   /** One task of an assignment. `task` is the task's key, such as `lesson:elect`. */
   | { readonly screen: 'task'; readonly body: string; readonly task: string }
   /**
@@ -149,6 +151,7 @@ const KINDS: Readonly<Record<Route['screen'], RouteKind>> = {
   operators: 'page',
   teachers: 'page',
   slides: 'page',
+  join: 'page',
   rule: 'page',
   experiment: 'page',
   assignment: 'page',
@@ -162,8 +165,20 @@ export const isExercise = (route: Route): boolean =>
 export const isExperimentTask = (route: Route): boolean =>
   route.screen === 'task' && route.task.startsWith('experiment:');
 
-export const kindOf = (route: Route): RouteKind =>
-  isExercise(route) || isExperimentTask(route) ? 'page' : KINDS[route.screen];
+/** The id of a slide that presents a lesson is this prefix followed by the lesson's id. */
+export const LESSON_SLIDE = 'lesson-';
+
+/** Returns the source of the scene that a route opens alone or on a slide. */
+export function sourceIn(route: Route): string | undefined {
+  if (route.screen === 'slides' && route.slide?.startsWith(LESSON_SLIDE))
+    return route.slide.slice(LESSON_SLIDE.length);
+  return route.screen === 'scene' ? route.source : undefined;
+}
+
+export function kindOf(route: Route): RouteKind {
+  if (sourceIn(route) !== undefined) return 'scene';
+  return isExercise(route) || isExperimentTask(route) ? 'page' : KINDS[route.screen];
+}
 
 export const isOnBench = ({ screen, tools }: Route): boolean =>
   screen === 'bench' || screen === 'bank' || screen === 'watch' || tools === true;

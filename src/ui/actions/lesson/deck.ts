@@ -1,17 +1,14 @@
 // Shares a presenter's remote with the slide deck around this frame. hosting.md has the messages, and the deck's half.
 
-import { isStalled } from '../../../browser/protocol/downloads.ts';
 import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
 import { isEmbedded, routeNow } from '../../navigation/navigate.ts';
 import type { Place } from '../../navigation/route.ts';
 import type { Live } from '../../state/cluster/live.ts';
-import { stepsAt } from '../../state/lesson/scene-places.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import { reportFailure, useViewer } from '../../state/selection/viewer-store.ts';
+import { reportFailure } from '../../state/selection/viewer-store.ts';
 import { isAtEnd, type Way } from './deck-turns.ts';
-import { isQuestionShown } from './sayings.ts';
-import { backTo, nextStep, playScene } from './scene-player.ts';
-import { back, onward } from './talk-steps.ts';
+import { nextStep, playScene } from './scene-player.ts';
+import { hasFailed, step } from './talk-steps.ts';
 import { toggleBlack, useTalk } from './talk.ts';
 
 /** It is undefined until the frame has joined. */
@@ -99,9 +96,6 @@ function settle(): void {
   if (!isThere) playScene(scene, place).catch(reportFailure);
 }
 
-const hasFailed = ({ session }: Live): boolean =>
-  isStalled() || useViewer.getState().failure !== null || session.state().phase.name === 'failed';
-
 function turn(way: Way): void {
   if (!shown || hasFailed(shown)) tell(way);
   else if (!isComing()) tell(take(shown, way) ? 'taken' : way);
@@ -110,14 +104,11 @@ function turn(way: Way): void {
 /** Returns whether Loom had a use for the press. */
 function take(live: Live, way: Way): boolean {
   const state = useScene.getState();
-  const { scene, steps } = state;
+  const { scene } = state;
   if (useTalk.getState().black) toggleBlack();
   else if (scene === null) return takeInMoment(live, way);
   else if (isAtEnd(state, way, start)) return false;
-  else if (way === 'next') onward(live);
-  else if (steps.length > stepsAt(scene, start) || isQuestionShown(state)) back(live);
-  // The slide's first step is playing, and `back` would go to the step before the slide.
-  else backTo(steps.length);
+  else step(live, way);
   return true;
 }
 

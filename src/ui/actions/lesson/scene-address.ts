@@ -26,11 +26,14 @@ export function keepAddress(): void {
 function writePlace(): void {
   const route = routeNow();
   const state = useScene.getState();
-  if (route.screen !== 'scene' || state.scene === null || state.phase !== 'standing') return;
+  if (state.scene === null || state.phase !== 'standing') return;
   // A talk shows what happened and the question one after the other.
-  const shown = route.present === true ? { ...state, asking: isQuestionShown(state) } : state;
+  const isTalk = route.present === true || route.screen === 'slides';
+  const place = placeNow(isTalk ? { ...state, asking: isQuestionShown(state) } : state);
+  if (route.screen === 'slides') return replaceRoute({ ...route, place });
+  if (route.screen !== 'scene') return;
   const made = sourceOf(state.scene);
-  replaceRoute({ ...route, source: made.ok ? made.source : route.source, place: placeNow(shown) });
+  replaceRoute({ ...route, source: made.ok ? made.source : route.source, place });
 }
 
 /** Other browsers do not know a scene of one's own, so its link carries it. */

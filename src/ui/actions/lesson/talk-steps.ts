@@ -1,11 +1,28 @@
 // How a talk goes on and back.
 
+import { isStalled } from '../../../browser/protocol/downloads.ts';
+import { useViewer } from '../../state/selection/viewer-store.ts';
+import type { Way } from './deck-turns.ts';
 import { lookAtPrevious, runToNext } from '../run-on.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { setScene, useScene } from '../../state/lesson/scene-store.ts';
 import { isQuestionShown } from './sayings.ts';
-import { answer, nextStep, previousStep, takeAction } from './scene-player.ts';
+import { answer, backTo, nextStep, previousStep, takeAction } from './scene-player.ts';
 import { useTalk } from './talk.ts';
+
+/** A lesson that has failed must not trap the remote. `live` is null until the lesson has a cluster. */
+export const hasFailed = (live: Live | null): boolean =>
+  isStalled() ||
+  useViewer.getState().failure !== null ||
+  live?.session.state().phase.name === 'failed';
+
+/** Carries out a press of the remote. A lesson ignores presses while it replays its way to a step. */
+export function step(live: Live, way: Way): void {
+  const { scene, phase } = useScene.getState();
+  if (scene !== null && phase === 'coming') return;
+  if (way === 'next') onward(live);
+  else back(live);
+}
 
 /** One idea further: what happened, the question, its answer. The plain cluster runs to the next notable event. */
 export function onward(live: Live): void {
@@ -31,6 +48,8 @@ export function back(live: Live): void {
   const scene = useScene.getState();
   if (scene.scene === null) return lookAtPrevious(live);
   useTalk.setState({ chosen: null });
+  // A step that is playing is not counted yet, so going back one more would skip a step.
+  if (scene.phase === 'running' && !isQuestionShown(scene)) return backTo(scene.steps.length);
   const wasRead = (scene.steps.at(-1)?.answer ?? null) !== null;
   if (scene.asking && scene.heard === scene.steps.length && !wasRead)
     return setScene({ heard: null });

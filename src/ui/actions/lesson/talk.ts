@@ -32,9 +32,15 @@ export function beginTalk(): void {
 
 export function endTalk(): void {
   setMode({ present: false });
-  // One button of a remote sends Escape and F5 in turn. Where no talk can begin, F5 reloads as always.
+  resumeWithF5();
+}
+
+/** One button of a remote sends Escape and F5 in turn. Where no talk can begin, F5 reloads as always. */
+export function resumeWithF5(): void {
   listenToKeys('ended-talk', ({ key, ctrlKey }) => {
-    const canBegin = kindOf(routeNow()) !== 'page' && !useScene.getState().scene?.challenge;
+    const route = routeNow();
+    const hasWall = route.screen === 'slides' || kindOf(route) !== 'page';
+    const canBegin = hasWall && !useScene.getState().scene?.challenge;
     return key === 'F5' && !ctrlKey && canBegin ? beginTalk : null;
   });
 }

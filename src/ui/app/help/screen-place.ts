@@ -62,6 +62,7 @@ export function placeFor({ route, view, scene, isWhyOpen, isPlayground }: Shown)
       return 'rules.md#on-the-page';
     case 'experiment':
       return 'experiments.md';
+    case 'join':
     case 'assignment':
     case 'task':
       return 'homework.md#what-a-student-does';

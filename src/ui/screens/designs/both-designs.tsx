@@ -11,7 +11,7 @@ import { sceneTitle, stepWords } from '../../../scenes/scene-words.ts';
 import { Button } from '../../components/button.tsx';
 import { useFittingScale } from '../../components/use-fitting-scale.ts';
 import { useSize } from '../../components/use-size.ts';
-import { navigate, routeNow } from '../../navigation/navigate.ts';
+import { navigate, routeNow, useRoute } from '../../navigation/navigate.ts';
 import { regionShown } from '../../state/cluster/readings.ts';
 import { needsColumns } from '../../state/view/regions-shown.ts';
 import { DetachedPicture } from '../../views/cluster/detached-picture.tsx';
@@ -32,6 +32,8 @@ const goTo = ({ id }: Scene): void =>
 
 export function BothDesigns({ closing, find, onReplay = goTo }: Props): ReactNode {
   const endings = useEndings(closing, find);
+  // Replaying the opening would leave a plan's slides.
+  const canReplay = useRoute(({ screen }) => screen !== 'slides');
   return (
     <div className="both-designs">
       {endings === undefined ? (
@@ -39,9 +41,11 @@ export function BothDesigns({ closing, find, onReplay = goTo }: Props): ReactNod
       ) : (
         <div>
           <Design side="opening" ending={endings.opening}>
-            <Button look="small" icon="restart" onClick={() => onReplay(endings.opening.scene)}>
-              {t('Break it again')}
-            </Button>
+            {canReplay && (
+              <Button look="small" icon="restart" onClick={() => onReplay(endings.opening.scene)}>
+                {t('Break it again')}
+              </Button>
+            )}
           </Design>
           <Design side="closing" ending={endings.closing} />
         </div>

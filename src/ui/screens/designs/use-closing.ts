@@ -4,6 +4,7 @@ import { placeOf } from '../../../lessons/road.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { later } from '../../components/later.ts';
 import { useRoute } from '../../navigation/navigate.ts';
+import { sourceIn } from '../../navigation/route.ts';
 import { useIsPast } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 
@@ -12,10 +13,10 @@ export const BothDesigns = later(() => import('./both-designs.tsx'), 'BothDesign
 /** The open closing while it stands at its end, unless somebody acts on its cluster, points at it or looks back. */
 export function useEndedClosing(): Scene | null {
   // A file or a draft can have a built-in scene's id, but only the built-in scene is opened by it.
-  const source = useRoute((route) => route.screen === 'scene' && route.source);
+  const source = useRoute(sourceIn);
   const isPast = useIsPast();
   return useScene(({ scene, steps, phase, touched, pointed }) => {
-    if (scene?.id !== source || placeOf(scene.id)?.kind !== 'closing') return null;
+    if (scene === null || scene.id !== source || placeOf(scene.id)?.kind !== 'closing') return null;
     const hasEnded = phase === 'standing' && steps.length === scene.script.length;
     return hasEnded && !touched && !isPast && pointed.length === 0 ? scene : null;
   });

@@ -1,7 +1,6 @@
-// The page on a projector: one sentence and a large picture. When the mouse nears the bottom edge, buttons appear in
-// the margin below the picture.
+// The page on a projector: one sentence and a large picture.
 
-import { useEffect, useLayoutEffect, useRef, useState, type CSSProperties } from 'react';
+import { useLayoutEffect, type CSSProperties, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import {
   familyOf,
@@ -11,7 +10,7 @@ import {
 } from '../../../projections/pictures/views/names.ts';
 import { toolActions } from '../../actions/table/hand-actions.ts';
 import { usePinned, useView } from '../../state/view/use-view.ts';
-import { Button } from '../../components/button.tsx';
+import { useRoute } from '../../navigation/navigate.ts';
 import type { Box } from '../../drawing/geometry.ts';
 import { useSize, type Size } from '../../components/use-size.ts';
 import { ActionButton } from '../../views/controls/action-button.tsx';
@@ -41,29 +40,21 @@ import {
 } from '../../actions/lesson/present-layout.ts';
 import { sayingOf } from '../../actions/lesson/sayings.ts';
 import { joinDeck } from '../../actions/lesson/deck.ts';
-import { listenInTalk } from './talk-keys.ts';
-import { endTalk, toggleBlack, toggleSpot, useTalk } from '../../actions/lesson/talk.ts';
-import { back, onward } from '../../actions/lesson/talk-steps.ts';
+import { TalkControls } from './talk-controls.tsx';
+import { useTalk } from '../../actions/lesson/talk.ts';
+import { step } from '../../actions/lesson/talk-steps.ts';
 import { demoViewOf, useViewer } from '../../state/selection/viewer-store.ts';
 import { View } from '../../views/view-components.tsx';
-import { wallClock, type Cancel } from '../../clock/wall-clock.ts';
 import { useDoing } from '../../state/lesson/step-doing.ts';
 import { RuleCover } from '../../panels/rules/rule-cover.tsx';
 import { useIsRuleShown } from '../../state/selection/shown-rule.ts';
-import { RuleInTalk } from '../lesson/lesson-rule.tsx';
-
-/** How long the buttons stay visible after the mouse stops moving. */
-const BUTTONS_MS = 3000;
 
 export function Present() {
-  const live = useLive();
   const [ref, size] = useSize<HTMLDivElement>();
-  const { black, spot } = useTalk();
+  const isOnSlide = useRoute(({ screen }) => screen === 'slides');
   const isRule = useIsRuleShown();
   const { scene, phase, hastens } = useScene();
   useLearnTime(phase === 'running');
-  useEffect(() => listenInTalk(live), [live]);
-  useLayoutEffect(() => joinDeck(live), [live]);
   return (
     <main
       className="present stage"
@@ -80,12 +71,20 @@ export function Present() {
           <RuleCover />
         </div>
       )}
-      <TalkButtons />
-      {spot && <Spotlight />}
-      {black && (
-        <div className="present-black" aria-label={t('Black screen')} onClick={toggleBlack} />
-      )}
+      {!isOnSlide && <OwnControls />}
     </main>
+  );
+}
+
+/** Controls a lesson or cluster that is presented alone. A plan's slides keep their controls from one lesson to the next. */
+function OwnControls(): ReactNode {
+  const live = useLive();
+  const kill = !useInScene() && toolActions().find(({ id }) => id === 'stop-start');
+  useLayoutEffect(() => joinDeck(live), [live]);
+  return (
+    <TalkControls turn={(way) => step(live, way)}>
+      {kill && <ActionButton look="small" aria-keyshortcuts={kill.shortcut} action={kill} />}
+    </TalkControls>
   );
 }
 
@@ -165,70 +164,4 @@ function Words({ saying, unit, box }: { saying: Saying; unit: number; box: Box }
       ))}
     </div>
   );
-}
-
-/** The toolbar appears briefly when the mouse nears the bottom edge, and stays while a button has the focus. */
-function TalkButtons() {
-  const live = useLive();
-  const [shown, setShown] = useState(false);
-  const kill = !useInScene() && toolActions().find(({ id }) => id === 'stop-start');
-  const cancel = useRef<Cancel>(null);
-  useEffect(() => {
-    const onMove = ({ clientY }: PointerEvent) => {
-      if (clientY < innerHeight * 0.85) return;
-      setShown(true);
-      cancel.current?.();
-      cancel.current = wallClock.after(BUTTONS_MS, () => setShown(false));
-    };
-    addEventListener('pointermove', onMove);
-    return () => {
-      removeEventListener('pointermove', onMove);
-      cancel.current?.();
-    };
-  }, []);
-  return (
-    <div
-      className="present-buttons"
-      role="toolbar"
-      aria-label={t('Talk')}
-      data-shown={shown || undefined}
-    >
-      <Button look="small" icon="left" aria-keyshortcuts="PageUp" onClick={() => back(live)}>
-        {t('Back (context: one step)')}
-      </Button>
-      <Button
-        look="small primary"
-        icon="right"
-        aria-keyshortcuts="PageDown"
-        onClick={() => onward(live)}
-      >
-        {t('Next')}
-      </Button>
-      <RuleInTalk />
-      {kill && <ActionButton look="small" aria-keyshortcuts={kill.shortcut} action={kill} />}
-      <Button look="small" aria-keyshortcuts="." onClick={toggleBlack}>
-        {t('Black screen')}
-      </Button>
-      <Button look="small" aria-keyshortcuts="Z" onClick={toggleSpot}>
-        {t('Spotlight')}
-      </Button>
-      <Button look="small" icon="close" aria-keyshortcuts="Escape" onClick={endTalk}>
-        {t('End the talk')}
-      </Button>
-    </div>
-  );
-}
-
-/** Dims everything except a circle around the pointer. */
-function Spotlight() {
-  const ref = useRef<HTMLDivElement>(null);
-  useEffect(() => {
-    const onMove = ({ clientX, clientY }: PointerEvent) => {
-      ref.current?.style.setProperty('--x', `${clientX}px`);
-      ref.current?.style.setProperty('--y', `${clientY}px`);
-    };
-    addEventListener('pointermove', onMove);
-    return () => removeEventListener('pointermove', onMove);
-  }, []);
-  return <div className="present-spot" ref={ref} aria-hidden="true" />;
 }

@@ -3,8 +3,8 @@
 
 import { routeNow } from '../../navigation/navigate.ts';
 import { isFreeSpace, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
+import { kindOf } from '../../navigation/route.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import type { Live } from '../../state/cluster/live.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { optionKeys } from '../../actions/lesson/sayings.ts';
 import {
@@ -15,17 +15,22 @@ import {
   toggleSpot,
   useTalk,
 } from '../../actions/lesson/talk.ts';
-import { back, onward } from '../../actions/lesson/talk-steps.ts';
+import type { Way } from '../../actions/lesson/deck-turns.ts';
 
-type Act = (live: Live) => void;
+/** Takes the talk one step forward or back. */
+export type Turn = (way: Way) => void;
 
-/** By the key, as the remotes call what it does. */
+type Act = (turn: Turn) => void;
+
+const onward: Act = (turn) => turn('next');
+const back: Act = (turn) => turn('prev');
+
 const KEYS: Readonly<Record<string, Act>> = {
   PageDown: onward,
   ArrowRight: onward,
   PageUp: back,
   ArrowLeft: back,
-  // "Start the slides": they run, and stay where they are.
+  // A remote’s start button sends F5, which must not reload the page.
   F5: fullScreen,
   Escape: endTalk,
   '.': toggleBlack,
@@ -40,23 +45,25 @@ function actOf(key: string): Act | null {
   const ask = asking ? (scene?.script[steps.length]?.ask ?? null) : null;
   const option = ask?.options[optionKeys(ask).indexOf(key)];
   if (option !== undefined) return () => choose(option.id);
-  // In the plain cluster it runs or stops time.
-  if (key === ' ') return scene === null ? null : onward;
+  // Outside lessons and slides, Space starts or stops time.
+  if (key === ' ') return scene === null && routeNow().screen !== 'slides' ? null : onward;
   return KEYS[key] ?? null;
 }
 
 /** Listens until the returned function is called. */
-export const listenInTalk = (live: Live): (() => void) =>
+export const listenInTalk = (turn: Turn): (() => void) =>
   listenToKeys('talk', (event) => {
     const { key } = event;
     if (hasModifier(event) || (key === ' ' && isInside(event, 'button') && !isFreeSpace(event)))
       return null;
     // Untranslated: This begins the name of a key.
     if (key.startsWith('Arrow') && isInside(event, '[role="slider"]')) return null;
+    // A dialog on a slide, such as the one that shows a link to copy, keeps its keys.
+    if (kindOf(routeNow()) === 'page' && isInside(event, '[role="dialog"]')) return null;
     // A dialog or a tool in hand is put away first.
     const hasTool = useViewer.getState().tool !== null;
     if (routeNow().help !== undefined || (key === 'Escape' && hasTool)) return null;
     const { black } = useTalk.getState();
     const act = black ? (key === 'Escape' ? endTalk : toggleBlack) : actOf(key);
-    return act && (() => act(live));
+    return act && (() => act(turn));
   });

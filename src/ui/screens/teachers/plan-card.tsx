@@ -1,4 +1,4 @@
-// A ready-made plan, with the ways to hand out and edit its assignment.
+// A ready-made plan, with the ways to present it, and to hand out and edit its assignment.
 
 import { useState, type ReactNode } from 'react';
 import { must } from '../../../base/assert.ts';
@@ -7,12 +7,14 @@ import { classContent } from '../../../grading/class-file.ts';
 import { t } from '../../../language/translate.ts';
 import type { Plan } from '../../../lessons/plans.ts';
 import { assignmentOf } from '../../../lessons/schedule.ts';
+import { presentPlan } from '../../actions/lesson/talk-slides.ts';
 import { Button } from '../../components/button.tsx';
 import { navigate } from '../../navigation/navigate.ts';
 import { useClassFile } from '../../panels/share/use-class-file.ts';
 import { keepAssignment, usePlanned } from '../gradebook/assignments-store.ts';
 import { chooseAssignment } from '../gradebook/gradebook-store.ts';
 import { totalWords } from '../gradebook/task-words.ts';
+import { forgetCountdowns } from '../workshop/countdown.ts';
 
 const tasksText = (assignment: Assignment): string =>
   JSON.stringify(assignmentData(assignment).tasks);
@@ -33,6 +35,10 @@ export function PlanCard({ plan, children }: { plan: Plan; children: ReactNode }
     adopt();
     save(classContent(assignment, []), fileNameOf(assignment));
   };
+  const present = (): void => {
+    forgetCountdowns(meeting.id);
+    presentPlan(meeting.id);
+  };
   const edit = (): void => {
     adopt();
     navigate({ screen: 'teachers', page: 'assignments' });
@@ -44,6 +50,9 @@ export function PlanCard({ plan, children }: { plan: Plan; children: ReactNode }
       <div className="teach-line">
         <Button look="primary" icon="download" disabled={isChanged} onClick={handOut}>
           {t('Save the class file')}
+        </Button>
+        <Button icon="stage" onClick={present}>
+          {t('Present this plan')}
         </Button>
         {plan.meetings.length > 1 && (
           <select

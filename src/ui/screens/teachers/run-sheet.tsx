@@ -9,13 +9,15 @@ import { PLANS, type Meeting } from '../../../lessons/plans.ts';
 import { BLOCK_NAMES, scheduleOf, type Slot } from '../../../lessons/schedule.ts';
 import { totalMinutes } from '../../../lessons/tasks.ts';
 import { sayerOf } from '../../../scenes/scene-words.ts';
+import { presentPlan } from '../../actions/lesson/talk-slides.ts';
 import { Button } from '../../components/button.tsx';
-import { navigate, useRoute } from '../../navigation/navigate.ts';
+import { useRoute } from '../../navigation/navigate.ts';
 import { teachersPageName } from '../../navigation/page-names.ts';
 import { printPage } from '../../platform/embedding.ts';
 import { DeskPage, TeachBar } from '../bars/desk-page.tsx';
 import { usePlanned } from '../gradebook/assignments-store.ts';
 import { taskNote } from '../gradebook/task-words.ts';
+import { firstSlideOf, lessonSlideOf } from '../workshop/slides.ts';
 import { ForTeachers } from './for-teachers.tsx';
 import { PlanCard } from './plan-card.tsx';
 
@@ -35,7 +37,9 @@ export function RunSheet(): ReactNode {
               {t('Print')}
             </Button>
           </PlanCard>
-          <p className="desk-note">{t('To present a lesson, click its underlined title.')}</p>
+          <p className="desk-note">
+            {t('To start the slides at a row or a lesson, click its underlined name.')}
+          </p>
         </>
       }
     >
@@ -72,7 +76,7 @@ function Schedule({ meeting }: { meeting: Meeting }): ReactNode {
         </thead>
         <tbody>
           {scheduleOf(meeting, assignment).map((slot) => (
-            <SlotRow key={slot.from} slot={slot} />
+            <SlotRow key={firstSlideOf(slot)} meeting={meeting} slot={slot} />
           ))}
         </tbody>
       </table>
@@ -80,41 +84,45 @@ function Schedule({ meeting }: { meeting: Meeting }): ReactNode {
   );
 }
 
-const SlotRow = ({ slot: { kind, from, to, tasks, talk } }: { slot: Slot }): ReactNode => (
-  <tr>
-    <th scope="row">
-      <b>{kind === 'homework' ? totalMinutes(tasks) : `${from}–${to}`}</b> {BLOCK_NAMES[kind]()}
-    </th>
-    <td>
-      {tasks.map((task) => (
-        <p key={keyOf(task)}>
-          <b>{kind === 'present' ? <PresentLink task={task} /> : taskTitle(task)}</b>
-          <small>{taskNote(task)}</small>
-          <span>{teachersNotes(task)}</span>
-        </p>
-      ))}
-      {talk && (
-        <p>
-          <i>
-            {talk.question
-              ? t('Discuss: {question}', { question: talk.question() })
-              : talk.words?.()}
-          </i>
-          <small>{t('{minutes} min', { minutes: talk.minutes })}</small>
-        </p>
-      )}
-    </td>
-  </tr>
-);
-
-const PresentLink = ({ task }: { task: Task }): ReactNode => (
-  <button
-    type="button"
-    onClick={() => navigate({ screen: 'scene', source: task.id, present: true })}
-  >
-    {taskTitle(task)}
-  </button>
-);
+function SlotRow({ meeting, slot }: { meeting: Meeting; slot: Slot }): ReactNode {
+  const { kind, from, to, tasks, block, talk } = slot;
+  const link = (slide: string, words: string): ReactNode => (
+    <button type="button" onClick={() => presentPlan(meeting.id, slide)}>
+      {words}
+    </button>
+  );
+  return (
+    <tr>
+      <th scope="row">
+        <b>{kind === 'homework' ? totalMinutes(tasks) : `${from}–${to}`}</b>{' '}
+        {link(firstSlideOf(slot), BLOCK_NAMES[kind]())}
+      </th>
+      <td>
+        {tasks.map((task, i) => (
+          <p key={keyOf(task)}>
+            <b>
+              {block
+                ? `${block.tasks[i]?.number}. ${taskTitle(task)}`
+                : link(lessonSlideOf(task), taskTitle(task))}
+            </b>
+            <small>{taskNote(task)}</small>
+            <span>{teachersNotes(task)}</span>
+          </p>
+        ))}
+        {talk && (
+          <p>
+            <i>
+              {talk.question
+                ? t('Discuss: {question}', { question: talk.question() })
+                : talk.words?.()}
+            </i>
+            <small>{t('{minutes} min', { minutes: talk.minutes })}</small>
+          </p>
+        )}
+      </td>
+    </tr>
+  );
+}
 
 /** These are a challenge's hints, or the rules that a lesson's questions teach. */
 function teachersNotes(task: Task): string {

@@ -1,6 +1,8 @@
 // The frame of every slide: a title, and a body that takes the remaining height.
 
 import type { ReactNode } from 'react';
+import { useShrinking } from '../../components/use-fitting-scale.ts';
+import { useSize } from '../../components/use-size.ts';
 
 interface Props {
   readonly title: ReactNode;
@@ -14,3 +16,14 @@ export const SlideFrame = ({ title, children }: Props): ReactNode => (
     <div className="slide-body">{children}</div>
   </section>
 );
+
+/** Fills the free room, and shrinks its type until the content fits, because nobody can scroll a wall. */
+export function Fitted({ children }: { readonly children: ReactNode }): ReactNode {
+  const [ref, size] = useSize<HTMLDivElement>();
+  const factor = useShrinking(ref, size, '');
+  return (
+    <div className="slide-fitted" ref={ref}>
+      <div style={{ fontSize: `${factor}em` }}>{children}</div>
+    </div>
+  );
+}

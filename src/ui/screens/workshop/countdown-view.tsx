@@ -1,0 +1,101 @@
+// A slide's countdown, with its buttons and keys. It says when time is up, and leaves turning the slide to the presenter.
+
+import { useCallback, useEffect, useLayoutEffect, useState, type ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { wallClock } from '../../clock/wall-clock.ts';
+import { Button } from '../../components/button.tsx';
+import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
+import { routeNow } from '../../navigation/navigate.ts';
+import {
+  countdownOf,
+  digitsOf,
+  extended,
+  keepCountdown,
+  MINUTE_MS,
+  started,
+  toggled,
+  turnedAway,
+  type Countdown,
+} from './countdown.ts';
+
+interface Props {
+  readonly plan: string;
+  readonly slide: string;
+  readonly minutes: number;
+}
+
+type Change = (countdown: Countdown) => Countdown;
+
+const restarted: Change = ({ minutes }) => started(minutes);
+
+/** On many keyboards, = is the + key without Shift. */
+const KEYS: Readonly<Record<string, Change>> = {
+  p: toggled,
+  '+': extended,
+  '=': extended,
+  r: restarted,
+};
+
+function useCountdown({ plan, slide, minutes }: Props): [Countdown, (change: Change) => void] {
+  const [countdown, setCountdown] = useState(() => countdownOf(plan, slide, minutes));
+  const update = useCallback(
+    (change?: Change): void => {
+      const now = countdownOf(plan, slide, minutes);
+      const changed = change?.(now) ?? now;
+      keepCountdown(plan, slide, changed);
+      setCountdown(changed);
+    },
+    [plan, slide, minutes],
+  );
+  useLayoutEffect(() => {
+    keepCountdown(plan, slide, countdownOf(plan, slide, minutes));
+    const stopListening = listenToKeys('countdown', (event) => {
+      const change = KEYS[event.key.toLowerCase()];
+      return change && !hasModifier(event) && !isInside(event, FIELDS)
+        ? () => update(change)
+        : null;
+    });
+    return () => {
+      stopListening();
+      if (routeNow().present === true) update(turnedAway);
+    };
+  }, [plan, slide, minutes, update]);
+  useEffect(() => {
+    const { leftMs, isPaused } = countdown;
+    // Each tick falls on a whole second of the countdown, so that the digits never skip one.
+    return wallClock.after(isPaused || leftMs <= 0 ? 1000 : leftMs % 1000 || 1000, () => update());
+  }, [countdown, update]);
+  return [countdown, update];
+}
+
+export function CountdownView(props: Props): ReactNode {
+  const [countdown, update] = useCountdown(props);
+  const { leftMs, minutes, isPaused } = countdown;
+  const isUp = leftMs <= 0;
+  const share = Math.min(1, Math.max(0, leftMs) / (minutes * MINUTE_MS));
+  return (
+    <div className="slide-countdown" data-state={isUp ? 'up' : isPaused ? 'paused' : undefined}>
+      <p role="status">{isUp ? t('Time is up') : isPaused ? t('Paused') : t('Time left')}</p>
+      <p role="timer">{digitsOf(countdown)}</p>
+      <div className="slide-countdown-bar">
+        <span style={{ scale: `${share} 1` }} />
+      </div>
+      <div className="slide-countdown-buttons">
+        <Button
+          icon={isPaused ? 'play' : 'pause'}
+          hint={isPaused ? t('Resume the countdown') : t('Pause the countdown')}
+          shortcut="P"
+          disabled={isUp}
+          onClick={() => update(toggled)}
+        />
+        <Button icon="add" hint={t('Add a minute')} shortcut="+" onClick={() => update(extended)} />
+        <Button
+          icon="restart"
+          hint={t('Restart the countdown')}
+          shortcut="R"
+          onClick={() => update(restarted)}
+        />
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,99 @@
+// Shows where a talk is in its plan: quietly on each slide, and as a whole page after Esc. The projector may still be on
+// then, so the page has no answers, names or scores.
+
+import { useLayoutEffect, type ReactNode } from 'react';
+import { assignmentTitle, type Assignment } from '../../../grading/assignment.ts';
+import { t } from '../../../language/translate.ts';
+import { toTeachers } from '../../actions/lesson/item-list.ts';
+import { showSlide } from '../../actions/lesson/talk-slides.ts';
+import { beginTalk, resumeWithF5 } from '../../actions/lesson/talk.ts';
+import { Button } from '../../components/button.tsx';
+import { navigate } from '../../navigation/navigate.ts';
+import { offersTeaching } from '../../navigation/page-meta.ts';
+import { teachersPageName } from '../../navigation/page-names.ts';
+import { DeskPage } from '../bars/desk-page.tsx';
+import { LearnBar } from '../bars/learn-bar.tsx';
+import { indexOfSlide, outlineOf, slideName, type Slide } from './slides.ts';
+import { tasksHeading } from './task-slide.tsx';
+
+interface Props {
+  readonly slides: readonly Slide[];
+  readonly slide: Slide;
+}
+
+export function Whereabouts({ slides, slide }: Props): ReactNode {
+  const outline = outlineOf(slides);
+  const index = indexOfSlide(outline, slide.id);
+  return (
+    <div className="workshop-place">
+      <div aria-hidden="true">
+        {outline.map(({ id }, i) => (
+          <span key={id} data-reached={i <= index || undefined} />
+        ))}
+      </div>
+      <p aria-live="polite">
+        {index + 1}/{outline.length} · {slideName(slide)}
+      </p>
+    </div>
+  );
+}
+
+interface OutlineProps extends Props {
+  readonly assignment: Assignment;
+  readonly isReview: boolean;
+}
+
+export function Outline({ slides, slide, assignment, isReview }: OutlineProps): ReactNode {
+  useLayoutEffect(resumeWithF5, []);
+  const outline = outlineOf(slides);
+  const current = outline[indexOfSlide(outline, slide.id)];
+  const toGradebook = {
+    words: teachersPageName('gradebook'),
+    go: () => navigate({ screen: 'teachers', page: 'gradebook' }),
+  };
+  const back = isReview ? toGradebook : offersTeaching() ? toTeachers() : null;
+  const presentFrom = (chosen: Slide): void => {
+    if (chosen !== current) showSlide(chosen.id);
+    beginTalk();
+  };
+  return (
+    <DeskPage
+      bar={<LearnBar back={back} title={t('Talk')} />}
+      label={t('Talk')}
+      words={
+        <>
+          <h1 className="workshop-name">{assignmentTitle(assignment)}</h1>
+          <p className="desk-note">{t('The talk is at “{slide}”.', { slide: slideName(slide) })}</p>
+          <div>
+            <Button look="primary" icon="stage" aria-keyshortcuts="F5" onClick={beginTalk}>
+              {t('Resume the talk')}
+            </Button>
+          </div>
+          <p className="desk-note">
+            {t('F5 also resumes the talk. To continue elsewhere, choose a slide.')}
+          </p>
+        </>
+      }
+    >
+      <div className="desk-sheet">
+        <ol className="workshop-outline">
+          {outline.map((each, i) => (
+            <li key={each.id}>
+              <button
+                type="button"
+                aria-current={each === current}
+                onClick={() => presentFrom(each)}
+              >
+                <span>{i + 1}</span> <b>{slideName(each)}</b>{' '}
+                <span>
+                  {each.kind === 'discussion' && each.question()}
+                  {'block' in each && tasksHeading(each)}
+                </span>
+              </button>
+            </li>
+          ))}
+        </ol>
+      </div>
+    </DeskPage>
+  );
+}

@@ -1,0 +1,55 @@
+// Draws a slide of any kind. The talk draws a lesson, so a lesson's slide only has its title while the lesson loads.
+
+import type { ReactNode } from 'react';
+import { assignmentTitle, type Assignment } from '../../../grading/assignment.ts';
+import { t } from '../../../language/translate.ts';
+import { ReviewSlideView } from '../review/review-slide-view.tsx';
+import { CountdownView } from './countdown-view.tsx';
+import { Fitted, SlideFrame } from './slide-frame.tsx';
+import { slideName, type Slide } from './slides.ts';
+import { TaskSlide } from './task-slide.tsx';
+import { WelcomeSlide } from './welcome-slide.tsx';
+
+interface Props {
+  readonly slide: Slide;
+  readonly assignment: Assignment;
+}
+
+export function SlideView({ slide, assignment }: Props): ReactNode {
+  const countdown = (minutes: number): ReactNode => (
+    <CountdownView plan={assignment.id} slide={slide.id} minutes={minutes} />
+  );
+  switch (slide.kind) {
+    case 'welcome':
+      return <WelcomeSlide assignment={assignment} />;
+    case 'lesson':
+      return <SlideFrame title={slideName(slide)} />;
+    case 'practice':
+      return <TaskSlide slide={slide}>{countdown(slide.minutes)}</TaskSlide>;
+    case 'homework':
+      return <TaskSlide slide={slide} />;
+    case 'discussion':
+      return (
+        <SlideFrame title={t('What do you think?')}>
+          <Statement>{slide.question()}</Statement>
+        </SlideFrame>
+      );
+    case 'break':
+      return <SlideFrame title={slideName(slide)}>{countdown(slide.minutes)}</SlideFrame>;
+    case 'review':
+      return <ReviewSlideView slide={slide.review} assignment={assignment} />;
+    case 'end':
+      return (
+        <SlideFrame title={assignmentTitle(assignment)}>
+          <Statement>{t('That’s all. Thank you!')}</Statement>
+          <p className="slide-note">{t('This is the last slide. Esc ends the talk.')}</p>
+        </SlideFrame>
+      );
+  }
+}
+
+const Statement = ({ children }: { readonly children: string }): ReactNode => (
+  <Fitted>
+    <p className="slide-statement">{children}</p>
+  </Fitted>
+);

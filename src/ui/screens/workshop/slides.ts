@@ -1,0 +1,106 @@
+// Turns a meeting's schedule into slides. Their ids appear in addresses, so they name a slide's content, not its position.
+
+import { must } from '../../../base/assert.ts';
+import type { Task } from '../../../grading/assignment.ts';
+import type { TaskBlock } from '../../../grading/blocks.ts';
+import { t } from '../../../language/translate.ts';
+import { BLOCK_NAMES, type Slot } from '../../../lessons/schedule.ts';
+import { totalMinutes } from '../../../lessons/tasks.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
+import { sceneTitle } from '../../../scenes/scene-words.ts';
+import { LESSON_SLIDE } from '../../navigation/route.ts';
+import type { ReviewSlide } from '../review/use-review-slides.ts';
+
+export type Slide = { readonly id: string } & (
+  | { readonly kind: 'welcome' | 'end' }
+  | { readonly kind: 'lesson'; readonly scene: Scene }
+  | { readonly kind: 'practice' | 'homework'; readonly block: TaskBlock; readonly minutes: number }
+  | { readonly kind: 'discussion'; readonly question: () => string }
+  | { readonly kind: 'break'; readonly minutes: number }
+  | { readonly kind: 'review'; readonly review: ReviewSlide }
+);
+
+const REVIEW = 'review';
+const WELCOME: Slide = { id: 'welcome', kind: 'welcome' };
+const END: Slide = { id: 'end', kind: 'end' };
+
+const reviewSlides = (reviews: readonly ReviewSlide[]): Slide[] =>
+  reviews.map((review, i) => ({
+    id: i === 0 ? REVIEW : `${REVIEW}-${review.id}`,
+    kind: 'review',
+    review,
+  }));
+
+export const lessonSlideOf = ({ id }: Task): string => LESSON_SLIDE + id;
+
+const discussionSlideOf = (slot: Slot): string => `discuss-${firstSlideOf(slot)}`;
+
+/** Returns the id of the slide with which a slot begins. */
+export function firstSlideOf({ kind, tasks, block }: Slot): string {
+  if (kind === 'present') return lessonSlideOf(must(tasks[0], 'a lesson to present'));
+  return block === undefined ? kind : `${kind}-${block.id}`;
+}
+
+function mainSlides(slot: Slot, reviews: readonly ReviewSlide[]): Slide[] {
+  const { kind, tasks, block, from, to } = slot;
+  const id = firstSlideOf(slot);
+  switch (kind) {
+    case 'welcome':
+      return [];
+    case 'present':
+      return tasks.flatMap((task) =>
+        'scene' in task ? { id: lessonSlideOf(task), kind: 'lesson', scene: task.scene } : [],
+      );
+    case 'practice':
+    case 'homework':
+      return block === undefined ? [] : [{ id, kind, block, minutes: totalMinutes(tasks) }];
+    case 'break':
+      return [{ id, kind, minutes: to - from }];
+    case 'review':
+      return reviewSlides(reviews);
+  }
+}
+
+function discussionOf(slot: Slot): Slide[] {
+  const question = slot.talk?.question;
+  return question ? [{ id: discussionSlideOf(slot), kind: 'discussion', question }] : [];
+}
+
+/** A week of a course has no minutes for a welcome, but its students also need to know how to open the assignment. */
+export const slidesOf = (schedule: readonly Slot[], reviews: readonly ReviewSlide[]): Slide[] => [
+  WELCOME,
+  ...schedule.flatMap((slot) => [...mainSlides(slot, reviews), ...discussionOf(slot)]),
+  END,
+];
+
+export const slidesOfReview = (reviews: readonly ReviewSlide[]): Slide[] => [
+  ...reviewSlides(reviews),
+  END,
+];
+
+/** An unknown id leads to the first slide. A reload forgets the hand-ins, so a review's slide leads to the review's start. */
+export function indexOfSlide(slides: readonly Slide[], id = ''): number {
+  const ids = slides.map((slide) => slide.id);
+  const wanted = !ids.includes(id) && id.startsWith(REVIEW) ? REVIEW : id;
+  return Math.max(0, ids.indexOf(wanted));
+}
+
+/** The outline counts the review once, so that its numbers stay the same when hand-ins arrive. */
+export const outlineOf = (slides: readonly Slide[]): Slide[] =>
+  slides.filter(({ kind, id }) => kind !== 'review' || id === REVIEW);
+
+export function slideName(slide: Slide): string {
+  if (slide.kind === 'lesson') return sceneTitle(slide.scene);
+  if (slide.kind === 'discussion') return t('Discussion');
+  return slide.kind === 'end' ? t('The end') : BLOCK_NAMES[slide.kind]();
+}
+
+/** Returns the numbers of a block's tasks, as in “1–3, 7”. An edited assignment can leave gaps. */
+export function numbersOf({ tasks }: TaskBlock): string {
+  const numbers = tasks.map(({ number }) => number);
+  const lasts = numbers.filter((number) => !numbers.includes(number + 1));
+  return numbers
+    .filter((number) => !numbers.includes(number - 1))
+    .map((first, i) => (first === lasts[i] ? first : `${first}–${lasts[i]}`))
+    .join(', ');
+}

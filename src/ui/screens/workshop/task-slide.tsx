@@ -1,0 +1,66 @@
+// The slide for a block of practice or homework. Its numbers are those of the participants' list.
+
+import type { CSSProperties, ReactNode } from 'react';
+import { taskTitle } from '../../../grading/own-rule.ts';
+import { t } from '../../../language/translate.ts';
+import { taskNote, totalWords } from '../gradebook/task-words.ts';
+import { Fitted, SlideFrame } from './slide-frame.tsx';
+import { numbersOf, type Slide } from './slides.ts';
+
+type SlideWithTasks = Extract<Slide, { readonly block: unknown }>;
+
+/** A longer list is divided into columns, and leaves out each task's kind and minutes. */
+const ROOMY_TASKS_MAX = 6;
+const ROWS_MAX = 10;
+
+export function tasksHeading({ kind, block }: SlideWithTasks): string {
+  const count = block.tasks.length;
+  const numbers = numbersOf(block);
+  return kind === 'homework'
+    ? t('{count, plural, one {Do task {numbers} at home} other {Do tasks {numbers} at home}}', {
+        count,
+        numbers,
+      })
+    : t(
+        '{count, plural, one {Do task {numbers}, then stop} other {Do tasks {numbers}, then stop}}',
+        { count, numbers },
+      );
+}
+
+interface Props {
+  readonly slide: SlideWithTasks;
+  /** Practice has a countdown beside its tasks. */
+  readonly children?: ReactNode;
+}
+
+export function TaskSlide({ slide, children }: Props): ReactNode {
+  const { tasks } = slide.block;
+  const isCrowded = tasks.length > ROOMY_TASKS_MAX;
+  const rows = Math.ceil(tasks.length / Math.ceil(tasks.length / ROWS_MAX));
+  return (
+    <SlideFrame title={tasksHeading(slide)}>
+      <div className="slide-split" data-stacked={tasks.length > ROWS_MAX || undefined}>
+        <Fitted>
+          <ol
+            className="slide-list"
+            data-crowded={isCrowded || undefined}
+            style={{ '--rows': rows } as CSSProperties}
+          >
+            {tasks.map(({ number, task }) => (
+              <li key={number}>
+                <b>{number}</b>
+                <p>
+                  {taskTitle(task)} {!isCrowded && <small>{taskNote(task)}</small>}
+                </p>
+              </li>
+            ))}
+          </ol>
+        </Fitted>
+        {children}
+      </div>
+      {slide.kind === 'homework' && (
+        <p className="slide-note">{totalWords(tasks.map(({ task }) => task))}</p>
+      )}
+    </SlideFrame>
+  );
+}

@@ -1,0 +1,120 @@
+// Presents a plan or a review. This frame stays mounted while slides and lessons change inside it, so the talk's keys,
+// buttons and spotlight never miss a moment.
+
+import { useEffect, useLayoutEffect, useMemo, type ReactNode } from 'react';
+import { must } from '../../../base/assert.ts';
+import { asWork } from '../../../browser/protocol/pending-work.ts';
+import type { Assignment } from '../../../grading/assignment.ts';
+import { t } from '../../../language/translate.ts';
+import { meetingNamed, PLAN_IDS, type Meeting } from '../../../lessons/plans.ts';
+import { assignmentOf, scheduleOf } from '../../../lessons/schedule.ts';
+import { refuseAddress } from '../../actions/cluster-screen.ts';
+import { playScene } from '../../actions/lesson/scene-player.ts';
+import { hasThread } from '../../actions/lesson/scene-threads.ts';
+import { showSlide } from '../../actions/lesson/talk-slides.ts';
+import { endTalk } from '../../actions/lesson/talk.ts';
+import { Loading } from '../../components/loading.tsx';
+import { isCurrent, useNavigation } from '../../navigation/navigate.ts';
+import type { RouteTo } from '../../navigation/route.ts';
+import { useUpdates } from '../../platform/updates.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { reportFailure, useViewer } from '../../state/selection/viewer-store.ts';
+import { carriedAssignment, useAssignments } from '../gradebook/assignments-store.ts';
+import { TalkControls } from '../present/talk-controls.tsx';
+import { useReviewSlides } from '../review/use-review-slides.ts';
+import { Outline, Whereabouts } from './outline.tsx';
+import { SlideView } from './slide-view.tsx';
+import { indexOfSlide, slidesOf, slidesOfReview, type Slide } from './slides.ts';
+import { isLoading, turnSlide } from './turn-slide.ts';
+
+interface Props {
+  readonly route: RouteTo<'slides'>;
+  /** The page's usual screen, which draws the open lesson or says why it failed. */
+  readonly lesson: ReactNode;
+  /** That screen includes Help, and this element provides it everywhere else. */
+  readonly help: ReactNode;
+}
+
+export function Workshop(props: Props): ReactNode {
+  const { assignment: id, onlyReview } = props.route;
+  const meeting = meetingNamed(id);
+  const stored = useAssignments(({ all }) => all.find((each) => each.id === id));
+  const assignment = useMemo(() => {
+    // The participants have the assignment in the class file, whatever this browser has stored since.
+    const carried = carriedAssignment();
+    const inFile = carried?.ok && carried.assignment.id === id ? carried.assignment : undefined;
+    return (
+      (onlyReview ? (stored ?? inFile) : (inFile ?? stored)) ?? (meeting && assignmentOf(meeting))
+    );
+  }, [id, onlyReview, stored, meeting]);
+  const isKnown = assignment !== undefined && (onlyReview === true || meeting !== undefined);
+  useEffect(() => {
+    if (isKnown) return;
+    const reason = onlyReview
+      ? t('This browser does not have that assignment. Open its file in the Gradebook first.')
+      : t('There is no such plan. Use one of: {plans}.', { plans: PLAN_IDS });
+    refuseAddress(t('this address'), reason);
+    endTalk();
+  }, [isKnown, onlyReview]);
+  return (
+    isKnown && (
+      <Slides {...props} assignment={assignment} meeting={onlyReview ? undefined : meeting} />
+    )
+  );
+}
+
+interface SlidesProps extends Props {
+  readonly assignment: Assignment;
+  /** Without a meeting, only the review is presented. */
+  readonly meeting: Meeting | undefined;
+}
+
+function Slides({ route, lesson, help, assignment, meeting }: SlidesProps): ReactNode {
+  const reviews = useReviewSlides(assignment);
+  const schedule = useMemo(() => meeting && scheduleOf(meeting, assignment), [meeting, assignment]);
+  const slides = schedule ? slidesOf(schedule, reviews) : slidesOfReview(reviews);
+  const slide = must(slides[indexOfSlide(slides, route.slide)], 'a slide');
+  useOpening(route, slide);
+  const hasLoaded = !useScene(isLoading);
+  const hasFailed = useViewer(({ failure }) => failure !== null);
+  const isStalled = useUpdates((updates) => updates.isStalled);
+  if (route.present !== true)
+    return (
+      <>
+        <Outline slides={slides} slide={slide} assignment={assignment} isReview={!meeting} />
+        {help}
+      </>
+    );
+  return (
+    <div className="workshop" data-slide={slide.id} data-kind={slide.kind}>
+      {slide.kind === 'lesson' && (hasLoaded || hasFailed || isStalled) ? (
+        lesson
+      ) : (
+        <main className="workshop-slide">
+          <Loading key={slide.id}>
+            <SlideView slide={slide} assignment={assignment} />
+          </Loading>
+          {help}
+        </main>
+      )}
+      <footer>
+        {meeting && <Whereabouts slides={slides} slide={slide} />}
+        <TalkControls turn={(way) => turnSlide(slides, way)} />
+      </footer>
+    </div>
+  );
+}
+
+/** Starts the slide's lesson, and corrects an address whose slide does not exist. */
+function useOpening(route: RouteTo<'slides'>, slide: Slide): void {
+  const visit = useNavigation((navigation) => navigation.visit);
+  const scene = slide.kind === 'lesson' ? slide.scene : null;
+  // A review's slide may come back, because it is missing while the hand-ins are graded again.
+  const isWrong = (route.slide ?? slide.id) !== slide.id && slide.kind !== 'review';
+  useLayoutEffect(() => {
+    if (!isCurrent(visit)) return;
+    if (isWrong) showSlide(slide.id);
+    else if (scene !== null && !hasThread(visit))
+      asWork('route', playScene(scene, route.place ?? {})).catch(reportFailure);
+  }, [visit, isWrong, slide.id, scene, route.place]);
+}
