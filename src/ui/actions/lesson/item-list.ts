@@ -11,6 +11,7 @@ import {
 } from '../../navigation/navigate.ts';
 import { offersTeaching } from '../../navigation/page-meta.ts';
 import type { Route } from '../../navigation/route.ts';
+import { useOpenTask } from '../../state/lesson/task-store.ts';
 
 export interface Way {
   readonly words: string;
@@ -49,6 +50,12 @@ export function listOf(place: ItemPlace | null, { screen }: Pick<Route, 'screen'
   if (place.chapter === null) return wayTo(t('For operators'), { screen: 'operators' });
   const fold = ROAD.includes(place) ? undefined : place.chapter.id;
   return wayTo(t('Course'), { screen: 'course', fold });
+}
+
+/** The way on from the end of an assignment's task. It is null outside a task. */
+export function useWayAfterTask(): Way | null {
+  const onward = useOpenTask((task) => task?.onward);
+  return onward === undefined ? null : { words: onward.words(), go: onward.go };
 }
 
 const SEQUENCES: readonly (readonly ItemPlace[])[] = [

@@ -10,6 +10,7 @@ import { useScreenKind } from '../../components/use-size.ts';
 import { openHelp } from '../../navigation/navigate.ts';
 import { beginTalk } from '../../actions/lesson/talk.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
+import { useOpenTask } from '../../state/lesson/task-store.ts';
 import { LanguageButton } from '../../panels/top-bar/language-button.tsx';
 import { ThemeButton } from '../../panels/top-bar/theme-button.tsx';
 import type { Way } from '../../actions/lesson/item-list.ts';
@@ -23,7 +24,7 @@ const LookMenu = later(() => import('../../panels/top-bar/look-menu.tsx'), 'Look
 interface Props {
   /** Null on a page that has no way back. The screens of the visitor's own cluster leave it out. */
   readonly back?: Way | null;
-  /** It is shown before the title, as in “Stop 2”. */
+  /** It is shown before the title, as in “Stop 2”. A task shows its number instead. */
   readonly group?: string | undefined;
   readonly title?: string;
   readonly share?: boolean;
@@ -33,6 +34,8 @@ interface Props {
 export function LearnBar({ back, group, title, share = false, children }: Props) {
   const challenge = useScene(({ scene }) => Boolean(scene?.challenge));
   const { phone } = useScreenKind();
+  const number = useOpenTask((task) => task?.number);
+  const place = number === undefined ? group : t('Task {number}', { number });
   return (
     <header className="top-bar learn-bar" data-phone={phone || undefined}>
       <div className="top-left">
@@ -48,7 +51,7 @@ export function LearnBar({ back, group, title, share = false, children }: Props)
         )}
       </div>
       <div className="learn-title">
-        {group !== undefined && <span>{group} · </span>}
+        {place !== undefined && <span>{place} · </span>}
         {title !== undefined && <strong>{title}</strong>}
       </div>
       <div className="top-right">

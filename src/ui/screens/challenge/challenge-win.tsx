@@ -6,19 +6,16 @@ import { t } from '../../../language/translate.ts';
 import { sceneText } from '../../../scenes/scene-words.ts';
 import { ruleIdOf } from '../../../sim/broken-rules.ts';
 import { Icon } from '../../components/icon.tsx';
-import { useRoute } from '../../navigation/navigate.ts';
+import { openList, useRoute } from '../../navigation/navigate.ts';
 import { backTo } from '../../actions/lesson/scene-player.ts';
 import { noteSolved } from '../../state/library/progress.ts';
 import { useHintsRead } from './challenge-hints.tsx';
 import type { Attempt } from '../../../scenes/attempt.ts';
-import { later } from '../../components/later.ts';
-import { Loading } from '../../components/loading.tsx';
+import { useOpenTask } from '../../state/lesson/task-store.ts';
 import { HandInLink } from './hand-in-link.tsx';
 import { OnwardButton } from './onward-button.tsx';
 import { onwardWay } from './onward-way.ts';
 import { WinningMoment } from './winning-moment.tsx';
-
-const NextTask = later(() => import('./next-task.tsx'), 'NextTask');
 
 interface Props {
   readonly scene: Scene;
@@ -58,19 +55,28 @@ export function ChallengeWin({ scene, challenge, attempt }: Props): ReactNode {
         </p>
       )}
       <div className="challenge-ways" tabIndex={-1}>
-        {screen === 'task' ? (
-          <Loading isSmall>
-            <NextTask />
-          </Loading>
-        ) : (
-          <OnwardButton {...onwardWay(scene.id, screen)} />
-        )}
+        {screen === 'task' ? <NextTask /> : <OnwardButton {...onwardWay(scene.id, screen)} />}
         <button type="button" className="lesson-link" onClick={() => backTo(Infinity)}>
           {rule === undefined ? t('Try again') : t('Try it with another rule')}
         </button>
         <WinningMoment moment={challenge.moment} />
         {screen !== 'task' && <HandInLink scene={scene} challenge={challenge} />}
       </div>
+    </>
+  );
+}
+
+function NextTask(): ReactNode {
+  const onward = useOpenTask((task) => task?.onward);
+  if (onward === undefined) return null;
+  const { words, nextTitle, go } = onward;
+  if (nextTitle === null) return <OnwardButton words={words()} go={go} />;
+  return (
+    <>
+      <OnwardButton words={t('Next task: {title}', { title: nextTitle() })} go={go} />
+      <button type="button" className="lesson-link" onClick={openList}>
+        {t('All tasks')}
+      </button>
     </>
   );
 }

@@ -15,8 +15,8 @@ import { Icon } from '../../components/icon.tsx';
 import { sentence } from '../../components/sentence.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { Ticked } from '../../components/ticked.tsx';
-import { listOf } from '../../actions/lesson/item-list.ts';
-import { navigate, routeNow, useRoute } from '../../navigation/navigate.ts';
+import { listOf, useWayAfterTask, type Way } from '../../actions/lesson/item-list.ts';
+import { navigate, routeNow } from '../../navigation/navigate.ts';
 import { noteWork, useRuleWork, workOn } from '../../state/library/rule-work.ts';
 import { useLive } from '../../state/cluster/live.ts';
 import { Terms } from '../../panels/glossary/terms.tsx';
@@ -192,15 +192,16 @@ interface MainAction {
 }
 
 /** The black button is one element in all its roles, so that the focus stays on it. */
-function mainAction(attempt: Attempt, homework: boolean): MainAction {
+function mainAction(attempt: Attempt, afterTask: Way | null): MainAction {
   const { exercise, test } = attempt;
   if (test.type === 'running') return { label: t('Stop the test'), act: () => attempt.cancel() };
   if (test.type !== 'done' || test.verdict.kind !== 'right')
     return { label: t('Test my rule'), icon: 'play', act: () => attempt.start() };
+  if (afterTask !== null) return { label: afterTask.words, icon: 'right', act: afterTask.go };
   const next = builtInExercises().find(({ number }) => number === (exercise.number ?? -1) + 1);
-  return next === undefined || homework
+  return next === undefined
     ? {
-        label: homework ? t('All tasks') : t('Choose what to do next'),
+        label: t('Choose what to do next'),
         act: listOf(placeOf(exercise.name, 'rule'), routeNow()).go,
       }
     : {
@@ -213,8 +214,7 @@ function mainAction(attempt: Attempt, homework: boolean): MainAction {
 function Actions({ attempt }: { attempt: Attempt }) {
   const { exercise, work, compiled, test } = attempt;
   const live = useLive();
-  const homework = useRoute(({ screen }) => screen === 'task');
-  const { label, icon, act } = mainAction(attempt, homework);
+  const { label, icon, act } = mainAction(attempt, useWayAfterTask());
   const hints = exercise.hints.slice(0, work.hints);
   const link = (text: string, onClick: () => void) => (
     <button type="button" className="lesson-link" onClick={onClick}>

@@ -2,8 +2,8 @@
 
 import type { ReactNode } from 'react';
 import { givenIn, standingOn, withGiven, type Given } from '../../../grading/experiment-work.ts';
-import { t } from '../../../language/translate.ts';
-import { openList, useNavigation } from '../../navigation/navigate.ts';
+import { useWayAfterTask } from '../../actions/lesson/item-list.ts';
+import { useNavigation } from '../../navigation/navigate.ts';
 import type { RouteTo } from '../../navigation/route.ts';
 import { ExperimentScreen } from '../experiments/experiment-screen.tsx';
 import { keepWork, useHomework, useTask } from './homework-store.ts';
@@ -15,7 +15,8 @@ export function ExperimentTask({
   const task = useTask(body, key);
   const kept = useHomework(({ sheet }) => sheet?.work.tasks[key]);
   const visit = useNavigation((navigation) => navigation.visit);
-  if (task?.kind !== 'experiment') return null;
+  const onward = useWayAfterTask();
+  if (task?.kind !== 'experiment' || onward === null) return null;
   const { experiment } = task;
   const keep = (given: Partial<Given>): void => {
     const work = withGiven(experiment, kept, given);
@@ -29,7 +30,7 @@ export function ExperimentTask({
         ...givenIn(experiment, kept),
         onGuess: (guess) => keep({ guess }),
         onAnswer: (answer) => keep({ answer }),
-        onward: { words: t('All tasks'), go: openList },
+        onward,
       }}
     />
   );

@@ -3,18 +3,9 @@
 import { useState } from 'react';
 import { inLanguage } from '../../../language/authored.ts';
 import { paragraph, t } from '../../../language/translate.ts';
-import {
-  assignmentTitle,
-  fileNameOf,
-  keyOf,
-  pointsWords,
-  type Assignment,
-  type Task,
-} from '../../../grading/assignment.ts';
-import { givenIn } from '../../../grading/experiment-work.ts';
-import { isSolved, scoreOf, type Sheet } from '../../../grading/sheet.ts';
+import { assignmentTitle, fileNameOf, type Assignment } from '../../../grading/assignment.ts';
+import { scoreOf, type Sheet } from '../../../grading/sheet.ts';
 import { writeWork, writeWorkLink } from '../../../grading/work.ts';
-import { taskTitle } from '../../../grading/own-rule.ts';
 import { Icon } from '../../components/icon.tsx';
 import { openList } from '../../navigation/navigate.ts';
 import { copy } from '../../platform/copy.ts';
@@ -24,7 +15,8 @@ import { DeskPage } from '../bars/desk-page.tsx';
 import { LearnBar } from '../bars/learn-bar.tsx';
 import { notStoredWords, report, useHomework } from './homework-store.ts';
 import { AskName, ChangeName } from './name-forms.tsx';
-import { openTask } from './open-task.ts';
+import { TaskList } from './task-list.tsx';
+import { isDone } from './task-progress.ts';
 
 /** `body` is the encoded assignment. */
 export function HomeworkScreen({ body }: { readonly body: string }) {
@@ -48,17 +40,7 @@ export function HomeworkScreen({ body }: { readonly body: string }) {
         )
       }
     >
-      <ol className="desk-sheet tasks" aria-label={t('Tasks')}>
-        {assignment.tasks.map((task) => (
-          <TaskRow
-            key={keyOf(task)}
-            task={task}
-            points={pointsWords(assignment, task)}
-            sheet={sheet}
-            locked={platform === 'finished'}
-          />
-        ))}
-      </ol>
+      <TaskList assignment={assignment} sheet={sheet} locked={platform === 'finished'} />
     </DeskPage>
   );
 }
@@ -71,7 +53,7 @@ interface Props {
 function Words({ assignment, sheet }: Props) {
   const platform = useHomework((state) => state.platform);
   const { tasks, about, title } = assignment;
-  const done = tasks.filter((task) => stateOf(task, sheet) === 'solved' || isAnswered(task, sheet));
+  const done = tasks.filter((task) => isDone(task, sheet));
   const inPlatform = platform !== null && platform !== 'missing';
   const [isRenaming, setRenaming] = useState(false);
   if (isRenaming)
@@ -181,75 +163,5 @@ function HandIn({ assignment, sheet, quiet }: Props & { readonly quiet: boolean 
         </p>
       )}
     </>
-  );
-}
-
-function answeredIn(task: Task, sheet: Sheet): number {
-  const work = sheet.work.tasks[keyOf(task)];
-  if (task.kind === 'experiment') return Number(givenIn(task.experiment, work).answer !== null);
-  return work?.kind === 'lesson' ? Object.keys(work.answers).length : 0;
-}
-
-const isAnswered = (task: Task, sheet: Sheet): boolean =>
-  answeredIn(task, sheet) === sheet.standings[keyOf(task)]?.[1];
-
-function stateOf(task: Task, sheet: Sheet | null): 'missing' | 'attempted' | 'solved' {
-  const standing = sheet?.standings[keyOf(task)];
-  if (standing === undefined) return 'missing';
-  return isSolved(standing) ? 'solved' : 'attempted';
-}
-
-function progressWords(task: Task, sheet: Sheet | null): string {
-  const standing = sheet?.standings[keyOf(task)];
-  if (sheet === null || standing === undefined) return t('Not started');
-  const [reached, of] = standing;
-  if (task.kind === 'lesson')
-    return task.answers === 'shown' && isAnswered(task, sheet)
-      ? t('{reached} of {total} right', { reached, total: of })
-      : t('{answered} of {total} answered', { answered: answeredIn(task, sheet), total: of });
-  if (task.kind === 'experiment' && keyOf(task) in sheet.work.tasks) {
-    if (!isAnswered(task, sheet)) return t('Not answered yet');
-    if (task.experiment.ask.answer === null) return t('Answered (context: a question)');
-    return isSolved(standing) ? t('Right answer') : t('Wrong answer');
-  }
-  if (isSolved(standing))
-    return keyOf(task) in sheet.work.tasks ? t('Solved') : t('Solved in another browser');
-  return task.kind === 'rule'
-    ? t('Not solved yet')
-    : t('{reached} of {count, plural, one {# goal} other {# goals}}', { reached, count: of - 1 });
-}
-
-const KINDS: Readonly<Record<Task['kind'], () => string>> = {
-  challenge: () => t('Challenge. Your best run counts.'),
-  rule: () => t('Rule. Test it as often as you like.'),
-  lesson: () => t('Lesson. Your first answers count.'),
-  experiment: () => t('Experiment. Any guess is fine, and your first answer counts.'),
-};
-
-interface RowProps {
-  readonly task: Task;
-  readonly points: string | null;
-  readonly sheet: Sheet | null;
-  readonly locked: boolean;
-}
-
-function TaskRow({ task, points, sheet, locked }: RowProps) {
-  const state = stateOf(task, sheet);
-  return (
-    <li>
-      <button type="button" disabled={sheet === null || locked} onClick={() => openTask(task)}>
-        <span>
-          <strong>{taskTitle(task)}</strong>
-          <small>
-            {points !== null && `${points} · `}
-            {KINDS[task.kind]()}
-          </small>
-        </span>
-        <span className="mark" data-state={state}>
-          {state === 'solved' && <Icon name="check" />}
-          {progressWords(task, sheet)}
-        </span>
-      </button>
-    </li>
   );
 }

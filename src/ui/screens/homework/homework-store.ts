@@ -50,6 +50,8 @@ interface Homework {
   readonly body: string;
   /** The record of the student's work on this assignment, or null until the student has entered a name. */
   readonly sheet: Sheet | null;
+  /** The list returns to this task. */
+  readonly lastOpened: Task | null;
   /** Whether the browser keeps the sheet when this tab closes. */
   readonly isStored: boolean;
   /** The result of the last report to the learning platform, or null if this page is not a SCORM package. */
@@ -60,6 +62,7 @@ export const useHomework = create<Homework>()(() => ({
   assignment: null,
   body: '',
   sheet: null,
+  lastOpened: null,
   isStored: false,
   platform: null,
 }));

@@ -1,9 +1,11 @@
 // Opens a task of the assignment on the usual screen, and copies what the student does there to the sheet.
 
+import { must } from '../../../base/assert.ts';
 import { startJudges } from '../../../browser/page/judge-pool.ts';
 import { readRecording } from '../../../lab/recording/recording-format.ts';
 import { t } from '../../../language/translate.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
+import { blocksOf } from '../../../grading/blocks.ts';
 import { revisionOf } from '../../../grading/challenge-revision.ts';
 import {
   answerKeysFor,
@@ -19,9 +21,17 @@ import { creditedAnswers, judgedSoFar } from '../../../grading/lesson-credit.ts'
 import { earlierKeyOf, withAnswers } from '../../../grading/lesson-revision.ts';
 import type { PlayedQuestion } from '../../../grading/marks.ts';
 import { seededScene } from '../../../grading/names.ts';
+import { taskTitle } from '../../../grading/own-rule.ts';
+import type { Sheet } from '../../../grading/sheet.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
 import type { RouteTo } from '../../navigation/route.ts';
-import { isCurrent, navigate, redirect, useNavigation } from '../../navigation/navigate.ts';
+import {
+  isCurrent,
+  navigate,
+  openList,
+  redirect,
+  useNavigation,
+} from '../../navigation/navigate.ts';
 import { refuseAddress } from '../../actions/cluster-screen.ts';
 import { hasThread } from '../../actions/lesson/scene-threads.ts';
 import { lendExercise } from '../../state/library/own-exercises.ts';
@@ -29,9 +39,11 @@ import { useAttempt } from '../../state/lesson/referee-store.ts';
 import { useRuleWork, workOn } from '../../state/library/rule-work.ts';
 import { playScene } from '../../actions/lesson/scene-player.ts';
 import { isChallengeOpen, useScene } from '../../state/lesson/scene-store.ts';
+import { useOpenTask, type OpenTask } from '../../state/lesson/task-store.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
 import { hintsOf, useProgress } from '../../state/library/progress.ts';
 import { keepWork, loadHomework, useHomework } from './homework-store.ts';
+import { freePredictions, isBlockDone, taskAfter } from './task-progress.ts';
 
 /** Whose work each visit's scene holds. Back must not add one student's run to the sheet of the next. */
 const opened = new Map<string, { assignment: Assignment; by: string; scene: Scene }>();
@@ -56,6 +68,7 @@ export async function followHomework(
   const task = tasks.find((each) => keyOf(each) === route.task);
   if (assignment === null || sheet === null || task === undefined || platform === 'finished')
     return redirect({ screen: 'assignment', body: route.body });
+  stopOnLeaving(visit, describeTask(assignment, task));
   // An experiment's screen reports the guess and the answer itself.
   if (task.kind === 'experiment') return;
   if (task.kind === 'rule') return stopOnLeaving(visit, watchRule(task, lendExercise(task)));
@@ -70,6 +83,43 @@ export async function followHomework(
     task.kind === 'lesson' ? watchLesson(assignment, task) : watchRuns(task, scene),
   );
   if (!isResumed) await playScene(scene, {});
+}
+
+/** Keeps `useOpenTask` up to date until the returned function is called. */
+function describeTask(assignment: Assignment, task: Task): () => void {
+  const stop = useHomework.subscribe(({ sheet }) =>
+    useOpenTask.setState(sheet && descriptionOf(assignment, task, sheet), true),
+  );
+  useHomework.setState({ lastOpened: task });
+  return () => {
+    stop();
+    useOpenTask.setState(null, true);
+  };
+}
+
+function descriptionOf(assignment: Assignment, task: Task, sheet: Sheet): OpenTask {
+  const blocks = blocksOf(assignment);
+  const places = blocks.flatMap((block) => block.tasks.map((each) => ({ ...each, block })));
+  const { number, block } = must(
+    places.find((each) => each.task === task),
+    'the open task',
+  );
+  const next = taskAfter(block, number, sheet);
+  const endsBlock = blocks.length > 1 && isBlockDone(block, sheet);
+  const listWords = (): string =>
+    endsBlock ? t('Finish block {number}', { number: block.number }) : t('All tasks');
+  return {
+    number,
+    freePredictions: freePredictions(assignment, task),
+    onward:
+      next === undefined
+        ? { words: listWords, nextTitle: null, go: openList }
+        : {
+            words: () => t('Next task'),
+            nextTitle: () => taskTitle(next),
+            go: () => openTask(next),
+          },
+  };
 }
 
 /** Nothing that the student opens later belongs to this task. */

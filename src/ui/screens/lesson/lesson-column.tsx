@@ -14,11 +14,11 @@ import { Icon } from '../../components/icon.tsx';
 import { Phrased } from '../../components/phrased.tsx';
 import { sentence } from '../../components/sentence.tsx';
 import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
-import { useRoute } from '../../navigation/navigate.ts';
 import { listenToPages } from './page-keys.ts';
 import { optionKeys } from '../../actions/lesson/sayings.ts';
 import { answer, backTo, nextStep, playWorld } from '../../actions/lesson/scene-player.ts';
 import { useScene, type SceneState } from '../../state/lesson/scene-store.ts';
+import { useOpenTask } from '../../state/lesson/task-store.ts';
 import { EarlierSteps } from './earlier-steps.tsx';
 import { LinkNote } from './link-note.tsx';
 import { CloseTools } from '../bars/close-tools.tsx';
@@ -119,7 +119,8 @@ function Question({ step, ask, premise }: { step: Step; ask: Ask; premise: StepD
   const say = sayer(scene, steps.at(-1));
   useAnswerKeys(ask, asking);
   const chosen = answers[step.id];
-  const isGraded = useRoute(({ screen }) => screen === 'task');
+  const task = useOpenTask();
+  const isGraded = task !== null;
   return (
     <>
       {premise !== null && (
@@ -163,7 +164,9 @@ function Question({ step, ask, premise }: { step: Step; ask: Ask; premise: StepD
           </button>
           {isGraded && (
             <span id="lesson-cost" className="lesson-cost">
-              {t('That earns no points.')}
+              {task.freePredictions.includes(step.id)
+                ? t('A wrong prediction costs nothing.')
+                : t('That earns no points.')}
             </span>
           )}
         </div>

@@ -11,6 +11,7 @@ import {
   isFromTeacher,
   itemAfter,
   listOf,
+  useWayAfterTask,
   wayTo,
   type Way,
 } from '../../actions/lesson/item-list.ts';
@@ -24,7 +25,6 @@ function wordsBetween(place: ItemPlace, next: ItemPlace): string {
 
 function wayOn(place: ItemPlace | null, screen: Route['screen']): Way {
   const { go } = listOf(place, { screen });
-  if (screen === 'task') return { words: t('All tasks'), go };
   if (place === null)
     return { words: isFromTeacher(screen) ? t('Pick the next lesson') : t('Your lessons'), go };
   const next = itemAfter(place);
@@ -52,7 +52,7 @@ export function SkipLink() {
 
 export function LessonEnd({ id, look }: { readonly id: string; readonly look: string }) {
   const screen = useRoute((route) => route.screen);
-  const { words, go } = wayOn(placeOf(id), screen);
+  const { words, go } = useWayAfterTask() ?? wayOn(placeOf(id), screen);
   return (
     <button type="button" className={look} onClick={go}>
       <strong>{words}</strong>

@@ -1,0 +1,77 @@
+// How far a student is with each task and block of an assignment, and which task comes next.
+
+import { keyOf, questionCount, type Assignment, type Task } from '../../../grading/assignment.ts';
+import type { TaskBlock } from '../../../grading/blocks.ts';
+import { givenIn } from '../../../grading/experiment-work.ts';
+import { isPrediction } from '../../../grading/lesson-credit.ts';
+import { isSolved, type Sheet } from '../../../grading/sheet.ts';
+import { t } from '../../../language/translate.ts';
+
+/** Returns the ids of the steps at which a wrong answer costs nothing. */
+export function freePredictions({ predictions }: Assignment, task: Task): string[] {
+  if (predictions !== 'made' || task.kind !== 'lesson') return [];
+  return task.scene.script
+    .filter(({ id, ask }) => ask !== null && isPrediction(task, id))
+    .map(({ id }) => id);
+}
+
+export const isAllFree = (assignment: Assignment, task: Task): boolean =>
+  task.kind === 'lesson' && freePredictions(assignment, task).length === questionCount(task.scene);
+
+function answeredIn(task: Task, sheet: Sheet): number {
+  const work = sheet.work.tasks[keyOf(task)];
+  if (task.kind === 'experiment') return Number(givenIn(task.experiment, work).answer !== null);
+  return work?.kind === 'lesson' ? Object.keys(work.answers).length : 0;
+}
+
+const isAnswered = (task: Task, sheet: Sheet): boolean =>
+  answeredIn(task, sheet) === sheet.standings[keyOf(task)]?.[1];
+
+/** Only first answers count, so a task whose questions are all answered is done, right or wrong. */
+export const isDone = (task: Task, sheet: Sheet): boolean =>
+  isSolved(sheet.standings[keyOf(task)]) || isAnswered(task, sheet);
+
+export function stateOf(task: Task, sheet: Sheet | null): 'missing' | 'attempted' | 'solved' {
+  const standing = sheet?.standings[keyOf(task)];
+  if (standing === undefined) return 'missing';
+  return isSolved(standing) ? 'solved' : 'attempted';
+}
+
+export function progressWords(assignment: Assignment, task: Task, sheet: Sheet | null): string {
+  const standing = sheet?.standings[keyOf(task)];
+  if (sheet === null || standing === undefined) return t('Not started');
+  const [reached, of] = standing;
+  if (freePredictions(assignment, task).length > 0 && isDone(task, sheet))
+    return isSolved(standing)
+      ? t('Done (context: a task)')
+      : t('Credit for {reached} of {total}', { reached, total: of });
+  if (task.kind === 'lesson')
+    return task.answers === 'shown' && isAnswered(task, sheet)
+      ? t('{reached} of {total} right', { reached, total: of })
+      : t('{answered} of {total} answered', { answered: answeredIn(task, sheet), total: of });
+  if (task.kind === 'experiment' && keyOf(task) in sheet.work.tasks) {
+    if (!isAnswered(task, sheet)) return t('Not answered yet');
+    if (task.experiment.ask.answer === null) return t('Answered (context: a question)');
+    return isSolved(standing) ? t('Right answer') : t('Wrong answer');
+  }
+  if (isSolved(standing))
+    return keyOf(task) in sheet.work.tasks ? t('Solved') : t('Solved in another browser');
+  return task.kind === 'rule'
+    ? t('Not solved yet')
+    : t('{reached} of {count, plural, one {# goal} other {# goals}}', { reached, count: of - 1 });
+}
+
+export const isBlockDone = ({ tasks }: TaskBlock, sheet: Sheet): boolean =>
+  tasks.every(({ task }) => isDone(task, sheet));
+
+/** Returns the next unfinished task of the same block. A class meets between blocks, so no task leads into the next one. */
+export const taskAfter = ({ tasks }: TaskBlock, number: number, sheet: Sheet): Task | undefined =>
+  tasks.find((each) => each.number > number && !isDone(each.task, sheet))?.task;
+
+/** Returns the block that the student has finished without starting a later one. */
+export function blockJustDone(blocks: readonly TaskBlock[], sheet: Sheet): TaskBlock | null {
+  const latest = blocks.findLast(({ tasks }) =>
+    tasks.some(({ task }) => keyOf(task) in sheet.standings),
+  );
+  return latest !== undefined && isBlockDone(latest, sheet) ? latest : null;
+}
