@@ -56,7 +56,8 @@ async function answerCase(within: Page | FrameLocator, option: RegExp): Promise<
   await button(within, /^The case of the missing write/).click();
   await playUntil(within, button(within, option));
   await button(within, option).click();
-  await button(within, 'All tasks').click();
+  await button(within, /^(Next task|All tasks)$/).waitFor();
+  await button(within, /^Assignment$/).click();
 }
 
 async function guessAndRun(within: Page | FrameLocator): Promise<void> {

@@ -3,13 +3,16 @@
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { unzipSync } from 'fflate';
+import { classContent } from '../src/grading/class-file.ts';
+import { assignmentWith } from '../src/testing/fixtures/class.ts';
 import { examplesOf } from '../src/testing/manual.ts';
 import { chooseWith } from './support/files.ts';
 import { expectPictureInHelp } from './support/help.ts';
+import { playUntil } from './support/lesson.ts';
 import { openDoor } from './support/road.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shootThemes } from './support/shots.ts';
-import { tourOfSingleFile } from './support/single-file.ts';
+import { tourOfSingleFile, written } from './support/single-file.ts';
 import { expect, freshTest as test, type Page } from './support/test.ts';
 import { drawFewerFrames } from './support/fewer-frames.ts';
 
@@ -132,4 +135,49 @@ test('a teacher saves a file with a lesson, and that file saves all the others',
     await expect(asksForRoster).toBeVisible();
   });
   expect(troubles).toEqual([]);
+});
+
+test('a class file leads through a block, and not to the teachers’ pages', async ({
+  page,
+}, info) => {
+  const workshop = assignmentWith(
+    [{ lesson: 'split-vote' }, { challenge: 'two-leaders' }, { challenge: 'keep-up', block: 2 }],
+    { revision: 2, predictions: 'made' },
+  );
+  const file = await written(info.outputDir, 'class.html', classContent(workshop, []));
+  const title = page.locator('.learn-title');
+  await page.goto(`${file}?host=one&storage=memory`);
+  await page.getByLabel('Your name').fill('Ann');
+  await button(page, /^Start$/).click();
+  await button(page, /A wrong prediction costs nothing/).click();
+  await expect(title).toHaveText(/^Task 1 · /);
+  await playUntil(page, button(page, 'Show me the answer'));
+  await expect(page.getByText('A wrong prediction costs nothing.')).toBeVisible();
+  await playUntil(page, button(page, 'Next task'));
+  await button(page, 'Next task').click();
+  await expect(title).toHaveText('Task 2 · Two leaders at once');
+  await expect(page.getByText('0 of 4 actions')).toBeVisible();
+  await page.evaluate(async () => {
+    await window.lab.run('pause s1');
+    await window.lab.run('campaign s2');
+    await window.lab.play('max');
+  });
+  await button(page, 'Finish block 1').click();
+  await expect(page.getByText('Block 1 is done.')).toBeInViewport();
+  await expect(title).toHaveText(/^Assignment · /);
+  await expect(page.locator('.mark')).toHaveText(['Done', 'Solved', 'Not started']);
+  await expect(button(page, /^Keep up/)).toBeEnabled();
+  expect(await axeFindings(page)).toEqual([]);
+  const work = readFileSync(await saved(page, 'Save a file to hand in'), 'utf8');
+  expect(JSON.parse(work)).toMatchObject({ revision: 2 });
+
+  await button(page, /^Course$/).click();
+  await expect(button(page, 'For operators')).toBeVisible();
+  await expect(button(page, 'For teachers')).toHaveCount(0);
+  await page.keyboard.press('Control+k');
+  await page.getByRole('combobox').fill('For ');
+  await expect(page.getByRole('option', { name: /^For operators/ }).first()).toBeVisible();
+  await expect(page.getByRole('option', { name: /^For teachers/ })).toHaveCount(0);
+  await page.goto(`${file}?teachers`);
+  await expect(page.getByRole('heading', { name: 'For teachers' })).toBeVisible();
 });

@@ -19,7 +19,11 @@ import { click, complete, tourOf, until } from './tour.ts';
 Object.assign(globalThis, { __BUILD_ID__: 'test' });
 
 /** Returns the file's address. */
-async function written(folder: string, name: string, content: ClassContent): Promise<string> {
+export async function written(
+  folder: string,
+  name: string,
+  content: ClassContent,
+): Promise<string> {
   const made = await classFile(content, (path) => readFileSync(join(root, 'dist', path)));
   if (!made.ok) throw new Error(made.reason);
   expect(made.html.length).toBeLessThan(5e6);
