@@ -120,6 +120,7 @@ const LEFT_OUT: Record<string, readonly string[]> = {
   traffic: ['in every take'],
   'what-if': ['a history’s picture'],
   why: ['an open operation', 'every way of closing', 'a lesson’s kill', 'safe-ts'],
+  workshop: ['runs tikv-90', 'a class file'],
   'write-rule': [
     'other verdicts',
     'a teacher’s exercise',

@@ -52,6 +52,12 @@ const ADDRESSES: readonly [string, Route][] = [
   ['?course&help=views%23keyboard', { screen: 'course', help: 'views.md#keyboard' }],
   ['#m=1.a', { screen: 'first', moment: '#m=1.a' }],
   ['#a=1.a', { screen: 'assignment', body: '1.a' }],
+  [
+    '?slides=raft-90&slide=lesson-elect&step=2',
+    { screen: 'slides', assignment: 'raft-90', slide: 'lesson-elect', place: { step: 2 } },
+  ],
+  ['?review=week', { screen: 'slides', assignment: 'week', onlyReview: true, place: {} }],
+  ['?join=raft-90.2', { screen: 'join', plan: 'raft-90.2' }],
   ['?task=rule%3Avote#a=1.a', { screen: 'task', body: '1.a', task: 'rule:vote' }],
   ['?by=Mia%20Park#w=1.a', { screen: 'work', query: 'by=Mia%20Park', link: '#w=1.a' }],
   [

@@ -47,6 +47,17 @@ export function PlanCard({ plan, children }: { plan: Plan; children: ReactNode }
     <div className="plan-card" role="group" aria-label={plan.title()}>
       <h2>{plan.title()}</h2>
       <p>{plan.about()}</p>
+      {plan.meetings.length > 1 && (
+        <select
+          className="input"
+          aria-label={t('Week')}
+          onChange={({ target }) => setIndex(target.selectedIndex)}
+        >
+          {plan.meetings.map(({ id, title }) => (
+            <option key={id}>{title()}</option>
+          ))}
+        </select>
+      )}
       <div className="teach-line">
         <Button look="primary" icon="download" disabled={isChanged} onClick={handOut}>
           {t('Save the class file')}
@@ -54,17 +65,6 @@ export function PlanCard({ plan, children }: { plan: Plan; children: ReactNode }
         <Button icon="stage" onClick={present}>
           {t('Present this plan')}
         </Button>
-        {plan.meetings.length > 1 && (
-          <select
-            className="input"
-            aria-label={t('Week')}
-            onChange={({ target }) => setIndex(target.selectedIndex)}
-          >
-            {plan.meetings.map(({ id, title }) => (
-              <option key={id}>{title()}</option>
-            ))}
-          </select>
-        )}
       </div>
       <div className="teach-line">
         {children}

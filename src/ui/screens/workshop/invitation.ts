@@ -2,10 +2,9 @@
 // address can name it. Any other assignment has to travel inside its link.
 
 import { assignmentBody, assignmentFragment } from '../../../grading/assignment-link.ts';
-import { studentsCopy, type Assignment } from '../../../grading/assignment.ts';
+import { revisionNumber, studentsCopy, type Assignment } from '../../../grading/assignment.ts';
 import { t } from '../../../language/translate.ts';
-import { meetingNamed } from '../../../lessons/plans.ts';
-import { assignmentOf } from '../../../lessons/schedule.ts';
+import { plannedRevisions } from '../../../lessons/schedule.ts';
 import { refuseAddress } from '../../actions/cluster-screen.ts';
 import { print } from '../../navigation/address.ts';
 import { redirect } from '../../navigation/navigate.ts';
@@ -20,12 +19,13 @@ export interface Invitation {
 const SCANNABLE_MAX = 858;
 
 /** The revision is part of the name, so that the address opens the same tasks after Loom is updated. */
-const shortName = ({ id, revision = 1 }: Assignment): string => `${id}.${revision}`;
+const shortName = (assignment: Assignment): string =>
+  `${assignment.id}.${revisionNumber(assignment)}`;
 
 function plannedAssignment(name: string): Assignment | undefined {
   const [, id = '', revision] = /^([\w-]+)(?:\.(\d+))?$/.exec(name.trim().toLowerCase()) ?? [];
-  const meeting = revision === '0' ? undefined : meetingNamed(id);
-  return meeting && assignmentOf(meeting);
+  const revisions = plannedRevisions(id);
+  return revision === undefined ? revisions.at(-1) : revisions[Number(revision) - 1];
 }
 
 /** `base` is the page's address. If the page is a class file, `opening` is the link that it opens by itself. */

@@ -63,7 +63,7 @@ export function Outline({ slides, slide, assignment, isReview }: OutlineProps): 
       words={
         <>
           <h1 className="workshop-name">{assignmentTitle(assignment)}</h1>
-          <p className="desk-note">{t('The talk is at “{slide}”.', { slide: slideName(slide) })}</p>
+          <p className="desk-note">{t('Current slide: {slide}', { slide: slideName(slide) })}</p>
           <div>
             <Button look="primary" icon="stage" aria-keyshortcuts="F5" onClick={beginTalk}>
               {t('Resume the talk')}

@@ -50,7 +50,7 @@ export function TaskSlide({ slide, children }: Props): ReactNode {
               <li key={number}>
                 <b>{number}</b>
                 <p>
-                  {taskTitle(task)} {!isCrowded && <small>{taskNote(task)}</small>}
+                  {taskTitle(task)} {!isCrowded && <small>{taskNote(task, null)}</small>}
                 </p>
               </li>
             ))}

@@ -1,0 +1,51 @@
+// The slides and the invitation of every plan and revision, as planned and after edits.
+
+import { expect, test } from 'vitest';
+import { assignmentFragment } from '../../../grading/assignment-link.ts';
+import { MEETINGS } from '../../../lessons/plans.ts';
+import { assignmentOf, plannedRevisions, scheduleOf } from '../../../lessons/schedule.ts';
+import { print } from '../../navigation/address.ts';
+import { routeNow } from '../../navigation/navigate.ts';
+import { invitationTo, joinPlan } from './invitation.ts';
+import { firstSlideOf, indexOfSlide, numbersOf, slidesOf } from './slides.ts';
+
+const SITE = 'http://192.168.1.20/';
+const RAFT = assignmentOf(MEETINGS[0]!);
+
+test.each(MEETINGS)('the slides of $id number the tasks that their address opens', (meeting) => {
+  for (const assignment of plannedRevisions(meeting.id)) {
+    const schedule = scheduleOf(meeting, assignment).filter(({ kind }) => kind !== 'review');
+    const slides = slidesOf(schedule, []);
+    const ids = slides.map(({ id }) => id);
+    expect(ids).toEqual([...new Set(ids)]);
+    expect(ids).toEqual(expect.arrayContaining(schedule.map(firstSlideOf)));
+    const numbered = slides.flatMap((slide) => ('block' in slide ? slide.block.tasks : []));
+    expect(numbered).toEqual(assignment.tasks.map((task, i) => ({ number: i + 1, task })));
+    joinPlan(new URL(invitationTo(assignment, SITE).link).searchParams.get('join')!);
+    expect(print(routeNow())).toBe(assignmentFragment(assignment));
+  }
+});
+
+test('a slide that is gone leads to the start of the plan, or of its review', () => {
+  const slides = ['welcome', 'review', 'end'].map((id) => ({ id, kind: 'end' }) as const);
+  const wanted = [undefined, 'lesson-gone', 'review-gone', 'end'];
+  expect(wanted.map((id) => indexOfSlide(slides, id))).toEqual([0, 0, 1, 2]);
+});
+
+test('a heading skips the numbers that belong to other blocks', () => {
+  const tasks = [1, 2, 3, 5, 7, 8].map((number) => ({ number, task: RAFT.tasks[0]! }));
+  expect(numbersOf({ id: 1, number: 1, tasks })).toBe('1–3, 5, 7–8');
+});
+
+test('an edited assignment has a short address only as a hosted class file', () => {
+  const edited = { ...RAFT, tasks: RAFT.tasks.slice(1) };
+  const fragment = assignmentFragment(edited);
+  expect(invitationTo(edited, SITE)).toEqual({
+    link: SITE + fragment,
+    isTypeable: false,
+    isScannable: true,
+  });
+  expect(invitationTo(edited, SITE, fragment)).toMatchObject({ link: SITE, isTypeable: true });
+  const about = Array.from({ length: 300 }, (_, i) => i ** 3).join();
+  expect(invitationTo({ ...edited, about }, SITE).isScannable).toBe(false);
+});
