@@ -28,7 +28,7 @@ export const WELCOME: Block = {
   kind: 'welcome',
   talk: advice(5, () =>
     t(
-      'Everybody opens the class file and enters a name. Show Loom’s first screen, press “Kill the leader”, and ask why nothing is lost.',
+      'Send the class file beforehand. The first slide says how to start: wait until everybody has entered a name and sees the tasks.',
     ),
   ),
 };
@@ -39,7 +39,7 @@ export const REVIEW: Block = {
   kind: 'review',
   talk: advice(10, () =>
     t(
-      'Everybody presses “Save a file to hand in” and sends you that file. Drop the files on the Gradebook, and replay one solution and one failed attempt.',
+      'Everybody presses “Save a file to hand in” and sends you that file. Drop the files on the slide, then page through the missed questions and the solutions.',
     ),
   ),
 };

@@ -54,10 +54,11 @@ export function useFittingScale(
   frame: RefObject<HTMLElement | null>,
   size: Size | null,
   shows: string,
+  roomy = ROOMY,
 ): number {
   const factor = useShrinking(frame, size, shows);
   if (!size?.width || !size.height) return 1;
   const shareOf = ({ width, height }: Size): number =>
     Math.min(size.width / width, size.height / height);
-  return Math.min(shareOf(LEAST), Math.max(1, shareOf(ROOMY))) * factor;
+  return Math.min(shareOf(LEAST), Math.max(1, shareOf(roomy))) * factor;
 }

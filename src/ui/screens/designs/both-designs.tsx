@@ -82,10 +82,14 @@ function Design({ side, ending, children }: DesignProps): ReactNode {
   );
 }
 
+/** The last row needs large type, so a wall enlarges a picture as soon as it has this much room. */
+const ROOM_ON_WALL = { width: 440, height: 380 };
+
 function FinalPicture({ scene, world, at }: Ending): ReactNode {
   const [ref, size] = useSize<HTMLDivElement>();
   const topic = topicOf(scene.picture);
-  const scale = useFittingScale(ref, size, scene.id);
+  const isOnWall = useRoute(({ present }) => present === true);
+  const scale = useFittingScale(ref, size, scene.id, isOnWall ? ROOM_ON_WALL : undefined);
   return (
     <div className="design-picture" ref={ref}>
       {size !== null && (

@@ -52,6 +52,10 @@ export function placeOnWall(
   };
 }
 
+/** Several Regions need the gutter for their names, and this is the largest type that leaves room for it. */
+const GUTTER_TYPE = 19.5;
+const TRAFFIC_TYPES = [23, GUTTER_TYPE, 17];
+
 /** Every row needs its rates, and every card its role beside them. */
 function trafficScale(
   traffic: TrafficParts,
@@ -62,9 +66,10 @@ function trafficScale(
   const fits = (scale: number): boolean => {
     const room = { width: wall.width / scale, height: wall.height / scale, canSteer };
     const { gutter, card } = traffic.planTraffic(overview, room, [], []);
-    return gutter > 0 && card.width >= 100 && traffic.rowsThatFit(overview, room, 0) > 0;
+    const hasNames = gutter > 0 || overview.rows.length === 1;
+    return hasNames && card.width >= 100 && traffic.rowsThatFit(overview, room, 0) > 0;
   };
-  return SIZES.map(({ type }) => type / PICTURE_TYPE).find(fits) ?? 1;
+  return TRAFFIC_TYPES.map((type) => type / PICTURE_TYPE).find(fits) ?? 1;
 }
 
 /** Nobody scrolls a wall, so a crowded picture gets smaller type instead. */

@@ -4,6 +4,7 @@ import { must } from '../../../base/assert.ts';
 import type { Task } from '../../../grading/assignment.ts';
 import type { TaskBlock } from '../../../grading/blocks.ts';
 import { t } from '../../../language/translate.ts';
+import { placeOf } from '../../../lessons/road.ts';
 import { BLOCK_NAMES, type Slot } from '../../../lessons/schedule.ts';
 import { totalMinutes } from '../../../lessons/tasks.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
@@ -78,7 +79,7 @@ export const slidesOfReview = (reviews: readonly ReviewSlide[]): Slide[] => [
   END,
 ];
 
-/** An unknown id leads to the first slide. A reload forgets the hand-ins, so a review's slide leads to the review's start. */
+/** An unknown id leads to the first slide. The review's slides change with the hand-ins, so theirs lead to its start. */
 export function indexOfSlide(slides: readonly Slide[], id = ''): number {
   const ids = slides.map((slide) => slide.id);
   const wanted = !ids.includes(id) && id.startsWith(REVIEW) ? REVIEW : id;
@@ -89,8 +90,14 @@ export function indexOfSlide(slides: readonly Slide[], id = ''): number {
 export const outlineOf = (slides: readonly Slide[]): Slide[] =>
   slides.filter(({ kind, id }) => kind !== 'review' || id === REVIEW);
 
+/** An opening shows a design that fails, which the room must not take for TiKV's. */
+const lessonName = (scene: Scene): string =>
+  placeOf(scene.id)?.kind === 'opening'
+    ? `${t('The simple design')} · ${sceneTitle(scene)}`
+    : sceneTitle(scene);
+
 export function slideName(slide: Slide): string {
-  if (slide.kind === 'lesson') return sceneTitle(slide.scene);
+  if (slide.kind === 'lesson') return lessonName(slide.scene);
   if (slide.kind === 'discussion') return t('Discussion');
   return slide.kind === 'end' ? t('The end') : BLOCK_NAMES[slide.kind]();
 }

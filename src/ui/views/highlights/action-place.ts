@@ -136,7 +136,8 @@ const boxesIn = (stage: Element, selector: string): Box[] =>
  * a control or a line.
  */
 export function spotBeside(thing: Box, size: Size, stage: Element): Point | null {
-  const kept = [...wordsIn(stage), ...boxesIn(stage, CONTROLS)];
+  // In a talk, a button at the end of a short line would read as part of the sentence.
+  const kept = [...wordsIn(stage), ...boxesIn(stage, `${CONTROLS}, .present-words`)];
   // A shape that contains the target is background, so the button may cover it.
   const shapes = boxesIn(stage, SHAPES).filter((box) => !within(thing, box));
   const sides = beside(grown(thing, GAP / 2, GAP), 'above', 'below', 'right', 'left');
