@@ -49,6 +49,7 @@ import { ensureWritable, openForWriting, writeOut } from './write-file.ts';
 export const RUN_USAGE = `loom run FILE|LINK [--expect EXPR] [--break RULE[,RULE]] [--history FILE] [--trace FILE]
                    [--seed N] [--set name=value] [--without N] [--commands] [--save FILE] [--quiet]
                    [--edition N] [--perfetto FILE] [--mermaid FILE [--range A..B]] [--demo FILE]
+                   [--lesson FILE]
 
   FILE          a recording (JSON, as the page saves it) or a script: console lines, after
                 edition N, stores N, clients N, pds N, seed N and set NAME VALUE.
@@ -63,6 +64,7 @@ export const RUN_USAGE = `loom run FILE|LINK [--expect EXPR] [--break RULE[,RULE
   --mermaid F   writes the messages to F as a Mermaid sequence diagram
   --range A..B  limits that diagram to these seconds, such as 3..4.5
   --demo FILE   writes the run to FILE as a Playwright demo, such as failover.spec.ts
+  --lesson FILE writes the run to FILE as a lesson, such as failover.yaml
   --seed N      uses another seed
   --edition N   uses this edition of the engine (1 to ${NEWEST_EDITION}), whichever the file names
   --set n=v     changes a setting, such as --set network.latency=40
@@ -87,6 +89,7 @@ const OPTIONS = {
   range: text,
   perfetto: text,
   demo: text,
+  lesson: text,
   quiet: { type: 'boolean' },
   commands: { type: 'boolean' },
 } as const;
@@ -347,6 +350,15 @@ async function writeDemo(file: string, lab: Lab): Promise<void> {
   warn(made.warnings);
 }
 
+async function writeLesson(file: string, lab: Lab): Promise<void> {
+  const { sceneFromRun } = await import('../scenes/scene-from-run.ts');
+  const { writeSceneText } = await import('../scenes/scene-text.ts');
+  const made = await sceneFromRun(lab.conductor.recording(), { id: 'my-run' });
+  if (!made.ok) throw new ExitError(1, `--lesson: ${made.reason}`);
+  writeOut(file, writeSceneText(made.scene));
+  warn(made.warnings);
+}
+
 export async function runFile(args: readonly string[]): Promise<void> {
   const plan = readPlan(args);
   const source = readSource(plan);
@@ -355,6 +367,7 @@ export async function runFile(args: readonly string[]): Promise<void> {
     return;
   }
   if (plan.demo !== undefined) ensureWritable(plan.demo);
+  if (plan.lesson !== undefined) ensureWritable(plan.lesson);
   const trace = plan.trace === undefined ? null : openForWriting(plan.trace);
   const onLinking = async (place: Linking | null) => {
     if (place !== null) showReplayed(place.done, place.of);
@@ -372,6 +385,7 @@ export async function runFile(args: readonly string[]): Promise<void> {
     if (lacks !== null) say(`This history began with edition ${edition} of the engine. ${lacks}`);
     for (const line of notices) say(line);
     if (plan.demo !== undefined) await writeDemo(plan.demo, lab);
+    if (plan.lesson !== undefined) await writeLesson(plan.lesson, lab);
     const isMet = checkExpectations(lab, plan.expect ?? []);
     if (!isFine || !isMet) throw new ExitError(1, '');
   } finally {

@@ -7,15 +7,18 @@ import type { JournalRecord } from '../sim/record.ts';
 import { planOf } from '../sim/recording.ts';
 import { Lab } from './lab.ts';
 
-/** Each call starts a copy of the cluster, without the names that were bound in it. */
-export type Fork = (onRecords: (records: readonly JournalRecord[]) => void) => Promise<Lab>;
+/** Each call starts a copy of the cluster, without the names that were bound in it. `onDisks` gets the copy's disks. */
+export type Fork = (
+  onRecords: (records: readonly JournalRecord[]) => void,
+  onDisks?: (disks: MemoryHosts) => void,
+) => Promise<Lab>;
 
 /** The copies share the original's state, so the original must not run any further. */
 export async function forkPoint(original: Lab, disks: MemoryHosts): Promise<Fork> {
   const recording = original.conductor.recording();
   const saved = await original.conductor.save();
   const images = disks.images();
-  return async (onRecords) => {
+  return async (onRecords, onDisks) => {
     const lab = new Lab(original.version);
     lab.load(original.save());
     // The two worlds share their parts now, so a fold has to copy each before it changes it.
@@ -26,6 +29,7 @@ export async function forkPoint(original: Lab, disks: MemoryHosts): Promise<Fork
       onRecords(records);
     };
     const options = { ...planOf(recording), hosts: memoryHosts({ images }), onRecords: take };
+    onDisks?.(options.hosts);
     lab.attach(await Conductor.load(options, saved, recording.commands));
     return lab;
   };

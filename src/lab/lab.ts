@@ -5,7 +5,7 @@ import { LabCore, type LabOptions } from './lab-core.ts';
 import * as labParts from './lab-parts.ts';
 import { linkToNow, linkToPast } from './links.ts';
 import type { LinkMade } from './recording/moment-link.ts';
-import { runLine } from './run-line.ts';
+import { runLine, runSetupLine } from './run-line.ts';
 import type { RunAnswer } from './verbs/answers.ts';
 
 export type { LabOptions, Linking } from './lab-core.ts';
@@ -18,6 +18,11 @@ export class Lab extends LabCore {
   /** One console line. See page-api.ts for what it answers. */
   run(line: string): Promise<RunAnswer> {
     return runLine(this, line);
+  }
+
+  /** One line of a scene's `setup`. */
+  runSetup(line: string, isOpening: boolean): Promise<RunAnswer> {
+    return runSetupLine(this, line, isOpening);
   }
 
   /** The fragment of an address that leads to this moment. */

@@ -3,6 +3,7 @@
 import { paragraph, t } from '../language/translate.ts';
 import { TIME_MAX } from '../sim/recording.ts';
 import { irreversibleWords } from '../projections/topics/commands/irreversible.ts';
+import { isInTransaction } from '../projections/explanations/actions/obstacles.ts';
 import { newestUndo } from '../projections/fold/undo.ts';
 import { readLine } from './console/console.ts';
 import { nothingToUndo } from './histories/history.ts';
@@ -22,6 +23,23 @@ import { advice } from '../projections/topics/wording/advice.ts';
 /** See client/page-api.ts for what it answers. With an allowance, a line that exceeds it does nothing at all. */
 export const runLine = (lab: LabCore, line: string, allowance?: Allowance): Promise<RunAnswer> =>
   lab.waits.finish(() => beginLine(lab, line, allowance));
+
+/** Runs a line of a scene's `setup`. Its command is marked as Loom's, so that neither the story nor the lesson tells of it. */
+export async function runSetupLine(
+  lab: LabCore,
+  line: string,
+  isOpening: boolean,
+): Promise<RunAnswer> {
+  const read = readLine(line, lab.names(), lab.edition);
+  if (!read.ok || read.action.type !== 'command') return runLine(lab, line);
+  const { command } = read.action;
+  if (!isOpening) return lab.give(command, { mark: { role: 'setup' } });
+  const isSample =
+    command.type === 'request' &&
+    command.request.type === 'put' &&
+    !isInTransaction(lab.world, command.client);
+  return lab.give(command, { mark: { role: isSample ? 'sample' : 'setup', isOpening } });
+}
 
 export function beginLine(
   lab: LabCore,

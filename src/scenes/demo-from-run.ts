@@ -2,9 +2,7 @@
 // only steps that have reached the run's hash there.
 
 import { equalPlain } from '../base/plain.ts';
-import { printCommand } from '../lab/commands/print-command.ts';
 import { printWish } from '../lab/commands/print-wish.ts';
-import { readLine } from '../lab/console/console.ts';
 import { runOpening } from '../lab/first-writes.ts';
 import { replayedLab } from '../lab/histories-in-memory.ts';
 import type { Lab } from '../lab/lab.ts';
@@ -12,18 +10,14 @@ import { LINK_LENGTH_MAX } from '../lab/recording/link-body.ts';
 import { writeLink, type Moment } from '../lab/recording/moment-link.ts';
 import { refuse, type Read, type RecordingFile } from '../lab/recording/recording-format.ts';
 import { t } from '../language/translate.ts';
-import { STAGED, type Wish } from '../projections/explanations/actions/offer.ts';
-import { offerOf } from '../projections/explanations/actions/offers.ts';
-import { asAsked } from '../projections/explanations/actions/request-offer.ts';
 import { clock } from '../projections/state/format.ts';
-import type { Command } from '../sim/command.ts';
 import { isBefore, startOf } from '../sim/key.ts';
-import { opensWithSamples, actionAround, isSetup } from '../sim/mark.ts';
+import { opensWithSamples } from '../sim/mark.ts';
 import { keyAt, rebase, type Place } from '../sim/rebase.ts';
-import { askedIn, type Recording, type TimedCommand } from '../sim/recording.ts';
+import type { Recording, TimedCommand } from '../sim/recording.ts';
+import { partsOf } from '../sim/actions.ts';
+import { typedLine, wishesBehind } from './from-run/action-lines.ts';
 import { demoText, queryOf, type DemoStep } from './demo-text.ts';
-import { storeNode, type NodeId } from '../tikv/ids.ts';
-import type { StoreLabel } from '../tikv/pd/message.ts';
 
 export interface MadeDemo {
   readonly text: string;
@@ -104,11 +98,14 @@ class Draft {
   readonly #run: Moment;
   /** The `try` lines that led away from the run in an earlier draft, each after its command's index. */
   readonly #strays: Set<string>;
+  /** Maps the index at which each action begins to the one at which it ends. */
+  readonly #ends: ReadonlyMap<number, number>;
 
   constructor(lab: Lab, run: Moment, strays: Set<string>) {
     this.#lab = lab;
     this.#run = run;
     this.#strays = strays;
+    this.#ends = new Map(partsOf(run.recording.commands).map(({ from, to }) => [from, to]));
   }
 
   /** Puts everything so far into the opening link. */
@@ -172,10 +169,8 @@ class Draft {
   }
 
   async #give({ command, mark }: TimedCommand): Promise<void> {
-    const line = printCommand(command);
-    const read = readLine(line, this.#lab.names());
-    if (read.ok && read.action.type === 'command' && equalPlain(read.action.command, command))
-      return this.#runLine(line);
+    const line = typedLine(command, this.#lab.names());
+    if (line !== null) return this.#runLine(line);
     await this.#lab.conductor.give(command, { mark });
     this.linkHere();
   }
@@ -188,45 +183,10 @@ class Draft {
   /** The `try` line that seems to have given the action at this index. Its single commands would show the hidden setup. */
   #wishAt(index: number): string | undefined {
     const { commands } = this.#run.recording;
-    if (commands[index]?.mark?.continues) return undefined;
-    const action = commands.slice(index, actionAround(commands, index).to);
-    if (action.every(({ mark }) => mark === undefined)) return undefined;
-    const fits = (wish: Wish): boolean => {
-      const offer = offerOf(this.#lab.world, wish);
-      if (!offer.ok) return false;
-      const from = Math.max(0, action.length - offer.commands.length);
-      const own = action.slice(from).map(({ command }) => command);
-      return action.slice(0, from).every(isSetup) && equalPlain(own, offer.commands);
-    };
-    return [...askedIn(action).flatMap(({ command }) => wishesFor(command)), ...BUTTONS]
-      .filter(fits)
+    const group = commands.slice(index, this.#ends.get(index) ?? index);
+    if (group.every(({ mark }) => mark === undefined)) return undefined;
+    return wishesBehind(this.#lab.world, group)
       .map(printWish)
       .find((line) => !this.#strays.has(`${index} ${line}`));
   }
-}
-
-const BUTTONS: readonly Wish[] = [
-  ...STAGED.map((type) => ({ type })),
-  { type: 'write' },
-  { type: 'write', restartsStores: true },
-  { type: 'split' },
-  { type: 'move' },
-  { type: 'conflict' },
-  { type: 'load' },
-  { type: 'prepare' },
-];
-
-/** The wishes that name this command's arguments. */
-function wishesFor(command: Command): Wish[] {
-  if (command.type === 'pd' && command.request.type === 'split-region')
-    return command.request.keys.map((key) => ({ type: 'split', key }));
-  const moved = (node: NodeId, [first]: readonly StoreLabel[]): Wish[] =>
-    first === undefined ? [] : [{ type: 'zone', node, zone: first.value }];
-  if (command.type === 'label') return moved(command.node, command.labels);
-  if (command.type === 'pd' && command.request.type === 'label-store')
-    return moved(storeNode(command.request.store), command.request.labels);
-  if (command.type !== 'request') return [];
-  const { client, request } = command;
-  if (request.type === 'move') return [{ type: 'move', client, payment: request }];
-  return [{ type: 'request', client, request: asAsked(request) }];
 }

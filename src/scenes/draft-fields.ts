@@ -32,6 +32,7 @@ function standIn(path: FieldPath, id: string): unknown {
   const items = {
     script: { id, say: id },
     options: { id, text: id },
+    setup: 'heal',
     do: 'heal',
     expect: 'true',
     highlight: 'pd',

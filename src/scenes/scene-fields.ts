@@ -36,6 +36,8 @@ const scene: Says<SceneSource> = {
       '`empty` begins before the first Region has its replicas. Leave it out to begin with a healthy cluster',
     ),
   steer: () => t('what chance would decide: election timeouts, latencies, held and lost messages'),
+  setup: () =>
+    t('console lines that fill the cluster unseen, before the first step. They may wait'),
   picture: () =>
     t(
       'a figure: {figures}. Or {others}. With none, you get the only Region, or the whole cluster once it has several',
@@ -67,6 +69,7 @@ const step: Says<StepSource> = {
   id: () => t('a name for this step'),
   ask: () => t('a question, asked before the step is played'),
   action: () => t('the step waits until the student does this'),
+  setup: () => t('console lines that prepare this step unseen. They may wait'),
   do: () => t('console lines, such as `put ann 43`. Only `until` moves time'),
   until: () => t('time runs until this condition holds, or for a duration such as `500ms`'),
   within: () => t('the scene fails if `until` takes longer. `30s` if you leave it out'),

@@ -93,6 +93,8 @@ export interface SceneSource {
   /** With `empty`, the first step begins at time zero. By default, it begins once the first Region has its replicas. */
   readonly start?: 'empty';
   readonly steer?: readonly Steer[];
+  /** Console lines that fill the cluster unseen, before the first step. They may wait, and `put` writes a sample key. */
+  readonly setup?: readonly string[];
   /** The picture to show. The default is the cluster's only Region, or the whole cluster once it has several. */
   readonly picture?: Picture;
   /** The optional parts of the figure to draw. */
@@ -102,11 +104,13 @@ export interface SceneSource {
   readonly challenge?: ChallengeSource;
 }
 
-/** A step runs `ask`, `action`, `do`, `until`, `bind` and `expect` in that order, then shows `highlight` and `say`. */
+/** A step runs `ask`, `action`, `setup`, `do`, `until`, `bind` and `expect` in that order, then shows `highlight` and `say`. */
 export interface StepSource {
   readonly id: string;
   readonly ask?: AskSource;
   readonly action?: StepAction;
+  /** Console lines that prepare the step unseen. They may wait. */
+  readonly setup?: readonly string[];
   readonly do?: readonly string[];
   readonly until?: string;
   readonly within?: string;
@@ -279,10 +283,13 @@ type Whole<T, Nullable extends keyof T = never> = Required<Omit<T, Nullable>> & 
 };
 
 /** A validated scene with its defaults filled in, ready to be played. Use `sceneText` to display one of its texts. */
-export interface Scene extends Omit<
-  Whole<SceneSource, 'minutes' | 'picture' | 'start'>,
-  'cluster' | 'script' | 'challenge' | 'show'
-> {
+export interface Scene
+  extends
+    Omit<
+      Whole<SceneSource, 'minutes' | 'picture' | 'start'>,
+      'cluster' | 'script' | 'challenge' | 'show' | 'setup'
+    >,
+    Pick<SceneSource, 'setup'> {
   /** The optional parts of the figure to draw. No default is filled in, because that would change stored scenes. */
   readonly show?: readonly string[];
   readonly cluster: Required<SceneSource['cluster']>;
@@ -292,8 +299,11 @@ export interface Scene extends Omit<
 
 export interface Step
   extends
-    Omit<Whole<StepSource, 'until' | 'title'>, 'ask' | 'action' | 'picture' | 'show' | 'try'>,
-    Pick<StepSource, 'action' | 'picture' | 'show'> {
+    Omit<
+      Whole<StepSource, 'until' | 'title'>,
+      'ask' | 'action' | 'picture' | 'show' | 'try' | 'setup'
+    >,
+    Pick<StepSource, 'action' | 'picture' | 'show' | 'setup'> {
   readonly ask: Ask | null;
   readonly try?: Try;
 }

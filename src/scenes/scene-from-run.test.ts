@@ -1,10 +1,13 @@
-// What was done in a cluster becomes a lesson with the same history.
+// A run becomes a lesson that a teacher could present as it is. Random runs are in free-play-lessons.slow.test.ts.
 
 import { expect, test } from 'vitest';
 import type { Lab } from '../lab/lab.ts';
+import { firstVisit } from '../testing/harness/drivers/visitor.ts';
+import { failuresOf } from './check-scene.ts';
 import { playScene } from './play-scene.ts';
 import { sceneFromRun } from './scene-from-run.ts';
 import { readSceneLink, writeSceneLink } from './scene-link.ts';
+import { readScene } from './scene-reader.ts';
 import { readSceneText, writeSceneText } from './scene-text.ts';
 import { startInMemory } from '../lab/in-memory.ts';
 
@@ -17,27 +20,36 @@ async function labAfter(lines: readonly string[]): Promise<Lab> {
   return lab;
 }
 
-test('a run becomes a scene with the same journal, and says what was done', async () => {
-  const lab = await labAfter([
-    'put ann 1',
-    "wait until {leader('r1') != null && op(1).ended}",
-    "kill {leader('r1')}",
-    'c2: get ann',
-    'wait 4321us',
-    'cut s1 s2',
-    'wait 5s',
+test('four clicks become four actions and two turning points, and any action can be deleted', async () => {
+  const lab = await firstVisit(5);
+  for (const wish of ['write', 'split', 'move', 'kill']) {
+    await lab.pass(1_847_769);
+    await lab.run(`try ${wish}`);
+    await lab.pass(2_000_123);
+  }
+  const result = await sceneFromRun(lab.conductor.recording(), { id: 'mine' });
+  if (!result.ok) throw new Error(result.reason);
+  const { warnings, ...made } = result;
+  const { title, script } = made.scene;
+  expect(warnings).toEqual([]);
+  expect(title).toBe('Write a key, split a Region, move money, kill S2');
+  expect(script.map((step) => [step.id, ...step.do, step.title])).toEqual([
+    ['start', 'Three computers keep the same data.'],
+    ['write-a-key', 'try put zoe 100', 'A write counts once most disks have it.'],
+    ['split-a-region', 'try split joe', 'Two Regions, each with its own leader.'],
+    ['move-money', 'try move 30 ann zoe', 'Both keys are locked.'],
+    ['finished', 'Both changed. No money is lost.'],
+    ['kill-s2', 'kill s2', 'S2, a leader, is down.'],
+    ['taken-over', 'Nothing is lost.'],
   ]);
-  const made = await sceneFromRun(lab.conductor.recording(), NAMED);
-  if (!made.ok) throw new Error(made.reason);
-  expect((await playScene(made.scene)).hash).toBe(lab.hash());
-  const [first, second, third] = made.scene.script;
-  expect(first).toMatchObject({ do: ['put ann 1'], until: expect.stringMatching(/us$/) });
-  expect(second?.say).toMatch(/^You killed S\d, the leader of term 6\. /);
-  expect(second?.say).toMatch(/c2 asks to read ann\.$/);
-  expect(third).toMatchObject({ until: '5s' });
+  expect(script.filter(({ until }) => /^\d/.test(until ?? ''))).toEqual([]);
+  for (const { id } of script.slice(1)) {
+    const shorter = { ...made.scene, script: script.filter((step) => step.id !== id) };
+    expect(await failuresOf(shorter), `without ${id}`).toEqual([]);
+  }
   // As a file and as a link it is the same scene.
   const text = writeSceneText(made.scene);
-  expect(text).not.toMatch(/null|within|\[\]/);
+  expect(text).not.toMatch(/: null|within|\[\]/);
   expect(readSceneText(text)).toEqual({ ...made, cuts: [] });
   const link = writeSceneLink(made.scene);
   expect(link.ok && readSceneLink(link.fragment)).toEqual(made);
@@ -54,8 +66,25 @@ test('what cannot be a scene says what to do', async () => {
   };
   expect(await reason(idle)).toBe('You have done nothing in this cluster yet.');
   expect(await reason({ ...idle, base: [] })).toMatch(/Start over, then do it again\.$/);
-  const cut = { type: 'power-cut', kept: [] } as const;
-  const busy = (await labAfter(['wait 1s', 'kill s1'])).conductor.recording();
-  const commands = busy.commands.map((timed) => ({ ...timed, command: cut }));
-  expect(await reason({ ...busy, commands })).toMatch(/a reload or a crash.*Start over/);
+  const busy = await labAfter(Array.from({ length: 59 }, () => 'get ann'));
+  expect(await reason(busy.conductor.recording())).toMatch(/59 actions.*room for 58\. Start over/);
+});
+
+test('a scene’s setup is checked, runs unseen, and fails at its line', async () => {
+  const step = { id: 'one', setup: ['join c2', 'wait 1s'], do: 'c2: get ann', say: 'Done.' };
+  const source = { ...NAMED, format: 'loom/1', seed: 1, cluster: { stores: 3 }, script: [step] };
+  const read = readScene({ ...source, setup: ['put ann 1', 'wait until quiet()'] });
+  if (!read.ok) throw new Error(read.problem.message);
+  const { lab, steps } = await playScene(read.scene);
+  expect(steps).toMatchObject([{ ok: true, lines: ['c2: get ann'] }]);
+  expect(lab.world.deeds.list).toHaveLength(1);
+  expect(lab.world.samples.raw).toEqual(['ann']);
+  const failed = await playScene({ ...read.scene, setup: ['wait 1s', 'restart s1'] });
+  expect(failed.steps).toMatchObject([{ ok: false, id: null, place: 'setup[1]' }]);
+  expect(readScene({ ...source, setup: 'kill s9' })).toMatchObject({
+    problem: { path: ['setup', 0] },
+  });
+  const goals = [{ text: 'Win.', when: 'true' }];
+  const challenge = { task: 'Win.', solved: 'Won.', goals, allow: ['kill'], solution: [[]] };
+  expect(readScene({ ...source, challenge })).toMatchObject({ problem: { path: ['challenge'] } });
 });

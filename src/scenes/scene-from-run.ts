@@ -1,148 +1,192 @@
-// Makes a scene of what was done in a cluster: the same seed, the same commands at the same instants, and for each instant a
-// step with a sentence. Its author then changes the sentences, joins steps, and adds questions.
+// Makes a lesson of a run, with one step for each action and each turning point. The lesson waits for conditions instead of
+// the visitor's pauses, so it is another run, which the code in from-run/ steers to the same outcome.
 
+import { assert, must } from '../base/assert.ts';
 import { textOf } from '../base/bytes.ts';
-import { newEventList, listRecord } from '../projections/explanations/events/event-list.ts';
-import { asSentence, lineText } from '../projections/topics/wording/line.ts';
-import { foldRecord } from '../projections/fold/fold.ts';
-import { newWorld } from '../projections/state/world.ts';
-import type { Command } from '../sim/command.ts';
-import { memoryHosts } from '../sim/memory-hosts.ts';
-import type { Recording, TimedCommand } from '../sim/recording.ts';
-import { replay } from '../sim/replay.ts';
-import { playScene } from './play-scene.ts';
-import { printCommand } from '../lab/commands/print-command.ts';
-import { printDuration } from '../lab/syntax/print-duration.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { problemWords } from '../lab/syntax/field-path.ts';
+import { mainText } from '../language/authored.ts';
 import { t } from '../language/translate.ts';
-import { statements } from '../projections/topics/clients/failure-words.ts';
+import type { Picture } from '../projections/pictures/views/names.ts';
+import { series } from '../projections/state/format.ts';
+import { actionsOf } from '../sim/actions.ts';
+import type { Recording } from '../sim/recording.ts';
+import { isRaw } from '../tikv/client/request.ts';
+import { NEWEST_EDITION } from '../tikv/editions.ts';
+import { episodesOf, type Episode } from './from-run/episodes.ts';
+import { Reenactment } from './from-run/reenact.ts';
+import { Rehearsal } from './from-run/rehearsal.ts';
+import { differences, situationOf, type Aspect } from './from-run/situation.ts';
+import { LONGEST_TITLE } from './from-run/step-texts.ts';
+import { playScene } from './play-scene.ts';
 import { SCENE_FORMAT, type Scene, type SceneSource, type StepSource } from './scene-format.ts';
 import { readScene, STEPS_MAX } from './scene-reader.ts';
-import { failureWords } from './scene-run.ts';
-import { askedWords } from '../projections/topics/commands/all.ts';
+import { clusterOf, failureWords, SceneRun } from './scene-run.ts';
 
-/** A step's text is cut here, which leaves its author room to add to it. */
-const LONGEST_DRAFT = 300;
+export interface MadeScene {
+  readonly scene: Scene;
+  /** Each says how the lesson's end differs from the run's. The author has to see them. */
+  readonly warnings: readonly string[];
+}
 
-/** `id` and `title` are the scene's. */
+/** The first step shows the cluster, and a last one may be needed to move its leaders. */
+const ACTIONS_MAX = STEPS_MAX - 2;
+
+/** Without a `title`, the lesson is named after its actions. */
 export async function sceneFromRun(
   recording: Recording,
-  { id, title }: { readonly id: string; readonly title: string },
-): Promise<Read<{ readonly scene: Scene }>> {
-  const { seed, cluster, base, end } = recording;
-  const { stores, clients, settings, broken = [], accounts = [] } = cluster;
+  { id, title }: { readonly id: string; readonly title?: string },
+): Promise<Read<MadeScene>> {
+  const obstacle = obstacleIn(recording);
+  if (obstacle !== null) return refuse(obstacle);
+  const episodes = await episodesOf(recording);
+  const miscount = countProblem(episodes.length - 1);
+  if (miscount !== null) return refuse(miscount);
+  const head = { ...headOf(recording, episodes), id };
+  const blank = read({ ...head, title: id, script: [{ id, say: id }] });
+  if (!blank.ok) return blank;
+  const plan = { edition: NEWEST_EDITION, seed: head.seed, cluster: clusterOf(blank.scene) };
+  const rehearsal = await Rehearsal.start(plan);
+  const unopened = await new SceneRun(blank.scene, rehearsal.lab).begin();
+  if (unopened !== null) return refuse(failureWords(unopened));
+  const draft = await new Reenactment(episodes).search(rehearsal);
+  if (!draft.ok) return draft;
+  const { setup, script } = draft;
+  const made = read({
+    ...head,
+    title: title ?? titleOf(script),
+    ...(setup.length > 0 && { setup }),
+    script: withUniqueIds(script),
+  });
+  if (!made.ok) return made;
+  const { hash } = await playScene(made.scene);
+  assert(hash === draft.rehearsal.lab.hash(), 'a lesson plays as it was rehearsed');
+  const { outcome } = must(episodes.at(-1), 'an episode');
+  const warnings = differences(situationOf(draft.rehearsal), outcome).flatMap(warningAbout);
+  return { ...made, warnings: [...new Set(warnings)] };
+}
+
+function obstacleIn({ base, cluster, commands }: Recording): string | null {
   if (base !== undefined || cluster.joined !== undefined || cluster.begins !== undefined)
-    return refuse(
-      t(
-        'This cluster goes on from older disks, and a lesson begins with empty ones. Start over, then do it again.',
-      ),
+    return t(
+      'This cluster goes on from older disks, and a lesson begins with empty ones. Start over, then do it again.',
     );
-  if (recording.commands.some(({ command }) => ['power-cut', 'crash'].includes(command.type)))
-    return refuse(
-      t(
-        'This cluster went through a reload or a crash, which a lesson cannot repeat. Start over, then do it again.',
-      ),
-    );
-  const instants = instantsOf(recording.commands.filter(({ command }) => isAction(command)));
-  if (instants.length === 0) return refuse(t('You have done nothing in this cluster yet.'));
-  if (instants.length >= STEPS_MAX)
-    return refuse(
-      t(
-        'You acted at {moments} moments, and a lesson has at most {most} steps. Start over, and do only what the lesson needs.',
-        { moments: instants.length, most: STEPS_MAX },
-      ),
-    );
-  const told = await sentencesOf(recording);
-  const first = instants[0]?.at ?? 0;
-  const script: StepSource[] = [
-    ...(first === 0
-      ? []
-      : [{ id: 'start', until: printDuration(first), say: t('The cluster starts.') }]),
-    ...instants.map(({ at, commands }, i) => {
-      const lasts = (instants[i + 1]?.at ?? end?.at ?? at) - at;
-      const says = commands.map(() => told.shift() ?? '').filter((each) => each !== '');
-      const [said = '', ...more] = new Set(says);
-      return {
-        id: `step-${i + 1}`,
-        do: commands.map(({ command }) => printCommand(command)),
-        ...(lasts === 0 ? {} : { until: printDuration(lasts) }),
-        say: asSentence(statements(said, ...more).slice(0, LONGEST_DRAFT)),
-      };
-    }),
-  ];
-  const source: SceneSource = {
+  if (commands.some(({ command }) => command.type === 'outside'))
+    return t('A lesson cannot repeat the calls of an outside program. Save the recording instead.');
+  return countProblem(actionsOf(commands).length);
+}
+
+function countProblem(count: number): string | null {
+  if (count === 0) return t('You have done nothing in this cluster yet.');
+  if (count <= ACTIONS_MAX) return null;
+  return t(
+    'This run has {count} actions, and a lesson has room for {most}. Start over, and do only what the lesson needs.',
+    { count, most: ACTIONS_MAX },
+  );
+}
+
+function read(source: SceneSource): Read<{ readonly scene: Scene }> {
+  const found = readScene(source);
+  return found.ok ? found : refuse(problemWords(found.problem, source));
+}
+
+function headOf(
+  { seed, cluster }: Recording,
+  episodes: readonly Episode[],
+): Omit<SceneSource, 'id' | 'title' | 'script'> {
+  const { stores, clients, settings, broken = [], accounts = [] } = cluster;
+  const bank = bankAccounts(episodes);
+  const picture = bank.length > 0 ? 'bank' : pictureFor(episodes);
+  return {
     format: SCENE_FORMAT,
-    id,
-    title,
     seed,
-    start: 'empty',
     cluster: {
       stores,
       clients,
       config: settings,
       mutations: broken,
-      accounts: accounts.map(textOf),
+      accounts: bank.length > 0 ? bank : accounts.map(textOf),
     },
-    ...(isPlain(recording) ? { picture: 'cards' } : {}),
-    script,
+    ...(episodes[0]?.outcome.leaders.ofRegions.length === 0 && { start: 'empty' }),
+    ...(picture !== null && { picture }),
   };
-  return proved(source);
 }
 
-/** A scene runs the newest edition from its start, so it needs no upgrade. */
-const isAction = ({ type }: Command): boolean => type !== 'upgrade';
-
-/** Large cards show it whole: few stores, and plain reads and writes. */
-const isPlain = ({ cluster, commands }: Recording): boolean =>
-  cluster.stores <= 5 &&
-  commands.every(({ command }) =>
-    command.type === 'request'
-      ? /^(?:put|get|delete)$/.test(command.request.type)
-      : command.type !== 'pd',
+/** The accounts of a run in the bank. The list is empty if the visitor wrote other keys too, or changed the total. */
+function bankAccounts([opening, ...actions]: readonly Episode[]): string[] {
+  const accounts = (opening?.unseen ?? []).flatMap(({ command, mark }) =>
+    mark?.role === 'setup' && command.type === 'request' && command.request.type === 'put'
+      ? command.request.key
+      : [],
   );
-
-/** A scene that was played once: what it says happens. */
-async function proved(source: SceneSource): Promise<Read<{ readonly scene: Scene }>> {
-  const read = readScene(source);
-  if (!read.ok) return refuse(problemWords(read.problem, source));
-  const { steps } = await playScene(read.scene);
-  const failed = steps.find((step) => !step.ok);
-  return failed === undefined || failed.ok ? read : refuse(failureWords(failed));
+  const onlyMoves = actions
+    .flatMap(({ commands }) => commands)
+    .every(({ command }) => {
+      if (command.type !== 'request') return command.type !== 'load';
+      const { request } = command;
+      if (request.type !== 'move') return request.type === 'read';
+      return accounts.includes(request.from) && accounts.includes(request.to);
+    });
+  return onlyMoves ? accounts.map(textOf) : [];
 }
 
-interface Instant {
-  readonly at: number;
-  readonly commands: TimedCommand[];
+/** Large cards have room for this many stores. */
+const CARDS_MAX = 5;
+
+function pictureFor(episodes: readonly Episode[]): Picture | null {
+  const commands = episodes.flatMap((episode) => episode.commands.map(({ command }) => command));
+  if (commands.some((each) => each.type === 'load' && each.load.kind === 'traffic')) return 'load';
+  if (episodes.some(({ before }) => before.geography.distances.length > 0)) return 'zones';
+  const isSmall = episodes.every(
+    ({ before, outcome }) =>
+      Object.keys(before.replicas).length <= CARDS_MAX && outcome.leaders.ofRegions.length <= 1,
+  );
+  const isPlain = commands.every((each) =>
+    each.type === 'request' ? isRaw(each.request) : !['pd', 'join'].includes(each.type),
+  );
+  return isSmall && isPlain ? 'cards' : 'cluster';
 }
 
-function instantsOf(commands: readonly TimedCommand[]): Instant[] {
-  const instants: Instant[] = [];
-  for (const timed of commands) {
-    const last = instants.at(-1);
-    if (last?.at === timed.at) last.commands.push(timed);
-    else instants.push({ at: timed.at, commands: [timed] });
-  }
-  return instants;
+/** Lists as many of the actions as fit: “Write a key, split a Region, kill S1”. */
+function titleOf(script: readonly StepSource[]): string {
+  const labels = [
+    ...new Set(script.flatMap(({ action }) => (action ? mainText(action.label) : []))),
+  ].map((label, i) =>
+    i === 0 ? label : label.replace(/^[A-Z](?=[a-z])/, (first) => first.toLowerCase()),
+  );
+  const titles = labels.map((_, i) => series(labels.slice(0, i + 1)));
+  return titles.findLast(({ length }) => length <= LONGEST_TITLE) ?? t('My lesson');
 }
 
-/** What the event list says of each command: "You killed S1, the leader of term 6". */
-async function sentencesOf(recording: Recording): Promise<string[]> {
-  const world = newWorld();
-  const list = newEventList();
-  const told: string[] = [];
-  await replay(recording, {
-    hosts: memoryHosts(),
-    onRecords: (records) => {
-      for (const record of records) {
-        listRecord(list, world, record);
-        if (record.event.type === 'command/given' && isAction(record.event.command)) {
-          const line = list.lines.at(-1);
-          told.push(line?.n === record.n ? lineText(line) : askedWords(record.event.command));
-        }
-        foldRecord(world, record);
-      }
-    },
+const withUniqueIds = (script: readonly StepSource[]): StepSource[] =>
+  script.map((step, i) => {
+    const earlier = script.slice(0, i).filter(({ id }) => id === step.id).length;
+    return earlier === 0 ? step : { ...step, id: `${step.id}-${earlier + 1}` };
   });
-  return told;
+
+function warningAbout(aspect: Aspect): string[] {
+  switch (aspect) {
+    case 'keys':
+      return [t('The lesson ends with other keys or values than your run.')];
+    case 'loadedKeys':
+      return [
+        t('A load’s writes depend on timing, so the lesson ends with other values than your run.'),
+      ];
+    case 'regions':
+    case 'replicas':
+    case 'leaders':
+      return [
+        t(
+          'At the end of the lesson, the Regions or their leaders are not where they are in your run.',
+        ),
+      ];
+    case 'violations':
+      return [t('The safety checks come to another result in the lesson than in your run.')];
+    case 'nodes':
+    case 'answers':
+    case 'locks':
+      return [t('A request ends differently in the lesson than in your run.')];
+    case 'headline':
+      return [];
+  }
 }

@@ -1,7 +1,7 @@
 // Checks a scene before it is played: its cluster, its console lines, its expressions, its bound names, and what it
 // highlights.
 
-import { withPds } from '../sim/cluster-config.ts';
+import { CLIENTS_MAX, withPds } from '../sim/cluster-config.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
 import { nodesOfCluster } from '../sim/simulation.ts';
 import { clusterProblem } from '../lab/recording/recording-format.ts';
@@ -33,7 +33,13 @@ const at = (path: FieldPath, message: string | null): Problem =>
 
 /** Returns the scene's first problem, or null if it can be played. */
 export function meaningProblem(scene: Scene): Problem {
-  return clusterWrong(scene) ?? pictureWrong(scene) ?? steerWrong(scene) ?? scriptWrong(scene);
+  return (
+    clusterWrong(scene) ??
+    pictureWrong(scene) ??
+    steerWrong(scene) ??
+    setupWrong(scene) ??
+    scriptWrong(scene)
+  );
 }
 
 const ACCOUNTS_SHOWN = 4;
@@ -74,6 +80,26 @@ function steerWrong(scene: Scene): Problem {
     }
   }
   return null;
+}
+
+const isTry = (line: string): boolean => /^\s*(?:c\d+\s*:\s*)?try\b/i.test(line);
+
+function setupWrong(scene: Scene): Problem {
+  const { setup = [], script, challenge } = scene;
+  // A referee counts the script's lines to learn where the attempt begins, so each line has to be one command.
+  const hasUnseen =
+    setup.length > 0 || script.some((step) => step.setup?.length || step.do.some(isTry));
+  if (challenge !== null && hasUnseen)
+    return at(
+      ['challenge'],
+      t(
+        'A scene with a challenge can have neither `setup` nor `try` lines. Write their commands under `do`.',
+      ),
+    );
+  const check = new Check(nodesIn(scene));
+  return (
+    setup.map((line, i) => at(['setup', i], check.line(line, true, true))).find(Boolean) ?? null
+  );
 }
 
 function scriptWrong(scene: Scene): Problem {
@@ -124,7 +150,8 @@ function stepWrong(step: Step, path: FieldPath, check: Check): Problem {
   const before =
     (step.ask === null ? null : askWrong(step.ask, [...path, 'ask'], check)) ??
     actionWrong(step, [...path, 'action'], check) ??
-    look(step.do, 'do', (line) => check.line(line)) ??
+    look(step.setup ?? [], 'setup', (line) => check.line(line, true, true)) ??
+    look(step.do, 'do', (line) => check.line(line, false, true)) ??
     (step.until === null ? null : at([...path, 'until'], check.until(step.until)));
   if (before !== null) return before;
   for (const [name, expression] of Object.entries(step.bind)) {
@@ -276,7 +303,10 @@ function challengeWrong({ challenge }: Scene, check: Check): Problem {
   return null;
 }
 
-const nodesIn = ({ cluster, script }: Scene): string[] => [
-  ...nodesOfCluster({ ...cluster, settings: withPds(cluster.config, cluster.pds) }),
-  ...script.flatMap((step) => step.do.flatMap(joining)),
-];
+function nodesIn({ cluster, setup = [], script }: Scene): string[] {
+  const lines = [...setup, ...script.flatMap((step) => [...(step.setup ?? []), ...step.do])];
+  // A `try` line starts the clients that it needs.
+  const clients = lines.some(isTry) ? CLIENTS_MAX : cluster.clients;
+  const settings = withPds(cluster.config, cluster.pds);
+  return [...nodesOfCluster({ ...cluster, clients, settings }), ...lines.flatMap(joining)];
+}

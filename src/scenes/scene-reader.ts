@@ -124,6 +124,7 @@ const picture = anyCase(
   v.picklist(PICTURES, () => t('must be {pictures}, or left out', { pictures: series(PICTURES) })),
 );
 const show = v.exactOptional(lines.wrapped);
+const setup = v.exactOptional(lines.wrapped);
 
 const HANDLES_MAX = 8;
 const VALUES_MAX = 40;
@@ -177,6 +178,7 @@ const action = v.pipe(
 
 const plain = {
   id: slug,
+  setup,
   ...ACTING_FIELDS,
   highlight: lines,
   title: v.optional(v.nullable(words(80)), null),
@@ -402,6 +404,7 @@ const SceneSchema = v.strictObject({
     ),
     [],
   ),
+  setup,
   picture: v.optional(v.nullable(picture), null),
   show,
   script: v.pipe(

@@ -1,4 +1,4 @@
-// Plays a scene step by step. Each step runs its `do`, `until`, `bind` and `expect` fields, and returns its highlights
+// Plays a scene step by step. Each step runs its `setup`, `do`, `until`, `bind` and `expect` fields, and returns its highlights
 // and texts. The player depends only on the small `SceneLab` interface, so the command line, the tests and the page all
 // get the same journal. A failure is returned, not thrown, and names the step and what went wrong.
 
@@ -85,7 +85,7 @@ export class SceneRun {
 
   /**
    * Waits until the cluster is ready for the first step, and applies the scene's `steer` settings, such as fixed
-   * election timeouts. Returns the failure, or null on success.
+   * election timeouts, and its `setup`. Returns the failure, or null on success.
    */
   async begin(): Promise<StepFailed | null> {
     if (this.scene.start === null) {
@@ -97,6 +97,15 @@ export class SceneRun {
         const answer = await this.#lab.run(line);
         if (!answer.ok) return this.#failed(null, lineProblem(`steer[${i}]`, line, answer));
       }
+    }
+    return this.#setUp(null, this.scene.setup);
+  }
+
+  /** `id` is the step's, or null for the scene's own setup. */
+  async #setUp(id: string | null, lines: readonly string[] = []): Promise<StepFailed | null> {
+    for (const [i, line] of lines.entries()) {
+      const answer = await this.#lab.runSetup(line, id === null);
+      if (!answer.ok) return this.#failed(id, lineProblem(`setup[${i}]`, line, answer));
     }
     return null;
   }
@@ -129,7 +138,7 @@ export class SceneRun {
   }
 
   async #play(step: Step, ask: Ask | null): Promise<StepAnswer> {
-    const given = await this.#give(step);
+    const given = (await this.#setUp(step.id, step.setup)) ?? (await this.#give(step));
     if (!Array.isArray(given)) return given;
     const problem =
       (await waitFor(this.#lab, step.until, step.within)) ??

@@ -17,9 +17,10 @@ import { newWorld } from '../projections/state/world.ts';
 
 type Bound = Map<string, Shape>;
 
-export function typosOf({ script, challenge }: Scene): FieldProblem[] {
+export function typosOf({ setup = [], script, challenge }: Scene): FieldProblem[] {
   const typos = new Typos();
   const bound: Bound = new Map();
+  typos.lines(setup, ['setup'], bound);
   typos.steps(script, ['script'], bound);
   if (challenge === null) return typos.found;
   const { goals, never, because, solution, wrong } = challenge;
@@ -43,10 +44,11 @@ export class Typos {
   };
 
   steps(steps: readonly Step[], path: FieldPath, bound: Bound): void {
-    for (const [i, { ask, until, bind, expect, do: lines, try: tried }] of steps.entries()) {
+    for (const [i, { ask, setup, until, bind, expect, do: lines, try: tried }] of steps.entries()) {
       const at = (...more: FieldPath) => [...path, i, ...more];
       for (const [j, { world }] of (ask?.options ?? []).entries())
         this.steps(world?.script ?? [], at('ask', 'options', j, 'world', 'script'), new Map(bound));
+      this.lines(setup ?? [], at('setup'), bound);
       this.lines(lines, at('do'), bound);
       this.condition(until ?? '', at('until'), bound);
       for (const [name, text] of Object.entries(bind))

@@ -43,6 +43,8 @@ function rawReads(world: World): string[] {
     .flatMap(({ client, request }) => {
       if (!isRaw(request) || !('key' in request)) return [];
       const { key } = request;
+      // A sample key was raw until `try` converted it.
+      if (world.samples.converted.includes(key)) return [];
       if (!versions.some((each) => each.key === key)) return [];
       return [
         t(

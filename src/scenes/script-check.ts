@@ -20,9 +20,9 @@ const REGIONS = Array.from({ length: 3000 }, (_, i) => i + 1);
 /** What an expression in a line may evaluate to. The real value is known only when the scene runs. */
 const STAND_INS = ['s1', 's1#1', 'c1', '1'];
 
-/** The store that a line brings into the cluster. */
+/** The store or client that a line brings into the cluster. */
 export const joining = (line: string): string[] => {
-  const name = /^\s*join\s+(s[1-9]\d{0,3})\b/i.exec(line)?.[1];
+  const name = /^\s*join\s+([sc][1-9]\d{0,3})\b/i.exec(line)?.[1];
   return name === undefined ? [] : [name.toLowerCase()];
 };
 
@@ -69,8 +69,8 @@ export class Check {
     return passes <= LONGEST_WAIT ? null : t('A step can wait at most 60m.');
   }
 
-  /** `mayWait`: in a solution time moves by lines, in a step only by `until`. */
-  line(text: string, mayWait = false): string | null {
+  /** `mayWait`: in a solution time moves by lines, in a step only by `until`. `mayTry` admits `try` lines. */
+  line(text: string, mayWait = false, mayTry = false): string | null {
     let inside: string | null = null;
     const readAs = (standIn: string): LineRead => {
       const value: Names['value'] = (expression) => {
@@ -89,7 +89,7 @@ export class Check {
     if (inside !== null) return inside;
     if (!read.ok) return atCharacter(read.reason, read.from);
     const { action } = read;
-    if (action.type === 'command') return null;
+    if (action.type === 'command' || (mayTry && action.type === 'try')) return null;
     if (!WAITS.includes(action.type)) return t('This line does not change the cluster. Remove it.');
     if (!mayWait)
       return t(

@@ -11,6 +11,7 @@ import type { Micros } from '../tikv/ids.ts';
 /** What a scene needs of a lab. */
 export interface SceneLab {
   run(line: string): MaybeLater<RunAnswer>;
+  runSetup(line: string, isOpening: boolean): MaybeLater<RunAnswer>;
   until(expression: string, options: { readonly within: string }): MaybeLater<UntilAnswer>;
   /** Lets so much time pass. */
   pass(micros: Micros): MaybeLater<void>;

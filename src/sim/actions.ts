@@ -13,22 +13,23 @@ export interface RunAction {
   readonly to: number;
   /** The commands with which Loom prepared the action. They may take time, and so begin before `at`. */
   readonly setup: readonly TimedCommand[];
-  /** The commands that the visitor asked for. There is at least one. */
+  /** The commands that the visitor asked for. */
   readonly own: readonly TimedCommand[];
   /** The time of the first command in `own`. */
   readonly at: Micros;
 }
 
 /** The opening, reloads, upgrades and the calls of outside programs belong to no action. */
-export function actionsOf(commands: readonly TimedCommand[]): RunAction[] {
-  const actions: RunAction[] = [];
-  for (let from = 0; from < commands.length;) {
+export const actionsOf = (commands: readonly TimedCommand[]): RunAction[] =>
+  partsOf(commands).filter(({ own }) => own.length > 0);
+
+/** The actions, and between them the groups of commands that Loom gave by itself, whose `own` is empty. */
+export function partsOf(commands: readonly TimedCommand[]): RunAction[] {
+  return commands.flatMap((first, from) => {
+    if (from > 0 && first.mark?.continues) return [];
     const { to } = actionAround(commands, from);
     const group = commands.slice(from, to);
     const own = group.filter((each) => !isUnseen(each) && isVisitorsCommand(each.command));
-    if (own[0] !== undefined)
-      actions.push({ from, to, setup: group.filter(isUnseen), own, at: own[0].at });
-    from = to;
-  }
-  return actions;
+    return { from, to, setup: group.filter(isUnseen), own, at: (own[0] ?? first).at };
+  });
 }

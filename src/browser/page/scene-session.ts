@@ -49,6 +49,7 @@ export function newSceneSession(
   };
   const lab: SceneLab = {
     run: call.run,
+    runSetup: call.runSetup,
     until: (expression, { within }) => reach(expression, within),
     // A condition that never holds, for so long.
     pass: async (micros) => void (await reach('false', micros / 1000)),

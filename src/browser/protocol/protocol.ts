@@ -152,6 +152,8 @@ export interface ConductorCalls
   /** No history of this cluster may differ before the present moment, at which a challenge begins. */
   fence(): void;
   run(line: string, allowance?: Allowance): ReturnType<PageLab['run']>;
+  /** Runs one line of a scene's `setup`. */
+  runSetup(line: string, isOpening: boolean): ReturnType<PageLab['run']>;
   limitAdvice(permit: Permit | null): void;
   'playground.rejoin': PlaygroundCalls['rejoin'];
   'playground.pause': PlaygroundCalls['pause'];
@@ -180,6 +182,7 @@ export function answersOfEnded(reason: string) {
     until: unmet,
     reach: unmet,
     run: { ...refused, from: null, to: null, at: 0 },
+    runSetup: { ...refused, from: null, to: null, at: 0 },
     give: refused,
     'program.start': refused,
     'program.move': refused,

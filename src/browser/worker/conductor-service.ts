@@ -258,6 +258,11 @@ class ConductorService {
           (running) => running.lab.waits.finish(() => this.#beginLine(running, line, allowance)),
           noCluster().run,
         ),
+      runSetup: (line, isOpening) =>
+        this.#onLab(async ({ lab }) => {
+          const { runSetupLine } = await import('./later-code.ts');
+          return runSetupLine(lab, line, isOpening);
+        }, noCluster().run),
       until: (expression, options) =>
         this.#onLab(({ lab }) => lab.until(expression, options), noCluster().until),
       reach: (expression, options) => this.#reach(expression, options),

@@ -76,10 +76,7 @@ export function saveAsLesson(live: Live): Promise<void> {
   return withProgress(heads, async (signal) => {
     const read = await runShown(live);
     if (!read.ok) return read;
-    const { cluster } = live.session.state();
-    const name = cluster ? clusterName(cluster.name) : t('my cluster');
-    const title = t('What I did in {name}', { name }).slice(0, 80);
-    const made = await sceneOfRun(read.recording, { id: ID_STEM, title }, signal);
+    const made = await sceneOfRun(read.recording, { id: ID_STEM }, signal);
     if (!made?.ok) return made;
     // The id is chosen only now, because another tab may have taken one during the replay.
     const scene = keepScene({ ...made.scene, id: freeSceneId(ID_STEM) });

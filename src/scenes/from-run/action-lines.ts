@@ -1,0 +1,62 @@
+// Finds the console lines that repeat a recorded action, for a demo or a lesson.
+
+import { equalPlain } from '../../base/plain.ts';
+import { printCommand } from '../../lab/commands/print-command.ts';
+import { readLine } from '../../lab/console/console.ts';
+import type { Names } from '../../lab/syntax/line-args.ts';
+import { STAGED, type Wish } from '../../projections/explanations/actions/offer.ts';
+import { offerOf } from '../../projections/explanations/actions/offers.ts';
+import { asAsked } from '../../projections/explanations/actions/request-offer.ts';
+import type { World } from '../../projections/state/world.ts';
+import type { Command } from '../../sim/command.ts';
+import { isSetup } from '../../sim/mark.ts';
+import { askedIn, type TimedCommand } from '../../sim/recording.ts';
+import { storeNode, type NodeId } from '../../tikv/ids.ts';
+import type { StoreLabel } from '../../tikv/pd/message.ts';
+
+/** The line that gives exactly this command, or null if nobody can type it. */
+export function typedLine(command: Command, names: Names): string | null {
+  const line = printCommand(command);
+  const read = readLine(line, names);
+  return read.ok && read.action.type === 'command' && equalPlain(read.action.command, command)
+    ? line
+    : null;
+}
+
+/** The wishes that would give this action's commands now. A wish's `try` line does its own setup, unseen. */
+export function wishesBehind(world: World, action: readonly TimedCommand[]): Wish[] {
+  const fits = (wish: Wish): boolean => {
+    const offer = offerOf(world, wish);
+    if (!offer.ok) return false;
+    const from = Math.max(0, action.length - offer.commands.length);
+    const own = action.slice(from).map(({ command }) => command);
+    return action.slice(0, from).every(isSetup) && equalPlain(own, offer.commands);
+  };
+  return [...askedIn(action).flatMap(({ command }) => wishesFor(command)), ...BUTTONS].filter(fits);
+}
+
+const BUTTONS: readonly Wish[] = [
+  ...STAGED.map((type) => ({ type })),
+  { type: 'write' },
+  { type: 'write', restartsStores: true },
+  { type: 'split' },
+  { type: 'move' },
+  { type: 'conflict' },
+  { type: 'load' },
+  { type: 'prepare' },
+];
+
+/** The wishes that name this command's arguments. */
+function wishesFor(command: Command): Wish[] {
+  if (command.type === 'pd' && command.request.type === 'split-region')
+    return command.request.keys.map((key) => ({ type: 'split', key }));
+  const moved = (node: NodeId, [first]: readonly StoreLabel[]): Wish[] =>
+    first === undefined ? [] : [{ type: 'zone', node, zone: first.value }];
+  if (command.type === 'label') return moved(command.node, command.labels);
+  if (command.type === 'pd' && command.request.type === 'label-store')
+    return moved(storeNode(command.request.store), command.request.labels);
+  if (command.type !== 'request') return [];
+  const { client, request } = command;
+  if (request.type === 'move') return [{ type: 'move', client, payment: request }];
+  return [{ type: 'request', client, request: asAsked(request) }];
+}

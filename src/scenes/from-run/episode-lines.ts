@@ -1,0 +1,135 @@
+// Writes an episode's commands as the `setup` and `do` lines of a lesson, with the ids that things have in the lesson's run.
+// Untranslated file: it writes console lines.
+
+import { printCommand } from '../../lab/commands/print-command.ts';
+import { printWish } from '../../lab/commands/print-wish.ts';
+import { STAGED } from '../../projections/explanations/actions/offer.ts';
+import { flightSentBy } from '../../projections/state/flights.ts';
+import { placeOf, timestampAt } from '../../projections/state/mvcc.ts';
+import type { World } from '../../projections/state/world.ts';
+import { leaderOf } from '../../projections/topics/cluster/questions.ts';
+import { mapRegions, regionAt } from '../../projections/topics/cluster/region-map.ts';
+import { isVisitorsCommand, type Command } from '../../sim/command.ts';
+import { isUnseen } from '../../sim/mark.ts';
+import type { TimedCommand } from '../../sim/recording.ts';
+import { SECOND, type Micros, type RegionId } from '../../tikv/ids.ts';
+import { wishesBehind } from './action-lines.ts';
+import type { Episode } from './episodes.ts';
+import { roundDuration } from './waits.ts';
+
+/** No pause between two of Loom's own commands needs to be longer. */
+const LONGEST_PAUSE: Micros = 5 * SECOND;
+
+/** The lines for commands that Loom gave, with a wait wherever time passed before the next one or before `end`. */
+export function setupLines(commands: readonly TimedCommand[], end: Micros): string[] {
+  const typed = commands.filter(({ command }) => isVisitorsCommand(command));
+  // Only `try prepare` marks the sample keys as converted.
+  const converts = typed.some(({ mark }) => mark?.role === 'convert');
+  const rest = typed.filter(({ mark }) => mark?.role !== 'convert');
+  const lines = rest.flatMap(({ at, command }, i) => {
+    const next = rest[i + 1];
+    const pause = (next?.at ?? end) - at;
+    const line = printCommand(command);
+    if (command.type !== 'request')
+      return pause > 0
+        ? [line, `wait ${roundDuration(Math.min(pause, LONGEST_PAUSE), Math.ceil)}`]
+        : [line];
+    // A client works through its requests in order.
+    const isQueued = next?.command.type === 'request' && next.command.client === command.client;
+    return pause > 0 && !isQueued
+      ? [line, `wait until client('${command.client}').last.ended`]
+      : [line];
+  });
+  return converts ? [...lines, 'try prepare'] : lines;
+}
+
+/** If the action picks a message in flight, this waits until the lesson has one like it. */
+export function messageWaits({ commands, before }: Episode): string[] {
+  return commands.slice(0, 1).flatMap(({ command }) => {
+    const flight = flightOf(command, before);
+    if (flight === undefined) return [];
+    const { kind, from, to } = flight;
+    return `wait until messages().some(m => m.kind == '${kind}' && m.from == '${from}' && m.to == '${to}')`;
+  });
+}
+
+const flightOf = (command: Command, world: World): ReturnType<typeof flightSentBy> =>
+  command.type !== 'outside' && 'message' in command && command.message !== null
+    ? flightSentBy(world, command.message)
+    : undefined;
+
+/** `world` is the lesson's, just before the action. */
+export function actionLines(
+  episode: Episode,
+  world: World,
+): { readonly setup: string[]; readonly do: string[] } {
+  const { before, wish: wished } = episode;
+  const commands = episode.commands.map((timed) => ({
+    ...timed,
+    command: withIdsOf(world, timed.command, before),
+  }));
+  const [fitting] = wishesBehind(world, commands);
+  // A staged action times its commands itself, which single lines cannot do.
+  const wish = STAGED.some((type) => type === wished?.type) ? wished : wished && fitting;
+  // A transfer or a split brings its own setup even if it needed none, because the author may delete the step that did it.
+  const needsTry = wish?.type !== 'request' || commands.some(({ mark }) => mark !== undefined);
+  if (wish !== undefined && needsTry) return { setup: [], do: [printWish(wish)] };
+  const found = commands.findIndex((each) => !isUnseen(each));
+  const first = found < 0 ? commands.length : found;
+  return {
+    setup: setupLines(commands.slice(0, first), commands[first]?.at ?? Infinity),
+    do: commands.slice(first).flatMap(({ command }) => linesOf(command, world)),
+  };
+}
+
+/** Nobody can type a reload or a crash, but they do the same to a node as `kill` does. */
+function linesOf(command: Command, world: World): string[] {
+  if (command.type === 'crash') return [printCommand({ type: 'kill', node: command.node })];
+  if (command.type !== 'power-cut') return [printCommand(command)];
+  const running = Object.values(world.nodes)
+    .filter(({ status }) => status === 'up' || status === 'paused')
+    // The narrator tells of the last command, which should be about a store.
+    .toSorted((a, b) => Number(a.kind === 'store') - Number(b.kind === 'store'));
+  return [
+    ...running.map(({ id }) => printCommand({ type: 'kill', node: id })),
+    ...(world.holds.length > 0 ? [printCommand({ type: 'release', message: null })] : []),
+    ...running.map(({ id }) => printCommand({ type: 'restart', node: id })),
+  ];
+}
+
+/** Regions, messages and timestamps are numbered as they come, so their numbers differ between the run and the lesson. */
+function withIdsOf(world: World, command: Command, run: World): Command {
+  const regionFor = (id: RegionId): RegionId => {
+    const start = run.regions[id]?.region.startKey;
+    return start === undefined ? id : (regionAt(mapRegions(world), start) ?? id);
+  };
+  const timestampFor = (timestamp: number): number =>
+    timestampAt(world.transactions, Math.floor(placeOf(run.transactions, timestamp) ?? -1)) ??
+    timestamp;
+  const changes = {
+    region: regionFor,
+    target: regionFor,
+    at: timestampFor,
+    safePoint: timestampFor,
+  };
+  const renumbered = <Fields extends object>(fields: Fields): Fields => {
+    const changed = Object.entries(changes).flatMap(([name, change]) => {
+      const value: unknown = Reflect.get(fields, name);
+      return typeof value === 'number' ? [[name, change(value)]] : [];
+    });
+    return { ...fields, ...Object.fromEntries(changed) };
+  };
+  const flight = flightOf(command, run);
+  const like = world.flights.find(
+    ({ kind, from, to }) => kind === flight?.kind && from === flight.from && to === flight.to,
+  );
+  const isToLeader =
+    command.type === 'admin' && leaderOf(run, command.region)?.store === command.node;
+  const leader = isToLeader ? leaderOf(world, regionFor(command.region)) : null;
+  return {
+    ...renumbered(command),
+    ...('request' in command && { request: renumbered(command.request) }),
+    ...(like && { message: like.sent }),
+    ...(leader && { node: leader.store }),
+  } as Command;
+}

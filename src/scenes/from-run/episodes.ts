@@ -1,0 +1,137 @@
+// Replays a run, and divides it into episodes: the opening, and then each action with what came of it before the next one.
+
+import { must } from '../../base/assert.ts';
+import type { Wish } from '../../projections/explanations/actions/offer.ts';
+import { keepWorld } from '../../projections/state/copy-on-write.ts';
+import type { World } from '../../projections/state/world.ts';
+import { partsOf, type RunAction } from '../../sim/actions.ts';
+import { startOf } from '../../sim/key.ts';
+import { arriveAt, keyAt, type Place } from '../../sim/rebase.ts';
+import { planOf, type Recording, type TimedCommand } from '../../sim/recording.ts';
+import { SECOND, type Micros } from '../../tikv/ids.ts';
+import { wishesBehind } from './action-lines.ts';
+import { Rehearsal } from './rehearsal.ts';
+import { distance, situationOf, type Situation } from './situation.ts';
+
+export interface Episode {
+  /** The commands that Loom gave by itself since the previous action. The opening has no others. */
+  readonly unseen: readonly TimedCommand[];
+  /** The action's commands, with their setup. */
+  readonly commands: readonly TimedCommand[];
+  /** The wish behind those commands, if there was one. */
+  readonly wish: Wish | undefined;
+  /** The run's world at the action, which says what the ids in its commands stand for. */
+  readonly before: World;
+  readonly outcome: Situation;
+  /** The time from the last command to the next episode. */
+  readonly lasted: Micros;
+  /** After this much of that time, the situation no longer changed. */
+  readonly settledAfter: Micros;
+}
+
+/** If the run ends in the middle of an action, the action gets this long to finish. */
+const FINISHES_WITHIN: Micros = 10 * SECOND;
+
+export const isReload = ({ command }: TimedCommand): boolean => command.type === 'power-cut';
+
+type Span = Pick<RunAction, 'from' | 'to'> & { readonly actsAt: number };
+
+/** A reload or a crash after the first action changes the story, so it gets an episode too. */
+function spansOf(commands: readonly TimedCommand[]): Span[] {
+  const spans: Span[] = [];
+  for (const { from, to, own } of partsOf(commands)) {
+    const timed = must(commands[from], 'a command');
+    const last = spans.at(-1);
+    const isAccident = timed.command.type === 'crash' || (last !== undefined && isReload(timed));
+    if (own.length > 0 || isAccident) spans.push({ from: last?.to ?? from, actsAt: from, to });
+    // Traffic starts again by itself after a reload.
+    else if (last?.to === from && timed.command.type === 'load')
+      spans.splice(-1, 1, { ...last, to });
+  }
+  const opened = spans[0]?.from ?? commands.length;
+  return [{ from: 0, actsAt: opened, to: opened }, ...spans];
+}
+
+export async function episodesOf(recording: Recording): Promise<Episode[]> {
+  const run = await Rehearsal.start(planOf(recording));
+  const { conductor, world } = run.lab;
+  const all = recording.commands;
+  const episodes: Episode[] = [];
+  for (const { from, actsAt, to } of spansOf(all)) {
+    const unseen = await giveAll(run, all.slice(from, actsAt));
+    const action = all.slice(actsAt, to);
+    if (action[0] !== undefined) await goTo(run, action[0]);
+    const before = keepWorld(world);
+    const [wish] = action.length > 0 ? wishesBehind(world, action) : [];
+    const commands = await giveAll(run, action);
+    const began = conductor.now;
+    const settledAt = await watchUntil(run, all[to] ?? recording.end ?? conductor.stand);
+    const ending = {
+      outcome: situationOf(run),
+      lasted: conductor.now - began,
+      settledAfter: settledAt - began,
+    };
+    const finished = to === all.length ? await finish(run, began) : null;
+    const episode = { unseen, commands, wish, before, ...(finished ?? ending) };
+    const refused = commands.length + unseen.length === 0 ? episodes.pop() : undefined;
+    episodes.push(refused === undefined ? episode : prolonged(refused, episode));
+  }
+  return episodes;
+}
+
+/** An action that was refused did nothing, so its time belongs to the episode before it. */
+const prolonged = (earlier: Episode, later: Episode): Episode => ({
+  ...earlier,
+  outcome: later.outcome,
+  lasted: earlier.lasted + later.lasted,
+  settledAfter: earlier.lasted + later.settledAfter,
+});
+
+async function goTo({ lab: { conductor } }: Rehearsal, place: Place): Promise<void> {
+  await conductor.advanceBefore(keyAt(place));
+  arriveAt(conductor, place);
+}
+
+/** Returns the commands that were carried out. A recording also keeps those that PD refused. */
+async function giveAll(run: Rehearsal, commands: readonly TimedCommand[]): Promise<TimedCommand[]> {
+  const { conductor, world } = run.lab;
+  const done: TimedCommand[] = [];
+  for (const timed of commands) {
+    await goTo(run, timed);
+    const { refused } = world.pd;
+    const { ok } = await conductor.give(timed.command, { mark: timed.mark });
+    if (ok && (world.pd.refused ?? refused) === refused) done.push(timed);
+  }
+  return done;
+}
+
+/** Runs up to the place, and returns roughly when the situation last changed. */
+async function watchUntil(run: Rehearsal, place: Place): Promise<Micros> {
+  const { conductor } = run.lab;
+  const began = conductor.now;
+  let changed = { at: began, situation: situationOf(run) };
+  const look = (): void => {
+    const situation = situationOf(run);
+    if (distance(situation, changed.situation) > 0) changed = { at: conductor.now, situation };
+  };
+  for (let time = SECOND; began + time < place.at; time = Math.ceil(time * 1.3)) {
+    await conductor.advanceBefore(startOf(began + time));
+    look();
+  }
+  await goTo(run, place);
+  look();
+  return changed.at;
+}
+
+/** Lets the last action finish. Returns null if it has finished already, or does not do so soon. */
+async function finish(
+  run: Rehearsal,
+  began: Micros,
+): Promise<Pick<Episode, 'outcome' | 'lasted' | 'settledAfter'> | null> {
+  const { conductor } = run.lab;
+  const rests = (): boolean => run.told().pace === 'rest';
+  if (rests() || !(await conductor.advance(conductor.now + FINISHES_WITHIN, rests, 'window')))
+    return null;
+  const lasted = conductor.now - began;
+  return { outcome: situationOf(run), lasted, settledAfter: lasted };
+}

@@ -1,0 +1,202 @@
+// Repeats a run's episodes in a new cluster, as the steps of a lesson. Each action is tried on copies of that cluster, with
+// more and more steering, until it leads to the same situation as in the run.
+
+import { refuse, type Read } from '../../lab/recording/recording-format.ts';
+import { t } from '../../language/translate.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import type { StepSource } from '../scene-format.ts';
+import { STEPS_MAX } from '../scene-reader.ts';
+import { waitFor } from '../step-parts.ts';
+import { actionLines, messageWaits, setupLines } from './episode-lines.ts';
+import type { Episode } from './episodes.ts';
+import type { Rehearsal } from './rehearsal.ts';
+import { CLOSE_ENOUGH, distance, isUnderLoad, situationOf, type Situation } from './situation.ts';
+import { handoverLines, steerings } from './steering.ts';
+import { actionStep, outcomeStep, restingStep } from './step-texts.ts';
+import { findStops } from './stops.ts';
+
+/** The lesson so far, and its cluster after the last step. */
+export interface Draft {
+  readonly rehearsal: Rehearsal;
+  /** The scene's own `setup`. */
+  readonly setup: readonly string[];
+  readonly script: readonly StepSource[];
+  /** Unseen lines that have run since the last step, and belong to the next one. */
+  readonly pending: readonly string[];
+  /** How much longer the visitor watched the last action than the lesson does. */
+  readonly skipped: Micros;
+  /** How far the cluster is from the run's situation at that point. */
+  readonly distance: number;
+}
+
+/** How often an action is tried. Only a few tries go to a mere headline, to a load, or to a lesson that has already strayed. */
+const TRIES = { most: 24, few: 3 } as const;
+const TURNS_MAX = 3;
+const ROUNDS = 6;
+/** The search tries nothing twice once it has simulated this many records, which takes a few seconds. */
+const RECORDS_MAX = 600_000;
+
+export class Reenactment {
+  readonly #episodes: readonly Episode[];
+  #records = 0;
+  #round = 0;
+
+  constructor(episodes: readonly Episode[]) {
+    this.#episodes = episodes;
+  }
+
+  /** Returns the draft that ends closest to the run. The cause of a difference may lie earlier, so each round goes further back. */
+  async search(rehearsal: Rehearsal): Promise<Read<Draft>> {
+    const empty = { rehearsal, setup: [], script: [], pending: [], skipped: 0, distance: 0 };
+    let best = await this.#playOn([empty]);
+    while (distanceOf(best.end) > CLOSE_ENOUGH && ++this.#round < ROUNDS && this.#hasTime) {
+      const strayed = best.drafts.findLastIndex((draft) => draft.distance <= CLOSE_ENOUGH);
+      const again = await this.#playOn(
+        best.drafts.slice(0, Math.max(1, strayed + 1 - this.#round)),
+      );
+      if (distanceOf(again.end) < distanceOf(best.end)) best = again;
+    }
+    const { end } = best;
+    if (!end.ok || end.pending.length === 0) return end;
+    const closing = { ...restingStep('end', end.rehearsal), setup: end.pending };
+    return { ...end, script: [...end.script, closing], pending: [] };
+  }
+
+  get #hasTime(): boolean {
+    return this.#records < RECORDS_MAX;
+  }
+
+  /** `drafts` has the draft before each episode so far, and gets the remaining ones. */
+  async #playOn(drafts: Draft[]): Promise<{ drafts: Draft[]; end: Read<Draft> }> {
+    let end: Read<Draft> = { ...(drafts.at(-1) as Draft), ok: true };
+    for (const episode of this.#episodes.slice(drafts.length - 1)) {
+      end = await this.#bestTry(end, episode);
+      if (!end.ok) break;
+      end = { ...(await handOver(end, episode.outcome)), ok: true };
+      drafts.push(end);
+    }
+    return { drafts, end };
+  }
+
+  async #bestTry(draft: Draft, episode: Episode): Promise<Read<Draft>> {
+    const { world } = draft.rehearsal.lab;
+    const copy = await draft.rehearsal.freeze();
+    const tried = new Set<string>();
+    let best: Read<Draft> = refuse('');
+    for (const steering of steerings(world, episode.outcome, draft.skipped, this.#round)) {
+      if (tried.has(steering.join())) continue;
+      tried.add(steering.join());
+      const next: Read<Draft> | null = await this.#try(draft, episode, {
+        copy,
+        steering,
+        toBeat: distanceOf(best),
+      });
+      if (next !== null && (tried.size === 1 || distanceOf(next) < distanceOf(best))) best = next;
+      const away = distanceOf(best);
+      const needsFew = away <= Math.max(CLOSE_ENOUGH, draft.distance) || isUnderLoad(world);
+      const isSpent = tried.size >= (needsFew ? TRIES.few : TRIES.most);
+      if (away === 0 || isSpent || (best.ok && !this.#hasTime)) break;
+    }
+    return best;
+  }
+
+  /** One copy runs ahead to find the stops, and a second one plays them. Returns null if that cannot beat the best try. */
+  async #try(
+    draft: Draft,
+    episode: Episode,
+    { copy, steering, toBeat }: Attempt,
+  ): Promise<Read<Draft> | null> {
+    const isOpening = draft.script.length === 0;
+    const scout = await copy();
+    const lines = await act(scout, episode, steering, isOpening);
+    if (!lines.ok) return lines;
+    const later = this.#episodes.length - this.#episodes.indexOf(episode);
+    const turns = isOpening ? 0 : Math.min(TURNS_MAX, STEPS_MAX - draft.script.length - later - 1);
+    const found = await findStops(scout, episode, turns);
+    this.#records += scout.lab.world.records - draft.rehearsal.lab.world.records;
+    if (found.distance >= toBeat) return null;
+    const rehearsal = await copy();
+    const { lab } = rehearsal;
+    await act(rehearsal, episode, steering, isOpening);
+    const began = lab.conductor.now;
+    const steps: StepSource[] = [];
+    for (const { until, within } of found.stops) {
+      const problem = await waitFor(lab, until, within);
+      if (problem !== null) return unrepeatable(problem.text, problem.reason);
+      const wait = until === null ? {} : { until, within };
+      if (isOpening) steps.push({ ...restingStep('start', rehearsal), ...wait });
+      else if (steps.length > 0) steps.push({ ...outcomeStep(rehearsal), ...wait });
+      else {
+        const setup = [...draft.pending, ...lines.setup];
+        steps.push({
+          ...actionStep(rehearsal, episode, lines.do),
+          ...(setup.length > 0 && { setup }),
+          ...wait,
+        });
+      }
+    }
+    return {
+      ok: true,
+      rehearsal,
+      setup: isOpening ? lines.setup : draft.setup,
+      script: [...draft.script, ...steps],
+      pending: [],
+      skipped: episode.lasted - (lab.conductor.now - began),
+      distance: distance(situationOf(rehearsal), episode.outcome),
+    };
+  }
+}
+
+interface Attempt {
+  readonly copy: () => Promise<Rehearsal>;
+  readonly steering: readonly string[];
+  readonly toBeat: number;
+}
+
+const distanceOf = (draft: Read<Draft>): number => (draft.ok ? draft.distance : Infinity);
+
+const unrepeatable = (line: string, reason: string): ReturnType<typeof refuse> =>
+  refuse(
+    t('A lesson cannot repeat `{line}`: {reason} Undo that action, or share a link instead.', {
+      line,
+      reason,
+    }),
+  );
+
+/** Runs an episode's lines, and returns them. */
+async function act(
+  { lab }: Rehearsal,
+  episode: Episode,
+  steering: readonly string[],
+  isOpening: boolean,
+): Promise<Read<ReturnType<typeof actionLines>>> {
+  const runAll = async (
+    lines: readonly string[],
+    isSetup: boolean,
+  ): Promise<ReturnType<typeof refuse> | null> => {
+    for (const line of lines) {
+      const answer = await (isSetup ? lab.runSetup(line, isOpening) : lab.run(line));
+      if (!answer.ok) return unrepeatable(line, answer.reason);
+    }
+    return null;
+  };
+  const { unseen, commands, lasted } = episode;
+  const end = commands[0]?.at ?? (unseen.at(-1)?.at ?? 0) + lasted;
+  const first = [...steering, ...setupLines(unseen, end), ...messageWaits(episode)];
+  const refused = await runAll(first, true);
+  if (refused !== null) return refused;
+  const lines = actionLines(episode, lab.world);
+  const failure = (await runAll(lines.setup, true)) ?? (await runAll(lines.do, false));
+  return failure ?? { ok: true, setup: [...first, ...lines.setup], do: lines.do };
+}
+
+/** Moves the leaders that no steering has brought to the right stores, if that helps. */
+async function handOver(draft: Draft, outcome: Situation): Promise<Draft> {
+  const pending = handoverLines(draft.rehearsal.lab.world, outcome);
+  if (pending.length === 0) return draft;
+  const copy = await draft.rehearsal.freeze();
+  const rehearsal = await copy();
+  for (const line of pending) if (!(await rehearsal.lab.runSetup(line, false)).ok) return draft;
+  const away = distance(situationOf(rehearsal), outcome);
+  return away < draft.distance ? { ...draft, rehearsal, pending, distance: away } : draft;
+}

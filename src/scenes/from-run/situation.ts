@@ -1,0 +1,109 @@
+// Describes a moment of a cluster without its times and ids, so that a lesson can be compared with the run that it repeats.
+
+import type { Bytes } from '../../base/bytes.ts';
+import { equalPlain } from '../../base/plain.ts';
+import type { Told } from '../../projections/explanations/narrator/told.ts';
+import type { KeyVersions } from '../../projections/state/mvcc.ts';
+import { isSetupOp } from '../../projections/state/samples.ts';
+import type { World } from '../../projections/state/world.ts';
+import { pdLeader } from '../../projections/topics/cluster/pd-group.ts';
+import { leaderOf } from '../../projections/topics/cluster/questions.ts';
+import { mapRegions } from '../../projections/topics/cluster/region-map.ts';
+import { versionsNow } from '../../projections/topics/transactions/key-home.ts';
+import { heldLocks } from '../../projections/topics/transactions/transaction.ts';
+import { isLoadOp } from '../../tikv/client/load-runner.ts';
+import type { NodeId } from '../../tikv/ids.ts';
+import type { Rehearsal } from './rehearsal.ts';
+
+/** A difference in one aspect counts more than differences in all the later ones. */
+const WEIGHTS = {
+  keys: 256,
+  violations: 128,
+  nodes: 64,
+  regions: 32,
+  answers: 16,
+  replicas: 8,
+  leaders: 4,
+  locks: 2,
+  headline: 1,
+  // A load's writes depend on every message's timing, so no choice of waits could repeat them.
+  loadedKeys: 0,
+} as const;
+
+export type Aspect = keyof typeof WEIGHTS;
+
+export interface Situation extends Readonly<Record<Aspect, unknown>> {
+  readonly leaders: {
+    /** Each Region's start key, and the store that leads it. */
+    readonly ofRegions: readonly (readonly [Bytes, NodeId | null])[];
+    readonly ofPd: NodeId | null;
+  };
+}
+
+export const isUnderLoad = ({ clients }: World): boolean =>
+  Object.values(clients).some(({ load }) => load !== null);
+
+export function situationOf(rehearsal: Rehearsal, told: Told = rehearsal.told()): Situation {
+  const { world, conductor } = rehearsal.lab;
+  const regions = mapRegions(world);
+  const hadLoad = conductor.commands.some(({ command }) => command.type === 'load');
+  const keys = {
+    raw: regions.flatMap(({ id }) => world.regions[id]?.data ?? []),
+    transactional: versionsNow(world).flatMap(committedPair),
+  };
+  return {
+    keys: hadLoad ? null : keys,
+    loadedKeys: hadLoad ? keys : null,
+    violations: rehearsal.violations.length > 0,
+    nodes: Object.values(world.nodes).map(({ id, status }) => [
+      id,
+      status,
+      Boolean(world.clients[id]?.load),
+    ]),
+    regions: regions.map(({ region }) => region.startKey),
+    answers: answersIn(world, hadLoad),
+    replicas: regions.map(({ voters }) => voters.toSorted()),
+    leaders: {
+      ofRegions: regions.map(({ id, region }) => [
+        region.startKey,
+        leaderOf(world, id)?.store ?? null,
+      ]),
+      ofPd: pdLeader(world),
+    },
+    locks: isUnderLoad(world) ? [] : heldLocks(world).map(({ key }) => key),
+    headline: [
+      told.kind,
+      told.pace === 'rest',
+      told.claims.flatMap((claim) => (claim.type === 'traffic' ? [claim.limit?.type] : [])),
+    ],
+  };
+}
+
+function committedPair({ key, writes, values }: KeyVersions): [Bytes, Bytes][] {
+  const newest = writes.find(({ writeType }) => writeType === 'Put' || writeType === 'Delete');
+  if (newest?.writeType !== 'Put') return [];
+  const long = values.find(({ startTs }) => startTs === newest.startTs);
+  return [[key, newest.shortValue ?? long?.value ?? '']];
+}
+
+/** For each client, how many of the visitor's requests are open, and how the last one ended. */
+function answersIn(world: World, hadLoad: boolean): unknown {
+  const isOwn = ({ op }: { readonly op: number }): boolean =>
+    !isLoadOp(op) && !isSetupOp(world, op);
+  return Object.values(world.clients).map(({ open, ended }) => {
+    // A load pushes the visitor's requests out of the list of those that have ended.
+    const outcome = hadLoad ? null : ended.findLast(isOwn)?.outcome;
+    const result = outcome?.status === 'ok' ? outcome.result : {};
+    const read = 'value' in result ? result.value : 'pairs' in result ? result.pairs : null;
+    return [open.filter(isOwn).length, outcome?.status ?? null, read];
+  });
+}
+
+export const differences = (a: Situation, b: Situation): Aspect[] =>
+  (Object.keys(WEIGHTS) as Aspect[]).filter((aspect) => !equalPlain(a[aspect], b[aspect]));
+
+export const distance = (a: Situation, b: Situation): number =>
+  differences(a, b).reduce((sum, aspect) => sum + WEIGHTS[aspect], 0);
+
+/** At this distance, only the narrator's words differ. */
+export const CLOSE_ENOUGH: number = WEIGHTS.headline;

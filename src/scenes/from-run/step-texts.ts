@@ -1,0 +1,106 @@
+// Names and words the steps of a lesson made from a run. The words are the narrator's, about the lesson's own cluster.
+
+import { clipped } from '../../base/printable.ts';
+import { inEnglish, paragraph, t } from '../../language/translate.ts';
+import { standing } from '../../projections/explanations/narrator/faults.ts';
+import type { Kind, Words } from '../../projections/explanations/narrator/told.ts';
+import { storyOf } from '../../projections/explanations/story/story.ts';
+import { nodeName } from '../../projections/state/format.ts';
+import { leaderOf } from '../../projections/topics/cluster/questions.ts';
+import { mapRegions } from '../../projections/topics/cluster/region-map.ts';
+import type { StepSource } from '../scene-format.ts';
+import { LONGEST_SAY } from '../scene-reader.ts';
+import { buttonOf } from './buttons.ts';
+import { isReload, type Episode } from './episodes.ts';
+import type { Rehearsal } from './rehearsal.ts';
+import { isUnderLoad } from './situation.ts';
+
+export const LONGEST_TITLE = 80;
+
+/** These headlines describe the cluster, and would leave the action itself unsaid. */
+const GENERAL: ReadonlySet<Kind> = new Set([
+  'calm',
+  'news',
+  'traffic',
+  'stopped',
+  'broken',
+  'data-lost',
+  'moving',
+]);
+
+/** The step in which an action is taken. */
+export function actionStep(
+  rehearsal: Rehearsal,
+  episode: Episode,
+  lines: readonly string[],
+): StepSource {
+  const action = buttonOf(episode);
+  if (action === null) return outcomeStep(rehearsal);
+  const told = rehearsal.told();
+  const name = inEnglish(() => buttonOf(episode)?.label ?? '');
+  const id =
+    name
+      .toLowerCase()
+      .match(/[a-z][a-z\d]*/g)
+      ?.join('-')
+      .slice(0, 36) ?? told.kind;
+  const step = { id, action, do: lines };
+  if (episode.commands.some(isReload))
+    return {
+      ...step,
+      ...textsOf({
+        what: t('Every computer lost power.'),
+        then: paragraph([told.what, told.then]),
+      }),
+    };
+  const story = storyOf(rehearsal.lab.world, {
+    voiceAt: () => ({ actor: 'you', isRuleSecret: false }),
+  });
+  const deed =
+    told.then === null || GENERAL.has(told.kind)
+      ? story.find(({ kind }) => kind === 'action')
+      : undefined;
+  return {
+    ...step,
+    ...textsOf({ what: told.what, then: paragraph([deed?.text ?? null, told.then]) }),
+  };
+}
+
+/** A step in which only time passes. */
+export function outcomeStep(rehearsal: Rehearsal): StepSource {
+  const told = rehearsal.told();
+  return { id: told.kind, ...textsOf(told) };
+}
+
+/** A step that follows unseen lines. It describes the cluster, because the latest news would be about those lines. */
+export function restingStep(id: string, rehearsal: Rehearsal): StepSource {
+  const { world } = rehearsal.lab;
+  const leaders = mapRegions(world).map((region) => leaderOf(world, region.id)?.store);
+  const [leader] = leaders;
+  if (leader === undefined || leaders.includes(undefined) || isUnderLoad(world))
+    return { ...outcomeStep(rehearsal), id };
+  const { what, then } = standing(world);
+  const led =
+    leaders.length === 1 ? t('{store} is their leader.', { store: nodeName(leader) }) : null;
+  return { id, ...textsOf({ what, then: then ?? led }) };
+}
+
+/** Matches a word that a lesson would read as a placeholder or a mark. Only the visitor's keys and values look like that. */
+const MARKUP = /\S*(?:\{\{|\}\}|\]\()\S*/g;
+
+/** Each such word is bound to a name, which keeps it text. */
+function textsOf({ what, then }: Words): Pick<StepSource, 'title' | 'say' | 'bind'> {
+  const bind: Record<string, string> = {};
+  const literal = (text: string): string =>
+    text.replace(MARKUP, (word) => {
+      const name = `$text${Object.keys(bind).length + 1}`;
+      bind[name] = `'${word.replace(/['\\]/g, '\\$&')}'`;
+      return `{{${name}}}`;
+    });
+  // The cut leaves room for the names, and for what the author adds.
+  const say = (text: string): string => literal(clipped(text, LONGEST_SAY - LONGEST_TITLE));
+  const title = literal(what);
+  return then && title.length <= LONGEST_TITLE
+    ? { title, say: say(then), bind }
+    : { say: say(paragraph([what, then])), bind };
+}

@@ -1,0 +1,123 @@
+// Watches what comes of an action in the lesson's cluster, and chooses where the lesson stops: at the narrator's turning
+// points, and at the moment that is most like the one at which the visitor acted next.
+
+import { must } from '../../base/assert.ts';
+import type { Kind, Told } from '../../projections/explanations/narrator/told.ts';
+import { SECOND, type Micros } from '../../tikv/ids.ts';
+import type { Episode } from './episodes.ts';
+import type { Rehearsal } from './rehearsal.ts';
+import { distance, isUnderLoad, situationOf } from './situation.ts';
+import { conditionsMet, firstMet, roundDuration, unitOf } from './waits.ts';
+
+export interface Stop {
+  /** Null if the lesson stops as soon as the action's lines have run. */
+  readonly until: string | null;
+  readonly within: string;
+}
+
+interface Moment {
+  /** The time since the action. */
+  readonly time: Micros;
+  readonly told: Told;
+  readonly met: ReadonlySet<string>;
+  /** A condition has just become true. Only a duration leads to the other moments. */
+  readonly isNew: boolean;
+  readonly distance: number;
+}
+
+/** These headlines get a step although the action is not over yet. */
+const TURNING_POINTS: ReadonlySet<Kind> = new Set([
+  'leader-out',
+  'key-leader-out',
+  'pd-out',
+  'tied',
+  'stranded',
+  'discarded',
+  'locked',
+  'lock-met',
+  'lock-wait',
+  'deadlock',
+  'starting-over',
+  'abandoned',
+  'safe',
+  'joined',
+]);
+/** These say nothing about the action. */
+const BACKGROUND: ReadonlySet<Kind> = new Set(['calm', 'news', 'traffic']);
+
+/** Timers fire in another phase than in the run, so the same outcome may take this much longer. */
+const SLACK: Micros = 6 * SECOND;
+/** A load is shown for as long as the visitor watched it, within these bounds. */
+const LOAD_SHOWN = { least: 5 * SECOND, most: 30 * SECOND } as const;
+const USUAL_WITHIN: Micros = 30 * SECOND;
+
+/** Runs the rehearsal on from the action. At most `turns` stops come before the last one. */
+export async function findStops(
+  rehearsal: Rehearsal,
+  episode: Episode,
+  turns: number,
+): Promise<{ readonly stops: Stop[]; readonly distance: number }> {
+  const moments = await watch(rehearsal, episode);
+  const least = moments.reduce((best, each) => Math.min(best, each.distance), Infinity);
+  const closest = moments.filter((each) => each.distance === least);
+  const first = must(closest[0], 'a moment');
+  const end = closest.find(({ isNew, time }) => isNew && time <= first.time + SECOND) ?? first;
+  const stops: Stop[] = [];
+  const kinds = new Set([...BACKGROUND, end.told.kind]);
+  let from = 0;
+  for (const [i, moment] of moments.slice(0, moments.indexOf(end) + 1).entries()) {
+    const { kind, pace } = moment.told;
+    const isTurn = (TURNING_POINTS.has(kind) || pace === 'rest') && !kinds.has(kind);
+    if (moment !== end && !(isTurn && stops.length < turns)) continue;
+    const condition = firstMet(
+      moment.met,
+      moments.slice(from, i).map(({ met }) => met),
+    );
+    if (moment !== end && i > 0 && condition === null) continue;
+    const time = moment.time - (moments[from]?.time ?? 0);
+    stops.push({
+      until: i === 0 ? null : (condition ?? roundDuration(time, Math.ceil)),
+      within: roundDuration((Math.floor(time / USUAL_WITHIN) + 1) * USUAL_WITHIN),
+    });
+    kinds.add(kind);
+    from = i;
+  }
+  return { stops, distance: least };
+}
+
+async function watch(
+  rehearsal: Rehearsal,
+  { outcome, lasted, settledAfter }: Episode,
+): Promise<Moment[]> {
+  const { world, conductor } = rehearsal.lab;
+  const began = conductor.now;
+  const isLoaded = isUnderLoad(world);
+  const earliest = isLoaded ? Math.min(lasted, LOAD_SHOWN.least) : 0;
+  let latest = settledAfter + SLACK;
+  const moments: Moment[] = [];
+  let met: ReadonlySet<string> = new Set();
+  let changes = -1;
+  const note = (isNew: boolean): void => {
+    const time = conductor.now - began;
+    const told = rehearsal.told();
+    const away = time < earliest ? Infinity : distance(situationOf(rehearsal, told), outcome);
+    moments.push({ time, told, met, isNew, distance: away });
+    // A condition may follow soon, and reads better than a duration.
+    if (away === 0) latest = Math.min(latest, isNew || isLoaded ? time : time + SECOND);
+  };
+  const isOver = (): boolean => conductor.now - began >= latest;
+  const look = (): boolean => {
+    if (changes === world.changes) return false;
+    changes = world.changes;
+    const now = conditionsMet(world);
+    const isNew = now.some((condition) => !met.has(condition));
+    if (isNew || now.length !== met.size) met = new Set(now);
+    if (isNew) note(true);
+    return isOver();
+  };
+  if (world.traffic.lastLoad !== null && isLoaded) latest = Math.min(latest, LOAD_SHOWN.most);
+  look();
+  for (let time = unitOf(0); !isOver(); time += unitOf(time))
+    if (!(await conductor.advance(began + time, look))) note(false);
+  return moments;
+}
