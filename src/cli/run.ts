@@ -29,7 +29,7 @@ import {
 import { numberedCommands } from '../lab/what-if/change.ts';
 import { readWithout, runWithout } from './without.ts';
 import { ruleNaming } from '../lab/verbs/raft-looks.ts';
-import { demoFromRun } from '../scenes/demo-from-run.ts';
+import { demoFromRun } from '../scenes/from-run/demo-from-run.ts';
 import { Exports } from './exports.ts';
 import { RunReaders } from './run-readers.ts';
 import { summaryOf } from './summary.ts';
@@ -351,7 +351,7 @@ async function writeDemo(file: string, lab: Lab): Promise<void> {
 }
 
 async function writeLesson(file: string, lab: Lab): Promise<void> {
-  const { sceneFromRun } = await import('../scenes/scene-from-run.ts');
+  const { sceneFromRun } = await import('../scenes/from-run/scene-from-run.ts');
   const { writeSceneText } = await import('../scenes/scene-text.ts');
   const made = await sceneFromRun(lab.conductor.recording(), { id: 'my-run' });
   if (!made.ok) throw new ExitError(1, `--lesson: ${made.reason}`);

@@ -6,7 +6,7 @@ import type { RefereeProgress } from '../../exercises/verdict.ts';
 import type { RecordingFile } from '../../lab/recording/recording-format.ts';
 import type { handoutOf } from '../../scenes/handout.ts';
 import type { Scene } from '../../scenes/scene-format.ts';
-import type { sceneFromRun } from '../../scenes/scene-from-run.ts';
+import type { sceneFromRun } from '../../scenes/from-run/scene-from-run.ts';
 import type { Recording } from '../../sim/recording.ts';
 import type { SearchProgress } from '../../storm/shrink/find-reproduction.ts';
 import type { ReproductionAnswer } from '../../storm/shrink/tell-reproduction.ts';
@@ -14,14 +14,14 @@ import { startConductor } from '../worker/conductor-thread.ts';
 import type { ReplayCalls, Tested } from '../protocol/replay-calls.ts';
 import { connect } from '../protocol/rpc.ts';
 
-/** As in scenes/scene-from-run.ts. */
+/** As in scenes/from-run/scene-from-run.ts. */
 export const sceneOfRun = (
   recording: Recording,
   names: Parameters<typeof sceneFromRun>[1],
   signal: AbortSignal,
 ) => inThread((call) => call.sceneFromRun(recording, names), signal);
 
-/** As in scenes/demo-from-run.ts. */
+/** As in scenes/from-run/demo-from-run.ts. */
 export const demoOfRun = (file: RecordingFile, build: string, signal: AbortSignal) =>
   inThread((call) => call.demoFromRun(file, build), signal);
 

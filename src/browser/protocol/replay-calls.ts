@@ -16,8 +16,8 @@ import type { Playable } from '../../lab/what-if/frames.ts';
 import type { Voice } from '../../projections/topics/wording/voice.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { runTrial } from '../../scenes/range-or-hash.ts';
-import type { sceneFromRun } from '../../scenes/scene-from-run.ts';
-import type { demoFromRun } from '../../scenes/demo-from-run.ts';
+import type { sceneFromRun } from '../../scenes/from-run/scene-from-run.ts';
+import type { demoFromRun } from '../../scenes/from-run/demo-from-run.ts';
 import { endingOf } from '../../scenes/scene-ending.ts';
 import type { Move, Tried } from '../../scenes/scene-try.ts';
 import { startTry, type TryPlayer } from '../../scenes/try-player.ts';
@@ -122,12 +122,12 @@ export function replayTable(): Answering<ReplayCalls> {
     questionsOf: async (...args) => (await judges()).questions(...args),
     checkTask: async (...args) => (await import('../../grading/judges.ts')).checkTask(...args),
     sceneFromRun: async (...args) =>
-      (await import('../../scenes/scene-from-run.ts')).sceneFromRun(...args),
+      (await import('../../scenes/from-run/scene-from-run.ts')).sceneFromRun(...args),
     recordingOfScript: async (...args) =>
       (await import('../../scenes/script-recording.ts')).recordingOfScript(...args),
     handoutOf: async (...args) => (await import('../../scenes/handout.ts')).handoutOf(...args),
     demoFromRun: async (...args) =>
-      (await import('../../scenes/demo-from-run.ts')).demoFromRun(...args),
+      (await import('../../scenes/from-run/demo-from-run.ts')).demoFromRun(...args),
     endingOf,
     runTrial,
     experimentJob: async (kind, job) =>

@@ -20,7 +20,6 @@ import { closeNotice, showNotice } from '../../platform/notices.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { openEditor } from '../../state/library/editor-store.ts';
 import { freeSceneId, keepScene } from '../../state/library/own-scenes.ts';
-import { clusterName } from '../../state/selection/cluster-name.ts';
 import { REFUSED, showStatus } from '../../state/selection/viewer-store.ts';
 import { offerFile } from '../say-done.ts';
 import { sceneText } from './scene-file.ts';
@@ -88,6 +87,7 @@ export function saveAsLesson(live: Live): Promise<void> {
         text: t('Your lesson “{title}” is ready.', { title: sceneTitle(scene) }),
         buttons: [{ label: t('Open'), isMain: true, run: () => void openSaved(scene) }],
       });
+    if (made.warnings.length > 0) showNotice({ icon: 'book', text: paragraph(made.warnings) });
     return made;
   });
 }

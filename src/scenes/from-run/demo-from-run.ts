@@ -1,22 +1,22 @@
 // Turns a run into the steps of an exact demo. It gives each line to a cluster in memory as it writes it down, and returns
 // only steps that have reached the run's hash there.
 
-import { equalPlain } from '../base/plain.ts';
-import { printWish } from '../lab/commands/print-wish.ts';
-import { runOpening } from '../lab/first-writes.ts';
-import { replayedLab } from '../lab/histories-in-memory.ts';
-import type { Lab } from '../lab/lab.ts';
-import { LINK_LENGTH_MAX } from '../lab/recording/link-body.ts';
-import { writeLink, type Moment } from '../lab/recording/moment-link.ts';
-import { refuse, type Read, type RecordingFile } from '../lab/recording/recording-format.ts';
-import { t } from '../language/translate.ts';
-import { clock } from '../projections/state/format.ts';
-import { isBefore, startOf } from '../sim/key.ts';
-import { opensWithSamples } from '../sim/mark.ts';
-import { keyAt, rebase, type Place } from '../sim/rebase.ts';
-import type { Recording, TimedCommand } from '../sim/recording.ts';
-import { partsOf } from '../sim/actions.ts';
-import { typedLine, wishesBehind } from './from-run/action-lines.ts';
+import { equalPlain } from '../../base/plain.ts';
+import { printWish } from '../../lab/commands/print-wish.ts';
+import { runOpening } from '../../lab/first-writes.ts';
+import { replayedLab } from '../../lab/histories-in-memory.ts';
+import type { Lab } from '../../lab/lab.ts';
+import { LINK_LENGTH_MAX } from '../../lab/recording/link-body.ts';
+import { writeLink, type Moment } from '../../lab/recording/moment-link.ts';
+import { refuse, type Read, type RecordingFile } from '../../lab/recording/recording-format.ts';
+import { t } from '../../language/translate.ts';
+import { clock } from '../../projections/state/format.ts';
+import { isBefore, startOf } from '../../sim/key.ts';
+import { opensWithSamples } from '../../sim/mark.ts';
+import { keyAt, rebase, type Place } from '../../sim/rebase.ts';
+import type { Recording, TimedCommand } from '../../sim/recording.ts';
+import { partsOf } from '../../sim/actions.ts';
+import { typedLine, wishesBehind } from './action-lines.ts';
 import { demoText, queryOf, type DemoStep } from './demo-text.ts';
 
 export interface MadeDemo {

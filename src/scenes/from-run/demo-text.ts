@@ -1,12 +1,12 @@
 // Writes a demo's steps as a Playwright test.
 // Untranslated file: it writes a program.
 
-import type { Moment } from '../lab/recording/moment-link.ts';
-import { WITHIN_MAX } from '../lab/syntax/argument-limits.ts';
-import { decimal } from '../lab/syntax/print-duration.ts';
-import type { Recording } from '../sim/recording.ts';
-import type { Micros } from '../tikv/ids.ts';
-import { opensWithSamples } from '../sim/mark.ts';
+import type { Moment } from '../../lab/recording/moment-link.ts';
+import { WITHIN_MAX } from '../../lab/syntax/argument-limits.ts';
+import { decimal } from '../../lab/syntax/print-duration.ts';
+import type { Recording } from '../../sim/recording.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import { opensWithSamples } from '../../sim/mark.ts';
 
 export type DemoStep =
   | { readonly type: 'line'; readonly line: string; readonly isRefused: boolean }

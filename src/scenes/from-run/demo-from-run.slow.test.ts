@@ -2,23 +2,23 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { below, newRng } from '../base/rng.ts';
-import { runOpening } from '../lab/first-writes.ts';
-import { replayedLab } from '../lab/histories-in-memory.ts';
-import { startInMemory } from '../lab/in-memory.ts';
-import type { Lab } from '../lab/lab.ts';
-import { readLink } from '../lab/recording/moment-link.ts';
-import { writeRecording } from '../lab/recording/recording-format.ts';
-import { memoryHosts } from '../sim/memory-hosts.ts';
-import { replayTo } from '../sim/replay.ts';
-import { SAME_LINES, STAND } from '../testing/fixtures/same-line.ts';
-import { anyLine, ODD_KEYS, runDemoText } from '../testing/fixtures/free-play.ts';
-import { labOf, labOfRecording, runAll } from '../testing/harness/drivers/lab-of.ts';
-import { firstVisit, undoNewest } from '../testing/harness/drivers/visitor.ts';
-import { FIRST_STALE_SEED, whyRun } from '../testing/harness/drivers/why-runs.ts';
-import { NEWEST_EDITION } from '../tikv/editions.ts';
+import { below, newRng } from '../../base/rng.ts';
+import { runOpening } from '../../lab/first-writes.ts';
+import { replayedLab } from '../../lab/histories-in-memory.ts';
+import { startInMemory } from '../../lab/in-memory.ts';
+import type { Lab } from '../../lab/lab.ts';
+import { readLink } from '../../lab/recording/moment-link.ts';
+import { writeRecording } from '../../lab/recording/recording-format.ts';
+import { memoryHosts } from '../../sim/memory-hosts.ts';
+import { replayTo } from '../../sim/replay.ts';
+import { SAME_LINES, STAND } from '../../testing/fixtures/same-line.ts';
+import { anyLine, ODD_KEYS, runDemoText } from '../../testing/fixtures/free-play.ts';
+import { labOf, labOfRecording, runAll } from '../../testing/harness/drivers/lab-of.ts';
+import { firstVisit, undoNewest } from '../../testing/harness/drivers/visitor.ts';
+import { FIRST_STALE_SEED, whyRun } from '../../testing/harness/drivers/why-runs.ts';
+import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { demoFromRun } from './demo-from-run.ts';
-import { sampled } from '../testing/harness/whole-matrix.ts';
+import { sampled } from '../../testing/harness/whole-matrix.ts';
 
 async function opened(address: string, edition = NEWEST_EDITION): Promise<Lab> {
   const link = readLink(address);
@@ -175,7 +175,7 @@ test('a start that no query gives is a link that skips nothing', async () => {
 });
 
 test('a demo names its edition, and is a link up to an upgrade', async () => {
-  const file = new URL('../testing/testdata/820c564/raft-faults.json', import.meta.url);
+  const file = new URL('../../testing/testdata/820c564/raft-faults.json', import.meta.url);
   const lab = await labOfRecording(readFileSync(file, 'utf8'));
   expect((await exported(lab)).text).toMatch(/edition: 1 .*demo.wait/s);
   lab.conductor.goLive(3);

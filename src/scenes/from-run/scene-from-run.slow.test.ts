@@ -1,15 +1,15 @@
 // A run becomes a lesson that a teacher could present as it is. Random runs are in free-play-lessons.slow.test.ts.
 
 import { expect, test } from 'vitest';
-import type { Lab } from '../lab/lab.ts';
-import { firstVisit } from '../testing/harness/drivers/visitor.ts';
-import { failuresOf } from './check-scene.ts';
-import { playScene } from './play-scene.ts';
+import type { Lab } from '../../lab/lab.ts';
+import { firstVisit } from '../../testing/harness/drivers/visitor.ts';
+import { failuresOf } from '../check-scene.ts';
+import { playScene } from '../play-scene.ts';
 import { sceneFromRun } from './scene-from-run.ts';
-import { readSceneLink, writeSceneLink } from './scene-link.ts';
-import { readScene } from './scene-reader.ts';
-import { readSceneText, writeSceneText } from './scene-text.ts';
-import { startInMemory } from '../lab/in-memory.ts';
+import { readSceneLink, writeSceneLink } from '../scene-link.ts';
+import { readScene } from '../scene-reader.ts';
+import { readSceneText, writeSceneText } from '../scene-text.ts';
+import { startInMemory } from '../../lab/in-memory.ts';
 
 const NAMED = { id: 'mine', title: 'What I did' };
 

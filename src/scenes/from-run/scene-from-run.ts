@@ -1,27 +1,27 @@
 // Makes a lesson of a run, with one step for each action and each turning point. The lesson waits for conditions instead of
-// the visitor's pauses, so it is another run, which the code in from-run/ steers to the same outcome.
+// the visitor's pauses, so it is another run, which reenact.ts steers to the same outcome.
 
-import { assert, must } from '../base/assert.ts';
-import { textOf } from '../base/bytes.ts';
-import { refuse, type Read } from '../lab/recording/recording-format.ts';
-import { problemWords } from '../lab/syntax/field-path.ts';
-import { mainText } from '../language/authored.ts';
-import { t } from '../language/translate.ts';
-import type { Picture } from '../projections/pictures/views/names.ts';
-import { series } from '../projections/state/format.ts';
-import { actionsOf } from '../sim/actions.ts';
-import type { Recording } from '../sim/recording.ts';
-import { isRaw } from '../tikv/client/request.ts';
-import { NEWEST_EDITION } from '../tikv/editions.ts';
-import { episodesOf, type Episode } from './from-run/episodes.ts';
-import { Reenactment } from './from-run/reenact.ts';
-import { Rehearsal } from './from-run/rehearsal.ts';
-import { differences, situationOf, type Aspect } from './from-run/situation.ts';
-import { LONGEST_TITLE } from './from-run/step-texts.ts';
-import { playScene } from './play-scene.ts';
-import { SCENE_FORMAT, type Scene, type SceneSource, type StepSource } from './scene-format.ts';
-import { readScene, STEPS_MAX } from './scene-reader.ts';
-import { clusterOf, failureWords, SceneRun } from './scene-run.ts';
+import { assert, must } from '../../base/assert.ts';
+import { textOf } from '../../base/bytes.ts';
+import { refuse, type Read } from '../../lab/recording/recording-format.ts';
+import { problemWords } from '../../lab/syntax/field-path.ts';
+import { mainText } from '../../language/authored.ts';
+import { t } from '../../language/translate.ts';
+import type { Picture } from '../../projections/pictures/views/names.ts';
+import { series } from '../../projections/state/format.ts';
+import { actionsOf } from '../../sim/actions.ts';
+import type { Recording } from '../../sim/recording.ts';
+import { isRaw } from '../../tikv/client/request.ts';
+import { NEWEST_EDITION } from '../../tikv/editions.ts';
+import { episodesOf, type Episode } from './episodes.ts';
+import { Reenactment } from './reenact.ts';
+import { Rehearsal } from './rehearsal.ts';
+import { differences, situationOf, type Aspect } from './situation.ts';
+import { LONGEST_TITLE } from './step-texts.ts';
+import { playScene } from '../play-scene.ts';
+import { SCENE_FORMAT, type Scene, type SceneSource, type StepSource } from '../scene-format.ts';
+import { readScene, STEPS_MAX } from '../scene-reader.ts';
+import { clusterOf, failureWords, SceneRun } from '../scene-run.ts';
 
 export interface MadeScene {
   readonly scene: Scene;
