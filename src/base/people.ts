@@ -16,3 +16,6 @@ export const evenBorders = (parts: number): string[] =>
     { length: parts - 1 },
     (_, i) => PEOPLE[Math.round(((i + 1) * PEOPLE.length) / parts)]!,
   );
+
+/** The buttons of a challenge write these keys, one after the other. */
+export const SUGGESTED_KEYS: readonly string[] = ['ann', 'bob', 'joe', 'max', 'pam', 'tom'];

@@ -41,6 +41,8 @@ export interface PlayedQuestion extends Omit<KeyedQuestion, 'right'> {
   readonly right: string | null;
   /** The values that were bound when it was asked. */
   readonly bound: StepDone['bound'];
+  /** The explanation of the answer may also use the values that its own step binds. */
+  readonly boundAfter: StepDone['bound'];
 }
 
 export interface Question {
@@ -66,7 +68,8 @@ export async function questionsOf(scene: Scene): Promise<PlayedQuestion[]> {
     const step = steps[i];
     const options = ask.options.map((option) => option.id);
     const bound = before?.ok ? before.bound : {};
-    return [{ id, options, right: step?.ok ? step.answer : null, bound }];
+    const boundAfter = step?.ok ? step.bound : bound;
+    return [{ id, options, right: step?.ok ? step.answer : null, bound, boundAfter }];
   });
 }
 

@@ -28,7 +28,6 @@ import {
   type Gradebook,
   type Row,
 } from './gradebook.ts';
-import type { Question } from './marks.ts';
 import { taskTitle } from './own-rule.ts';
 
 function resultIn(cell: Cell): string {
@@ -63,7 +62,7 @@ function givenHeadings(task: Task): string[] {
   return task.kind === 'experiment' ? [`${title} (guess)`, `${title} (answer)`] : [];
 }
 
-const cellFor = ({ cells }: Row, task: Task): Cell | undefined =>
+export const cellFor = ({ cells }: Row, task: Task): Cell | undefined =>
   cells.find((cell) => keyOf(cell.task) === keyOf(task));
 
 // Untranslated: programs find the column by this name. Only a table with several revisions has it.
@@ -223,27 +222,4 @@ export function withoutHandIn({ rows, waiting }: Gradebook): string[] {
   return rows
     .filter(({ name, entries }) => entries.length === 0 && !undecided.has(name))
     .map(({ name }) => name);
-}
-
-function answerIn(diagnosis: Diagnosis | undefined, question: string): string | null | undefined {
-  if (diagnosis?.kind === 'experiment') return diagnosis.answer;
-  return diagnosis?.kind === 'lesson' ? diagnosis.answers[question] : undefined;
-}
-
-/** How many students chose each option of a question. Copied hand-ins do not count. */
-export function tallyOf(
-  { rows }: Gradebook,
-  task: Task,
-  { id, options, right }: Question,
-): { readonly text: string; readonly count: number; readonly isRight: boolean }[] {
-  const cells = rows.flatMap((row) => cellFor(row, task) ?? []);
-  const given = cells.map(({ best }) => answerIn(best?.diagnosis, id));
-  const unsure = task.kind === 'lesson' ? [{ id: null, text: t('I don’t know') }] : [];
-  const chosen = [...options, ...unsure].map((option) => ({
-    text: option.text,
-    count: given.filter((answer) => answer === option.id).length,
-    isRight: option.id !== null && option.id === right,
-  }));
-  const count = chosen.reduce((left, each) => left - each.count, cells.length);
-  return [...chosen, { text: t('No answer'), count, isRight: false }];
 }

@@ -165,11 +165,17 @@ async function checkChallenge(scene: Scene): Promise<Finding[]> {
 }
 
 /** Plays the scene up to its challenge, then these lines, and lets the cluster come to rest. */
-export async function attemptWith(
+export const attemptWith = async (
+  scene: Scene,
+  lines: readonly string[],
+): ReturnType<typeof attemptIn> => attemptIn(await playScene(scene), scene, lines);
+
+/** Makes the attempt in a scene that the caller has played, and whose recording it can then take. */
+export async function attemptIn(
+  { lab, referee }: Played,
   scene: Scene,
   lines: readonly string[],
 ): Promise<{ readonly solved: boolean; readonly says: string }> {
-  const { lab, referee } = await playScene(scene);
   const judge = must(referee, 'a referee');
   for (const line of lines) {
     const answer = await lab.run(line);

@@ -21,7 +21,7 @@ import {
 } from '../sim/judges/invariant-monitor.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import { durationOf } from '../lab/syntax/read-duration.ts';
-import type { Challenge, Scene } from './scene-format.ts';
+import { commandsOfScript, type Challenge, type Scene } from './scene-format.ts';
 import { isQuiet } from '../lab/conditions/vocabulary.ts';
 import type { Lab } from '../lab/lab.ts';
 import { t } from '../language/translate.ts';
@@ -114,10 +114,10 @@ export class Referee {
     scene: Scene & { readonly challenge: Challenge },
     seen: { readonly world: World; readonly vocabulary: Vocabulary },
   ) {
-    const { challenge, steer, script } = scene;
+    const { challenge } = scene;
     this.#scene = scene;
     this.#challenge = challenge;
-    this.#before = [...steer, ...script.flatMap((step) => step.do)].length;
+    this.#before = commandsOfScript(scene);
     this.#world = seen.world;
     const { names, functions } = seen.vocabulary;
     this.#vocabulary = {

@@ -343,3 +343,7 @@ export interface Challenge
 
 /** Gives a scene that is written in TypeScript its type. It validates nothing at run time. */
 export const defineScene = (scene: SceneSource): SceneSource => scene;
+
+/** How many commands a scene gives by itself. In a run of a challenge, all later ones are the student's. */
+export const commandsOfScript = ({ steer, script }: Scene): number =>
+  [...steer, ...script.flatMap((step) => step.do)].length;

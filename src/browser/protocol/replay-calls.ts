@@ -8,6 +8,8 @@ import type { Exercise } from '../../exercises/exercise.ts';
 import type { checkTask } from '../../grading/judges.ts';
 import type { StepPicture } from '../../exercises/reproduction-pictures.ts';
 import type { RefereeProgress, RuleVerdict } from '../../exercises/verdict.ts';
+import type { Film } from '../../grading/review-film.ts';
+import type { StudentRun } from '../../grading/review-runs.ts';
 import type { Judges } from '../../grading/marks.ts';
 import { mistakeWords } from '../../projections/topics/wording/expression-mistake-words.ts';
 import type { handoutOf } from '../../scenes/handout.ts';
@@ -36,6 +38,7 @@ export interface ReplayCalls {
   gradeRun: Judges['run'];
   markRule: Judges['rule'];
   questionsOf: Judges['questions'];
+  filmOf(scene: StudentRun['scene'], run: StudentRun | null): Film | null;
   checkTask: typeof checkTask;
   sceneFromRun: typeof sceneFromRun;
   demoFromRun: typeof demoFromRun;
@@ -120,6 +123,8 @@ export function replayTable(): Answering<ReplayCalls> {
     gradeRun: async (...args) => (await judges()).run(...args),
     markRule: async (...args) => (await judges()).rule(...args),
     questionsOf: async (...args) => (await judges()).questions(...args),
+    filmOf: async (scene, run) =>
+      (await import('../../grading/review-film.ts')).filmOf(scene, run, rareBreaths()),
     checkTask: async (...args) => (await import('../../grading/judges.ts')).checkTask(...args),
     sceneFromRun: async (...args) =>
       (await import('../../scenes/from-run/scene-from-run.ts')).sceneFromRun(...args),

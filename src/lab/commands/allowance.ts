@@ -20,13 +20,18 @@ export type Foul =
   | { readonly kind: 'rule-not-offered' | 'second-rule' | 'no-actions-left' }
   | { readonly kind: 'verb-not-allowed'; readonly verb: string };
 
+/** The word by which a challenge allows this command. */
+export function verbOf(command: Command): string {
+  // Only the first client's lines start with their verb.
+  const line = printCommand('client' in command ? { ...command, client: 'c1' } : command);
+  return allowWord(line.split(' ')[0] ?? '');
+}
+
 /** Why the challenge never allows this command, however the attempt stands. */
 export function banOf({ allow, rules }: Permit, command: Command): Foul | null {
   if (command.type === 'mutate')
     return rules.includes(command.rule) ? null : { kind: 'rule-not-offered' };
-  // Only the first client's lines start with their verb.
-  const line = printCommand('client' in command ? { ...command, client: 'c1' } : command);
-  const verb = allowWord(line.split(' ')[0] ?? '');
+  const verb = verbOf(command);
   return allow.includes(verb) ? null : { kind: 'verb-not-allowed', verb };
 }
 

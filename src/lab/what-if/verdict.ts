@@ -167,6 +167,8 @@ const RUNS: Readonly<Record<Actor, () => string>> = {
   bank: () => t('your run'),
   referee: () => t('the referee’s run'),
   experiment: () => t('the experiment’s run'),
+  students: () => t('their run'),
+  sample: () => t('the solution'),
 };
 
 /**

@@ -4,7 +4,15 @@ import { t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 
-export type Actor = 'you' | 'lesson' | 'storm' | 'bank' | 'referee' | 'experiment';
+export type Actor =
+  | 'you'
+  | 'lesson'
+  | 'storm'
+  | 'bank'
+  | 'referee'
+  | 'experiment'
+  | 'students'
+  | 'sample';
 
 export interface Voice {
   readonly actor: Actor;
@@ -25,6 +33,8 @@ const NAMES: Readonly<Record<Actor, { first: () => string; inside: () => string 
   bank: { first: () => t('The bank’s setup'), inside: () => t('the bank’s setup') },
   referee: { first: () => t('The referee'), inside: () => t('the referee') },
   experiment: { first: () => t('The experiment'), inside: () => t('the experiment') },
+  students: { first: () => t('They (context: students)'), inside: () => t('they') },
+  sample: { first: () => t('The solution'), inside: () => t('the solution') },
 };
 
 /** The actor at the start of a sentence: `You`, `The lesson`. */

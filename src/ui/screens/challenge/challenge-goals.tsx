@@ -1,6 +1,7 @@
 // A challenge's goals, each checked off once it is met.
 
-import type { Challenge } from '../../../scenes/scene-format.ts';
+import type { Challenge, Scene } from '../../../scenes/scene-format.ts';
+import { sceneText } from '../../../scenes/scene-words.ts';
 import { t } from '../../../language/translate.ts';
 import { Icon } from '../../components/icon.tsx';
 import { useSceneText } from '../../state/lesson/use-scene-text.ts';
@@ -8,16 +9,18 @@ import { useSceneText } from '../../state/lesson/use-scene-text.ts';
 interface GoalsProps {
   readonly goals: Challenge['goals'];
   readonly met: readonly boolean[];
+  /** The goals belong to this scene. The default is the open one. */
+  readonly scene?: Scene;
 }
 
-export function Goals({ goals, met }: GoalsProps) {
+export function Goals({ goals, met, scene }: GoalsProps) {
   const textOf = useSceneText();
   return (
     <ul className="goals" aria-label={t('Goals')}>
       {goals.map((goal, i) => (
         <li key={i} data-met={met[i] || undefined}>
           <i aria-hidden="true">{met[i] === true && <Icon name="check" />}</i>
-          {textOf(goal.text)}
+          {scene ? sceneText(scene, goal.text) : textOf(goal.text)}
           <span className="unseen">{met[i] === true ? t(', done') : t(', not yet')}</span>
         </li>
       ))}

@@ -2,6 +2,7 @@
 
 import { Fragment, useMemo, useState } from 'react';
 import { bytesOf, type Bytes } from '../../../base/bytes.ts';
+import { SUGGESTED_KEYS } from '../../../base/people.ts';
 import type { Challenge } from '../../../scenes/scene-format.ts';
 import { recentWrites } from '../../../projections/topics/raft/writes.ts';
 import { brokenWords } from '../../../projections/topics/rules/broken-words.ts';
@@ -31,8 +32,6 @@ import { useAttempt } from '../../state/lesson/referee-store.ts';
 import { voiceAt } from '../../state/lesson/scene-voice.ts';
 import { useScreenKind } from '../../components/use-size.ts';
 
-const NAMES = ['ann', 'bob', 'joe', 'max', 'pam', 'tom'];
-
 /** What each client can be asked for with one press: to write, and to read. */
 function asksOf(world: World, _now: Micros, region: RegionId): readonly Asks[] {
   const clients = Object.keys(world.clients);
@@ -45,10 +44,10 @@ function asksOf(world: World, _now: Micros, region: RegionId): readonly Asks[] {
   const own = asked.find(
     ({ startedAt }) => voiceAt(useScene.getState(), startedAt).actor === 'you',
   );
-  const stored = recentWrites(world, region, NAMES.length);
+  const stored = recentWrites(world, region, SUGGESTED_KEYS.length);
   const last = asked.at(-1) ?? stored.at(-1);
   const known = new Set([...stored, ...asked].map(({ key }) => key));
-  const next = NAMES.find((name) => !known.has(name)) ?? 'ann';
+  const next = SUGGESTED_KEYS.find((name) => !known.has(name)) ?? 'ann';
   return clients.map((client) => {
     // Two clients are there to meet at one key.
     const alone = clients.length === 1;

@@ -12,7 +12,7 @@ import { workOfHandIn } from '../../../grading/work.ts';
 import { t } from '../../../language/translate.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';
-import type { Scene } from '../../../scenes/scene-format.ts';
+import { commandsOfScript, type Scene } from '../../../scenes/scene-format.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { clock } from '../../../projections/state/format.ts';
 import { Icon } from '../../components/icon.tsx';
@@ -98,9 +98,6 @@ export function HandInColumn({ scene, handIn }: Props) {
     </section>
   );
 }
-
-const commandsOfScript = ({ steer, script }: Scene): number =>
-  [...steer, ...script.flatMap((step) => step.do)].length;
 
 /** Undefined while the run is being replayed. */
 function useDiagnosis(scene: Scene, handIn: HandIn): Diagnosis | undefined {

@@ -8,14 +8,16 @@ import { noteWords } from '../../../grading/diagnosis-words.ts';
 import { locationWords } from '../../../grading/files/place.ts';
 import { scoreIn, type Cell, type Gradebook, type Row } from '../../../grading/gradebook.ts';
 import { questionOf, wordedQuestions } from '../../../grading/marks.ts';
-import { cellWords, tallyOf } from '../../../grading/tables.ts';
+import { cellWords } from '../../../grading/tables.ts';
+import { tallyOf } from '../../../grading/tally.ts';
 import { taskTitle } from '../../../grading/own-rule.ts';
 import { Button } from '../../components/button.tsx';
 import { Window } from '../../components/window.tsx';
+import { AnswerChart } from './answer-chart.tsx';
 import { ExperimentAnswer } from './experiment-answer.tsx';
 import { decide, useBusy, useGradebook } from './gradebook-store.ts';
 import { LessonAnswers } from './lesson-answers.tsx';
-import { MarkButton, Share } from './marks-table.tsx';
+import { MarkButton } from './marks-table.tsx';
 import { canReplay, replay, show, useOpened, type Opened } from './open-cell.ts';
 import { PlatformForm } from './platform-table.tsx';
 import { RosterForm } from './roster-form.tsx';
@@ -149,22 +151,6 @@ function ClassAnswers({ book, task }: { book: Gradebook; task: LessonTask | Expe
     task.kind === 'experiment' ? [questionOf(task)] : played && wordedQuestions(task.scene, played);
   if (questions === undefined) return <p>{t('The answers appear once hand-ins are checked.')}</p>;
   return questions.map((question) => (
-    <table key={question.id} className="tally">
-      <caption>{question.text}</caption>
-      <tbody>
-        {tallyOf(book, task, question).map(({ text, count, isRight }, i) => (
-          <tr key={i} data-right={isRight || undefined}>
-            <th scope="row">
-              {text}
-              {isRight && <strong> {t('(right)')}</strong>}
-            </th>
-            <td>
-              <Share part={count} of={book.rows.length} />
-            </td>
-            <td>{count}</td>
-          </tr>
-        ))}
-      </tbody>
-    </table>
+    <AnswerChart key={question.id} question={question.text} lines={tallyOf(book, task, question)} />
   ));
 }

@@ -1,6 +1,6 @@
 // The gradebook: who has done what, and what needs the teacher. Without an assignment, it lists runs of single challenges.
 
-import { useLayoutEffect, useMemo, useState, type ReactNode } from 'react';
+import { useLayoutEffect, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { capital, counted, listed } from '../../../projections/state/format.ts';
 import { assignmentTitle, fileNameOf } from '../../../grading/assignment.ts';
@@ -9,14 +9,13 @@ import { noteWords } from '../../../grading/diagnosis-words.ts';
 import { stateOf } from '../../../grading/diagnosis.ts';
 import { locationWords } from '../../../grading/files/place.ts';
 import {
-  gradebookOf,
   solvedIn,
   type Gradebook as Book,
   type Look,
   type Row,
 } from '../../../grading/gradebook.ts';
 import { listSpreadsheet } from '../../../grading/hand-in-list.ts';
-import { readRoster, rosterSeparator } from '../../../grading/roster.ts';
+import { rosterSeparator } from '../../../grading/roster.ts';
 import { gradebookCsv, handInCount, handInsIn, withoutHandIn } from '../../../grading/tables.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
@@ -25,6 +24,7 @@ import { useScreenKind } from '../../components/use-size.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { useOwnScenes } from '../../state/library/own-scenes.ts';
 import { offerFile } from '../../actions/say-done.ts';
+import { presentReview } from '../../actions/lesson/talk-slides.ts';
 import { DeskPage, TeachBar } from '../bars/desk-page.tsx';
 import { GradebookDialog } from './gradebook-dialogs.tsx';
 import {
@@ -36,9 +36,10 @@ import {
   useGradebook,
 } from './gradebook-store.ts';
 import { HandInList } from './hand-in-list.tsx';
-import { Inbox } from './inbox.tsx';
+import { CheckProgress, Inbox } from './inbox.tsx';
 import { Legend, MarksTable } from './marks-table.tsx';
 import { canReplay, replay, show } from './open-cell.ts';
+import { useBook, useRoster } from './use-book.ts';
 import { SINGLE, WhatToGrade } from './what-to-grade.tsx';
 import { PlatformButton } from './platform-table.tsx';
 import { GuessedNames } from './roster-form.tsx';
@@ -49,19 +50,10 @@ export function Gradebook({ wantsSingle = false }: { wantsSingle?: boolean }) {
   const assignment = chosen ?? singleChallenges(ownScenes);
   const isBusy = useBusy();
   const entries = useEntries(assignment);
-  const roster = useGradebook((state) => state.roster);
-  const decisions = useGradebook((state) => state.decisions);
   const { phone } = useScreenKind();
   useLayoutEffect(adoptCarried, []);
-  const layout = useGradebook((state) => state.layout);
-  const people = useMemo(() => readRoster(roster ?? '', layout), [roster, layout]);
-  const book = useMemo(
-    () =>
-      chosen
-        ? gradebookOf(chosen, entries, people, decisions)
-        : gradebookOf(assignment, entries, []),
-    [chosen, assignment, entries, people, decisions],
-  );
+  const people = useRoster();
+  const book = useBook(assignment, chosen && people);
   return (
     <DeskPage
       bar={<TeachBar page="gradebook" />}
@@ -77,7 +69,8 @@ export function Gradebook({ wantsSingle = false }: { wantsSingle?: boolean }) {
             />
           )}
           {chosen === null && !isBusy && <SingleWords book={book} />}
-          {isBusy && <Progress />}
+          {isBusy && <h1 className="lesson-head">{t('Loom is checking the hand-ins.')}</h1>}
+          {isBusy && <CheckProgress />}
           <Inbox />
         </>
       }
@@ -93,21 +86,6 @@ export function Gradebook({ wantsSingle = false }: { wantsSingle?: boolean }) {
       )}
       <GradebookDialog book={book} />
     </DeskPage>
-  );
-}
-
-function Progress() {
-  const { done, of } = useGradebook((state) => state.progress) ?? { done: 0, of: 0 };
-  return (
-    <>
-      <h1 className="lesson-head">{t('Loom is checking the hand-ins.')}</h1>
-      <p className="lesson-say">
-        {of === 0
-          ? t('Reading the files.')
-          : t('{done} of {total} are checked.', { done, total: of })}
-      </p>
-      <progress aria-label={t('Checked (context: hand-ins)')} value={done} max={of || 1} />
-    </>
   );
 }
 
@@ -185,9 +163,17 @@ function Words({ book, students, isBusy }: { book: Book; students: number; isBus
           <strong>{t('Add the roster')}</strong>
         </button>
       )}
+      {!isBusy && count === 0 && <ReviewButton book={book} />}
     </>
   );
 }
+
+const ReviewButton = ({ book }: { book: Book }): ReactNode => (
+  <button type="button" className="big-button" onClick={() => presentReview(book.assignment.id)}>
+    <Icon name="stage" />
+    <strong>{t('Present the review')}</strong>
+  </button>
+);
 
 /** The list scrolls with the column, so beyond these the buttons below it would be out of sight. */
 const LOOKS_AT_ONCE = 4;
@@ -256,6 +242,7 @@ function Checked({ book, count }: { book: Book; count: number }) {
         <strong>{t('Save as a table (CSV)')}</strong>
       </button>
       <PlatformButton />
+      <ReviewButton book={book} />
       <p className="desk-note">{t('After a reload, add the hand-ins again.')}</p>
     </>
   );

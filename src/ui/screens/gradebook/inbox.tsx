@@ -5,6 +5,7 @@ import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
 import { sourcesOfDrop, sourcesOfFiles } from './dropped-files.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
+import { forgetReview } from '../review/kept-review.ts';
 import { addPaste, addSources, clearHandIns, useGradebook } from './gradebook-store.ts';
 
 function addText(text: string): void {
@@ -19,7 +20,7 @@ function textIn(data: DataTransfer): string {
 }
 
 /** Takes whatever is dropped or pasted on the page. True while something is dragged over it. */
-function useDrops(): boolean {
+export function useDrops(): boolean {
   const [isOver, setOver] = useState(false);
   useEffect(() => {
     const listening = new AbortController();
@@ -56,6 +57,25 @@ function useDrops(): boolean {
     return () => listening.abort();
   }, []);
   return isOver;
+}
+
+export function CheckProgress() {
+  const { done, of } = useGradebook((state) => state.progress) ?? { done: 0, of: 0 };
+  return (
+    <>
+      <p className="lesson-say">
+        {of === 0
+          ? t('Reading the files.')
+          : t('{done} of {total} are checked.', { done, total: of })}
+      </p>
+      <progress aria-label={t('Checked (context: hand-ins)')} value={done} max={of || 1} />
+    </>
+  );
+}
+
+function clear(): void {
+  clearHandIns();
+  forgetReview();
 }
 
 export function Inbox() {
@@ -101,7 +121,7 @@ export function Inbox() {
           {t('Choose a folder')}
         </Button>
         {canClear && (
-          <Button look="plain" icon="trash" onClick={clearHandIns}>
+          <Button look="plain" icon="trash" onClick={clear}>
             {t('Clear')}
           </Button>
         )}

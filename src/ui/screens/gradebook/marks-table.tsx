@@ -21,6 +21,7 @@ import { isAsPlanned } from '../../../lessons/schedule.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { sentence } from '../../components/sentence.tsx';
+import { Share } from './answer-chart.tsx';
 import { useBusy, useGradebook } from './gradebook-store.ts';
 import { openCell, show } from './open-cell.ts';
 
@@ -308,12 +309,6 @@ function Totals({ book, ordered, startsGroup }: TotalsProps) {
     </tfoot>
   );
 }
-
-export const Share = ({ part, of }: { part: number; of: number }) => (
-  <span className="share-bar" aria-hidden="true">
-    <i style={{ width: `${(100 * part) / Math.max(1, of)}%` }} />
-  </span>
-);
 
 export function Legend({ book }: { book: Gradebook }) {
   const cells = book.rows.flatMap((row) => row.cells);

@@ -43,18 +43,21 @@ export function placeOnWall(
   const isAcross = isBrief && options.detail === 'plain' && ring?.stores.length === 3 && !ring.tear;
   const { x, width } = isAcross ? ACROSS : BESIDE_WORDS;
   const box = { x: x + (wall.width / unit - 1280) / 2, y: 12, width, height };
-  return {
-    box,
-    scale: traffic
-      ? trafficScale(traffic, overview, options, box)
-      : scaleOf(overview, options, box),
-    isAcross,
-  };
+  return { box, scale: scaleIn(box, overview, options, traffic), isAcross };
 }
 
 /** Several Regions need the gutter for their names, and this is the largest type that leaves room for it. */
 const GUTTER_TYPE = 19.5;
 const TRAFFIC_TYPES = [23, GUTTER_TYPE, 17];
+
+/** The largest scale at which the picture fits into a box on the wall. */
+export const scaleIn = (
+  box: Size,
+  overview: Overview,
+  options: PictureOptions,
+  traffic: TrafficParts | null,
+): number =>
+  traffic ? trafficScale(traffic, overview, options, box) : scaleOf(overview, options, box);
 
 /** Every row needs its rates, and every card its role beside them. */
 function trafficScale(

@@ -1,17 +1,47 @@
 // The slides of an assignment's review, which follow the hand-ins in the gradebook.
 
+import { useEffect, useMemo } from 'react';
 import type { Assignment } from '../../../grading/assignment.ts';
-import { useEntries } from '../gradebook/gradebook-store.ts';
+import type { ReviewedQuestion } from '../../../grading/review-questions.ts';
+import type { ReviewedRun } from '../../../grading/review-runs.ts';
+import { reviewOf, type Review } from '../../../grading/review.ts';
+import { useBusy, useGradebook } from '../gradebook/gradebook-store.ts';
+import { useBook, useRoster } from '../gradebook/use-book.ts';
+import { keepReview, keptReview } from './kept-review.ts';
 
-export interface ReviewSlide {
-  /** The id is safe in an address. A reload forgets the hand-ins, so show the first slide if an id is gone. */
-  readonly id: string;
+/** An id is safe in an address. Further hand-ins can take a slide away, so a deck must expect an id to vanish. */
+export type ReviewSlide = { readonly id: string } & (
+  | { readonly kind: 'hand-in'; readonly review: Review; readonly isKept: boolean }
+  | { readonly kind: 'all-right' }
+  | { readonly kind: 'question' | 'answer'; readonly question: ReviewedQuestion }
+  | { readonly kind: 'replay'; readonly replay: ReviewedRun }
+);
+
+function slidesOf(review: Review, isKept: boolean): ReviewSlide[] {
+  const { answered, questions, replays } = review;
+  const slides: ReviewSlide[] = [{ id: 'hand-in', kind: 'hand-in', review, isKept }];
+  if (answered > 0 && questions.length === 0) slides.push({ id: 'all-right', kind: 'all-right' });
+  for (const [i, question] of questions.entries())
+    for (const kind of ['question', 'answer'] as const)
+      slides.push({ id: `${kind}-${i + 1}`, kind, question });
+  for (const [i, replay] of replays.entries())
+    slides.push({ id: `replay-${i + 1}`, kind: 'replay', replay });
+  return slides;
 }
 
-const SLIDES: readonly ReviewSlide[] = [{ id: 'hand-in' }];
-
-/** The first slide always exists. Pass the same object on each render, because a new one is graded again. */
+/** The first slide always exists. Pass the same assignment on each render, because a new object is graded again. */
 export function useReviewSlides(assignment: Assignment): readonly ReviewSlide[] {
-  useEntries(assignment);
-  return SLIDES;
+  const book = useBook(assignment, useRoster());
+  const questions = useGradebook((state) => state.questions);
+  const hasHandIns = useGradebook(({ submissions }) => submissions.length > 0);
+  const isBusy = useBusy();
+  const review = useMemo(() => reviewOf(book, questions), [book, questions]);
+  useEffect(() => {
+    if (review.people > 0 && !isBusy) keepReview(assignment, review);
+  }, [assignment, review, isBusy]);
+  const kept = useMemo(
+    () => (hasHandIns ? null : keptReview(assignment)),
+    [assignment, hasHandIns],
+  );
+  return useMemo(() => slidesOf(kept ?? review, kept !== null), [kept, review]);
 }

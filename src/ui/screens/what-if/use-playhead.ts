@@ -1,4 +1,5 @@
-// The one playhead of both histories. It rests at the end until you move it or play.
+// The playhead of a replay that has its frames ready, as in What if and in a review. It rests at the end until it is moved
+// or played.
 
 import { useEffect, useState } from 'react';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -9,21 +10,27 @@ import { wallClock } from '../../clock/wall-clock.ts';
 /** A short stretch is slowed down and a long one sped up, so that playing takes about this long. */
 const PLAY_MS = { least: 6000, most: 20_000 };
 
-export function usePlayhead(fork: Micros, until: Micros) {
-  const [moved, setMoved] = useState<Micros | null>(null);
-  const [isPlaying, setPlaying] = useState(false);
+const usualMs = (length: Micros): number =>
+  Math.min(PLAY_MS.most, Math.max(PLAY_MS.least, length / 500));
+
+export function usePlayhead(
+  from: Micros,
+  until: Micros,
+  { wallMs = usualMs(until - from), playsAtOnce = false } = {},
+) {
+  const [moved, setMoved] = useState<Micros | null>(playsAtOnce ? from : null);
+  const [isPlaying, setPlaying] = useState(playsAtOnce);
   const at = Math.min(until, moved ?? until);
   const playing = isPlaying && at < until;
   useEffect(() => {
     if (!playing) return undefined;
-    const wallMs = Math.min(PLAY_MS.most, Math.max(PLAY_MS.least, (until - fork) / 500));
-    const parts = [{ from: fork, to: until, wallMs }];
+    const parts = [{ from, to: until, wallMs }];
     let last = wallClock.now();
     let cancel = wallClock.nextFrame(function advance() {
       const now = wallClock.now();
       const elapsedMs = now - last;
       last = now;
-      setMoved((old) => advanceReplay(parts, old ?? fork, elapsedMs));
+      setMoved((old) => advanceReplay(parts, old ?? from, elapsedMs));
       cancel = wallClock.nextFrame(advance);
     });
     const leave = addPlayer(() => true);
@@ -31,7 +38,7 @@ export function usePlayhead(fork: Micros, until: Micros) {
       cancel();
       leave();
     };
-  }, [playing, fork, until]);
+  }, [playing, from, until, wallMs]);
   const go = (to: Micros | null, plays: boolean): void => {
     setMoved(to);
     setPlaying(plays);

@@ -3,10 +3,9 @@
 import { useMemo, useState, type ReactNode } from 'react';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { DetachedContext, type Detached } from '../../state/selection/detached.ts';
-import { FittedPicture } from './fitted-picture.tsx';
-import type { PictureOptions } from './picture-options.ts';
+import { FittedPicture, type FittedOptions } from './fitted-picture.tsx';
 
-type Props = PictureOptions & Pick<Detached, 'world' | 'at'>;
+type Props = FittedOptions & Pick<Detached, 'world' | 'at'>;
 
 export function DetachedPicture({ world, at, regions, ...options }: Props): ReactNode {
   const [opened, openRow] = useState<RegionId | null>(null);

@@ -6,9 +6,13 @@ import { ClusterPicture } from './cluster-picture.tsx';
 import type { PictureOptions } from './picture-options.ts';
 import { useDetached } from '../../state/selection/detached.ts';
 
-export function FittedPicture(options: PictureOptions): ReactNode {
+export interface FittedOptions extends PictureOptions {
+  /** A container that sets its own `--type` passes that value here. */
+  readonly scale?: number;
+}
+
+export function FittedPicture({ scale = typeScale(), ...options }: FittedOptions): ReactNode {
   const [ref, size] = useSize<HTMLDivElement>();
-  const scale = typeScale();
   // A lesson's marks apply to every `.stage`, and they are about the live cluster.
   const isLive = useDetached() === null;
   return (

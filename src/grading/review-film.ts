@@ -1,0 +1,87 @@
+// Replays a run for a review under the challenge's referee, and keeps the worlds that the slide draws.
+
+import { must } from '../base/assert.ts';
+import { equalPlain } from '../base/plain.ts';
+import { Lab } from '../lab/lab.ts';
+import { keepWorld } from '../projections/state/copy-on-write.ts';
+import type { World } from '../projections/state/world.ts';
+import type { Attempt } from '../scenes/attempt.ts';
+import { attemptIn } from '../scenes/check-scene.ts';
+import { playScene } from '../scenes/play-scene.ts';
+import { refereeIn } from '../scenes/referee.ts';
+import { commandsOfScript, type Scene } from '../scenes/scene-format.ts';
+import { actionsOf, type RunAction } from '../sim/actions.ts';
+import { rebase } from '../sim/rebase.ts';
+import type { JournalRecord } from '../sim/record.ts';
+import { SECOND, type Micros } from '../tikv/ids.ts';
+import type { Breathe } from './grade.ts';
+import { shotsOf, type Shot } from './review-pace.ts';
+import { solvedTime, type StudentRun } from './review-runs.ts';
+
+export interface FilmFrame extends Shot {
+  readonly world: World;
+  readonly attempt: Attempt;
+}
+
+export interface Film {
+  readonly actions: readonly RunAction[];
+  readonly frames: readonly FilmFrame[];
+}
+
+/** An unsolved run is usually saved right after its last action, so the replay runs on to show that action's effect. */
+const RUNS_ON: Micros = 15 * SECOND;
+
+/**
+ * Films the run, or the scene's sample solution if there is no run. Returns null if the scene has no working sample, or
+ * if the stand-ins for typed text change the run's result.
+ */
+export async function filmOf(
+  scene: Scene,
+  given: StudentRun | null,
+  breathe: Breathe = () => undefined,
+): Promise<Film | null> {
+  const run = given ?? (await sampleRun(scene));
+  if (run === null) return null;
+  const { recording, attempt } = run;
+  const scripted = commandsOfScript(scene);
+  const actions = actionsOf(recording.commands.slice(scripted));
+  const times = actions.map(({ at }) => at);
+  const savedAt = recording.end?.at ?? 0;
+  const end = solvedTime(attempt) ?? Math.max(savedAt, (times.at(-1) ?? 0) + RUNS_ON);
+  const hasTraffic = recording.commands.some(({ command }) => command.type === 'load');
+  const shots = shotsOf(times, end, hasTraffic);
+
+  const lab = new Lab({ loom: 'review', build: '' });
+  const referee = must(refereeIn(lab, scene), 'a referee');
+  const frames: FilmFrame[] = [];
+  const shootWhile = (isDue: (shot: Shot) => boolean): void => {
+    for (let shot = shots[frames.length]; shot && isDue(shot); shot = shots[frames.length])
+      frames.push({ ...shot, world: keepWorld(lab.world), attempt: referee.attempt });
+  };
+  let commands = 0;
+  let begun = 0;
+  const take = (record: JournalRecord): void => {
+    if (record.event.type === 'command/given') {
+      const timed = recording.commands[commands++];
+      if (timed === actions[begun]?.own[0]) begun++;
+    }
+    shootWhile((shot) => shot.at < record.at || shot.actions < begun);
+    lab.take([record]);
+  };
+  const { dropped } = await rebase({ ...recording, end: { at: end + 1, after: null } }, null, {
+    onRecords: (records) => records.forEach(take),
+    onProgress: breathe,
+  });
+  shootWhile(() => true);
+  const mayDiffer = attempt.solvedAt === null && !run.hasStandIns;
+  const isTrue = mayDiffer || equalPlain(referee.attempt, attempt);
+  return dropped.length === 0 && isTrue ? { actions, frames } : null;
+}
+
+async function sampleRun(scene: Scene): Promise<StudentRun | null> {
+  const played = await playScene(scene);
+  await attemptIn(played, scene, scene.challenge?.solution[0] ?? []);
+  const { attempt } = must(played.referee, 'a referee');
+  if (attempt.solvedAt === null) return null;
+  return { scene, recording: played.lab.conductor.recording(), attempt, hasStandIns: false };
+}

@@ -1,0 +1,98 @@
+// Decides which instants of a run a review shows, and when. A student may give two commands in one instant and then think
+// for a minute, but an audience needs a few seconds for each action.
+
+import { must } from '../base/assert.ts';
+import { countWhile } from '../base/sorted.ts';
+import { SECOND, type Micros } from '../tikv/ids.ts';
+
+export interface Shot {
+  /** How long after the replay's start this is shown. */
+  readonly shownAt: Micros;
+  /** The virtual time in the run. */
+  readonly at: Micros;
+  /** How many of the student's actions have been taken. */
+  readonly actions: number;
+  /** Time passes slowly enough for the eye to follow messages. */
+  readonly isSlow: boolean;
+}
+
+/** A phase lasts `until` this long after an action. It plays at `speed`, or faster if it would take over `longest`. */
+interface Phase {
+  readonly until: Micros;
+  readonly speed: number;
+  readonly longest: Micros;
+}
+
+/** A request takes milliseconds and an election takes seconds. After that, the run mostly waits. */
+const QUIET: readonly Phase[] = [
+  { until: 120_000, speed: 0.05, longest: Infinity },
+  { until: 3 * SECOND, speed: 1.5, longest: Infinity },
+  { until: Infinity, speed: 2, longest: 2 * SECOND },
+];
+
+/** Under traffic, the picture shows rates and queues, which change over seconds. */
+const BUSY: readonly Phase[] = [{ until: Infinity, speed: 1.5, longest: 15 * SECOND }];
+
+/** The picture rests this long before the first action and at each one, so that people can read the list. */
+const REST: Micros = 1_200_000;
+export const LONGEST_REPLAY: Micros = 40 * SECOND;
+
+interface Stretch extends Pick<Shot, 'actions' | 'isSlow'> {
+  readonly from: Micros;
+  readonly to: Micros;
+  readonly takes: Micros;
+}
+
+const restAt = (at: Micros, actions: number): Stretch => ({
+  from: at,
+  to: at,
+  takes: REST,
+  actions,
+  isSlow: false,
+});
+
+function stretchesAfter(rest: Stretch, next: Micros, phases: readonly Phase[]): Stretch[] {
+  return phases.flatMap(({ until, speed, longest }, i) => {
+    const from = rest.from + (phases[i - 1]?.until ?? 0);
+    const to = Math.min(next, rest.from + until);
+    const takes = Math.min(longest, (to - from) / speed);
+    return from < to ? [{ ...rest, from, to, takes, isSlow: speed < 1 }] : [];
+  });
+}
+
+/** `times` has the time of each action. The first shot is just before the first action, and the last is at `end`. */
+export function shotsOf(times: readonly Micros[], end: Micros, hasTraffic: boolean): Shot[] {
+  const stretches = [restAt(times[0] ?? end, 0)];
+  for (const [i, at] of times.entries()) {
+    const rest = restAt(at, i + 1);
+    stretches.push(rest, ...stretchesAfter(rest, times[i + 1] ?? end, hasTraffic ? BUSY : QUIET));
+  }
+  const share = Math.min(1, LONGEST_REPLAY / stretches.reduce((sum, { takes }) => sum + takes, 0));
+  // Each shot keeps a world, and those of a busy cluster are large.
+  const interval = SECOND / (hasTraffic ? 4 : 20);
+  const shots: Shot[] = [];
+  let start = 0;
+  for (const { from, to, takes, actions, isSlow } of stretches) {
+    const length = Math.floor(takes * share);
+    const count = from === to ? 1 : Math.ceil(length / interval);
+    for (let i = 0; i < count; i++) {
+      const at = from + Math.floor(((to - from) * i) / count);
+      shots.push({ shownAt: start + Math.floor((length * i) / count), at, actions, isSlow });
+    }
+    start += length;
+  }
+  return [...shots, { shownAt: start, at: end, actions: times.length, isSlow: false }];
+}
+
+/** The shot to show this long after the replay's start. The virtual time moves on between shots, so that messages glide. */
+export function shotAt<Each extends Shot>(
+  shots: readonly Each[],
+  shownAt: Micros,
+): { readonly shot: Each; readonly at: Micros } {
+  const begun = countWhile(shots, (each) => each.shownAt <= shownAt);
+  const shot = must(shots[begun - 1], 'a shot');
+  const next = shots[begun];
+  if (next === undefined) return { shot, at: shot.at };
+  const share = (shownAt - shot.shownAt) / (next.shownAt - shot.shownAt);
+  return { shot, at: shot.at + Math.floor(share * (next.at - shot.at)) };
+}

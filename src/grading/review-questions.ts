@@ -1,0 +1,77 @@
+// The questions of a review: how the class answered each one, and the words that remind the class of it.
+
+import { must } from '../base/assert.ts';
+import { reworded } from '../experiments/experiment-file.ts';
+import { paragraph } from '../language/translate.ts';
+import { sayerOf, stepWords } from '../scenes/scene-words.ts';
+import type { Task } from './assignment.ts';
+import type { Row } from './gradebook.ts';
+import { questionOf, wordedQuestions, type PlayedQuestion, type Question } from './marks.ts';
+import { answersTo, tallyLines, type Answer, type TallyLine } from './tally.ts';
+
+export interface ReviewedQuestion {
+  readonly task: Task;
+  /** An experiment's question is not played, so this is null for it. */
+  readonly played: PlayedQuestion | null;
+  /** The answers are sorted, because the roster's order would tell who gave which. */
+  readonly answers: readonly Answer[];
+  /** A wrong prediction is a miss even if the assignment credits it, and so is “I don’t know”. */
+  readonly missed: number;
+}
+
+function questionIn(task: Task, played: PlayedQuestion | null): Question | undefined {
+  if (task.kind === 'experiment') return questionOf(task);
+  return task.kind === 'lesson' && played ? wordedQuestions(task.scene, [played])[0] : undefined;
+}
+
+/** The task's questions that somebody answered, and whose right answer is known. */
+export function answeredQuestions(
+  rows: readonly Row[],
+  task: Task,
+  ofLesson: readonly PlayedQuestion[] = [],
+): ReviewedQuestion[] {
+  return (task.kind === 'lesson' ? ofLesson : [null]).flatMap((played) => {
+    const question = questionIn(task, played);
+    if (question === undefined || question.right === null) return [];
+    const given = answersTo(rows, task, question);
+    const answers = given.toSorted((a, b) => (a ?? '').localeCompare(b ?? ''));
+    const missed = answers.filter((answer) => answer !== question.right).length;
+    return answers.length === 0 ? [] : [{ task, played, answers, missed }];
+  });
+}
+
+export interface QuestionWords {
+  /** The class read this just before the question. */
+  readonly context: string;
+  readonly text: string;
+  readonly lines: readonly TallyLine[];
+  /** The lesson says this once the cluster has shown the answer. */
+  readonly explanation: string | null;
+  readonly principle: string | null;
+}
+
+export function questionWords({ task, played, answers }: ReviewedQuestion): QuestionWords {
+  const question = must(questionIn(task, played), 'a question');
+  const asked = { text: question.text, lines: tallyLines(task, question, answers) };
+  if (task.kind !== 'lesson' || played === null) {
+    const context = task.kind === 'experiment' ? reworded(task.experiment).question : '';
+    return { ...asked, context, explanation: null, principle: null };
+  }
+  const { scene } = task;
+  const index = scene.script.findIndex(({ id }) => id === played.id);
+  const step = must(scene.script[index], 'the step that asks');
+  const before = scene.script[index - 1];
+  const told = before && stepWords(scene, { texts: before, bound: played.bound });
+  const say = sayerOf(scene, played.boundAfter);
+  const lines = asked.lines.map((line, i) => {
+    const note = step.ask?.options[i]?.note;
+    return note ? { ...line, note: sayerOf(scene, played.bound)(note) } : line;
+  });
+  return {
+    ...asked,
+    lines,
+    context: told ? paragraph([told.title, told.say]) : '',
+    explanation: paragraph([step.title && say(step.title), say(step.say)]),
+    principle: step.ask?.rule ? say(step.ask.rule) : null,
+  };
+}

@@ -1,0 +1,154 @@
+// Groups a class's runs of each challenge by approach, and chooses the ones that a review replays.
+
+import { must } from '../base/assert.ts';
+import { verbOf } from '../lab/commands/allowance.ts';
+import { canonicalJson } from '../lab/recording/recording-format.ts';
+import type { Attempt } from '../scenes/attempt.ts';
+import { commandsOfScript, type Scene } from '../scenes/scene-format.ts';
+import { actionsOf } from '../sim/actions.ts';
+import type { Command } from '../sim/command.ts';
+import type { Recording } from '../sim/recording.ts';
+import { parseNodeId, type Micros } from '../tikv/ids.ts';
+import { keyOf, type ChallengeTask, type Task } from './assignment.ts';
+import { isRun } from './diagnosis.ts';
+import type { Row } from './gradebook.ts';
+import { withoutTypedText } from './review-typed-text.ts';
+import { bestOn } from './tally.ts';
+
+export interface StudentRun {
+  /** This is the revision of the challenge that judged the run. */
+  readonly scene: Scene;
+  readonly recording: Recording;
+  readonly attempt: Attempt;
+  /** The recording has stand-ins for text that the student typed. */
+  readonly hasStandIns: boolean;
+}
+
+export interface ReviewedRun {
+  readonly task: ChallengeTask;
+  /** The challenge's `sample` solution is shown if nobody solved it. */
+  readonly kind: 'solution' | 'failure' | 'sample';
+  /** Replays of one kind are numbered from 1 within their challenge. */
+  readonly number: number;
+  /** How many people took this approach. For a sample, it is how many tried the challenge. */
+  readonly people: number;
+  /** A sample has no run yet. */
+  readonly run: StudentRun | null;
+}
+
+const SOLUTIONS_MAX = 3;
+
+/** The referee counts in milliseconds, and recordings in microseconds. */
+export const solvedTime = ({ solvedAt }: Attempt): Micros | null =>
+  solvedAt === null ? null : Math.round(solvedAt * 1000);
+
+/**
+ * Every challenge gets one replay. Up to `most`, the rest are the class's most common mistake, and then each challenge's
+ * second and third approach. The result is in the order of the tasks.
+ */
+export function replaysOf(
+  rows: readonly Row[],
+  tasks: readonly Task[],
+  most: number,
+): ReviewedRun[] {
+  const all = tasks
+    .filter((task) => task.kind === 'challenge')
+    .flatMap((task) => candidatesOf(task, runsOn(rows, task)));
+  const ranked = all.toSorted((a, b) => a.number - b.number || b.people - a.people);
+  const first = ranked.filter(({ kind, number }) => kind !== 'failure' && number === 1);
+  const further = [
+    ...ranked.filter(({ kind }) => kind === 'failure').slice(0, 1),
+    ...ranked.filter(({ number }) => number > 1),
+  ].slice(0, Math.max(0, most - first.length));
+  return all.filter((replay) => first.includes(replay) || further.includes(replay));
+}
+
+function candidatesOf(task: ChallengeTask, runs: readonly StudentRun[]): ReviewedRun[] {
+  const listed = (kind: ReviewedRun['kind'], groups: readonly StudentRun[][]): ReviewedRun[] =>
+    groups.map((group, i) => {
+      return { task, kind, number: i + 1, people: group.length, run: clearestOf(group) };
+    });
+  const solved = byApproach(runs.filter(({ attempt }) => attempt.solvedAt !== null));
+  // A mistake that only one person made would single that person out.
+  const failed = byApproach(runs.filter(isFairFailure)).filter(({ length }) => length > 1);
+  const sample = { task, kind: 'sample', number: 1, people: runs.length, run: null } as const;
+  return [
+    ...listed('failure', failed.slice(0, 1)),
+    ...(solved.length === 0 ? [sample] : listed('solution', solved.slice(0, SOLUTIONS_MAX))),
+  ];
+}
+
+/** An attempt that ended with a forbidden command teaches nothing about the cluster. */
+const isFairFailure = ({ attempt: { solvedAt, failed } }: StudentRun): boolean =>
+  solvedAt === null && (failed === null || failed.kind === 'never' || failed.kind === 'time-over');
+
+/** Each student's best run, without the commands after its win. Copied and edited runs are left out. */
+function runsOn(rows: readonly Row[], task: Task): StudentRun[] {
+  return bestOn(rows, task).flatMap(({ diagnosis, entry }) => {
+    const work = entry.work?.tasks[keyOf(task)];
+    if (!isRun(diagnosis) || work?.kind !== 'challenge') return [];
+    const { kind, scene, attempt } = diagnosis;
+    if (attempt === null || (kind !== 'solved' && kind !== 'not-solved')) return [];
+    const { recording } = work.moment;
+    const counted = recording.commands.filter(({ at }) => at <= (solvedTime(attempt) ?? at));
+    const { commands, hasStandIns } = withoutTypedText(scene, counted);
+    const run = { scene, attempt, recording: { ...recording, commands }, hasStandIns };
+    return ownCommands(run).length === 0 ? [] : [run];
+  });
+}
+
+const ownCommands = ({ scene, recording }: StudentRun): Command[] =>
+  actionsOf(recording.commands.slice(commandsOfScript(scene))).flatMap(({ own }) =>
+    own.map(({ command }) => command),
+  );
+
+/** The largest group comes first. */
+function byApproach(runs: readonly StudentRun[]): StudentRun[][] {
+  const groups = new Map<string, StudentRun[]>();
+  for (const run of runs) {
+    const approach = approachOf(run);
+    groups.set(approach, [...(groups.get(approach) ?? []), run]);
+  }
+  return [...groups]
+    .toSorted(([a, ofA], [b, ofB]) => ofB.length - ofA.length || a.localeCompare(b))
+    .map(([, group]) => group);
+}
+
+/**
+ * Two runs take the same approach if they use the same kinds of command, and the referee gives the same reason for
+ * their result. Repeats count only in a failure, where killing one store and killing two are different mistakes.
+ */
+function approachOf(run: StudentRun): string {
+  const { solvedAt, because, rule, failed } = run.attempt;
+  const kinds = ownCommands(run).map(kindOf).toSorted();
+  return solvedAt === null
+    ? canonicalJson([kinds, rule, failed?.kind === 'never' ? failed.index : null])
+    : canonicalJson([[...new Set(kinds)], rule, because]);
+}
+
+/** Describes a command without its store number, Region or key. */
+function kindOf(command: Command): string {
+  if (command.type === 'config-set') return command.name;
+  if (command.type === 'pd') {
+    const { request } = command;
+    return 'name' in request ? `${request.type} ${request.name}` : request.type;
+  }
+  const verb = verbOf(command);
+  const target = 'node' in command ? parseNodeId(command.node ?? '')?.kind : undefined;
+  return target === undefined || target === 'store' ? verb : `${verb} ${target}`;
+}
+
+/** Prefers a run that needs no stand-ins, then one with the group's usual number of actions, and then the shortest. */
+function clearestOf(group: readonly StudentRun[]): StudentRun {
+  const counts = new Map<number, number>();
+  const alike = ({ attempt }: StudentRun): number => counts.get(attempt.actions) ?? 0;
+  for (const run of group) counts.set(run.attempt.actions, alike(run) + 1);
+  const [clearest] = group.toSorted(
+    (a, b) =>
+      Number(a.hasStandIns) - Number(b.hasStandIns) ||
+      alike(b) - alike(a) ||
+      a.attempt.actions - b.attempt.actions ||
+      (a.recording.end?.at ?? 0) - (b.recording.end?.at ?? 0),
+  );
+  return must(clearest, 'a run');
+}

@@ -1,0 +1,57 @@
+// Replaces the text that a student typed into a run. A key, a value or a label could be a name, a student number or a
+// joke, so a review shows only the words that the challenge or Loom itself offers.
+
+import { bytesOf } from '../base/bytes.ts';
+import { SUGGESTED_KEYS } from '../base/people.ts';
+import { commandsOfScript, type Scene } from '../scenes/scene-format.ts';
+import type { Command } from '../sim/command.ts';
+import type { TimedCommand } from '../sim/recording.ts';
+import { TRAFFIC_KEYS } from '../tikv/client/load.ts';
+import { parseNodeId } from '../tikv/ids.ts';
+import { SCHEDULER_NAMES, STORE_SCHEDULERS } from '../tikv/pd/schedulers.ts';
+import { boundOf, keyOfBound } from '../tikv/raftstore/key-space.ts';
+
+/** These fields of a command hold one of a few fixed words. Any other field may hold typed text. */
+const FIXED_FIELDS = new Set(['type', 'kind', 'policy', 'space', 'step', 'rule', 'path', 'limit']);
+
+const LOOMS_WORDS = [...SUGGESTED_KEYS, ...SCHEDULER_NAMES, ...STORE_SCHEDULERS, ...TRAFFIC_KEYS];
+
+/** Loom names transactions by a letter. A number with more digits than these could be a student number. */
+const HARMLESS = /^(?:[A-Z]\d?|-?\d{0,4})$/;
+
+/** The words in a challenge's commands and goals. */
+function wordsOf({ cluster, script, challenge }: Scene): string[] {
+  const lines = [
+    ...cluster.accounts,
+    ...script.flatMap((step) => step.do),
+    ...(challenge?.solution.flat() ?? []),
+    ...(challenge?.goals.map(({ when }) => when) ?? []),
+  ];
+  return lines.flatMap((line) => line.split(/[\s=,'"]+/)).map(bytesOf);
+}
+
+/** The same text gets the same stand-in throughout the run, so that a read still finds the key that was written. */
+export function withoutTypedText(
+  scene: Scene,
+  given: readonly TimedCommand[],
+): { readonly commands: readonly TimedCommand[]; readonly hasStandIns: boolean } {
+  const known = new Set([...LOOMS_WORDS, ...wordsOf(scene)]);
+  const standIns = new Map<string, string>();
+  const shown = (text: string): string => {
+    if (known.has(text) || HARMLESS.test(text) || parseNodeId(text) !== null) return text;
+    const encoded = keyOfBound(text);
+    if (encoded !== null) return boundOf(encoded.space, shown(encoded.key));
+    const standIn = standIns.get(text) ?? `x${standIns.size + 1}`;
+    standIns.set(text, standIn);
+    return standIn;
+  };
+  const replace = (field: string, value: unknown): unknown =>
+    typeof value === 'string' && !FIXED_FIELDS.has(field) ? shown(value) : value;
+  const commands = given.map((timed, i) =>
+    // A setting has a name from Loom's list, and its value is never text.
+    i < commandsOfScript(scene) || timed.command.type === 'config-set'
+      ? timed
+      : { ...timed, command: JSON.parse(JSON.stringify(timed.command), replace) as Command },
+  );
+  return { commands, hasStandIns: standIns.size > 0 };
+}

@@ -1,0 +1,76 @@
+// Chooses what a teacher goes through with the class once the work is handed in. A review is projected, so it is plain
+// data without any name, file name or score. (teaching.md#review)
+
+import type { Assignment } from './assignment.ts';
+import { stateOf } from './diagnosis.ts';
+import { gradebookOf, hasWorkIn, type Gradebook, type Outcome, type Row } from './gradebook.ts';
+import type { PlayedQuestion } from './marks.ts';
+import { answeredQuestions, type ReviewedQuestion } from './review-questions.ts';
+import { replaysOf, type ReviewedRun } from './review-runs.ts';
+
+export interface Review {
+  /** How many people handed in work on this assignment. */
+  readonly people: number;
+  /** How many hand-ins were left out, for each reason. */
+  readonly leftOut: { readonly otherAssignment: number; readonly unreadable: number };
+  /** How many questions got at least one answer. */
+  readonly answered: number;
+  /** The question that the most people missed comes first. */
+  readonly questions: readonly ReviewedQuestion[];
+  readonly replays: readonly ReviewedRun[];
+}
+
+/** Each question and each replay takes about a minute, and a review has about ten. */
+const QUESTIONS_MAX = 3;
+const REPLAYS_MAX = 6;
+
+/** `played` has the questions of each lesson, by the lesson's id. */
+export function reviewOf(
+  book: Gradebook,
+  played: ReadonlyMap<string, readonly PlayedQuestion[]>,
+): Review {
+  const rows = peopleIn(book);
+  const { tasks } = mostUsedRevision(book, rows);
+  const questions = tasks.flatMap((task) => answeredQuestions(rows, task, played.get(task.id)));
+  const read = handInsOf(
+    book.outcomes.filter(({ diagnosis }) => stateOf(diagnosis) !== 'unreadable'),
+  );
+  const otherAssignment = handInsOf(book.outcomes.filter(isForOtherTasks));
+  const unreadable = handInsOf(book.outcomes) - read - otherAssignment;
+  return {
+    people: rows.filter(hasReadableWork).length,
+    leftOut: { otherAssignment, unreadable },
+    answered: questions.length,
+    questions: questions
+      .filter(({ missed }) => missed > 0)
+      .toSorted((a, b) => b.missed - a.missed || a.answers.length - b.answers.length)
+      .slice(0, QUESTIONS_MAX),
+    replays: replaysOf(rows, tasks, REPLAYS_MAX),
+  };
+}
+
+/** People who are not on the roster are in the room too. Each of their hand-ins waits by itself, so they are joined by name. */
+function peopleIn({ assignment, rows, waiting }: Gradebook): Row[] {
+  const guests = gradebookOf(
+    assignment,
+    waiting.flatMap(({ entries }) => entries),
+    [],
+  );
+  return [...rows, ...guests.rows, ...guests.waiting];
+}
+
+const hasReadableWork = ({ cells }: Row): boolean =>
+  cells.some(({ best }) => best !== null && stateOf(best.diagnosis) !== 'unreadable');
+
+/** Work on another revision of the assignment counts for the tasks that it shares with this one. */
+function mostUsedRevision({ assignment, revisions }: Gradebook, rows: readonly Row[]): Assignment {
+  const peopleOn = (revision: Assignment): number =>
+    rows.filter((row) => row.assignment === revision && hasWorkIn(row)).length;
+  return revisions.toSorted((a, b) => peopleOn(b) - peopleOn(a))[0] ?? assignment;
+}
+
+const handInsOf = (outcomes: readonly Outcome[]): number =>
+  new Set(outcomes.map(({ entry }) => entry)).size;
+
+const isForOtherTasks = ({ diagnosis: { kind } }: Outcome): boolean =>
+  kind === 'other-assignment' || kind === 'other-revision' || kind === 'other-challenge';

@@ -1,0 +1,64 @@
+// Counts how a class answered one question, for the gradebook and for the review.
+
+import { t } from '../language/translate.ts';
+import type { Task } from './assignment.ts';
+import type { Cell, Row } from './gradebook.ts';
+import type { Question } from './marks.ts';
+import { cellFor } from './tables.ts';
+
+/** An answer is the id of an option, or null for “I don’t know”. */
+export type Answer = string | null;
+
+export interface TallyLine {
+  readonly text: string;
+  /** The lesson prints this under the option, as a reason to choose it. */
+  readonly note?: string;
+  readonly count: number;
+  readonly isRight: boolean;
+}
+
+/** The best work of each student on a task, so that several hand-ins from one student count once. */
+export const bestOn = (rows: readonly Row[], task: Task): NonNullable<Cell['best']>[] =>
+  rows.flatMap((row) => cellFor(row, task)?.best ?? []);
+
+/**
+ * One answer for each student who gave one. Copied hand-ins do not count. An answer to an earlier revision of a lesson
+ * counts only if the question still offers it, and still has the same right answer.
+ */
+export function answersTo(rows: readonly Row[], task: Task, question: Question): Answer[] {
+  const { id, options, right } = question;
+  const given = bestOn(rows, task).flatMap(({ diagnosis }) => {
+    if (diagnosis.kind === 'experiment') return diagnosis.answer ?? [];
+    if (diagnosis.kind !== 'lesson') return [];
+    const answer = diagnosis.answers[id];
+    const isSame = diagnosis.earlier?.some((old) => old.id === id && old.right === right) ?? true;
+    return answer !== undefined && isSame ? [answer] : [];
+  });
+  return given.filter((answer) => answer === null || options.some((each) => each.id === answer));
+}
+
+/** One line for each option. A lesson also offers “I don’t know”. */
+export function tallyLines(
+  task: Task,
+  { options, right }: Question,
+  answers: readonly Answer[],
+): TallyLine[] {
+  const unsure = task.kind === 'lesson' ? [{ id: null, text: t('I don’t know') }] : [];
+  return [...options, ...unsure].map(({ id, text }) => ({
+    text,
+    count: answers.filter((answer) => answer === id).length,
+    isRight: id !== null && id === right,
+  }));
+}
+
+/** The gradebook's tally also has a line for the students who gave no answer. */
+export function tallyOf(
+  { rows }: { readonly rows: readonly Row[] },
+  task: Task,
+  question: Question,
+): TallyLine[] {
+  const answers = answersTo(rows, task, question);
+  const assigned = rows.filter((row) => cellFor(row, task) !== undefined);
+  const rest = { text: t('No answer'), count: assigned.length - answers.length, isRight: false };
+  return [...tallyLines(task, question, answers), rest];
+}

@@ -1,0 +1,40 @@
+// A bar chart of how a class answered one question, in the gradebook and on the slides of a review.
+
+import type { ReactNode } from 'react';
+import type { TallyLine } from '../../../grading/tally.ts';
+import { t } from '../../../language/translate.ts';
+
+export const Share = ({ part, of }: { part: number; of: number }): ReactNode => (
+  <span className="share-bar" aria-hidden="true">
+    <i style={{ width: `${(100 * part) / Math.max(1, of)}%` }} />
+  </span>
+);
+
+interface Props {
+  readonly question: string;
+  readonly lines: readonly TallyLine[];
+}
+
+export function AnswerChart({ question, lines }: Props): ReactNode {
+  const total = lines.reduce((sum, { count }) => sum + count, 0);
+  return (
+    <table className="tally">
+      <caption>{question}</caption>
+      <tbody>
+        {lines.map(({ text, note, count, isRight }, i) => (
+          <tr key={i} data-right={isRight || undefined}>
+            <th scope="row">
+              {text}
+              {isRight && <strong> {t('(right)')}</strong>}
+              {note !== undefined && <small> {note}</small>}
+            </th>
+            <td>
+              <Share part={count} of={total} />
+            </td>
+            <td>{count}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}

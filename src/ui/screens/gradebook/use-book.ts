@@ -1,0 +1,26 @@
+// Builds the gradebook from the hand-ins that are checked so far, for its own screen and for the review.
+
+import { useMemo } from 'react';
+import type { Assignment } from '../../../grading/assignment.ts';
+import { gradebookOf, type Gradebook } from '../../../grading/gradebook.ts';
+import { readRoster, type Student } from '../../../grading/roster.ts';
+import { useEntries, useGradebook } from './gradebook-store.ts';
+
+export function useRoster(): readonly Student[] {
+  const roster = useGradebook((state) => state.roster);
+  const layout = useGradebook((state) => state.layout);
+  return useMemo(() => readRoster(roster ?? '', layout), [roster, layout]);
+}
+
+/** Single challenges are listed without a roster or the teacher's picks, so `people` is null for them. */
+export function useBook(assignment: Assignment, people: readonly Student[] | null): Gradebook {
+  const entries = useEntries(assignment);
+  const decisions = useGradebook((state) => state.decisions);
+  return useMemo(
+    () =>
+      people === null
+        ? gradebookOf(assignment, entries, [])
+        : gradebookOf(assignment, entries, people, decisions),
+    [assignment, entries, people, decisions],
+  );
+}

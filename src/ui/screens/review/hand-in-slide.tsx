@@ -1,0 +1,89 @@
+// The first slide of a review. It tells the class how to hand in, takes the files, and shows only how many there are.
+
+import type { ReactNode } from 'react';
+import type { Review } from '../../../grading/review.ts';
+import { t } from '../../../language/translate.ts';
+import { Icon } from '../../components/icon.tsx';
+import { reportFailure } from '../../state/selection/viewer-store.ts';
+import { sourcesOfFiles } from '../gradebook/dropped-files.ts';
+import { FileButton } from '../gradebook/file-button.tsx';
+import { addSources, useBusy } from '../gradebook/gradebook-store.ts';
+import { CheckProgress } from '../gradebook/inbox.tsx';
+import { Fitted, SlideFrame } from '../workshop/slide-frame.tsx';
+
+interface Props {
+  readonly review: Review;
+  /** The review is from before a reload, and its hand-ins are gone. */
+  readonly isKept: boolean;
+  /** Files are being dragged over the page. */
+  readonly isOver: boolean;
+}
+
+const addFiles = (files: File[]): void =>
+  void addSources(sourcesOfFiles(files)).catch(reportFailure);
+
+export function HandInSlide({ review, isKept, isOver }: Props): ReactNode {
+  const isBusy = useBusy();
+  const steps = [
+    t('Go back to your list of tasks.'),
+    t('Press “{button}”.', { button: t('Save a file to hand in') }),
+    t('Send the file to the presenter, even if you haven’t finished.'),
+  ];
+  return (
+    <SlideFrame title={t('Hand in your work')}>
+      <div className="slide-split">
+        <Fitted>
+          <ol className="slide-list">
+            {steps.map((step, i) => (
+              <li key={i}>
+                <b>{i + 1}</b>
+                <p>{step}</p>
+              </li>
+            ))}
+          </ol>
+        </Fitted>
+        <div className="review-inbox" data-over={isOver || undefined}>
+          <div role="status">{isBusy ? <CheckProgress /> : <Counts review={review} />}</div>
+          <small>
+            {isKept
+              ? t('The page was reloaded. To add a hand-in, drop all the files again.')
+              : t('Drop files, a folder or a zip here.')}
+          </small>
+          <FileButton className="button" onFiles={addFiles}>
+            <Icon name="upload" />
+            {t('Choose files')}
+          </FileButton>
+        </div>
+      </div>
+      <p className="slide-note">{t('These slides show no names and no scores.')}</p>
+    </SlideFrame>
+  );
+}
+
+function Counts({ review: { people, leftOut } }: Pick<Props, 'review'>): ReactNode {
+  return (
+    <>
+      <strong>
+        {t(
+          '{people, plural, =0 {No hand-ins yet} one {# person has handed in} other {# people have handed in}}',
+          { people },
+        )}
+      </strong>
+      {leftOut.otherAssignment > 0 && (
+        <p className="review-left-out">
+          {t('{count, plural, one {# hand-in is} other {# hand-ins are}} for another assignment.', {
+            count: leftOut.otherAssignment,
+          })}
+        </p>
+      )}
+      {leftOut.unreadable > 0 && (
+        <p className="review-left-out">
+          {t(
+            '{count, plural, one {# file has} other {# files have}} no work that Loom can read. The Gradebook says why.',
+            { count: leftOut.unreadable },
+          )}
+        </p>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,25 @@
+// Keeps the latest review for as long as its tab lives, so that a reload in front of the class loses no slide. The
+// hand-ins have names, and are still never stored.
+
+import { digestOf } from '../../../base/hash.ts';
+import { assignmentData, type Assignment } from '../../../grading/assignment.ts';
+import type { Review } from '../../../grading/review.ts';
+import { canonicalJson } from '../../../lab/recording/recording-format.ts';
+import { recall, remember } from '../../platform/memory.ts';
+
+const KEY = 'review';
+
+/** A kept review is only a cache, which is valid for this build and these tasks. */
+const stampOf = (assignment: Assignment): string =>
+  digestOf([__BUILD_ID__, canonicalJson(assignmentData(assignment))]);
+
+export const forgetReview = (): void => void remember('sessionStorage', KEY, {});
+
+export function keepReview(assignment: Assignment, review: Review): void {
+  if (!remember('sessionStorage', KEY, { stamp: stampOf(assignment), review })) forgetReview();
+}
+
+export function keptReview(assignment: Assignment): Review | null {
+  const { stamp, review } = recall('sessionStorage', KEY) ?? {};
+  return stamp === stampOf(assignment) ? (review as Review) : null;
+}

@@ -1,0 +1,50 @@
+// The two slides for a question that the class missed: first how it answered, and then the right answer with its reason.
+
+import type { ReactNode } from 'react';
+import { taskTitle } from '../../../grading/own-rule.ts';
+import { questionWords, type ReviewedQuestion } from '../../../grading/review-questions.ts';
+import { t } from '../../../language/translate.ts';
+import { AnswerChart } from '../gradebook/answer-chart.tsx';
+import { Fitted, SlideFrame } from '../workshop/slide-frame.tsx';
+
+interface Props {
+  readonly question: ReviewedQuestion;
+  readonly isRevealed: boolean;
+}
+
+export function QuestionSlide({ question, isRevealed }: Props): ReactNode {
+  const { context, text, lines, explanation, principle } = questionWords(question);
+  const shown = lines.map((line) => ({ ...line, isRight: isRevealed && line.isRight }));
+  const isExplained = isRevealed && explanation !== null;
+  // The number of misses would give the right answer away, so it waits for the second slide.
+  const title = isRevealed
+    ? t('{missed} of {people, plural, one {# person} other {# people}} missed this', {
+        missed: question.missed,
+        people: question.answers.length,
+      })
+    : t('Which answer is right?');
+  return (
+    <SlideFrame title={title}>
+      <div className="slide-split review-question">
+        <Fitted>
+          <div className="review-words">
+            <h2>{taskTitle(question.task)}</h2>
+            <p>{isExplained ? explanation : context}</p>
+            {isRevealed && principle !== null && <p className="review-point">{principle}</p>}
+          </div>
+        </Fitted>
+        <Fitted>
+          <AnswerChart question={text} lines={shown} />
+        </Fitted>
+      </div>
+    </SlideFrame>
+  );
+}
+
+export const AllRightSlide = (): ReactNode => (
+  <SlideFrame title={t('Nobody missed a question')}>
+    <Fitted>
+      <p className="slide-statement">{t('Which answer were you least sure about, and why?')}</p>
+    </Fitted>
+  </SlideFrame>
+);

@@ -1,0 +1,82 @@
+// Draws one frame of a replay in the challenge's picture of the cluster, as large as the slide allows.
+
+import { useMemo, type CSSProperties, type ReactNode } from 'react';
+import { bytesOf } from '../../../base/bytes.ts';
+import type { FilmFrame } from '../../../grading/review-film.ts';
+import { castOf } from '../../../projections/pictures/cluster/cast.ts';
+import { overviewOf } from '../../../projections/pictures/cluster/overview.ts';
+import { topicOf } from '../../../projections/pictures/cluster/topics/all.ts';
+import { overviewOn } from '../../../projections/pictures/cluster/topics/topic.ts';
+import { showsTraffic } from '../../../projections/pictures/cluster/traffic/shown.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { hasManyRegions } from '../../../projections/topics/cluster/questions.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
+import { clusterFor } from '../../../scenes/scene-picture.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { boundOf } from '../../../tikv/raftstore/key-space.ts';
+import { unitOf } from '../../actions/lesson/present-layout.ts';
+import { useSize } from '../../components/use-size.ts';
+import { regionShown } from '../../state/cluster/readings.ts';
+import { needsColumns } from '../../state/view/regions-shown.ts';
+import { DetachedPicture } from '../../views/cluster/detached-picture.tsx';
+import type { PictureOptions } from '../../views/cluster/picture-options.ts';
+import { useTraffic } from '../../views/cluster/use-traffic.ts';
+import { scaleIn } from '../present/wall-scale.ts';
+
+interface Props {
+  readonly scene: Scene;
+  readonly frame: FilmFrame;
+  readonly at: Micros;
+  /** The options and the scale suit the run's last world, so that neither changes during the replay. */
+  readonly last: World;
+}
+
+const UPRIGHT_WIDTH = 680;
+
+function optionsOf(scene: Scene, world: World): PictureOptions {
+  const keys = scene.cluster.accounts.map((key) => boundOf('txn', bytesOf(key)));
+  const isBank = keys.length > 0;
+  const named = topicOf(clusterFor(scene, scene.script.at(-1)));
+  const topic = named ?? (showsTraffic(world) && !isBank ? topicOf('load') : undefined);
+  return {
+    region: needsColumns(world) ? null : regionShown(world, null),
+    topic,
+    // The clients' cards need the width for a transfer's steps or for their rates.
+    cast: isBank || topic?.name === 'load' ? 'clients' : castOf(world),
+    detail: hasManyRegions(world) ? 'usual' : 'plain',
+    keys,
+    favorsLeaders: isBank,
+    marksNews: false,
+  };
+}
+
+export function ReplayPicture({ scene, frame, at, last }: Props): ReactNode {
+  const [ref, size] = useSize<HTMLDivElement>();
+  const options = useMemo(() => optionsOf(scene, last), [scene, last]);
+  const traffic = useTraffic(options);
+  const scale = useMemo(() => {
+    if (size === null) return 1;
+    // On an upright screen, the picture spans the slide, and can be larger than the wall's unit would make it.
+    const unit = Math.max(
+      unitOf({ width: innerWidth, height: innerHeight }),
+      innerWidth < innerHeight ? size.width / UPRIGHT_WIDTH : 0,
+    );
+    const whole = overviewOf(last, last.at, options.region, options.cast);
+    const overview = overviewOn((traffic ?? options).topic, last, whole);
+    const box = { width: size.width / unit, height: size.height / unit };
+    return unit * scaleIn(box, overview, options, traffic);
+  }, [size, last, options, traffic]);
+  return (
+    <div className="review-picture" ref={ref}>
+      <div className="present-picture" style={{ '--type': scale } as CSSProperties}>
+        <DetachedPicture
+          {...options}
+          world={frame.world}
+          at={at}
+          scale={scale}
+          hasMessages={frame.isSlow}
+        />
+      </div>
+    </div>
+  );
+}

@@ -1,0 +1,48 @@
+// The sentences of a replay's slide: whose run it is, what was done, and how it ended.
+
+import type { Film } from '../../../grading/review-film.ts';
+import type { ReviewedRun } from '../../../grading/review-runs.ts';
+import { printCommand } from '../../../lab/commands/print-command.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import { storyOf } from '../../../projections/explanations/story/story.ts';
+import { series } from '../../../projections/state/format.ts';
+import { OWN_VOICE, type Actor } from '../../../projections/topics/wording/voice.ts';
+import { attemptFailureWords, type Attempt } from '../../../scenes/attempt.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
+import { sceneText } from '../../../scenes/scene-words.ts';
+
+export function replayTitle({ kind, people, task }: ReviewedRun): string {
+  if (kind === 'solution')
+    return t('{people, plural, one {# person} other {# people}} solved it this way', { people });
+  if (kind === 'failure') return t('{people} people got this far', { people });
+  const whose = task.isOwn ? t('The author’s solution') : t('Loom’s own solution');
+  return people === 0 ? whose : t('{solution}, since nobody solved it', { solution: whose });
+}
+
+/** Each action has the sentence that the workbench's story gives it, or else its console line. */
+export function actionSentences({ actions, frames }: Film, actor: Actor): string[] {
+  const voiceAt = () => ({ ...OWN_VOICE, actor });
+  return actions.map(({ own }, i) => {
+    const first = frames.findIndex((frame) => frame.actions > i);
+    const since = frames[first - 1]?.world.records ?? 0;
+    const world = frames[first]?.world;
+    const rows = world === undefined ? [] : storyOf(world, { voiceAt });
+    const row = rows.find(({ kind, record }) => kind === 'action' && (record ?? 0) >= since);
+    return row?.text ?? series(own.map(({ command }) => printCommand(command)));
+  });
+}
+
+export function endingWords(scene: Scene, { kind }: ReviewedRun, attempt: Attempt): string {
+  const { solvedAt, because, failed } = attempt;
+  if (solvedAt !== null)
+    return kind === 'failure'
+      ? t(
+          'This attempt was handed in unfinished. Loom let it run on, and it only needed more time.',
+        )
+      : sceneText(scene, because ?? scene.challenge?.solved ?? '');
+  const reason =
+    failed === null
+      ? t('Loom let this attempt run on, and the challenge is still not solved.')
+      : attemptFailureWords(scene, failed);
+  return paragraph([reason, t('What would you change?')]);
+}
