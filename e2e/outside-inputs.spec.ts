@@ -135,7 +135,7 @@ if (folder !== undefined) {
     for (const { path, right } of files.filter((file) => file.right[0] === 1)) {
       await page.getByRole('textbox', { name: 'Lesson' }).fill(decodeText(readFileSync(path)).text);
       await expect(page.locator('.editor-text')).toContainText(right[1]);
-      await expect(page.locator('.editor-said')).toContainText('warning');
+      await expect(page.locator('.editor-said')).toContainText(/\d warning|a mistake|\d mistakes/);
     }
   });
 

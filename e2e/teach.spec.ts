@@ -202,9 +202,7 @@ script:
   await expect(page.getByText('3 mistakes, from line 4 on.')).toBeVisible();
   await editor.press('Control+a');
   await page.keyboard.insertText(lesson);
-  await expect(messages).toHaveCount(0);
-  await page.keyboard.press('Control+Enter');
-  await expect(messages).toHaveText([/option 1 gets 2 of 2/]);
+  await expect(messages).toHaveText([/option 1 gets 2 of 2/, /shortest option gets 2 of 2/]);
 });
 
 test('a copy of a built-in lesson is changed and saved, and the earlier draft stays', async ({

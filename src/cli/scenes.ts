@@ -92,7 +92,7 @@ async function checksOf(name: string): Promise<readonly Check[]> {
   if (!read.ok) {
     const { mistakes, intact } = examineDraft(text, read);
     const failures = intact === null ? [] : await failuresOf(intact);
-    const all = [...mistakes.map(({ reason }) => reason), ...failures];
+    const all = [...mistakes.map(({ reason }) => reason), ...failures.map(({ says }) => says)];
     throw new ExitError(2, all.map((reason) => `${name}: ${reason}`).join('\n'));
   }
   const { scene, cuts } = read;

@@ -11,7 +11,7 @@ import type { Referee } from './referee.ts';
 import type { Scene } from './scene-format.ts';
 import { typosOf } from './scene-typos.ts';
 import { warningsOf, type Finding } from './scene-warnings.ts';
-import { failureWords } from './scene-run.ts';
+import { failureWords, type StepFailed } from './scene-run.ts';
 import { checkTries } from './check-tries.ts';
 import { sceneText } from './scene-words.ts';
 import { translationProblems } from './scene-translations.ts';
@@ -20,19 +20,20 @@ import { translationProblems } from './scene-translations.ts';
 const SETTLES = 30_000_000;
 const STRETCH = 100_000;
 
-/** `played`: the whole scene, if it was played already. */
+/** `played` is the whole scene, if it was played already. */
 export async function checkScene(scene: Scene, played?: Played): Promise<Finding[]> {
-  const { steps, lab } = played ?? (await playScene(scene));
-  const failures = await failuresOf(scene, steps);
   const typos = [...typosOf(scene), ...translationProblems(scene)].map((typo) => ({
     ok: false,
     says: problemWords(typo, scene),
   }));
-  if (steps.some((step) => !step.ok))
-    return [...typos, ...failures.map((says) => ({ ok: false, says }))];
+  return [...typos, ...(await checkPlay(scene, played ?? (await playScene(scene))))];
+}
+
+/** Runs the checks that need a cluster. */
+export async function checkPlay(scene: Scene, { steps, lab }: Played): Promise<Finding[]> {
+  if (steps.some((step) => !step.ok)) return failuresOf(scene, steps);
   const questions = scene.script.filter(({ ask }) => ask !== null).length;
   return [
-    ...typos,
     { ok: true, says: summary(steps.length, questions) },
     ...winners(scene, steps),
     ...rightWithWhy(scene, steps),
@@ -40,6 +41,7 @@ export async function checkScene(scene: Scene, played?: Played): Promise<Finding
       ok: true,
       isAdvice: true,
       says: problem.message,
+      path: problem.path,
     })),
     ...warningsOf(scene, lab.world),
     ...(await checkWorlds(scene)),
@@ -48,21 +50,31 @@ export async function checkScene(scene: Scene, played?: Played): Promise<Finding
   ];
 }
 
+export function failureFinding(
+  { script }: Scene,
+  failed: StepFailed,
+): Required<Omit<Finding, 'isAdvice'>> {
+  const field = (failed.place.match(/[\w$]+/g) ?? []).map((part) =>
+    /^\d+$/.test(part) ? Number(part) : part,
+  );
+  const step = failed.id === null ? [] : ['script', script.findIndex(({ id }) => id === failed.id)];
+  return { ok: false, says: failureWords(failed), path: [...step, ...field] };
+}
+
 /** Each failure costs another play of the scene. */
 const FAILURES_MAX = 10;
 
 /** An expectation or an answer changes nothing in the run, so the scene plays on without one that fails. */
-export async function failuresOf(whole: Scene, played?: Played['steps']): Promise<string[]> {
-  const failures: string[] = [];
+export async function failuresOf(whole: Scene, played?: Played['steps']): Promise<Finding[]> {
+  const failures: Finding[] = [];
   let { script } = whole;
   let steps = played ?? (await playScene(whole)).steps;
   for (let last = steps.at(-1); last?.ok === false; last = steps.at(-1)) {
     const { id, place, text } = last;
-    const field = place.split(/\W+/).filter(Boolean);
-    const path = ['script', steps.length - 1, ...field].join();
+    const failure = failureFinding(whole, last);
     // A condition with a misspelled field is reported for that, and fails only because of it.
-    const isTypo = typosOf(whole).some((typo) => typo.path.join() === path);
-    if (!isTypo) failures.push(failureWords(last));
+    const isTypo = typosOf(whole).some((typo) => typo.path.join() === failure.path.join());
+    if (!isTypo) failures.push(failure);
     if (!/^(?:expect|ask)/.test(place) || failures.length === FAILURES_MAX) break;
     script = script.map((step) => ({
       ...step,
@@ -107,14 +119,15 @@ const rightWithWhy = ({ script }: Scene, steps: Played['steps']): Finding[] =>
       'step {step}: the right answer is {option}, but its `why` says what is wrong with it. Correct `answer`, or remove that `why`',
       { step: id, option: right.id },
     );
-    return [{ ok: false, says }];
+    return [{ ok: false, says, path: ['script', i, 'ask', 'answer'] }];
   });
 
 async function checkWorlds(scene: Scene): Promise<Finding[]> {
   const findings: Finding[] = [];
   for (const [i, { id, ask }] of scene.script.entries())
-    for (const option of ask?.options ?? []) {
+    for (const [j, option] of (ask?.options ?? []).entries()) {
       if (option.world === null) continue;
+      const path = ['script', i, 'ask', 'options', j, 'world'];
       const { run } = await playScene(scene, { steps: i });
       const shown = await run.other(option.world);
       const world = t('the world where {name} (step {step})', {
@@ -124,11 +137,13 @@ async function checkWorlds(scene: Scene): Promise<Finding[]> {
       if (!shown.ok)
         findings.push({
           ok: false,
+          path,
           says: t('{world}: {failure}', { world, failure: failureWords(shown) }),
         });
       else if (shown.answer !== option.id)
         findings.push({
           ok: false,
+          path,
           says: t(
             '{world}: the right answer there is {found}, not {option}. Change the world, or make `answer` an expression that asks the cluster',
             {
@@ -149,15 +164,20 @@ async function checkChallenge(scene: Scene): Promise<Finding[]> {
   const findings: Finding[] = [];
   const attempts = [
     ...solution.map(
-      (lines, i) => [t('solution {number}', { number: i + 1 }), lines, true] as const,
+      (lines, i) =>
+        [t('solution {number}', { number: i + 1 }), lines, true, ['solution', i]] as const,
     ),
-    ...wrong.map((lines, i) => [t('wrong way {number}', { number: i + 1 }), lines, false] as const),
-    [t('doing nothing'), [], false] as const,
+    ...wrong.map(
+      (lines, i) =>
+        [t('wrong way {number}', { number: i + 1 }), lines, false, ['wrong', i]] as const,
+    ),
+    [t('doing nothing'), [], false, ['goals']] as const,
   ];
-  for (const [name, lines, solves] of attempts) {
+  for (const [name, lines, solves, field] of attempts) {
     const { solved, says } = await attemptWith(scene, lines);
     findings.push({
       ok: solved === solves,
+      path: ['challenge', ...field],
       says: t('{attempt}: {outcome}', { attempt: name, outcome: says }),
     });
   }

@@ -21,8 +21,11 @@ export async function checkTries(scene: Scene): Promise<Finding[]> {
   for (const [i, { id: step, try: tried }] of scene.script.entries()) {
     if (tried === undefined) continue;
     const checked = { step, tried, player: await startTry(scene, i) };
-    for (const handle of tried.handles) findings.push(await checkHandle(checked, handle));
-    if (tried.goal !== undefined) findings.push(await checkGoal(checked));
+    const path = ['script', i, 'try'];
+    for (const [j, handle] of tried.handles.entries())
+      findings.push({ ...(await checkHandle(checked, handle)), path: [...path, 'handles', j] });
+    if (tried.goal !== undefined)
+      findings.push({ ...(await checkGoal(checked)), path: [...path, 'goal'] });
   }
   return findings;
 }

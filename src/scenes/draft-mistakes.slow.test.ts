@@ -115,7 +115,10 @@ async function reportsOn(text: string): Promise<string[]> {
   if (read.ok)
     return (await checkScene(read.scene)).filter(({ ok }) => !ok).map(({ says }) => says);
   const { mistakes, intact } = examineDraft(text, read);
-  return [...mistakes.map(({ reason }) => reason), ...(intact ? await failuresOf(intact) : [])];
+  return [
+    ...mistakes.map(({ reason }) => reason),
+    ...(intact ? await failuresOf(intact) : []).map(({ says }) => says),
+  ];
 }
 
 test.each(DRAFTS.flat())('%s typed as %s is one mistake', async (...slip) => {

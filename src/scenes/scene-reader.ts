@@ -93,6 +93,7 @@ function formatProblem(format: unknown): string {
 
 export const STEPS_MAX = 60;
 export const LONGEST_SAY = 400;
+export const LONGEST_QUESTION = 160;
 
 const node = v.pipe(
   v.string(() => t('must name a node')),
@@ -242,7 +243,7 @@ const ruleLink = v.strictObject({
 });
 
 const writtenAsk = v.strictObject({
-  question: words(160),
+  question: words(LONGEST_QUESTION),
   options: v.pipe(
     v.array(option, () => t('must be a list of options')),
     v.minLength(2, () => t('needs at least two options')),

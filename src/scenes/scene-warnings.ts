@@ -1,5 +1,6 @@
 // Warnings about steps that succeed, but probably do not mean what their author intended.
 
+import type { FieldPath } from '../lab/syntax/field-path.ts';
 import { t } from '../language/translate.ts';
 import { isRaw } from '../tikv/client/request.ts';
 import { operation } from '../projections/topics/cluster/questions.ts';
@@ -13,6 +14,8 @@ export interface Finding {
   readonly says: string;
   /** Nothing is wrong, but the author should act on it. */
   readonly isAdvice?: true;
+  /** The field that the finding is about, if there is a single one. */
+  readonly path?: FieldPath;
 }
 
 /** `world` is the end of the scene. What may well be meant is only noted. */

@@ -96,6 +96,7 @@ import './screens/handouts/handouts.css';
 import './components/yaml-editor.css';
 import './screens/experiments/setup/setup.css';
 import './screens/authoring/editor.css';
+import './screens/authoring/add-question.css';
 import './screens/homework/homework.css';
 import './screens/gradebook/gradebook.css';
 import './screens/gradebook/roster-form.css';

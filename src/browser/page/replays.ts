@@ -25,6 +25,14 @@ export const sceneOfRun = (
 export const demoOfRun = (file: RecordingFile, build: string, signal: AbortSignal) =>
   inThread((call) => call.demoFromRun(file, build), signal);
 
+/** As in scenes/draft-check.ts. Without a worker the answer is null, because an endless lesson would freeze the page. */
+export const checkOfDraft = (scene: Scene, signal: AbortSignal) =>
+  inThread(async (call, isWorker) => (isWorker ? call.checkDraft(scene) : null), signal);
+
+/** As in scenes/questions/suggest-questions.ts, for the steps that play within `ms` of real time. */
+export const questionsFor = (scene: Scene, ms: number, signal: AbortSignal) =>
+  inThread((call) => call.suggestQuestions(scene, ms), signal);
+
 /** As in scenes/handout.ts, of one lesson after the other. An aborted signal ends it early. */
 export async function handOut(
   scenes: readonly Scene[],
@@ -55,14 +63,14 @@ type Call = Awaited<ReturnType<typeof startReplays>>['call'];
 
 /** Runs long work in a thread of its own. An aborted signal ends the work, and the answer is then null. */
 async function inThread<Answer>(
-  work: (call: Call) => Promise<Answer>,
+  work: (call: Call, isWorker: boolean) => Promise<Answer>,
   signal: AbortSignal,
 ): Promise<Answer | null> {
   if (signal.aborted) return null;
   const aborted = new Promise<null>((done) => signal.addEventListener('abort', () => done(null)));
-  const { call, end } = await startReplays();
+  const { call, end, isWorker } = await startReplays();
   try {
-    return await Promise.race([work(call), aborted]);
+    return await Promise.race([work(call, isWorker), aborted]);
   } finally {
     // Without workers the work runs in the page's own thread, which `end` cannot stop.
     call.stopReproduction().catch(() => undefined);
@@ -130,5 +138,5 @@ export async function startReplays() {
     caller.abandon();
     thread.end();
   };
-  return { call: caller.call, end };
+  return { call: caller.call, end, isWorker: !(thread.port instanceof MessagePort) };
 }

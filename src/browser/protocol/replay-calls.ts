@@ -13,6 +13,9 @@ import type { StudentRun } from '../../grading/review-runs.ts';
 import type { Judges } from '../../grading/marks.ts';
 import { mistakeWords } from '../../projections/topics/wording/expression-mistake-words.ts';
 import type { handoutOf } from '../../scenes/handout.ts';
+import type { checkDraft } from '../../scenes/draft-check.ts';
+import type { StepSuggestions } from '../../scenes/questions/suggest-questions.ts';
+import type { Scene } from '../../scenes/scene-format.ts';
 import type { Change } from '../../lab/verbs/verb.ts';
 import type { Playable } from '../../lab/what-if/frames.ts';
 import type { Voice } from '../../projections/topics/wording/voice.ts';
@@ -44,6 +47,9 @@ export interface ReplayCalls {
   demoFromRun: typeof demoFromRun;
   recordingOfScript: typeof recordingOfScript;
   handoutOf: typeof handoutOf;
+  checkDraft: typeof checkDraft;
+  /** Steps that are not reached within `ms` of real time are left out. */
+  suggestQuestions(scene: Scene, ms: number): StepSuggestions[];
   endingOf: typeof endingOf;
   runTrial: typeof runTrial;
   /** `Threads` gives this call its types. */
@@ -133,6 +139,12 @@ export function replayTable(): Answering<ReplayCalls> {
     handoutOf: async (...args) => (await import('../../scenes/handout.ts')).handoutOf(...args),
     demoFromRun: async (...args) =>
       (await import('../../scenes/from-run/demo-from-run.ts')).demoFromRun(...args),
+    checkDraft: async (scene) => (await import('../../scenes/draft-check.ts')).checkDraft(scene),
+    async suggestQuestions(scene, ms) {
+      const { suggestQuestions } = await import('../../scenes/questions/suggest-questions.ts');
+      const deadline = performance.now() + ms;
+      return suggestQuestions(scene, () => performance.now() > deadline);
+    },
     endingOf,
     runTrial,
     experimentJob: async (kind, job) =>

@@ -6,7 +6,7 @@ import { useNavigation, useRoute } from '../navigation/navigate.ts';
 import { useLanguage } from '../platform/language.ts';
 import { PhasePage } from '../panels/clusters/pages.tsx';
 import { PageOverlays } from './page-overlays.tsx';
-import { Screen, ScreenWithoutCluster, SlidesAround } from './screen.tsx';
+import { BesideEditor, Screen, ScreenWithoutCluster, SlidesAround } from './screen.tsx';
 import { LiveContext, useSessionState, type Live } from '../state/cluster/live.ts';
 import { useScene } from '../state/lesson/scene-store.ts';
 import { useViewer } from '../state/selection/viewer-store.ts';
@@ -24,7 +24,9 @@ export function App({ live }: { live: Live }) {
   const language = useLanguage(({ code }) => code);
   return (
     <Fragment key={language}>
-      <WithSlides live={live} />
+      <BesideEditor>
+        <WithSlides live={live} />
+      </BesideEditor>
       <PageOverlays session={live.session} />
     </Fragment>
   );

@@ -159,18 +159,25 @@ function Page() {
   );
 }
 
-/** A phone has no room for the editor. */
-function BesideEditor({ children }: { children: ReactNode }) {
+/**
+ * Puts the editor beside the screen, unless a phone has no room for it. The screen is drawn from scratch for each new
+ * cluster, so the editor must stay outside it to keep the focus.
+ */
+export function BesideEditor({ children }: { children: ReactNode }) {
   const { phone } = useScreenKind();
-  const isEditor = useRoute(({ screen }) => screen === 'editor');
+  const isEditor = useRoute(
+    (route) => route.screen === 'editor' && !route.present && !isOnBench(route),
+  );
   if (!isEditor || phone) return children;
   return (
-    <div className="with-editor">
-      <Loading withScreen>
-        <LessonEditor />
-      </Loading>
-      {children}
-    </div>
+    <WholeScreen>
+      <div className="with-editor">
+        <Loading withScreen>
+          <LessonEditor />
+        </Loading>
+        <div>{children}</div>
+      </div>
+    </WholeScreen>
   );
 }
 
@@ -180,7 +187,7 @@ export function ScreenWithoutCluster({ children }: { children: ReactNode }) {
   useLayoutMark();
   return (
     <>
-      <WholeScreen>{isPage ? <Page /> : <BesideEditor>{children}</BesideEditor>}</WholeScreen>
+      <WholeScreen>{isPage ? <Page /> : children}</WholeScreen>
       <PaletteHost hasCluster={false} />
       <Help />
     </>
@@ -210,9 +217,5 @@ function Frame() {
   if (kindOf(route) === 'page') return <Page />;
   if (route.present === true && !challenge) return <Present />;
   if (isOnBench(route)) return <Bench palette={<Palette />} />;
-  return (
-    <BesideEditor>
-      <LearnScreen />
-    </BesideEditor>
-  );
+  return <LearnScreen />;
 }

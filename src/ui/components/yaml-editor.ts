@@ -18,6 +18,7 @@ import {
   WidgetType,
 } from '@codemirror/view';
 import type { Completions } from '../../lab/console/completions.ts';
+import { t } from '../../language/translate.ts';
 
 interface EditorWishes {
   /** A screen reader calls the editor by this name. */
@@ -64,7 +65,9 @@ const wrong = StateField.define({
     if (effect === undefined) return marks.map(changes);
     const all = effect.value.flatMap(({ line: number, message, isWarning }) => {
       const line = state.doc.line(Math.min(Math.max(1, number), state.doc.lines));
-      const widget = new Message(isWarning === true ? `Warning: ${message}` : message);
+      const widget = new Message(
+        isWarning === true ? t('Warning: {message}', { message }) : message,
+      );
       return [
         Decoration.line({ class: 'editor-wrong' }).range(line.from),
         Decoration.widget({ widget, block: true, side: 1 }).range(line.to),

@@ -49,6 +49,12 @@ export function commandText(given: GivenCommand, voice = OWN_VOICE): string | nu
   return line === null ? null : textOfParts(line.parts);
 }
 
+/** The same as a clause inside another sentence, with any subject: `we killed S1`. */
+export function commandClause(given: GivenCommand, actor: string): string {
+  const telling = { ...given, actor, isRuleSecret: false };
+  return textOfParts(commandWords(given.command).line?.(given.command, telling).parts ?? []);
+}
+
 /** The event list shows only a request's results, so the request itself is worded here. */
 export const askedWords = (command: Command): string =>
   command.type === 'request'

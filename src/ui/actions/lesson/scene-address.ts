@@ -38,7 +38,8 @@ function writePlace(): void {
 
 /** Other browsers do not know a scene of one's own, so its link carries it. */
 function sourceOf(scene: Scene): Read<{ readonly source: string }> {
-  if (!isOwn(scene.id)) return { ok: true, source: scene.id };
+  // The editor's preview is the author's own too, although it is not stored.
+  if (!isOwn(scene.id) && routeNow().screen !== 'editor') return { ok: true, source: scene.id };
   const made = writeSceneLink(scene);
   return made.ok ? { ok: true, source: made.fragment } : made;
 }

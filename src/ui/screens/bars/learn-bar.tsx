@@ -7,7 +7,7 @@ import { Icon } from '../../components/icon.tsx';
 import { soon } from '../../components/soon.ts';
 import { later } from '../../components/later.ts';
 import { useScreenKind } from '../../components/use-size.ts';
-import { openHelp } from '../../navigation/navigate.ts';
+import { openHelp, useRoute } from '../../navigation/navigate.ts';
 import { beginTalk } from '../../actions/lesson/talk.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { useOpenTask } from '../../state/lesson/task-store.ts';
@@ -36,6 +36,8 @@ export function LearnBar({ back, group, title, share = false, children }: Props)
   const { phone } = useScreenKind();
   const number = useOpenTask((task) => task?.number);
   const place = number === undefined ? group : t('Task {number}', { number });
+  // The editor has a Present button of its own.
+  const isEditor = useRoute(({ screen }) => screen === 'editor');
   return (
     <header className="top-bar learn-bar" data-phone={phone || undefined}>
       <div className="top-left">
@@ -56,7 +58,7 @@ export function LearnBar({ back, group, title, share = false, children }: Props)
       </div>
       <div className="top-right">
         {children}
-        {!phone && !challenge && share && (
+        {!phone && !challenge && !isEditor && share && (
           <Button look="plain" icon="stage" onClick={beginTalk}>
             {t('Present')}
           </Button>

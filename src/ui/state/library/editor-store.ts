@@ -23,8 +23,17 @@ export const drafts = storedCollection(KIND, (value) => ({ ok: true, value }), {
   earlier: { items: earlierDraft },
 });
 
-/** The text in this tab's editor. Null: it starts with the example. */
-export const useEditor = create<{ readonly text: string | null }>()(() => ({ text: null }));
+interface Editor {
+  /** The text in this tab's editor. If it is null, the editor starts with the example. */
+  readonly text: string | null;
+  /** This number grows whenever another draft takes the place of the open one. */
+  readonly opened: number;
+}
+
+export const useEditor = create<Editor>()(() => ({ text: null, opened: 0 }));
+
+const open = (text: string | null): void =>
+  useEditor.setState(({ opened }) => ({ text, opened: opened + 1 }));
 
 /** The version that this tab's text was made from, and the newest one if storage refused it. */
 let base: Item | null = null;
@@ -55,7 +64,7 @@ export function chooseDraft(from?: Item | string): void {
   if (chosen !== undefined) {
     base = typeof chosen === 'string' ? null : chosen;
     refused = null;
-    useEditor.setState({ text: typeof chosen === 'string' ? chosen : chosen.text });
+    open(typeof chosen === 'string' ? chosen : chosen.text);
   }
 }
 
@@ -69,7 +78,7 @@ export function removeDraft(draft: Item): () => void {
   if (draft.key === (refused ?? base)?.key) {
     base = null;
     refused = null;
-    useEditor.setState({ text: null });
+    open(null);
   }
   return drafts.remove([draft]);
 }

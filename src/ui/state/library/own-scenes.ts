@@ -37,12 +37,18 @@ storedScenes.use.subscribe(() => useOwnScenes.setState(current()));
 /** The keys that this tab wrote. An author who plays a lesson again and again need not hear that it was replaced. */
 const storedHere = new Set<string>();
 
+/** Renames a copy of a built-in scene, so that it is not mistaken for the original. */
+export const withOwnId = (scene: Scene): Scene =>
+  BUILT_IN.some(({ id }) => id === scene.id)
+    ? { ...scene, id: `my-${scene.id}`.slice(0, 40) }
+    : scene;
+
 /** Stores it in place of an older one with its id. A built-in scene is not stored; a changed copy gets an id of its own. */
 export function keepScene(given: Scene): Scene {
   const ours = BUILT_IN.find(({ id }) => id === given.id);
   const builtIn = ours === undefined ? null : readScene(ours);
   if (builtIn?.ok === true && isSame(builtIn.scene, given)) return given;
-  const scene = ours === undefined ? given : { ...given, id: `my-${given.id}`.slice(0, 40) };
+  const scene = withOwnId(given);
   const original = originalOf(scene);
   if (original !== undefined) return original;
   const problem = store(scene);

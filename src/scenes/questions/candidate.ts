@@ -1,0 +1,106 @@
+// A question that a step might ask, and the wording that all kinds of questions share.
+
+import { printCommand } from '../../lab/commands/print-command.ts';
+import { durationOf } from '../../lab/syntax/read-duration.ts';
+import { t } from '../../language/translate.ts';
+import { duration, listed, type WithPds } from '../../projections/state/format.ts';
+import { requestWords } from '../../projections/topics/clients/request-words.ts';
+import { commandClause, commandMark } from '../../projections/topics/commands/all.ts';
+import { givenAlone } from '../../projections/topics/commands/given.ts';
+import type { Command } from '../../sim/command.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import { isDeedOf } from '../step-deeds.ts';
+import type { StepFacts } from './step-facts.ts';
+
+export interface Choice {
+  readonly id: string;
+  readonly text: string;
+  /** A sentence that states this answer, for when it is the right one. */
+  readonly verdict: string;
+}
+
+export interface Candidate {
+  readonly question: string;
+  readonly choices: readonly Choice[];
+  /** An expression that gives the id of the right choice. */
+  readonly answer: string;
+  readonly interest: number;
+  /** The question cannot be answered without knowing each of the step's requests. */
+  readonly needsRequests?: true;
+}
+
+/** How much a class learns from a question. The editor offers the highest first. */
+export const INTEREST = { surprise: 5, election: 4, afterFault: 3, change: 2, routine: 1 } as const;
+
+export const lengthOf = ({ before, after }: StepFacts): Micros => after.at - before.at;
+
+/** The step breaks or repairs something, so a class may well expect a change. */
+export const isDisturbed = ({ commands }: StepFacts): boolean =>
+  commands.some((command) => !isChance(command) && commandMark(command).kind !== 'asked');
+
+/** Such a command only fixes what chance would decide, and naming it would give the winner of an election away. */
+const isChance = (command: Command): boolean =>
+  /^(?:set-timer|reseed)\b/.test(printCommand(command));
+
+/**
+ * Says which moment a question means. If nothing has changed, it might a moment later, so the time must be exact.
+ * `ifWaiting` is the word for a step that gives no command and ends with the change.
+ */
+export function whenWords(facts: StepFacts, hasChanged: boolean, ifWaiting?: string): string {
+  const time = duration(lengthOf(facts));
+  const isTimed = !hasChanged || durationOf(facts.step.until ?? '') !== null;
+  if (!facts.commands.every(isChance))
+    return isTimed ? t('{time} later', { time }) : t('afterward');
+  return isTimed || ifWaiting === undefined ? t('{time} from now', { time }) : ifWaiting;
+}
+
+function clauseOf(command: Command, world: WithPds): string {
+  if (command.type === 'outside') return t('a program called {rpc}', { rpc: command.rpc });
+  if (command.type !== 'request') return commandClause(givenAlone(command, world), t('we'));
+  const operation = requestWords(command.request);
+  return t('{client} asked to {operation}', { client: command.client, operation });
+}
+
+/** Returns ways to say what the step is about to do, the most complete first. A step that only waits needs no words. */
+export function premisesOf(
+  { step, commands, world }: StepFacts,
+  { needsRequests }: Candidate,
+): string[] {
+  const all = commands.filter((command) => !isChance(command));
+  if (all.length === 0) return [''];
+  const told = (command: Command): string => clauseOf(command, world);
+  const deeds = all.filter((command) => isDeedOf(step, printCommand(command)));
+  const count = deeds.filter(({ type }) => type === 'request').length;
+  const counted = deeds.map((command) =>
+    command.type === 'request' && count > 1
+      ? t('we sent {count} requests', { count })
+      : told(command),
+  );
+  return [all.map(told), deeds.map(told), needsRequests ? [] : [...new Set(counted)]]
+    .filter((clauses) => clauses.length > 0)
+    .map((clauses) => t('Suppose {deeds}.', { deeds: listed(clauses) }));
+}
+
+interface Counts {
+  readonly was: number;
+  readonly now: number;
+  /** No number outside these bounds would be plausible. */
+  readonly least: number;
+  readonly most?: number;
+}
+
+/** Offers the old number, the new one and a neighbor. The side alternates, so the right one is not always in the middle. */
+export function countChoices(
+  { index }: StepFacts,
+  { was, now, least, most = Infinity }: Counts,
+  verdictOf: (count: number) => string,
+): Choice[] {
+  const side = index % 2 === 0 ? 1 : -1;
+  const neighbors = [now + side, was + side, now - side, was - side].filter(
+    (count) => count >= least && count <= most,
+  );
+  return [...new Set([was, now, ...neighbors])]
+    .slice(0, 3)
+    .toSorted((a, b) => a - b)
+    .map((count) => ({ id: `${count}`, text: `${count}`, verdict: verdictOf(count) }));
+}

@@ -1,0 +1,224 @@
+// Questions about leaders, roles, Regions and replicas.
+
+import { t } from '../../language/translate.ts';
+import { nameIn, nodeName } from '../../projections/state/format.ts';
+import { storesOf } from '../../projections/topics/cluster/questions.ts';
+import type { Command } from '../../sim/command.ts';
+import { SECOND, type NodeId } from '../../tikv/ids.ts';
+import {
+  countChoices,
+  INTEREST,
+  isDisturbed,
+  lengthOf,
+  whenWords,
+  type Candidate,
+  type Choice,
+} from './candidate.ts';
+import type { RegionFacts, StepFacts } from './step-facts.ts';
+
+export function clusterQuestions(facts: StepFacts): Candidate[] {
+  const pairs = facts.before.regions.flatMap((was) =>
+    facts.after.regions.filter(({ id }) => id === was.id).map((now) => ({ was, now })),
+  );
+  // The same question about a second Region would teach nothing new.
+  const perRegion = [whoLeads, anyLeader, rivalLeaders, roleOnReturn, voterCount].flatMap((kind) =>
+    pairs
+      .flatMap((pair) => kind(facts, pair))
+      .toSorted((a, b) => b.interest - a.interest)
+      .slice(0, 1),
+  );
+  return [...perRegion, ...whoLeadsPd(facts), ...regionCount(facts)];
+}
+
+interface RegionChange {
+  readonly was: RegionFacts;
+  readonly now: RegionFacts;
+}
+
+/** A question has at most five options, and one of them is “Nobody”. */
+const NODES_MAX = 4;
+
+function leaderChoices({ world }: StepFacts, nodes: readonly (NodeId | null)[]): Choice[] {
+  const offered = [...new Set(nodes)].filter((node) => node !== null).slice(0, NODES_MAX);
+  return [
+    ...offered.toSorted().map((id) => {
+      const node = nameIn(world, id);
+      return { id, text: node, verdict: t('{node} is the leader.', { node }) };
+    }),
+    { id: 'nobody', text: t('Nobody'), verdict: t('There is no leader.') },
+  ];
+}
+
+/** Nobody would choose a node that is down. */
+const runningAmong = ({ world }: StepFacts, nodes: readonly (NodeId | null)[]): NodeId[] =>
+  nodes
+    .filter((node) => node !== null)
+    .filter((node) => ['up', 'paused'].includes(world.nodes[node]?.status ?? ''));
+
+/** A question that quotes such a command would name its own answer. */
+const picksLeader = (command: Command): boolean =>
+  command.type === 'campaign' ||
+  ('request' in command &&
+    ['transfer-leader', 'transfer-pd-leader'].includes(command.request.type));
+
+/** Without an election, the answer says something only if there was a reason and the time for one. */
+const couldElect = (facts: StepFacts, leader: NodeId | null): boolean =>
+  (isDisturbed(facts) || leader === null) && lengthOf(facts) >= (leader === null ? 2 : 1) * SECOND;
+
+const isElected = ({ was, now }: RegionChange): boolean =>
+  now.leader !== null && now.leader !== was.leader;
+
+const nextWord = (): string => t('next (context: who will lead next)');
+
+const pdMembers = ({ world }: StepFacts): NodeId[] =>
+  Object.values(world.nodes).flatMap(({ id, kind }) => (kind === 'pd' ? id : []));
+
+function whoLeads(facts: StepFacts, { was, now }: RegionChange): Candidate[] {
+  const isNew = isElected({ was, now });
+  const isShown =
+    was.candidates.join() === now.leader ||
+    facts.before.operated.includes(now.id) ||
+    facts.commands.some(picksLeader);
+  // A class cannot foresee where PD will move a healthy leader to balance the stores.
+  const hasCause = was.leader === null || facts.after.hasFault || isDisturbed(facts);
+  if (isNew ? isShown || !hasCause : !couldElect(facts, now.leader)) return [];
+  const when = whenWords(facts, isNew, nextWord());
+  return [
+    {
+      question:
+        facts.after.regions.length === 1 && pdMembers(facts).length === 1
+          ? t('Who will lead {when}?', { when })
+          : t('Who will lead Region {region} {when}?', { region: now.id, when }),
+      choices: leaderChoices(facts, runningAmong(facts, [now.leader, was.leader, ...now.voters])),
+      answer: `leader('r${now.id}') ?? 'nobody'`,
+      interest: now.leader === was.leader ? INTEREST.afterFault : INTEREST.election,
+    },
+  ];
+}
+
+/** If the picture or the command shows which store is trying to lead, a class can still predict whether it will. */
+function anyLeader(facts: StepFacts, { was, now }: RegionChange): Candidate[] {
+  const isNew = isElected({ was, now });
+  const isTried = was.candidates.length > 0 || facts.commands.some(picksLeader);
+  if (!isTried || (!isNew && lengthOf(facts) < SECOND)) return [];
+  const region = now.id;
+  const old = was.leader === null ? 'null' : `null, '${was.leader}'`;
+  return [
+    {
+      question: t('Will Region {region} have a new leader {when}?', {
+        region,
+        when: whenWords(facts, isNew),
+      }),
+      choices: [
+        { id: 'yes', text: t('Yes'), verdict: t('There is a new leader.') },
+        { id: 'no', text: t('No'), verdict: t('There is no new leader.') },
+      ],
+      answer: `[${old}].includes(leader('r${region}')) ? 'no' : 'yes'`,
+      interest: INTEREST.change,
+    },
+  ];
+}
+
+function rivalLeaders(facts: StepFacts, { was, now }: RegionChange): Candidate[] {
+  const isOldRunning = runningAmong(facts, [was.leader]).length > 0;
+  if (!isElected({ was, now }) || !isOldRunning || !facts.after.hasFault) return [];
+  const answer = `leaders('r${now.id}').length`;
+  const right = Number(facts.evaluate(answer));
+  return [
+    {
+      question: t('How many stores will think that they lead Region {region} {when}?', {
+        region: now.id,
+        when: whenWords(facts, false),
+      }),
+      choices: countChoices(facts, { was: 1, now: right, least: 0 }, (count) =>
+        t(
+          '{count, plural, one {# store thinks that it leads} other {# stores think that they lead}}.',
+          { count },
+        ),
+      ),
+      answer,
+      interest: right > 1 ? INTEREST.surprise : INTEREST.change,
+    },
+  ];
+}
+
+function roleOnReturn(facts: StepFacts, { now }: RegionChange): Candidate[] {
+  return facts.commands.flatMap((command) => {
+    const returns =
+      command.type === 'restart' || command.type === 'resume' || command.type === 'heal';
+    if (!returns || command.node === null || !now.voters.includes(command.node)) return [];
+    const peer = `peer('${command.node}', 'r${now.id}')`;
+    // Until the store knows the current leader, its role is only left over from before.
+    if (now.leader === null || facts.evaluate(`${peer}.leader`) !== now.leader) return [];
+    const node = nodeName(command.node);
+    return {
+      question: t('What role will {node} have in Region {region} {when}?', {
+        node,
+        region: now.id,
+        when: whenWords(facts, true),
+      }),
+      choices: [
+        { id: 'leader', text: t('Leader'), verdict: t('{node} is the leader.', { node }) },
+        { id: 'follower', text: t('Follower'), verdict: t('{node} is a follower.', { node }) },
+        { id: 'candidate', text: t('Candidate'), verdict: t('{node} is a candidate.', { node }) },
+      ],
+      answer: `${peer}.role`,
+      interest: INTEREST.afterFault,
+    };
+  });
+}
+
+function voterCount(facts: StepFacts, { was, now }: RegionChange): Candidate[] {
+  if (was.voters.join() === now.voters.join()) return [];
+  const most = storesOf(facts.world).length;
+  const counts = { was: was.voters.length, now: now.voters.length, least: 1, most };
+  const region = now.id;
+  return [
+    {
+      question: t('How many voting replicas will Region {region} have {when}?', {
+        region,
+        when: whenWords(facts, true),
+      }),
+      choices: countChoices(facts, counts, (count) =>
+        t(
+          'Region {region} has {count, plural, one {# voting replica} other {# voting replicas}}.',
+          { region, count },
+        ),
+      ),
+      answer: `region('r${region}').voters.length`,
+      interest: INTEREST.change,
+    },
+  ];
+}
+
+function whoLeadsPd(facts: StepFacts): Candidate[] {
+  const { before, after, commands } = facts;
+  const members = pdMembers(facts);
+  if (members.length === 1 || before.pdLeader === after.pdLeader) return [];
+  if (after.pdLeader === null ? !couldElect(facts, null) : commands.some(picksLeader)) return [];
+  return [
+    {
+      question: t('Which member will lead PD {when}?', {
+        when: whenWords(facts, after.pdLeader !== null, nextWord()),
+      }),
+      choices: leaderChoices(facts, runningAmong(facts, [after.pdLeader, ...members])),
+      answer: "pdLeader() ?? 'nobody'",
+      interest: INTEREST.election,
+    },
+  ];
+}
+
+function regionCount(facts: StepFacts): Candidate[] {
+  const counts = { was: facts.before.regions.length, now: facts.after.regions.length, least: 1 };
+  if (counts.now === counts.was) return [];
+  return [
+    {
+      question: t('How many Regions will there be {when}?', { when: whenWords(facts, true) }),
+      choices: countChoices(facts, counts, (count) =>
+        t('{count, plural, one {There is # Region} other {There are # Regions}}.', { count }),
+      ),
+      answer: 'regions().length',
+      interest: INTEREST.change,
+    },
+  ];
+}

@@ -1,0 +1,182 @@
+// Questions about requests, the values of keys, and locks.
+
+import { bytesOf, type Bytes } from '../../base/bytes.ts';
+import { equalPlain } from '../../base/plain.ts';
+import { t } from '../../language/translate.ts';
+import type { Operation } from '../../projections/state/clients.ts';
+import { duration, shown } from '../../projections/state/format.ts';
+import { requestWords } from '../../projections/topics/clients/request-words.ts';
+import { isLoadOp } from '../../tikv/client/load-runner.ts';
+import { SECOND } from '../../tikv/ids.ts';
+import { countChoices, INTEREST, lengthOf, whenWords, type Candidate } from './candidate.ts';
+import { keysOf, literal, valueOfKey, type StepFacts } from './step-facts.ts';
+
+/** A step with many requests gets questions about only this many of each kind. */
+const PER_KIND = 2;
+
+export function dataQuestions(facts: StepFacts): Candidate[] {
+  const operations = operationsIn(facts);
+  const isRandom =
+    facts.before.hasLoad ||
+    facts.after.hasLoad ||
+    facts.commands.some(({ type }) => type === 'load');
+  return [
+    isRandom ? [] : operations.flatMap((operation) => valueRead(facts, operation)),
+    operations.flatMap((operation) => outcome(facts, operation)),
+    isRandom ? [] : [...facts.after.values.keys()].flatMap((key) => valueHeld(facts, key)),
+    lockCount(facts),
+  ].flatMap((kind) => kind.toSorted((a, b) => a.interest - b.interest).slice(-PER_KIND));
+}
+
+const isGiven = ({ commands, before }: StepFacts, operation: Operation): boolean =>
+  operation.startedAt >= before.at &&
+  commands.some(
+    (command) =>
+      command.type === 'request' &&
+      command.client === operation.client &&
+      equalPlain(command.request, operation.request),
+  );
+
+/** Lists the operations that the step began, or that were waiting before it. A load's operations are left out. */
+const operationsIn = (facts: StepFacts): Operation[] =>
+  Object.values(facts.world.clients)
+    .flatMap(({ ended, open }) => [...ended, ...open])
+    .filter((each) => isGiven(facts, each) || facts.before.openOps.includes(each.op))
+    .filter(({ abandoned, op }) => !abandoned && !isLoadOp(op))
+    // A request's words leave out the timestamp that it reads at, on which the answer would depend.
+    .filter(({ request }) => request.type !== 'read' || request.at === null);
+
+const usualInterest = ({ before, after }: StepFacts): number =>
+  before.hasFault || after.hasFault ? INTEREST.afterFault : INTEREST.routine;
+
+function outcome(facts: StepFacts, operation: Operation): Candidate[] {
+  const { op, client, request, endedAt, attempts } = operation;
+  const isOk = operation.outcome?.status === 'ok';
+  // A transaction's client answers some requests from its own buffer.
+  if (isOk && attempts === 0 && request.type !== 'commit') return [];
+  // The time is rounded in the direction that keeps the answer true.
+  const seconds =
+    endedAt === null
+      ? Math.floor(lengthOf(facts) / SECOND)
+      : Math.max(1, Math.ceil(lengthOf(facts) / SECOND));
+  if (seconds === 0) return [];
+  const time = duration(seconds * SECOND);
+  const requests = facts.commands.filter(({ type }) => type === 'request');
+  return [
+    {
+      question:
+        requests.length === 1 && isGiven(facts, operation)
+          ? t('What reply will {client} get within {time}?', { client, time })
+          : t('What reply will {client}’s request to {operation} get within {time}?', {
+              client,
+              operation: requestWords(request),
+              time,
+            }),
+      choices: [
+        { id: 'success', text: t('Success'), verdict: t('The request succeeded.') },
+        { id: 'error', text: t('An error'), verdict: t('The request ended with an error.') },
+        { id: 'none', text: t('No reply'), verdict: t('The request has no reply yet.') },
+      ],
+      answer: `op(${op}).ok ? 'success' : op(${op}).ended ? 'error' : 'none'`,
+      interest: isOk ? usualInterest(facts) : INTEREST.surprise,
+    },
+  ];
+}
+
+const VALUES_MAX = 3;
+
+/** Offers the key's newest values, sorted so that neither their places nor their ids tell which one is right. */
+function valueChoices(
+  facts: StepFacts,
+  key: Bytes,
+  expression: string,
+  verdictOf: (value: string | null) => string,
+): Pick<Candidate, 'choices' | 'answer' | 'needsRequests'> {
+  const newestFirst = [
+    facts.evaluate(expression),
+    ...[...(facts.written.get(key) ?? [])].toReversed(),
+  ];
+  const values = [...new Set(newestFirst)]
+    .filter((value) => typeof value === 'string')
+    .slice(0, VALUES_MAX)
+    .toSorted();
+  const choices = values.map((value, i) => {
+    const text = shown(bytesOf(value));
+    return { id: `value-${i + 1}`, text, verdict: verdictOf(text) };
+  });
+  const tests = values.map((value, i) => `${expression} == ${literal(value)} ? 'value-${i + 1}'`);
+  return {
+    choices: [...choices, { id: 'none', text: t('No value'), verdict: verdictOf(null) }],
+    // Any other value matches no option, so the check notices if the lesson is changed to write one.
+    answer: [...tests, `${expression} ?? 'none'`].join(' : '),
+    needsRequests: true,
+  };
+}
+
+function valueRead(
+  facts: StepFacts,
+  { op, client, request, outcome: end }: Operation,
+): Candidate[] {
+  const isGet = request.type === 'get' || request.type === 'txn-get';
+  const [bytes, ...others] = isGet ? [request.key] : request.type === 'read' ? request.keys : [];
+  if (bytes === undefined || others.length > 0 || end?.status !== 'ok') return [];
+  const key = shown(bytes);
+  const expression = `op(${op}).value`;
+  const isNewest = facts.evaluate(expression) === facts.after.values.get(bytes);
+  // If the key has only ever had one value, the class could read the answer off the picture.
+  if (isNewest && (facts.written.get(bytes)?.size ?? 0) < 2) return [];
+  return [
+    {
+      question: t('What will {client} read for {key}?', { client, key }),
+      ...valueChoices(facts, bytes, expression, (value) =>
+        value === null
+          ? t('{client} found no value for {key}.', { client, key })
+          : t('{client} read {key} = {value}.', { client, key, value }),
+      ),
+      interest: isNewest ? usualInterest(facts) : INTEREST.surprise,
+    },
+  ];
+}
+
+function valueHeld(facts: StepFacts, bytes: Bytes): Candidate[] {
+  const now = facts.after.values.get(bytes) ?? null;
+  const hasChanged = now !== (facts.before.values.get(bytes) ?? null);
+  const isWriteMissing = facts.commands
+    .flatMap(keysOf)
+    .some(
+      ([key, value]) =>
+        key === bytes && value !== undefined && (now === null || value !== bytesOf(now)),
+    );
+  if (!hasChanged && !(isWriteMissing && lengthOf(facts) >= SECOND)) return [];
+  const key = shown(bytes);
+  return [
+    {
+      question: t('What will {key} hold {when}?', { key, when: whenWords(facts, hasChanged) }),
+      ...valueChoices(facts, bytes, valueOfKey(bytes), (value) =>
+        value === null
+          ? t('{key} has no value.', { key })
+          : t('{key} holds {value}.', { key, value }),
+      ),
+      interest: hasChanged ? usualInterest(facts) : INTEREST.surprise,
+    },
+  ];
+}
+
+function lockCount(facts: StepFacts): Candidate[] {
+  const counts = { was: facts.before.locks, now: facts.after.locks, least: 0 };
+  if (counts.now === counts.was) return [];
+  return [
+    {
+      question: t('How many keys will be locked {when}?', { when: whenWords(facts, false) }),
+      choices: countChoices(facts, counts, (count) =>
+        t(
+          '{count, plural, =0 {No key is locked} one {# key is locked} other {# keys are locked}}.',
+          { count },
+        ),
+      ),
+      answer: 'locks().length',
+      needsRequests: true,
+      interest: INTEREST.routine,
+    },
+  ];
+}

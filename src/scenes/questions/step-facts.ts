@@ -1,0 +1,149 @@
+// Plays a lesson and notes, for each step, which commands it gave and what the cluster was like before and after it.
+// The facts come from conditions, so a question sees exactly what its `answer` will see.
+
+import { must } from '../../base/assert.ts';
+import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
+import type { Value } from '../../base/expression.ts';
+import type { Lab } from '../../lab/lab.ts';
+import type { World } from '../../projections/state/world.ts';
+import type { Command } from '../../sim/command.ts';
+import { isUnseen } from '../../sim/mark.ts';
+import type { JournalRecord } from '../../sim/record.ts';
+import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import { playScene } from '../play-scene.ts';
+import type { Scene, Step } from '../scene-format.ts';
+import type { StepAnswer } from '../scene-run.ts';
+
+export interface RegionFacts {
+  readonly id: RegionId;
+  readonly leader: NodeId | null;
+  readonly candidates: readonly NodeId[];
+  readonly voters: readonly NodeId[];
+}
+
+export interface Moment {
+  readonly at: Micros;
+  readonly regions: readonly RegionFacts[];
+  readonly pdLeader: NodeId | null;
+  /** The Regions for which PD has an operator, whose goal the picture shows. */
+  readonly operated: readonly RegionId[];
+  readonly openOps: readonly number[];
+  /** The values of the keys that requests have named most recently. */
+  readonly values: ReadonlyMap<Bytes, string | null>;
+  readonly locks: number;
+  /** A node is not running, or a link is cut. */
+  readonly hasFault: boolean;
+  /** A load is running. Its keys and values are random, so nobody can predict them. */
+  readonly hasLoad: boolean;
+}
+
+export interface StepFacts {
+  readonly step: Step;
+  readonly index: number;
+  /** The commands of the step's `do`. */
+  readonly commands: readonly Command[];
+  readonly before: Moment;
+  readonly after: Moment;
+  /** Every value that a key has had or that a request has tried to give it, oldest first. */
+  readonly written: ReadonlyMap<Bytes, ReadonlySet<string>>;
+  /** The world at the end of the step. It changes as soon as the listener returns. */
+  readonly world: World;
+  readonly evaluate: (expression: string) => Value;
+}
+
+/** Writes a text as a literal of the condition language. */
+export const literal = (text: string): string =>
+  `'${text.replace(/['\\]/g, '\\$&').replaceAll('\n', '\\n')}'`;
+
+export const valueOfKey = (key: Bytes): string => `key(${literal(textOf(key))}).value`;
+
+const KEYS_WATCHED = 40;
+
+function evaluateIn(lab: Lab, expression: string): Value {
+  const found = lab.evaluate(expression);
+  return found.ok ? found.value : null;
+}
+
+function momentOf(lab: Lab, written: StepFacts['written']): Moment {
+  const keys = [...written.keys()].slice(-KEYS_WATCHED);
+  const { nodes, links, clients, pd } = lab.world;
+  return {
+    at: lab.conductor.now,
+    regions: (evaluateIn(lab, 'regions()') ?? []) as unknown as RegionFacts[],
+    pdLeader: evaluateIn(lab, 'pdLeader()') as NodeId | null,
+    operated: Object.values(pd.operators).map(({ plan }) => plan.regionId),
+    openOps: Object.values(clients).flatMap(({ open }) => open.map(({ op }) => op)),
+    values: new Map(keys.map((key) => [key, evaluateIn(lab, valueOfKey(key)) as string | null])),
+    locks: Number(evaluateIn(lab, 'locks().length')),
+    hasLoad: Object.values(clients).some(({ load }) => load !== null),
+    hasFault:
+      Object.values(nodes).some(({ status }) => status !== 'up') ||
+      Object.values(links).some(({ cut }) => cut),
+  };
+}
+
+/** Lists the keys that a command names, each with the value that it writes, if it says so. */
+export function keysOf(command: Command): readonly (readonly [key: Bytes, value?: Bytes])[] {
+  if (command.type !== 'request') return [];
+  const { request } = command;
+  if (request.type === 'move') return [[request.from], [request.to]];
+  if ('pairs' in request) return request.pairs;
+  if ('value' in request) return [[request.key, request.value]];
+  return 'key' in request ? [[request.key]] : [];
+}
+
+class OutOfTime extends Error {}
+
+/**
+ * Calls `listener` at the end of each step but the first, which cannot ask. Returns the steps that were played before
+ * one failed or the time ran out.
+ */
+export async function watchSteps(
+  scene: Scene,
+  listener: (facts: StepFacts) => void,
+  isOutOfTime: () => boolean,
+): Promise<StepAnswer[]> {
+  const steps: StepAnswer[] = [];
+  const written = new Map<Bytes, Set<string>>();
+  let commands: Command[] = [];
+  let running: Lab | null = null;
+  let before: Moment | null = null;
+
+  const onRecord = (lab: Lab, record: JournalRecord): void => {
+    const { event } = record;
+    running = lab;
+    if (isOutOfTime()) throw new OutOfTime();
+    if (event.type !== 'command/given') return;
+    // A class cannot predict what unseen setup does, so a step counts only from its first visible command.
+    if (commands.length === 0) before = isUnseen(record) ? null : momentOf(lab, written);
+    if (!isUnseen(record)) commands.push(event.command);
+    for (const [key, value] of keysOf(event.command)) {
+      // A condition cannot name a key that is not UTF-8.
+      if (bytesOf(textOf(key)) !== key) continue;
+      const values = written.get(key) ?? new Set();
+      written.delete(key);
+      written.set(key, value === undefined ? values : values.add(textOf(value)));
+    }
+  };
+
+  const told = (done: StepAnswer): void => {
+    const index = steps.push(done) - 1;
+    if (!done.ok) return;
+    const lab = must<Lab>(running, 'a lab');
+    const after = momentOf(lab, written);
+    for (const [key, value] of after.values) if (value !== null) written.get(key)?.add(value);
+    const step = must(scene.script[index], 'a step');
+    const evaluate = (expression: string): Value => evaluateIn(lab, expression);
+    if (before !== null && index > 0)
+      listener({ step, index, commands, before, after, written, world: lab.world, evaluate });
+    before = after;
+    commands = [];
+  };
+
+  try {
+    await playScene(scene, { onRecord, told });
+  } catch (error) {
+    if (!(error instanceof OutOfTime)) throw error;
+  }
+  return steps;
+}

@@ -1,0 +1,113 @@
+// What the editor's buttons do with the draft: preview, play, add a question, present, save and close.
+
+import { isolateHistory } from '@codemirror/commands';
+import { EditorView } from '@codemirror/view';
+import { t } from '../../../language/translate.ts';
+import { addToStep, stepAt } from '../../../scenes/draft-steps.ts';
+import type { Scene, StepSource } from '../../../scenes/scene-format.ts';
+import { openScene, playScene } from '../../actions/lesson/scene-player.ts';
+import { beginTalk } from '../../actions/lesson/talk.ts';
+import { offerFile } from '../../actions/say-done.ts';
+import { navigate, replaceRoute, revisit, useNavigation } from '../../navigation/navigate.ts';
+import type { Place } from '../../navigation/route.ts';
+import { showNotice } from '../../platform/notices.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { keepScene, withOwnId } from '../../state/library/own-scenes.ts';
+import { reportFailure } from '../../state/selection/viewer-store.ts';
+import { checkNow, mistakesOf, type DraftStatus } from './draft-status.ts';
+
+export const statusOf = (view: EditorView): DraftStatus => checkNow(view.state.doc.toString());
+
+export const stepAtCursor = ({ state }: EditorView): number =>
+  stepAt(state.doc.toString(), state.selection.main.head);
+
+const centered = (at: number) => ({
+  selection: { anchor: at },
+  effects: EditorView.scrollIntoView(at, { y: 'center' }),
+});
+
+/** Moves the cursor to the first mistake, or else to the first warning. */
+export function showMistake(view: EditorView): void {
+  const status = statusOf(view);
+  const { doc } = view.state;
+  const line = (mistakesOf(status)[0] ?? status.wrong[0])?.line ?? 1;
+  view.dispatch(centered(doc.line(Math.min(line, doc.lines)).to));
+  view.focus();
+}
+
+/** A preview stores nothing, because merely opening an old draft must not replace the newer lesson with its id. */
+export function preview(view: EditorView, place: Place = {}): void {
+  const { scene } = statusOf(view);
+  if (scene !== null) playScene(withOwnId(scene), place).catch(reportFailure);
+}
+
+/** The lesson that the author last asked to play. Unlike a preview, it is stored. */
+let played: Scene | null = null;
+
+export function playToCursor(view: EditorView): void {
+  const { scene } = statusOf(view);
+  if (scene === null) return showMistake(view);
+  played = keepScene(scene);
+  playScene(played, { step: stepAtCursor(view) }).catch(reportFailure);
+}
+
+/** Adds a question to the step at `index`, as one edit for Undo, and shows it in the preview. */
+export function addQuestion(view: EditorView, index: number, fields: Partial<StepSource>): void {
+  const earlier = statusOf(view).scene?.script.slice(0, index) ?? [];
+  const changes = addToStep(view.state.doc.toString(), index, fields);
+  if (changes?.[0] === undefined)
+    return tell(
+      t(
+        'Loom could not add the question to this text. Replace any curly quotes with straight ones, or shorten the lesson.',
+      ),
+    );
+  const { from, insert } = changes[0];
+  view.dispatch({
+    changes,
+    annotations: isolateHistory.of('full'),
+    ...centered(from + insert.length),
+  });
+  preview(view, { question: earlier.filter(({ ask }) => ask !== null).length + 1 });
+}
+
+const tell = (text: string): void => void showNotice({ topic: 'lesson', text });
+
+/** The talk is a visit of its own, so that its address keeps the place through a reload. */
+export function present(view: EditorView): void {
+  const { scene, phase } = statusOf(view);
+  if (scene === null || phase === 'fails') return showMistake(view);
+  const editor = useNavigation.getState();
+  // A talk cannot show a challenge, so it ends with the last step.
+  openScene({ ...keepScene(scene), challenge: null });
+  beginTalk();
+  const talk = useNavigation.getState().visit;
+  const stop = useNavigation.subscribe(({ route, visit }) => {
+    if (visit === talk && route.present === true) return;
+    stop();
+    if (visit === talk) revisit(editor);
+  });
+}
+
+/** Offers the text as a file. Unless it is known to have a mistake, it also joins the author's own lessons. */
+export function save(view: EditorView): void {
+  offerFile(view.state.doc.toString(), 'lesson.yaml');
+  const status = statusOf(view);
+  if (status.scene === null || mistakesOf(status).length > 0)
+    return tell(
+      t('This lesson has a mistake, so it stays a draft, which you cannot give to a class.'),
+    );
+  if (status.phase !== 'plays')
+    tell(
+      t(
+        'You saved this lesson before Loom had finished checking it. Make sure that it plays before you give it to a class.',
+      ),
+    );
+  keepScene(status.scene);
+}
+
+/** A lesson that the author has played stays on screen. */
+export function closeEditor(): void {
+  const { scene } = useScene.getState();
+  if (scene !== null && scene === played) replaceRoute({ screen: 'scene', source: scene.id });
+  else navigate({ screen: 'teachers' });
+}

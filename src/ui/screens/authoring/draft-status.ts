@@ -1,0 +1,119 @@
+// What is known about the text in the editor. Reading it is quick. A text that reads is then played in another thread,
+// which a newer text or the time limit ends.
+
+import { create } from 'zustand';
+import { checkOfDraft } from '../../../browser/page/replays.ts';
+import { t } from '../../../language/translate.ts';
+import { examineDraft } from '../../../scenes/draft-mistakes.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
+import { onLines, readSceneText } from '../../../scenes/scene-text.ts';
+import { translationProblems } from '../../../scenes/scene-translations.ts';
+import { typosOf } from '../../../scenes/scene-typos.ts';
+import type { Mistake } from '../../../scenes/yaml-text.ts';
+import { postpone } from '../../clock/timers.ts';
+import { wallClock, type Cancel } from '../../clock/wall-clock.ts';
+import type { Wrong } from '../../components/yaml-editor.ts';
+
+export interface DraftStatus {
+  /** `unknown` means that the check ran out of time, or had no thread to run in. */
+  readonly phase: 'checking' | 'plays' | 'fails' | 'unknown';
+  /** Null if the text cannot be read, or has not been read yet. */
+  readonly scene: Scene | null;
+  /** The mistakes and warnings, in the order of their lines. */
+  readonly wrong: readonly Wrong[];
+}
+
+export const useDraftStatus = create<DraftStatus>()(() => ({
+  phase: 'checking',
+  scene: null,
+  wrong: [],
+}));
+
+/** The check waits this long after the last key, so that nobody is corrected in the middle of a word. */
+const PATIENCE_MS = 500;
+const CHECK_MS = 60_000;
+
+/** The text that is being checked, or whose check has ended. */
+let checked: string | null = null;
+let cancel: Cancel | undefined;
+
+/** Ends a check that is waiting or running. A finished one stays valid for its text. */
+export function stopChecking(): void {
+  cancel?.();
+  if (useDraftStatus.getState().phase === 'checking') checked = null;
+}
+
+/** The old marks stay until the new text is read, so that the lines do not jump at every key. */
+export function checkSoon(text: string): void {
+  useDraftStatus.setState({ phase: 'checking', scene: null });
+  stopChecking();
+  cancel = postpone(PATIENCE_MS, () => checkNow(text));
+}
+
+/** Returns what is known about the text so far, and starts to play it unless that has been done. */
+export function checkNow(text: string): DraftStatus {
+  if (text === checked) return useDraftStatus.getState();
+  stopChecking();
+  checked = text;
+  const status = readDraft(text);
+  useDraftStatus.setState(status);
+  if (status.scene !== null) void playDraft(status.scene, text, status.wrong);
+  return status;
+}
+
+const asWarning = (mistake: Mistake): Wrong => ({ ...mistake, isWarning: true });
+const byLine = (a: Wrong, b: Wrong): number => a.line - b.line;
+
+function readDraft(text: string): DraftStatus {
+  const read = readSceneText(text);
+  if (!read.ok) return { phase: 'fails', scene: null, wrong: examineDraft(text, read).mistakes };
+  const { scene, cuts = [] } = read;
+  const typos = onLines([...typosOf(scene), ...translationProblems(scene)], text);
+  return { phase: 'checking', scene, wrong: [...cuts, ...typos].map(asWarning).toSorted(byLine) };
+}
+
+async function playDraft(scene: Scene, text: string, known: readonly Wrong[]): Promise<void> {
+  const thread = new AbortController();
+  const cancelLimit = wallClock.after(CHECK_MS, () => thread.abort());
+  let isWanted = true;
+  cancel = () => {
+    isWanted = false;
+    thread.abort();
+  };
+  const found = await checkOfDraft(scene, thread.signal).catch(() => null);
+  cancelLimit();
+  if (!isWanted) return;
+  if (found === null) return useDraftStatus.setState({ phase: 'unknown' });
+  const wrong = [
+    ...known,
+    ...onLines(found.mistakes, text),
+    ...onLines(found.warnings, text).map(asWarning),
+  ];
+  useDraftStatus.setState({
+    phase: found.plays ? 'plays' : 'fails',
+    wrong: wrong.toSorted(byLine),
+  });
+}
+
+export const mistakesOf = ({ wrong }: DraftStatus): Wrong[] =>
+  wrong.filter(({ isWarning }) => isWarning !== true);
+
+export function statusWords(status: DraftStatus): string {
+  const { phase, wrong } = status;
+  if (phase === 'checking') return t('Checking that the lesson plays…');
+  if (phase === 'unknown')
+    return t(
+      'Loom could not finish checking this lesson. Shorten its waits, or play it to its end yourself.',
+    );
+  const mistakes = mistakesOf(status);
+  if (mistakes[0] !== undefined)
+    return t(
+      '{count, plural, one {Line {line} has a mistake.} other {# mistakes, from line {line} on.}}',
+      { count: mistakes.length, line: mistakes[0].line },
+    );
+  if (wrong[0] === undefined) return t('No mistakes. Press Ctrl Enter to play.');
+  return t(
+    '{count, plural, one {# warning} other {# warnings}}, from line {line} on. Press Ctrl Enter to play anyway.',
+    { count: wrong.length, line: wrong[0].line },
+  );
+}

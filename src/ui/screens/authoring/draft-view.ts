@@ -1,0 +1,58 @@
+// The text editor of the open draft. It outlives its screen, so the cursor and Undo are still there after a talk.
+
+import { EditorView } from '@codemirror/view';
+import { t } from '../../../language/translate.ts';
+import guide from '../../../manual/writing-lessons.md?raw';
+import { newWorld } from '../../../projections/state/world.ts';
+import { sceneCompletions } from '../../../scenes/scene-completions.ts';
+import { shownThread } from '../../actions/lesson/scene-threads.ts';
+import { newYamlEditor, showWrong } from '../../components/yaml-editor.ts';
+import { chooseDraft, useEditor, writeLesson } from '../../state/library/editor-store.ts';
+import { playToCursor, preview, statusOf } from './draft-actions.ts';
+import { checkSoon, useDraftStatus } from './draft-status.ts';
+
+/** A new author begins with the guide's example. */
+// Untranslated: This is the source of a lesson.
+const EXAMPLE = /```yaml[^\n]*\n(format: .*?)```/s.exec(guide)?.[1] ?? 'format: loom/1\n';
+
+let kept: { readonly view: EditorView; readonly opened: number; readonly label: string } | null =
+  null;
+
+useDraftStatus.subscribe(({ wrong }, before) => {
+  if (kept !== null && wrong !== before.wrong) showWrong(kept.view, wrong);
+});
+
+/** Puts the open draft into `parent`, checks it, and shows its preview. */
+export function showDraft(parent: HTMLElement): EditorView {
+  chooseDraft();
+  const { text, opened } = useEditor.getState();
+  const label = t('Lesson');
+  const isOtherDraft = kept?.opened !== opened;
+  // Each draft gets an editor of its own, so that Undo cannot turn one draft into another.
+  if (kept === null || isOtherDraft || kept.label !== label) {
+    kept?.view.destroy();
+    kept = { view: newView(parent, text ?? EXAMPLE, label), opened, label };
+    // Earlier findings may be in another language.
+    checkSoon(text ?? EXAMPLE);
+  }
+  const { view } = kept;
+  parent.append(view.dom);
+  view.dispatch({ effects: EditorView.scrollIntoView(view.state.selection.main, { y: 'center' }) });
+  showWrong(view, statusOf(view).wrong);
+  if (isOtherDraft || shownThread() === null) preview(view);
+  return view;
+}
+
+function newView(parent: HTMLElement, text: string, label: string): EditorView {
+  const view: EditorView = newYamlEditor(parent, text, {
+    label,
+    complete: (typed, cursor) =>
+      sceneCompletions(typed, cursor, shownThread()?.source.world ?? newWorld()),
+    play: () => playToCursor(view),
+    changed: (now) => {
+      writeLesson(now);
+      checkSoon(now);
+    },
+  });
+  return view;
+}

@@ -1,0 +1,96 @@
+// Lists a lesson's steps, and beside them the questions that the chosen step can answer.
+
+import { Tabs } from 'radix-ui';
+import { useEffect, useRef, type ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import type { StepSuggestions, Suggestion } from '../../../scenes/questions/suggest-questions.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
+import { focusByArrows } from '../../components/arrow-focus.ts';
+import { Icon } from '../../components/icon.tsx';
+
+export interface PickerProps {
+  readonly scene: Scene;
+  readonly steps: readonly StepSuggestions[];
+  /** The indexes of the steps that the author may be looking at, the likeliest first. */
+  readonly near: readonly number[];
+  readonly choose: (index: number, suggestion: Suggestion) => void;
+}
+
+/** If there is nothing to ask where the author is, the list opens at the lesson's most interesting question. */
+function openingStep({ steps, near }: PickerProps): number {
+  const interests = steps.map(({ questions }) => questions[0]?.interest ?? 0);
+  return (
+    near.find((index) => (interests[index] ?? 0) > 0) ?? interests.indexOf(Math.max(...interests))
+  );
+}
+
+export function QuestionPicker(props: PickerProps): ReactNode {
+  const { scene, steps, choose } = props;
+  const root = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    root.current?.querySelector('[aria-selected=true]')?.scrollIntoView({ block: 'center' });
+    root.current?.querySelector<HTMLElement>('.picker-question')?.focus();
+  }, []);
+  return (
+    <Tabs.Root
+      className="question-picker"
+      orientation="vertical"
+      defaultValue={`${openingStep(props)}`}
+      ref={root}
+    >
+      <Tabs.List className="picker-steps" aria-label={t('Steps')}>
+        {steps.map(({ words, questions }, index) => (
+          <Tabs.Trigger key={index} value={`${index}`} disabled={questions.length === 0}>
+            <b>{index + 1}</b>
+            <span>{words}</span>
+            <small>
+              {scene.script[index]?.ask
+                ? t('Already has a question')
+                : t('{count, plural, =0 {Nothing to ask} one {# question} other {# questions}}', {
+                    count: questions.length,
+                  })}
+            </small>
+          </Tabs.Trigger>
+        ))}
+      </Tabs.List>
+      {steps.map(({ questions }, index) => (
+        <Tabs.Content
+          key={index}
+          value={`${index}`}
+          className="picker-questions"
+          tabIndex={-1}
+          onKeyDown={focusByArrows('.picker-question')}
+        >
+          <p>
+            {t('Your class has just read: “{words}”', { words: steps[index - 1]?.words ?? '' })}
+          </p>
+          {questions.map((suggestion, i) => (
+            <QuestionCard key={i} {...suggestion} add={() => choose(index, suggestion)} />
+          ))}
+        </Tabs.Content>
+      ))}
+    </Tabs.Root>
+  );
+}
+
+function QuestionCard({
+  fields: { ask },
+  right,
+  add,
+}: Suggestion & { readonly add: () => void }): ReactNode {
+  return (
+    <button type="button" className="picker-question" onClick={add}>
+      <strong>{ask.question}</strong>
+      <Icon name="add" />
+      <span className="picker-options">
+        {ask.options.map(({ id, text }) => (
+          <span key={id} data-right={id === right || undefined}>
+            {id === right && <Icon name="check" />}
+            {text}
+            {id === right && <span className="unseen">{t('(the right answer)')}</span>}
+          </span>
+        ))}
+      </span>
+    </button>
+  );
+}
