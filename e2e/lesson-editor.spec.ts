@@ -1,6 +1,9 @@
 // The lesson editor as a lecturer uses it: questions without YAML, a footer that can be trusted, and a talk.
 
 import type { Locator, Page } from 'playwright/test';
+import { fromShareMenu } from './support/bench.ts';
+import { openStopped, run } from './support/live-page.ts';
+import { shoot } from './support/shots.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { settled } from './support/settled.ts';
 import { expect, test } from './support/test.ts';
@@ -74,4 +77,60 @@ test('the footer waits for the lesson to play, and a question is added and undon
   await page.keyboard.press('Escape');
   await text.press('Control+z');
   await expect(text.locator('.cm-line')).toHaveText(LESSON.split('\n'));
+});
+
+test('four clicks of play become a presented lesson with a question within ten more', async ({
+  page,
+}) => {
+  test.slow();
+  await openStopped(page, `${QUERY}&bench&seed=5`);
+  for (const action of [/^Write a key/, /^Split a Region/, /^Move money/, /^Kill a leader/]) {
+    await button(page, action).first().click();
+    await settled(page);
+    await run(page, 'wait 5s');
+  }
+  const errors: Error[] = [];
+  page.on('pageerror', (error) => errors.push(error));
+  const inputs = await page.evaluateHandle(() => {
+    const counts = { clicks: 0, keys: 0 };
+    addEventListener('pointerdown', () => (counts.clicks += 1), true);
+    addEventListener('keydown', () => (counts.keys += 1), true);
+    return counts;
+  });
+
+  await fromShareMenu(page, 'Save as a lesson');
+  await expect(page.locator('.with-editor .lesson')).toHaveAttribute('data-step', '1');
+  await button(page, 'Add a question').click();
+  const offered = page.getByRole('tabpanel').getByRole('button').first();
+  const question = await offered.locator('strong').innerText();
+  expect(question).toContain('Who will lead');
+  await shoot(page, 'editor-questions');
+  await offered.click();
+  await expect(page.getByRole('heading', { name: question })).toBeVisible();
+  await expect(footerOf(page)).toContainText('No mistakes');
+  await shoot(page, 'editor-added');
+  await button(page, 'Present').click();
+  const wall = page.locator('.present-words');
+  await expect(wall).toBeVisible();
+  const { clicks, keys } = await inputs.jsonValue();
+  expect(clicks).toBeLessThanOrEqual(10);
+  expect(keys).toBe(0);
+
+  const turn = async (): Promise<void> => {
+    const standing = page.locator('.present[data-phase=standing]');
+    await standing.waitFor();
+    await run(page, 'speed max');
+    await page.keyboard.press('PageDown');
+    await standing.waitFor();
+  };
+  for (let i = 0; i < 20 && !(await wall.innerText()).includes('Who will lead'); i++) await turn();
+  await expect(wall).toContainText(question);
+  await shoot(page, 'editor-presented');
+  await turn();
+  await expect(wall).not.toContainText(/Who will lead|cannot go on/);
+  await page.keyboard.press('Escape');
+  await expect(footerOf(page)).toContainText('No mistakes');
+  await button(page, 'Close the editor').click();
+  await expect(button(page, /^What I did in/)).toBeVisible();
+  expect(errors).toEqual([]);
 });

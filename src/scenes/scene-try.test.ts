@@ -92,7 +92,8 @@ test.each([
 ])('the check searches for moves that achieve %s', async (when, says, isAdvice) => {
   const scene = read({ try: { ...REPLAYS, goal: { when, say: 'At {{$wait}} s.' } } });
   const found = (await checkScene(scene)).at(-1);
-  expect(found).toEqual({ ok: true, says: expect.stringMatching(says), isAdvice });
+  const path = ['script', expect.any(Number), 'try', 'goal'];
+  expect(found).toEqual({ ok: true, says: expect.stringMatching(says), isAdvice, path });
 });
 
 test.each<[Partial<StepSource>, string, RegExp]>([
