@@ -60,7 +60,7 @@ test('a lesson’s canonical JSON is written as a teacher would write it', () =>
 
 const PIECES = [
   ...'#:,-?!&*|>%@`"\'\\[]{}()~ \t\n\r\0“”’\u00A0\u0085\u2028\uFEFF\u001A'.split(''),
-  ...['null', 'true', 'no', '007', '1e3', '0x1F', '1,000', '.inf', '---', ': ', ' #', '键', '🙂'],
+  ...'null/true/no/007/1e3/0x1F/1,000/.inf/---/: / #/键/🙂'.split('/'),
 ];
 
 const oddText = fc
