@@ -130,7 +130,7 @@ test('four clicks of play become a presented lesson with a question within ten m
   await expect(wall).not.toContainText(/Who will lead|cannot go on/);
   await page.keyboard.press('Escape');
   await expect(footerOf(page)).toContainText('No mistakes');
-  await button(page, 'Close the editor').click();
-  await expect(button(page, /^What I did in/)).toBeVisible();
+  await page.goto(`/${QUERY}&scene=my-run-1&question=1`);
+  await expect(page.getByRole('heading', { name: question })).toBeVisible();
   expect(errors).toEqual([]);
 });

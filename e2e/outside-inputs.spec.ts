@@ -44,7 +44,7 @@ const HAND_INS: Readonly<Record<string, readonly RegExp[]>> = {
   'wrapped.txt': [ANN],
 };
 
-/** The exit code of `check`, and what it says. With 1 the lesson plays and the editor warns; with 2 both refuse it. */
+/** The exit code of `check`, and what it says. With 1 the lesson opens and the editor marks it; with 2 both refuse it. */
 const LESSONS: Readonly<Record<string, readonly [code: number, says: RegExp]>> = {
   'bind-order.yaml': [0, /1 step happens/],
   'capital-allow.yaml': [0, /solution 1: solved/],

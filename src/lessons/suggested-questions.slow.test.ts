@@ -5,13 +5,18 @@ import { assert, expect, test } from 'vitest';
 import { bytesOf } from '../base/bytes.ts';
 import { questionsOf, wordedQuestions } from '../grading/marks.ts';
 import { printCommand } from '../lab/commands/print-command.ts';
+import { runOpening } from '../lab/first-writes.ts';
+import { startInMemory } from '../lab/in-memory.ts';
 import { checkScene } from '../scenes/check-scene.ts';
 import { addToStep, withEdits } from '../scenes/draft-steps.ts';
+import { sceneFromRun } from '../scenes/from-run/scene-from-run.ts';
 import { suggestQuestions, type Suggestion } from '../scenes/questions/suggest-questions.ts';
 import type { Scene, StepSource } from '../scenes/scene-format.ts';
 import { readSceneText, writeSceneText } from '../scenes/scene-text.ts';
 import { sceneOf } from '../testing/harness/drivers/figure-runs.ts';
+import { runAll } from '../testing/harness/drivers/lab-of.ts';
 import { everyNth, sampled } from '../testing/harness/whole-matrix.ts';
+import { PAGE_SETTINGS } from '../tikv/config.ts';
 import { SCRIPTED } from './catalogue.ts';
 
 /** Adds the question to the lesson's text, and returns the new lesson once it has passed every check. */
@@ -157,6 +162,20 @@ test('odd keys and values stay text', async () => {
     numRuns: sampled(8, 100),
     examples: [['{{$a}}', '[a](pd)']],
   });
+});
+
+test('a lesson that was made from a run gets questions about its actions, and none about its setup', async () => {
+  const lab = await startInMemory({ seed: 5, cluster: { stores: 3, settings: PAGE_SETTINGS } });
+  await runOpening(lab.conductor, 'samples');
+  for (const action of ['write', 'split', 'move', 'kill'])
+    await runAll(lab, [`try ${action}`, 'wait 5s']);
+  const made = await sceneFromRun(lab.conductor.recording(), { id: 'mine' });
+  assert(made.ok);
+  const offered = (await tryAll(made.scene)).flat().join('\n');
+  expect(offered).toMatch(
+    /What will zoe hold.*How many Regions.*What will ann hold.*Who will lead/s,
+  );
+  expect(offered).not.toMatch(/delete|transaction/);
 });
 
 test.each(everyNth(20, SCRIPTED))('every question for $id passes the check', async (source) => {
