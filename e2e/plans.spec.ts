@@ -57,7 +57,7 @@ for (const from of ['a server', 'the single file'])
 
     await button(page, /^Gradebook/).click();
     await page.locator('main input[type=file]').setInputFiles(work);
-    await expect(page.getByRole('row', { name: /^Li Liu .* 14% 1 solved$/ })).toBeVisible();
+    await expect(page.getByRole('row', { name: /^Li Liu .* 20% 1 solved$/ })).toBeVisible();
     for (const assignment of [file, 'raft-90'])
       expect(loom('grade', assignment, work)).toMatch(/^Li Liu,Solved,.*two-leaders/m);
   });
@@ -65,7 +65,7 @@ for (const from of ['a server', 'the single file'])
 test('a plan’s assignment can be edited, and its run sheet follows', async ({ page }) => {
   await page.goto(`/${CHEAP}&teachers`);
   await inPlan(page, RAFT, 'Edit the assignment').click();
-  await expect(page.getByText('7 tasks, about 42 min')).toBeVisible();
+  await expect(page.getByText('7 tasks, about 33 min')).toBeVisible();
   await page.getByRole('checkbox', { name: 'Two leaders at once' }).uncheck();
   await page.getByRole('searchbox').fill('DRILL zone');
   await expect(page.locator('legend')).toHaveText(['For operators']);
@@ -75,7 +75,16 @@ test('a plan’s assignment can be edited, and its run sheet follows', async ({ 
   await expect(page.getByText('No task matches')).toBeVisible();
   await page.getByRole('searchbox').fill('');
   await page.getByLabel('Only checked tasks').check();
-  await expect(page.locator('legend')).toHaveText(['The log']);
+  await expect(page.locator('legend')).toHaveText(['Leaders', 'The log', 'Majorities']);
+  const inBlock = (number: number) =>
+    page.getByRole('list', { name: `Block ${number}` }).getByRole('listitem');
+  await expect(inBlock(3)).toHaveText([/^6Is a write safe/, /^7Stop all writes/]);
+  // The focus follows the task into the block above, so the second press moves it again.
+  await button(page, /^Move “Is a write safe.* up$/).press('Enter');
+  await page.keyboard.press('Enter');
+  await page.getByLabel('Block of “Who can be elected?”').selectOption('Block 1');
+  await expect(inBlock(2)).toHaveText([/^4What survives/, /^5Is a write safe/, /^6Lose a/]);
+  await page.getByLabel('A prediction in a lesson').selectOption('Only if it is right');
   expect(await axeFindings(page)).toEqual([]);
 
   // Opening another plan in between loses no edit.
@@ -85,13 +94,14 @@ test('a plan’s assignment can be edited, and its run sheet follows', async ({ 
   await expect(page.getByLabel('Title')).toHaveValue('Week 2: The log');
   await page.goBack();
   await inPlan(page, RAFT, 'Run sheet').click();
-  await expect(page.getByRole('rowheader').last()).toHaveText('79–89 Review');
+  await expect(page.getByRole('rowheader').last()).toHaveText('81–91 Review');
   await inPlan(page, RAFT, 'Edit the assignment').click();
-  await expect(page.getByText('7 tasks, about 43 min')).toBeVisible();
+  await expect(page.getByText('7 tasks, about 34 min')).toBeVisible();
+  await expect(page.getByLabel('A prediction in a lesson')).toHaveValue('right');
 
   await button(page, 'Remove').click();
   await page.getByRole('combobox', { name: 'Assignment' }).selectOption(RAFT);
-  await expect(page.getByText('7 tasks, about 42 min')).toBeVisible();
+  await expect(page.getByText('7 tasks, about 33 min')).toBeVisible();
 });
 
 test('a workshop’s run sheet fits one page, and presents its lessons', async ({ page }) => {
@@ -104,4 +114,57 @@ test('a workshop’s run sheet fits one page, and presents its lessons', async (
   expect(await axeFindings(page)).toEqual([]);
   await button(page, 'What happens when the leader fails?').click();
   await expect(page).toHaveURL(/slide=lesson-lose-the-leader.*&present/);
+});
+
+test('stored plans of the first revision still grade their hand-ins', async ({ page }) => {
+  const stored = {
+    'raft-90': { title: RAFT, tasks: [{ rule: 'vote' }, { lesson: 'power-cut' }] },
+    'six-weeks-1': {
+      title: 'Week 1: Leaders',
+      tasks: [
+        { lesson: 'split-vote' },
+        { experiment: 'election-range' },
+        { challenge: 'no-winner' },
+        { challenge: 'two-leaders' },
+        { rule: 'vote-again' },
+      ],
+    },
+  };
+  await page.addInitScript((plans) => {
+    for (const [id, plan] of Object.entries(plans))
+      localStorage.setItem(
+        `loom.assignment.${id}`,
+        JSON.stringify({ format: 'loom-assignment/1', id, ...plan }),
+      );
+  }, stored);
+  await page.goto(`/${CHEAP}&teachers`);
+  await expect(inPlan(page, 'Six weeks', 'Save the class file')).toBeEnabled();
+  await expect(page.getByRole('group', { name: 'Six weeks' })).toContainText('4 tasks');
+  await expect(page.getByRole('group', { name: RAFT })).toContainText('2 tasks');
+  await inPlan(page, RAFT, 'Use the new plan').click();
+  await expect(page.getByRole('group', { name: RAFT })).toContainText('7 tasks');
+  await inPlan(page, RAFT, 'Edit the assignment').click();
+  await page.getByRole('combobox', { name: 'Assignment' }).selectOption(`${RAFT} (revision 1)`);
+  await expect(page.getByRole('checkbox', { name: 'Who gets a vote?' })).toBeChecked();
+  await page.goBack();
+
+  const handIn = (by: string, kept: string, head: object) => {
+    const tasks = { 'lesson:power-cut': { kind: 'lesson', answers: { kept } } };
+    const buffer = Buffer.from(JSON.stringify({ ...head, assignment: 'raft-90', by, tasks }));
+    return { name: `${kept}.json`, mimeType: 'application/json', buffer };
+  };
+  await button(page, /^Gradebook/).click();
+  await page
+    .locator('main input[type=file]')
+    .setInputFiles([
+      handIn('Ann Lee', 'ann', { format: 'loom-work/1' }),
+      handIn('Bo Kim', 'both', { format: 'loom-work/2', revision: 2 }),
+    ]);
+  await expect(page.getByRole('region', { name: 'Revision 1' })).toContainText(
+    /your copy.*Ann Lee.*50%/,
+  );
+  await expect(page.getByRole('region', { name: 'Revision 2' })).toContainText(
+    /Bo Kim.*1 of 1 credited 0 right.*7%/,
+  );
+  expect(await axeFindings(page)).toEqual([]);
 });

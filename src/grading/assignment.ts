@@ -37,7 +37,7 @@ export const ASSIGNMENT_FORMAT = 'loom-assignment/1';
 export const TASKS_MAX = 30;
 export const POINTS_MAX = 1000;
 const REVISION_MAX = 1000;
-const BLOCK_MAX = 100;
+export const BLOCK_MAX = 100;
 
 /** `taskTitle` gives a task's title. */
 interface Weighted {

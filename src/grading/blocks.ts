@@ -17,6 +17,9 @@ export interface TaskBlock {
   readonly tasks: readonly NumberedTask[];
 }
 
+export const namesBlocks = (tasks: readonly Task[]): boolean =>
+  tasks.some(({ block }) => block !== undefined);
+
 /** A task that names no block belongs to the block of the task before it, so by default there is one block. */
 export function blocksOf({ tasks }: Pick<Assignment, 'tasks'>): TaskBlock[] {
   const groups = new Map<number, NumberedTask[]>();

@@ -140,7 +140,8 @@ test.each<Group>([
 const nameOf = (item: ItemPlace): string =>
   familyOf(item) === 'scene' ? item.id : `${item.kind}:${item.id}`;
 
-const gradedIn = ({ blocks }: Meeting): ItemPlace[] =>
+/** Only a plan's first revision grades predictions. plan-grades.slow.test.ts limits what guessing earns in the current one. */
+const gradedIn = ({ retired: [blocks = []] }: Meeting): ItemPlace[] =>
   ITEMS.filter((item) =>
     blocks.some(({ kind, tasks }) => kind !== 'present' && tasks?.includes(nameOf(item))),
   );

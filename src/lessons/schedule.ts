@@ -9,7 +9,7 @@ import {
   type Assignment,
   type Task,
 } from '../grading/assignment.ts';
-import { blocksOf, type TaskBlock } from '../grading/blocks.ts';
+import { blocksOf, namesBlocks, type TaskBlock } from '../grading/blocks.ts';
 import { t } from '../language/translate.ts';
 import { LIBRARY } from './library.ts';
 import type { Block } from './plan-blocks.ts';
@@ -94,7 +94,7 @@ export function isAsPlanned(assignment: Assignment): boolean {
 /** If the assignment names no blocks, each task goes where the plan has it, and added tasks join the last block. */
 function blocksFor(assigned: readonly Part[], assignment: Assignment): TaskBlock[] {
   const blocks = blocksOf(assignment);
-  if (assignment.tasks.some(({ block }) => block !== undefined)) return blocks;
+  if (namesBlocks(assignment.tasks)) return blocks;
   const numbered = blocks.flatMap(({ tasks }) => tasks);
   const partFor = (task: Task): Part | undefined =>
     assigned.find((part) => part.tasks.map(keyOf).includes(keyOf(task))) ?? assigned.at(-1);

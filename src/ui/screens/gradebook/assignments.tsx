@@ -1,11 +1,13 @@
 // Assignments: a teacher picks tasks, and then hands them out.
 
-import { useEffect, useMemo, useState, type ReactNode } from 'react';
+import { Fragment, useEffect, useMemo, useState, type ReactNode } from 'react';
 import { shallow } from 'zustand/shallow';
 import { startReplays } from '../../../browser/page/replays.ts';
+import { withoutTask, withTask } from '../../../grading/arrange-tasks.ts';
 import { ruleTask, taskTitle } from '../../../grading/own-rule.ts';
 import { inLanguage, retyped, trimmed } from '../../../language/authored.ts';
 import { paragraph, t } from '../../../language/translate.ts';
+import { isSuperseded } from '../../../lessons/plan-copies.ts';
 import { meetingNamed, MEETINGS } from '../../../lessons/plans.ts';
 import { ITEMS } from '../../../lessons/road.ts';
 import { assignmentOf } from '../../../lessons/schedule.ts';
@@ -17,7 +19,9 @@ import {
   POINTS_MAX,
   pointsOf,
   questionCount,
+  revisionNumber,
   sceneTask,
+  storageNameOf,
   TASKS_MAX,
   type Assignment,
   type Task,
@@ -32,6 +36,7 @@ import { DeskPage, TeachBar } from '../bars/desk-page.tsx';
 import {
   assignmentNamed,
   keepAssignment,
+  keptRevision,
   openAssignmentFiles,
   removeAssignment,
   useAssignments,
@@ -40,6 +45,8 @@ import {
 import { FileButton } from './file-button.tsx';
 import { useGradebook } from './gradebook-store.ts';
 import { HandOut } from './hand-out.tsx';
+import { NewerPlan } from './newer-plan.tsx';
+import { TaskOrder } from './task-order.tsx';
 import { chapterOf, isFoundBy, taskNote, totalWords } from './task-words.ts';
 
 /** The id decides the seeds, so it is new for each assignment and stays when the title changes. */
@@ -61,11 +68,11 @@ export function Assignments() {
   const { all, unreadable } = useAssignments();
   const [draft, setDraft] = useState(() => useGradebook.getState().assignment ?? blank());
   const [said, setSaid] = useState('');
-  const change = (changes: Partial<Assignment>) => {
-    const next = { ...draft, ...changes };
+  const replace = (next: Assignment): void => {
     setDraft(next);
     if (next.tasks.length > 0) keepAssignment(titled(next));
   };
+  const change = (changes: Partial<Assignment>): void => replace({ ...draft, ...changes });
   const open = async (files: File[]) => {
     const added = await withExperimentFiles(draft.tasks, files);
     if (added !== null) {
@@ -77,7 +84,8 @@ export function Assignments() {
     setSaid(read.ok ? '' : read.reason);
     if (read.ok) setDraft(read.assignment);
   };
-  const isStored = all.some(({ id }) => id === draft.id);
+  const name = storageNameOf(draft);
+  const stored = keptRevision(draft) ?? all.find((each) => storageNameOf(each) === name);
   const findings = useFindings(draft);
   return (
     <DeskPage
@@ -87,6 +95,7 @@ export function Assignments() {
         <>
           <h1 className="lesson-head">{t('Set homework for your class.')}</h1>
           <Fields draft={draft} change={change} />
+          <Predictions draft={draft} replace={replace} />
           {draft.tasks.length === 0 ? (
             <p className="lesson-say">{t('Pick at least one task.')}</p>
           ) : (
@@ -97,17 +106,17 @@ export function Assignments() {
     >
       <section className="desk-sheet" aria-label={t('Tasks')}>
         <div className="teach-line">
-          <AssignmentMenu chosen={isStored ? draft.id : ''} choose={setDraft} />
+          <AssignmentMenu chosen={stored} choose={setDraft} />
           <FileButton className="button" onFiles={(files) => void open(files)}>
             <Icon name="upload" />
             {t('Open a file')}
           </FileButton>
-          {isStored && (
+          {stored !== undefined && (
             <Button
               look="plain"
               icon="trash"
               onClick={() => {
-                removeAssignment(all.find(({ id }) => id === draft.id) ?? draft);
+                removeAssignment(stored);
                 setDraft(blank());
               }}
             >
@@ -118,17 +127,37 @@ export function Assignments() {
         <p className="desk-note" role="status">
           {[said, ...unreadable].join(' ').trim()}
         </p>
-        <Picker tasks={draft.tasks} findings={findings} change={(tasks) => change({ tasks })} />
+        <NewerPlan assignment={titled(draft)} onChoose={setDraft} />
+        <Fragment key={name}>
+          <TaskOrder tasks={draft.tasks} change={(tasks) => change({ tasks })} />
+          <Picker tasks={draft.tasks} findings={findings} change={(tasks) => change({ tasks })} />
+        </Fragment>
       </section>
     </DeskPage>
   );
 }
 
-function AssignmentMenu({ chosen, choose }: { chosen: string; choose: (to: Assignment) => void }) {
-  const { all } = useAssignments();
-  const open = (id: string): void => {
-    const meeting = meetingNamed(id);
-    const stored = assignmentNamed(id);
+interface MenuProps {
+  /** A new assignment is not stored until it has a task. */
+  readonly chosen: Assignment | undefined;
+  readonly choose: (to: Assignment) => void;
+}
+
+function AssignmentMenu({ chosen, choose }: MenuProps): ReactNode {
+  const { all, earlier } = useAssignments();
+  // The file of an unedited earlier plan is in neither list, but a teacher can still open it.
+  const byName = new Map(
+    [...all, ...earlier, ...(chosen ? [chosen] : [])].map((each) => [storageNameOf(each), each]),
+  );
+  const labelOf = (assignment: Assignment): string => {
+    const title = inLanguage(assignment.title);
+    return isSuperseded(assignment, all)
+      ? t('{title} (revision {revision})', { title, revision: revisionNumber(assignment) })
+      : title;
+  };
+  const open = (name: string): void => {
+    const meeting = meetingNamed(name);
+    const stored = byName.get(name);
     if (stored !== undefined || meeting === undefined) return choose(stored ?? blank());
     const planned = assignmentOf(meeting);
     keepAssignment(planned);
@@ -138,12 +167,12 @@ function AssignmentMenu({ chosen, choose }: { chosen: string; choose: (to: Assig
     <select
       className="input"
       aria-label={t('Assignment')}
-      value={chosen}
+      value={chosen ? storageNameOf(chosen) : ''}
       onChange={({ target }) => open(target.value)}
     >
-      {all.map(({ id, title }) => (
-        <option key={id} value={id}>
-          {inLanguage(title)}
+      {[...byName].map(([name, assignment]) => (
+        <option key={name} value={name}>
+          {labelOf(assignment)}
         </option>
       ))}
       <option value="">{t('A new assignment')}</option>
@@ -191,12 +220,37 @@ function Fields({
   );
 }
 
-/** It returns undefined for a task that has not been checked yet. */
+function Predictions({
+  draft,
+  replace,
+}: {
+  draft: Assignment;
+  replace: (next: Assignment) => void;
+}): ReactNode {
+  const { predictions, ...rest } = draft;
+  return (
+    <label className="desk-field">
+      {t('A prediction in a lesson earns credit')}
+      <select
+        className="input"
+        value={predictions ?? 'right'}
+        onChange={({ target }) =>
+          replace(target.value === 'made' ? { ...rest, predictions: 'made' } : rest)
+        }
+      >
+        <option value="right">{t('Only if it is right')}</option>
+        <option value="made">{t('Whether it is right or wrong')}</option>
+      </select>
+    </label>
+  );
+}
+
+/** This function returns undefined for a task that has not been checked yet. */
 type Findings = (task: Task) => readonly Finding[] | undefined;
 
-/** A check can take a minute, and a task's points do not change its result. */
+/** A check can take a minute, and a task's points and block do not change its result. */
 const checksAlike = (one: Task, other: Task): boolean =>
-  shallow({ ...one, points: 1 }, { ...other, points: 1 });
+  shallow({ ...one, points: 1, block: 1 }, { ...other, points: 1, block: 1 });
 
 /** Checks one task after the other in a worker, and again when it changes. */
 function useFindings(draft: Assignment): Findings {
@@ -265,22 +319,19 @@ function useOffered(known: readonly Task[]): Task[] {
 }
 
 function Picker({ tasks, findings, change }: PickerProps) {
-  // A task from a file is stored only in its assignment, so it stays in the list to be checked again.
+  // An unchecked task keeps its block and points. An experiment from a file would otherwise leave the list altogether.
   const [unchecked, setUnchecked] = useState<readonly Task[]>([]);
   const [filter, setFilter] = useState('');
   const [onlyChecked, setOnlyChecked] = useState(false);
   const shown = useOffered([...unchecked, ...tasks]).filter(
     (task) => isFoundBy(filter, task) && (!onlyChecked || tasks.includes(task)),
   );
-  const put = (task: Task, next: Task | null) =>
-    change(
-      tasks.includes(task)
-        ? tasks.flatMap((each) => (each === task ? (next ?? []) : each))
-        : [...tasks, task],
-    );
+  const put = (task: Task, next: Task): void => change(tasks.with(tasks.indexOf(task), next));
   const toggle = (task: Task): void => {
-    if (task.kind === 'experiment' && task.isOwn) setUnchecked([...unchecked, task]);
-    put(task, null);
+    if (!tasks.includes(task)) return change(withTask(tasks, task));
+    // A teacher's own lesson or rule is taken from the library again, which may have a newer version.
+    if (task.kind === 'experiment' || !isOwnTask(task)) setUnchecked([...unchecked, task]);
+    return change(withoutTask(tasks, task));
   };
   return (
     <div className="picker">

@@ -77,3 +77,22 @@ test('a package that comes back from the cache goes on reporting', async () => {
   expect(page.state().platform).toBe('finished');
   expect(api.LMSFinish).toHaveBeenCalledOnce();
 });
+
+test('each revision of an assignment keeps its own work', async () => {
+  const page = await open(Infinity);
+  page.signAs('Ann');
+  page.answer();
+  const { sheet } = page.state();
+  page.loadHomework(assignmentBody({ ...WEEK, revision: 2 }));
+  page.signAs('Ann');
+  expect(page.state().sheet?.work).toEqual({
+    assignment: WEEK.id,
+    revision: 2,
+    by: 'Ann',
+    tasks: {},
+  });
+  page.answer();
+  page.loadHomework(BODY);
+  page.signAs('Ann');
+  expect(page.state().sheet).toEqual(sheet);
+});

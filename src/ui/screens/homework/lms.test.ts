@@ -1,9 +1,23 @@
 // The status that a learning platform gets, as homework.md describes it.
 
 import { expect, test } from 'vitest';
-import { emptySheet, type Sheet } from '../../../grading/sheet.ts';
+import { emptySheet, withWork, type Sheet } from '../../../grading/sheet.ts';
 import { assignmentWith } from '../../../testing/fixtures/class.ts';
 import { Lms } from './lms.ts';
+
+function platformWith(values: Map<string, string>): Lms {
+  const agree = (): string => 'true';
+  return Lms.open({
+    LMSInitialize: agree,
+    LMSCommit: agree,
+    LMSFinish: agree,
+    LMSGetValue: (name) => values.get(name) ?? '',
+    LMSSetValue(name, value) {
+      values.set(name, value);
+      return agree();
+    },
+  })!;
+}
 
 test.each([
   [50, false, 'passed'],
@@ -15,17 +29,34 @@ test.each([
   const week = assignmentWith([{ challenge: 'two-leaders' }, { challenge: 'no-winner' }]);
   const sheet: Sheet = { ...emptySheet(week, 'Ann'), standings: { 'challenge:no-winner': [1, 1] } };
   const values = new Map<string, string>();
-  const agree = (): string => 'true';
-  const lms = Lms.open({
-    LMSInitialize: agree,
-    LMSCommit: agree,
-    LMSFinish: agree,
-    LMSGetValue: (name) => values.get(name) ?? '',
-    LMSSetValue(name, value) {
-      values.set(name, value);
-      return agree();
-    },
-  });
-  lms?.report({ ...week, pass }, sheet, finishes);
+  platformWith(values).report({ ...week, pass }, sheet, finishes);
   expect(values.get('cmi.core.lesson_status')).toBe(status);
+});
+
+test('a replaced package counts predictions again, and another revision never lowers the score', () => {
+  const values = new Map<string, string>();
+  const week = assignmentWith([{ lesson: 'elect' }]);
+  const work = { kind: 'lesson', answers: { leads: 'two' } } as const;
+  platformWith(values).report(
+    week,
+    withWork(emptySheet(week, 'Ann'), 'lesson:elect', work, [0, 2]),
+  );
+  const scoreAfterOpening = (changes: object): string | undefined => {
+    const assignment = { ...week, ...changes };
+    const lms = platformWith(values);
+    const sheet = lms.resume(assignment, null)!;
+    expect(sheet.work.tasks).toEqual({ 'lesson:elect': work });
+    expect(sheet.work.revision).toBe(assignment.revision);
+    lms.report(assignment, sheet);
+    return values.get('cmi.core.score.raw');
+  };
+  const made = { predictions: 'made' };
+  const revised = { revision: 2, tasks: assignmentWith([{ rule: 'vote' }]).tasks };
+  expect([made, {}, made, revised, revised].map(scoreAfterOpening)).toEqual([
+    '50',
+    '0',
+    '50',
+    '50',
+    '50',
+  ]);
 });

@@ -2,22 +2,20 @@
 
 import { useState, type ReactNode } from 'react';
 import { must } from '../../../base/assert.ts';
-import { assignmentData, fileNameOf, type Assignment } from '../../../grading/assignment.ts';
+import { fileNameOf } from '../../../grading/assignment.ts';
 import { classContent } from '../../../grading/class-file.ts';
 import { t } from '../../../language/translate.ts';
 import type { Plan } from '../../../lessons/plans.ts';
-import { assignmentOf } from '../../../lessons/schedule.ts';
+import { isAsPlanned } from '../../../lessons/schedule.ts';
 import { presentPlan } from '../../actions/lesson/talk-slides.ts';
 import { Button } from '../../components/button.tsx';
 import { navigate } from '../../navigation/navigate.ts';
 import { useClassFile } from '../../panels/share/use-class-file.ts';
 import { keepAssignment, usePlanned } from '../gradebook/assignments-store.ts';
 import { chooseAssignment } from '../gradebook/gradebook-store.ts';
+import { NewerPlan } from '../gradebook/newer-plan.tsx';
 import { totalWords } from '../gradebook/task-words.ts';
 import { forgetCountdowns } from '../workshop/countdown.ts';
-
-const tasksText = (assignment: Assignment): string =>
-  JSON.stringify(assignmentData(assignment).tasks);
 
 /** `children` is the button for the run sheet. */
 export function PlanCard({ plan, children }: { plan: Plan; children: ReactNode }): ReactNode {
@@ -26,7 +24,7 @@ export function PlanCard({ plan, children }: { plan: Plan; children: ReactNode }
   const meeting = must(plan.meetings[index], 'a meeting');
   const assignment = usePlanned(meeting);
   // Only the plan's own tasks are known to be ready for a class. Assignments checks any others first.
-  const isChanged = tasksText(assignment) !== tasksText(assignmentOf(meeting));
+  const isChanged = !isAsPlanned(assignment);
   const adopt = (): void => {
     keepAssignment(assignment);
     chooseAssignment(assignment.id);
@@ -78,6 +76,7 @@ export function PlanCard({ plan, children }: { plan: Plan; children: ReactNode }
           ? t('You changed the tasks, so save the file under “Edit the assignment”.')
           : said}
       </p>
+      <NewerPlan assignment={assignment} />
     </div>
   );
 }

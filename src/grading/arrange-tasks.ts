@@ -1,0 +1,44 @@
+// Adds, removes and moves an assignment's tasks. Every other task stays in its block, and the blocks stay in order.
+
+import { keyOf, type Task } from './assignment.ts';
+import { blocksOf, namesBlocks } from './blocks.ts';
+
+type Tasks = readonly Task[];
+
+/** A handwritten file may name a block only on its first task, which an edit could take away. */
+const spelledOut = (tasks: Tasks): (Task & { readonly block: number })[] =>
+  blocksOf({ tasks }).flatMap(({ id, tasks: own }) =>
+    own.map(({ task }) => ({ ...task, block: id })),
+  );
+
+export const withoutTask = (tasks: Tasks, task: Task): Tasks =>
+  (namesBlocks(tasks) ? spelledOut(tasks) : tasks).filter((each) => keyOf(each) !== keyOf(task));
+
+/** Puts a task at the end of a block. Any other kind of task goes before the challenges that end the block. */
+export function withTaskIn(tasks: Tasks, task: Task, block: number): Tasks {
+  const others = spelledOut(tasks).filter((each) => keyOf(each) !== keyOf(task));
+  const staysAhead = (each: Task): boolean =>
+    task.kind === 'challenge' || each.kind !== 'challenge';
+  const last = others.findLastIndex(
+    (each) => each.block < block || (each.block === block && staysAhead(each)),
+  );
+  return others.toSpliced(last + 1, 0, { ...task, block });
+}
+
+/** A task that was in a block before returns to it, and a new one joins the last block. */
+export function withTask(tasks: Tasks, task: Task): Tasks {
+  const block = task.block ?? tasks.findLast((each) => each.block !== undefined)?.block;
+  return block === undefined ? [...tasks, task] : withTaskIn(tasks, task, block);
+}
+
+/** Swaps a task with its neighbor. At the edge of its block, the task joins the neighbor's block instead. */
+export function withTaskMoved(tasks: Tasks, index: number, by: -1 | 1): Tasks {
+  const all: Tasks = namesBlocks(tasks) ? spelledOut(tasks) : tasks;
+  const task = all[index];
+  const neighbor = all[index + by];
+  if (task === undefined || neighbor === undefined) return tasks;
+  const { block } = neighbor;
+  return block === undefined || block === task.block
+    ? all.with(index, neighbor).with(index + by, task)
+    : all.with(index, { ...task, block });
+}

@@ -1,0 +1,32 @@
+// Offers the current plan to a teacher whose assignment is a copy of an earlier revision.
+
+import type { ReactNode } from 'react';
+import type { Assignment } from '../../../grading/assignment.ts';
+import { t } from '../../../language/translate.ts';
+import { newerPlan } from '../../../lessons/plan-copies.ts';
+import { Button } from '../../components/button.tsx';
+import { keepAssignment, keptRevision } from './assignments-store.ts';
+
+interface Props {
+  readonly assignment: Assignment;
+  readonly onChoose?: (newer: Assignment) => void;
+}
+
+export function NewerPlan({ assignment, onChoose }: Props): ReactNode {
+  const planned = newerPlan(assignment);
+  if (planned === null) return null;
+  const choose = (): void => {
+    // The teacher may have edited the new revision too.
+    const newer = keptRevision(planned) ?? planned;
+    keepAssignment(newer);
+    onChoose?.(newer);
+  };
+  return (
+    <div className="teach-line">
+      <Button onClick={choose}>{t('Use the new plan')}</Button>
+      <span className="desk-note">
+        {t('This plan has been revised. If you switch, your copy still grades its hand-ins.')}
+      </span>
+    </div>
+  );
+}

@@ -1,0 +1,110 @@
+// An assignment's tasks with the blocks and numbers that students see, and the controls that rearrange them.
+
+import { useRef, useState, type ReactNode } from 'react';
+import { flushSync } from 'react-dom';
+import { withTaskIn, withTaskMoved } from '../../../grading/arrange-tasks.ts';
+import { BLOCK_MAX, keyOf, type Task } from '../../../grading/assignment.ts';
+import { blocksOf, type TaskBlock } from '../../../grading/blocks.ts';
+import { taskTitle } from '../../../grading/own-rule.ts';
+import { t } from '../../../language/translate.ts';
+import { Button } from '../../components/button.tsx';
+import { taskNote, totalWords } from './task-words.ts';
+import './task-order.css';
+
+interface Props {
+  readonly tasks: readonly Task[];
+  readonly change: (tasks: readonly Task[]) => void;
+}
+
+const blockName = ({ number }: TaskBlock): string => t('Block {number}', { number });
+
+export function TaskOrder({ tasks, change }: Props): ReactNode {
+  const blocks = blocksOf({ tasks });
+  // An open list grows with each checked task and pushes the checkboxes down, so it starts open only if it has blocks.
+  const [startsOpen] = useState(blocks.length > 1);
+  const root = useRef<HTMLDetailsElement>(null);
+  // A task that changes its block gets new controls, and the keyboard's focus must follow it.
+  const rearrange = (next: readonly Task[]): void => {
+    const name = document.activeElement?.getAttribute('name');
+    flushSync(() => change(next));
+    // Untranslated: This is a selector.
+    if (name) root.current?.querySelector<HTMLElement>(`[name="${CSS.escape(name)}"]`)?.focus();
+  };
+  return (
+    <details ref={root} className="task-order" open={startsOpen}>
+      <summary>{t('Order and blocks')}</summary>
+      {tasks.length === 0 && (
+        <p className="desk-note">{t('The tasks that you check appear here.')}</p>
+      )}
+      {blocks.map((block) => (
+        <div key={block.id}>
+          <h2>
+            {blockName(block)} <small>{totalWords(block.tasks.map(({ task }) => task))}</small>
+          </h2>
+          <ol aria-label={blockName(block)}>
+            {block.tasks.map(({ number, task }) => (
+              <TaskRow
+                key={keyOf(task)}
+                {...{ tasks, blocks, block, number, task }}
+                change={rearrange}
+              />
+            ))}
+          </ol>
+        </div>
+      ))}
+    </details>
+  );
+}
+
+interface RowProps extends Props {
+  readonly blocks: readonly TaskBlock[];
+  readonly block: TaskBlock;
+  readonly number: number;
+  readonly task: Task;
+}
+
+function TaskRow({ tasks, blocks, block, number, task, change }: RowProps): ReactNode {
+  const title = taskTitle(task);
+  const last = blocks.at(-1) ?? block;
+  const canAddBlock = last.id < BLOCK_MAX && (block !== last || block.tasks.length > 1);
+  return (
+    <li>
+      <i className="look-number">{number}</i>
+      <span>
+        {title} <small>{taskNote(task)}</small>
+      </span>
+      <select
+        className="input"
+        name={keyOf(task)}
+        aria-label={t('Block of “{task}”', { task: title })}
+        value={block.id}
+        onChange={({ target }) => change(withTaskIn(tasks, task, Number(target.value)))}
+      >
+        {blocks.map((each) => (
+          <option key={each.id} value={each.id}>
+            {blockName(each)}
+          </option>
+        ))}
+        <option value={last.id + 1} disabled={!canAddBlock}>
+          {t('New block')}
+        </option>
+      </select>
+      <Button
+        look="plain"
+        icon="up"
+        name={`${keyOf(task)}:up`}
+        aria-label={t('Move “{task}” up', { task: title })}
+        aria-disabled={number === 1}
+        onClick={() => change(withTaskMoved(tasks, number - 1, -1))}
+      />
+      <Button
+        look="plain"
+        icon="down"
+        name={`${keyOf(task)}:down`}
+        aria-label={t('Move “{task}” down', { task: title })}
+        aria-disabled={number === tasks.length}
+        onClick={() => change(withTaskMoved(tasks, number - 1, 1))}
+      />
+    </li>
+  );
+}
