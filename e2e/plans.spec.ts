@@ -164,7 +164,7 @@ test('stored plans of the first revision still grade their hand-ins', async ({ p
     /your copy.*Ann Lee.*50%/,
   );
   await expect(page.getByRole('region', { name: 'Revision 2' })).toContainText(
-    /Bo Kim.*1 of 1 credited 0 right.*7%/,
+    /Bo Kim.*0 of 1 right 1 credited.*7%/,
   );
   expect(await axeFindings(page)).toEqual([]);
 });

@@ -7,6 +7,7 @@ import { checkTask, judgesOf } from '../grading/judges.ts';
 import { collect } from '../grading/files/collect.ts';
 import { FILE_BYTES_MAX, SCENE_BYTES_MAX } from '../lab/recording/limits.ts';
 import { LIBRARY } from '../lessons/library.ts';
+import { hasTestedSeeds } from '../lessons/plan-copies.ts';
 import { meetingNamed, PLAN_IDS, type Meeting } from '../lessons/plans.ts';
 import { assignmentOf, plannedRevisions } from '../lessons/schedule.ts';
 import { builtPage } from '../package/built-page.ts';
@@ -108,6 +109,7 @@ export async function checkTasks(
   const names = roster.filter((row) => !isSummary(row)).map(({ name }) => name);
   const wrong: string[] = [];
   for (const task of assignment.tasks) {
+    if (print === undefined && names.length === 0 && hasTestedSeeds(assignment, task)) continue;
     progress.show(() => `Checking ${task.id}`);
     const findings = await checkTask(assignment, task, names);
     progress.clear();

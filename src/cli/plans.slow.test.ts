@@ -15,7 +15,9 @@ test.each(everyNth(4, MEETINGS))(
   '$id is ready for a class',
   { timeout: 180_000 },
   async ({ id }) => {
-    await expect(checkTasks(assignmentIn(id), [])).resolves.toBeUndefined();
+    const lines: string[] = [];
+    await checkTasks(assignmentIn(id), [], (line) => lines.push(line));
+    expect(lines.length).toBeGreaterThanOrEqual(assignmentIn(id).tasks.length);
   },
 );
 

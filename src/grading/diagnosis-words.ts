@@ -2,7 +2,6 @@
 
 import { inLanguage } from '../language/authored.ts';
 import { paragraph, t } from '../language/translate.ts';
-import { series } from '../projections/state/format.ts';
 import { attemptFailureWords, unmetOf } from '../scenes/attempt.ts';
 import { sceneText } from '../scenes/scene-words.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
@@ -62,11 +61,6 @@ export function briefWords(diagnosis: Diagnosis, short: Shorten): string {
     case 'rule':
       return RULE_WORDS[diagnosis.verdict](diagnosis.tries);
     case 'lesson':
-      if (diagnosis.credited > diagnosis.right)
-        return t('{credited} of {all} credited', {
-          credited: diagnosis.credited,
-          all: diagnosis.questions,
-        });
       return t('{right} of {all} right', { right: diagnosis.right, all: diagnosis.questions });
     case 'experiment':
       return EXPERIMENT_WORDS[diagnosis.verdict]();
@@ -107,11 +101,8 @@ export function briefWords(diagnosis: Diagnosis, short: Shorten): string {
 export function detailWords(diagnosis: Diagnosis): string | null {
   if (diagnosis.kind !== 'lesson') return null;
   const { right, credited, unanswered } = diagnosis;
-  const details = [
-    ...(credited > right ? [t('{count} right', { count: right })] : []),
-    ...(unanswered > 0 ? [t('{count} unanswered', { count: unanswered })] : []),
-  ];
-  return details.length === 0 ? null : series(details);
+  if (credited > right) return t('{count} credited', { count: credited });
+  return unanswered > 0 ? t('{count} unanswered', { count: unanswered }) : null;
 }
 
 /** What a teacher should know, in whole sentences; empty if there is nothing. */

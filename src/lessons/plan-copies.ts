@@ -1,6 +1,6 @@
 // Relates the assignments that a teacher has stored to the revisions of the plans. (teaching.md#revisions-of-a-plan)
 
-import { revisionNumber, type Assignment } from '../grading/assignment.ts';
+import { revisionNumber, type Assignment, type Task } from '../grading/assignment.ts';
 import { isAsPlanned, plannedRevisions } from './schedule.ts';
 
 /** Returns the plan's current revision with the teacher's texts and pass mark, or null if there is no newer one. */
@@ -13,6 +13,15 @@ export function newerPlan(assignment: Assignment): Assignment | null {
 /** An unedited copy of a retired revision holds none of the teacher's work, so the current plan takes its place. */
 export const upToDate = (stored: Assignment): Assignment =>
   (isAsPlanned(stored) ? newerPlan(stored) : null) ?? stored;
+
+/** Loom's tests try the seeds of the current plans' challenges, so a teacher need not wait for the same check. */
+export function hasTestedSeeds({ id }: Assignment, task: Task): boolean {
+  if (task.kind !== 'challenge' || task.isOwn) return false;
+  const planned = plannedRevisions(id).at(-1)?.tasks ?? [];
+  return planned.some(
+    (each) => each.kind === 'challenge' && each.id === task.id && each.seed === task.seed,
+  );
+}
 
 export const isSuperseded = (assignment: Assignment, among: readonly Assignment[]): boolean =>
   among.some(

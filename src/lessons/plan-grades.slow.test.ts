@@ -102,7 +102,7 @@ test('a wrong answer to a puzzle or an experiment earns nothing', async () => {
   );
   const { rows } = await graded(markerOf(week), { 'a.json': handIn(week, 'Ann', () => 'wrong') });
   expect(rows[0]?.cells.map((cell) => cellWords(cell, String))).toEqual([
-    'Solved: 2 of 2 credited, 0 right',
+    'Solved: 0 of 2 right, 2 credited',
     'Not solved: 0 of 1 right',
     'Not solved: 0 of 1 right',
     'Not solved: wrong',

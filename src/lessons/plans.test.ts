@@ -82,5 +82,24 @@ function lineOf(assignment: Assignment): string {
 
 // A change to one of these lines changes old grades. Retire the meeting's blocks instead, which adds a line.
 test('each revision keeps its tasks, seeds and points', () => {
-  expect(MEETINGS.flatMap(({ id }) => plannedRevisions(id)).map(lineOf)).toMatchInlineSnapshot();
+  expect(MEETINGS.flatMap(({ id }) => plannedRevisions(id)).map(lineOf)).toMatchInlineSnapshot(`
+    [
+      "raft-90 1 right: write-done, power-cut, who-can-win, two-leaders, case-lost-write, lose-a-write seed fixed, vote",
+      "raft-90 2 made: split-vote block 1, no-winner points 3 block 1, power-cut block 2, who-can-win block 2, lose-a-write seed fixed points 3 block 2, stop-writes points 3 block 3, two-leaders points 3 block 3",
+      "tikv-90 1 right: one-map, first-split, client-map, txn-two-keys, versions-seek, txn-same-key, txn-client-dies, replace-store",
+      "tikv-90 2 made: write-done block 1, stop-writes points 3 block 1, store-joins block 2, hot-region block 2, keep-up points 3 block 2, keep-up-2 points 3 block 2, txn-client-dies block 3, leave-a-lock points 3 block 3",
+      "six-weeks-1 1 right: split-vote, election-range, no-winner, two-leaders, vote-again",
+      "six-weeks-1 2 made: split-vote block 1, election-range block 1, vote-again points 3 block 1, no-winner points 3 block 1",
+      "six-weeks-2 1 right: who-can-win, figure-8, lose-a-write seed fixed, vote, commit",
+      "six-weeks-2 2 made: who-can-win block 1, vote points 3 block 1, figure-8 block 1, commit points 3 block 1, lose-a-write seed fixed points 3 block 1",
+      "six-weeks-3 1 right: lease, new-leader-read, stop-writes, read-old seed fixed, read",
+      "six-weeks-3 2 made: stop-writes points 3 block 1, two-leaders points 3 block 1, lease block 1, new-leader-read block 1, read points 3 block 1, read-old seed fixed points 3 block 1",
+      "six-weeks-4 1 right: range-or-hash, hot-keys, two-of-three-lost, force-snapshot, story-witness",
+      "six-weeks-4 2 made: two-of-three-lost block 1, force-snapshot points 3 block 1, range-or-hash block 1, hot-keys block 1, keep-up points 3 block 1",
+      "six-weeks-5 1 right: split-under-a-write, merge, away-for-long, store-dies, removed, story-voter",
+      "six-weeks-5 2 made: split-under-a-write block 1, store-dies block 1, removed block 1, story-voter block 1, replace-store points 3 block 1, hot-region block 1, keep-up-2 points 3 block 1, keep-up-3 points 3 block 1",
+      "six-weeks-6 1 right: txn-same-key, txn-client-dies, leave-a-lock, wrong-total, lock",
+      "six-weeks-6 2 made: txn-same-key block 1, txn-client-dies block 1, leave-a-lock points 3 block 1, lock points 3 block 1, wrong-total points 3 block 1",
+    ]
+  `);
 });

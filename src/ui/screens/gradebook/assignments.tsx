@@ -7,7 +7,7 @@ import { withoutTask, withTask } from '../../../grading/arrange-tasks.ts';
 import { ruleTask, taskTitle } from '../../../grading/own-rule.ts';
 import { inLanguage, retyped, trimmed } from '../../../language/authored.ts';
 import { paragraph, t } from '../../../language/translate.ts';
-import { isSuperseded } from '../../../lessons/plan-copies.ts';
+import { hasTestedSeeds, isSuperseded } from '../../../lessons/plan-copies.ts';
 import { meetingNamed, MEETINGS } from '../../../lessons/plans.ts';
 import { ITEMS } from '../../../lessons/road.ts';
 import { assignmentOf } from '../../../lessons/schedule.ts';
@@ -255,7 +255,8 @@ const checksAlike = (one: Task, other: Task): boolean =>
 /** Checks one task after the other in a worker, and again when it changes. */
 function useFindings(draft: Assignment): Findings {
   const [checked, setChecked] = useState<readonly (readonly [Task, readonly Finding[]])[]>([]);
-  const findings: Findings = (task) => checked.find(([known]) => checksAlike(known, task))?.[1];
+  const findings: Findings = (task) =>
+    hasTestedSeeds(draft, task) ? [] : checked.find(([known]) => checksAlike(known, task))?.[1];
   const next = draft.tasks.find((task) => needsCheck(task) && findings(task) === undefined);
   const { id } = draft;
   useEffect(() => {

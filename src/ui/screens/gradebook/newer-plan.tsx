@@ -23,10 +23,10 @@ export function NewerPlan({ assignment, onChoose }: Props): ReactNode {
   };
   return (
     <div className="teach-line">
-      <Button onClick={choose}>{t('Use the new plan')}</Button>
-      <span className="desk-note">
+      <p className="desk-note">
         {t('This plan has been revised. If you switch, your copy still grades its hand-ins.')}
-      </span>
+      </p>
+      <Button onClick={choose}>{t('Use the new plan')}</Button>
     </div>
   );
 }

@@ -21,7 +21,7 @@ const blockName = ({ number }: TaskBlock): string => t('Block {number}', { numbe
 export function TaskOrder({ tasks, change }: Props): ReactNode {
   const blocks = blocksOf({ tasks });
   // An open list grows with each checked task and pushes the checkboxes down, so it starts open only if it has blocks.
-  const [startsOpen] = useState(blocks.length > 1);
+  const [isOpen, setOpen] = useState(blocks.length > 1);
   const root = useRef<HTMLDetailsElement>(null);
   // A task that changes its block gets new controls, and the keyboard's focus must follow it.
   const rearrange = (next: readonly Task[]): void => {
@@ -31,27 +31,33 @@ export function TaskOrder({ tasks, change }: Props): ReactNode {
     if (name) root.current?.querySelector<HTMLElement>(`[name="${CSS.escape(name)}"]`)?.focus();
   };
   return (
-    <details ref={root} className="task-order" open={startsOpen}>
+    <details
+      ref={root}
+      className="task-order"
+      open={isOpen}
+      onToggle={({ currentTarget }) => setOpen(currentTarget.open)}
+    >
       <summary>{t('Order and blocks')}</summary>
       {tasks.length === 0 && (
         <p className="desk-note">{t('The tasks that you check appear here.')}</p>
       )}
-      {blocks.map((block) => (
-        <div key={block.id}>
-          <h2>
-            {blockName(block)} <small>{totalWords(block.tasks.map(({ task }) => task))}</small>
-          </h2>
-          <ol aria-label={blockName(block)}>
-            {block.tasks.map(({ number, task }) => (
-              <TaskRow
-                key={keyOf(task)}
-                {...{ tasks, blocks, block, number, task }}
-                change={rearrange}
-              />
-            ))}
-          </ol>
-        </div>
-      ))}
+      {isOpen &&
+        blocks.map((block) => (
+          <div key={block.id}>
+            <h2>
+              {blockName(block)} <small>{totalWords(block.tasks.map(({ task }) => task))}</small>
+            </h2>
+            <ol aria-label={blockName(block)}>
+              {block.tasks.map(({ number, task }) => (
+                <TaskRow
+                  key={keyOf(task)}
+                  {...{ tasks, blocks, block, number, task }}
+                  change={rearrange}
+                />
+              ))}
+            </ol>
+          </div>
+        ))}
     </details>
   );
 }
