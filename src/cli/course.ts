@@ -200,18 +200,12 @@ export async function gradeClass(
   assignment: Assignment,
   place: string,
   roster: readonly Student[],
-  given: readonly string[] = [],
-  otherRevisions: readonly Assignment[] = [],
+  { given = [], earlier = [] }: { given?: readonly string[]; earlier?: readonly Assignment[] } = {},
 ): Promise<Gradebook> {
   const progress = new Progress();
   const entries: Entry[] = [];
   const showProgress = () => progress.show(() => `Checking hand-in ${entries.length + 1}`);
-  const marker = new Marker(
-    assignment,
-    LIBRARY,
-    judgesOf(__BUILD_ID__, showProgress),
-    otherRevisions,
-  );
+  const marker = new Marker(assignment, LIBRARY, judgesOf(__BUILD_ID__, showProgress), earlier);
   for await (const submission of collect(sourcesUnder(place))) {
     showProgress();
     entries.push({ ...(await marker.check(submission)), work: null });
@@ -266,7 +260,10 @@ export async function gradeAnything(args: string[]): Promise<void> {
     back === undefined ? null : prepareReturn(roster.table, assignmentTitle(assignment), flags);
   // A file may be an edited plan, so only a plan's name brings in the plan's earlier revisions.
   const earlier = planNamed(name) === undefined ? [] : plannedRevisions(name).slice(0, -1);
-  const book = await gradeClass(assignment, place, roster.students, give.map(String), earlier);
+  const book = await gradeClass(assignment, place, roster.students, {
+    given: give.map(String),
+    earlier,
+  });
   if (!isList) process.stdout.write(resultsCsv(book));
   else if (out === undefined) process.stdout.write(listCsv(book));
   process.stderr.write(`${isList ? listSummary(book) : looksSummary(book)}\n`);
