@@ -17,7 +17,7 @@ interface Props extends Omit<ShownRule, 'decision'> {
 
 export function ShowRule({ look = 'text', decision, ...shown }: Props): ReactNode {
   const live = useLive();
-  // Hide the button while a "true story" lesson is asking the reader to find the broken rule. Even the button's
+  // Hide the button while a true story or a puzzle is asking the reader to find the broken rule. Even the button's
   // position could give away the answer.
   if (useScene(isCaseOpen)) return null;
   const find = typeof decision === 'function' ? decision : () => decision;

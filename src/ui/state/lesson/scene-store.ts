@@ -195,9 +195,13 @@ export const isChallengeOpen = ({ scene, phase, steps, touched }: SceneState): b
   steps.length === scene.script.length &&
   !touched;
 
-/** A true story whose question has no answer yet. Until it has, nothing names the guard that the story switched off. */
+/** True stories and “The case of …” puzzles ask the reader which rule is switched off. */
+const isCase = ({ id, cluster }: Scene): boolean =>
+  id.startsWith('story-') || (id.startsWith('case-') && cluster.mutations.length > 0);
+
+/** Whether such a question has no answer yet. Until it has one, nothing on the page may name the rule. */
 export const isCaseOpen = ({ scene, steps }: Pick<SceneState, 'scene' | 'steps'>): boolean =>
-  scene !== null && scene.id.startsWith('story-') && steps.every(({ answer }) => answer === null);
+  scene !== null && isCase(scene) && steps.every(({ answer }) => answer === null);
 
 /** The marks go with their sentence. An answer that has been read is no longer shown at the next question. */
 export function highlightShown({

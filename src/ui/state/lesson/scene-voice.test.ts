@@ -21,6 +21,8 @@ import { isCaseOpen, NO_SCENE, type SceneState } from './scene-store.ts';
 import { linesInSceneVoice } from './scene-lines.ts';
 import { voiceAt, voiceOfRun } from './scene-voice.ts';
 import { sceneOf } from '../../../testing/harness/drivers/figure-runs.ts';
+import { caseLostWrite } from '../../../lessons/challenges/case-lost-write.ts';
+import { caseWrongTotal } from '../../../lessons/challenges/case-wrong-total.ts';
 
 const scene = sceneOf(forgottenPromise.scene);
 const RULE = 'raftstore/vote-after-start';
@@ -78,6 +80,16 @@ test('every true story begins as an open case', () => {
   for (const story of STORIES)
     expect(isCaseOpen({ scene: sceneOf(story.scene), steps: [] }), story.scene.id).toBe(true);
 });
+
+test.each([caseLostWrite, caseWrongTotal])(
+  '$id keeps its rule secret until the answer',
+  async (source) => {
+    const puzzle = sceneOf(source);
+    const steps = (await playScene(puzzle)).steps.filter((step) => step.ok);
+    expect(isCaseOpen({ scene: puzzle, steps: steps.slice(0, -1) })).toBe(true);
+    expect(isCaseOpen({ scene: puzzle, steps })).toBe(false);
+  },
+);
 
 test('the rule is named only after the answer, in any language', async () => {
   const check = () => {
