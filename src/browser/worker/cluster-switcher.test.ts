@@ -32,14 +32,13 @@ function newTab() {
   const { room } = roomOf({ locks });
   const desk = new ClusterSwitcher(room, locks);
   const asked = {
-    memory: null,
     link: null,
     host: 'one' as const,
     first,
     cluster: null,
     stopped: null,
   };
-  const open = () => desk.begin(asked, null);
+  const open = (memory: string | null = null) => desk.begin({ ...asked, memory }, null);
   const names = async () => (await desk.list()).clusters.map(({ name }) => name);
   return { room, desk, open, names };
 }
@@ -132,5 +131,21 @@ test('the list counts the stores that a cluster has now', async () => {
   await desk.create({ stores: 1, clients: 1, seed: 2, settings: {} });
   const row = (await desk.list()).clusters.find((each) => each.id === id);
   expect(row).toMatchObject({ stores: 1, storesNow: 3 });
+  await room.end();
+});
+
+test('without storage, starting over keeps the old run as a history', async () => {
+  const { room, desk, open } = newTab();
+  await open('There is no storage.');
+  await room.loadSoon();
+  for (const line of ['wait 2s', 'put ann 1', 'wait 1s'])
+    await runLine(must(room.running, 'a cluster').lab, line);
+  const commands = () => room.running?.lab.conductor.recording().commands;
+  const before = commands();
+  await desk.startOver();
+  expect(commands()).toEqual([]);
+  expect(await desk.listHistories()).toHaveLength(2);
+  expect(await desk.histories?.open(1)).toMatchObject({ ok: true });
+  expect(commands()).toEqual(before);
   await room.end();
 });

@@ -637,9 +637,9 @@ export class ClusterSwitcher {
     const entry = this.#entry;
     if (entry === null) return refuse(t('No cluster is open.'), 'no-cluster');
     const next = { ...nextOf(entry), aside: entry.generation };
-    // Undo normally reopens the old run from its databases. Without storage there are none, so if the new run has
-    // sample data (`filled`), add the old run to the saved histories instead.
-    await this.#storeHistory(filled && this.#list === null);
+    // Undo normally reopens the old run from its databases. Without storage there are none, so add the old run
+    // to the saved histories instead.
+    await this.#storeHistory(this.#list === null);
     if (this.#list === null) {
       await this.#leave();
       await this.#beginNew(nextOf(entry), filled);

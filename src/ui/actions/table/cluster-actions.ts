@@ -73,7 +73,7 @@ const ownClusterActions = (canUndo: boolean): Action[] => [
     id: 'start-over',
     label: t('Start over'),
     icon: 'restart',
-    hint: t('Starts this cluster again with the same seed. You can undo it.'),
+    hint: t('Starts this cluster again with the same seed. Your current run is kept.'),
     run: ({ session }) => void startOver(session),
   },
   {
