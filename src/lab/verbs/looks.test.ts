@@ -79,3 +79,17 @@ test('versions and locks are those of the Region that holds the key', async () =
   expect(await said(lab, 'mvcc zoe')).toMatch(new RegExp(`, on ${away}\\n.*= 57`, 'is'));
   expect(await said(lab, 'mvcc ann')).toMatch(new RegExp(`, on ${elsewhere}\\n.*= 43`, 'is'));
 });
+
+test('`rules` finds rules and their mutations by words', async () => {
+  const lab = await labOf();
+  for (const words of ['write conflict', '"Write conflict"', 'conflict'])
+    expect(await lab.run(`rules ${words}`)).toMatchObject({
+      text: expect.stringMatching(/^txn\/write-conflict: .*^M19: /ms),
+    });
+  expect(await lab.run('rules write banana')).toMatchObject({
+    ok: false,
+    kind: 'bad-line',
+    from: 6,
+    to: 18,
+  });
+});

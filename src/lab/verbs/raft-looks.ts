@@ -4,7 +4,9 @@ import { paragraph, t } from '../../language/translate.ts';
 import { mutationRanges, ruleIdOf } from '../../sim/broken-rules.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { looks, type Verb } from './verb.ts';
-import { ruleById } from '../../tikv/node/all-rules.ts';
+import { ALL_RULES, ruleById } from '../../tikv/node/all-rules.ts';
+import { LineProblem } from '../syntax/line-tokens.ts';
+import { switchesOf } from '../../tikv/rules/switches.ts';
 
 /** Skips the flag `name` if it is present, so that tikv-ctl's syntax works too: `raft log -r 1 -i 8`. */
 function optional(args: Args, name: string): Args {
@@ -12,11 +14,26 @@ function optional(args: Args, name: string): Args {
   return args;
 }
 
-/** Parses an argument that names a rule or a mutation (a deliberate bug), and returns its id. */
-const ruleNamed = (args: Args): string =>
-  args.value({ type: 'rule' }, (word) => ruleById(word)?.id ?? ruleIdOf(word), notARule);
+/**
+ * Parses the name of a rule or a mutation (a deliberate bug), and returns its id. Other words find the rules that have
+ * them all in their names, together with those rules' mutations.
+ */
+function rulesNamed(args: Args): string[] {
+  const first = args.take('rule', { type: 'rule' });
+  const exact = ruleById(first.text)?.id ?? ruleIdOf(first.text);
+  if (exact !== null) return [exact];
+  const tokens = [first, ...args.rest({ type: 'free', what: 'rule' })];
+  const query = tokens.map(({ text }) => text).join(' ');
+  const words = wordsIn(query);
+  const found = ALL_RULES.filter(({ id }) => words.every((word) => wordsIn(id).includes(word)));
+  if (found.length === 0)
+    throw new LineProblem(notARule(query), { from: first.from, to: (tokens.at(-1) ?? first).to });
+  return [...new Set(found.flatMap((rule) => [rule.id, ...switchesOf(rule)]))];
+}
 
-/** Like `ruleNamed`, but rejects a rule that cannot be switched off. */
+const wordsIn = (text: string): string[] => text.toLowerCase().split(/[\s/-]+/);
+
+/** Parses the name of a mutation, or of a rule that can be switched off, and returns its id. */
 export const switchNamed = (args: Args): string =>
   args.value({ type: 'rule' }, ruleIdOf, (word) =>
     ruleById(word) === undefined
@@ -60,12 +77,15 @@ export const RAFT_LOOK_VERBS: readonly Verb[] = [
     }),
   },
   {
-    usage: 'rules [RULE]',
-    what: () => t('Lists the rules that nodes follow, and which of them you have broken.'),
+    usage: 'rules [RULE | WORDS]',
+    what: () =>
+      t(
+        'Lists the rules that nodes follow, and which of them you have broken. With words, it searches the rules.',
+      ),
     example: 'rules raft/vote-log',
     read(args) {
-      const rule = args.done ? null : ruleNamed(args);
-      return looks((world, reports, asked) => reports.rulesText(world, rule, asked));
+      const rules = args.done ? null : rulesNamed(args);
+      return looks((world, reports, asked) => reports.rulesText(world, rules, asked));
     },
   },
 ];

@@ -24,7 +24,7 @@ const MUTATIONS: Readonly<Record<string, () => string>> = {
   'mut:M15': () => t('Stores execute commands of an older epoch.'),
   'mut:M16': () => t('Stores install any snapshot, even one that overlaps another Region.'),
   'mut:M18': () => t('PD accepts every heartbeat as the newest, even one from a former leader.'),
-  'mut:M19': () => t('A prewrite does not check for newer commits of its key.'),
+  'mut:M19': () => t('A prewrite does not check for a write conflict: a newer commit of its key.'),
   'mut:M20': () => t('Reads ignore locks.'),
   'mut:M21': () => t('Secondaries may be committed before the primary.'),
   'mut:M22': () => t('A transaction takes its commit timestamp before everything is prewritten.'),

@@ -16,11 +16,16 @@ const ruleOff = (name: string): string => `rule ${name} off`;
 const mutateOff = (id: string): string => `mutate ${brokenName(id)} off`;
 
 /**
- * Lists the overridden rules first, and then every rule with its sentence. If `id` names a rule or a mutation, only
- * that one is described.
+ * Lists the overridden rules first, and then every rule with its sentence. If `ids` names rules or mutations, only
+ * those are listed, and a single one is described in full.
  */
-export function rulesText({ broken, written }: World, id: string | null, asked: Asked): string {
-  if (id !== null) return oneRuleText(asked, id);
+export function rulesText(
+  { broken, written }: World,
+  ids: readonly string[] | null,
+  asked: Asked,
+): string {
+  if (ids !== null)
+    return ids.map((id) => (ids.length === 1 ? oneRuleText(asked, id) : ruleLine(id))).join('\n');
   const rules = ALL_RULES.map((rule) => rule.id).filter((each) => !each.startsWith('mut:'));
   const yours = Object.entries(written).map(([name, text]) =>
     t('Your rule for {name}: {text}. To restore TiKV’s: {line}', {
