@@ -509,8 +509,9 @@ const isLeader = ({ type, text }: Token, kinds: readonly NodeKind[]): boolean =>
 function leaderNow(region: number, token: Token, names: Names): string {
   const value = names.value?.(`leader('r${region}')`);
   if (value !== undefined && 'text' in value) return value.text;
+  const store = names.running?.find((node) => parseNodeId(node)?.kind === 'store') ?? 's1';
   throw new LineProblem(
-    t('Region {region} has no leader right now. Name a store instead: s1', { region }),
+    t('Region {region} has no leader right now. Name a store instead: {store}', { region, store }),
     token,
   );
 }

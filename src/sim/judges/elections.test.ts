@@ -87,7 +87,7 @@ describe('R9 terms and votes', () => {
   test('two votes in one term', () => {
     const journal = journalOfVote();
     journal.grant('s2', 's3', 6);
-    expect(judged(termMonotonic(), journal)?.text).toMatch(/S2.*103.*6.*101/);
+    expect(judged(termMonotonic(), journal)?.text).toMatch(/S2.*S3.*6.*S1/);
   });
 
   test('a candidate has voted for itself', () => {
@@ -101,7 +101,7 @@ describe('R9 terms and votes', () => {
     const journal = journalOfVote();
     journal.kill('s2');
     journal.start('s2', { term: 6, vote: 0 });
-    expect(judged(termMonotonic(), journal)?.text).toMatch(/S2.*6.*101/);
+    expect(judged(termMonotonic(), journal)?.text).toMatch(/S2.*6.*S1/);
   });
 
   test('a term that was told is gone after the restart', () => {

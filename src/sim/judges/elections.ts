@@ -6,6 +6,7 @@ import { toldVote, type RaftPast } from './raft-past.ts';
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
 import type { PeerPast } from './peer-past.ts';
 import type { RecordOf } from './record-of.ts';
+import { peerCalled } from './peer-name.ts';
 
 /** The past counts, not only who leads now. */
 export const electionSafety = (): Judge =>
@@ -58,7 +59,7 @@ export const termMonotonic = (): Judge =>
     skipsReplication: true,
     find: (record, past) => {
       const peer = peerOf(record, past);
-      return peer === undefined ? null : termFinding(record, peer);
+      return peer === undefined ? null : termFinding(record, peer, past);
     },
   });
 
@@ -69,20 +70,20 @@ function peerOf({ event, id }: TermRecord, past: RaftPast): PeerPast | undefined
   return past.peer(region, id.node);
 }
 
-function termFinding({ event }: TermRecord, peer: PeerPast): Finding | null {
+function termFinding({ event }: TermRecord, peer: PeerPast, past: RaftPast): Finding | null {
   switch (event.type) {
     case 'raftstore/peer-started':
-      return event.peer === peer.id ? forgotten(event, peer) : null;
+      return event.peer === peer.id ? forgotten(event, peer, past) : null;
     case 'network/sent':
-      return event.message.type === 'raft' ? toldTwice(event.message, peer) : null;
+      return event.message.type === 'raft' ? toldTwice(event.message, peer, past) : null;
     case 'raft/voted': {
       const { candidate, term } = event;
       const again = event.granted && !event.pre && term === peer.term && peer.vote !== 0;
-      return again && peer.vote !== candidate ? votedTwice(peer, term, candidate) : null;
+      return again && peer.vote !== candidate ? votedTwice(peer, term, candidate, past) : null;
     }
     case 'raft/became-candidate':
       if (event.term === peer.term && peer.vote !== 0 && peer.vote !== peer.id)
-        return votedTwice(peer, event.term, peer.id);
+        return votedTwice(peer, event.term, peer.id, past);
       return wentBack(peer, event.term);
     default:
       return wentBack(peer, event.term);
@@ -102,12 +103,14 @@ function wentBack(peer: PeerPast, term: number): Finding | null {
   };
 }
 
-function votedTwice(peer: PeerPast, term: number, candidate: number): Finding {
+function votedTwice(peer: PeerPast, term: number, candidate: number, past: RaftPast): Finding {
   return {
-    says: phrase(
-      '{store} voted for peer {candidate} in term {term}, after it had voted for peer {vote}.',
-      { store: called(peer.node), candidate, term, vote: peer.vote },
-    ),
+    says: phrase('{store} voted for {candidate} in term {term}, after it had voted for {vote}.', {
+      store: called(peer.node),
+      candidate: peerCalled(past.region(peer.region), candidate),
+      term,
+      vote: peerCalled(past.region(peer.region), peer.vote),
+    }),
     facts: { node: peer.node, region: peer.region, term, first: peer.vote, second: candidate },
     witnesses: [peer.startedBy],
   };
@@ -117,6 +120,7 @@ function votedTwice(peer: PeerPast, term: number, candidate: number): Finding {
 function forgotten(
   event: Extract<TermRecord['event'], { type: 'raftstore/peer-started' }>,
   peer: PeerPast,
+  past: RaftPast,
 ): Finding | null {
   const { term, vote } = event;
   const { toldTerm: said, toldVote: voted, node, region } = peer;
@@ -135,12 +139,17 @@ function forgotten(
     says:
       vote === 0
         ? phrase(
-            '{store} restarted in term {term} and has no vote there, but had already told peer {vote} that it voted for it.',
-            { store: called(node), term, vote: voted.vote },
+            '{store} restarted in term {term} and has no vote there, but had already announced its vote for {vote}.',
+            { store: called(node), term, vote: peerCalled(past.region(region), voted.vote) },
           )
         : phrase(
-            '{store} restarted in term {term} and has voted for peer {vote} there, but had already told peer {told} that it voted for it.',
-            { store: called(node), term, vote, told: voted.vote },
+            '{store} restarted in term {term} and has voted for {vote} there, but had already announced its vote for {told}.',
+            {
+              store: called(node),
+              term,
+              vote: peerCalled(past.region(region), vote),
+              told: peerCalled(past.region(region), voted.vote),
+            },
           ),
     facts: { node, region, term, first: voted.vote, second: vote },
     witnesses: [voted.by],
@@ -150,14 +159,20 @@ function forgotten(
 function toldTwice(
   envelope: RaftMessage,
   { node, region, toldVote: before, toldTerm: said }: PeerPast,
+  past: RaftPast,
 ): Finding | null {
   const vote = toldVote(envelope.message);
   const { term } = envelope.message;
   if (vote === null || before === null || before.term !== term || before.vote === vote) return null;
   return {
     says: phrase(
-      '{store} told peer {vote} that it voted for it in term {term}, after it had told peer {earlier} the same.',
-      { store: called(node), vote, term, earlier: before.vote },
+      '{store} announced its vote for {vote} in term {term}, after it had announced one for {earlier}.',
+      {
+        store: called(node),
+        vote: peerCalled(past.region(region), vote),
+        term,
+        earlier: peerCalled(past.region(region), before.vote),
+      },
     ),
     facts: { node, region, term, first: before.vote, second: vote },
     witnesses: [before.by, said?.by],

@@ -57,7 +57,7 @@ describe('R11 persist before reply', () => {
     journal.grant('s2', 's1', 6);
     journal.keep('s2', 6, 0);
     journal.answer('s2', 's1', 6);
-    expect(judged(persistBeforeReply(), journal)?.text).toMatch(/S2.*101.*6/);
+    expect(judged(persistBeforeReply(), journal)?.text).toMatch(/S2.*S1.*6/);
   });
 
   test('a write that is not durable yet is no disk', () => {

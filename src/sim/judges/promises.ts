@@ -11,6 +11,7 @@ import { toldTerm, toldVote, type RaftPast, type RegionPast } from './raft-past.
 import { called, judgeOf, type Finding, type Judge } from './judge.ts';
 import { sameEntry, type PeerPast } from './peer-past.ts';
 import type { RecordOf } from './record-of.ts';
+import { peerCalled } from './peer-name.ts';
 
 /** A power loss at this moment would have to leave everything that the message says. */
 export const persistBeforeReply = (): Judge =>
@@ -27,7 +28,9 @@ export const persistBeforeReply = (): Judge =>
       if (region === undefined || peer?.initialized !== true) return null;
       const { msgType, term } = event.message.message;
       const found =
-        isReplication(msgType) && term === peer.kept.term ? null : unkept(peer, event.message);
+        isReplication(msgType) && term === peer.kept.term
+          ? null
+          : unkept(region, peer, event.message);
       return (
         found ?? (msgType === 'MsgAppendResponse' ? unwritten(region, peer, event.message) : null)
       );
@@ -35,7 +38,11 @@ export const persistBeforeReply = (): Judge =>
   });
 
 /** The term, or the vote, that the message tells and the disk does not hold. */
-function unkept({ node, region, kept }: PeerPast, envelope: RaftMessage): Finding | null {
+function unkept(
+  past: RegionPast,
+  { node, region, kept }: PeerPast,
+  envelope: RaftMessage,
+): Finding | null {
   const { message } = envelope;
   const term = toldTerm(envelope);
   const vote = toldVote(message);
@@ -57,12 +64,17 @@ function unkept({ node, region, kept }: PeerPast, envelope: RaftMessage): Findin
     says:
       kept.vote === 0
         ? phrase(
-            '{store} told peer {vote} that it voted for it in term {term}, but its disk has no vote.',
-            { store: called(node), vote, term: message.term },
+            '{store} announced its vote for {vote} in term {term}, but its disk has no vote.',
+            { store: called(node), vote: peerCalled(past, vote), term: message.term },
           )
         : phrase(
-            '{store} told peer {vote} that it voted for it in term {term}, but its disk has a vote for peer {keptVote}.',
-            { store: called(node), vote, term: message.term, keptVote: kept.vote },
+            '{store} announced its vote for {vote} in term {term}, but its disk has a vote for {keptVote}.',
+            {
+              store: called(node),
+              vote: peerCalled(past, vote),
+              term: message.term,
+              keptVote: peerCalled(past, kept.vote),
+            },
           ),
     facts: { ...facts, term: message.term, vote, voteOnDisk: kept.vote },
     witnesses: [],

@@ -4,7 +4,6 @@
 import { paragraph, t } from '../../../language/translate.ts';
 import { storeNode, type RegionId } from '../../../tikv/ids.ts';
 import { leaderOf } from '../../topics/cluster/questions.ts';
-import { peerName } from '../../topics/cluster/region.ts';
 import {
   having,
   isOf,
@@ -57,7 +56,7 @@ import { forceOrder } from './causes/recovery.ts';
 import { mentions } from './blame/rule-causes.ts';
 import { silenceWords, whyDown } from './replicas/why-down.ts';
 import { withProcessor } from './replicas/why-busy.ts';
-import { regionAt } from '../../topics/raft/past-state.ts';
+import { regionAt, pastPeerName } from '../../topics/raft/past-state.ts';
 import { stateIn } from '../../topics/cluster/replica-state.ts';
 import { led, was } from './answer/claims.ts';
 import { whyStarting } from './causes/starting.ts';
@@ -412,7 +411,7 @@ export function whyVote(asked: Asked, member: Member): Explanation {
   }
   const { event, at } = record;
   const { term } = event;
-  const candidate = peerName(asked.world, region, event.candidate);
+  const candidate = pastPeerName(asked, region, event.candidate);
   const isGranted = event.type === 'raft/voted' && event.granted;
   const claim = { region, store: member.store, candidate: event.candidate, term, isGranted, at };
   // A vote is explained by whatever made the candidate send its request.

@@ -191,3 +191,18 @@ test('`rules` knows every rule, its source, and what has taken its place', async
   const old = { world: lab.world, records: lab.journal, firstEdition: 2 };
   expect(ruleAlone(old, 'client/bound-retries').override).toEqual({ type: 'edition', edition: 2 });
 });
+
+test('without a leader, `why leader` suggests a store that is running', async () => {
+  const lab = await after('kill s1');
+  expect(await lab.run('why leader')).toMatchObject({ reason: expect.stringMatching(/: s2$/) });
+});
+
+test('an old vote names the candidate’s store after its replica has been removed', async () => {
+  const lab = await after('join s4; wait 2s');
+  const vote = lastEvent(lab, 'raft/voted');
+  await run(lab, 'operator add transfer-peer 1 1 4; wait 20s');
+  expect(lab.world.replicas['s1']?.[1]).toBeUndefined();
+  const answer = await whyOf(lab, `why ${vote}`);
+  expect(answer.main?.heading).toContain('voted for S1');
+  expect(JSON.stringify(answer)).not.toMatch(/peer \d/);
+});

@@ -13,10 +13,12 @@ export function storeOfPeer(region: Region | undefined, peer: PeerId): NodeId | 
   return found === undefined ? null : storeNode(found.storeId);
 }
 
-/** `S2`, or `peer 7` where that is no longer a member. */
+/** Returns `S2`, or `peer 7` if the peer is no longer a member and no store still has its replica. */
 export function peerName(world: World, region: RegionId, peer: PeerId): string {
-  const store = storeOfPeer(world.regions[region]?.region, peer);
-  return store === null ? t('peer {peer}', { peer }) : nodeName(store);
+  const store =
+    storeOfPeer(world.regions[region]?.region, peer) ??
+    Object.keys(world.replicas).find((each) => world.replicas[each]?.[region]?.peer === peer);
+  return store === undefined ? t('peer {peer}', { peer }) : nodeName(store);
 }
 
 /** `d to h`; `−∞` and `+∞` at the ends of the keyspace. */

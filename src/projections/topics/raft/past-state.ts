@@ -1,13 +1,15 @@
 // A replica's role, members and state at an earlier moment, from the journal.
 
 import type { JournalRecord } from '../../../sim/record.ts';
-import { storeNode, type Micros, type RegionId } from '../../../tikv/ids.ts';
+import { storeNode, type Micros, type PeerId, type RegionId } from '../../../tikv/ids.ts';
 import type { Region } from '../../../tikv/raftstore/region.ts';
 import type { ReplicaState, Role } from '../../state/raft.ts';
 import { termSpans } from '../cluster/questions.ts';
 import { having, isOf, last, latest } from '../journal/search.ts';
 import type { Asked, Limit, Member, RecordOf } from '../journal/search.ts';
 import { stateFrom } from '../cluster/replica-state.ts';
+import { peerName } from '../cluster/region.ts';
+import { nodeName } from '../../state/format.ts';
 
 const ROLES = {
   'raft/became-leader': 'leader',
@@ -47,6 +49,17 @@ export function regionAt(asked: Asked, member: Member, limit: Limit): Region | u
   const started = lastStart(asked, member, limit);
   if (isAfter(started, known)) return started?.event.region;
   return known?.event.to ?? asked.world.regions[member.region]?.region;
+}
+
+/** Like `peerName`, but also finds the store of a peer that has since been removed or merged away. */
+export function pastPeerName(asked: Asked, region: RegionId, peer: PeerId): string {
+  const started = last(
+    asked,
+    'raftstore/peer-started',
+    asked.world.at,
+    ({ event }) => event.peer === peer && event.region.id === region,
+  );
+  return started === null ? peerName(asked.world, region, peer) : nodeName(started.id.node);
 }
 
 /** What a store was to a Region at `at`. With `n`, that is just before this record, and otherwise after the whole instant. */

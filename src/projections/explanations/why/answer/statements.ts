@@ -6,28 +6,26 @@ import type { JournalRecord, LoomEvent } from '../../../../sim/record.ts';
 import { storeNode } from '../../../../tikv/ids.ts';
 import { nameIn, nodeName, shown } from '../../../state/format.ts';
 import type { World } from '../../../state/world.ts';
-import { peerName } from '../../../topics/cluster/region.ts';
+import { pastPeerName } from '../../../topics/raft/past-state.ts';
 import type { Asked, RecordOf } from '../../../topics/journal/search.ts';
 import { keysWord, tsWord, txnLabel } from '../../../topics/transactions/txn-words.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
 import type { Root } from './cause.ts';
 
 /** Returns the heading to show above the code of the rule behind a cause, or '' if no rule was involved. */
-export function headingOf(
-  { world, records }: Asked,
-  { decision, heading, sentence }: Root,
-): string {
+export function headingOf(asked: Asked, { decision, heading, sentence }: Root): string {
   if (!decision) return '';
   // If the verdict is unknown, the decision's record only marks a moment, and may be about something else.
-  const record = decision.holds === null ? null : records.numbered(decision.record ?? -1);
-  return record === null ? (heading ?? sentence) : asSentence(statementOf(world, record));
+  const record = decision.holds === null ? null : asked.records.numbered(decision.record ?? -1);
+  return record === null ? (heading ?? sentence) : asSentence(statementOf(asked, record));
 }
 
 /** Describes what a node did in a record that involves a rule, such as "S1 committed entry 7", without a period. */
-export function statementOf(world: World, { id, event }: JournalRecord): string {
+export function statementOf(asked: Asked, { id, event }: JournalRecord): string {
+  const { world } = asked;
   const store = nameIn(world, id.node);
   const state = STATEMENTS[event.type] as Statement<LoomEvent['type']> | undefined;
-  if (state !== undefined) return state(event, store, world);
+  if (state !== undefined) return state(event, store, asked);
   if ('errors' in event) return rejection(event, store, world);
   return 'startTs' in event && event.startTs !== null
     ? t('{store} handled a request about transaction {txn}', {
@@ -40,7 +38,7 @@ export function statementOf(world: World, { id, event }: JournalRecord): string 
 type Statement<Type extends LoomEvent['type']> = (
   event: RecordOf<Type>['event'],
   store: string,
-  world: World,
+  asked: Asked,
 ) => string;
 
 function rejection(
@@ -62,8 +60,8 @@ function rejection(
   );
 }
 
-const vote: Statement<'raft/voted' | 'raft/vote-ignored'> = (event, store, world) => {
-  const candidate = peerName(world, event.region, event.candidate);
+const vote: Statement<'raft/voted' | 'raft/vote-ignored'> = (event, store, asked) => {
+  const candidate = pastPeerName(asked, event.region, event.candidate);
   const result = event.type === 'raft/voted' && event.granted ? 'granted' : 'refused';
   const deed = event.type !== 'raft/voted' ? 'ignored' : event.pre ? `pre${result}` : result;
   return t(
@@ -80,15 +78,18 @@ const uncommitted = ({ index }: { readonly index: number }, store: string): stri
 const snapshot: Statement<'raft/snapshot-sent' | 'raft/snapshot-postponed'> = (
   { region, to },
   store,
-  world,
+  asked,
 ) =>
-  t('{follower} needed a snapshot from {store}', { store, follower: peerName(world, region, to) });
+  t('{follower} needed a snapshot from {store}', {
+    store,
+    follower: pastPeerName(asked, region, to),
+  });
 
 const accepted =
   (
     action: string,
   ): Statement<`txn/${'prewritten' | 'keys-locked' | 'committed' | 'rolled-back' | 'locks-resolved'}`> =>
-  ({ keys, startTs }, store, world) =>
+  ({ keys, startTs }, store, { world }) =>
     t(
       '{store} {action, select, prewrite {prewrote} lock {locked} commit {committed} rollback {rolled back} other {resolved}} {keys} for transaction {txn}',
       { store, action, keys: keysWord(keys), txn: txnLabel(world, startTs) },
@@ -100,27 +101,30 @@ const STATEMENTS: { readonly [Type in LoomEvent['type']]?: Statement<Type> } = {
   'raft/campaign-refused': (_, store) => t('{store} cannot start an election', { store }),
   'raft/voted': vote,
   'raft/vote-ignored': vote,
-  'raft/vote-received': ({ region, from }, store, world) =>
+  'raft/vote-received': ({ region, from }, store, asked) =>
     t('{store} got {voter}’s answer to its vote request', {
       store,
-      voter: peerName(world, region, from),
+      voter: pastPeerName(asked, region, from),
     }),
   'raft/became-leader': ({ term }, store) =>
     t('{store} became the leader of term {term}', { store, term }),
   'raft/became-follower': ({ term }, store) =>
     t('{store} became a follower in term {term}', { store, term }),
-  'raft/transfer-started': ({ region, to }, store, world) =>
+  'raft/transfer-started': ({ region, to }, store, asked) =>
     t('{store} began to transfer its leadership to {follower}', {
       store,
-      follower: peerName(world, region, to),
+      follower: pastPeerName(asked, region, to),
     }),
 
-  'raft/stale-ignored': ({ region, from }, store, world) =>
-    t('{store} ignored an append from {leader}', { store, leader: peerName(world, region, from) }),
-  'raft/append-rejected': ({ region, leader }, store, world) =>
+  'raft/stale-ignored': ({ region, from }, store, asked) =>
+    t('{store} ignored an append from {leader}', {
+      store,
+      leader: pastPeerName(asked, region, from),
+    }),
+  'raft/append-rejected': ({ region, leader }, store, asked) =>
     t('{store} rejected an append from {leader}', {
       store,
-      leader: peerName(world, region, leader),
+      leader: pastPeerName(asked, region, leader),
     }),
   'raft/committed': ({ index }, store) => t('{store} committed entry {index}', { store, index }),
   'raft/commit-held': uncommitted,
@@ -149,7 +153,7 @@ const STATEMENTS: { readonly [Type in LoomEvent['type']]?: Statement<Type> } = {
   'resolved-ts/resolved': (_, store) =>
     t('A lock held back {store}’s resolved timestamp', { store }),
 
-  'mvcc/key-read': ({ key, readTs }, store, world) =>
+  'mvcc/key-read': ({ key, readTs }, store, { world }) =>
     readTs === 'max'
       ? t('{store} read the latest value of {key}', { store, key: shown(key) })
       : t('{store} read {key} at timestamp {ts}', {
@@ -167,19 +171,19 @@ const STATEMENTS: { readonly [Type in LoomEvent['type']]?: Statement<Type> } = {
   'txn/committed': accepted('commit'),
   'txn/rolled-back': accepted('rollback'),
   'txn/locks-resolved': accepted('resolve'),
-  'txn/status-checked': ({ startTs, primary }, store, world) =>
+  'txn/status-checked': ({ startTs, primary }, store, { world }) =>
     t('{store} checked the lock of transaction {txn} on {key}', {
       store,
       txn: txnLabel(world, startTs),
       key: shown(primary),
     }),
-  'txn/lock-wait-started': ({ startTs, key }, store, world) =>
+  'txn/lock-wait-started': ({ startTs, key }, store, { world }) =>
     t('{store} made transaction {txn} wait for {key}', {
       store,
       txn: txnLabel(world, startTs),
       key: shown(key),
     }),
-  'txn/deadlock-found': ({ startTs, key }, store, world) =>
+  'txn/deadlock-found': ({ startTs, key }, store, { world }) =>
     t('{store} found a deadlock when transaction {txn} asked for {key}', {
       store,
       txn: txnLabel(world, startTs),
@@ -192,6 +196,16 @@ const STATEMENTS: { readonly [Type in LoomEvent['type']]?: Statement<Type> } = {
     t('PD marked {store} as down', { store: nodeName(storeNode(store.id)) }),
   'client/routed': ({ regionId: region }, client) =>
     t('{client} used its cached route to Region {region}', { client, region }),
+  'client/txn-prewriting': ({ startTs }, client, { world }) =>
+    t('{client} began to lock the keys of transaction {txn}', {
+      client,
+      txn: txnLabel(world, startTs),
+    }),
+  'client/txn-committing': ({ startTs }, client, { world }) =>
+    t('{client} began to commit the primary of transaction {txn}', {
+      client,
+      txn: txnLabel(world, startTs),
+    }),
   'client/op-ended': (_, client) =>
     t('{client} cannot know whether its transaction committed', { client }),
   'node/rule-asked': ({ rule }, store) => t('{store} asked your rule “{rule}”', { store, rule }),

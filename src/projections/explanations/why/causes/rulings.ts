@@ -67,7 +67,7 @@ export function rulingIn(asked: Asked, record: JournalRecord): Root | null {
     return voteRuling(asked, { ...record, event });
   const verdict = mainVerdict(record);
   if (verdict === undefined) return impliedRuling(asked, record);
-  const ruling = decided(asked, record, statementOf(asked.world, record), verdict);
+  const ruling = decided(asked, record, statementOf(asked, record), verdict);
   const isReason = hasFinding(verdict.rule) && !REQUESTED.includes(event.type);
   return isReason ? ruling : { ...ruling, sentence: '' };
 }
@@ -97,7 +97,7 @@ function impliedRuling(asked: Asked, record: JournalRecord): Root | null {
   const lockTs = event.type === 'txn/deadlock-found' ? event.lockTs : decision.values?.['lockTs'];
   if (lockTs === undefined) return { ...answer(record, ''), decision };
   const sentence = t('{statement}: transaction {txn} held the lock.', {
-    statement: statementOf(asked.world, record),
+    statement: statementOf(asked, record),
     txn: txnLabel(asked.world, lockTs as PlainTs),
   });
   return { ...answer(record, sentence), decision };
@@ -111,7 +111,7 @@ export function voteRuling(
   return decided(
     asked,
     record,
-    statementOf(asked.world, record),
+    statementOf(asked, record),
     decisive(verdictsIn(record), isGranted),
   );
 }
@@ -178,7 +178,7 @@ export function expiryOf(asked: Asked, startTs: PlainTs, limit: Limit): Root | n
   );
   if (checked === null) return null;
   const verdict = checked.event.verdicts.find(isExpiry) ?? null;
-  return decided(asked, checked, statementOf(asked.world, checked), verdict);
+  return decided(asked, checked, statementOf(asked, checked), verdict);
 }
 
 /**
