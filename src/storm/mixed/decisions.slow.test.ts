@@ -1,6 +1,7 @@
 // Checks every decision in the journals of storms: the code that the page shows, run on the values that it shows, must give
 // the recorded verdict. LOOM_DECISION_STORMS sets the number of storms, and LOOM_DECISION_SEED the first seed.
 
+import { isDeepStrictEqual } from 'node:util';
 import { createContext, runInContext } from 'node:vm';
 import { RULE_CODE } from 'virtual:rule-code';
 import { expect, onTestFinished, test } from 'vitest';
@@ -160,6 +161,8 @@ const DERIVED = [
   'client/outcome-unknown',
   'txn/lock-blocks-write',
   'txn/self-rolled-back',
+  'txn/commit-ts-after-prewrite',
+  'txn/primary-first',
 ];
 
 type Facts = Readonly<Record<string, unknown>>;
@@ -192,7 +195,7 @@ const wasAsked = ({ rule, values }: Decision, questions: readonly Question[]): b
     ([id, facts]) =>
       id === rule &&
       Object.entries(values ?? {}).every(
-        ([name, value]) => !(name in facts) || value === asShown(rule, facts[name]),
+        ([name, value]) => !(name in facts) || isDeepStrictEqual(value, asShown(rule, facts[name])),
       ),
   );
 
@@ -210,6 +213,8 @@ const MAIN_OUTCOMES = [
   'resolved-ts/read-within-safe-ts false',
   'txn/write-conflict true',
   'txn/write-conflict false',
+  'txn/commit-ts-after-prewrite false',
+  'txn/primary-first false',
   'txn/lock-expired true',
   'txn/lock-blocks-write true',
   'raft/needs-snapshot true',

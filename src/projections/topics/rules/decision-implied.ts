@@ -26,6 +26,7 @@ import { callSent, routeOf, type Sent } from '../journal/calls.ts';
 import type { Peer } from '../../../tikv/raftstore/region.ts';
 import { leaderCountsPersisted } from '../../../tikv/raft/persistence-rules.ts';
 import { overrideAt } from './decision-overrides.ts';
+import { commitTsAfterPrewrite } from '../../../tikv/txn/protocol-rules.ts';
 
 /** The result that a rule must have returned, given that a certain event happened. */
 export interface ImpliedVerdict {
@@ -107,6 +108,12 @@ const READERS: { readonly [Type in LoomEvent['type']]?: Reader<Type> } = {
   'pd/store-changed': (_, { event }) =>
     event.store.state === 'Down' ? yes('pd/store-down', null) : null,
   'client/routed': cachedRoute,
+  // A client asks whether it may take its commit timestamp before it has locked any key.
+  'client/txn-prewriting': (asked, { n, event: { path, keys } }) =>
+    path === '2pc' && overrideAt(asked, commitTsAfterPrewrite, n) === null
+      ? no(commitTsAfterPrewrite.id, { prewritten: 0, keys: keys.length })
+      : null,
+  'client/txn-committing': waitingSecondaries,
   'client/op-ended': (_, { event: { outcome } }) =>
     outcome.status === 'undetermined' && outcome.why.type === 'primary-unanswered'
       ? yes('client/outcome-unknown', { isCommitUnanswered: true })
@@ -294,6 +301,28 @@ function blockingLock(
   return lock
     ? yes('txn/lock-blocks-write', { key: lock.key, lockTs: lock.lockVersion, startTs })
     : null;
+}
+
+/** Infers that the secondary keys had to wait. The client asks once, before its first attempt to commit the primary. */
+function waitingSecondaries(
+  asked: Asked,
+  record: RecordOf<'client/txn-committing'>,
+): ImpliedVerdict | null {
+  const { startTs, primary, keys: batch } = record.event;
+  const isOurs = having({ startTs }, record.id.node);
+  const begun = last(asked, 'client/txn-begun', record, isOurs);
+  if (begun === null || begun.n < asked.records.wholeFrom) return null;
+  const life = { from: begun.at, to: record.at };
+  if (during(asked, 'client/txn-committing', life, isOurs)[0]?.n !== record.n) return null;
+  const prewritten = last(asked, 'client/txn-prewriting', record, isOurs)?.event.keys ?? [];
+  const keys = prewritten.filter((key) => !batch.includes(key));
+  // A key that was inserted and then deleted is prewritten without a lock, so a deleted key may not be a secondary.
+  const mayBeUnlocked = during(asked, 'client/txn-buffered', life, isOurs).some(
+    ({ event }) => event.value === null && keys.includes(event.key),
+  );
+  return keys.length === 0 || mayBeUnlocked
+    ? null
+    : no('txn/primary-first', { keys, primary, primaryCommitted: false });
 }
 
 /**

@@ -103,12 +103,17 @@ export const TXN_RULES: Readonly<Record<string, RuleWords>> = {
   'txn/primary-first': {
     rule: () => t('A client commits the primary first.'),
     found: (_, holds) =>
-      holds ? t('the primary comes first') : t('the primary is not committed yet'),
+      holds
+        ? t('the primary comes first')
+        : t('the primary was not committed yet, so the other keys had to wait'),
   },
   'txn/commit-ts-after-prewrite': {
     rule: () => t('A client takes its commit_ts only after every key is locked.'),
-    found: (f) =>
-      t('{prewritten} of {keys} keys are locked', { prewritten: f('prewritten'), keys: f('keys') }),
+    found: (f, holds) =>
+      t(
+        '{prewritten} of {keys} keys were locked{holds, select, true {} other {, so it was too early to take a commit_ts}}',
+        { prewritten: f('prewritten'), keys: f('keys'), holds },
+      ),
   },
   'txn/primary-decides': {
     rule: () => t('A client asks a lock’s primary before it resolves the lock.'),
