@@ -5,7 +5,7 @@ import { inLanguage } from '../../../language/authored.ts';
 import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
 import { navigate } from '../../navigation/navigate.ts';
-import { joined } from '../homework/joined.ts';
+import { joined } from '../../state/library/joined.ts';
 
 export function YourAssignments() {
   const [problem, setProblem] = useState('');

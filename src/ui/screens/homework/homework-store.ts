@@ -28,7 +28,7 @@ import { tidyName, type TaskWork } from '../../../grading/work.ts';
 import { taskTitle } from '../../../grading/own-rule.ts';
 import { isPackaged } from '../../navigation/navigate.ts';
 import type { RouteTo } from '../../navigation/route.ts';
-import { joined } from './joined.ts';
+import { joined } from '../../state/library/joined.ts';
 import {
   canStore,
   forget,
@@ -42,7 +42,7 @@ import {
 import { showNotice } from '../../platform/notices.ts';
 import { askToPersist } from '../../platform/persistence.ts';
 import { findApi, Lms } from './lms.ts';
-import { noteAssignment } from '../../state/library/unsolved-rules.ts';
+import { exercisesIn, noteAssignment } from '../../state/library/unsolved-rules.ts';
 
 interface Homework {
   readonly assignment: Assignment | null;
@@ -155,8 +155,9 @@ function openSheet(assignment: Assignment, sheet: Sheet | null): void {
   const { body, platform } = useHomework.getState();
   const by = sheet?.work.by ?? '';
   useHomework.setState({ sheet, isStored: canStore() && !unstored.has(sheetKey(assignment, by)) });
+  const exercises = exercisesIn(assignment);
   if (platform === null)
-    joined.put(JSON.stringify({ title, body, by }), { name: storageNameOf(assignment) });
+    joined.put(JSON.stringify({ title, body, by, exercises }), { name: storageNameOf(assignment) });
 }
 
 /** Previews the result of `correctName` without changing anything. */

@@ -4,7 +4,7 @@ import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon, type IconName } from '../../components/icon.tsx';
 import { sentence } from '../../components/sentence.tsx';
-import { joined } from '../homework/joined.ts';
+import { joined } from '../../state/library/joined.ts';
 import { storedRules } from '../../state/library/rule-work.ts';
 import { storedExercises } from '../../state/library/own-exercises.ts';
 import { storedScenes } from '../../state/library/stored-scenes.ts';

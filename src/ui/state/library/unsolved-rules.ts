@@ -9,6 +9,8 @@ import { ruleById } from '../../../tikv/node/all-rules.ts';
 import type { Route } from '../../navigation/route.ts';
 import { storedExercises } from './own-exercises.ts';
 import { useRuleWork, workOn } from './rule-work.ts';
+import { isPackaged, routeNow } from '../../navigation/navigate.ts';
+import { joined, type AssignedExercise } from './joined.ts';
 
 /** The name under which the student's work is stored, and the rule that the exercise asks for. */
 export interface Posed extends Pick<Exercise, 'name' | 'rule'> {
@@ -22,16 +24,30 @@ export interface Posed extends Pick<Exercise, 'name' | 'rule'> {
  */
 const useAssigned = create<{ readonly exercises: readonly Posed[] }>()(() => ({ exercises: [] }));
 
-/** `body` is the assignment as it is encoded in its link. */
-export function noteAssignment({ tasks }: Pick<Assignment, 'tasks'>, body: string): void {
-  const exercises = tasks
+export const exercisesIn = ({ tasks }: Pick<Assignment, 'tasks'>): AssignedExercise[] =>
+  tasks
     .filter((task) => task.kind === 'rule')
-    .map((task): Posed => ({
+    .map((task) => ({
       name: task.own?.workName ?? task.id,
       rule: exerciseOfTask(task).rule,
-      route: { screen: 'task', body, task: keyOf(task) },
+      task: keyOf(task),
     }));
-  useAssigned.setState({ exercises });
+
+const posedIn = (exercises: readonly AssignedExercise[], body: string): Posed[] =>
+  exercises.map(({ name, rule, task }) => ({ name, rule, route: { screen: 'task', body, task } }));
+
+/** `body` is the assignment as it is encoded in its link. */
+export function noteAssignment(assignment: Pick<Assignment, 'tasks'>, body: string): void {
+  useAssigned.setState({ exercises: posedIn(exercisesIn(assignment), body) });
+}
+
+/**
+ * Returns the exercises of every assignment that this browser has opened. They do not count in a presentation, because
+ * teachers try their own links, or in a SCORM package, which cannot open another assignment.
+ */
+function assignedInAnyTab(): Posed[] {
+  if (routeNow().present === true || isPackaged()) return [];
+  return joined.use.getState().entries.flatMap(({ value }) => posedIn(value.exercises, value.body));
 }
 
 /** Returns the route to this exercise within the open assignment, or null if it is not assigned. */
@@ -73,7 +89,11 @@ function isStarted({ name }: Posed): boolean {
  * only if it is assigned, or if the student has started it.
  */
 export function unsolvedExercise(id: string): Posed | null {
-  const posed = [...useAssigned.getState().exercises, ...knownExercises().filter(isStarted)];
+  const posed = [
+    ...useAssigned.getState().exercises,
+    ...assignedInAnyTab(),
+    ...knownExercises().filter(isStarted),
+  ];
   return (
     posed.find(({ name, rule }) => topicOf(rule) === topicOf(id) && workOn(name).solved === null) ??
     null

@@ -6,18 +6,32 @@ import { storedCollection } from '../../platform/stored-collection.ts';
 import { isText, type Text } from '../../../language/authored.ts';
 import { isRecord } from '../../../base/plain.ts';
 
+export interface AssignedExercise {
+  /** The name under which the student's work is stored. */
+  readonly name: string;
+  readonly rule: string;
+  /** The key of its task. */
+  readonly task: string;
+}
+
+const isAssignedExercise = (data: unknown): data is AssignedExercise =>
+  isRecord(data) && ['name', 'rule', 'task'].every((field) => typeof data[field] === 'string');
+
 interface Joined {
   readonly title: Text;
   /** The encoded assignment, as its link has it. */
   readonly body: string;
   readonly by: string;
+  /** Its rule exercises. They are stored beside the body, because decoding the body needs every built-in lesson. */
+  readonly exercises: readonly AssignedExercise[];
 }
 
 /** Each entry is named by `storageNameOf` its assignment. */
 export const joined = storedCollection<Joined>('homework', (text, name) => {
   const data = parseJson(text);
-  const { title, body, by } = isRecord(data) ? data : {};
+  const { title, body, by, exercises: listed } = isRecord(data) ? data : {};
+  const exercises = Array.isArray(listed) ? listed.filter(isAssignedExercise) : [];
   return isText(title) && typeof body === 'string'
-    ? { ok: true, value: { title, body, by: typeof by === 'string' ? by : '' } }
+    ? { ok: true, value: { title, body, by: typeof by === 'string' ? by : '', exercises } }
     : { ok: false, name: t('Assignment {name}', { name }), reason: t('It has an unknown form.') };
 });
