@@ -43,7 +43,7 @@ export function put(world: World, at: Micros, facts: ActivityFacts, earlier?: Ac
 }
 
 /** The item of this kind that a new event continues. */
-function openItem<Type extends ActivityItem['type']>(
+export function openItem<Type extends ActivityItem['type']>(
   { history: activity }: World,
   type: Type,
   fits: (item: ItemOf<Type>) => boolean = () => true,

@@ -1,4 +1,5 @@
-// Adds to the activity what no single event says: a tie, a discarded write, a store that has caught up, and the fate of locks.
+// Adds a run's turning points to the activity: a tie, a refused vote or prewrite, a discarded write, a store that has
+// caught up, and the fate of locks.
 
 import type { Command } from '../../sim/command.ts';
 import type { ClientEvent } from '../../tikv/client/event.ts';
@@ -11,8 +12,11 @@ import { canTalk } from '../topics/cluster/reach.ts';
 import { strandedOn } from '../topics/raft/succession.ts';
 import { tiedCandidates } from '../topics/raft/vote.ts';
 import { lockedKeys, txnOf } from '../topics/transactions/transaction.ts';
-import { put } from './fold-activity.ts';
+import { put, openItem } from './fold-activity.ts';
 import { isLeft } from '../topics/transactions/left-behind.ts';
+import type { LoomEvent } from '../../sim/record.ts';
+import { storeOfPeer } from '../topics/cluster/region.ts';
+import { isRefusedForLog } from '../topics/raft/refused-vote.ts';
 
 /** Call after the store's vote is folded. */
 export function noteTie(world: World, at: Micros, store: NodeId, region: RegionId): void {
@@ -21,6 +25,22 @@ export function noteTie(world: World, at: Micros, store: NodeId, region: RegionI
   if (stores.length === 0) return;
   const earlier = newestItem(world.history, 'tie', (item) => item.region === region);
   if (earlier?.term !== term) put(world, at, { type: 'tie', region, term, stores });
+}
+
+/**
+ * Notes only refusals because of the candidate's log, since a voter that has already voted is routine. A candidate
+ * keeps asking, in every Region, so its newest refusal replaces the previous one.
+ */
+export function noteRefusedVote(
+  world: World,
+  at: Micros,
+  store: NodeId,
+  event: Extract<LoomEvent, { type: 'raft/voted' }>,
+): void {
+  const candidate = storeOfPeer(world.regions[event.region]?.region, event.candidate);
+  if (candidate === null || !isRefusedForLog(event)) return;
+  const earlier = openItem(world, 'vote-refused', (item) => item.candidate === candidate);
+  put(world, at, { type: 'vote-refused', store, candidate, pre: event.pre }, earlier);
 }
 
 /** Call before the log loses its entries from this index on. */
@@ -109,6 +129,19 @@ export function noteLocked(world: World, at: Micros, startTs: number): void {
   if (newestItem(world.history, 'locked', (item) => item.startTs === startTs)) return;
   const keys = lockedKeys(txn).toSorted();
   if (keys.length > 0) put(world, at, { type: 'locked', client, startTs, keys });
+}
+
+/** A load's prewrites are left out. A client retries at a lock, so its newest rejection replaces the previous one. */
+export function noteRejectedPrewrite(
+  world: World,
+  at: Micros,
+  store: NodeId,
+  { startTs, keys }: Extract<LoomEvent, { type: 'txn/prewrite-rejected' }>,
+): void {
+  const client = txnOf(world, startTs)?.client;
+  if (client === undefined || !isAskedFor(world, world.clients[client]?.open[0]?.op ?? -1)) return;
+  const earlier = openItem(world, 'prewrite-rejected', (item) => item.client === client);
+  put(world, at, { type: 'prewrite-rejected', store, client, keys }, earlier);
 }
 
 export function noteSettled(

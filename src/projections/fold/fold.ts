@@ -70,6 +70,8 @@ import {
   noteDiscarded,
   noteLocked,
   noteReceived,
+  noteRefusedVote,
+  noteRejectedPrewrite,
   noteRepair,
   noteSettled,
   noteTie,
@@ -254,7 +256,10 @@ const FOLDS: {
   'raft/became-follower': inRaft,
   'raft/became-pre-candidate': inRaft,
   'raft/became-candidate': inVote,
-  'raft/voted': inVote,
+  'raft/voted': (world, at, id, event) => {
+    noteRefusedVote(world, at, id.node, event);
+    inVote(world, at, id, event);
+  },
   'raft/vote-received': inRaft,
   'raft/timeout-set': inRaft,
   'raft/transfer-started': inRaft,
@@ -405,7 +410,10 @@ const FOLDS: {
   'txn/lock-wait-started': inKeys,
   'txn/lock-wait-ended': inKeys,
   'txn/deadlock-found': inKeys,
-  'txn/prewrite-rejected': inKeys,
+  'txn/prewrite-rejected': (world, at, id, event) => {
+    inKeys(world, at, id, event);
+    noteRejectedPrewrite(world, at, id.node, event);
+  },
 
   'pd/bootstrapped': inPd,
   'pd/store-changed': (world, at, id, event) => {

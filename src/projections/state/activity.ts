@@ -101,6 +101,19 @@ export type ActivityFacts =
       readonly term: number;
       readonly stores: readonly NodeId[];
     }
+  /** The store refused the candidate its vote or pre-vote, because the candidate's log is behind. */
+  | {
+      readonly type: 'vote-refused';
+      readonly store: NodeId;
+      readonly candidate: NodeId;
+      readonly pre: boolean;
+    }
+  | {
+      readonly type: 'prewrite-rejected';
+      readonly store: NodeId;
+      readonly client: NodeId;
+      readonly keys: readonly Bytes[];
+    }
   | ({ readonly type: 'discarded' } & Stranded)
   | ({ readonly type: 'caught-up' } & CatchUp)
   | {

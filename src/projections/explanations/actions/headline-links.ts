@@ -114,6 +114,8 @@ function subjectOf(
   claims: readonly Claim[],
   region: RegionId | null,
 ): HeadlineLinks['why'] {
+  const violation = claims.find((claim) => claim.type === 'violation');
+  if (violation !== undefined) return { type: 'event', key: `${violation.record}` };
   const diagnosis = claims.find((claim) => 'limit' in claim);
   if (diagnosis !== undefined) {
     const { limit } = diagnosis;

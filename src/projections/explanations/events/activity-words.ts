@@ -15,12 +15,18 @@ import { endedHeadline } from '../../topics/clients/outcome-words.ts';
 import { actorSubject, OWN_VOICE, type Voice } from '../../topics/wording/voice.ts';
 import { changeText, turnText } from './traffic-rows.ts';
 import { firstFew } from '../../topics/clients/request-words.ts';
+import type { Bytes } from '../../../base/bytes.ts';
 
 /** An invariant that was found broken. The checks run beside the journal, so the world does not hold these. */
 export interface BrokenInvariant {
   readonly name: string;
   readonly at: Micros;
+  /** The number of the journal record that broke it. */
+  readonly record: number;
 }
+
+const fewKeys = (keys: readonly Bytes[]): string =>
+  keys.length > 3 ? firstFew(keys, 2, shown) : keysWord(keys);
 
 export function itemText(item: ActivityItem, voice: Voice = OWN_VOICE): string {
   const { count } = item;
@@ -34,10 +40,22 @@ export function itemText(item: ActivityItem, voice: Voice = OWN_VOICE): string {
       return electionsText(item);
     case 'tie':
       return t('{stores} split the vote.', { stores: nodeNames(item.stores) });
+    case 'vote-refused':
+      return t('{store} refused {candidate} a {pre, select, true {pre-vote} other {vote}}.', {
+        store: nodeName(item.store),
+        candidate: nodeName(item.candidate),
+        pre: item.pre,
+      });
+    case 'prewrite-rejected':
+      return t('{store} rejected {client}’s prewrite of {keys}.', {
+        store: nodeName(item.store),
+        client: item.client,
+        keys: fewKeys(item.keys),
+      });
     case 'discarded':
       return t('{store} discarded its write of {keys}.', {
         store: nodeName(item.store),
-        keys: item.keys.length > 3 ? firstFew(item.keys, 2, shown) : keysWord(item.keys),
+        keys: fewKeys(item.keys),
       });
     case 'caught-up':
       return t(
@@ -247,6 +265,8 @@ const EXPLANATIONS: Readonly<Record<Kind, (() => string) | null>> = {
     ),
   discarded: () => t('That entry was never committed, so the new leader’s log replaced it.'),
   'caught-up': null,
+  'vote-refused': null,
+  'prewrite-rejected': null,
   locked: null,
   'lock-settled': null,
 };

@@ -95,6 +95,8 @@ function latest(world: World, at: Micros): Told {
   if (busy !== null) return busy;
   const item = world.history.findLast((each) => {
     if (each.type === 'single' && each.single.type === 'setup') return false;
+    // A refusal is only a step toward an outcome, so it makes no headline.
+    if (each.type === 'vote-refused' || each.type === 'prewrite-rejected') return false;
     if (running === null) return last !== undefined || reshapes(each);
     const isNews = reshapes(each) || (each.type === 'single' && last?.command.type !== 'load');
     return isNews && each.at >= Math.max(at - STILL_NEWS, last?.at ?? 0);

@@ -33,7 +33,7 @@ test('a lost majority comes before the last action, and a broken invariant comes
     doomed.map(({ id }) => id),
   );
   const { at } = lab.world;
-  const broken = [{ name: 'election-safety', at }];
+  const broken = [{ name: 'election-safety', at, record: 0 }];
   expect(narrate(lab.world, at, broken)).toMatchObject({
     what: 'One term has two leaders.',
   });

@@ -85,7 +85,7 @@ export type Claim = Readonly<
   | { type: 'given'; command: Command['type']; at: Micros }
   | { type: 'event'; event: Exclude<ActivityItem['type'], 'single'> | Single['type']; at: Micros }
   /** The checks run beside the journal, which therefore has no record of this. */
-  | { type: 'violation'; at: Micros }
+  | { type: 'violation'; at: Micros; record: number }
 >;
 
 export interface Words {

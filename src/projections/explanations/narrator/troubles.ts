@@ -112,8 +112,8 @@ export const regionClaims = (
   is: Extract<Claim, { type: 'region' }>['is'],
 ): Claim[] => ids.map((region) => ({ type: 'region', region, is }));
 
-export const brokenInvariant = ({ name, at }: BrokenInvariant): Told =>
-  telling('broken', 'rest', [{ type: 'violation', at }])(
+export const brokenInvariant = ({ name, at, record }: BrokenInvariant): Told =>
+  telling('broken', 'rest', [{ type: 'violation', at, record }])(
     asSentence(brokenWords(name)),
     t('A safety check failed at {time}\u00a0s.', { time: shortClock(at) }),
   );

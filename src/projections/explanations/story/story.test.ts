@@ -4,6 +4,7 @@ import { firstVisit } from '../../../testing/harness/drivers/visitor.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { narrate } from '../narrator/narrate.ts';
 import { storyOf } from './story.ts';
+import { whyOf } from '../../../testing/harness/drivers/why-of.ts';
 
 test('each click is one action, and no setup is among them', async () => {
   const lab = await firstVisit(5);
@@ -71,4 +72,28 @@ test('a row names its own record, and an outcome waits until the headline has mo
   expect(shown().slice(0, -1)).toEqual(['command/given']);
   await runAll(lab, ['kill leader']);
   expect(shown().slice(0, -1)).toEqual(['command/given', 'client/op-ended', 'command/given']);
+});
+
+test.each([
+  [
+    'S1 refused S3 a pre-vote.',
+    'raft/vote-log',
+    'isolate s3; put ann 1; wait 500ms; kill leader; heal; set-timer s1 1900ms; wait 1200ms; campaign s3; wait 3s',
+  ],
+  [
+    'S2 rejected c2’s prewrite of x.',
+    'txn/write-conflict',
+    'begin; c2: begin; wait 1s; put x 1; c2: put x 2; commit; wait 1s; c2: commit; wait 1s',
+  ],
+  [
+    'S2 rejected c2’s prewrite of x.',
+    'txn/lock-blocks-write',
+    'begin; put x 1; kill c1 at before-primary-commit; commit; wait 1s; c2: begin; c2: put x 2; c2: commit; wait 2s',
+  ],
+])('“%s” has one row, which leads to %s', async (text, rule, lines) => {
+  const lab = await labOf(2);
+  await runAll(lab, ['wait 3s', ...lines.split('; ')]);
+  const rows = storyOf(lab.world).filter((row) => row.text === text);
+  expect(rows).toHaveLength(1);
+  expect((await whyOf(lab, `why event ${rows[0]?.record}`)).main?.decision.rule).toBe(rule);
 });

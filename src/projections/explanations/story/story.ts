@@ -18,7 +18,7 @@ import type { Claim } from '../narrator/told.ts';
 export interface StoryRow {
   readonly kind: 'action' | 'outcome' | 'setup';
   readonly at: Micros;
-  /** The number of its journal record. A failed safety check has none. */
+  /** The number of its journal record. A row about traffic may have none. */
   readonly record: number | null;
   readonly text: string;
   /** The commands of an action that the visitor took. The list is empty in every other row. */
@@ -52,8 +52,8 @@ export function storyOf(world: World, options: StoryOptions = {}): StoryRow[] {
   const steps: Step[] = world.deeds.list.filter(({ command }) => command.type === 'request');
   const rows = broken
     .filter(({ at }) => !told.some((claim) => claim.type === 'violation' && claim.at === at))
-    .map(({ name, at }): StoryRow => {
-      return { ...OUTCOME, at, record: null, text: asSentence(brokenWords(name)) };
+    .map(({ name, at, record }): StoryRow => {
+      return { ...OUTCOME, at, record, text: asSentence(brokenWords(name)) };
     });
   for (const item of world.history) {
     const { at, record, action } = item;

@@ -1,6 +1,6 @@
 // The vote that decided an election against the store that asked first.
 
-import type { JournalRecord } from '../../../sim/record.ts';
+import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
 import { storeOfPeer } from '../cluster/region.ts';
@@ -10,6 +10,13 @@ export interface RefusedVote {
   readonly voter: NodeId;
 }
 
+/** Whether the vote was refused because the candidate's log is behind the voter's. */
+export const isRefusedForLog = ({
+  granted,
+  verdicts,
+}: Extract<LoomEvent, { type: 'raft/voted' }>): boolean =>
+  !granted && verdicts.some(({ rule, holds }) => rule === 'raft/vote-log' && !holds);
+
 /** The first one since this instant that was refused because the candidate's log is older; null: none was. */
 export function refusedVote(
   world: World,
@@ -17,8 +24,7 @@ export function refusedVote(
   since: Micros,
 ): RefusedVote | null {
   for (const { at, id, event } of records) {
-    if (at < since || event.type !== 'raft/voted' || event.granted) continue;
-    if (!event.verdicts.some(({ rule, holds }) => rule === 'raft/vote-log' && !holds)) continue;
+    if (at < since || event.type !== 'raft/voted' || !isRefusedForLog(event)) continue;
     const candidate = storeOfPeer(world.regions[event.region]?.region, event.candidate);
     if (candidate !== null) return { candidate, voter: id.node };
   }

@@ -1,9 +1,13 @@
-// A record as evidence of a broken promise: a short sentence that needs no world around it, and what it is about.
+// Describes a journal record as evidence for a failed safety check. Unlike a line of the event list, the sentence does
+// not depend on the cluster's state before the record.
 
 import { t } from '../../../language/translate.ts';
-import type { JournalRecord } from '../../../sim/record.ts';
-import { entriesWord, nodeName } from '../../state/format.ts';
+import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
+import { entriesWord, nodeName, shown } from '../../state/format.ts';
 import { messageLabel } from '../network/message-label.ts';
+import type { World } from '../../state/world.ts';
+import { requestWords } from '../clients/request-words.ts';
+import { tsWord, txnLabel } from '../transactions/txn-words.ts';
 
 export interface Witness {
   readonly words: string;
@@ -13,10 +17,11 @@ export interface Witness {
 
 const of = (words: string, index: number | null = null): Witness => ({ words, index });
 
-/** What the record says of its node. */
-export function witnessOf({ id, event }: JournalRecord): Witness {
+/** `world` supplies only the names of transactions and timestamps, so it may be from a later moment. */
+export function witnessOf(world: World, { id, event }: JournalRecord): Witness {
   const store = nodeName(id.node);
   switch (event.type) {
+    case 'pd/became-leader':
     case 'raft/became-leader':
       return of(t('{store} became the leader of term {term}', { store, term: event.term }));
     case 'raft/became-candidate':
@@ -102,8 +107,101 @@ export function witnessOf({ id, event }: JournalRecord): Witness {
     case 'disk/durable':
       return of(t('{node} finished a disk write', { node: store }));
     default:
-      // Any other event is named by its type, which is an identifier.
-      return of(t('{node}: {label}', { node: store, label: event.type.replaceAll(/[/-]/g, ' ') }));
+      return of(
+        transactionWords(world, event, store) ??
+          regionWords(event, store) ??
+          // Any other event is named by its type, which is an identifier.
+          t('{node}: {label}', { node: store, label: event.type.replaceAll(/[/-]/g, ' ') }),
+      );
+  }
+}
+
+function transactionWords(world: World, event: LoomEvent, node: string): string | null {
+  const key = 'key' in event && typeof event.key === 'string' ? shown(event.key) : '';
+  const txn = 'startTs' in event && event.startTs !== null ? txnLabel(world, event.startTs) : '';
+  switch (event.type) {
+    case 'mvcc/lock-written':
+      return t('{node} locked {key} for transaction {txn}', { node, key, txn });
+    case 'mvcc/lock-removed':
+      return t('{node} removed the lock on {key}', { node, key });
+    case 'mvcc/write-written':
+      return event.writeType === 'Rollback'
+        ? t('{node} rolled back {key} for transaction {txn}', { node, key, txn })
+        : t('{node} committed {key} for transaction {txn}', { node, key, txn });
+    case 'mvcc/write-removed':
+      return t('{node} removed the version of {key} at timestamp {ts}', {
+        node,
+        key,
+        ts: tsWord(world, event.commitTs),
+      });
+    case 'mvcc/key-read':
+      return event.readTs === 'max'
+        ? t('{store} read the latest value of {key}', { store: node, key })
+        : t('{store} read {key} at timestamp {ts}', {
+            store: node,
+            key,
+            ts: tsWord(world, event.readTs),
+          });
+    case 'client/op-started':
+      return t('{node} began to {operation}', { node, operation: requestWords(event.request) });
+    case 'client/txn-begun':
+      return t('{node} began transaction {txn}', { node, txn });
+    case 'client/txn-ended':
+      return t(
+        '{node} reported that transaction {txn} {status, select, committed {had committed} failed {had failed} undetermined {might have committed} other {had rolled back}}',
+        { node, txn, status: event.status },
+      );
+    case 'client/lock-settled':
+      return t('{node} dealt with the lock of transaction {txn} on {key}', {
+        node,
+        key,
+        txn: txnLabel(world, event.lockTs),
+      });
+    case 'raftstore/safe-ts-changed':
+      return t('{node} set its safe-ts to {ts}', { node, ts: tsWord(world, event.safeTs) });
+    case 'pd/safe-point-moved':
+      return t('{node} moved the safe point', { node });
+    case 'pd/tso-given':
+      return t('{node} gave {to} a timestamp', { node, to: nodeName(event.to) });
+    default:
+      return null;
+  }
+}
+
+function regionWords(event: LoomEvent, node: string): string | null {
+  if (!('region' in event) || event.region === null) return null;
+  const region = typeof event.region === 'number' ? event.region : event.region.id;
+  switch (event.type) {
+    case 'raft/read-index-requested':
+      return t('{node} began to check its leadership for a read', { node });
+    case 'raft/read-index-confirmed':
+      return t('{node} allowed a read at entry {index, number}', { node, index: event.index });
+    case 'raft/snapshot-restored':
+    case 'raftstore/snapshot-installed':
+      return t('{node} accepted a snapshot of Region {region}', { node, region });
+    case 'raftstore/peer-created':
+      return t('{node} created a replica of Region {region}', { node, region });
+    case 'raftstore/peer-destroyed':
+      return t('{node} destroyed its replica of Region {region}', { node, region });
+    case 'raftstore/region-changed':
+      return t('{node} applied a change to Region {region}', { node, region });
+    case 'raftstore/region-split':
+      return t('{node} split Region {region}', { node, region });
+    case 'raftstore/merge-prepared':
+      return t('{node} froze Region {region} for a merge', { node, region });
+    case 'raftstore/merge-rolled-back':
+      return t('{node} rolled back the merge of Region {region}', { node, region });
+    case 'raftstore/region-merged':
+      return t('{node} merged Region {source} into Region {region}', {
+        node,
+        region,
+        source: event.source.id,
+      });
+    case 'pd/region-learned':
+    case 'client/region-cached':
+      return t('{node} updated its route to Region {region}', { node, region });
+    default:
+      return null;
   }
 }
 

@@ -193,6 +193,26 @@ const PAST: Claims = [
     /^(.+) split the vote\.$/,
     (f, [who], at) => nodes(who).every((store) => did(f, 'raft/became-candidate', store, at)),
   ],
+  [
+    /^(S\d+) refused S\d+ a (pre-vote|vote)\.$/,
+    (f, [who, kind], at) =>
+      f
+        .all('raft/voted')
+        .some(
+          ({ event, ...each }) =>
+            each.at === at &&
+            each.node === node(who) &&
+            !event.granted &&
+            event.pre === (kind === 'pre-vote'),
+        ),
+  ],
+  [
+    /^(S\d+) rejected c\d’s prewrite of (\w+)/,
+    (f, [who, key], at) =>
+      f
+        .all('txn/prewrite-rejected')
+        .some((each) => each.at === at && each.node === node(who) && each.event.keys[0] === key),
+  ],
   [/^(S\d+) caught up from the log/, (f, [who], at) => did(f, 'raft/appended', node(who), at)],
   [
     /^(S\d+) caught up from .* snapshot/,

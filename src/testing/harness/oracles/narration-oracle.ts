@@ -16,6 +16,8 @@ const RECORD_OF: Readonly<Record<ClaimOf<'event'>['event'], LoomEvent['type'] | 
   traffic: null,
   discarded: null,
   'caught-up': null,
+  'vote-refused': 'raft/voted',
+  'prewrite-rejected': 'txn/prewrite-rejected',
   locked: 'mvcc/lock-written',
   'lock-settled': 'client/lock-settled',
   command: 'command/given',

@@ -5,13 +5,15 @@ import { t } from '../../../language/translate.ts';
 import { clock } from '../../../projections/state/format.ts';
 import { witnessOf } from '../../../projections/topics/rules/witness-words.ts';
 import { select } from '../../state/selection/viewer-store.ts';
+import { useLive } from '../../state/cluster/live.ts';
 
 export function Witnesses({ objection: { witnesses } }: { readonly objection: Objection }) {
+  const { source } = useLive();
   if (witnesses.length === 0) return null;
   return (
     <ol aria-label={t('Witnesses')}>
       {witnesses.map((record) => {
-        const { words, index } = witnessOf(record);
+        const { words, index } = witnessOf(source.live, record);
         const show = (): void => {
           select(
             index === null ? { type: 'node', node: record.id.node } : { type: 'entry', index },
