@@ -19,6 +19,8 @@ test('a broken rule turns the chip red, stops time, shows its witnesses, and can
 
   const rules = sidePanel(page).getByRole('region', { name: 'Safety checks', exact: true });
   await chip.click();
+  await expect(rules.getByRole('region', { name: 'Not checked here' })).toContainText('Same total');
+  await expect(chip).toContainText(`All ${await rules.locator('.invariant').count()} `);
   await rules.getByRole('button', { name: 'Break a rule' }).click();
   await menuEntry(page, /^M10/).click();
   // The next leader commits its first entry alone. A put could break a second rule, depending on when time was stopped.
@@ -38,6 +40,9 @@ test('a broken rule turns the chip red, stops time, shows its witnesses, and can
   const promise = page.getByRole('region', { name: 'A safety check failed' });
   await expect(promise).toContainText('Quorum durability (inv:R8) failed at');
   expect(await axeFindings(page)).toEqual([]);
+  await promise.getByRole('button', { name: 'Why?' }).click();
+  await expect(sidePanel(page)).toContainText('You switched off the rule M10');
+  await chip.click();
   await promise.locator('.witness').first().click();
   await expect(page.getByRole('heading', { name: /^Entry \d+$/ })).toBeVisible();
   await fromPanels(page, 'Events');

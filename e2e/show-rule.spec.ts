@@ -84,6 +84,8 @@ test('a refused vote, a commit, a write conflict and a reader at a lock are thre
   await fromStory(/You asked to read x/, /^lockTs <= readTs .*; lockTs = \d;.*Result: true$/);
   await button(page, 'Write it yourself').click();
   await expect(page).toHaveURL(/\?rule=lock/);
+  await button(page, 'Your cluster').click();
+  await expect(page.getByRole('heading', { name: /^Why did this read take/ })).toBeVisible();
 });
 
 test('a row of All events and a switched-off rule lead to their code', async ({ page }) => {
@@ -144,6 +146,13 @@ test('without the majority rule, the write that it committed is confirmed too ea
   await button(page, 'What if this rule were off?').click();
   await expect(page.getByRole('dialog')).toContainText('would have failed');
   await expect(page.getByRole('dialog')).toContainText(/any two majorities share a store/i);
+
+  await button(page, 'Close What if').click();
+  await button(page, 'Write it yourself').click();
+  await expect(page).toHaveURL(/\?rule=commit/);
+  await button(page, 'Lesson').click();
+  await expect(page).toHaveURL(/scene=write-done&step=3/);
+  await expect(button(page, 'Show the rule')).toBeVisible();
 });
 
 test('in a talk the rule is a slide, and Esc returns to the talk', async ({ page }) => {
@@ -175,6 +184,16 @@ test('an assignment’s lesson, an open true story and a puzzle give no rule awa
   await expect(page.getByRole('heading', { name: 'Who gets a vote?' })).toBeVisible();
   await expect(page).toHaveURL(/#a=/);
 
+  // A newly loaded page knows of the assignment only through the browser's storage, as another tab does.
+  await openStopped(page, `?scene=who-can-win&step=5${REST}`);
+  await button(page, 'Show the rule').click();
+  await button(page, 'Open the exercise').click();
+  await expect(page.getByRole('heading', { name: 'Who gets a vote?' })).toBeVisible();
+  await expect(page).toHaveURL(/#a=/);
+  await openStopped(page, `?scene=who-can-win&step=5&present${REST}`);
+  await button(page, 'Show the rule').press('Enter');
+  await expect(panel(page).getByRole('img')).toHaveAccessibleName(/^term > myTerm/);
+
   await openStopped(page, `?scene=story-witness&question=1&tools${REST}`);
   await stepEnded(page);
   await nodeOf(page, 's1').click();
@@ -189,4 +208,8 @@ test('an assignment’s lesson, an open true story and a puzzle give no rule awa
   await stepEnded(page);
   await page.locator('.invariants-chip').click();
   await expect(switchedOff).toHaveText(['Restore the rule']);
+  await expect(page.getByRole('region', { name: 'Switched off' })).not.toContainText('disk');
+  await button(page, 'Why?').first().click();
+  await expect(page.locator('.why-panel')).toContainText('switched off');
+  await expect(page.locator('.why-panel')).not.toContainText('M06');
 });

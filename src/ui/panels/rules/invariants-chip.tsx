@@ -2,7 +2,6 @@
 
 import { useEffect, useRef } from 'react';
 import { t } from '../../../language/translate.ts';
-import { allJudges } from '../../../sim/judges/invariant-monitor.ts';
 import { Button } from '../../components/button.tsx';
 import { later } from '../../components/later.ts';
 import { showSide, usePanels } from '../../state/selection/panels.ts';
@@ -10,17 +9,17 @@ import { useRuleTools } from '../../state/selection/rule-tools.ts';
 import { useSessionState } from '../../state/cluster/live.ts';
 import { useVisitorActs } from '../../state/lesson/scene-store.ts';
 import { Loading } from '../../components/loading.tsx';
+import { useChecks } from './use-checks.ts';
 
 const ReproductionDialog = later(() => import('./reproduction-dialog.tsx'), 'ReproductionDialog');
 
-const CHECKS = allJudges().length;
-
 export function InvariantsChip({ short }: { readonly short: boolean }) {
   const broken = useSessionState().violations.length;
+  const count = useChecks().length;
   const isFinding = useRuleTools((tools) => tools.isFinding);
   const chip = useRef<HTMLButtonElement>(null);
   usePanelOnFailure();
-  const holds = short ? t('Checks pass') : t('All {count} safety checks pass', { count: CHECKS });
+  const holds = short ? t('Checks pass') : t('All {count} safety checks pass', { count });
   const fails = short
     ? t('{broken, plural, one {# check} other {# checks}} failed', { broken })
     : t('{broken, plural, one {# safety check} other {# safety checks}} failed', { broken });

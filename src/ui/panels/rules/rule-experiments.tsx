@@ -6,12 +6,13 @@ import type { AnyRule } from '../../../tikv/rules/rule.ts';
 import { switchesOf } from '../../../tikv/rules/switches.ts';
 import { compileRule } from '../../../base/flat-rule.ts';
 import { Button } from '../../components/button.tsx';
-import { isPackaged, navigate, openLayer, useRoute } from '../../navigation/navigate.ts';
+import { isPackaged, openLayer, useRoute } from '../../navigation/navigate.ts';
 import { kindOf, type Route } from '../../navigation/route.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { assignedRoute } from '../../state/library/unsolved-rules.ts';
 import { openPalette } from '../../state/selection/palette-store.ts';
 import type { RuleModel } from './rule-model.ts';
+import { openExercise } from '../../actions/lesson/open-exercise.ts';
 
 interface Props {
   readonly rule: AnyRule;
@@ -55,10 +56,11 @@ function wayToWrite({ rule, model }: Props, route: Route): (() => void) | null {
   const isInTask = route.screen === 'task' && name !== undefined;
   const posed = model.exercise?.route ?? (isInTask ? assignedRoute(name) : null);
   // A packaged assignment can open only its own tasks.
-  if (posed !== null && (posed.screen === 'task' || !isPackaged())) return () => navigate(posed);
+  if (posed !== null && (posed.screen === 'task' || !isPackaged()))
+    return () => openExercise(posed);
   if (model.exercise !== null) return null;
   if (isPackaged() || (kindOf(route) !== 'cluster' && route.screen !== 'scene')) return null;
-  if (name !== undefined) return () => navigate({ screen: 'rule', name });
+  if (name !== undefined) return () => openExercise({ screen: 'rule', name });
   if (rule.writable === undefined) return null;
   // The command palette will cover this panel, so copy the displayed expression into the command, provided that the
   // `rule` command can compile it.

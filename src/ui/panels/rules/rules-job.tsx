@@ -13,7 +13,6 @@ import { shortClock } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { asSentence } from '../../../projections/topics/wording/line.ts';
 import { secretRuleWords } from '../../../projections/topics/wording/voice.ts';
-import { allJudges } from '../../../sim/judges/invariant-monitor.ts';
 import { ALL_RULES } from '../../../tikv/node/all-rules.ts';
 import { switchesOf } from '../../../tikv/rules/switches.ts';
 import { findTheHarm, restoreAction } from '../../actions/table/rule-actions.ts';
@@ -24,16 +23,17 @@ import { ShowRule } from './show-rule.tsx';
 import { Witnesses } from './witnesses.tsx';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
-import { navigate } from '../../navigation/navigate.ts';
 import { useLive, useModel, useSession, useSessionState } from '../../state/cluster/live.ts';
 import { isCaseOpen, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
 import { JobFrame } from '../job-frame/job-frame.tsx';
-
-const JUDGES = allJudges().map(({ id, name }) => ({ id, name }));
+import { SAME_TOTAL, useChecks } from './use-checks.ts';
+import { askWhy } from '../../actions/open-why.ts';
+import { openExercise } from '../../actions/lesson/open-exercise.ts';
 
 export function RulesJob() {
   const { violations } = useSessionState();
-  const holding = JUDGES.filter(({ id }) =>
+  const checks = useChecks();
+  const holding = checks.filter(({ id }) =>
     violations.every((each) => each.violation.judge !== id),
   );
   const count = holding.length;
@@ -83,16 +83,37 @@ export function RulesJob() {
           ))}
         </ul>
       </section>
+      {checks.every(({ name }) => name !== SAME_TOTAL) && <UncheckedTotal />}
     </JobFrame>
   );
 }
 
+const UncheckedTotal = (): ReactNode => (
+  <section className="job-part" aria-label={t('Not checked here')}>
+    <h3 className="job-label">{t('Not checked here')}</h3>
+    <p className="job-note">
+      {t(
+        '“{check}” needs a lesson that names its accounts. In this cluster, any write may change the total.',
+        { check: invariantTitle(SAME_TOTAL) },
+      )}
+    </p>
+  </section>
+);
+
 function Violation({ objection }: { readonly objection: Objection }) {
+  const live = useLive();
   const { name, judge, at, says, record } = objection.violation;
   return (
     <section className="violation" aria-label={t('A safety check failed')}>
       <h3 className="job-answer">{asSentence(brokenWords(name))}</h3>
       <p className="job-note">{worded(says)}</p>
+      <Button
+        look="small"
+        className="violation-why"
+        onClick={() => askWhy(live, { type: 'event', key: `${record}` })}
+      >
+        {t('Why?')}
+      </Button>
       <p className="violation-rule">
         {t('{check} ({judge}) failed at {time}\u00a0s, in record {record, number}. {says}', {
           check: invariantTitle(name),
@@ -184,7 +205,7 @@ function Written() {
               {exercise !== undefined && (
                 <Button
                   look="small"
-                  onClick={() => navigate({ screen: 'rule', name: exercise.name })}
+                  onClick={() => openExercise({ screen: 'rule', name: exercise.name })}
                 >
                   {t('Open the exercise')}
                 </Button>

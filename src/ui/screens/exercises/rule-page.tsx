@@ -16,6 +16,7 @@ import { LearnBar } from '../bars/learn-bar.tsx';
 import { Refuted } from './refuted.tsx';
 import { useAttempt } from './use-attempt.ts';
 import { Writing } from './writing.tsx';
+import { backFromExercise } from '../../actions/lesson/open-exercise.ts';
 
 interface Props {
   /** The exercise's name or number, or the path of its file. */
@@ -68,7 +69,7 @@ function Open({ exercise, offered }: { exercise: Exercise; offered: string | nul
   const { refuted } = attempt;
   const { phone } = useScreenKind();
   const screen = useRoute((route) => route.screen);
-  const back = listOf(placeOf(exercise.name, 'rule'), { screen });
+  const back = backFromExercise() ?? listOf(placeOf(exercise.name, 'rule'), { screen });
   return (
     <div className="rules" data-screen={refuted === null ? 'write' : 'refuted'}>
       <LearnBar back={back} group={t('Write the rule')} title={exercise.title}>

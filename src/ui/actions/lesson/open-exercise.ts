@@ -1,0 +1,28 @@
+// Opens a rule's exercise from a cluster or a lesson, and remembers the way back.
+
+import { t } from '../../../language/translate.ts';
+import {
+  isCurrent,
+  navigate,
+  revisit,
+  useNavigation,
+  type Navigation,
+} from '../../navigation/navigate.ts';
+import { kindOf, type Route } from '../../navigation/route.ts';
+import type { Way } from './item-list.ts';
+
+let opened: { readonly visit: string; readonly from: Navigation } | null = null;
+
+export function openExercise(route: Route): void {
+  const from = useNavigation.getState();
+  navigate(route);
+  opened = { visit: useNavigation.getState().visit, from };
+}
+
+/** Returns the way back from the exercise on the screen, or null if it was opened from a list or by its address. */
+export function backFromExercise(): Way | null {
+  if (opened === null || !isCurrent(opened.visit)) return null;
+  const { from } = opened;
+  const words = kindOf(from.route) === 'cluster' ? t('Your cluster') : t('Lesson');
+  return { words, go: () => revisit(from) };
+}
