@@ -82,6 +82,8 @@ async function momentLink(page: Page): Promise<string> {
   const answer = await page.evaluate(async () => {
     await window.lab.run('put ann 5');
     await window.lab.run('wait 1s');
+    await window.lab.run('kill s1');
+    await window.lab.run('wait 5s');
     return window.lab.run('link');
   });
   return 'fragment' in answer ? answer.fragment : '';
@@ -146,11 +148,55 @@ test('a lesson shows an answer with its question, plays, scrubs and starts over'
   await expect(frame.locator('.figure')).toBeVisible();
 });
 
+/** Sends the events of a click that ends before the next frame, in the browser's order. */
+async function clickWithinFrame(slider: HTMLInputElement, share: number): Promise<void> {
+  slider.valueAsNumber = share;
+  for (const type of ['input', 'pointerup', 'change']) {
+    slider.dispatchEvent(new Event(type, { bubbles: true }));
+    await Promise.resolve();
+  }
+  await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
+}
+
+test('a moment takes every click on its slider, and replays from its first action', async ({
+  page,
+  article,
+}) => {
+  const [frame] = await article.open(await momentLink(page));
+  const hashNow = () => frame.evaluate(() => window.lab.hash());
+  const [hash, ending] = [await hashNow(), await headline(frame).textContent()];
+  const playhead = frame.getByRole('slider', { name: 'Playhead' });
+  for (const share of [0.1, 0.38, 0.2, 0.6]) {
+    await playhead.evaluate(clickWithinFrame, share);
+    await expect.poll(async () => Number(await playhead.inputValue())).toBeCloseTo(share, 1);
+  }
+  await expect(frame.locator('.embed-mark')).toHaveCount(2);
+  await playhead.press('End');
+  await expect(playhead).toHaveAttribute('aria-valuetext', 'Now');
+  await button(frame, 'Play').click();
+  await expect(playhead).toHaveAttribute('aria-valuetext', /^Action 1 of 2/);
+  await expect(store(frame, 's1')).not.toHaveAttribute('data-on', 'down');
+  await playhead.fill('0.98');
+  await button(frame, 'Play').click();
+  await expect(playhead).toHaveAttribute('aria-valuetext', 'Now');
+  await expect(headline(frame)).toHaveText(ending ?? '');
+  await button(frame, 'Replay').click();
+  await expect(playhead).toHaveAttribute('aria-valuetext', /^Action 1 of 2/);
+  expect(await hashNow()).toBe(hash);
+
+  // After the reader's own kill, Pause and Play stop and start time.
+  await kill(frame);
+  await button(frame, 'Pause').click();
+  await button(frame, 'Play').click();
+  await expect.poll(() => isPlaying(frame)).toBe(true);
+});
+
 test('a cluster obeys touch and keys, follows the theme, and rests out of sight', async ({
   page,
   article,
 }) => {
   const [frame] = await article.open('&seed=7');
+  await expect(button(frame, 'Replay')).toHaveCount(0);
   await store(frame, 's2').tap();
   await expect(store(frame, 's2')).toHaveAttribute('data-on', 'down');
   await expect(headline(frame)).toContainText('S2');

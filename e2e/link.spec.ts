@@ -54,6 +54,15 @@ test('a link is followed to the same moment, in a cluster of its own', async ({
   });
   await expect(other.getByRole('button', { name: /^S2, .*down/ })).toBeVisible();
   expect(new URL(other.url()).hash).toBe('');
+  // A notice offers Replay once, and the story keeps offering it.
+  for (const offer of [noticeBar(other), other.getByRole('region', { name: 'Now' })]) {
+    await offer.getByRole('button', { name: 'Replay' }).click();
+    await expect(noticeBar(other)).toContainText('This is a replay.');
+    await expect(other.getByRole('button', { name: /^S2, .*down/ })).toBeHidden();
+    await noticeBar(other).getByRole('button', { name: 'Back to now' }).click();
+    await expect(other.getByRole('button', { name: /^S2, .*down/ })).toBeVisible();
+  }
+  expect(await place(other)).toMatchObject({ hash, now, playing: false });
   await other.close();
 
   // Existing clusters do not change: the link opens another one.
@@ -199,4 +208,17 @@ test('Share copies the link; where the clipboard is closed it stands in a dialog
   await shoot(page, 'link-share');
   await page.keyboard.press('Escape');
   await expect(dialog).toBeHidden();
+});
+
+test('a lesson that is saved in the past ends there', async ({ page }) => {
+  await openStopped(page, '?seed=7&host=one');
+  await makeMoment(page);
+  await run(page, 'restart s2');
+  await page.keyboard.press('ArrowLeft');
+  await expect(noticeBar(page)).toContainText('You are looking at the past.');
+  await fromShareMenu(page, 'Save as a lesson');
+  await expect(page.locator('.cm-content')).toBeVisible();
+  const stored = await page.evaluate(() => Object.values(localStorage).join());
+  expect(stored).toContain('kill s2');
+  expect(stored).not.toContain('restart s2');
 });

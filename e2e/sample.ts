@@ -17,7 +17,7 @@ const LEFT_OUT: Record<string, readonly string[]> = {
   partition: ['tears in two'],
   'power-cut': ['fails everywhere'],
   'split-vote': ['nobody wins'],
-  embed: ['two lessons and a moment'],
+  embed: ['two lessons and a moment', 'every click'],
   'embed-update': ['that is playing'],
   'experiment-setup': ['varies any setting'],
   experiments: ['has Node’s runs', 'on a phone', 'a dropped file', 'guessed by keyboard'],

@@ -3,6 +3,7 @@
 import { expect, test } from './support/test.ts';
 import { twoLeaders } from '../src/lessons/challenges/two-leaders.ts';
 import { axeFindings } from './support/screen-page.ts';
+import { fromShareMenu } from './support/bench.ts';
 import { openDoor } from './support/road.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
@@ -81,11 +82,12 @@ test('a class link opens at its question; a lesson of one’s own is kept, and o
 
   await page.goto('/');
   await page.getByRole('button', { name: 'Kill the leader' }).click();
-  await openDoor(page, 'teachers');
-  await page.getByRole('button', { name: 'Save what I did as a lesson' }).click();
-  await expect(page.getByText('Each thing that you did is a step.')).toBeVisible();
-  await page.reload();
-  await page.getByRole('button', { name: 'What I did in Cluster 1', exact: true }).click();
+  await fromShareMenu(page, 'Save as a lesson');
+  await expect(page.locator('.cm-content')).toContainText('id: my-run-1');
+  await page.goBack();
+  await expect(page.getByRole('button', { name: /^S\d, .*down/ })).toBeVisible();
+  await page.goto('/?scene=my-run-1');
+  const title = await page.locator('.learn-title strong').filter({ hasText: /./ }).innerText();
   await page.locator('.scene-next').click();
   await expect(page.getByText('Step 2 of')).toBeVisible();
 
@@ -94,7 +96,7 @@ test('a class link opens at its question; a lesson of one’s own is kept, and o
   expect(address.hash).toMatch(/^#s=1\./);
   const other = await browser.newPage({ baseURL: address.origin });
   await other.goto(`/${fast}&question=1${address.hash}`);
-  await expect(other.locator('.learn-title')).toHaveText('What I did in Cluster 1');
+  await expect(other.locator('.learn-title')).toHaveText(title);
   await other.close();
 });
 

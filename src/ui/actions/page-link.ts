@@ -20,7 +20,11 @@ function takeOut(): void {
 
 /** The session has opened the page's first link. This follows those that are pasted into the address later. */
 export function followLinks(session: Session, source: WorldSource): void {
-  if (linkToOpen() !== '') whenRunning(session, () => showCallsIfAny(source));
+  const arrive = (): void => {
+    showCallsIfAny(source);
+    void import('./replay-run.ts').then(({ offerReplay }) => offerReplay({ session, source }));
+  };
+  if (linkToOpen() !== '') whenRunning(session, arrive);
   takeOut();
   useNavigation.subscribe(() => {
     const link = linkToOpen();
@@ -28,6 +32,6 @@ export function followLinks(session: Session, source: WorldSource): void {
     takeOut();
     void import('./way-back.ts')
       .then(({ withWayBack }) => withWayBack(session, () => session.openLink(link)))
-      .then(({ ok }) => ok && showCallsIfAny(source));
+      .then(({ ok }) => ok && arrive());
   });
 }

@@ -113,7 +113,8 @@ function take(live: Live, way: Way): boolean {
 }
 
 /** A moment has no last step, so one press starts its time and the next one leaves. */
-function takeInMoment({ session }: Live, way: Way): boolean {
+function takeInMoment({ session, source }: Live, way: Way): boolean {
+  source.lookBack.backToNow();
   if (way === 'prev' || hasPlayed || session.state().playing) {
     session.stop();
     return false;

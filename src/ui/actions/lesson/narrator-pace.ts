@@ -8,6 +8,7 @@ import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
 import { isRoutine } from '../../../projections/pictures/cluster/message-look.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
+import type { ReplayPart } from '../../state/cluster/replay-pace.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { hasJustActed } from '../act-in-past.ts';
 import { isDefaultSpeed } from './learn-time.ts';
@@ -27,13 +28,31 @@ const OLD_MS = 1500;
 /** A wait that lasts this long may never end, so the chosen speed returns. */
 const ENDLESS_MS = 25_000;
 
-/** The speed for a sentence that has been on the screen for `shownMs`. */
-export function speedFor(world: World, { what, then, pace }: Told, shownMs: number): Micros {
+/** After a sentence was read, a replay reaches the next one within this time. */
+const REPLAY_ON_MS = 2000;
+/** Once an action is over, a replay shows this much more, in which its last messages arrive. */
+const AFTERMATH: Micros = 60_000;
+
+export function readingMs({ what, then }: Told): number {
   const letters = lengthInLetters(what) + lengthInLetters(then ?? '');
-  const readMs = Math.min(Math.max(READ_MS.least, letters * READ_MS.perLetter), READ_MS.most);
+  return Math.min(Math.max(READ_MS.least, letters * READ_MS.perLetter), READ_MS.most);
+}
+
+/** The same pace for a replay, which knows how long the sentence holds, and so can skip the idle time after an action. */
+export function partsFor(told: Told, from: Micros, until: Micros): ReplayPart[] {
+  const read = Math.min(until, from + WHILE_READ);
+  const to = told.pace === 'rest' ? Math.min(until, read + AFTERMATH) : until;
+  const wallMs = Math.min(REPLAY_ON_MS, ((to - read) * 1000) / WATCHING);
+  const reading = { from, to: read, wallMs: readingMs(told) };
+  return to > read ? [reading, { from: read, to, wallMs }] : [reading];
+}
+
+/** The speed for a sentence that has been on the screen for `shownMs`. */
+export function speedFor(world: World, told: Told, shownMs: number): Micros {
+  const readMs = readingMs(told);
   if (shownMs < readMs) return Math.round((WHILE_READ * 1000) / readMs);
   const isMoving =
-    pace === 'watch' ||
+    told.pace === 'watch' ||
     world.flights.some(
       (flight) => flight.message.type === 'raft' && !isRoutine(flight) && isAlive(world, flight.to),
     );

@@ -368,3 +368,28 @@ test('every control of the earlier layout has its actions', () => {
   );
   expect(missing).toEqual([]);
 });
+
+test('Share has every way to pass a run on, and says why a lesson needs an action', async () => {
+  show({ screen: 'bench' });
+  const whyNoLesson = (live: Live) =>
+    menuActions(live, 'share').find(({ id }) => id === 'save-lesson')?.unavailable;
+  const open = async (lines: readonly string[]): Promise<Live> => {
+    const records = await recorded(7, {}, lines);
+    const session = staticSession({ records, at: records.at(-1)?.at ?? 0 });
+    return { session, source: new WorldSource(session) };
+  };
+  const live = await open(WRITTEN);
+  expect(menuActions(live, 'share').map(({ label }) => label)).toEqual([
+    'Copy link',
+    'Copy embed code',
+    'Save as a lesson',
+    'Save as a Playwright demo',
+    'Save the recording',
+    'Export…',
+  ]);
+  expect(whyNoLesson(live)).toBeUndefined();
+  live.source.lookBack.to(0);
+  live.source.lookBack.frame(0);
+  expect(whyNoLesson(live)).toContain('before your first action');
+  expect(whyNoLesson(await open(LED))).toContain('First do something');
+});

@@ -20,6 +20,7 @@ interface Shown {
 export function usePastOr(newest: Notice | undefined): Shown {
   const { session, source } = useLive();
   const isReplaying = useSyncExternalStore(source.subscribe, () => source.looking?.replaying);
+  const story = useSyncExternalStore(source.subscribe, () => source.lookBack.story);
   const { phone } = useScreenKind();
   const won = useAttempt(({ winningRecord }) => winningRecord);
   const isWin = useSyncExternalStore(
@@ -66,8 +67,10 @@ export function usePastOr(newest: Notice | undefined): Shown {
         : t('Acting here starts a new history.')}
     </span>
   );
-  return {
-    notice: { ...past, text: t('You are looking at the past.'), buttons: [back, replay] },
-    more,
-  };
+  const text = {
+    none: t('You are looking at the past.'),
+    whole: t('This is a replay.'),
+    shortened: t('This run is long, so only its last part is replayed.'),
+  }[story ?? 'none'];
+  return { notice: { ...past, text, buttons: [back, replay] }, more };
 }

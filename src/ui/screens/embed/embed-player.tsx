@@ -1,99 +1,154 @@
-// An embed's player. In a lesson, each step has an equal part of the scrubber. Otherwise the scrubber spans the run so far.
+// An embed's player. In a lesson, each step has an equal part of the slider. In a run, the slider follows the replay of
+// its story, and marks its actions.
 
-import { useEffect, useState, type CSSProperties, type ReactNode } from 'react';
+import { useEffect, useMemo, useSyncExternalStore, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { shortClock } from '../../../projections/state/format.ts';
 import type { Micros } from '../../../tikv/ids.ts';
+import {
+  isUnfinished,
+  planReplay,
+  playPlan,
+  type ReplayPlan,
+} from '../../actions/lesson/replay-plan.ts';
 import { backTo } from '../../actions/lesson/scene-player.ts';
 import { onward } from '../../actions/lesson/talk-steps.ts';
-import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { print } from '../../navigation/address.ts';
 import { pageSearch, useRoute } from '../../navigation/navigate.ts';
-import { useLive, useLooking, useSessionState, type Live } from '../../state/cluster/live.ts';
+import { useLive, useLiveModel, useSessionState, type Live } from '../../state/cluster/live.ts';
+import { hasActions } from '../../state/cluster/readings.ts';
+import { fractionAt, instantAt, type ReplayPart } from '../../state/cluster/replay-pace.ts';
+import { useSpeaker } from '../../state/view/narration.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
+import { Controls } from './embed-controls.tsx';
 import { isFree } from './embed-store.ts';
-import { listenToSpace } from '../../navigation/keys.ts';
 
 /** A replay of a whole stretch takes this long. */
 const REPLAY_MS = 6000;
 
-/** The time from the beginning of the step, or of a run without steps, until now. */
-function stretchOf({ source }: Live): { from: Micros; to: Micros } {
+/** The time from the beginning of the step, or of a run without actions, until now. */
+function stretchOf({ source }: Live): ReplayPart {
   const began = (useScene.getState().steps.at(-2)?.at ?? 0) * 1000;
-  return { from: Math.max(began, source.lookBack.begins()), to: source.liveAt() };
+  const from = Math.max(began, source.lookBack.begins());
+  return { from, to: source.liveAt(), wallMs: REPLAY_MS };
 }
 
-function lookAt(live: Live, share: number): void {
-  const { from, to } = stretchOf(live);
+function lookAt(live: Live, parts: readonly ReplayPart[], fraction: number): void {
   live.session.stop();
-  live.source.lookBack.to(to - (1 - share) * (to - from));
+  live.source.lookBack.to(instantAt(parts, fraction));
 }
 
-/** The scrubber's newest position, in steps. It may move on while the lesson is still on its way to an earlier one. */
+/** The slider's newest position, in steps. It may move on while the lesson is still on its way to an earlier one. */
 let wanted = 0;
 
 function seek(live: Live, position: number): void {
   wanted = position;
   const { steps, phase } = useScene.getState();
   const step = Math.max(1, Math.ceil(position));
-  if (phase === 'standing' && step === steps.length) lookAt(live, position - step + 1);
+  if (phase === 'standing' && step === steps.length)
+    lookAt(live, [stretchOf(live)], position - step + 1);
   else backTo(step, () => useScene.getState().failure === null && seek(live, wanted));
 }
 
 function playOrPause(live: Live): void {
   const { session, source } = live;
   const state = useScene.getState();
+  const from = source.lookBack.targetAt;
   if (source.looking?.replaying) return source.lookBack.toggleReplay();
-  if (source.looking !== null) {
-    const { from, to } = stretchOf(live);
-    const parts = [{ from, to, wallMs: REPLAY_MS }];
-    return source.lookBack.replay({ from: source.looking.at, to, parts });
+  if (from !== null) {
+    const stretch = stretchOf(live);
+    return source.lookBack.replay({ from, to: stretch.to, parts: [stretch] });
   }
   if (session.state().playing) return session.stop();
   if (isFree(state) || state.phase === 'running') return session.play();
   return state.steps.length === state.scene?.script.length ? backTo(1) : onward(live);
 }
 
+const timeWords = (at: Micros | null): string =>
+  at === null ? t('Now') : t('{time}\u00a0s', { time: shortClock(at) });
+
 export function Player(): ReactNode {
+  const { source } = useLive();
+  const isRun = useScene(({ scene }) => scene === null);
+  const hasStory = useLiveModel(hasActions);
+  const opened = useMemo(
+    () => ({ history: source.history, records: source.live.records }),
+    [source],
+  );
+  const isAsShared = (): boolean =>
+    source.history === opened.history && source.live.records === opened.records;
+  return isRun && hasStory ? <StoryPlayer isAsShared={isAsShared} /> : <StepPlayer />;
+}
+
+function StepPlayer(): ReactNode {
   const live = useLive();
-  const looking = useLooking();
-  const { playing } = useSessionState();
   const state = useScene();
-  /** While the reader holds the thumb, it stays where they put it, even in a step that takes no time. */
-  const [held, setHeld] = useState<number | null>(null);
-  useEffect(() => listenToSpace(() => playOrPause(live)), [live]);
-  const isMoving = looking?.replaying ?? playing;
   const free = isFree(state);
   const [at, steps] = free ? [1, 1] : [state.steps.length, state.scene?.script.length ?? 1];
-  const { from, to } = stretchOf(live);
-  const value = held ?? at - (looking === null ? 0 : (to - looking.at) / (to - from || 1));
-  const time = looking === null ? t('Now') : t('{time}\u00a0s', { time: shortClock(looking.at) });
   return (
-    <div className="embed-player">
-      <Button
-        look="primary"
-        icon={isMoving ? 'pause' : 'play'}
-        hint={isMoving ? t('Pause') : t('Play')}
-        onClick={() => playOrPause(live)}
-      />
-      <input
-        type="range"
-        aria-label={t('Playhead')}
-        aria-valuetext={free ? time : t('Step {at} of {steps}', { at, steps })}
-        max={steps}
-        step={free ? 0.005 : 0.05}
-        value={value}
-        style={{ '--played': `${(100 * value) / steps}%` } as CSSProperties}
-        onChange={({ target: { valueAsNumber } }) => {
-          setHeld(valueAsNumber);
-          (free ? lookAt : seek)(live, valueAsNumber);
-        }}
-        onPointerUp={() => setHeld(null)}
-        onKeyUp={({ key }) => /^Page/.test(key) && setHeld(null)}
-        onBlur={() => setHeld(null)}
-      />
-    </div>
+    <Controls
+      max={steps}
+      step={free ? 0.005 : 0.05}
+      positionOf={(past) => at - 1 + fractionAt([stretchOf(live)], past ?? Infinity)}
+      wordsOf={(past) => (free ? timeWords(past) : t('Step {at} of {steps}', { at, steps }))}
+      onSeek={(position) =>
+        free ? lookAt(live, [stretchOf(live)], position) : seek(live, position)
+      }
+      onPlay={() => playOrPause(live)}
+    />
+  );
+}
+
+/** Planning folds the whole run, so there is no plan while time runs. */
+function usePlan(): ReplayPlan | null {
+  const live = useLive();
+  const { playing } = useSessionState();
+  const speaker = useSpeaker();
+  const version = useSyncExternalStore(live.source.subscribe, () =>
+    playing ? null : live.source.liveVersion,
+  );
+  // The plan's headlines depend on the speaker, whose words for traffic arrive later.
+  return useMemo(
+    () => (version !== null && speaker ? planReplay(live) : null),
+    [live, version, speaker],
+  );
+}
+
+/** While the run ends where its author left it, Play at the end replays it. Once it has gone on, Play runs time. */
+function StoryPlayer({ isAsShared }: { readonly isAsShared: () => boolean }): ReactNode {
+  const live = useLive();
+  const { session, source } = live;
+  const plan = usePlan();
+  const { parts = [], actions = [] } = plan ?? {};
+  const replay = (from: Micros): void => {
+    session.stop();
+    const onEnd = (): void => void (isUnfinished(live) && session.play());
+    playPlan(live, plan ?? planReplay(live), { from, onEnd });
+  };
+  const play = (): void => {
+    const from = source.lookBack.targetAt ?? (isAsShared() ? 0 : null);
+    if (from === null || parts.length === 0 || source.looking?.replaying) playOrPause(live);
+    else replay(from);
+  };
+  const wordsOf = (past: Micros | null): string => {
+    const number = actions.findLastIndex((at) => past !== null && at <= past) + 1;
+    const time = timeWords(past);
+    return number === 0
+      ? time
+      : t('Action {number} of {count}, {time}', { number, count: actions.length, time });
+  };
+  return (
+    <Controls
+      max={1}
+      step={0.005}
+      marks={actions.map((at) => fractionAt(parts, at))}
+      positionOf={(past) => fractionAt(parts, past ?? Infinity)}
+      wordsOf={wordsOf}
+      onSeek={(position) => lookAt(live, (plan ?? planReplay(live)).parts, position)}
+      onPlay={play}
+      onReplay={() => replay(0)}
+    />
   );
 }
 

@@ -1,13 +1,13 @@
 // An embed's sentence. A step's words are true only at its own moment, so the narrator speaks at any other.
 
-import { useLayoutEffect, type ReactNode } from 'react';
+import { useLayoutEffect, useSyncExternalStore, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { sayerOf } from '../../../scenes/scene-words.ts';
 import { isQuestionShown, markedOf, sayingOf } from '../../actions/lesson/sayings.ts';
 import { answer } from '../../actions/lesson/scene-player.ts';
 import { Button } from '../../components/button.tsx';
 import { useSize } from '../../components/use-size.ts';
-import { useIsPast, useSessionState } from '../../state/cluster/live.ts';
+import { useIsPast, useLive, useSessionState } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { tryWords } from '../../state/lesson/try-words.ts';
 import { useNarrator } from '../../state/view/use-narration.ts';
@@ -65,10 +65,13 @@ function Narrated(): ReactNode {
   const { what, then } = useNarrator();
   const { refusal } = useEmbed();
   const differs = useSessionState().notices.some(({ kind }) => kind === 'link-differs');
+  const { source } = useLive();
+  const story = useSyncExternalStore(source.subscribe, () => source.lookBack.story);
   return (
     <Words isSteady>
       <h1>{what}</h1>
       {refusal === null ? <p className="embed-reason">{then}</p> : <p>{refusal}</p>}
+      {story === 'shortened' && <p>{t('This run is long, so only its last part is replayed.')}</p>}
       {differs && <p>{t('This link may show a different history here.')}</p>}
     </Words>
   );

@@ -1,7 +1,6 @@
 // A live figure for somebody else's page: one sentence, the picture, and a small player.
 
 import { useEffect, useLayoutEffect, type ReactNode } from 'react';
-import type { Session } from '../../../browser/protocol/session-types.ts';
 import { t } from '../../../language/translate.ts';
 import { joinDeck } from '../../actions/lesson/deck.ts';
 import { useLearnTime } from '../../actions/lesson/learn-time.ts';
@@ -86,11 +85,12 @@ function Problem({ children }: { readonly children: ReactNode }): ReactNode {
 }
 
 function Phases(): ReactNode {
-  const { session } = useLive();
+  const live = useLive();
+  const { session } = live;
   const { phase, notices, playing } = useSessionState();
   const steps = useScene((state) => (state.scene && !state.failure ? state.steps.length : null));
   const refused = notices.find((notice) => notice.kind === 'link-refused');
-  useEffect(() => restOutOfSight(session), [session]);
+  useEffect(() => restOutOfSight(live), [live]);
   // The session opens a new cluster in place of a bad link, and nobody sees that one.
   useEffect(() => {
     if (refused && playing) session.stop();
@@ -103,15 +103,23 @@ function Phases(): ReactNode {
   return (steps === null ? isOpening : steps === 0) ? <Starting /> : <Figure />;
 }
 
-/** Stops time while the reader has scrolled past the embed, or its slide is hidden, until the returned function is called. */
-function restOutOfSight(session: Session): () => void {
+/** Pauses time or a replay while the reader has scrolled past the embed, or its slide is hidden. Returns its cleanup. */
+function restOutOfSight({ session, source }: Live): () => void {
   let isInSight = true;
-  let isResting = false;
+  let resting: 'time' | 'replay' | null = null;
   const look = (): void => {
-    if (isInSight ? !isResting : !session.state().playing) return;
-    isResting = !isInSight;
-    if (isResting) session.stop();
-    else session.play();
+    if (isInSight) {
+      const rested = resting;
+      resting = null;
+      if (rested === 'time') session.play();
+      else if (rested === 'replay') source.lookBack.toggleReplay();
+    } else if (session.state().playing) {
+      resting = 'time';
+      session.stop();
+    } else if (source.looking?.replaying) {
+      resting = 'replay';
+      source.lookBack.toggleReplay();
+    }
   };
   const observer = new IntersectionObserver((entries) => {
     isInSight = entries.at(-1)?.isIntersecting === true;

@@ -14,8 +14,10 @@ import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { chooseScreen, goToTraffic } from '../../actions/cluster-screen.ts';
 import { openFromTour } from '../../actions/lesson/item-list.ts';
+import { replayRun } from '../../actions/replay-run.ts';
 import { WISH_ICONS } from '../../actions/wish-icons.ts';
-import { useLive, useModel } from '../../state/cluster/live.ts';
+import { useLive, useLiveModel, useModel } from '../../state/cluster/live.ts';
+import { hasActions } from '../../state/cluster/readings.ts';
 import { type NextWords, TourFoot } from './opening-parts.tsx';
 import { startTourOver } from './tour-steps.ts';
 
@@ -69,13 +71,18 @@ const isChanged = ({ history }: World): boolean =>
   history.some((item) => item.type === 'single' && item.single.type !== 'setup');
 
 export function TourLinks({ visit: { act, step } }: { readonly visit: Visit }): ReactNode {
-  const { session } = useLive();
+  const live = useLive();
+  const canReplay = useLiveModel(hasActions);
   if (!useModel(isChanged)) return null;
   const links = [
     step?.type === 'end' && { words: t('Play on by yourself'), go: () => chooseScreen('bench') },
     step?.type === 'end' && { words: t('See it under traffic'), go: goToTraffic },
     act !== null && { words: t('Find out why'), go: () => openFromTour(ABOUT[act].stop) },
-    step?.type !== 'stuck' && { words: t('Start over'), go: () => void startTourOver(session) },
+    canReplay && { words: t('Replay'), go: () => replayRun(live) },
+    step?.type !== 'stuck' && {
+      words: t('Start over'),
+      go: () => void startTourOver(live.session),
+    },
   ].filter((link) => link !== false);
   const acts = ACTS.map((each) => ABOUT[each].name());
   return <TourFoot links={links} acts={acts} current={act === null ? -1 : ACTS.indexOf(act)} />;

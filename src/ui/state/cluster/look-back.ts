@@ -35,11 +35,18 @@ interface Place {
   readonly records: number | null;
 }
 
+/** A story is `shortened` if its first action is older than the records that the page keeps. */
+export type Story = 'whole' | 'shortened';
+
 /** A stretch of the past that plays at a pace of its own, and stops at its end. */
 interface Excerpt {
   readonly from: Micros;
   readonly to: Micros;
   readonly parts: readonly ReplayPart[];
+  /** The replay of a run's story ends in the present, even if the cluster has run on meanwhile. */
+  readonly story?: Story;
+  /** Called if the excerpt plays to its end. */
+  readonly onEnd?: (() => void) | undefined;
 }
 
 /** A replay goes no faster than this, whatever the cluster does: it is for watching. */
@@ -132,7 +139,7 @@ export class LookBack {
 
   /** By so much time, backward below 0. */
   by(micros: Micros): void {
-    this.to((this.#wanted?.at ?? this.looking?.at ?? this.#session.shownAt()) + micros);
+    this.to((this.targetAt ?? this.#session.shownAt()) + micros);
   }
 
   /** One record back or forward. */
@@ -160,6 +167,16 @@ export class LookBack {
     this.#wanted = null;
     this.#excerpt = excerpt;
     this.#show({ at: excerpt.from, records: null }, true);
+  }
+
+  /** The past instant that the next frame draws, or null for the present. */
+  get targetAt(): Micros | null {
+    return (this.#wanted ?? this.looking)?.at ?? null;
+  }
+
+  /** Set while a replay of the run's story is playing or paused. */
+  get story(): Story | undefined {
+    return this.#excerpt?.story;
   }
 
   /** No past instant is drawn, or about to be. */
@@ -214,9 +231,15 @@ export class LookBack {
       this.#excerpt === null
         ? looking.at + Math.floor(due)
         : advanceReplay(this.#excerpt.parts, looking.at, elapsed);
-    if (this.#excerpt !== null && at >= this.#excerpt.to) return this.to(this.#excerpt.to);
+    if (this.#excerpt !== null && at >= this.#excerpt.to) return this.#finish(this.#excerpt);
     if (at >= this.#session.shownAt()) return this.backToNow();
     this.#wanted = { at, records: null };
+  }
+
+  #finish({ to, story, onEnd }: Excerpt): void {
+    if (story) this.backToNow();
+    else this.to(to);
+    onEnd?.();
   }
 
   #show({ at, records }: Place, replaying: boolean): void {

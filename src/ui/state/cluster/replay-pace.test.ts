@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { advanceReplay } from './replay-pace.ts';
+import { advanceReplay, fractionAt, instantAt } from './replay-pace.ts';
 
 const PARTS = [
   { from: 1000, to: 5_001_000, wallMs: 500 },
@@ -18,4 +18,22 @@ test.each([
   ['stays at the end', 5_001_250, 100, 5_001_250],
 ])('a frame of a replay %s', (_, at, elapsedMs, next) => {
   expect(advanceReplay(PARTS, at, elapsedMs)).toBe(next);
+});
+
+test('neither a replay nor its slider shows the time between two parts', () => {
+  const parts = [
+    { from: 100, to: 200, wallMs: 1000 },
+    { from: 900, to: 1200, wallMs: 3000 },
+  ];
+  expect([190, 500].map((at) => advanceReplay(parts, at, 100))).toEqual([900, 900]);
+  expect([0, 150, 500, 1000, 1200].map((at) => fractionAt(parts, at))).toEqual([
+    0, 0.125, 0.25, 0.5, 1,
+  ]);
+  expect([0, 0.2499, 0.25, 0.5, 1].map((each) => instantAt(parts, each))).toEqual([
+    100,
+    199,
+    900,
+    1000,
+    Infinity,
+  ]);
 });

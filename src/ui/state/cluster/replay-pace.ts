@@ -1,4 +1,4 @@
-// Paces the replays of What if, embeds, traces and Calls. Each of them only says how long its parts take to watch.
+// Paces the replays of a run's story, What if, embeds, traces and Calls. Each of them only says how long its parts take to watch.
 
 import type { Micros } from '../../../tikv/ids.ts';
 
@@ -10,12 +10,38 @@ export interface ReplayPart {
 }
 
 /**
- * The instant that a replay shows `elapsedMs` after it showed `at`. The parts must be in order.
+ * The instant that a replay shows `elapsedMs` after it showed `at`. The parts must be in order, and the time between
+ * two of them is skipped.
  * A frame stops at the end of its part, so that a fast part cannot jump over a short one after it.
  */
 export function advanceReplay(parts: readonly ReplayPart[], at: Micros, elapsedMs: number): Micros {
   const part = parts.find(({ to }) => at < to);
   if (part === undefined) return at;
   const { from, to, wallMs } = part;
-  return Math.min(to, at + Math.ceil(((to - from) * elapsedMs) / wallMs));
+  const next = at + Math.ceil(((to - from) * elapsedMs) / wallMs);
+  if (next >= to) return parts.find((later) => to < later.to)?.from ?? to;
+  return part === parts[0] ? next : Math.max(from, next);
+}
+
+export const wallMsOf = (parts: readonly ReplayPart[]): number =>
+  parts.reduce((sum, { wallMs }) => sum + wallMs, 0);
+
+/** The fraction of a replay that has been watched when it shows `at`. This is the position of its slider. */
+export function fractionAt(parts: readonly ReplayPart[], at: Micros): number {
+  const part = parts.find(({ to }) => at < to);
+  if (part === undefined) return 1;
+  const { from, to, wallMs } = part;
+  const within = at > from ? (wallMs * (at - from)) / (to - from) : 0;
+  return (wallMsOf(parts.slice(0, parts.indexOf(part))) + within) / wallMsOf(parts);
+}
+
+/** The inverse of `fractionAt`. The end of a slider is the present, however far that has moved, so it gives infinity. */
+export function instantAt(parts: readonly ReplayPart[], fraction: number): Micros {
+  if (fraction >= 1) return Infinity;
+  let restMs = fraction * wallMsOf(parts);
+  for (const { from, to, wallMs } of parts) {
+    if (restMs < wallMs) return from + Math.floor(((to - from) * restMs) / wallMs);
+    restMs -= wallMs;
+  }
+  return Infinity;
 }

@@ -36,7 +36,11 @@ export function useIsBusy(): boolean {
   const { playing, rate } = useTempo();
   const { lookBack } = useLive().source;
   return useModel(
-    (world) => isHeavy(world) && rate > SLOW && (lookBack.isLive ? playing : lookBack.playsAtSpeed),
+    (world) => {
+      if (!isHeavy(world)) return false;
+      if (lookBack.story !== undefined) return lookBack.looking?.replaying === true;
+      return rate > SLOW && (lookBack.isLive ? playing : lookBack.playsAtSpeed);
+    },
     [lookBack, playing, rate],
   );
 }

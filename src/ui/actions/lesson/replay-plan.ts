@@ -1,0 +1,124 @@
+// Plans the replay of a run's story. It starts just before the first action, gives each headline the time to be read, and
+// leaves out Loom's setup and the idle time between actions.
+
+import type { Told } from '../../../projections/explanations/narrator/told.ts';
+import { foldRecord } from '../../../projections/fold/fold.ts';
+import type { Kept } from '../../../projections/fold/past.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { actionsOf, type RunAction } from '../../../sim/actions.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import type { Live } from '../../state/cluster/live.ts';
+import type { Story } from '../../state/cluster/look-back.ts';
+import { hasActions } from '../../state/cluster/readings.ts';
+import type { ReplayPart } from '../../state/cluster/replay-pace.ts';
+import { narration } from '../../state/view/narration.ts';
+import { partsFor, readingMs } from './narrator-pace.ts';
+
+export interface ReplayPlan {
+  /** There are no parts if nobody has acted. */
+  readonly parts: readonly ReplayPart[];
+  /** The time of each action in the replay. */
+  readonly actions: readonly Micros[];
+  readonly story: Story;
+}
+
+/** The cluster as it was before the first action stands almost still for a moment. */
+const LEAD_IN = { micros: 1000, wallMs: 1500 };
+/** A load plays in real time, but one headline about it takes at most this long. */
+const LOAD_MS_MAX = 6000;
+/** Headlines change soon after an action. With every so many records since then, the narrator is asked less often. */
+const THINNING = 200;
+
+interface Headline {
+  readonly at: Micros;
+  readonly told: Told;
+  readonly isLoaded: boolean;
+}
+
+const hasLoad = ({ clients }: World): boolean =>
+  Object.values(clients).some(({ load }) => load !== null);
+
+/** Whether the run's last action is still under way, or a load is running. */
+export const isUnfinished = ({ source }: Live): boolean =>
+  hasLoad(source.live) || narration(source.live, source.liveAt()).pace !== 'rest';
+
+/** The rates in a headline about traffic keep changing, so only another bottleneck is news. */
+const gistOf = ({ what, claims }: Told): string =>
+  claims.find((claim) => claim.type === 'traffic')?.limit.type ?? what;
+
+const actionsIn = (records: Kept): RunAction[] =>
+  actionsOf(
+    records.flatMap(({ at, event, mark }) =>
+      event.type === 'command/given'
+        ? { at, after: null, command: event.command, ...(mark && { mark }) }
+        : [],
+    ),
+  );
+
+const setupStart = ({ setup, at }: RunAction): Micros => Math.min(at, setup[0]?.at ?? at);
+
+/** Folds `world` on, and lists the headlines from `from` until just before `to`. */
+function headlinesIn({ session }: Live, world: World, from: Micros, to: Micros): Headline[] {
+  const kept = session.kept();
+  const broken = session.state().violations.map(({ violation }) => violation);
+  const ahead = (count: number) => kept[world.records + count - (kept[0]?.n ?? 0)];
+  const headlines: Headline[] = [];
+  let first: number | undefined;
+  for (let at = from; at < to;) {
+    for (let next = ahead(0); next && next.at <= at; next = ahead(0)) foldRecord(world, next);
+    first ??= world.records;
+    const told = narration(world, at, broken);
+    const last = headlines.at(-1)?.told;
+    if (last === undefined || gistOf(last) !== gistOf(told))
+      headlines.push({ at, told, isLoaded: hasLoad(world) });
+    at = ahead(Math.floor((world.records - first) / THINNING))?.at ?? to;
+  }
+  return headlines;
+}
+
+function paced({ at, told, isLoaded }: Headline, to: Micros): ReplayPart[] {
+  if (!isLoaded) return partsFor(told, at, to);
+  const wallMs = Math.max(readingMs(told), Math.min(LOAD_MS_MAX, (to - at) / 1000));
+  return [{ from: at, to, wallMs }];
+}
+
+function leadIn(first: RunAction | undefined, begins: Micros): ReplayPart[] {
+  const to = first === undefined ? begins : setupStart(first);
+  const from = Math.max(begins, to - LEAD_IN.micros);
+  return from < to ? [{ from, to, wallMs: LEAD_IN.wallMs }] : [];
+}
+
+export function planReplay(live: Live): ReplayPlan {
+  const { session, source } = live;
+  const world = source.lookBack.earliestWorld();
+  if (world === null) return { parts: [], actions: [], story: 'shortened' };
+  const begins = source.lookBack.begins();
+  const isShortened = hasActions(world);
+  const actions = actionsIn(session.kept().filter(({ n }) => n >= world.records));
+  const tell = (from: Micros, next: RunAction | undefined): ReplayPart[] => {
+    const to = next === undefined ? source.liveAt() : setupStart(next);
+    const headlines = headlinesIn(live, world, from, to);
+    return headlines.flatMap((each, i) => paced(each, headlines[i + 1]?.at ?? to));
+  };
+  const parts = [
+    ...(isShortened ? tell(begins, actions[0]) : leadIn(actions[0], begins)),
+    ...actions.flatMap(({ at }, i) => tell(at, actions[i + 1])),
+  ];
+  return {
+    parts,
+    actions: actions.map(({ at }) => at),
+    story: isShortened ? 'shortened' : 'whole',
+  };
+}
+
+/** Plays a plan from its start, or from the instant `from`. It only looks back, so the history stays as it is. */
+export function playPlan(
+  { source }: Live,
+  { parts, story }: ReplayPlan,
+  { from = 0, onEnd }: { readonly from?: Micros; readonly onEnd?: () => void } = {},
+): void {
+  const [first, last] = [parts[0], parts.at(-1)];
+  if (first === undefined || last === undefined) return;
+  const start = Math.max(from, first.from);
+  source.lookBack.replay({ from: start, to: last.to, parts, story, onEnd });
+}

@@ -1,0 +1,37 @@
+// Replay on the workbench and the first screen, and the notice that offers it when a shared link opens.
+
+import { t } from '../../language/translate.ts';
+import { routeNow } from '../navigation/navigate.ts';
+import { showNotice } from '../platform/notices.ts';
+import type { Live } from '../state/cluster/live.ts';
+import { hasActions } from '../state/cluster/readings.ts';
+import { closeSide } from '../state/selection/panels.ts';
+import { select, showStatus } from '../state/selection/viewer-store.ts';
+import { planReplay, playPlan } from './lesson/replay-plan.ts';
+
+export function replayRun(live: Live): void {
+  const plan = planReplay(live);
+  if (plan.parts.length === 0)
+    return showStatus(
+      'replay',
+      t('There is nothing to replay yet. Do something, and let time run.'),
+      true,
+    );
+  // A selection would cover the headlines, and the story's sheet on a phone would cover the picture.
+  select(null);
+  closeSide('now');
+  playPlan(live, plan);
+}
+
+export function offerReplay(live: Live): void {
+  // If a link is refused, the visitor's own cluster opens in its place.
+  const isRefused = live.session.state().notices.some(({ kind }) => kind === 'link-refused');
+  if (isRefused || !hasActions(live.source.live) || routeNow().present) return;
+  showNotice({
+    icon: 'link',
+    text: t('See what led to this moment.'),
+    buttons: [{ label: t('Replay'), icon: 'previous', isMain: true, run: () => replayRun(live) }],
+    isAboutCluster: true,
+    givesWay: true,
+  });
+}

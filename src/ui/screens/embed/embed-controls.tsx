@@ -1,0 +1,85 @@
+// The buttons and the slider of an embed's player.
+
+import { useEffect, useState, type CSSProperties, type ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { Button } from '../../components/button.tsx';
+import { listenToSpace } from '../../navigation/keys.ts';
+import { useLive, useLooking, useSessionState } from '../../state/cluster/live.ts';
+
+interface Props {
+  readonly max: number;
+  readonly step: number;
+  /** The positions of the actions. */
+  readonly marks?: readonly number[];
+  /** These two get the past instant on the screen, or null for the present. */
+  readonly positionOf: (past: Micros | null) => number;
+  readonly wordsOf: (past: Micros | null) => string;
+  readonly onSeek: (position: number) => void;
+  /** Plays or pauses. */
+  readonly onPlay: () => void;
+  readonly onReplay?: () => void;
+}
+
+export function Controls(props: Props): ReactNode {
+  const { max, step, marks = [], positionOf, wordsOf, onSeek, onPlay, onReplay } = props;
+  const { lookBack } = useLive().source;
+  const { playing } = useSessionState();
+  const isMoving = useLooking()?.replaying ?? playing;
+  /** While the reader holds the thumb, it stays where they put it, even in a step that takes no time. */
+  const [held, setHeld] = useState<number | null>(null);
+  useEffect(
+    () =>
+      listenToSpace(() => {
+        setHeld(null);
+        onPlay();
+      }),
+    [onPlay],
+  );
+  const value = held ?? positionOf(lookBack.targetAt);
+  const placed = (position: number) => ({ '--position': position / max }) as CSSProperties;
+  return (
+    <div className="embed-player">
+      <Button
+        look="primary"
+        icon={isMoving ? 'pause' : 'play'}
+        hint={isMoving ? t('Pause') : t('Play')}
+        onClick={onPlay}
+      />
+      {onReplay && (
+        <Button
+          look="plain"
+          className="embed-replay"
+          icon="previous"
+          aria-label={t('Replay')}
+          onClick={onReplay}
+        >
+          <span>{t('Replay')}</span>
+        </Button>
+      )}
+      <div className="embed-slider">
+        {marks.map((position, i) => (
+          <span key={i} className="embed-mark" style={placed(position)} />
+        ))}
+        <input
+          type="range"
+          aria-label={t('Playhead')}
+          aria-valuetext={wordsOf(lookBack.targetAt)}
+          min={0}
+          max={max}
+          step={step}
+          value={value}
+          style={placed(value)}
+          // React's onChange fires again after the release, with the rendered value, which could undo a quick click.
+          onInput={({ currentTarget: { valueAsNumber } }) => {
+            setHeld(valueAsNumber);
+            onSeek(valueAsNumber);
+          }}
+          onPointerUp={() => setHeld(null)}
+          onKeyUp={({ key }) => /^Page/.test(key) && setHeld(null)}
+          onBlur={() => setHeld(null)}
+        />
+      </div>
+    </div>
+  );
+}
