@@ -6,7 +6,7 @@ import { isFollowing } from '../../actions/playground.ts';
 import { Button } from '../../components/button.tsx';
 import { noticesNow, type Notice, type NoticeButton } from '../../platform/notices.ts';
 import { useWhyMarks } from '../../state/selection/why-marks.ts';
-import { useLive } from '../../state/cluster/live.ts';
+import { useLive, useReplayedStory } from '../../state/cluster/live.ts';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
 import { useScreenKind } from '../../components/use-size.ts';
 
@@ -20,7 +20,7 @@ interface Shown {
 export function usePastOr(newest: Notice | undefined): Shown {
   const { session, source } = useLive();
   const isReplaying = useSyncExternalStore(source.subscribe, () => source.looking?.replaying);
-  const story = useSyncExternalStore(source.subscribe, () => source.lookBack.story);
+  const story = useReplayedStory();
   const { phone } = useScreenKind();
   const won = useAttempt(({ winningRecord }) => winningRecord);
   const isWin = useSyncExternalStore(

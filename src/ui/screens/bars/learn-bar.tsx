@@ -28,10 +28,19 @@ interface Props {
   readonly group?: string | undefined;
   readonly title?: string;
   readonly share?: boolean;
+  /** A phone then has the language and the theme in one menu, as it does beside a title. */
+  readonly isCrowded?: boolean;
   readonly children?: ReactNode;
 }
 
-export function LearnBar({ back, group, title, share = false, children }: Props) {
+export function LearnBar({
+  back,
+  group,
+  title,
+  share = false,
+  isCrowded = false,
+  children,
+}: Props) {
   const challenge = useScene(({ scene }) => Boolean(scene?.challenge));
   const { phone } = useScreenKind();
   const number = useOpenTask((task) => task?.number);
@@ -64,7 +73,7 @@ export function LearnBar({ back, group, title, share = false, children }: Props)
           </Button>
         )}
         {share && <ShareButton />}
-        {phone && title !== undefined ? (
+        {phone && (isCrowded || title !== undefined) ? (
           <Loading isSmall>
             <LookMenu />
           </Loading>

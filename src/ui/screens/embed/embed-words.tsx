@@ -1,13 +1,13 @@
 // An embed's sentence. A step's words are true only at its own moment, so the narrator speaks at any other.
 
-import { useLayoutEffect, useSyncExternalStore, type ReactNode } from 'react';
+import { useLayoutEffect, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { sayerOf } from '../../../scenes/scene-words.ts';
 import { isQuestionShown, markedOf, sayingOf } from '../../actions/lesson/sayings.ts';
 import { answer } from '../../actions/lesson/scene-player.ts';
 import { Button } from '../../components/button.tsx';
 import { useSize } from '../../components/use-size.ts';
-import { useIsPast, useLive, useSessionState } from '../../state/cluster/live.ts';
+import { useIsPast, useReplayedStory, useSessionState } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { tryWords } from '../../state/lesson/try-words.ts';
 import { useNarrator } from '../../state/view/use-narration.ts';
@@ -65,8 +65,7 @@ function Narrated(): ReactNode {
   const { what, then } = useNarrator();
   const { refusal } = useEmbed();
   const differs = useSessionState().notices.some(({ kind }) => kind === 'link-differs');
-  const { source } = useLive();
-  const story = useSyncExternalStore(source.subscribe, () => source.lookBack.story);
+  const story = useReplayedStory();
   return (
     <Words isSteady>
       <h1>{what}</h1>

@@ -6,7 +6,13 @@ import type { World } from '../../../projections/state/world.ts';
 import { soonModule } from '../../components/soon.ts';
 import { FIELDS, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
 import { act } from '../../actions/act.ts';
-import { useIsPast, useLive, useSessionState, useStageModel } from '../../state/cluster/live.ts';
+import {
+  useIsPast,
+  useLive,
+  useReplayedStory,
+  useSessionState,
+  useStageModel,
+} from '../../state/cluster/live.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useBrokenInvariants } from '../../state/view/use-violations.ts';
 import { NextButton, VisitColumn } from './opening-parts.tsx';
@@ -51,6 +57,13 @@ export function FirstVisit(): ReactNode {
     });
   });
   useEffect(() => code?.followTour(live), [code, live]);
+  // The tour's button would invite the viewer of a replay to change the past.
+  if (useReplayedStory())
+    return (
+      <VisitColumn head={what} text={then} isTouring>
+        {null}
+      </VisitColumn>
+    );
   return (
     <VisitColumn head={what} text={then} isTouring={visit.act !== null}>
       {/* The second click of a double click would land on the next step. */}

@@ -20,7 +20,7 @@ import {
   useScene,
 } from '../../state/lesson/scene-store.ts';
 import { named, isTall } from '../../../projections/pictures/views/names.ts';
-import { useSessionState, useStageModel } from '../../state/cluster/live.ts';
+import { useIsPast, useSessionState, useStageModel } from '../../state/cluster/live.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { useWhy } from '../../state/selection/why-store.ts';
 import { PictureNotices } from '../../panels/notices/picture-notices.tsx';
@@ -265,7 +265,8 @@ function PlainPicture() {
   const region = useRegionShown();
   const { phone } = useScreenKind();
   const hasClock = useViewer((viewer) => viewer.timelineOpen);
-  const isStopped = !useSessionState().playing && !hasClock && !phone;
+  const isPast = useIsPast();
+  const isStopped = !useSessionState().playing && !isPast && !hasClock && !phone;
   const leastTiles = useStageModel(leastTilesOf);
   const marksNews = useStageModel(hasWritten);
   const cast = useStageModel(castOf);
@@ -287,8 +288,9 @@ function PlainPicture() {
 
 function PlainBar() {
   const { phone } = useScreenKind();
+  const hasHistories = useSessionState().histories.length > 1;
   return (
-    <LearnBar share>
+    <LearnBar share isCrowded={hasHistories}>
       <Loading failed={leaveOut}>
         <HistoriesMenu short={phone} />
       </Loading>

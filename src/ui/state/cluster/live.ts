@@ -18,7 +18,7 @@ import type { Line } from '../../../projections/topics/wording/line.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import { onFrame, stir, type FrameListener } from './frame-loop.ts';
-import { newestLines, type Looking } from './look-back.ts';
+import { newestLines, type Looking, type Story } from './look-back.ts';
 import { regionShown } from './readings.ts';
 import { useDetached, type Detached } from '../selection/detached.ts';
 import { useViewer } from '../selection/viewer-store.ts';
@@ -116,6 +116,12 @@ export function useLooking(): Looking | null {
 export function useIsPast(): boolean {
   const { source } = useLive();
   return useSyncExternalStore(source.subscribe, () => source.looking !== null);
+}
+
+/** Set during a replay of the run's story. */
+export function useReplayedStory(): Story | undefined {
+  const { source } = useLive();
+  return useSyncExternalStore(source.subscribe, () => source.lookBack.story);
 }
 
 /** Draws once an animation frame while anything changes, outside React. */
