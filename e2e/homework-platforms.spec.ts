@@ -98,7 +98,8 @@ test('an experiment is set, guessed and answered, and namesakes get their own gr
   await button(page, '<b>All</b>').click();
   await expect(page.getByText('Thanks for your answer.')).toBeVisible();
   await look(page, 'experiment-answered');
-  await button(page, 'All tasks').click();
+  await expect(button(page, 'Next task')).toBeVisible();
+  await button(page, /^Assignment$/).click();
   await expect(button(page, /^Who votes\? 3 points .* Answered$/)).toBeVisible();
   await look(page, 'experiment-tasks');
   const work = (await download(page, 'Save a file to hand in')).toString();

@@ -47,7 +47,7 @@ export function TaskList(props: Props): ReactNode {
               </li>
             ))}
           </ol>
-          {hasBlocks && sheet !== null && block === blockJustDone(blocks, sheet) && (
+          {hasBlocks && sheet !== null && block === blockJustDone(blocks, sheet, lastOpened) && (
             <p className="task-block-done" role="status">
               <strong>{t('Block {number} is done.', { number: block.number })}</strong>{' '}
               {adviceAfter(block, blocks, sheet)}

@@ -30,12 +30,14 @@ test('the next task is the next unfinished one, and never in another block', () 
 });
 
 test('a block is announced as done until the student starts a later one', () => {
-  const done = (...reached: number[]) => blockJustDone(BLOCKS, sheetWith(...reached))?.number;
+  const done = (...reached: number[]) => blockJustDone(BLOCKS, sheetWith(...reached), null)?.number;
   expect(done()).toBeUndefined();
   expect(done(1, 2, 2)).toBeUndefined();
   expect(done(2, 2, 2)).toBe(1);
   expect(done(2, 2, 2, 1)).toBeUndefined();
   expect(done(2, 2, 2, 2)).toBe(2);
+  // A student may also come back to finish an earlier block.
+  expect(blockJustDone(BLOCKS, sheetWith(2, 2, 2, 1), WORKSHOP.tasks[0]!)).toBe(BLOCKS[0]);
 });
 
 test('only answers that must be right are marked as right or wrong', () => {

@@ -68,10 +68,14 @@ export const isBlockDone = ({ tasks }: TaskBlock, sheet: Sheet): boolean =>
 export const taskAfter = ({ tasks }: TaskBlock, number: number, sheet: Sheet): Task | undefined =>
   tasks.find((each) => each.number > number && !isDone(each.task, sheet))?.task;
 
-/** Returns the block that the student has finished without starting a later one. */
-export function blockJustDone(blocks: readonly TaskBlock[], sheet: Sheet): TaskBlock | null {
-  const latest = blocks.findLast(({ tasks }) =>
-    tasks.some(({ task }) => keyOf(task) in sheet.standings),
-  );
+/** Returns the student's current block if it is done. That block has the task opened last, or else is the latest with work. */
+export function blockJustDone(
+  blocks: readonly TaskBlock[],
+  sheet: Sheet,
+  lastOpened: Task | null,
+): TaskBlock | null {
+  const latest =
+    blocks.find(({ tasks }) => tasks.some(({ task }) => task === lastOpened)) ??
+    blocks.findLast(({ tasks }) => tasks.some(({ task }) => keyOf(task) in sheet.standings));
   return latest !== undefined && isBlockDone(latest, sheet) ? latest : null;
 }
