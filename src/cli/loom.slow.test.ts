@@ -88,7 +88,7 @@ test('a script that stops is told of editions, and an empty one gets a warning',
   expect(err).toContain('This script has no commands');
 });
 
-test('a run is exported for Mermaid, Perfetto and Playwright', async () => {
+test('a run is exported for Mermaid, Perfetto and Playwright, and as a lesson', async () => {
   writeFileSync(file('e.loom'), 'seed 7\nwait 3s\nput a 1\nwait 100ms\nkill s3\nwait 2s\n');
   const files = [
     '--mermaid',
@@ -97,6 +97,8 @@ test('a run is exported for Mermaid, Perfetto and Playwright', async () => {
     file('e.json'),
     '--demo',
     file('e.spec.ts'),
+    '--lesson',
+    file('e.yaml'),
   ];
   expect(await lab('run', file('e.loom'), '--quiet', ...files, '--range', '3..5')).toBe(0);
   expect(readFileSync(file('e.mmd'), 'utf8')).toMatch(
@@ -110,6 +112,8 @@ test('a run is exported for Mermaid, Perfetto and Playwright', async () => {
     `records ${traceEvents.filter(({ ph }: { ph: string }) => ph === 'X').length}\n`,
   );
   expect(await lab('run', file('e.loom'), ...files, '--range', '5..3')).toBe(2);
+  expect(readFileSync(file('e.yaml'), 'utf8')).toContain('title: Write a key, kill S3');
+  expect(await lab('check', file('e.yaml'))).toBe(0);
 });
 
 test('shrink keeps a condition or a violation, and says when there is nothing to keep', async () => {

@@ -26,7 +26,7 @@ export function setupLines(commands: readonly TimedCommand[], end: Micros): stri
   // Only `try prepare` marks the sample keys as converted.
   const converts = typed.some(({ mark }) => mark?.role === 'convert');
   const rest = typed.filter(({ mark }) => mark?.role !== 'convert');
-  const lines = rest.flatMap(({ at, command }, i) => {
+  const lines = rest.flatMap(({ at, command, mark }, i) => {
     const next = rest[i + 1];
     const pause = (next?.at ?? end) - at;
     const line = printCommand(command);
@@ -36,9 +36,9 @@ export function setupLines(commands: readonly TimedCommand[], end: Micros): stri
         : [line];
     // A client works through its requests in order.
     const isQueued = next?.command.type === 'request' && next.command.client === command.client;
-    return pause > 0 && !isQueued
-      ? [line, `wait until client('${command.client}').last.ended`]
-      : [line];
+    // After a fault, the cluster may never be quiet.
+    const done = mark?.isOpening ? 'quiet()' : `client('${command.client}').last.ended`;
+    return pause > 0 && !isQueued ? [line, `wait until ${done}`] : [line];
   });
   return converts ? [...lines, 'try prepare'] : lines;
 }

@@ -3,91 +3,22 @@
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import type { Lab } from '../../../lab/lab.ts';
 import { LONGEST_HEADLINE } from '../../../projections/explanations/narrator/news.ts';
 import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
-import { pdMembers } from '../../../projections/topics/cluster/pd-group.ts';
 import { withPds } from '../../../sim/cluster-config.ts';
-import { storesOf } from '../../../projections/topics/cluster/questions.ts';
 import { storyOf } from '../../../projections/explanations/story/story.ts';
-import type { Command } from '../../../sim/command.ts';
-import type { ClientRequest } from '../../../tikv/client/request.ts';
+import { click, GESTURES } from '../../../testing/harness/drivers/clicks.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { wrongSentences } from '../../../testing/harness/oracles/guide-oracle.ts';
 import { isTrueLine } from '../../../testing/harness/oracles/activity-oracle.ts';
 import { NarrationOracle } from '../../../testing/harness/oracles/narration-oracle.ts';
 import { JournalFacts } from '../../../testing/harness/oracles/journal-facts.ts';
-import { mendAll } from '../../../projections/topics/network/broken.ts';
-import { clusterChanges } from '../../actions/table/cluster-changes.ts';
-import { regionActions } from '../../actions/table/region-actions.ts';
-import { commandsOf } from '../../actions/tool-work.ts';
-import { tryNext } from './try-next.ts';
 
 const MINUTES = Number(process.env['LOOM_GUIDE_MINUTES'] ?? 2);
 const SEED = Number(process.env['LOOM_GUIDE_SEED'] ?? 1);
 const PDS = Number(process.env['LOOM_GUIDE_PDS'] ?? 1);
 /** After each click the page is read at these intervals, in milliseconds: at once, during an election, and after it. */
 const GLANCES = [0, 8, 40, 200, 500, 300, 300, 300, 700, 1500];
-const GESTURES = [
-  'tool',
-  'tool',
-  'link',
-  'button',
-  'button',
-  'suggestion',
-  'request',
-  'request',
-  'heal',
-  'heal',
-  'wait',
-] as const;
-
-/** The commands of one click; `a` and `b` choose where it lands. */
-function click(
-  { world }: Lab,
-  gesture: (typeof GESTURES)[number],
-  a: number,
-  b: number,
-): readonly Command[] {
-  const one = <T>(list: readonly T[], n: number): T => list[n % list.length] as T;
-  const stores = storesOf(world);
-  const node = one([...stores, ...stores, ...pdMembers(world)], b);
-  switch (gesture) {
-    case 'tool':
-      return (
-        commandsOf(world, one(['kill', 'kill', 'pause', 'cut'] as const, a), {
-          type: 'node',
-          node,
-        }) ?? []
-      );
-    case 'link':
-      return (
-        commandsOf(world, 'cut', { type: 'link', from: one(stores, a), to: node, both: true }) ?? []
-      );
-    case 'button': {
-      const retire = { commands: commandsOf(world, 'retire', { type: 'node', node }) ?? [] };
-      const changes = clusterChanges(world, true).filter(({ id }) => !id.startsWith('heal'));
-      const region = one(Object.keys(world.regions), b);
-      const onBar = regionActions(world, Number(region)).filter((each) => each.section === 'act');
-      return one([retire, ...changes, ...onBar], a).commands ?? [];
-    }
-    case 'suggestion':
-      return tryNext(world, 1)?.commands ?? [];
-    case 'request': {
-      const key = one(['a', 'k', 'z'], b);
-      const requests: ClientRequest[] = [
-        { type: 'put', key, value: `${b}` },
-        { type: 'get', key },
-        { type: 'move', amount: 1 + (b % 5), from: 'ann', to: 'bob' },
-      ];
-      return [{ type: 'request', client: 'c1', request: one(requests, a) }];
-    }
-    case 'heal':
-      return mendAll(world);
-    case 'wait':
-      return [];
-  }
-}
 
 test('every headline and row is true in free play', { timeout: 60_000 * MINUTES }, async () => {
   const facts = new JournalFacts();

@@ -1,0 +1,73 @@
+// The commands behind a visitor's clicks on the workbench, for tests of free play.
+
+import type { Lab } from '../../../lab/lab.ts';
+import { pdMembers } from '../../../projections/topics/cluster/pd-group.ts';
+import { storesOf } from '../../../projections/topics/cluster/questions.ts';
+import type { Command } from '../../../sim/command.ts';
+import type { ClientRequest } from '../../../tikv/client/request.ts';
+import { mendAll } from '../../../projections/topics/network/broken.ts';
+import { clusterChanges } from '../../../ui/actions/table/cluster-changes.ts';
+import { regionActions } from '../../../ui/actions/table/region-actions.ts';
+import { commandsOf } from '../../../ui/actions/tool-work.ts';
+import { tryNext } from '../../../ui/panels/story/try-next.ts';
+
+export const GESTURES = [
+  'tool',
+  'tool',
+  'link',
+  'button',
+  'button',
+  'suggestion',
+  'request',
+  'request',
+  'heal',
+  'heal',
+  'wait',
+] as const;
+
+/** The commands of one click; `a` and `b` choose where it lands. */
+export function click(
+  { world }: Lab,
+  gesture: (typeof GESTURES)[number],
+  a: number,
+  b: number,
+): readonly Command[] {
+  const one = <T>(list: readonly T[], n: number): T => list[n % list.length] as T;
+  const stores = storesOf(world);
+  const node = one([...stores, ...stores, ...pdMembers(world)], b);
+  switch (gesture) {
+    case 'tool':
+      return (
+        commandsOf(world, one(['kill', 'kill', 'pause', 'cut'] as const, a), {
+          type: 'node',
+          node,
+        }) ?? []
+      );
+    case 'link':
+      return (
+        commandsOf(world, 'cut', { type: 'link', from: one(stores, a), to: node, both: true }) ?? []
+      );
+    case 'button': {
+      const retire = { commands: commandsOf(world, 'retire', { type: 'node', node }) ?? [] };
+      const changes = clusterChanges(world, true).filter(({ id }) => !id.startsWith('heal'));
+      const region = one(Object.keys(world.regions), b);
+      const onBar = regionActions(world, Number(region)).filter((each) => each.section === 'act');
+      return one([retire, ...changes, ...onBar], a).commands ?? [];
+    }
+    case 'suggestion':
+      return tryNext(world, 1)?.commands ?? [];
+    case 'request': {
+      const key = one(['a', 'k', 'z'], b);
+      const requests: ClientRequest[] = [
+        { type: 'put', key, value: `${b}` },
+        { type: 'get', key },
+        { type: 'move', amount: 1 + (b % 5), from: 'ann', to: 'bob' },
+      ];
+      return [{ type: 'request', client: 'c1', request: one(requests, a) }];
+    }
+    case 'heal':
+      return mendAll(world);
+    case 'wait':
+      return [];
+  }
+}
