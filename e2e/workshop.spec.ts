@@ -1,5 +1,6 @@
 // A plan's slides: the whole way with a remote, keeping the place, the countdown, and how a room joins.
 
+import { join } from 'node:path';
 import { decodeQR } from 'qr/decode.js';
 import { assignmentFragment } from '../src/grading/assignment-link.ts';
 import type { Assignment } from '../src/grading/assignment.ts';
@@ -10,6 +11,7 @@ import { meetingNamed } from '../src/lessons/plans.ts';
 import { ITEMS } from '../src/lessons/road.ts';
 import { assignmentOf, scheduleOf } from '../src/lessons/schedule.ts';
 import { taskAt } from '../src/lessons/tasks.ts';
+import { root } from '../src/scripts/house.mjs';
 import { axeFindings } from './support/screen-page.ts';
 import { settled } from './support/settled.ts';
 import { written } from './support/single-file.ts';
@@ -102,7 +104,7 @@ for (const plan of ['raft-90', 'tikv-90'])
     await page.locator('input[type=file]').last().setInputFiles(file);
     await settled(page);
     const reviewed = await pressUntil(page, 'PageDown', 'end');
-    expect(reviewed.text).toContain('missed this');
+    expect.soft(reviewed.text).toContain('missed this');
     await page.keyboard.press('PageDown');
 
     const back = await pressUntil(page, 'PageUp', 'welcome');
@@ -177,15 +179,11 @@ async function scanned(page: Page): Promise<string> {
   return decodeQR({ ...size, data: Uint8Array.from(pixels.split(','), Number) });
 }
 
-test('a hosted welcome leads to the assignment, also after an edit', async ({
-  page,
-  context,
-  baseURL,
-}) => {
+test('a hosted welcome leads to the assignment, also after an edit', async ({ page, context }) => {
   const site = 'http://class.test/';
   await context.route(`${site}**`, async (route) => {
-    const url = new URL(route.request().url().slice(site.length), baseURL).href;
-    await route.fulfill({ response: await route.fetch({ url }) });
+    const file = new URL(route.request().url()).pathname.slice(1) || 'index.html';
+    await route.fulfill({ path: join(root, 'dist', file) });
   });
   await page.emulateMedia({ colorScheme: 'dark' });
   await page.goto(`${site}${CHEAP}&teachers`);
