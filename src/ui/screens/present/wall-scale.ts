@@ -46,9 +46,8 @@ export function placeOnWall(
   return { box, scale: scaleIn(box, overview, options, traffic), isAcross };
 }
 
-/** Several Regions need the gutter for their names, and this is the largest type that leaves room for it. */
-const GUTTER_TYPE = 19.5;
-const TRAFFIC_TYPES = [23, GUTTER_TYPE, 17];
+/** The curves take some of the height, so traffic never gets the largest type. */
+const TRAFFIC_TYPES = [23, 20, 17];
 
 /** The largest scale at which the picture fits into a box on the wall. */
 export const scaleIn = (
@@ -69,8 +68,9 @@ function trafficScale(
   const fits = (scale: number): boolean => {
     const room = { width: wall.width / scale, height: wall.height / scale, canSteer };
     const { gutter, card } = traffic.planTraffic(overview, room, [], []);
-    const hasNames = gutter > 0 || overview.rows.length === 1;
-    return hasNames && card.width >= 100 && traffic.rowsThatFit(overview, room, 0) > 0;
+    // One Region without controls can do with the narrow layout, which has no gutter.
+    const isWideEnough = gutter > 0 || (overview.rows.length === 1 && !canSteer);
+    return isWideEnough && card.width >= 100 && traffic.rowsThatFit(overview, room, 0) > 0;
   };
   return TRAFFIC_TYPES.map((type) => type / PICTURE_TYPE).find(fits) ?? 1;
 }

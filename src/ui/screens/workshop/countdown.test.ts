@@ -27,7 +27,8 @@ test.each([
   ['a pause', 3, toggled, 20, '12:00'],
   ['a pause yesterday', 3, toggled, 24 * 60, '15:00'],
   ['an extra minute after time was up', 18, extended, 0, '1:00'],
-])('a countdown after %s', (_, shownMinutes, change, awayMinutes, digits) => {
+])('a countdown after %s', (_, ...row) => {
+  const [shownMinutes, change, awayMinutes, digits] = row;
   const clock = manualClock(wallClock);
   replaceClock(clock);
   forgetCountdowns('plan');
