@@ -90,8 +90,8 @@ test('each step is offered what its run can answer, the most interesting first',
         "Suppose c1 asked to write ann = 2. What will ann hold afterward? 1 / [2] / No value",
       ],
       [
-        "Suppose we started S1. Who will lead 2.0 s later? S1 / S2 / [S3] / Nobody",
-        "Suppose we started S1. What role will S1 have in Region 1 2.0 s later? Leader / [Follower] / Candidate",
+        "Suppose we started S1. Who will lead after 2.0 s? S1 / S2 / [S3] / Nobody",
+        "Suppose we started S1. What role will S1 have in Region 1 after 2.0 s? Leader / [Follower] / Candidate",
       ],
       [
         "Suppose c1 asked to read ann. What will c1 read for ann? 1 / [2] / No value",
@@ -102,9 +102,9 @@ test('each step is offered what its run can answer, the most interesting first',
         "Suppose we asked PD to split the Region at bob. How many Regions will there be afterward? 1 / [2] / 3",
       ],
       [
-        "Suppose we killed S1, we killed S2 and c1 asked to write ann = 3. What reply will c1 get within 5.0 s? Success / [An error] / No reply",
-        "Suppose we killed S1, we killed S2 and c1 asked to write ann = 3. What will ann hold 5.0 s later? 1 / [2] / 3 / No value",
-        "Suppose we killed S1, we killed S2 and c1 asked to write ann = 3. Who will lead Region 1 5.0 s later? S3 / [Nobody]",
+        "Suppose we killed S1, then we killed S2, then c1 asked to write ann = 3. What reply will c1 get within 5.0 s? Success / [An error] / No reply",
+        "Suppose we killed S1, then we killed S2, then c1 asked to write ann = 3. What will ann hold after 5.0 s? 1 / [2] / 3 / No value",
+        "Suppose we killed S1, then we killed S2, then c1 asked to write ann = 3. Who will lead Region 1 after 5.0 s? S3 / [Nobody]",
       ],
     ]
   `);

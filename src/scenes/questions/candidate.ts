@@ -3,7 +3,7 @@
 import { printCommand } from '../../lab/commands/print-command.ts';
 import { durationOf } from '../../lab/syntax/read-duration.ts';
 import { t } from '../../language/translate.ts';
-import { duration, listed, type WithPds } from '../../projections/state/format.ts';
+import { duration, type WithPds } from '../../projections/state/format.ts';
 import { requestWords } from '../../projections/topics/clients/request-words.ts';
 import { commandClause, commandMark } from '../../projections/topics/commands/all.ts';
 import { givenAlone } from '../../projections/topics/commands/given.ts';
@@ -47,11 +47,10 @@ const isChance = (command: Command): boolean =>
  * `ifWaiting` is the word for a step that gives no command and ends with the change.
  */
 export function whenWords(facts: StepFacts, hasChanged: boolean, ifWaiting?: string): string {
-  const time = duration(lengthOf(facts));
   const isTimed = !hasChanged || durationOf(facts.step.until ?? '') !== null;
-  if (!facts.commands.every(isChance))
-    return isTimed ? t('{time} later', { time }) : t('afterward');
-  return isTimed || ifWaiting === undefined ? t('{time} from now', { time }) : ifWaiting;
+  const untimed = facts.commands.every(isChance) ? ifWaiting : t('afterward');
+  if (!isTimed && untimed !== undefined) return untimed;
+  return t('after {time} (context: who will lead then)', { time: duration(lengthOf(facts)) });
 }
 
 function clauseOf(command: Command, world: WithPds): string {
@@ -60,6 +59,9 @@ function clauseOf(command: Command, world: WithPds): string {
   const operation = requestWords(command.request);
   return t('{client} asked to {operation}', { client: command.client, operation });
 }
+
+const inSequence = (clauses: readonly string[]): string =>
+  clauses.reduce((before, next) => t('{before}, then {next}', { before, next }));
 
 /** Returns ways to say what the step is about to do, the most complete first. A step that only waits needs no words. */
 export function premisesOf(
@@ -78,7 +80,7 @@ export function premisesOf(
   );
   return [all.map(told), deeds.map(told), needsRequests ? [] : [...new Set(counted)]]
     .filter((clauses) => clauses.length > 0)
-    .map((clauses) => t('Suppose {deeds}.', { deeds: listed(clauses) }));
+    .map((clauses) => t('Suppose {deeds}.', { deeds: inSequence(clauses) }));
 }
 
 interface Counts {

@@ -91,6 +91,12 @@ const source = (wishes: EditorWishes) => (context: CompletionContext) => {
   };
 };
 
+/** CodeMirror's own light colors are in no CSS layer, so they would win over our style sheet. */
+const COLORS = EditorView.theme({
+  '.cm-gutters': { border: '0', backgroundColor: 'var(--raised)', color: 'var(--muted)' },
+  '.cm-content': { caretColor: 'var(--ink)' },
+});
+
 export function newYamlEditor(parent: HTMLElement, text: string, wishes: EditorWishes): EditorView {
   const play = { key: 'Mod-Enter', run: () => (wishes.play(), true) };
   const extensions = [
@@ -105,6 +111,7 @@ export function newYamlEditor(parent: HTMLElement, text: string, wishes: EditorW
     ]),
     history(),
     lineNumbers(),
+    COLORS,
     wrong,
     EditorView.lineWrapping,
     tooltips({ parent: document.body }),
