@@ -1,6 +1,7 @@
 // The questions of a review: how the class answered each one, and the words that remind the class of it.
 
 import { must } from '../base/assert.ts';
+import { compareBytes } from '../base/bytes.ts';
 import { reworded } from '../experiments/experiment-file.ts';
 import { paragraph } from '../language/translate.ts';
 import { sayerOf, stepWords } from '../scenes/scene-words.ts';
@@ -34,7 +35,7 @@ export function answeredQuestions(
     const question = questionIn(task, played);
     if (question === undefined || question.right === null) return [];
     const given = answersTo(rows, task, question);
-    const answers = given.toSorted((a, b) => (a ?? '').localeCompare(b ?? ''));
+    const answers = given.toSorted((a, b) => compareBytes(a ?? '', b ?? ''));
     const missed = answers.filter((answer) => answer !== question.right).length;
     return answers.length === 0 ? [] : [{ task, played, answers, missed }];
   });

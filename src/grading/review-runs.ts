@@ -1,6 +1,7 @@
 // Groups a class's runs of each challenge by approach, and chooses the ones that a review replays.
 
 import { must } from '../base/assert.ts';
+import { compareBytes } from '../base/bytes.ts';
 import { verbOf } from '../lab/commands/allowance.ts';
 import { canonicalJson } from '../lab/recording/recording-format.ts';
 import type { Attempt } from '../scenes/attempt.ts';
@@ -110,7 +111,7 @@ function byApproach(runs: readonly StudentRun[]): StudentRun[][] {
     groups.set(approach, [...(groups.get(approach) ?? []), run]);
   }
   return [...groups]
-    .toSorted(([a, ofA], [b, ofB]) => ofB.length - ofA.length || a.localeCompare(b))
+    .toSorted(([a, ofA], [b, ofB]) => ofB.length - ofA.length || compareBytes(a, b))
     .map(([, group]) => group);
 }
 
