@@ -18,10 +18,11 @@ export const hasFailed = (live: Live | null): boolean =>
 
 /** Carries out a press of the remote. A lesson ignores presses while it replays its way to a step. */
 export function step(live: Live, way: Way): void {
-  const { scene, phase } = useScene.getState();
+  const { scene, phase, hastens } = useScene.getState();
   if (scene !== null && phase === 'coming') return;
-  if (way === 'next') onward(live);
-  else back(live);
+  if (way === 'prev') return back(live);
+  // A press just after a long step was meant to hurry it, so it must not replace the step's words with a question.
+  if (!hastens) onward(live);
 }
 
 /** One idea further: what happened, the question, its answer. The plain cluster runs to the next notable event. */
