@@ -99,6 +99,7 @@ import './screens/authoring/editor.css';
 import './screens/authoring/add-question.css';
 import './screens/homework/homework.css';
 import './screens/gradebook/gradebook.css';
+import './screens/gradebook/task-order.css';
 import './screens/gradebook/roster-form.css';
 import './screens/review/review.css';
 import './screens/recovery/recovery.css';

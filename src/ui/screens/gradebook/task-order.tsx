@@ -9,7 +9,6 @@ import { taskTitle } from '../../../grading/own-rule.ts';
 import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
 import { taskNote, totalWords } from './task-words.ts';
-import './task-order.css';
 
 interface Props {
   readonly tasks: readonly Task[];
