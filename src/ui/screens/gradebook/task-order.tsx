@@ -50,7 +50,11 @@ export function TaskOrder({ tasks, change }: Props): ReactNode {
               {block.tasks.map(({ number, task }) => (
                 <TaskRow
                   key={keyOf(task)}
-                  {...{ tasks, blocks, block, number, task }}
+                  tasks={tasks}
+                  blocks={blocks}
+                  block={block}
+                  number={number}
+                  task={task}
                   change={rearrange}
                 />
               ))}
