@@ -45,7 +45,8 @@ function handIn(assignment: Assignment): Buffer {
 /** Presses a key until a slide is reached, never waiting for a lesson. Returns the places and texts that went by. */
 async function pressUntil(page: Page, key: string, goal: string) {
   const seen = await page.evaluateHandle(() => {
-    const [places, texts] = [new Set<string>(), new Set<string>()];
+    const places = new Set<string>();
+    const texts = new Set<string>();
     const look = (): void => {
       const wall = document.querySelector<HTMLElement>('.workshop:has(> .present, .slide)');
       const { slide = 'another screen', kind } = wall?.dataset ?? {};

@@ -92,6 +92,7 @@ const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
       'radix-ui',
       'downshift',
       'minisearch',
+      'qr',
       'codemirror',
       'markdown-it',
       'github-slugger',

@@ -9,7 +9,7 @@ import { sourcesOfFiles } from '../gradebook/dropped-files.ts';
 import { FileButton } from '../gradebook/file-button.tsx';
 import { addSources, useBusy } from '../gradebook/gradebook-store.ts';
 import { CheckProgress } from '../gradebook/inbox.tsx';
-import { Fitted, SlideFrame } from '../workshop/slide-frame.tsx';
+import { Fitted, SlideFrame } from '../present/slide-frame.tsx';
 
 interface Props {
   readonly review: Review;

@@ -5,7 +5,7 @@ import { taskTitle } from '../../../grading/own-rule.ts';
 import { questionWords, type ReviewedQuestion } from '../../../grading/review-questions.ts';
 import { t } from '../../../language/translate.ts';
 import { AnswerChart } from '../gradebook/answer-chart.tsx';
-import { Fitted, SlideFrame } from '../workshop/slide-frame.tsx';
+import { Fitted, SlideFrame } from '../present/slide-frame.tsx';
 
 interface Props {
   readonly question: ReviewedQuestion;

@@ -13,7 +13,7 @@ import { Button } from '../../components/button.tsx';
 import { useReducedMotion } from '../../components/use-size.ts';
 import { Goals } from '../challenge/challenge-goals.tsx';
 import { usePlayhead } from '../what-if/use-playhead.ts';
-import { Fitted, SlideFrame } from '../workshop/slide-frame.tsx';
+import { Fitted, SlideFrame } from '../present/slide-frame.tsx';
 import { ReplayPicture } from './replay-picture.tsx';
 import { actionSentences, endingWords, replayTitle } from './replay-words.ts';
 import { useFilm, type Filming } from './use-film.ts';

@@ -5,7 +5,7 @@ import { assignmentTitle, type Assignment } from '../../../grading/assignment.ts
 import { t } from '../../../language/translate.ts';
 import { ReviewSlideView } from '../review/review-slide-view.tsx';
 import { CountdownView } from './countdown-view.tsx';
-import { Fitted, SlideFrame } from './slide-frame.tsx';
+import { Fitted, SlideFrame } from '../present/slide-frame.tsx';
 import { slideName, type Slide } from './slides.ts';
 import { TaskSlide } from './task-slide.tsx';
 import { WelcomeSlide } from './welcome-slide.tsx';

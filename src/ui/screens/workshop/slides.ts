@@ -79,7 +79,7 @@ export const slidesOfReview = (reviews: readonly ReviewSlide[]): Slide[] => [
   END,
 ];
 
-/** An unknown id leads to the first slide. The review's slides change with the hand-ins, so theirs lead to its start. */
+/** An unknown id leads to the first slide. If new hand-ins took a review slide away, it leads to the first of those. */
 export function indexOfSlide(slides: readonly Slide[], id = ''): number {
   const ids = slides.map((slide) => slide.id);
   const wanted = !ids.includes(id) && id.startsWith(REVIEW) ? REVIEW : id;
@@ -93,7 +93,7 @@ export const outlineOf = (slides: readonly Slide[]): Slide[] =>
 /** An opening shows a design that fails, which the room must not take for TiKV's. */
 const lessonName = (scene: Scene): string =>
   placeOf(scene.id)?.kind === 'opening'
-    ? `${t('The simple design')} · ${sceneTitle(scene)}`
+    ? t('The simple design · {title}', { title: sceneTitle(scene) })
     : sceneTitle(scene);
 
 export function slideName(slide: Slide): string {

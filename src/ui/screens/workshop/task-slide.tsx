@@ -4,7 +4,7 @@ import type { CSSProperties, ReactNode } from 'react';
 import { taskTitle } from '../../../grading/own-rule.ts';
 import { t } from '../../../language/translate.ts';
 import { taskNote, totalWords } from '../gradebook/task-words.ts';
-import { Fitted, SlideFrame } from './slide-frame.tsx';
+import { Fitted, SlideFrame } from '../present/slide-frame.tsx';
 import { numbersOf, type Slide } from './slides.ts';
 
 type SlideWithTasks = Extract<Slide, { readonly block: unknown }>;

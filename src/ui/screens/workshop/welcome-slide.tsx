@@ -10,7 +10,7 @@ import { openingAddress } from '../../navigation/page-meta.ts';
 import { copy } from '../../platform/copy.ts';
 import { isPageLocal, linkBase } from '../../platform/public-address.ts';
 import { invitationTo, type Invitation } from './invitation.ts';
-import { Fitted, SlideFrame } from './slide-frame.tsx';
+import { Fitted, SlideFrame } from '../present/slide-frame.tsx';
 
 const QrCode = later(() => import('./qr-code.tsx'), 'QrCode');
 

@@ -109,7 +109,7 @@ function Slides({ route, lesson, help, assignment, meeting }: SlidesProps): Reac
 function useOpening(route: RouteTo<'slides'>, slide: Slide): void {
   const visit = useNavigation((navigation) => navigation.visit);
   const scene = slide.kind === 'lesson' ? slide.scene : null;
-  // A review's slide may come back, because it is missing while the hand-ins are graded again.
+  // A review slide may come back, because it is missing while the hand-ins are graded again.
   const isWrong = (route.slide ?? slide.id) !== slide.id && slide.kind !== 'review';
   useLayoutEffect(() => {
     if (!isCurrent(visit)) return;
