@@ -164,7 +164,8 @@ test('a moment takes every click on its slider, and replays from its first actio
 }) => {
   const [frame] = await article.open(await momentLink(page));
   const hashNow = () => frame.evaluate(() => window.lab.hash());
-  const [hash, ending] = [await hashNow(), await headline(frame).textContent()];
+  const hash = await hashNow();
+  const ending = await headline(frame).textContent();
   const playhead = frame.getByRole('slider', { name: 'Playhead' });
   for (const share of [0.1, 0.38, 0.2, 0.6]) {
     await playhead.evaluate(clickWithinFrame, share);

@@ -53,7 +53,11 @@ async function pressUntil(page: Page, key: string, goal: string) {
       const step = /(?:step|question)=\d+/.exec(location.search)?.[0];
       if (kind !== 'lesson') {
         places.add(slide);
-        texts.add(document.querySelector('#root')?.textContent ?? '');
+        const shown = document.querySelector('#root')!.cloneNode(true) as Element;
+        // In a replay of Traffic, percentages say how busy a store is and how many requests must get through.
+        for (const part of shown.querySelectorAll('.review-picture, .goals'))
+          part.textContent = part.textContent.replaceAll('%', '');
+        texts.add(shown.textContent);
       } else if (wall?.querySelector('[data-phase="standing"]')) places.add(`${slide} ${step}`);
     };
     const observer = new MutationObserver(look);

@@ -13,7 +13,8 @@ import { everyNth } from '../testing/harness/whole-matrix.ts';
 
 test.each(everyNth(4, MEETINGS))(
   '$id is ready for a class',
-  { timeout: 180_000 },
+  // A case of Keep up is played under heavy traffic, once for each of 20 seeds.
+  { timeout: 900_000 },
   async ({ id }) => {
     const lines: string[] = [];
     await checkTasks(assignmentIn(id), [], (line) => lines.push(line));

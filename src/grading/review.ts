@@ -22,7 +22,7 @@ export interface Review {
 
 /** Each question and each replay takes about a minute, and a review has about ten. */
 const QUESTIONS_MAX = 3;
-const REPLAYS_MAX = 6;
+const REPLAYS_MAX = 8;
 
 /** `played` has the questions of each lesson, by the lesson's id. */
 export function reviewOf(

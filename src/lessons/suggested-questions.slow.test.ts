@@ -5,8 +5,6 @@ import { assert, expect, test } from 'vitest';
 import { bytesOf } from '../base/bytes.ts';
 import { questionsOf, wordedQuestions } from '../grading/marks.ts';
 import { printCommand } from '../lab/commands/print-command.ts';
-import { runOpening } from '../lab/first-writes.ts';
-import { startInMemory } from '../lab/in-memory.ts';
 import { checkScene } from '../scenes/check-scene.ts';
 import { addToStep, withEdits } from '../scenes/draft-steps.ts';
 import { sceneFromRun } from '../scenes/from-run/scene-from-run.ts';
@@ -15,8 +13,8 @@ import type { Scene, StepSource } from '../scenes/scene-format.ts';
 import { readSceneText, writeSceneText } from '../scenes/scene-text.ts';
 import { sceneOf } from '../testing/harness/drivers/figure-runs.ts';
 import { runAll } from '../testing/harness/drivers/lab-of.ts';
+import { firstVisit } from '../testing/harness/drivers/visitor.ts';
 import { everyNth, sampled } from '../testing/harness/whole-matrix.ts';
-import { PAGE_SETTINGS } from '../tikv/config.ts';
 import { SCRIPTED } from './catalogue.ts';
 
 /** Adds the question to the lesson's text, and returns the new lesson once it has passed every check. */
@@ -165,8 +163,7 @@ test('odd keys and values stay text', async () => {
 });
 
 test('a lesson that was made from a run gets questions about its actions, and none about its setup', async () => {
-  const lab = await startInMemory({ seed: 5, cluster: { stores: 3, settings: PAGE_SETTINGS } });
-  await runOpening(lab.conductor, 'samples');
+  const lab = await firstVisit(5);
   for (const action of ['write', 'split', 'move', 'kill'])
     await runAll(lab, [`try ${action}`, 'wait 5s']);
   const made = await sceneFromRun(lab.conductor.recording(), { id: 'mine' });

@@ -77,6 +77,7 @@ function outcome(facts: StepFacts, operation: Operation): Candidate[] {
         { id: 'error', text: t('An error'), verdict: t('The request ended with an error.') },
         { id: 'none', text: t('No reply'), verdict: t('The request has no reply yet.') },
       ],
+      // Untranslated: This is an expression.
       answer: `op(${op}).ok ? 'success' : op(${op}).ended ? 'error' : 'none'`,
       interest: isOk ? usualInterest(facts) : INTEREST.surprise,
     },

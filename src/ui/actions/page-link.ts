@@ -22,7 +22,9 @@ function takeOut(): void {
 export function followLinks(session: Session, source: WorldSource): void {
   const arrive = (): void => {
     showCallsIfAny(source);
-    void import('./replay-run.ts').then(({ offerReplay }) => offerReplay({ session, source }));
+    void import('./lesson/replay-run.ts').then(({ offerReplay }) =>
+      offerReplay({ session, source }),
+    );
   };
   if (linkToOpen() !== '') whenRunning(session, arrive);
   takeOut();

@@ -10,7 +10,7 @@ import { staticSession } from '../../app/static-page.ts';
 import { noticesNow } from '../../platform/notices.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { WorldSource } from '../../state/cluster/world-source.ts';
-import { offerReplay, replayRun } from '../replay-run.ts';
+import { offerReplay, replayRun } from './replay-run.ts';
 import { isUnfinished, planReplay } from './replay-plan.ts';
 
 const FRAME_MS = 25;
@@ -89,7 +89,7 @@ test('a run that was shared at the instant of its only action leads up to it', a
 
 test('in an old run without marks, every command is an action', async () => {
   const { lab, all, open } = await visit(1, 'kill s1', 'wait 5s');
-  const live = open(all.map(({ mark: _, ...record }) => record));
+  const live = open(all.map(({ mark: _mark, ...record }) => record));
   expect(planReplay(live).actions).toEqual(lab.conductor.recording().commands.map(({ at }) => at));
   expect(watch(live).headlines.at(-1)).toBe(narrate(lab.world, lab.conductor.now).what);
 });

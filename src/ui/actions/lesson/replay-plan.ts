@@ -44,7 +44,7 @@ export const isUnfinished = ({ source }: Live): boolean =>
 
 /** The rates in a headline about traffic keep changing, so only another bottleneck is news. */
 const gistOf = ({ what, claims }: Told): string =>
-  claims.find((claim) => claim.type === 'traffic')?.limit.type ?? what;
+  claims.flatMap((claim) => (claim.type === 'traffic' ? claim.limit.type : []))[0] ?? what;
 
 const actionsIn = (records: Kept): RunAction[] =>
   actionsOf(
@@ -117,7 +117,8 @@ export function playPlan(
   { parts, story }: ReplayPlan,
   { from = 0, onEnd }: { readonly from?: Micros; readonly onEnd?: () => void } = {},
 ): void {
-  const [first, last] = [parts[0], parts.at(-1)];
+  const first = parts[0];
+  const last = parts.at(-1);
   if (first === undefined || last === undefined) return;
   const start = Math.max(from, first.from);
   source.lookBack.replay({ from: start, to: last.to, parts, story, onEnd });

@@ -16,7 +16,7 @@ import { moveByKey } from '../move-by-key.ts';
 import { canAskOdds, openOdds } from '../open-odds.ts';
 import { openWhatIf } from '../open-what-if.ts';
 import { isTimeRunning, toggleTime } from '../playground.ts';
-import { replayRun } from '../replay-run.ts';
+import { replayRun } from '../lesson/replay-run.ts';
 import { lookAtPrevious, runToNext, toggleKind, useRunOn } from '../run-on.ts';
 import { undoStartOver } from '../say-done.ts';
 import { undoNewest } from '../undo.ts';

@@ -3,7 +3,7 @@
 import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { familyOf } from '../../../projections/pictures/views/names.ts';
-import { replayRun } from '../../actions/replay-run.ts';
+import { replayRun } from '../../actions/lesson/replay-run.ts';
 import { Button } from '../../components/button.tsx';
 import { Loading } from '../../components/loading.tsx';
 import { Phrased } from '../../components/phrased.tsx';

@@ -1,7 +1,7 @@
 // An embed's player. In a lesson, each step has an equal part of the slider. In a run, the slider follows the replay of
 // its story, and marks its actions.
 
-import { useEffect, useMemo, useSyncExternalStore, type ReactNode } from 'react';
+import { useMemo, useSyncExternalStore, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { shortClock } from '../../../projections/state/format.ts';
 import type { Micros } from '../../../tikv/ids.ts';

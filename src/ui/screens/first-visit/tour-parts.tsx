@@ -14,7 +14,7 @@ import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { chooseScreen, goToTraffic } from '../../actions/cluster-screen.ts';
 import { openFromTour } from '../../actions/lesson/item-list.ts';
-import { replayRun } from '../../actions/replay-run.ts';
+import { replayRun } from '../../actions/lesson/replay-run.ts';
 import { WISH_ICONS } from '../../actions/wish-icons.ts';
 import { useLive, useLiveModel, useModel } from '../../state/cluster/live.ts';
 import { hasActions } from '../../state/cluster/readings.ts';

@@ -41,7 +41,8 @@ test('a block is announced as done until the student starts a later one', () => 
 });
 
 test('only answers that must be right are marked as right or wrong', () => {
-  const [lesson, mystery] = [WORKSHOP.tasks[0]!, WORKSHOP.tasks[1]!];
+  const lesson = WORKSHOP.tasks[0]!;
+  const mystery = WORKSHOP.tasks[1]!;
   const wrong = { kind: 'lesson', answers: { question: 'wrong' } } as const;
   const sheet = withWork(sheetWith(2), keyOf(mystery), wrong, [0, 1]);
   expect(progressWords(WORKSHOP, lesson, sheet)).toBe('Done');

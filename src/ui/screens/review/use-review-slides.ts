@@ -7,7 +7,7 @@ import type { ReviewedRun } from '../../../grading/review-runs.ts';
 import { reviewOf, type Review } from '../../../grading/review.ts';
 import { useBusy, useGradebook } from '../gradebook/gradebook-store.ts';
 import { useBook, useRoster } from '../gradebook/use-book.ts';
-import { keepReview, keptReview } from './kept-review.ts';
+import { keepReview, keptReview } from '../gradebook/kept-review.ts';
 
 /** An id is safe in an address. Further hand-ins can take a slide away, so a deck must expect an id to vanish. */
 export type ReviewSlide = { readonly id: string } & (

@@ -1,13 +1,13 @@
 // Replay on the workbench and the first screen, and the notice that offers it when a shared link opens.
 
-import { t } from '../../language/translate.ts';
-import { routeNow } from '../navigation/navigate.ts';
-import { showNotice } from '../platform/notices.ts';
-import type { Live } from '../state/cluster/live.ts';
-import { hasActions } from '../state/cluster/readings.ts';
-import { closeSide } from '../state/selection/panels.ts';
-import { select, showStatus } from '../state/selection/viewer-store.ts';
-import { planReplay, playPlan } from './lesson/replay-plan.ts';
+import { t } from '../../../language/translate.ts';
+import { routeNow } from '../../navigation/navigate.ts';
+import { showNotice } from '../../platform/notices.ts';
+import type { Live } from '../../state/cluster/live.ts';
+import { hasActions } from '../../state/cluster/readings.ts';
+import { closeSide } from '../../state/selection/panels.ts';
+import { select, showStatus } from '../../state/selection/viewer-store.ts';
+import { planReplay, playPlan } from './replay-plan.ts';
 
 export function replayRun(live: Live): void {
   const plan = planReplay(live);
