@@ -54,9 +54,12 @@ test('a link is followed to the same moment, in a cluster of its own', async ({
   });
   await expect(other.getByRole('button', { name: /^S2, .*down/ })).toBeVisible();
   expect(new URL(other.url()).hash).toBe('');
-  // A notice offers Replay once, and the story keeps offering it.
-  for (const offer of [noticeBar(other), other.getByRole('region', { name: 'Now' })]) {
-    await offer.getByRole('button', { name: 'Replay' }).click();
+  // A notice offers Replay once, and Share keeps offering it.
+  for (const replay of [
+    () => noticeBar(other).getByRole('button', { name: 'Replay' }).click(),
+    () => fromShareMenu(other, /^Replay/),
+  ]) {
+    await replay();
     await expect(noticeBar(other)).toContainText('This is a replay.');
     await expect(other.getByRole('button', { name: /^S2, .*down/ })).toBeHidden();
     await noticeBar(other).getByRole('button', { name: 'Back to now' }).click();

@@ -43,7 +43,7 @@ export async function demoFromRun(file: RecordingFile, build: string): Promise<R
       ),
     );
   const warning = t(
-    'The demo begins at {time}\u00a0s, from a link, because console lines cannot repeat the run up to there.',
+    'The demo begins at {time}\u00a0s, from a link, because it cannot repeat a reload, a crash and a few rare commands. To record everything, start over.',
     { time },
   );
   const address = link?.fragment ?? queryOf(recording);

@@ -36,7 +36,7 @@ import { PageOverlays } from './page-overlays.tsx';
 import { actingInPast } from '../actions/act-in-past.ts';
 import { endWhenCached } from '../platform/page-cache.ts';
 import { keepClock, keepView, trafficWish } from '../state/view/page-memory.ts';
-import { followLinks, linkToOpen } from '../actions/page-link.ts';
+import { followLinks, linkToOpen } from './page-link.ts';
 import { useUpdates, watchForUpdates } from '../platform/updates.ts';
 import { WorldSource } from '../state/cluster/world-source.ts';
 import { followStaged } from '../state/lesson/staged.ts';

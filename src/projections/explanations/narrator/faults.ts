@@ -169,7 +169,9 @@ export function elections(world: World, deed: Deed | undefined): Told | null {
     return claiming(
       tell(
         t('Every computer lost power.'),
-        t('Each store starts again from its disk. Then they elect a leader.'),
+        t(
+          'The cluster was closed or reloaded. The stores that were running restart from their disks.',
+        ),
       ),
       [{ type: 'given', command: 'power-cut', at: since }],
     );

@@ -6,6 +6,7 @@ import type { Live } from '../../state/cluster/live.ts';
 import { hasActions } from '../../state/cluster/readings.ts';
 import { openDialog } from '../../state/selection/dialogs.ts';
 import { saveRecording } from '../cluster-files.ts';
+import { replayRun } from '../lesson/replay-run.ts';
 import { share, unchangedLesson } from '../lesson/share.ts';
 import { fetchLater } from '../../components/later.ts';
 import type { Action } from './action.ts';
@@ -35,6 +36,15 @@ export const shareActions = (live: Live): Action[] => [
     hint: t('Copies the HTML for a live figure in an article or a slide.'),
     keywords: [t('Share'), 'iframe', 'slides', 'article'],
     run: ({ session }) => void share(session, 'embed'),
+  },
+  {
+    ...COPY,
+    id: 'replay',
+    label: t('Replay'),
+    title: t('Replay from the first action'),
+    icon: 'previous',
+    hint: t('Plays this run from its first action, as the readers of a link or an embed can.'),
+    run: replayRun,
   },
   // A copy for a class has neither the editor nor the list of one's own lessons.
   ...(offersTeaching() ? [lessonAction(live)] : []),

@@ -16,7 +16,6 @@ import { moveByKey } from '../move-by-key.ts';
 import { canAskOdds, openOdds } from '../open-odds.ts';
 import { openWhatIf } from '../open-what-if.ts';
 import { isTimeRunning, toggleTime } from '../playground.ts';
-import { replayRun } from '../lesson/replay-run.ts';
 import { lookAtPrevious, runToNext, toggleKind, useRunOn } from '../run-on.ts';
 import { undoStartOver } from '../say-done.ts';
 import { undoNewest } from '../undo.ts';
@@ -206,13 +205,6 @@ function keyActions({ session, source }: Live): Action[] {
     move('Shift →', 'ArrowRight', t('Look forward 1 s'), 'right'),
     move('Home', 'Home', t('Look at the beginning'), 'previous'),
     move('End', 'End', t('Back to now'), 'clock'),
-    {
-      id: 'replay',
-      label: t('Replay'),
-      title: t('Replay from the first action'),
-      icon: 'previous',
-      run: replayRun,
-    },
     {
       id: 'undo',
       label: t('Undo'),

@@ -3,14 +3,11 @@
 import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { familyOf } from '../../../projections/pictures/views/names.ts';
-import { replayRun } from '../../actions/lesson/replay-run.ts';
 import { Button } from '../../components/button.tsx';
 import { Loading } from '../../components/loading.tsx';
 import { Phrased } from '../../components/phrased.tsx';
 import { WholeLines } from '../../components/whole-lines.tsx';
 import { unbroken } from '../../drawing/words.ts';
-import { useLive, useLiveModel } from '../../state/cluster/live.ts';
-import { hasActions } from '../../state/cluster/readings.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { closeSide, showSide } from '../../state/selection/panels.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
@@ -69,25 +66,14 @@ export function StoryPanel(): ReactNode {
           </div>
         )}
       </WholeLines>
-      {ViewPanel === undefined ? <StoryFoot /> : <NewestAction />}
-    </section>
-  );
-}
-
-function StoryFoot(): ReactNode {
-  const live = useLive();
-  const canReplay = useLiveModel(hasActions);
-  return (
-    <div className="story-foot">
-      <Button look="text" onClick={() => showSide('events')}>
-        {t('All events')}
-      </Button>
-      {canReplay && (
-        <Button look="text" onClick={() => replayRun(live)}>
-          {t('Replay')}
+      {ViewPanel === undefined ? (
+        <Button look="text" className="all-events" onClick={() => showSide('events')}>
+          {t('All events')}
         </Button>
+      ) : (
+        <NewestAction />
       )}
-    </div>
+    </section>
   );
 }
 

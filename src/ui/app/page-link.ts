@@ -3,7 +3,7 @@
 import type { Session } from '../../browser/protocol/session-types.ts';
 import { replaceRoute, routeNow, useNavigation } from '../navigation/navigate.ts';
 import { whenRunning } from '../state/cluster/live.ts';
-import { showCallsIfAny } from './program-run.ts';
+import { showCallsIfAny } from '../actions/program-run.ts';
 import type { WorldSource } from '../state/cluster/world-source.ts';
 
 /** The `#m=` link in the address, or nothing. */
@@ -22,7 +22,7 @@ function takeOut(): void {
 export function followLinks(session: Session, source: WorldSource): void {
   const arrive = (): void => {
     showCallsIfAny(source);
-    void import('./lesson/replay-run.ts').then(({ offerReplay }) =>
+    void import('../actions/lesson/replay-run.ts').then(({ offerReplay }) =>
       offerReplay({ session, source }),
     );
   };
@@ -32,7 +32,7 @@ export function followLinks(session: Session, source: WorldSource): void {
     const link = linkToOpen();
     if (link === '') return;
     takeOut();
-    void import('./way-back.ts')
+    void import('../actions/way-back.ts')
       .then(({ withWayBack }) => withWayBack(session, () => session.openLink(link)))
       .then(({ ok }) => ok && arrive());
   });
