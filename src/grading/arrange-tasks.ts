@@ -5,7 +5,7 @@ import { blocksOf, namesBlocks } from './blocks.ts';
 
 type Tasks = readonly Task[];
 
-/** A handwritten file may name a block only on its first task, which an edit could take away. */
+/** Gives every task its block. A handwritten file may name a block only on its first task, which an edit could remove. */
 const spelledOut = (tasks: Tasks): (Task & { readonly block: number })[] =>
   blocksOf({ tasks }).flatMap(({ id, tasks: own }) =>
     own.map(({ task }) => ({ ...task, block: id })),
@@ -14,7 +14,7 @@ const spelledOut = (tasks: Tasks): (Task & { readonly block: number })[] =>
 export const withoutTask = (tasks: Tasks, task: Task): Tasks =>
   (namesBlocks(tasks) ? spelledOut(tasks) : tasks).filter((each) => keyOf(each) !== keyOf(task));
 
-/** Puts a task at the end of a block. Any other kind of task goes before the challenges that end the block. */
+/** Puts a challenge at the end of a block, and any other task before the challenges that end the block. */
 export function withTaskIn(tasks: Tasks, task: Task, block: number): Tasks {
   const others = spelledOut(tasks).filter((each) => keyOf(each) !== keyOf(task));
   const staysAhead = (each: Task): boolean =>

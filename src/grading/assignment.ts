@@ -91,7 +91,7 @@ export type Task = ChallengeTask | LessonTask | RuleTask | ExperimentTask;
 
 export interface Assignment {
   readonly id: string;
-  /** Hand-ins name the revision, so that other tasks or points never grade them. Read it with `revisionNumber`. */
+  /** A hand-in is graded only by the revision that it names. Read it with `revisionNumber`. */
   readonly revision?: number;
   readonly title: Text;
   /** What the teacher says above the tasks. */

@@ -16,7 +16,7 @@ export interface Block {
   readonly kind: 'welcome' | 'present' | 'practice' | 'break' | 'review' | 'homework';
   /** Each is a scene's id, `rule:ID` or `experiment:ID`. */
   readonly tasks?: readonly string[];
-  /** It follows the tasks. */
+  /** The talk comes after the block's tasks. */
   readonly talk?: Talk;
 }
 

@@ -23,7 +23,7 @@ interface Part extends Omit<Block, 'tasks'> {
   readonly block?: TaskBlock;
 }
 
-/** Its minutes count from the start of the meeting, of which homework takes none. */
+/** `from` and `to` are minutes since the start of the meeting. Homework takes no meeting time. */
 export interface Slot extends Part {
   readonly from: number;
   readonly to: number;

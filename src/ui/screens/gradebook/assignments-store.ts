@@ -37,7 +37,7 @@ import { askToPersist } from '../../platform/persistence.ts';
 import { offerFile } from '../../actions/say-done.ts';
 import { bytesOfFile } from '../../platform/choose-file.ts';
 
-/** `current` differs from `kept` only if that is an unedited plan that now has a newer revision. */
+/** `kept` is the stored assignment. `current` is the same, except that an unedited plan becomes its newest revision. */
 interface Copy {
   readonly kept: Assignment;
   readonly current: Assignment;

@@ -120,12 +120,16 @@ export function chooseAssignment(id: string): void {
   if (assignment !== useGradebook.getState().assignment) store({ assignment });
 }
 
+/** Switches the gradebook to this assignment, and stores it unless the teacher has a copy of that revision. */
+export function adoptAssignment(assignment: Assignment): void {
+  if (keptRevision(assignment) === undefined) keepAssignment(assignment);
+  chooseAssignment(assignment.id);
+}
+
 /** A file for a class grades its own assignment, unless this browser has the teacher's version. */
 export function adoptCarried(): void {
   const read = carriedAssignment();
-  if (read?.ok !== true || keptRevision(read.assignment) !== undefined) return;
-  keepAssignment(read.assignment);
-  chooseAssignment(read.assignment.id);
+  if (read?.ok && keptRevision(read.assignment) === undefined) adoptAssignment(read.assignment);
 }
 
 useAssignments.subscribe(({ all, earlier }, before) => {

@@ -2,10 +2,13 @@
 
 import { afterEach, expect, test, vi } from 'vitest';
 import { assignmentBody } from '../../../grading/assignment-link.ts';
+import { packSheet } from '../../../grading/sheet.ts';
 import { assignmentWith } from '../../../testing/fixtures/class.ts';
 
 const WEEK = assignmentWith([{ lesson: 'case-lost-write' }]);
 const BODY = assignmentBody(WEEK);
+
+const agree = (): string => 'true';
 
 afterEach(() => {
   vi.unstubAllGlobals();
@@ -58,7 +61,6 @@ test.each([
 });
 
 test('a package that comes back from the cache goes on reporting', async () => {
-  const agree = (): string => 'true';
   const api = {
     LMSInitialize: agree,
     LMSGetValue: () => '',
@@ -95,4 +97,19 @@ test('each revision of an assignment keeps its own work', async () => {
   page.loadHomework(BODY);
   page.signAs('Ann');
   expect(page.state().sheet).toEqual(sheet);
+});
+
+test('a revised package finds the work that the platform had no room for', async () => {
+  const values = new Map<string, string>();
+  const page = await open(Infinity, {
+    LMSInitialize: agree,
+    LMSGetValue: (name: string) => values.get(name) ?? '',
+    LMSSetValue: agree,
+    LMSCommit: agree,
+  });
+  page.answer();
+  const sheet = page.state().sheet!;
+  values.set('cmi.suspend_data', packSheet(sheet, 0));
+  page.loadHomework(assignmentBody({ ...WEEK, revision: 2 }));
+  expect(page.state().sheet?.work).toEqual({ ...sheet.work, revision: 2 });
 });

@@ -9,6 +9,7 @@ import { readAssignmentBody } from '../../../grading/assignment-link.ts';
 import {
   assignmentTitle,
   keyOf,
+  revisionNumber,
   storageNameOf,
   type Assignment,
   type Task,
@@ -87,6 +88,15 @@ function knownSheet(assignment: Assignment, by: string): Sheet | null {
   const key = sheetKey(assignment, by);
   const sheet = unstored.get(key) ?? readSheet(recall('localStorage', key));
   return sheet && fittedSheet(assignment, sheet);
+}
+
+/** A platform carries work over to a new revision, but the runs that it had no room for are on an earlier sheet. */
+function latestSheet(assignment: Assignment, by: string): Sheet | null {
+  for (let revision = revisionNumber(assignment); revision > 0; revision--) {
+    const sheet = knownSheet({ ...assignment, revision }, by);
+    if (sheet !== null) return sheet;
+  }
+  return null;
 }
 
 function sheetOf(assignment: Assignment, by: string): Sheet {
@@ -186,7 +196,7 @@ function joinPlatform(assignment: Assignment): void {
   if (lms === null) return useHomework.setState({ platform: 'missing' });
   // Untranslated: The seeds follow from the name, so it is the same in every language.
   const by = tidyName(lms.student) || 'Student';
-  const sheet = lms.resume(assignment, knownSheet(assignment, by)) ?? emptySheet(assignment, by);
+  const sheet = lms.resume(assignment, latestSheet(assignment, by)) ?? emptySheet(assignment, by);
   useHomework.setState({ sheet });
   report();
   addEventListener('pagehide', ({ persisted }) => {

@@ -27,3 +27,16 @@ export function Fitted({ children }: { readonly children: ReactNode }): ReactNod
     </div>
   );
 }
+
+export const NumberedSteps = ({ steps }: { readonly steps: readonly string[] }): ReactNode => (
+  <Fitted>
+    <ol className="slide-list">
+      {steps.map((step, i) => (
+        <li key={step}>
+          <b>{i + 1}</b>
+          <p>{step}</p>
+        </li>
+      ))}
+    </ol>
+  </Fitted>
+);

@@ -9,7 +9,7 @@ import { sourcesOfFiles } from '../gradebook/dropped-files.ts';
 import { FileButton } from '../gradebook/file-button.tsx';
 import { addSources, useBusy } from '../gradebook/gradebook-store.ts';
 import { CheckProgress } from '../gradebook/inbox.tsx';
-import { Fitted, SlideFrame } from '../present/slide-frame.tsx';
+import { NumberedSteps, SlideFrame } from '../present/slide-frame.tsx';
 
 interface Props {
   readonly review: Review;
@@ -32,16 +32,7 @@ export function HandInSlide({ review, isKept, isOver }: Props): ReactNode {
   return (
     <SlideFrame title={t('Hand in your work')}>
       <div className="slide-split">
-        <Fitted>
-          <ol className="slide-list">
-            {steps.map((step, i) => (
-              <li key={i}>
-                <b>{i + 1}</b>
-                <p>{step}</p>
-              </li>
-            ))}
-          </ol>
-        </Fitted>
+        <NumberedSteps steps={steps} />
         <div className="review-inbox" data-over={isOver || undefined}>
           <div role="status">{isBusy ? <CheckProgress /> : <Counts review={review} />}</div>
           <small>

@@ -4,8 +4,7 @@ import { useEffect, useLayoutEffect, type ReactNode } from 'react';
 import type { Assignment } from '../../../grading/assignment.ts';
 import { useOwnPlace } from '../../panels/notices/notice-bar.tsx';
 import { closeNotice } from '../../platform/notices.ts';
-import { keepAssignment, keptRevision } from '../gradebook/assignments-store.ts';
-import { chooseAssignment, useBusy } from '../gradebook/gradebook-store.ts';
+import { adoptAssignment, useBusy } from '../gradebook/gradebook-store.ts';
 import { useDrops } from '../gradebook/inbox.tsx';
 import { HandInSlide } from './hand-in-slide.tsx';
 import { AllRightSlide, QuestionSlide } from './question-slide.tsx';
@@ -45,8 +44,6 @@ function useHiddenNotices(): void {
 function useGradebookOf(assignment: Assignment): void {
   const isBusy = useBusy();
   useEffect(() => {
-    if (!isBusy) return;
-    if (keptRevision(assignment) === undefined) keepAssignment(assignment);
-    chooseAssignment(assignment.id);
+    if (isBusy) adoptAssignment(assignment);
   }, [assignment, isBusy]);
 }

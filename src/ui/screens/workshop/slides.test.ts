@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { assignmentFragment } from '../../../grading/assignment-link.ts';
+import { setLanguage } from '../../../language/translate.ts';
 import { MEETINGS } from '../../../lessons/plans.ts';
 import { assignmentOf, plannedRevisions, scheduleOf } from '../../../lessons/schedule.ts';
 import { print } from '../../navigation/address.ts';
@@ -48,4 +49,10 @@ test('an edited assignment has a short address only as a hosted class file', () 
   expect(invitationTo(edited, SITE, fragment)).toMatchObject({ link: SITE, isTypeable: true });
   const about = Array.from({ length: 300 }, (_, i) => i ** 3).join();
   expect(invitationTo({ ...edited, about }, SITE).isScannable).toBe(false);
+});
+
+test('a plan that was stored in English keeps its short address in another language', () => {
+  setLanguage({ locale: 'zh-CN', translate: (message) => `译 ${message}` });
+  expect(invitationTo(RAFT, SITE).link).toBe(`${SITE}?join=raft-90.2`);
+  expect(invitationTo({ ...RAFT, title: 'Friday' }, SITE).isTypeable).toBe(false);
 });

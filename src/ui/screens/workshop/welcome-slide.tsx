@@ -10,7 +10,7 @@ import { openingAddress } from '../../navigation/page-meta.ts';
 import { copy } from '../../platform/copy.ts';
 import { isPageLocal, linkBase } from '../../platform/public-address.ts';
 import { invitationTo, type Invitation } from './invitation.ts';
-import { Fitted, SlideFrame } from '../present/slide-frame.tsx';
+import { NumberedSteps, SlideFrame } from '../present/slide-frame.tsx';
 
 const QrCode = later(() => import('./qr-code.tsx'), 'QrCode');
 
@@ -35,16 +35,7 @@ export function WelcomeSlide({ assignment }: { readonly assignment: Assignment }
   return (
     <SlideFrame title={assignmentTitle(assignment)}>
       <div className="slide-split">
-        <Fitted>
-          <ol className="slide-list">
-            {steps.map((step, i) => (
-              <li key={step}>
-                <b>{i + 1}</b>
-                <p>{step}</p>
-              </li>
-            ))}
-          </ol>
-        </Fitted>
+        <NumberedSteps steps={steps} />
         {invitation?.isScannable && (
           <div className="slide-code">
             <Loading>

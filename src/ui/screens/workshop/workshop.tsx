@@ -1,5 +1,5 @@
 // Presents a plan or a review. This frame stays mounted while slides and lessons change inside it, so the talk's keys,
-// buttons and spotlight never miss a moment.
+// buttons and spotlight keep working between slides.
 
 import { useEffect, useLayoutEffect, useMemo, type ReactNode } from 'react';
 import { must } from '../../../base/assert.ts';
@@ -22,6 +22,7 @@ import { reportFailure, useViewer } from '../../state/selection/viewer-store.ts'
 import { carriedAssignment, useAssignments } from '../gradebook/assignments-store.ts';
 import { TalkControls } from '../present/talk-controls.tsx';
 import { useReviewSlides } from '../review/use-review-slides.ts';
+import { listenForHandIns } from './dropped-hand-ins.ts';
 import { Outline, Whereabouts } from './outline.tsx';
 import { SlideView } from './slide-view.tsx';
 import { indexOfSlide, slidesOf, slidesOfReview, type Slide } from './slides.ts';
@@ -75,6 +76,12 @@ function Slides({ route, lesson, help, assignment, meeting }: SlidesProps): Reac
   const slides = schedule ? slidesOf(schedule, reviews) : slidesOfReview(reviews);
   const slide = must(slides[indexOfSlide(slides, route.slide)], 'a slide');
   useOpening(route, slide);
+  // The review's slides take drops themselves.
+  const takesDrops = route.present === true && slide.kind !== 'review';
+  useEffect(
+    () => (takesDrops ? listenForHandIns(assignment) : undefined),
+    [takesDrops, assignment],
+  );
   const hasLoaded = !useScene(isLoading);
   const hasFailed = useViewer(({ failure }) => failure !== null);
   const isStalled = useUpdates((updates) => updates.isStalled);
