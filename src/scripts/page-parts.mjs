@@ -64,16 +64,19 @@ const PARTS = {
 };
 
 /** The chunks that are split further by `EMBED_NEEDS`, because an embedded page needs only some of their modules. */
-const DIVIDED = new Set([
-  'first',
-  'soon',
-  'reports',
-  'explain',
-  'second',
-  'tools',
-  'lessons',
-  'versions',
-]);
+const DIVIDED = new Set(['soon', 'reports', 'explain', 'second', 'tools', 'lessons', 'versions']);
+
+/**
+ * Returns the needs that each piece of a part serves. Small files compress badly, so the first screen has one piece for
+ * all embeds.
+ * @param {string} part
+ * @returns {string[][]}
+ */
+function divisionsOf(part) {
+  const needs = Object.keys(EMBED_NEEDS);
+  if (part === 'first') return [needs];
+  return DIVIDED.has(part) ? needs.map((need) => [need]) : [];
+}
 
 /**
  * Returns the ids of the modules that match `roots`, and of everything that they import, directly or indirectly.
@@ -102,24 +105,24 @@ const matches = (pattern, id) => pattern.test(id.replaceAll('\\', '/'));
  */
 function groupsOf(has) {
   const isShared = (/** @type {string} */ id) => has('workers', id) && !matches(WORKER, id);
-  /** @type {(name: string, need: string) => import('vite').Rolldown.CodeSplittingGroup[]} */
-  const commonTo = (name, need) => {
+  /** @type {(name: string, needs: string[]) => import('vite').Rolldown.CodeSplittingGroup[]} */
+  const commonTo = (name, needs) => {
     // A package's index imports all of its modules, even unused ones. So packages are left out here, and their modules
     // are bundled with the code that actually uses them.
     const test = (/** @type {string} */ id) =>
-      has(name, id) && has(need, id) && !matches(/node_modules\/(?!react-dom)/, id);
+      has(name, id) &&
+      needs.some((need) => has(need, id)) &&
+      !matches(/node_modules\/(?!react-dom)/, id);
     return [
-      { name: `${name}-${need}-shared`, test: (id) => isShared(id) && test(id) },
-      { name: `${name}-${need}`, test },
+      { name: `${name}-${needs[0]}-shared`, test: (id) => isShared(id) && test(id) },
+      { name: `${name}-${needs[0]}`, test },
     ];
   };
   return [
     // Put all CSS into one file, so that the order of its rules is preserved.
     { name: 'styles', test: /\.css$|ui[\\/]styles\.ts$/ },
     ...Object.entries(PARTS).flatMap(([name, roots]) => [
-      ...(DIVIDED.has(name) ? Object.keys(EMBED_NEEDS) : []).flatMap((need) =>
-        commonTo(name, need),
-      ),
+      ...divisionsOf(name).flatMap((needs) => commonTo(name, needs)),
       { name: `${name}-shared`, test: (/** @type {string} */ id) => isShared(id) && has(name, id) },
       { name, test: (/** @type {string} */ id) => matches(roots, id) },
     ]),

@@ -2,7 +2,7 @@
 
 import { paragraph, t } from '../../language/translate.ts';
 import type { Done, Session } from '../../browser/protocol/session-types.ts';
-import { copy } from '../platform/copy.ts';
+import { copyText } from '../platform/clipboard.ts';
 import { needs, noteBlocked, sandboxAllows } from '../platform/embedding.ts';
 import { setViewer, showStatus } from '../state/selection/viewer-store.ts';
 
@@ -51,7 +51,7 @@ export function offerFile(
   noteBlocked(paragraph([blocked, needs('allow-downloads')]), {
     buttons:
       typeof text === 'string'
-        ? [{ label: t('Copy the file’s text'), run: () => void copy({ text, title: name }) }]
+        ? [{ label: t('Copy the file’s text'), run: () => void copyText(text, name) }]
         : [],
   });
 }

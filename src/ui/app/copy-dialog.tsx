@@ -5,9 +5,14 @@ import { paragraph, t } from '../../language/translate.ts';
 import { Button } from '../components/button.tsx';
 import { Window } from '../components/window.tsx';
 import { isEmbedded } from '../navigation/navigate.ts';
-import { useCopyDialog, writeClipboard, type Copy } from '../platform/copy.ts';
+import { useCopyDialog, writeClipboard, type Copy } from '../platform/clipboard.ts';
 import { needs } from '../platform/embedding.ts';
-import { addressOf, linksLeadNowhere, usePublicAddress } from '../platform/public-address.ts';
+import {
+  addressOf,
+  followPublicAddress,
+  linksLeadNowhere,
+  usePublicAddress,
+} from '../platform/public-address.ts';
 import { EmbedAdvice, LinkAdvice } from '../panels/share/link-advice.tsx';
 
 const close = () => useCopyDialog.setState({ shown: null });
@@ -15,6 +20,8 @@ const close = () => useCopyDialog.setState({ shown: null });
 export function CopyDialog() {
   const { shown } = useCopyDialog();
   usePublicAddress();
+  // This dialog is mounted once, and stays for as long as the page.
+  useEffect(followPublicAddress, []);
   const isFileOnly = shown?.link !== undefined && linksLeadNowhere();
   return (
     <Window

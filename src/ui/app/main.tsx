@@ -31,7 +31,6 @@ import { followLanguage } from '../platform/language.ts';
 import { showNotice } from '../platform/notices.ts';
 import { persistOnUse } from '../platform/persistence.ts';
 import { holdWhileLooking } from '../actions/playground.ts';
-import { followPublicAddress } from '../platform/public-address.ts';
 import { PageOverlays } from './page-overlays.tsx';
 import { actingInPast } from '../actions/act-in-past.ts';
 import { endWhenCached } from '../platform/page-cache.ts';
@@ -142,7 +141,6 @@ async function start(root: Root, headStart: HeadStart): Promise<void> {
     drawClusters({ session, source });
     followViews(session);
     followLinks(session, source);
-    followPublicAddress();
     checkEmbedding();
     window.loomRemote = async () => (await import('./demo/remote.ts')).remoteOf(live);
     followStalls(session);

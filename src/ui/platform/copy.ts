@@ -1,43 +1,9 @@
-// Every copy button goes through `copy`. Plain http and most iframes have no clipboard, so a dialog then shows the text,
-// selected.
+// Copies a text or a link, and warns if the link may not work for other people.
 
-import { create } from 'zustand';
 import { paragraph, t } from '../../language/translate.ts';
 import { closeNotice, showNotice, type NoticeButton } from './notices.ts';
 import { isLocalHost, linksLeadNowhere } from './public-address.ts';
-import { asWork } from '../../browser/protocol/pending-work.ts';
-
-interface Link {
-  /** Saves the same content as a file. */
-  readonly save?: (() => void) | undefined;
-  /** Copies the embed code for the same content. */
-  readonly embed?: () => void;
-  /** Why the link may not last. */
-  readonly warning?: string | null;
-  /** Makes the embed code that is copied in place of the link. */
-  readonly toCode?: (link: string) => string;
-}
-
-export interface Copy {
-  readonly text: string;
-  /** The dialog's title. */
-  readonly title: string;
-  /** The dialog's first sentence. */
-  readonly about?: string;
-  /** Set if the text is a link to Loom. */
-  readonly link?: Link;
-  /**
-   * Where success is reported. `note`, the default: in a note. `caller`: by the caller, and a note warns of a link's
-   * problems. `caller-warns`: the caller shows the warnings too. `dialog`: in the dialog.
-   */
-  readonly feedback?: 'note' | 'caller' | 'caller-warns' | 'dialog';
-}
-
-interface Shown extends Copy {
-  readonly copied: boolean;
-}
-
-export const useCopyDialog = create<{ readonly shown: Shown | null }>()(() => ({ shown: null }));
+import { useCopyDialog, writeClipboard, type Copy } from './clipboard.ts';
 
 /** Mail programs have been seen to cut links at 1,024 characters. */
 const MAIL_SAFE = 1000;
@@ -56,15 +22,6 @@ export const lengthWarning = (link: string): string | null =>
         { length: link.length, most: MAIL_SAFE },
       )
     : null;
-
-export async function writeClipboard(text: string): Promise<boolean> {
-  try {
-    await asWork('clipboard', navigator.clipboard.writeText(text));
-    return true;
-  } catch {
-    return false;
-  }
-}
 
 /** True if the text is on the clipboard now. Otherwise the dialog is open. */
 export async function copy(what: Copy): Promise<boolean> {

@@ -1,7 +1,7 @@
 import { decodeHTMLStrict } from 'entities/decode';
 import { expect, test, vi } from 'vitest';
 import { examplesOf } from '../../testing/manual.ts';
-import { useCopyDialog } from './copy.ts';
+import { useCopyDialog } from './clipboard.ts';
 import { copyEmbedCode, embedCode } from './embed-code.ts';
 
 const HOST = 'https://example.org/loom/';

@@ -9,7 +9,7 @@ import { gaveWayWords, roomAdvice } from '../../../browser/protocol/storage-advi
 import { Logo } from '../../components/icon.tsx';
 import { soon } from '../../components/soon.ts';
 import { openList, reloadPage } from '../../navigation/navigate.ts';
-import { copy } from '../../platform/copy.ts';
+import { copyText } from '../../platform/clipboard.ts';
 import { useSessionState } from '../../state/cluster/live.ts';
 
 const ClusterRows = soon(() => import('./cluster-list.tsx'), 'ClusterRows');
@@ -141,7 +141,7 @@ export function Report({ text, children }: { text: string; children?: ReactNode 
       <summary>{t('Details for a bug report')}</summary>
       <p className="page-code">{text}</p>
       <div className="page-actions">
-        <Button look="small" onClick={() => void copy({ text, title: t('Bug report') })}>
+        <Button look="small" onClick={() => void copyText(text, t('Bug report'))}>
           {t('Copy the details')}
         </Button>
         {children}

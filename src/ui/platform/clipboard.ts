@@ -1,0 +1,53 @@
+// Writes to the clipboard. Plain http and most iframes have none, so a dialog then shows the text, selected.
+
+import { create } from 'zustand';
+import { asWork } from '../../browser/protocol/pending-work.ts';
+import { t } from '../../language/translate.ts';
+import { showNotice } from './notices.ts';
+
+interface Link {
+  /** Saves the same content as a file. */
+  readonly save?: (() => void) | undefined;
+  /** Copies the embed code for the same content. */
+  readonly embed?: () => void;
+  /** Why the link may not last. */
+  readonly warning?: string | null;
+  /** Makes the embed code that is copied in place of the link. */
+  readonly toCode?: (link: string) => string;
+}
+
+export interface Copy {
+  readonly text: string;
+  /** The dialog's title. */
+  readonly title: string;
+  /** The dialog's first sentence. */
+  readonly about?: string;
+  /** Set if the text is a link to Loom. */
+  readonly link?: Link;
+  /**
+   * Where success is reported. `note`, the default: in a note. `caller`: by the caller, and a note warns of a link's
+   * problems. `caller-warns`: the caller shows the warnings too. `dialog`: in the dialog.
+   */
+  readonly feedback?: 'note' | 'caller' | 'caller-warns' | 'dialog';
+}
+
+interface Shown extends Copy {
+  readonly copied: boolean;
+}
+
+export const useCopyDialog = create<{ readonly shown: Shown | null }>()(() => ({ shown: null }));
+
+export async function writeClipboard(text: string): Promise<boolean> {
+  try {
+    await asWork('clipboard', navigator.clipboard.writeText(text));
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** The first screen's error pages use this in place of `copy`, so that they need none of the code for links. */
+export async function copyText(text: string, title: string): Promise<void> {
+  if (await writeClipboard(text)) showNotice({ icon: 'link', text: t('Copied.') });
+  else useCopyDialog.setState({ shown: { text, title, copied: false } });
+}
