@@ -95,7 +95,8 @@ export class Reenactment {
       const away = distanceOf(best);
       const needsFew = away <= Math.max(CLOSE_ENOUGH, draft.distance) || isUnderLoad(world);
       const isSpent = tried.size >= (needsFew ? TRIES.few : TRIES.most);
-      if (away === 0 || isSpent || (best.ok && !this.#hasTime)) break;
+      const isDone = away <= (isUnderLoad(world) ? CLOSE_ENOUGH : 0);
+      if (isDone || isSpent || (best.ok && !this.#hasTime)) break;
     }
     return best;
   }

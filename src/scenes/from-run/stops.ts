@@ -47,8 +47,10 @@ const BACKGROUND: ReadonlySet<Kind> = new Set(['calm', 'news', 'traffic']);
 
 /** Timers fire in another phase than in the run, so the same outcome may take this much longer. */
 const SLACK: Micros = 6 * SECOND;
-/** A load is shown for as long as the visitor watched it, within these bounds. */
+/** A load needs some seconds to show its effect, and traffic would never come to rest by itself. */
 const LOAD_SHOWN = { least: 5 * SECOND, most: 30 * SECOND } as const;
+/** A load changes the world thousands of times a second, so the conditions are checked only at this interval. */
+const LOAD_GLANCE: Micros = SECOND / 100;
 const USUAL_WITHIN: Micros = 30 * SECOND;
 
 /** Runs the rehearsal on from the action. At most `turns` stops come before the last one. */
@@ -117,7 +119,14 @@ async function watch(
   };
   if (world.traffic.lastLoad !== null && isLoaded) latest = Math.min(latest, LOAD_SHOWN.most);
   look();
-  for (let time = unitOf(0); !isOver(); time += unitOf(time))
-    if (!(await conductor.advance(began + time, look))) note(false);
+  if (isLoaded) {
+    for (let time = LOAD_GLANCE; !isOver(); time += LOAD_GLANCE) {
+      await conductor.advance(began + time);
+      if (!look() && time % SECOND === 0) note(false);
+    }
+  } else {
+    for (let time = unitOf(0); !isOver(); time += unitOf(time))
+      if (!(await conductor.advance(began + time, look))) note(false);
+  }
   return moments;
 }
