@@ -1,5 +1,6 @@
 // Finds the console lines that repeat a recorded action, for a demo or a lesson.
 
+import type { Bytes } from '../../base/bytes.ts';
 import { equalPlain } from '../../base/plain.ts';
 import { printCommand } from '../../lab/commands/print-command.ts';
 import { readLine } from '../../lab/console/console.ts';
@@ -30,9 +31,22 @@ export function wishesBehind(world: World, action: readonly TimedCommand[]): Wis
     if (!offer.ok) return false;
     const from = Math.max(0, action.length - offer.commands.length);
     const own = action.slice(from).map(({ command }) => command);
-    return action.slice(0, from).every(isSetup) && equalPlain(own, offer.commands);
+    const setup = action.slice(0, from);
+    // `try split` may create keys and then split at bob, whereas `try split bob` creates none.
+    const prepared = [...(offer.setup?.convert ?? []), ...(offer.setup?.create ?? [])];
+    return (
+      setup.every(isSetup) &&
+      setup.flatMap(keysPutBy).every((key) => prepared.includes(key)) &&
+      equalPlain(own, offer.commands)
+    );
   };
   return [...askedIn(action).flatMap(({ command }) => wishesFor(command)), ...BUTTONS].filter(fits);
+}
+
+function keysPutBy({ command }: TimedCommand): Bytes[] {
+  if (command.type !== 'request') return [];
+  const { request } = command;
+  return request.type === 'put' || request.type === 'txn-put' ? [request.key] : [];
 }
 
 const BUTTONS: readonly Wish[] = [

@@ -33,7 +33,7 @@ export interface Draft {
 const TRIES = { most: 24, few: 3 } as const;
 const TURNS_MAX = 3;
 const ROUNDS = 6;
-/** The search tries nothing twice once it has simulated this many records, which takes a few seconds. */
+/** The search tries nothing twice once it has simulated this many records, which can take half a minute. */
 const RECORDS_MAX = 600_000;
 
 export class Reenactment {

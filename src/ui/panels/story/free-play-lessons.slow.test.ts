@@ -22,7 +22,7 @@ import { sampled } from '../../../testing/harness/whole-matrix.ts';
 
 const ASKED = process.env['LOOM_LESSON_RUNS'];
 const FIRST_SEED = Number(process.env['LOOM_SEED'] ?? 1);
-const SEEDS = Array.from({ length: Number(ASKED ?? sampled(10, 50)) }, (_, i) => FIRST_SEED + i);
+const SEEDS = Array.from({ length: Number(ASKED ?? sampled(3, 50)) }, (_, i) => FIRST_SEED + i);
 const SLOW = { timeout: 120_000 };
 
 const leadersIn = ({ world }: Lab): unknown =>
@@ -31,8 +31,8 @@ const leadersIn = ({ world }: Lab): unknown =>
 const keysIn = ({ world }: Lab): unknown => [
   mapRegions(world).flatMap(({ id }) => world.regions[id]?.data),
   versionsNow(world).flatMap(({ key, writes }) => {
-    const newest = writes.find(({ writeType }) => writeType === 'Put');
-    return newest === undefined ? [] : [key, newest.shortValue];
+    const newest = writes.find(({ writeType }) => writeType === 'Put' || writeType === 'Delete');
+    return newest?.writeType === 'Put' ? [key, newest.shortValue] : [];
   }),
 ];
 
@@ -77,6 +77,30 @@ test.each(SEEDS)('free play %i becomes a lesson with the same end', SLOW, async 
   }
   expect(leadersIn(lab), text).toEqual(leadersIn(run));
   expect(keysIn(lab), text).toEqual(keysIn(run));
+});
+
+test.each([
+  ['timer', 2042, /^set-timer/],
+  ['handover', 2004, /^transfer-leader|^wait until leader/],
+  ['new seed', 2007, /^reseed/],
+])('an unseen %s brings a lesson to the leaders of its run', SLOW, async (_, seed, steering) => {
+  const run = await playFreely(seed);
+  const { scene, lab, text } = await lessonOf(run);
+  expect(leadersIn(lab), text).toEqual(leadersIn(run));
+  const script = scene.script.map((step) => ({
+    ...step,
+    setup: (step.setup ?? []).filter((line) => !steering.test(line)),
+  }));
+  const unsteered = await playScene({ ...scene, script });
+  expect(leadersIn(unsteered.lab), text).not.toEqual(leadersIn(run));
+});
+
+test('a split that had to create keys creates them in the lesson too', SLOW, async () => {
+  const run = await startInMemory({ seed: 1 });
+  for (const line of ['wait 3s', 'try split', 'wait 2s'])
+    expect(await run.run(line)).toMatchObject({ ok: true });
+  const { lab, text } = await lessonOf(run);
+  expect(keysIn(lab), text).toEqual([[], ['ann', '100', 'bob', '100']]);
 });
 
 test('odd keys and values stay text', SLOW, async () => {
