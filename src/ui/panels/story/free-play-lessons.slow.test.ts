@@ -95,6 +95,11 @@ test.each([
   expect(leadersIn(unsteered.lab), text).not.toEqual(leadersIn(run));
 });
 
+test('the search goes back when its first round misplaces a replica', SLOW, async () => {
+  const { warnings, text } = await lessonOf(await playFreely(2039));
+  expect(warnings, text).toEqual([]);
+});
+
 test('a split that had to create keys creates them in the lesson too', SLOW, async () => {
   const run = await startInMemory({ seed: 1 });
   for (const line of ['wait 3s', 'try split', 'wait 2s'])
