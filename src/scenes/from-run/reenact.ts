@@ -49,7 +49,8 @@ export class Reenactment {
   async search(rehearsal: Rehearsal): Promise<Read<Draft>> {
     const empty = { rehearsal, setup: [], script: [], pending: [], skipped: 0, distance: 0 };
     let best = await this.#playOn([empty]);
-    while (distanceOf(best.end) > CLOSE_ENOUGH && ++this.#round < ROUNDS && this.#hasTime) {
+    while (distanceOf(best.end) > CLOSE_ENOUGH && this.#hasTime) {
+      if (++this.#round === ROUNDS) break;
       const strayed = best.drafts.findLastIndex((draft) => draft.distance <= CLOSE_ENOUGH);
       const again = await this.#playOn(
         best.drafts.slice(0, Math.max(1, strayed + 1 - this.#round)),
