@@ -76,7 +76,7 @@ function Slides({ route, lesson, help, assignment, meeting }: SlidesProps): Reac
   const slides = schedule ? slidesOf(schedule, reviews) : slidesOfReview(reviews);
   const slide = must(slides[indexOfSlide(slides, route.slide)], 'a slide');
   useOpening(route, slide);
-  // The review's slides take drops themselves.
+  // The slides of a review take drops themselves.
   const takesDrops = route.present === true && slide.kind !== 'review';
   useEffect(
     () => (takesDrops ? listenForHandIns(assignment) : undefined),
