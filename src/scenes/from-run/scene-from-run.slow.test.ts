@@ -2,6 +2,8 @@
 
 import { expect, test } from 'vitest';
 import type { Lab } from '../../lab/lab.ts';
+import { heldKey } from '../../projections/pictures/cluster/replica-keys.ts';
+import { replicasOn } from '../../projections/pictures/cluster/rows.ts';
 import { firstVisit } from '../../testing/harness/drivers/visitor.ts';
 import { failuresOf } from '../check-scene.ts';
 import { playScene } from '../play-scene.ts';
@@ -79,6 +81,10 @@ test('a scene’s setup is checked, runs unseen, and fails at its line', async (
   expect(steps).toMatchObject([{ ok: true, lines: ['c2: get ann'] }]);
   expect(lab.world.deeds.list).toHaveLength(1);
   expect(lab.world.samples.raw).toEqual(['ann']);
+  // The picture does not highlight the setup's key as just written.
+  const { world } = (await playScene(read.scene)).lab;
+  const [replica] = replicasOn(world, 's1');
+  expect(heldKey(world, replica!, { space: 'raw', key: 'ann' }, world.at).state).toBe('applied');
   const failed = await playScene({ ...read.scene, setup: ['wait 1s', 'restart s1'] });
   expect(failed.steps).toMatchObject([{ ok: false, id: null, place: 'setup[1]' }]);
   expect(readScene({ ...source, setup: 'kill s9' })).toMatchObject({

@@ -15,6 +15,7 @@ import { SETUP_TXN } from '../../state/samples.ts';
 import { rawRowsIn, rowAt, rowsIn, spaceOf, TXN_KEYS, type Row } from '../../state/stored.ts';
 import { untilChange } from '../../state/until-change.ts';
 import type { StableWorld, World } from '../../state/world.ts';
+import { isSetupEntry } from '../../topics/raft/setup-entry.ts';
 import { txnOf } from '../../topics/transactions/transaction.ts';
 import type { HeldKey, KeyName, ListedKey } from './parts.ts';
 import {
@@ -255,7 +256,9 @@ function isJustCommitted(world: World, store: NodeId, row: Row, now: Micros): bo
   const content = isNews(world, store, changedAt, first) ? first?.content : undefined;
   if (!('lock' in row))
     return (
+      first !== undefined &&
       content !== undefined &&
+      !isSetupEntry(world, first.region.id, first) &&
       writesIn(content).findLast(([each]) => each === key)?.[1] === row.value
     );
   const { startTs, commitTs } = row.writes.find(isVersion)!;

@@ -70,7 +70,7 @@ export function addQuestion(view: EditorView, index: number, fields: Partial<Ste
   preview(view, { question: earlier.filter(({ ask }) => ask !== null).length + 1 });
 }
 
-const tell = (text: string): void => void showNotice({ topic: 'lesson', text });
+const tell = (text: string): void => showNotice({ topic: 'lesson', text });
 
 /** The talk is a visit of its own, so that its address keeps the place through a reload. */
 export function present(view: EditorView): void {
