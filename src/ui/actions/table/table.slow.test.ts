@@ -382,6 +382,7 @@ test('Share has every way to pass a run on, and says why a lesson needs an actio
   expect(menuActions(live, 'share').map(({ label }) => label)).toEqual([
     'Copy link',
     'Copy embed code',
+    'Replay',
     'Save as a lesson',
     'Save as a Playwright demo',
     'Save the recording',
