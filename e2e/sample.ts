@@ -98,6 +98,7 @@ const LEFT_OUT: Record<string, readonly string[]> = {
   present: ['five stores'],
   recovery: ['a late message', 'by touch'],
   reload: ['end unasked', 'kills and restarts'],
+  review: ['of tikv-90'],
   road: ['a wrong first answer', 'on a phone'],
   roster: ['chooses the columns'],
   rules: ['storms find'],

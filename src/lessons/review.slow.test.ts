@@ -215,7 +215,7 @@ describe('replays', () => {
 test('a workshop’s review covers every challenge, fits its time, and names nobody', async () => {
   const plan = assignmentOf(must(meetingNamed('raft-90'), 'a plan'));
   const review = await reviewed(markerOf(plan), await workshopPile(plan, PARTICIPANTS.slice(0, 6)));
-  expect([review.people, review.questions.length, review.replays.length]).toEqual([6, 3, 6]);
+  expect([review.people, review.questions.length, review.replays.length]).toEqual([6, 3, 8]);
   expect([...new Set(review.replays.map(({ task }) => task))]).toEqual(
     plan.tasks.filter(({ kind }) => kind === 'challenge'),
   );
