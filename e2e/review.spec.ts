@@ -118,6 +118,7 @@ for (const [id, from] of [
     await expect(page.getByRole('list', { name: 'Goals' })).toContainText('not yet');
     await expect(button('Play again')).toBeVisible({ timeout: 60_000 });
     await expect(page.locator('.review-actions li').last()).toHaveAttribute('aria-current', 'step');
-    await turn(page);
+    // A review has at most eight replays.
+    for (let replay = 6; replay <= 8; replay++) await page.keyboard.press('PageDown');
     await expect(page.locator('.review-replay')).toHaveCount(0);
   });

@@ -71,7 +71,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
   },
   {
     name: 'scene',
-    summary: 'Plays a built-in scene or a YAML file, step by step.',
+    summary: 'Plays a built-in scene or a YAML file step by step, or prints it as YAML.',
     usage: `loom scene NAME|FILE [--json|--yaml] [--save FILE]
 
   --json       prints the scene as canonical JSON instead

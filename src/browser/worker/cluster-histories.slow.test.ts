@@ -55,7 +55,9 @@ const RUNS = Number(process.env['LOOM_HISTORY_RUNS'] ?? sampled(1, 3));
 
 /** The page's records and world are those of a fresh run of the live recording. */
 async function expectFresh(page: FakePage, world: () => unknown): Promise<void> {
-  const { recording, hash } = ok(readRecording(await page.call.export()));
+  // A file has no hash while the storage seems stuck, which depends on the wall clock, so the cluster is asked instead.
+  const hash = await page.call.hash();
+  const { recording } = ok(readRecording(await page.call.export()));
   const records: JournalRecord[] = [];
   const fresh = await rebase(recording, null, { onRecords: (more) => void records.push(...more) });
   expect([fresh.hash, fresh.fits]).toEqual([hash, true]);

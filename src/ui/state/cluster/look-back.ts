@@ -7,7 +7,7 @@ import { Past, recordsUntil } from '../../../projections/fold/past.ts';
 import type { Line } from '../../../projections/topics/wording/line.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { advanceReplay, type ReplayPart } from './replay-pace.ts';
+import { advanceReplay, fractionAt, wallMsOf, type ReplayPart } from './replay-pace.ts';
 
 /** What is drawn while you view the past. */
 export interface Looking {
@@ -63,6 +63,7 @@ export class LookBack {
   #wallMs: number | null = null;
   /** Virtual time that was due, less than a microsecond. */
   #rest = 0;
+  #aheadMs = 0;
   #excerpt: Excerpt | null = null;
 
   constructor(session: Session, changed: () => void) {
@@ -166,6 +167,7 @@ export class LookBack {
     this.#wallMs = null;
     this.#wanted = null;
     this.#excerpt = excerpt;
+    this.#aheadMs = 0;
     this.#show({ at: excerpt.from, records: null }, true);
   }
 
@@ -230,10 +232,20 @@ export class LookBack {
     const at =
       this.#excerpt === null
         ? looking.at + Math.floor(due)
-        : advanceReplay(this.#excerpt.parts, looking.at, elapsed);
+        : this.#advance(this.#excerpt, looking.at, elapsed);
     if (this.#excerpt !== null && at >= this.#excerpt.to) return this.#finish(this.#excerpt);
     if (at >= this.#session.shownAt()) return this.backToNow();
     this.#wanted = { at, records: null };
+  }
+
+  /** A frame rounds up to a microsecond. A story makes up for that, or it would rush a headline that lasted only a few. */
+  #advance({ parts, story }: Excerpt, at: Micros, elapsedMs: number): Micros {
+    const dueMs = elapsedMs - this.#aheadMs;
+    const next = advanceReplay(parts, at, Math.max(0, dueMs));
+    if (story === undefined) return next;
+    const shownMs = (fractionAt(parts, next) - fractionAt(parts, at)) * wallMsOf(parts);
+    this.#aheadMs = Math.max(0, shownMs - dueMs);
+    return next;
   }
 
   #finish({ to, story, onEnd }: Excerpt): void {
