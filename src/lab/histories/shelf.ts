@@ -1,5 +1,5 @@
 // The histories of a cluster, as they are stored: a row and a text for each. A history that branches from another stores
-// only its own commands, and says how many of its parent's come first. (file-formats.md#stored-histories)
+// only its own commands, and says how many of its parent's come first.
 
 import { t } from '../../language/translate.ts';
 import type { Recording, TimedCommand } from '../../sim/recording.ts';

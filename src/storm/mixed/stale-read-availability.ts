@@ -1,5 +1,7 @@
 // A stale read must succeed if, for each of its keys, a replica with a sufficient safe-ts was reachable throughout.
 // No safety rule covers this, because a read that fails is never wrong.
+// The client must have known that replica and a recent GC safe point, or have been able to ask PD. Reads that meet a
+// lock or lie behind the safe point are exempt.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
 import type { Bytes } from '../../base/bytes.ts';
