@@ -5,7 +5,7 @@ import { storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/i
 import type { PdEvent } from '../../tikv/pd/event.ts';
 import { RAFT_INIT_LOG_INDEX } from '../../tikv/raftstore/bootstrap.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
-import { covers } from '../../tikv/raftstore/merge.ts';
+import { covers, mergedVersion } from '../../tikv/raftstore/merge.ts';
 import type { RecoveryEvent } from '../../tikv/raftstore/recovery.ts';
 import {
   partsOutside,
@@ -104,7 +104,7 @@ export function foldLoss(world: World, store: NodeId, event: LossEvent): void {
  * keys, and the others are salvaged afterward.
  */
 function unclaimedParts(world: World, target: Region, sources: readonly Region[]): Region[] {
-  const version = Math.max(...[target, ...sources].map(({ epoch }) => epoch.version)) + 1;
+  const version = mergedVersion([target, ...sources]);
   const failed = world.recovery.run?.failed.map(storeNode) ?? [];
   const later = Object.entries(world.replicas)
     .flatMap(([store, replicas]) => (failed.includes(store) ? [] : Object.values(replicas)))

@@ -64,9 +64,12 @@ export const afterRollback = (region: Region): Region => ({
   epoch: { ...region.epoch, version: region.epoch.version + 1 },
 });
 
-/** The version is above both, so that PD and clients prefer the result to either of the two. */
+/** A merge's version is above those of its Regions, so that PD and clients prefer the result to any of them. */
+export const mergedVersion = (regions: readonly Region[]): number =>
+  Math.max(...regions.map(({ epoch }) => epoch.version)) + 1;
+
 export function afterCommit(target: Region, source: Region): Region {
-  const version = Math.max(target.epoch.version, source.epoch.version) + 1;
+  const version = mergedVersion([target, source]);
   return { ...spanning(target, source), epoch: { ...target.epoch, version } };
 }
 

@@ -25,11 +25,13 @@ export const isOn = (rule: AnyRule, broken: Broken): boolean =>
 /** Returns true if a switch reversed the verdict. This does not work for `txn` and `mvcc` rules (see `overridden`). */
 export const wasOverruled = ({ facts }: Verdict): boolean => facts['broken'] === true;
 
+/** Whether a written expression decides even while the rule is switched off. Otherwise, the switch does. */
+export const expressionWins = ({ id }: Pick<AnyRule, 'id'>): boolean => id.startsWith('raft/');
+
 /**
- * Overrides the verdict if the rule is switched off, or if a user wrote an expression under its id. If both apply, the
- * expression wins for `raft` rules, and the switch wins for all others. A `txn` or `mvcc` verdict always records the
- * name of the switch, while other verdicts get `broken: true` only if the switch changed the answer. Stored journals
- * depend on these differences.
+ * Overrides the verdict if the rule is switched off, or if a user wrote an expression under its id. A `txn` or `mvcc`
+ * verdict always records the name of the switch, while other verdicts get `broken: true` only if the switch changed the
+ * answer. Stored journals depend on these differences.
  */
 function overridden<Facts>(
   rule: Rule<Facts>,
@@ -40,17 +42,12 @@ function overridden<Facts>(
   const name = switchOf(rule, broken);
   if (name === undefined) return rewritten(rule, verdict, broken);
   const answer = predicateUnder(rule, name)(facts);
-  switch (rule.id.slice(0, rule.id.indexOf('/'))) {
-    case 'raft':
-      return rewritten(rule, overruled(verdict, answer), broken);
-    case 'txn':
-    case 'mvcc': {
-      const first = broken.find((id) => id === rule.id || id === rule.mutation) ?? name;
-      return { ...verdict, holds: answer, facts: { ...verdict.facts, broken: first } };
-    }
-    default:
-      return overruled(rewritten(rule, verdict, broken), answer);
+  if (expressionWins(rule)) return rewritten(rule, overruled(verdict, answer), broken);
+  if (rule.id.startsWith('txn/') || rule.id.startsWith('mvcc/')) {
+    const first = broken.find((id) => id === rule.id || id === rule.mutation) ?? name;
+    return { ...verdict, holds: answer, facts: { ...verdict.facts, broken: first } };
   }
+  return overruled(rewritten(rule, verdict, broken), answer);
 }
 
 /** Replaces the verdict's answer with the switch's, and adds `broken: true` if the two differ. */

@@ -205,10 +205,11 @@ function voteWords(
   return t('term {term}, voted for {name}', { term, name });
 }
 
+const unappliedWords = (index: number): string => t('entry {index} is not applied yet', { index });
+
 /** The words on the line from an entry to its rows. */
 export function linkWords(entry: number, rows: readonly InsideRow[]): string {
-  if (rows[0]?.durability === 'logged')
-    return t('entry {index} is not applied yet', { index: entry });
+  if (rows[0]?.durability === 'logged') return unappliedWords(entry);
   const wrote = rows.filter(({ durability }) => durability !== 'removed').length;
   const removed = rows.length - wrote;
   if (removed === 0)
@@ -231,7 +232,7 @@ export function linkWords(entry: number, rows: readonly InsideRow[]): string {
 /** Why a selected entry has no rows to show. */
 export const rowlessWords = ({ index, state }: InsideEntry): string =>
   state === 'disk' || state === 'committed'
-    ? t('entry {index} is not applied yet', { index })
+    ? unappliedWords(index)
     : t('none of these rows comes from entry {index}', { index });
 
 /** Null for what is safely on the disk. */

@@ -3,6 +3,7 @@
 
 import type { Command } from '../../../sim/command.ts';
 import { NEWEST_EDITION } from '../../../tikv/editions.ts';
+import { expressionWins } from '../../../tikv/rules/decide.ts';
 import type { AnyRule } from '../../../tikv/rules/rule.ts';
 import { switchOf } from '../../../tikv/rules/switches.ts';
 import { during, type Asked } from '../journal/search.ts';
@@ -73,12 +74,6 @@ export const exerciseOf = (rule: AnyRule): string | null =>
   rule.holds === undefined ? null : (rule.exercise?.name ?? null);
 
 /**
- * Says which override applies if a rule is both switched off and replaced by a written expression. In Raft the
- * expression applies, and in the other layers the switch does. This must agree with `decide`.
- */
-const isSwitchStronger = ({ id }: AnyRule): boolean => !id.startsWith('raft/');
-
-/**
  * Returns the override that applied to the rule at record `n`, or null if there was none. A student's answer to an
  * exercise takes precedence over all other overrides.
  */
@@ -87,5 +82,5 @@ export function overrideAt(asked: Asked, rule: AnyRule, n: number): Override | n
   const answer = exercise === null ? null : writtenAt(asked, exercise, n);
   const off = switchAt(asked, rule, n);
   const written = writtenAt(asked, rule.id, n);
-  return answer ?? (isSwitchStronger(rule) ? (off ?? written) : (written ?? off));
+  return answer ?? (expressionWins(rule) ? (written ?? off) : (off ?? written));
 }

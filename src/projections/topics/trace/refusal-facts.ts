@@ -3,7 +3,7 @@
 import { storeNode } from '../../../tikv/ids.ts';
 import { hiddenReason, type HiddenReason } from '../clients/region-error-words.ts';
 import { having, last, type Asked, type RecordOf } from '../journal/search.ts';
-import { STORE_REASONS } from '../journal/store-reasons.ts';
+import { readJournalSentence } from '../journal/journal-sentences.ts';
 import { regionAt, stateAt, stateBehind, type PastState } from '../raft/past-state.ts';
 import { isLeading, hasOlderEpoch } from '../cluster/replica-state.ts';
 import type { Sent } from '../journal/calls.ts';
@@ -22,7 +22,7 @@ export interface RefusalFacts {
 export function refusalFacts(asked: Asked, refused: Refused, request: Sent | null): RefusalFacts {
   const { error } = refused.event;
   const was = stateBehind(asked, refused);
-  if (error.type === 'ServerIsBusy' && error.reason === STORE_REASONS['queue-full'][0])
+  if (error.type === 'ServerIsBusy' && readJournalSentence(error.reason)?.kind === 'queue-full')
     return { was, hidden: 'crowded' };
   const message = request?.event.message;
   const isLagging =

@@ -5,6 +5,7 @@ import { t } from '../../../../language/translate.ts';
 import type { Violation } from '../../../../sim/judges/judge.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
+import { wasOverruled } from '../../../../tikv/rules/decide.ts';
 import {
   during,
   having,
@@ -58,7 +59,7 @@ export const mentions = ({ facts }: Violation, names: readonly string[], value: 
 
 /** Whether the record has a verdict that differs from what TiKV's rule would have decided. */
 export const isOverturned = (record: JournalRecord): boolean =>
-  verdictsIn(record).some(({ facts }) => facts['broken'] === true);
+  verdictsIn(record).some(wasOverruled);
 
 const commanded = (asked: Asked, command: Cause, more = 0): Culprit => ({
   root: commandRoot(asked, command, null),
