@@ -1,4 +1,4 @@
-// All console commands, in the order in which help lists them.
+// All console commands, in the order in which help lists them. In a challenge, help leaves out what is forbidden.
 
 import { closestWord } from '../../base/closest-word.ts';
 import { clipped, escapeControls } from '../../base/printable.ts';
@@ -25,7 +25,8 @@ import { TRY } from '../verbs/try.ts';
 import type { Verb } from '../verbs/verb.ts';
 import { WHAT_IF } from '../verbs/what-if.ts';
 import { WHY_VERBS } from '../verbs/why.ts';
-import { advised, whyVerbForbidden } from './advised-verbs.ts';
+import { adviceLimit, mayAdvise } from '../../projections/topics/wording/advice.ts';
+import { foulWords } from '../commands/allowance.ts';
 
 const FAMILIES: readonly (readonly [title: () => string, verbs: readonly Verb[]])[] = [
   [() => t('Data'), [...DATA_VERBS, ...LOAD_VERBS, OUTSIDE, CALLS, OPERATION_HISTORY]],
@@ -62,6 +63,35 @@ const wordsOf = ({ word, aliases }: NamedVerb): string[] => [word, ...aliases];
 
 export const verbOf = (word: string): NamedVerb | null =>
   VERBS.find((verb) => verb.word === word || verb.aliases.includes(word)) ?? null;
+
+/** Why the challenge forbids every line that begins with these words. It is null if it allows one. */
+export function whyVerbForbidden(verb: string, words: readonly string[] = []): string | null {
+  const limit = adviceLimit();
+  if (limit === null || mayAdvise(verb)) return null;
+  const { isFree, mixed } = verbOf(verb) ?? {};
+  const mayLook = mixed && !words.some((word) => mixed.changes.includes(word.toLowerCase()));
+  return isFree || mayLook ? null : foulWords({ kind: 'verb-not-allowed', verb }, limit);
+}
+
+const isAdvised = ([verb = '', ...words]: readonly string[]): boolean =>
+  whyVerbForbidden(verb, words) === null;
+
+/** Help's entry for a verb, without what the challenge forbids. It is null if nothing is left. */
+export function advised(verb: NamedVerb): NamedVerb | null {
+  const limit = adviceLimit();
+  if (limit === null) return verb;
+  if (whyVerbForbidden(verb.word) !== null) return null;
+  const look = mayAdvise(verb.word) ? undefined : verb.mixed?.example;
+  const what = (): string => t('Here it can only look.');
+  const rule = limit.rules[0]?.replace(/^mut:/, '');
+  return {
+    ...verb,
+    before: verb.before?.filter((line) => isAdvised(line.split(' '))) ?? [],
+    ...(look !== undefined && { usage: look, example: look, what }),
+    // Untranslated: The example is a console line.
+    ...(verb.word === 'mutate' && { example: `mutate ${rule} on` }),
+  };
+}
 
 /** Characters of an unknown word that an answer repeats. */
 const LONGEST = 24;

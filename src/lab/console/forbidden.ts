@@ -8,7 +8,7 @@ import type { World } from '../../projections/state/world.ts';
 import { adviceLimit, mayAdvise } from '../../projections/topics/wording/advice.ts';
 import type { Command } from '../../sim/command.ts';
 import { banOf, foulWords } from '../commands/allowance.ts';
-import { whyVerbForbidden } from './advised-verbs.ts';
+import { whyVerbForbidden } from './all.ts';
 import { readLine } from './console.ts';
 import { verbIn } from './line-verb.ts';
 import { namesIn } from './world-names.ts';

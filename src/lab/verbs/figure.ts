@@ -6,6 +6,7 @@ import type { Verb } from './verb.ts';
 
 export const FIGURE: Verb = {
   usage: 'figure NAME [REGION]',
+  isFree: true,
   what: () =>
     t('Describes one of the lessons’ figures for this cluster. The workbench also draws it.'),
   example: 'figure logs',

@@ -10,6 +10,7 @@ const numberOf = (args: Args): number => args.count('history-number', 999_999);
 export const HISTORY_VERBS: readonly Verb[] = [
   {
     usage: 'back to DURATION',
+    isFree: true,
     what: () =>
       t(
         'Starts a new history at an earlier time, counted from the start of the cluster. The old history is kept.',
@@ -23,6 +24,7 @@ export const HISTORY_VERBS: readonly Verb[] = [
   },
   {
     usage: 'histories | histories name NUMBER NAME | histories delete NUMBER',
+    isFree: true,
     what: () => t('Lists the histories of this cluster, names one, or deletes one.'),
     example: 'histories',
     read(args) {
@@ -36,6 +38,7 @@ export const HISTORY_VERBS: readonly Verb[] = [
   },
   {
     usage: 'switch to NUMBER',
+    isFree: true,
     what: () => t('Returns to another history of this cluster, and continues from its end.'),
     example: 'switch to 1',
     before: ['wait 1s', 'back to 1s'],

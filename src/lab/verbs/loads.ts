@@ -35,6 +35,7 @@ export const LOAD_VERBS: readonly Verb[] = [
   },
   {
     usage: 'traffic [DURATION]',
+    isFree: true,
     what: () =>
       t(
         'Shows what the loads wanted and got done, how busy each store was, and the bottleneck. It measures the last five seconds, or up to 60.',

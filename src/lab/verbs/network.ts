@@ -71,6 +71,7 @@ export const NETWORK_VERBS: readonly Verb[] = [
   },
   {
     usage: 'zones',
+    isFree: true,
     what: () => t('Lists the nodes in each zone, and the latencies between zones.'),
     example: 'zones',
     read: () => looks(zonesText),

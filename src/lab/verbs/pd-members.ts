@@ -10,6 +10,7 @@ import { looks, type Action, type Verb } from './verb.ts';
 export const MEMBER_VERBS: readonly Verb[] = [
   {
     usage: 'member | member leader show|resign | member leader transfer MEMBER',
+    mixed: { example: 'member', changes: ['resign', 'transfer'] },
     what: () =>
       t('Shows PD’s members and its leader, or makes the leader hand over to another member.'),
     example: 'member',
@@ -17,6 +18,7 @@ export const MEMBER_VERBS: readonly Verb[] = [
   },
   {
     usage: 'health',
+    isFree: true,
     what: () => t('Shows which of PD’s members are running.'),
     example: 'health',
     read: (args) =>

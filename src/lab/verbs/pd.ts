@@ -33,6 +33,7 @@ export const PD_VERBS: readonly Verb[] = [
     aliases: ['stores'],
     usage:
       'store [STORE] | store check STATE | store delete|cancel-delete STORE | store label STORE NAME=VALUE… | store label CLIENT|PD NAME=VALUE…|none | store limit [STORE|all RATE|none [add-peer|remove-peer]]',
+    mixed: { example: 'store', changes: ['delete', 'cancel-delete', 'label', 'weight', 'limit'] },
     what: () =>
       t(
         'Shows what PD knows about stores. With delete, PD moves everything off a store; cancel-delete keeps it; label says where it is; limit is how many replicas a minute PD may add to it or remove.',
@@ -44,6 +45,7 @@ export const PD_VERBS: readonly Verb[] = [
     aliases: ['regions'],
     usage:
       'region [REGION] | region key KEY [--txn] | region keys KEY [TO] [LIMIT] [--txn] | region topwrite|topread|topsize|topkeys|topconfver|topversion [LIMIT] | region check WHAT | region sibling REGION | region store STORE',
+    isFree: true,
     what: () =>
       t(
         'Shows what PD knows about Regions: one, the one that holds a key, those with most of something, those that lack something, neighbors, or those on a store.',
@@ -53,6 +55,7 @@ export const PD_VERBS: readonly Verb[] = [
   },
   {
     usage: 'hot write|read [STORE…] | hot store',
+    isFree: true,
     what: () =>
       t(
         'Shows the Regions that PD calls hot, and how much each of them takes a second; with store, the load of each store.',
@@ -64,6 +67,7 @@ export const PD_VERBS: readonly Verb[] = [
     aliases: ['operators'],
     usage:
       'operator show [KIND] | history | add transfer-leader|add-peer|add-learner|remove-peer REGION STORE | add transfer-peer REGION FROM TO | add transfer-region REGION STORE ROLE… | add split-region REGION [--keys KEY] | add merge-region REGION REGION | add scatter-region REGION | check [REGION] | remove REGION',
+    mixed: { example: 'operator show', changes: ['add', 'remove'] },
     what: () => t('Asks PD to change a Region, shows what PD is doing, or cancels it.'),
     example: 'operator add transfer-leader r1 s2',
     read: operator,
@@ -72,6 +76,7 @@ export const PD_VERBS: readonly Verb[] = [
     aliases: ['schedulers'],
     usage:
       'scheduler show [--status paused] | scheduler add|remove NAME [STORE] | scheduler pause NAME DURATION | scheduler resume NAME | scheduler config NAME [add-store|delete-store STORE]',
+    mixed: { example: 'scheduler show', changes: ['add', 'remove', 'pause', 'resume', 'set'] },
     what: () =>
       t(
         'Shows PD’s schedulers, or starts, stops or pauses one: balance-leader, balance-region, balance-hot-region, evict-leader, grant-leader, evict-slow-store.',
@@ -106,6 +111,7 @@ export const PD_VERBS: readonly Verb[] = [
   },
   {
     usage: 'tso [TIMESTAMP]',
+    isFree: true,
     what: () =>
       t(
         'Shows the parts of a timestamp: its milliseconds, and its position among the timestamps of that millisecond. Without one, shows PD’s newest.',

@@ -8,6 +8,7 @@ import { does, key, looks, type Verb } from './verb.ts';
 
 export const CALLS: Verb = {
   usage: 'calls [KEY] [--slow] [--errors]',
+  isFree: true,
   what: () =>
     t(
       'Lists the newest calls of your own programs, and the requests behind them. It can keep to keys that contain KEY, to slow calls, and to calls with an error or a retry.',

@@ -51,6 +51,7 @@ export const ruleNaming = (): string =>
 export const RAFT_LOOK_VERBS: readonly Verb[] = [
   {
     usage: 'raft region [REGION] | raft log [REGION] [INDEX]',
+    isFree: true,
     what: () =>
       t('Shows a Region’s Raft state on each store, or a log entry and which stores have it.'),
     example: 'raft log r1',
@@ -65,6 +66,7 @@ export const RAFT_LOOK_VERBS: readonly Verb[] = [
   },
   {
     usage: 'inside STORE [REGION]',
+    isFree: true,
     what: () =>
       t(
         'Shows a replica’s memory, log and rows, and what is not synced yet. The workbench also draws it.',
@@ -78,6 +80,7 @@ export const RAFT_LOOK_VERBS: readonly Verb[] = [
   },
   {
     usage: 'rules [RULE | WORDS]',
+    isFree: true,
     what: () =>
       t(
         'Lists the rules that nodes follow, and which of them you have broken. With words, it searches the rules.',
@@ -96,6 +99,7 @@ export const RAFT_LOOK_VERBS: readonly Verb[] = [
  */
 export const OPERATION_HISTORY: Verb = {
   usage: 'history [KEY]',
+  isFree: true,
   what: () => t('Lists all operations of clients and how they ended, or those on one key.'),
   example: 'history ann',
   read(args) {

@@ -42,6 +42,7 @@ export const SETTING_VERBS: readonly Verb[] = [
   {
     usage:
       'config set NAME VALUE | config show [NAME] | config placement-rules show | config placement-rules set GROUP ROLE=COUNT [NAME=VALUE]… [--from KEY] [--to KEY] | config placement-rules delete GROUP | config region-label show | config region-label set NAME schedule=deny [--from KEY] [--to KEY] | config region-label delete NAME',
+    mixed: { example: 'config show', changes: ['set', 'delete'] },
     what: () =>
       t('Changes a setting on every running node, or lists all settings with TiKV’s defaults.'),
     example: 'config set client.lease-reads true',

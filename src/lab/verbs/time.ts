@@ -11,6 +11,7 @@ export const TIME_VERBS: readonly Verb[] = [
   {
     aliases: ['sleep'],
     usage: 'wait DURATION | wait until {EXPRESSION} [within DURATION]',
+    isFree: true,
     what: () =>
       t(
         'Lets virtual time pass for a duration, or until an expression is true. Without within, it waits at most 30s.',
@@ -20,6 +21,7 @@ export const TIME_VERBS: readonly Verb[] = [
   },
   {
     usage: 'step [--before]',
+    isFree: true,
     what: () => t('Processes exactly one event. With --before, it only moves the clock there.'),
     example: 'step',
     read: (args) => ({ type: 'step', ...(args.flag('before') && { stopsBefore: true }) }),
@@ -27,24 +29,28 @@ export const TIME_VERBS: readonly Verb[] = [
   {
     aliases: ['play'],
     usage: 'run',
+    isFree: true,
     what: () => t('Lets time run. Only in the page.'),
     example: 'run',
     read: () => ({ type: 'pace', pace: { type: 'run' } }),
   },
   {
     usage: 'stop',
+    isFree: true,
     what: () => t('Stops time. Only in the page.'),
     example: 'stop',
     read: () => ({ type: 'pace', pace: { type: 'stop' } }),
   },
   {
     usage: 'speed DURATION|max',
+    isFree: true,
     what: () => t('Sets how much virtual time passes in one real second. Only in the page.'),
     example: 'speed 250ms',
     read: speed,
   },
   {
     usage: 'share [at DURATION]',
+    isFree: true,
     what: () =>
       t(
         'Makes a link to this moment or to a past one. It contains the seed, the cluster and every command up to then.',
@@ -65,6 +71,7 @@ export const TIME_VERBS: readonly Verb[] = [
 export const HELP: Verb = {
   aliases: ['?'],
   usage: 'help [WORD]',
+  isFree: true,
   what: () => t('Lists all commands, or explains one.'),
   example: 'help partition',
   read: (args) => ({

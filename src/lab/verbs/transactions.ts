@@ -8,6 +8,7 @@ import { looks, type Verb, key } from './verb.ts';
 export const LOOK_VERBS: readonly Verb[] = [
   {
     usage: 'txn [NAME]',
+    isFree: true,
     what: () => t('Shows each transaction: its start timestamp, its keys and its commit.'),
     example: 'txn t1',
     read(args) {
@@ -17,6 +18,7 @@ export const LOOK_VERBS: readonly Verb[] = [
   },
   {
     usage: 'mvcc KEY',
+    isFree: true,
     what: () => t('Shows a key’s LOCK, WRITE and DEFAULT records on the leader.'),
     example: 'mvcc ann',
     read: (args) => {
@@ -29,6 +31,7 @@ export const LOOK_VERBS: readonly Verb[] = [
   },
   {
     usage: 'locks [FROM] [TO]',
+    isFree: true,
     what: () => t('Lists locks, from one key up to another, which is not included.'),
     example: 'locks a z',
     read: (args) => {
@@ -39,6 +42,7 @@ export const LOOK_VERBS: readonly Verb[] = [
   },
   {
     usage: 'compare move AMOUNT FROM TO [--kill]',
+    isFree: true,
     what: () =>
       t(
         'Plays the same transfer in three clusters of its own: committed in two phases, async, and in one phase. With --kill the client dies right after the commit point, and another one reads both accounts.',

@@ -139,6 +139,10 @@ export interface Verb {
   readonly example: string;
   /** Console lines that must run first for the example to work. */
   readonly before?: readonly string[];
+  /** No line with this verb gives a command, so every challenge allows it. */
+  readonly isFree?: true;
+  /** For a verb that can both look and change: a line that only looks, and the words that make a line a command. */
+  readonly mixed?: { readonly example: string; readonly changes: readonly string[] };
   /** @throws LineProblem if the arguments are invalid. */
   readonly read: (args: Args, client: NodeId) => Action;
 }

@@ -26,6 +26,7 @@ function readChange(args: Args): Change {
 export const WHAT_IF: Verb = {
   usage:
     'what-if | what-if without NUMBER | what-if NUMBER at DURATION | what-if NUMBER at STEP | what-if mutate RULE at DURATION',
+  isFree: true,
   what: () =>
     t(
       'Compares this run with one in which a command is left out, or given at another time or commit step, or in which a rule is switched off. Alone, it lists the commands with their numbers. The cluster does not change.',

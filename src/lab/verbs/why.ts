@@ -16,6 +16,7 @@ export const WHY_VERBS: readonly Verb[] = [
   {
     usage:
       'why STORE [REGION] | vote STORE [REGION] | safe-ts STORE [REGION] | entry INDEX [REGION] | pd [REGION] | MEMBER | CLIENT | op N | read N | key KEY | txn NAME | REGION | link FROM TO | message ID | event N',
+    isFree: true,
     what: () =>
       t(
         'Explains why something is the way it is: the reason in one sentence, the rule that decided it, and the chain of reasons back to an action or to chance. By itself, it explains your newest operation.',
@@ -25,6 +26,7 @@ export const WHY_VERBS: readonly Verb[] = [
   },
   {
     usage: 'trace op N | txn NAME',
+    isFree: true,
     what: () =>
       t(
         'Shows where the time of an operation or a transaction went: each call, and within it the network, Raft, disks and waits.',

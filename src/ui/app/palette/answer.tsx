@@ -1,7 +1,7 @@
 // A command in the log with its answer, and what it caused first.
 
 import { useEffect, type ReactNode } from 'react';
-import { verbOf } from '../../../lab/console/all.ts';
+import { advised, verbOf } from '../../../lab/console/all.ts';
 import type { RunAnswer } from '../../../lab/verbs/answers.ts';
 import { t } from '../../../language/translate.ts';
 import { commandText } from '../../../projections/topics/commands/all.ts';
@@ -25,7 +25,6 @@ import { useLive, useModel } from '../../state/cluster/live.ts';
 import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
 import { useInSceneVoice } from '../../state/lesson/scene-lines.ts';
 import { HelpGroups, HelpVerb } from './help-answer.tsx';
-import { advised } from '../../../lab/console/advised-verbs.ts';
 
 export type Fill = (line: string) => void;
 
