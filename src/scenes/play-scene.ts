@@ -7,7 +7,7 @@ import { NEWEST_EDITION } from '../tikv/editions.ts';
 import type { Scene } from './scene-format.ts';
 import { Lab } from '../lab/lab.ts';
 import { type Referee, refereeIn } from './referee.ts';
-import { clusterOf, SceneRun, type StepAnswer } from './scene-run.ts';
+import { clusterOf, failureWords, SceneRun, type StepAnswer, type StepDone } from './scene-run.ts';
 
 export interface Played {
   /** The referee of the scene's challenge, which begins where the last step ended. */
@@ -70,4 +70,10 @@ export async function playScene(
   let goesOn = failed === null || take(failed);
   while (goesOn && run.done < most) goesOn = take(await run.next());
   return { steps, hash: lab.hash(), lab, run, referee };
+}
+
+/** @throws if the step failed. */
+export function mustBeDone(step: StepAnswer): StepDone {
+  if (!step.ok) throw new Error(failureWords(step));
+  return step;
 }

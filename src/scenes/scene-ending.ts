@@ -2,9 +2,9 @@
 
 import type { World } from '../projections/state/world.ts';
 import type { Micros } from '../tikv/ids.ts';
-import { playScene } from './play-scene.ts';
+import { mustBeDone, playScene } from './play-scene.ts';
 import type { Scene } from './scene-format.ts';
-import { failureWords, type StepDone } from './scene-run.ts';
+import type { StepDone } from './scene-run.ts';
 
 export interface Ending {
   readonly scene: Scene;
@@ -15,7 +15,5 @@ export interface Ending {
 
 export async function endingOf(scene: Scene): Promise<Ending> {
   const { lab, steps } = await playScene(scene);
-  const last = steps.at(-1);
-  if (last?.ok === false) throw new Error(failureWords(last));
-  return { scene, steps: steps.filter((step) => step.ok), world: lab.world, at: lab.conductor.now };
+  return { scene, steps: steps.map(mustBeDone), world: lab.world, at: lab.conductor.now };
 }

@@ -6,9 +6,8 @@ import type { Lab } from '../lab/lab.ts';
 import { isDrawnFrom } from '../projections/pictures/figures/kit/run.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import { playScene } from './play-scene.ts';
+import { mustBeDone, playScene } from './play-scene.ts';
 import type { Scene } from './scene-format.ts';
-import { failureWords } from './scene-run.ts';
 import { forkOf, playMoves, tryOf, type Move, type Tried } from './scene-try.ts';
 
 export interface TryPlayer {
@@ -31,9 +30,7 @@ export async function startTry(
     hosts: disks,
     onRecord: (_, record) => void (keeps(record) && before.push(record)),
   });
-  const last = steps.at(-1);
-  if (last?.ok === false) throw new Error(failureWords(last));
-  const bound = last?.bound ?? {};
+  const bound = steps.map(mustBeDone).at(-1)?.bound ?? {};
   const tried = tryOf(scene, step);
   const fork = await forkPoint(atFork, disks);
   return {

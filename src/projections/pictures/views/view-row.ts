@@ -26,6 +26,8 @@ export interface Alias extends Name {
   readonly isLarge?: true;
   /** The cards have no logs and no Raft numbers. */
   readonly isPlain?: true;
+  /** A lesson has no single message to follow, so its steps play fast. */
+  readonly isBrisk?: true;
   /** The logs are large, and the verdict compares the sides of a partition. */
   readonly hasSides?: true;
   /** The stores are columns even before the first split. */

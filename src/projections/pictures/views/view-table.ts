@@ -87,6 +87,7 @@ export const VIEWS = {
         about: () => t('`cards` with each client’s answer in large type'),
         isLarge: true,
         isPlain: true,
+        isBrisk: true,
         topic: 'answers',
       },
       sides: {

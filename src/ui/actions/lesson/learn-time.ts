@@ -8,6 +8,7 @@ import { SECOND, type Micros } from '../../../tikv/ids.ts';
 import { useModel, useSession, useSessionState } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
+import { named } from '../../../projections/pictures/views/names.ts';
 
 /** Virtual time in a second: a message takes a little less than one to arrive. */
 export const LEARN_SPEED: Micros = 36_000;
@@ -18,7 +19,6 @@ const HASTE = [
   [7000, 30],
 ] as const;
 
-/** A lesson about the clients' answers has no single message to follow. */
 const BRISK = [
   [0, 6],
   [1200, 30],
@@ -50,7 +50,7 @@ function useHaste(waits: boolean): void {
   const session = useSession();
   // Rates change once a second, and a heavy load has no single message to follow.
   const isLoaded = useModel(isHeavy);
-  const haste = useScene(({ scene }) => (scene?.picture === 'answers' ? BRISK : HASTE));
+  const haste = useScene(({ scene }) => (named(scene?.picture ?? null).isBrisk ? BRISK : HASTE));
   useEffect(() => {
     if (!waits) return undefined;
     const cancels = haste.map(([after, times]) =>

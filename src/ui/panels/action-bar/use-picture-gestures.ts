@@ -2,7 +2,7 @@
 
 import { useEffect } from 'react';
 import { create } from 'zustand';
-import { STILL_PX } from '../../views/cluster/use-drag.ts';
+import { isStill } from '../../views/cluster/use-drag.ts';
 import { targetOf, touched } from '../../actions/thing-element.ts';
 import { postpone } from '../../clock/timers.ts';
 import { useScreenKind } from '../../components/use-size.ts';
@@ -44,12 +44,12 @@ export function usePictureGestures(): void {
     const onUp = (): void => {
       if (useGesture.getState().isTapping) cancelEnd = postpone(DOUBLE_TAP_MS, endTapping);
     };
-    const onClick = ({ target, clientX, clientY }: MouseEvent): void => {
+    const onClick = ({ target, x, y }: MouseEvent): void => {
       const { selection } = useViewer.getState();
       if (down?.selection !== selection || selection === null || selection.type === 'event') return;
       if (!(target instanceof Element) || target.closest('.stage') === null) return;
-      const isStill = Math.hypot(clientX - down.x, clientY - down.y) <= STILL_PX;
-      if (isStill && targetOf(target) === null && target.closest(CONTROLS) === null) select(null);
+      if (!isStill(down, { x, y })) return;
+      if (targetOf(target) === null && target.closest(CONTROLS) === null) select(null);
     };
     const stop = new AbortController();
     const { signal } = stop;

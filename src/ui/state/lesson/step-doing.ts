@@ -11,6 +11,7 @@ import { withStop } from '../../../projections/state/format.ts';
 import { useModel } from '../cluster/live.ts';
 import { isQuestionOpen, useScene, type SceneState } from './scene-store.ts';
 import { voiceAt } from './scene-voice.ts';
+import { named } from '../../../projections/pictures/views/names.ts';
 
 /** It is null unless a step is playing. A question stays while its answer plays. */
 export function doingOf(state: SceneState, world: World): string | null {
@@ -19,8 +20,8 @@ export function doingOf(state: SceneState, world: World): string | null {
   const from = Math.round((steps.at(-1)?.at ?? 0) * 1000);
   const step = scene?.script[steps.length];
   const hasCommands = (step?.do.length ?? 0) > 0;
-  // A lesson about answers plays too fast for a sentence to be read, and its clients say what they do.
-  const isTold = hasCommands && scene?.picture !== 'answers';
+  // A brisk lesson plays too fast for a sentence to be read, and its clients say what they do.
+  const isTold = hasCommands && !named(scene?.picture ?? null).isBrisk;
   const given = isTold ? world.deeds.list.filter(({ at }) => at >= from) : [];
   const deed = askedIn(given).findLast(
     ({ command }) => step?.action === undefined || isDeedOf(step, printCommand(command)),

@@ -2,7 +2,7 @@
 
 import { useRef, type DOMAttributes, type MouseEvent } from 'react';
 import { drawnAt } from '../../actions/thing-element.ts';
-import { STILL_PX } from './use-drag.ts';
+import { isStill } from './use-drag.ts';
 
 interface Press {
   readonly target: Element;
@@ -15,10 +15,8 @@ interface Press {
 /** Returns the handlers for the picture's root. */
 export function useClick(onClick: (event: MouseEvent) => void): DOMAttributes<Element> {
   const last = useRef<Press>(null);
-  const pressAt = ({ clientX, clientY }: MouseEvent): Press | null => {
-    const press = last.current;
-    return press && Math.hypot(clientX - press.x, clientY - press.y) <= STILL_PX ? press : null;
-  };
+  const pressAt = ({ nativeEvent }: MouseEvent): Press | null =>
+    last.current && isStill(last.current, nativeEvent) ? last.current : null;
   return {
     onPointerDownCapture({ target, button, clientX: x, clientY: y }) {
       const thing = drawnAt(target)?.[1];

@@ -14,7 +14,9 @@ import type { Drag } from './parts/drag-line.tsx';
 import { toolsNow } from './use-tools.ts';
 
 /** A pointer that moves less than this is clicking. */
-export const STILL_PX = 6;
+const STILL_PX = 6;
+
+export const isStill = (from: Point, to: Point): boolean => lengthOf({ from, to }) <= STILL_PX;
 
 type Pointed = Pick<MouseEvent, 'clientX' | 'clientY'>;
 
@@ -64,7 +66,7 @@ export function useDrag(): [Drag | null, (down: ReactPointerEvent) => void] {
     let hasMoved = false;
     const onMove = (event: PointerEvent): void => {
       const to = pointIn(picture, event);
-      hasMoved ||= lengthOf({ from, to }) > STILL_PX;
+      hasMoved ||= !isStill(from, to);
       if (!hasMoved) return;
       const drop = dropAt(live, dragged, event);
       const tone = drop === undefined ? 'plain' : drop.run === null ? 'fault' : 'replication';

@@ -7,13 +7,13 @@ import { useTalk } from '../../actions/lesson/talk.ts';
 import { poll } from '../../clock/timers.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 import { Icon } from '../../components/icon.tsx';
-import { lengthOf, type Box, type Point } from '../../drawing/geometry.ts';
+import { type Box, type Point } from '../../drawing/geometry.ts';
 import { routeNow, useRoute } from '../../navigation/navigate.ts';
 import { useIsPast } from '../../state/cluster/live.ts';
 import { tryShown, useScene } from '../../state/lesson/scene-store.ts';
 import { actionAwaited, type ShownAction } from '../../state/lesson/step-action.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
-import { STILL_PX } from '../cluster/use-drag.ts';
+import { isStill } from '../cluster/use-drag.ts';
 import { boxOf, isClickOn, ringAround, spotAtEdge, spotBeside, thingBox } from './action-place.ts';
 
 /** A thing moves without telling anyone, so it is looked for this often. */
@@ -114,7 +114,7 @@ function isTaken(on: string): boolean {
 function listenToThing(on: string, stage: Element): () => void {
   let from: Point | null = null;
   const onClick = (event: MouseEvent): void => {
-    const isDrag = event.detail > 0 && from !== null && lengthOf({ from, to: event }) > STILL_PX;
+    const isDrag = event.detail > 0 && from !== null && !isStill(from, event);
     if (isDrag || isTaken(on) || useTalk.getState().black || !isClickOn(on, stage, event)) return;
     event.stopPropagation();
     act();
