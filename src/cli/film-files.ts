@@ -1,20 +1,12 @@
 // Writes a film: its pictures, chapters and subtitles, and a video or a GIF if ffmpeg is installed.
 
-import { spawnSync, type SpawnSyncReturns } from 'node:child_process';
-import {
-  existsSync,
-  mkdirSync,
-  readdirSync,
-  rmdirSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
-import { delimiter, join } from 'node:path';
+import { mkdirSync, readdirSync, rmdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { FRAMES_PER_SECOND } from '../browser/protocol/remote.ts';
 import type { Demo } from '../package/demo.ts';
 import { PICTURE_SIZE } from '../package/stage.ts';
 import { ExitError } from './exit-error.ts';
+import { paletteFilter, runFfmpeg } from './ffmpeg.ts';
 import { draftOf } from './write-file.ts';
 
 /** All times are milliseconds from the film's start. */
@@ -72,17 +64,14 @@ export function saveFilm(footage: Footage, output: Output): string {
   // An earlier video must neither pass for this one nor be lost to a failure.
   const draft = draftOf(file);
   try {
-    const made = spawnSync(
-      'ffmpeg',
-      ['-y', '-loglevel', 'error', ...inputs, ...video, draft.path],
-      {
-        cwd: folder,
-        stdio: ['ignore', 'inherit', 'inherit'],
-      },
-    );
+    const made = runFfmpeg(['-loglevel', 'error', ...inputs, ...video, draft.path], {
+      cwd: folder,
+      stdio: ['ignore', 'inherit', 'inherit'],
+    });
     const kept = `${folder}: ${pictures.length} pictures.`;
-    if (made.error !== undefined && !hasFfmpeg()) return `${kept} Install ffmpeg to get a video.`;
-    const failure = failureOf(made, draft.path);
+    if (made === null) return `${kept} Install ffmpeg to get a video.`;
+    const isEmpty = !statSync(draft.path, { throwIfNoEntry: false })?.size;
+    const failure = made.failure ?? (isEmpty ? 'it wrote no video' : null);
     if (failure !== null) throw new ExitError(1, `${kept} ffmpeg failed: ${failure}.`);
     draft.finish();
   } finally {
@@ -91,22 +80,6 @@ export function saveFilm(footage: Footage, output: Output): string {
   if (!output.keepsPictures) removeOwnFiles(folder);
   if (readdirSync(folder).length === 0) rmdirSync(folder);
   return file;
-}
-
-/** An error's code cannot tell: a broken program may give ENOENT, and an unreadable folder on the path gives EACCES. */
-const hasFfmpeg = (): boolean =>
-  (process.env['PATH'] ?? '')
-    .split(delimiter)
-    .some((folder) => ['ffmpeg', 'ffmpeg.exe'].some((name) => existsSync(join(folder, name))));
-
-function failureOf(
-  { error, signal, status }: SpawnSyncReturns<Buffer>,
-  file: string,
-): string | null {
-  if (error !== undefined) return `it could not start (${error.message})`;
-  if (signal !== null) return `it was ended by ${signal}`;
-  if (status !== 0) return `it exited with code ${status}`;
-  return statSync(file, { throwIfNoEntry: false })?.size ? null : 'it wrote no video';
 }
 
 function removeOwnFiles(folder: string): void {
@@ -120,11 +93,7 @@ function filtersOf({ format, size, cropsBand }: Output, isExact: boolean): strin
     ? `crop=${PICTURE_SIZE.width}:${PICTURE_SIZE.height}:0:0`
     : `scale=${size.width}:${size.height},setsar=1`;
   if (format === 'mp4') return `fps=${FRAMES_PER_SECOND},${picture},format=yuv420p`;
-  return [
-    `fps=${isExact ? FRAMES_PER_SECOND / 2 : 20},${picture},split[frames][sample]`,
-    '[sample]palettegen=max_colors=64[palette]',
-    '[frames][palette]paletteuse=dither=none',
-  ].join(';');
+  return `fps=${isExact ? FRAMES_PER_SECOND / 2 : 20},${picture},${paletteFilter('max_colors=64')}`;
 }
 
 function chapterMarks({ chapters, length }: Footage): string {

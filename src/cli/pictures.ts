@@ -1,11 +1,11 @@
 // `npm run pictures [-- NAME…]`: makes the manual's pictures and the README's animation, in a checkout.
 
-import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdirSync } from 'node:fs';
 import { builtPage } from '../package/built-page.ts';
 import { Demo } from '../package/demo.ts';
 import { serveFolder } from '../package/server.ts';
 import { ExitError } from './exit-error.ts';
+import { paletteFilter, runFfmpeg } from './ffmpeg.ts';
 import { launchChromium, makeFilm } from './film.ts';
 import { MOMENTS, type Moment } from './picture-moments.ts';
 import { say } from './program.ts';
@@ -18,10 +18,10 @@ const MARGIN = 16;
 
 /** Returns ffmpeg's log. */
 function ffmpeg(...args: string[]): string {
-  const { error, status, stderr } = spawnSync('ffmpeg', ['-y', ...args], { encoding: 'utf8' });
-  if (error !== undefined) throw new ExitError(1, 'The pictures need ffmpeg. Install it.');
-  if (status !== 0) throw new Error(stderr);
-  return stderr;
+  const run = runFfmpeg(args);
+  if (run === null) throw new ExitError(1, 'The pictures need ffmpeg. Install it.');
+  if (run.failure !== null) throw new Error(`ffmpeg failed: ${run.failure}.\n${run.log}`);
+  return run.log;
 }
 
 /** Crops a still to what is drawn. With few colors, a lossless file is small and its text stays sharp. */
@@ -29,12 +29,9 @@ function finish(still: string, picture: string): void {
   const log = ffmpeg('-i', still, '-vf', 'format=gray,negate,bbox=12', '-f', 'null', '-');
   const [crop] = /crop=[\d:]+/.exec(log) ?? [];
   if (crop === undefined) throw new Error(`${still} is blank.`);
-  const filters = [
-    `${crop},pad=iw+${2 * MARGIN}:ih+${2 * MARGIN}:-1:-1:#fbfaf7,split[picture][sample]`,
-    '[sample]palettegen=max_colors=96:reserve_transparent=0[palette]',
-    '[picture][palette]paletteuse=dither=none,format=bgra',
-  ];
-  ffmpeg('-i', still, '-vf', filters.join(';'), '-lossless', '1', '-quality', '100', picture);
+  const pad = `pad=iw+${2 * MARGIN}:ih+${2 * MARGIN}:-1:-1:#fbfaf7`;
+  const filters = `${crop},${pad},${paletteFilter('max_colors=96:reserve_transparent=0')},format=bgra`;
+  ffmpeg('-i', still, '-vf', filters, '-lossless', '1', '-quality', '100', picture);
 }
 
 async function takePictures(moments: readonly [string, Moment][]): Promise<void> {
