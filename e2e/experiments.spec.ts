@@ -19,6 +19,7 @@ import { axeFindings } from './support/screen-page.ts';
 import { shoot, shootThemes } from './support/shots.ts';
 import { faultsAtEverySize, SIZES } from './support/sweep.ts';
 import { expect, test, type Locator, type Page } from './support/test.ts';
+import { fingerOn } from './support/gestures.ts';
 
 const QUERY = '?host=one&storage=memory';
 
@@ -199,16 +200,12 @@ test.describe('on a phone', () => {
       await page.getByRole('group', { name: 'Your guess' }).boundingBox(),
       'the axes',
     );
-    const finger = await page.context().newCDPSession(page);
-    const stroke = [
-      { type: 'touchStart' as const, touchPoints: [{ x: 70, y: box.y + 200 }] },
-      { type: 'touchMove' as const, touchPoints: [{ x: 360, y: box.y + 100 }] },
-      { type: 'touchEnd' as const, touchPoints: [] },
-    ];
+    const finger = await fingerOn(page);
     // Chromium takes a quick stroke for a fling, and swallows the next tap. So these events are dated a second apart.
-    const began = Date.now() / 1000 - stroke.length;
-    for (const [second, event] of stroke.entries())
-      await finger.send('Input.dispatchTouchEvent', { ...event, timestamp: began + second });
+    const began = Date.now() / 1000 - 3;
+    await finger.down({ x: 70, y: box.y + 200 }, began);
+    await finger.move({ x: 360, y: box.y + 100 }, began + 1);
+    await finger.up(undefined, began + 2);
     await button(page, 'Run the experiment').tap();
     await expect(chartOn(page)).toHaveAttribute('data-dots', /\d\d/);
     await button(page, 'Cancel').press('Enter');

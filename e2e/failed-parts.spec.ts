@@ -5,14 +5,13 @@ import { basename, join } from 'node:path';
 import type { importPart } from '../src/browser/protocol/downloads.ts';
 import { root } from '../src/scripts/house.mjs';
 import { fromShareMenu, showView, sidePanel, noticeBar } from './support/bench.ts';
-import { drawFewerFrames } from './support/fewer-frames.ts';
 import { complete, openStopped } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shootThemes } from './support/shots.ts';
 import { expect, freshTest as test, type Locator, type Page } from './support/test.ts';
 import { settled } from './support/settled.ts';
 
-test.beforeEach(({ context }) => context.addInitScript(drawFewerFrames));
+test.use({ fewerFrames: true });
 
 const IN_MEMORY = '?bench&storage=memory&host=one';
 

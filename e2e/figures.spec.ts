@@ -11,6 +11,7 @@ import { openLoom, openStopped, run } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
 import { devices, expect, test, type Page } from './support/test.ts';
 import { PICTURED } from './support/moments.ts';
+import { fingerOn } from './support/gestures.ts';
 
 const fast = '?host=one&storage=memory';
 const hashOf = (page: Page) => page.evaluate(() => window.lab.hash());
@@ -142,23 +143,18 @@ test.describe('on a phone', () => {
   const { defaultBrowserType: _, ...pixel } = devices['Pixel 7'];
   test.use(pixel);
 
-  test('a finger drags a handle', async ({ page, context }) => {
+  test('a finger drags a handle', async ({ page }) => {
     const { step } = heldIn('split-vote');
     await openAt(page, 'split-vote', step);
     expect(await smallTexts(page)).toEqual([]);
     expect(await scrolls(page)).toBe(false);
     const handle = page.locator('[data-handle]').last();
     const box = must(await handle.boundingBox(), 'a handle');
-    const devtools = await context.newCDPSession(page);
-    const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', left: number) =>
-      devtools.send('Input.dispatchTouchEvent', {
-        type,
-        touchPoints:
-          type === 'touchEnd' ? [] : [{ x: box.x + 30 - left, y: box.y + 20 + left / 8 }],
-      });
-    await touch('touchStart', 0);
-    for (let left = 15; left <= 180; left += 15) await touch('touchMove', left);
-    await touch('touchEnd', 0);
+    const finger = await fingerOn(page);
+    const at = (left: number) => ({ x: box.x + 30 - left, y: box.y + 20 + left / 8 });
+    await finger.down(at(0));
+    for (let left = 15; left <= 180; left += 15) await finger.move(at(left));
+    await finger.up();
     await expect(handle).toHaveAttribute('aria-valuenow', '0');
     await expect(page.locator('.figure')).toHaveAttribute('aria-busy', 'false');
   });

@@ -8,6 +8,7 @@ import { inNode } from './support/recordings.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shootThemes, takesShots } from './support/shots.ts';
 import { expect, test, type Page } from './support/test.ts';
+import { fingerOn } from './support/gestures.ts';
 
 const member = (page: Page, node: string) => page.locator(`.actor-member[data-node="${node}"]`);
 
@@ -89,12 +90,11 @@ test.describe('on a phone', () => {
     const box = await member(page, 'pd2').boundingBox();
     if (box === null) throw new Error('PD2 is not drawn.');
     expect(Math.min(box.width, box.height)).toBeGreaterThanOrEqual(24);
-    const finger = await page.context().newCDPSession(page);
-    const touchPoints = [{ x: box.x + box.width / 2, y: box.y + box.height / 2 }];
-    await finger.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints });
+    const finger = await fingerOn(page);
+    await finger.down({ x: box.x + box.width / 2, y: box.y + box.height / 2 });
     const lead = page.getByRole('menuitem', { name: 'Make it PD’s leader' });
     await expect(page.getByRole('menu')).toBeVisible();
-    await finger.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+    await finger.up();
     await shootThemes(page, 'pd-phone-menu');
     await page.getByRole('menuitem', { name: 'More' }).tap();
     await lead.tap();

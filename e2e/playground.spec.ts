@@ -6,7 +6,6 @@ import { expect, freshTest as test, type Page } from './support/test.ts';
 import { servePage } from '../src/cli/playground/page-server.ts';
 import type { DoorClient } from '../src/testing/playground/door-client.ts';
 import { testPlayground } from '../src/testing/playground/test-playground.ts';
-import { drawFewerFrames } from './support/fewer-frames.ts';
 import { chooseWith, dropOn } from './support/files.ts';
 import { openLoom } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
@@ -20,7 +19,7 @@ import {
 } from './support/bench.ts';
 import { press } from './support/gestures.ts';
 
-test.beforeEach(({ context }) => context.addInitScript(drawFewerFrames));
+test.use({ fewerFrames: true });
 
 // The build defines this, and the playground runs here from its sources.
 Object.assign(globalThis, { __BUILD_ID__: 'test' });
@@ -63,7 +62,6 @@ const callRow = (page: Page, words: string) => page.locator(CALL, { hasText: wor
 const noise = (characters: number): string => randomBytes(characters / 2).toString('hex');
 
 test('a program runs while tabs kill its leader, hide, look back, and save the run', async ({
-  context,
   page,
   browser,
 }) => {
@@ -71,7 +69,6 @@ test('a program runs while tabs kill its leader, hide, look back, and save the r
   const server = await servePage({ host: '127.0.0.1', port: 0, playground });
   const put = writerOf(client);
   try {
-    await context.addInitScript(drawFewerFrames);
     await page.goto(server.address);
     await expect(page.getByText('Waiting for a program…')).toBeVisible();
     await put('before');
@@ -163,7 +160,6 @@ test('a short run opens from its link, and a long one from its file, with no pla
   let short = { hash: '', calls: [''] };
   let long = { hash: '', calls: [''] };
   try {
-    await context.addInitScript(drawFewerFrames);
     await context.grantPermissions(['clipboard-read', 'clipboard-write']);
     await page.goto(server.address);
     for (const key of ['ann', 'bob']) await put(key);
@@ -224,7 +220,6 @@ test('tabs follow a rollover: one live, one in the past, and one that opens afte
   const rowOf = (tab: Page, key: string) => callRow(tab, `put ${key}`);
   const rolledOver = (tab: Page) => tab.getByText('so a new segment began');
   try {
-    await context.addInitScript(drawFewerFrames);
     const past = await context.newPage();
     const late = await context.newPage();
     for (const tab of [page, past]) await tab.goto(server.address);

@@ -10,7 +10,7 @@ import {
   story,
   thingBar,
 } from './support/bench.ts';
-import { promptOf, square } from './support/gestures.ts';
+import { fingerOn, promptOf, square } from './support/gestures.ts';
 import { openStopped, run } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts, textsInTheWay } from './support/screen-page.ts';
 import { shoot, shootThemes } from './support/shots.ts';
@@ -92,15 +92,11 @@ test('the timeline is scrubbed by a finger', async ({ page }) => {
   await page.evaluate(() => window.lab.until("leader('r1') != null", { within: '10s' }));
   const timeline = await page.getByTestId('timeline').boundingBox();
   if (timeline === null) throw new Error('a timeline');
-  const finger = await page.context().newCDPSession(page);
-  const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', x: number) =>
-    finger.send('Input.dispatchTouchEvent', {
-      type,
-      touchPoints: type === 'touchEnd' ? [] : [{ x, y: timeline.y + timeline.height / 2 }],
-    });
-  await touch('touchStart', timeline.x + 120);
-  for (let x = 115; x >= 60; x -= 5) await touch('touchMove', timeline.x + x);
-  await touch('touchEnd', timeline.x + 60);
+  const finger = await fingerOn(page);
+  const y = timeline.y + timeline.height / 2;
+  await finger.down({ x: timeline.x + 120, y });
+  for (let x = 115; x >= 60; x -= 5) await finger.move({ x: timeline.x + x, y });
+  await finger.up();
   await expect(noticeBar(page)).toContainText('You are looking at the past.');
   const shown = Number((await page.getByTestId('clock').textContent())?.replace(/[^\d.]/g, ''));
   expect(shown).toBeGreaterThan(0.3);

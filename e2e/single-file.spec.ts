@@ -14,11 +14,8 @@ import { axeFindings } from './support/screen-page.ts';
 import { shootThemes } from './support/shots.ts';
 import { tourOfSingleFile, written } from './support/single-file.ts';
 import { expect, freshTest as test, type Page } from './support/test.ts';
-import { drawFewerFrames } from './support/fewer-frames.ts';
 
-test.beforeEach(({ context }) => context.addInitScript(drawFewerFrames));
-
-test.use({ storageState: { cookies: [], origins: [] } });
+test.use({ fewerFrames: true, storageState: { cookies: [], origins: [] } });
 
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name });
 

@@ -5,7 +5,6 @@ import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { examplesOf } from '../src/testing/manual.ts';
-import { drawFewerFrames } from './support/fewer-frames.ts';
 import { openLoom, openStopped, run } from './support/live-page.ts';
 import { expect, freshTest, type Page } from './support/test.ts';
 
@@ -44,8 +43,8 @@ const SAYINGS = [/^One/, /^Two/, /^Which\?.*Yes/, /Three/];
 
 /** `openDeck` puts these slides between two plain ones. */
 const test = freshTest.extend<{ openDeck: (...slides: string[]) => Promise<void> }>({
+  fewerFrames: true,
   openDeck: async ({ page, context, baseURL }, give) => {
-    await context.addInitScript(drawFewerFrames);
     await context.route('**/lessons/short.yaml', (route) => route.fulfill({ json: LESSON }));
     let html = '';
     const server = createServer((_, response) =>

@@ -7,9 +7,8 @@ import { expect, freshTest as test } from './support/test.ts';
 import { examplesOf } from '../src/testing/manual.ts';
 import { openLoom } from './support/live-page.ts';
 import { openDoor } from './support/road.ts';
-import { drawFewerFrames } from './support/fewer-frames.ts';
 
-test.beforeEach(({ context }) => context.addInitScript(drawFewerFrames));
+test.use({ fewerFrames: true });
 
 test('a second tab reaches the lessons, and its class links warn of localhost', async ({
   page,

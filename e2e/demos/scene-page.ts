@@ -1,6 +1,6 @@
 // The fixture of the demos: a page on which a scene is played. See README.md.
 
-import { expectWordsOf, stepEnded } from '../support/lesson.ts';
+import { expectWordsOf, playUntil, stepEnded } from '../support/lesson.ts';
 import { shoot } from '../support/shots.ts';
 import { test as base, type Locator, type Page } from '../support/test.ts';
 
@@ -34,14 +34,8 @@ export class ScenePage {
 
   /** Goes on, and waits until the step has come about. Questions are answered with "I don't know". */
   async next(): Promise<void> {
-    const step = () => this.page.locator('.lesson').getAttribute('data-step');
-    const before = await step();
-    const onward = this.page.locator('.scene-next, .lesson-show');
-    // The first press may only bring up the question.
-    while ((await step()) === before) {
-      await onward.first().click();
-      await stepEnded(this.page);
-    }
+    const step = await this.page.locator('.lesson').getAttribute('data-step');
+    await playUntil(this.page, this.page.locator(`.lesson:not([data-step="${step}"])`));
     await this.#shoot();
   }
 

@@ -3,6 +3,7 @@
 import { expect, type Locator, type Page } from 'playwright/test';
 import { printCommand } from '../../src/lab/commands/print-command.ts';
 import type { Command } from '../../src/sim/command.ts';
+import type { Point } from '../../src/ui/drawing/geometry.ts';
 import { findEntry, chooseEntry, menuEntry } from './bench.ts';
 import { settled } from './settled.ts';
 
@@ -47,6 +48,19 @@ export async function press(page: Page, keys: string): Promise<void> {
     await page.keyboard.press(key);
     await settled(page);
   }
+}
+
+/** Playwright's own touchscreen can only tap. A `timestamp` dates an event, in seconds. */
+export async function fingerOn(page: Page) {
+  const devtools = await page.context().newCDPSession(page);
+  const touch =
+    (type: 'touchStart' | 'touchMove' | 'touchEnd') => (at?: Point, timestamp?: number) =>
+      devtools.send('Input.dispatchTouchEvent', {
+        type,
+        touchPoints: at ? [at] : [],
+        ...(timestamp && { timestamp }),
+      });
+  return { down: touch('touchStart'), move: touch('touchMove'), up: touch('touchEnd') };
 }
 
 export const card = (page: Page, node: string) => page.locator(`main [data-node=${node}]`).first();

@@ -87,8 +87,10 @@ async function prepareTab(
 }
 
 /** Gives each test a new context, as Playwright's own `test` does, but needs no new worker and browser for that. */
-export const freshTest = base.extend<object, { tabs: Map<string, Tab> }>({
-  context: async ({ context, serviceWorkers }, give) => {
+export const freshTest = base.extend<{ fewerFrames: boolean }, { tabs: Map<string, Tab> }>({
+  fewerFrames: [false, { option: true }],
+  context: async ({ context, serviceWorkers, fewerFrames }, give) => {
+    if (fewerFrames) await context.addInitScript(drawFewerFrames);
     // A test that allows service workers is about the offline copy.
     if (serviceWorkers !== 'allow') await context.addInitScript(loadOnDemand);
     await slowDownImports(context);

@@ -1,23 +1,19 @@
 // A challenge states its goal and leaves the commands to its hints, so that solving it takes more than copying.
 
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { mainText } from '../language/authored.ts';
 import type { Scene } from '../scenes/scene-format.ts';
 import { sceneOf } from '../testing/harness/drivers/figure-runs.ts';
 import { BUILT_IN } from './catalogue.ts';
-
-const { texts: CHINESE } = JSON.parse(
-  readFileSync(`${import.meta.dirname}/../translations/zh.json`, 'utf8'),
-) as { texts: Record<string, Record<string, string>> };
+import { CHINESE } from '../testing/fixtures/chinese.ts';
 
 /** Everything that a learner reads before acting or asking for a hint, in both languages. */
 function briefingOf(scene: Scene): string[] {
   const { task, goals } = must(scene.challenge, 'a challenge');
   const steps = scene.script.flatMap(({ title, say }) => [title ?? '', say]);
   const english = [scene.title, ...steps, task, ...goals.map(({ text }) => text)].map(mainText);
-  return [...english, ...english.map((text) => CHINESE[`scene:${scene.id}`]?.[text] ?? '')];
+  return [...english, ...english.map((text) => CHINESE.texts[`scene:${scene.id}`]?.[text] ?? '')];
 }
 
 /** A command shows as its quoted verb, as its first two words, or as a name such as evict-leader-scheduler. */

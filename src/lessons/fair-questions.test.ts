@@ -1,6 +1,5 @@
 // Neither the place of an option, nor its length, note or form, may give the answer away.
 
-import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { mainText, type Text } from '../language/authored.ts';
 import {
@@ -20,12 +19,9 @@ import { answerKeysOf } from './answer-keys.ts';
 import { LIBRARY } from './library.ts';
 import { MEETINGS, PLANS, type Meeting } from './plans.ts';
 import { CHAPTERS, familyOf, ITEMS, type ItemPlace } from './road.ts';
+import { CHINESE } from '../testing/fixtures/chinese.ts';
 
 type Texts = Readonly<Record<string, Readonly<Record<string, string>>>>;
-
-const { texts: CHINESE } = JSON.parse(
-  readFileSync(`${import.meta.dirname}/../translations/zh.json`, 'utf8'),
-) as { texts: Texts };
 
 interface Asked {
   readonly step: string;
@@ -93,7 +89,7 @@ const STRATEGIES = [
 
 describe.each<[string, Texts]>([
   ['English', {}],
-  ['Chinese', CHINESE],
+  ['Chinese', CHINESE.texts],
 ])('in %s', (_, texts) => {
   const tasks = ASKING.map((item) => questionsIn(texts, item));
 

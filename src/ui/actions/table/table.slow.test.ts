@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { printCommand } from '../../../lab/commands/print-command.ts';
 import { readLine } from '../../../lab/console/console.ts';
-import { catalogOf, languageOf, type Translations } from '../../../language/catalog.ts';
+import { catalogOf, languageOf } from '../../../language/catalog.ts';
 import { setLanguage } from '../../../language/translate.ts';
 import { nextTransaction, storesOf } from '../../../projections/topics/cluster/questions.ts';
 import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
@@ -24,6 +24,7 @@ import { choose, takeTool } from '../touch.ts';
 import { perform, type Action } from './action.ts';
 import { actionByShortcut, actionsOn, allActions, generalActions, menuActions } from './table.ts';
 import { inOneMenu, menuLevel } from './menu-level.ts';
+import { CHINESE } from '../../../testing/fixtures/chinese.ts';
 
 const LED = ["wait until {leader('r1')}", 'wait 1s'];
 const WRITTEN = [...LED, 'put ann 1', 'put bob 2', 'wait 1s'];
@@ -265,8 +266,7 @@ test('the palette finds the way to a deadlock, in English and in Chinese', () =>
   expect(misses(['deadlock', 'lock', 'pessimistic transaction', 'begin a transaction'])).toEqual(
     [],
   );
-  const file = readFileSync(`${import.meta.dirname}/../../../translations/zh.json`, 'utf8');
-  setLanguage(languageOf(catalogOf(JSON.parse(file) as Translations)));
+  setLanguage(languageOf(catalogOf(CHINESE)));
   expect(misses(['死锁', '加锁', '悲观事务', '开始事务'])).toEqual([]);
 });
 

@@ -1,8 +1,7 @@
 // The palette and Help with the real Chinese translation.
 
-import { readFileSync } from 'node:fs';
 import { beforeEach, expect, test } from 'vitest';
-import { catalogOf, languageOf, type Translations } from '../../../language/catalog.ts';
+import { catalogOf, languageOf } from '../../../language/catalog.ts';
 import { inEnglish, setLanguage } from '../../../language/translate.ts';
 import { labOf } from '../../../testing/harness/drivers/lab-of.ts';
 import { allPages, groups, isOnlyInEnglish } from '../help/pages.ts';
@@ -10,10 +9,10 @@ import { searchManual } from '../help/search.ts';
 import { builtInLessons } from '../palette/lesson-search.ts';
 import { listingFor, type Listing } from '../palette/rows.ts';
 import { TextIndex } from './text-search.ts';
+import { CHINESE } from '../../../testing/fixtures/chinese.ts';
 
-const file = readFileSync(`${import.meta.dirname}/../../../translations/zh.json`, 'utf8');
 const { world } = await labOf();
-const chinese = languageOf(catalogOf(JSON.parse(file) as Translations));
+const chinese = languageOf(catalogOf(CHINESE));
 setLanguage(chinese);
 beforeEach(() => setLanguage(chinese));
 
