@@ -279,7 +279,7 @@ export class PageSession implements Session {
   readonly loadRest: Session['loadRest'] = () =>
     void this.#caller.call.loadRest().catch(() => undefined);
 
-  readonly give: Session['give'] = (command, mark) => this.#caller.call.give(command, mark);
+  readonly give: Session['give'] = (...args) => this.#caller.call.give(...args);
   readonly run = (line: string, allowance?: Allowance): Promise<RunAnswer> =>
     this.#caller.call.run(line, allowance).then(this.setPace);
   /** `run`, `stop` and `speed` are the page's to carry out: the conductor's thread has no clock of its own. */

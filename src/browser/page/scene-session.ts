@@ -81,7 +81,6 @@ export function newSceneSession(
     },
     /** What has happened so far is the same in every history of this cluster. */
     fence: call.fence,
-    limitAdvice: call.limitAdvice,
     /** Stops time, and says where. */
     async standing(): Promise<Standing> {
       await session.stand();

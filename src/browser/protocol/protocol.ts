@@ -28,7 +28,6 @@ import type {
   TrafficWish,
 } from './session-types.ts';
 import type { Allowance } from '../../lab/commands/allowance.ts';
-import type { Permit } from '../../projections/topics/wording/advice.ts';
 
 /** What the conductor's side knows of `SessionState`; the page adds what is its own. */
 export type EngineState = Pick<
@@ -133,7 +132,7 @@ export interface ConductorCalls
   dismiss(notice: number): void;
   skipRerun(): void;
   loadRest(): void;
-  give(command: Command, mark?: Mark): Given;
+  give(command: Command, mark?: Mark, allowance?: Allowance): Given;
   /** Starts a call of `window.lab`, and leaves it pending if it has to wait. */
   'program.start'(id: number, call: ProgramCall): Progress;
   /** Moves time until a pending call has ended. */
@@ -154,7 +153,6 @@ export interface ConductorCalls
   run(line: string, allowance?: Allowance): ReturnType<PageLab['run']>;
   /** Runs one line of a scene's `setup`. */
   runSetup(line: string, isOpening: boolean): ReturnType<PageLab['run']>;
-  limitAdvice(permit: Permit | null): void;
   'playground.rejoin': PlaygroundCalls['rejoin'];
   'playground.pause': PlaygroundCalls['pause'];
   'playground.hold': PlaygroundCalls['hold'];
@@ -201,7 +199,6 @@ export function answersOfEnded(reason: string) {
     history: refused,
     removeHistory: refused,
     fence: undefined,
-    limitAdvice: undefined,
     inside: null,
     'histories.list': [],
     'histories.prepare': undefined,

@@ -237,9 +237,9 @@ export interface ClusterRow extends ClusterInfo {
 }
 
 /** What you do at a past moment: a command, or a console line. */
-export type Act =
-  | (Marked & { readonly command: Command })
-  | { readonly line: string; readonly allowance?: Allowance };
+export type Act = ((Marked & { readonly command: Command }) | { readonly line: string }) & {
+  readonly allowance?: Allowance;
+};
 
 export interface Acted {
   /** Null if the line moves time. It has not run yet, so run it in the new history. */
@@ -356,7 +356,8 @@ export interface Session {
   setTempo(speed: Micros | null): void;
   dismiss(notice: number): void;
 
-  give(command: Command, mark?: Mark): Promise<Given>;
+  /** A refusal advises only what the allowance permits. The caller must check the command itself against it. */
+  give(command: Command, mark?: Mark, allowance?: Allowance): Promise<Given>;
   /** A console line, as `window.lab.run` takes it. One that exceeds the allowance is refused. */
   run(line: string, allowance?: Allowance): Promise<unknown>;
 

@@ -27,6 +27,7 @@ import { noRoom } from './switch-refusals.ts';
 import { type Running, replaceLive } from './running.ts';
 import type { EngineState } from '../protocol/protocol.ts';
 import type { Outbox } from './outbox.ts';
+import { advisingWithin } from '../../projections/topics/wording/advice.ts';
 
 /** The `RunningCluster`, which loads this file and so cannot be imported here. */
 interface Cluster extends Rehearser {
@@ -101,7 +102,7 @@ export class ClusterHistories extends Histories<Rehearsed> {
     const before = conductor.commands.length;
     const fenced = this.#moves.fenceProblem(conductor.now, before);
     conductor.goLive(this.#cluster.edition);
-    const answer = await answerOf(lab, act);
+    const answer = await advisingWithin(act.allowance, () => answerOf(lab, act));
     const given = conductor.commands.slice(before).at(-1)?.command;
     if (answer !== null && (!answer.ok || given === undefined)) return { answer, switched: null };
     if (fenced !== null) return refused(fenced);

@@ -47,7 +47,7 @@ import { tryOnce } from '../protocol/downloads.ts';
 import type { Command } from '../../sim/command.ts';
 import { type Running, moves, goLive } from './running.ts';
 import type { Allowance } from '../../lab/commands/allowance.ts';
-import { limitAdvice } from '../../projections/topics/wording/advice.ts';
+import { advisingWithin } from '../../projections/topics/wording/advice.ts';
 
 export interface ServiceOptions {
   readonly loom: string;
@@ -235,7 +235,6 @@ class ConductorService {
       removeHistory: (id, key) => this.#inTurn(() => switcher.removeHistory(id, key)),
       dump: () => this.#inTurn(() => switcher.dump()),
       ...historyCalls(noCluster, (work, otherwise) => this.#onHistories(work, otherwise)),
-      limitAdvice,
       fence: () => switcher.histories?.fence(),
       inside: (asked, cut) =>
         cluster.running && must(this.#later, 'the inspector').inside(cluster.running, asked, cut),
@@ -246,16 +245,20 @@ class ConductorService {
 
   #labCalls() {
     return {
-      give: (command, mark) =>
+      give: (command, mark, allowance) =>
         this.#onLab(
-          async ({ lab }) => givenOf(await lab.give(command, { mark })),
+          async ({ lab }) =>
+            givenOf(await advisingWithin(allowance, () => lab.give(command, { mark }))),
           noCluster().give,
         ),
       'program.start': (id, call) => this.#startCall(id, call),
       'program.move': () => this.#moveForProgram(),
       run: (line, allowance) =>
         this.#onLab(
-          (running) => running.lab.waits.finish(() => this.#beginLine(running, line, allowance)),
+          (running) =>
+            advisingWithin(allowance, () =>
+              running.lab.waits.finish(() => this.#beginLine(running, line, allowance)),
+            ),
           noCluster().run,
         ),
       runSetup: (line, isOpening) =>

@@ -26,6 +26,13 @@ export function limitAdvice(permit: Permit | null): void {
   limit = permit;
 }
 
+/** Limits the advice until `work` ends. A cluster's thread has no lasting limit, because a program may give any command. */
+export function advisingWithin<T>(permit: Permit | undefined, work: () => Promise<T>): Promise<T> {
+  if (permit === undefined) return work();
+  limitAdvice(permit);
+  return work().finally(() => limitAdvice(null));
+}
+
 export const adviceLimit = (): Permit | null => limit;
 
 export const mayAdvise = (verb: string): boolean =>

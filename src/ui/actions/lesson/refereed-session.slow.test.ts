@@ -1,7 +1,7 @@
 // In every built-in challenge and drill, the page refuses what is forbidden and advises none of it.
 
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { must } from '../../../base/assert.ts';
+import { assert, must } from '../../../base/assert.ts';
 import { PageSession } from '../../../browser/page/page-session.ts';
 import { newSceneSession } from '../../../browser/page/scene-session.ts';
 import type { ConductorCalls } from '../../../browser/protocol/protocol.ts';
@@ -114,6 +114,13 @@ test('a forbidden line is refused in any form and in the past, and a program may
   expect(wordsOf(await run('store delete 3'))).toMatch(/Add a store first$/);
   const cut = { at: session.shownAt(), records: session.kept().length };
   await run('wait 200ms');
+  const read = readLine('store delete 3', namesOf(await program.state()));
+  assert(read.ok && read.action.type === 'command', 'The line is a command.');
+  const { command } = read.action;
+  const limited = { reason: expect.stringMatching(/Add a store first$/) };
+  expect(await session.give(command)).toMatchObject(limited);
+  expect((await session.histories.actAt(cut, { command })).answer).toMatchObject(limited);
+  expect(await program.give(command)).not.toMatchObject(limited);
   const hash = await program.hash();
   for (const form of [
     line,

@@ -15,19 +15,14 @@ interface Refereed {
 const kind = 'challenge-forbids';
 
 export function refereedSession(thread: Refereed): Session {
-  const { session, limitAdvice } = thread.on;
+  const { session } = thread.on;
   let turn: Promise<unknown> = Promise.resolve();
   /** Each act waits for the one before it, which may use up the budget. `records` places it in the past. */
   function judged<T>(records: number | null, act: (referee?: Referee) => Promise<T>): Promise<T> {
     if (!thread.referee?.attempt()) return act();
-    const acting = turn.then(async () => {
+    const acting = turn.then(() => {
       const referee = thread.referee?.at(records);
-      if (referee?.hasBegun !== true) return act();
-      try {
-        return (await Promise.all([limitAdvice(referee.allowance), act(referee)]))[1];
-      } finally {
-        await limitAdvice(null);
-      }
+      return referee?.hasBegun ? act(referee) : act();
     });
     turn = acting.catch(() => undefined);
     return acting;
@@ -37,7 +32,9 @@ export function refereedSession(thread: Refereed): Session {
     give: (command, mark) =>
       judged(null, async (referee) => {
         const reason = referee?.refusal(command);
-        return reason ? { ok: false, kind, reason } : session.give(command, mark);
+        return reason
+          ? { ok: false, kind, reason }
+          : session.give(command, mark, referee?.allowance);
       }),
     // Only the cluster's thread knows which commands a line will give.
     run: (line) => judged(null, (referee) => session.run(line, referee?.allowance)),
