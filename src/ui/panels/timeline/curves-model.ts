@@ -1,5 +1,7 @@
 // What a load's curves show: their stretch of time, their paths, and the figures of one second. Pure.
 
+import { textWidth } from '../../../language/text-width.ts';
+import { t } from '../../../language/translate.ts';
 import type { TrafficSecond } from '../../../projections/state/traffic.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { SECOND, type Micros } from '../../../tikv/ids.ts';
@@ -110,4 +112,23 @@ export function curvePaths(
 function scaleOf({ top, foot }: Plot, values: readonly number[]): (value: number) => number {
   const most = Math.max(...values);
   return (value) => Math.round(10 * (foot - ((foot - top) * value) / most)) / 10;
+}
+
+interface WantedLabel {
+  readonly words: string;
+  readonly x: number;
+  /** Whether it has room after the curve. Otherwise it ends at `x`, below the curve. */
+  readonly isAfter: boolean;
+}
+
+export function wantedLabel(
+  last: TrafficSecond | undefined,
+  layout: TimelineLayout,
+): WantedLabel | null {
+  if (last === undefined || last.wanted === 0) return null;
+  const words = t('{count, number} wanted', { count: last.wanted });
+  // The playhead is within the next second.
+  const after = layout.x((last.second + 2) * SECOND) + 6;
+  const isAfter = after + textWidth(words, 12) <= layout.right + layout.rightMargin;
+  return { words, x: isAfter ? after : layout.x((last.second + 1) * SECOND) - 6, isAfter };
 }

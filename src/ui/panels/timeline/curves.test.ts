@@ -7,7 +7,7 @@ import { layoutTimeline } from './timeline-layout.ts';
 import { timelineModel } from './timeline-model.ts';
 import { hasCurves } from './use-curves.ts';
 import { curveLabels } from './curve-labels.ts';
-import { curvePaths, curveRows, curvesSpan, secondBefore } from './curves-model.ts';
+import { curvePaths, curveRows, curvesSpan, secondBefore, wantedLabel } from './curves-model.ts';
 
 const layout = layoutTimeline({ from: 0, to: 60e6 }, { width: 600, left: 0, rightMargin: 0 });
 
@@ -65,4 +65,10 @@ test('labels say what changed, and the curves outlast the load until a request',
   expect([0, 11e6].map((from) => hasCurves(lab.world, from))).toEqual([true, false]);
   await runAll(lab, ['put a 1']);
   expect(hasCurves(lab.world, 0)).toBe(false);
+});
+
+test('the label of the wanted requests keeps its number at the right edge', () => {
+  const labelAt = (second: number) => wantedLabel(secondOf(second, 50, 1), layout);
+  expect(labelAt(10)).toEqual({ words: '100 wanted', x: 126, isAfter: true });
+  expect(labelAt(55)).toEqual({ words: '100 wanted', x: 554, isAfter: false });
 });

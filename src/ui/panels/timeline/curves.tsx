@@ -1,7 +1,6 @@
 // The timeline under a heavy load: requests done against those wanted, and their median time, second by second.
 
 import { memo, useMemo, type ReactNode } from 'react';
-import { textWidth } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
 import { duration } from '../../../projections/state/format.ts';
 import type { TrafficSecond } from '../../../projections/state/traffic.ts';
@@ -32,6 +31,7 @@ import {
   curvesSpan,
   secondBefore,
   secondsIn,
+  wantedLabel,
   type CurveRows,
 } from './curves-model.ts';
 import { SecondPicker } from './second-picker.tsx';
@@ -158,12 +158,7 @@ interface PlotsProps {
 
 function Plots({ seconds, layout, rows }: PlotsProps): ReactNode {
   const paths = curvePaths(seconds, layout, rows);
-  const { wanted = 0, second = 0 } = seconds.at(-1) ?? {};
-  // The playhead is within the next second.
-  const x = layout.x((second + 2) * SECOND) + 6;
-  const words = [t('{count, number} wanted', { count: wanted }), t('wanted')].find(
-    (each) => x + textWidth(each, 12) <= layout.right + layout.rightMargin,
-  );
+  const label = wantedLabel(seconds.at(-1), layout);
   return (
     <>
       <path className="curve-area" d={paths.area} />
@@ -178,9 +173,14 @@ function Plots({ seconds, layout, rows }: PlotsProps): ReactNode {
       <path className="curve-done" d={paths.done} />
       <path className="curve-wanted" d={paths.wanted} />
       <path className="curve-median" d={paths.median} />
-      {wanted > 0 && (
-        <text x={x} y={Math.min(paths.wantedY + 5, rows.done.foot - 4)}>
-          {words}
+      {label !== null && (
+        <text
+          className="curve-label"
+          x={label.x}
+          y={Math.min(paths.wantedY + (label.isAfter ? 5 : 13), rows.done.foot - 4)}
+          textAnchor={label.isAfter ? 'start' : 'end'}
+        >
+          {label.words}
         </text>
       )}
     </>
