@@ -2,6 +2,7 @@
 
 import { keepWorld } from '../../projections/state/copy-on-write.ts';
 import type { World } from '../../projections/state/world.ts';
+import { hasLoad } from '../../projections/topics/cluster/questions.ts';
 import type { Recording } from '../../sim/recording.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { Change } from '../verbs/verb.ts';
@@ -30,8 +31,7 @@ const SHORTEST_STEP: Micros = 10_000;
 /** Frames thin out with the distance from the first difference, and with the cluster's size, which bounds their memory. */
 function stepAt(at: Micros, fork: Micros, world: World): Micros {
   const regions = Object.keys(world.regions).length;
-  const isLoaded = Object.values(world.clients).some(({ load }) => load !== null);
-  const coarseness = Math.min(20, 1 + regions / 10 + (isLoaded ? 2 : 0));
+  const coarseness = Math.min(20, 1 + regions / 10 + (hasLoad(world) ? 2 : 0));
   return Math.round(Math.max(SHORTEST_STEP, (at - fork) / 100) * coarseness);
 }
 

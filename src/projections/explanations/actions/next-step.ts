@@ -5,7 +5,7 @@ import type { Command } from '../../../sim/command.ts';
 import { newestItem, type ActivityItem } from '../../state/activity.ts';
 import { nodeName } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
-import { leaderOf, operation } from '../../topics/cluster/questions.ts';
+import { hasLoad, leaderOf, operation } from '../../topics/cluster/questions.ts';
 import { mapRegions } from '../../topics/cluster/region-map.ts';
 import type { Told } from '../narrator/told.ts';
 import type { STAGED, Step } from './offer.ts';
@@ -38,8 +38,7 @@ export function nextStep(world: World, { kind, pace, claims }: Told): Step | nul
   const isNew = (type: ActivityItem['type']): boolean =>
     newestItem(world.history, type) === undefined;
   const urgent = staged('reader') ?? (isTie ? staged('snapshot') : null) ?? firstRepair(world);
-  if (urgent !== null || Object.values(world.clients).some(({ load }) => load !== null))
-    return urgent;
+  if (urgent !== null || hasLoad(world)) return urgent;
   if (kind === 'joined') return replicaMove(world);
   const hasTied = !isNew('tie') && list.some(({ command }) => command.type === 'campaign');
   if (kind === 'calm' || kind === 'back' || kind === 'discarded')

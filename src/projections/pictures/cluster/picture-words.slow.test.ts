@@ -183,3 +183,11 @@ test('a key keeps its case on the way to the followers', async () => {
   await runAll(lab, ['wait 3s', 'put ann 1']);
   expect((await watch(lab, pills)).filter((words) => /ann/i.test(words))).toEqual(['ann = 1']);
 });
+
+test('a Region is marked as hot under a load, but not after a few transfers', async () => {
+  const lab = await labAfter(['try conflict', 2], []);
+  const whileHot = (): string[] => (lab.world.pd.flow[1]?.hot ? ['for PD', ...remarks(lab)] : []);
+  expect(await watch(lab, whileHot)).toEqual(['for PD']);
+  await runAll(lab, ['load hot 10/s', 'wait 3s']);
+  expect(await watch(lab, remarks)).toContainEqual(expect.stringMatching(/^hot/));
+});

@@ -11,6 +11,7 @@ import { duration, nodeName } from '../../state/format.ts';
 import { operatorOn } from '../../state/pd.ts';
 import type { Replica } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
+import { hasLoad } from '../../topics/cluster/questions.ts';
 import { shortfallsOf, type Availability } from '../../topics/status/availability.ts';
 import { regionStatus, type RegionStatus } from '../../topics/status/region-status.ts';
 import type { RegionRemark, Remark, StoreRemark, Tone } from './parts.ts';
@@ -45,6 +46,8 @@ export function regionRemarks(world: World, now: Micros): ReadonlyMap<RegionId, 
   const fresh = new Set(
     world.timeline.splits.filter(({ at }) => now - at < NEW_FOR).map((split) => split.made),
   );
+  // PD's threshold is so low that two transfers reach it, and a red band would make them look like an error.
+  const showsHeat = hasLoad(world) || world.program !== undefined;
   const remarks = new Map<RegionId, RegionRemark>();
   for (const { region } of Object.values(world.regions)) {
     const { id } = region;
@@ -53,7 +56,7 @@ export function regionRemarks(world: World, now: Micros): ReadonlyMap<RegionId, 
     const found =
       leadRemark(status) ??
       changeRemark(leader, plans.get(id)) ??
-      heatRemark(world, id) ??
+      (showsHeat ? heatRemark(world, id) : null) ??
       shortRemark(world, short.get(id), once) ??
       (fresh.has(id) ? remark('new', t('new'), 'commit') : null) ??
       (leader?.sleep.asleep ? remark('asleep', t('asleep'), 'plain') : null) ??

@@ -39,6 +39,9 @@ export function isAlive(world: StableWorld, node: NodeId): boolean {
   return status === 'up' || status === 'paused';
 }
 
+export const hasLoad = ({ clients }: World): boolean =>
+  Object.values(clients).some(({ load }) => load !== null);
+
 export const isPaused = (world: StableWorld, node: NodeId): boolean =>
   world.nodes[node]?.status === 'paused';
 

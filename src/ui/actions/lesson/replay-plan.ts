@@ -5,6 +5,7 @@ import type { Told } from '../../../projections/explanations/narrator/told.ts';
 import { foldRecord } from '../../../projections/fold/fold.ts';
 import type { Kept } from '../../../projections/fold/past.ts';
 import type { World } from '../../../projections/state/world.ts';
+import { hasLoad } from '../../../projections/topics/cluster/questions.ts';
 import { actionsOf, type RunAction } from '../../../sim/actions.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { Live } from '../../state/cluster/live.ts';
@@ -34,9 +35,6 @@ interface Headline {
   readonly told: Told;
   readonly isLoaded: boolean;
 }
-
-const hasLoad = ({ clients }: World): boolean =>
-  Object.values(clients).some(({ load }) => load !== null);
 
 /** Whether the run's last action is still under way, or a load is running. */
 export const isUnfinished = ({ source }: Live): boolean =>

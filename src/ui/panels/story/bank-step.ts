@@ -6,7 +6,7 @@ import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import { bankOf } from '../../../projections/topics/bank/bank.ts';
 import { totalsOf } from '../../../projections/topics/bank/totals.ts';
-import { openOperations } from '../../../projections/topics/cluster/questions.ts';
+import { hasLoad, openOperations } from '../../../projections/topics/cluster/questions.ts';
 import { firstRepair } from '../../../projections/explanations/actions/repair.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -74,8 +74,7 @@ function stopUntilAsked({ session, source }: Live): void {
 }
 
 function stepAt(world: World, now: Micros, keys: readonly Bytes[]): BankStep | null {
-  if (keys.length === 0 || Object.values(world.clients).some(({ load }) => load !== null))
-    return null;
+  if (keys.length === 0 || hasLoad(world)) return null;
   const { accounts, transfers } = bankOf(world, now, keys);
   const tellers = tellersOf(world, keys);
   const alive = tellers.find(({ dead }) => !dead);
