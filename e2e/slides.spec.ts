@@ -214,7 +214,7 @@ test('an own lesson’s code keeps its title, and obeys only the deck', async ({
 }) => {
   await openLoom(page, `?storage=memory&${SHORT}`);
   await page.getByText('Step 1 of').waitFor();
-  await page.getByRole('button', { name: 'Copy a link to this moment' }).click();
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
   await page.getByRole('button', { name: 'Copy embed code' }).click();
   await expect(page.getByText('Your readers need a hosted Loom')).toBeVisible();
   await page.getByLabel('Address that others use').fill('https://example.org/loom');

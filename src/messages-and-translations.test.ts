@@ -13,7 +13,7 @@ test('every message is whole and has its values', () => {
     problems.map(({ line, problem }) => `${path}:${line} ${problem}`),
   );
   expect(problems).toEqual([]);
-  expect(checked.flatMap(({ messages }) => messages)).toContain('{store} is paused');
+  expect(checked.flatMap(({ messages }) => messages)).toContain('{node} is paused');
 });
 
 test.each([

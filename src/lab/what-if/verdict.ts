@@ -256,8 +256,8 @@ const WOULD_END: Readonly<Record<Ending, (request: string, instead: string) => s
       request,
       instead,
     }),
-  abandoned: (request, instead) =>
-    t('{request} would have died with the client instead of {instead}', { request, instead }),
+  abandoned: (request) =>
+    t('{request} would have had no answer before the client died', { request }),
   open: (request, instead) =>
     t('{request} would still be waiting instead of {instead}', { request, instead }),
   refused: (request) => t('{request} would not have been possible', { request }),
@@ -267,7 +267,7 @@ const ENDING_NOUNS: Readonly<Record<Ending, () => string>> = {
   ok: () => t('succeeding'),
   failed: () => t('failing'),
   undetermined: () => t('ending with an unknown outcome'),
-  abandoned: () => t('dying with the client'),
+  abandoned: () => t('having no answer when the client died'),
   open: () => t('still waiting'),
   refused: () => t('being refused'),
 };
@@ -311,6 +311,9 @@ function answerClause([yours, other]: Twins): string[] {
   });
   const was = endingOf(yours);
   const would = endingOf(other);
+  // A request whose client died may have taken effect all the same, so only the answer is known to differ.
+  if (was === 'abandoned' && would === 'ok')
+    return [t('{request} would have been answered', { request })];
   if (was !== would) return [WOULD_END[would](request, ENDING_NOUNS[was]())];
   const found = findingOf(yours);
   const wouldFind = findingOf(other);

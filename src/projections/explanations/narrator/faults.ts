@@ -6,7 +6,6 @@ import { isPdNode, PD_NODE, type Micros, type NodeId, type RegionId } from '../.
 import { pdNode } from '../../topics/cluster/pd-group.ts';
 import {
   hasManyRegions,
-  isAlive,
   leaderOf,
   replicasOf,
   storesOf,
@@ -207,12 +206,13 @@ function lostLeaderWords(world: World, region: RegionId, old: NodeId): Words {
       }),
     };
   return {
-    what: isAlive(world, old)
-      ? troubleSentence(world, [old])
-      : t('{store}, {isMany, select, true {a} other {the}} leader, is down.', {
-          store: nodeName(old),
-          isMany,
-        }),
+    what:
+      world.nodes[old]?.status !== 'down'
+        ? troubleSentence(world, [old])
+        : t('{store}, {isMany, select, true {a} other {the}} leader, is down.', {
+            store: nodeName(old),
+            isMany,
+          }),
     then: isMany
       ? t('Each Region that it led has to elect a new leader. Only those Regions have to wait.')
       : t(

@@ -62,7 +62,7 @@ test.each(sampled([1], [1, 2, 3]))(
     expect(await story([], 'moving split')).toMatch(/^Two Regions, each with its own leader\./);
     expect(
       expectStory(visit, await hear(['try move 30 ann zoe'], isLocked), 'reading locking locked'),
-    ).toMatch(/^Both keys are locked\. .* saved on most stores/);
+    ).toMatch(/^Both keys are locked\. \/ Transaction A’s locks are saved on most stores/);
     const [death] = await hear([`kill ${leaderOfKey(lab.world, 'zoe')}`], () => true);
     expect(textOf(death)).toBe(
       'zoe’s leader died. / The lock is in the log, so the next leader has it.',
@@ -126,7 +126,8 @@ test.each([
   [['pause s1', 'pause s2'], /S1 and S2 are paused/],
   [['isolate s1', 'wait 4s'], /^S1 is cut off/],
   [['kill s2', 'isolate s1'], /S1 is cut off and S2 is down/],
-  [['destroy s1', 'destroy s2'], /^Two of three are down/],
+  [['kill s1', 'kill s2'], /^Two of three are down/],
+  [['destroy s1', 'kill s2'], /S1 is destroyed and S2 is down/],
   [['mutate M20 on', 'try kill'], /^A new leader has taken over/],
   [['kill s1', 'wait 1s', 'restart s1'], /^All computers are back/],
 ])('%j ends in %s', async (lines, ending) => {
@@ -177,4 +178,10 @@ test('data that a recovery has lost comes before the last action', async () => {
   ];
   const heard = await hear([...lost, 'wait 20s', 'unsafe remove-failed-stores 1,2', 'wait 30s']);
   expect(heard.at(-1)?.kind).toBe('data-lost');
+});
+
+test('a destroyed leader is not merely down', async () => {
+  const { lab, hear } = await listener(2);
+  const [first] = await hear([`destroy ${leaderOf(lab.world, 1)?.store}`], () => true);
+  expect(first?.what).toMatch(/^S\d is destroyed/);
 });

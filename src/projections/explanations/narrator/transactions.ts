@@ -292,8 +292,8 @@ function inStage(world: World, work: Begun, stage: Stage): Told {
               count,
             }),
         t(
-          '{count, plural, one {The lock is} other {Each lock is}} saved on most stores, with the new value behind it. Next, {client} commits {keys}.',
-          { count, client, keys },
+          'Transaction {txn}’s {count, plural, one {lock is saved on most stores, with the new value} other {locks are saved on most stores, with the new values}}. Next, {client} commits {keys}.',
+          { txn: txn.name, count, client, keys },
         ),
       );
     }

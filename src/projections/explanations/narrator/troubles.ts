@@ -128,7 +128,10 @@ export function stopped(world: World): Told | null {
     ...regionClaims(idsOf(regions), 'stopped'),
     ...outClaims(world, missing),
   ]);
-  if (mapRegions(world).length === 1 && missing.every((node) => !isAlive(world, node)))
+  if (
+    mapRegions(world).length === 1 &&
+    missing.every((node) => world.nodes[node]?.status === 'down')
+  )
     return tell(
       t('{down} of {voters} {count, plural, one {is} other {are}} down.', {
         down: capital(counted(missing.length)),

@@ -245,7 +245,7 @@ test('a one-phase commit has no locks and no primary', async () => {
     "wait until {seen('client/txn-prewriting', e => e.path == '1pc')}",
   ]);
   const said = await watch(600, () => everythingSaid(lab));
-  expect(said.join('\n')).not.toMatch(/decides for|[Ll]ocks (ann|bob)|Each lock|primary/);
+  expect(said.join('\n')).not.toMatch(/decides for|[Ll]ocks (ann|bob)|Each lock|’s lock|primary/);
 });
 
 test('with a rule off, the bank does not claim that the total holds', async () => {

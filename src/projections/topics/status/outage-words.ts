@@ -19,16 +19,15 @@ export function missingVoters(world: StableWorld, regions: readonly Availability
 
 type Clause = (stores: string, count: number) => string;
 
-const areDown: Clause = (stores, count) =>
-  t('{stores} {count, plural, one {is} other {are}} down', { stores, count });
-
 const areCutOff: Clause = (stores, count) =>
   t('{stores} {count, plural, one {is} other {are}} cut off', { stores, count });
 
 /** A store that works can be missing from a Region only because its links to the other voters are cut. */
 const TROUBLES: Readonly<Record<StoreStatus['kind'], Clause>> = {
-  destroyed: areDown,
-  down: areDown,
+  destroyed: (stores, count) =>
+    t('{stores} {count, plural, one {is} other {are}} destroyed', { stores, count }),
+  down: (stores, count) =>
+    t('{stores} {count, plural, one {is} other {are}} down', { stores, count }),
   paused: (stores, count) =>
     t('{stores} {count, plural, one {is} other {are}} paused', { stores, count }),
   'disk-trouble': (stores, count) =>

@@ -144,7 +144,7 @@ const regions = (): Mark[] => [
   ),
   mark(
     'rate-stripe',
-    t('A replica in a closed row, with the requests that it serves in green'),
+    t('A replica in a closed row: bold if it leads, and green for the requests that it serves'),
     both(line(LINK, 'var(--inv)', 6), line('M1 11H15', 'var(--commit)', 6)),
   ),
   mark(

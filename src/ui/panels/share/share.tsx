@@ -35,6 +35,7 @@ export function ShareButton(): ReactNode {
     look: phone ? 'bare' : 'plain',
     icon: 'upload',
     children: !phone && t('Share'),
+    'aria-label': t('Share'),
   } as const;
   if (lesson !== null)
     return (
@@ -42,14 +43,13 @@ export function ShareButton(): ReactNode {
         {...look}
         hint={t('Copy a link to the moment on the screen')}
         shortcut="C"
-        aria-label={t('Copy a link to this moment')}
         onClick={() => void share(session)}
       />
     );
   if (!isInScene && !hasRun) return null;
   return (
     <Loading failed={leaveOut}>
-      <ActionMenu menu="share" align="end" opener={<Button {...look} aria-label={t('Share')} />} />
+      <ActionMenu menu="share" align="end" opener={<Button {...look} />} />
     </Loading>
   );
 }

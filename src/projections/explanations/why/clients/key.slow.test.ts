@@ -200,3 +200,8 @@ test('a deleted key has a tombstone until it is collected', async () => {
   await runAll(lab, ['wait 25s', 'gc', 'wait until {ops().every(o => o.ended)} within 60s']);
   expect(ask(lab, 'ann').text).toMatch(/no committed value[^]*has removed its tombstone/);
 });
+
+test('the first sentence names the transaction that changed the key', async () => {
+  const lab = await after('begin as T; put ann 1; commit;; begin as U; put bob 1; commit');
+  expect(ask(lab, 'ann').first).toContain('transaction T made the last change to ann');
+});

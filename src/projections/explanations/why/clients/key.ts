@@ -251,6 +251,7 @@ function loggedOrigin(asked: Asked, found: Findings, write: KeyWrite): Origin {
   }
   const client = nodeName(call?.client ?? '');
   const name = shown(key);
+  const txn = startTs === null ? '' : txnLabel(asked.world, startTs);
   const before = surviving(writes).at(-2)?.value;
   const effect = isResolved
     ? t('{client} finished that commit by resolving the lock on {key}', { client, key: name })
@@ -259,7 +260,10 @@ function loggedOrigin(asked: Asked, found: Findings, write: KeyWrite): Origin {
           'that was the last write to {key}{isSame, select, true {, but it left the value as it was} other {}}',
           { key: name, isSame: value === before },
         )
-      : t('that made the last change to {key}', { key: name });
+      : t(
+          '{isOfTxn, select, true {transaction {txn}} other {that}} made the last change to {key}',
+          { key: name, isOfTxn: txn !== '', txn },
+        );
   return { causes, claims: [{ ...wrote, op: call?.op ?? null }], effect };
 }
 

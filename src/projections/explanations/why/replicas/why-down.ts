@@ -2,7 +2,7 @@
 
 import { t } from '../../../../language/translate.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
-import { isAlive } from '../../../topics/cluster/questions.ts';
+import { troubleWords } from '../../../topics/status/outage-words.ts';
 import { newest, present, type Asked } from '../../../topics/journal/search.ts';
 import { clock, duration, nameIn, nodeName } from '../../../state/format.ts';
 import type { Replica } from '../../../state/raft.ts';
@@ -67,8 +67,7 @@ export function silenceWords(world: World, replica: Replica, silent: NodeId): st
   const progress =
     replica.role === 'leader' ? replica.progress.find((each) => each.store === silent) : undefined;
   const store = nodeName(silent);
-  if (!isAlive(world, silent)) return t('{store} is down', { store });
-  if (world.nodes[silent]?.status === 'paused') return t('{store} is paused', { store });
+  if (world.nodes[silent]?.status !== 'up') return troubleWords(world, [silent]);
   if (world.links[linkKey(asker, silent)]?.cut === true)
     return t('{store} is behind a cut link', { store });
   if (world.links[linkKey(silent, asker)]?.cut === true)
