@@ -1,4 +1,13 @@
 // One visit to each lesson and challenge checks its layout, its marks, its languages and its hash.
+//
+// It looks for overlapping cards, clipped text, hidden controls and a missing picture at several window sizes: at the
+// middle question, at the last step, and at each figure's handles. The last step is also checked in Chinese, for
+// untranslated words that support/untranslated.ts does not list, and for the golden hash. The course's stops have their
+// marks and verdict checked at every step.
+//
+// Each test loads the page once, for several scenes of one picture. The sample has the stops, one lesson of each other
+// picture, a challenge and a drill, and the other tests begin with "more of". Screenshots are blank, so open the scene
+// at the size that the finding names.
 
 import { CHALLENGES, SCENES, SCRIPTED } from '../src/lessons/catalogue.ts';
 import { placeOf } from '../src/lessons/road.ts';

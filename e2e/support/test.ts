@@ -1,5 +1,9 @@
 // The `test` of page tests. Each worker keeps one browser tab and lends it to one test after another, because a tab that has
 // compiled Loom once opens it in about half the time. Every test still loads the page anew, over empty storage.
+//
+// A reused tab draws fewer frames. It also skips the fetch before each import, so it cannot recover from a failed
+// download. Use `freshTest` only to count frames, to use other origins, or to test the network, as failed-parts.spec.ts
+// does. The page prefetches the rest of Loom only in a `freshTest` that allows service workers.
 
 import {
   test as base,

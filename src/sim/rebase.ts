@@ -1,6 +1,9 @@
 // Giving a recording's commands again by their times, with or without a change to them. A replay insists that each
 // command meets the input that it was recorded after. A rebase does not, so it also works once the history has taken
 // another course: because of an edit, another seed, or an engine from before editions.
+//
+// The oldest recordings have no hash, so Loom can only check that each command follows the same input as before. If one
+// does not, the recording is rebased.
 
 import { must } from '../base/assert.ts';
 import type { Micros } from '../tikv/ids.ts';

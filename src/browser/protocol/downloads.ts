@@ -1,5 +1,8 @@
 // Every `import()` of the built page goes through `importPart`, in every thread. If a download fails, the import waits for
 // Try again, so its caller needs no error handling and continues where it was. (architecture.md#when-a-part-fails)
+//
+// Each file is fetched first, and the import then finds it in the cache. A server that forbids caching sends it twice.
+// If only the second download fails, a browser that remembers failed imports still needs a reload.
 
 import { beginWork } from './pending-work.ts';
 

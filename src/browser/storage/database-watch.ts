@@ -1,5 +1,8 @@
 // Notices when a database is taken away from this tab. The browser tells only open connections, so the watch keeps one of
 // its own to each database, including the disk of a killed node and a disk that a worker writes.
+//
+// The checkpoints are only a cache, and are not watched. For an upgrade, the tab ends its cluster as if another had
+// been opened, and a connection that is still open after five seconds closes anyway.
 
 import type { IDBPDatabase } from 'idb';
 import { openStored } from '../protocol/stored.ts';

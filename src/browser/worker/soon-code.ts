@@ -1,5 +1,7 @@
 // The part of the worker's code that is loaded shortly after startup, such as the invariant checks, links and the
 // recovery of lost databases. The cluster on the first screen can start without it. Any other cluster waits for it.
+//
+// Conditions, refusals, commands to PD and calls about histories need this file too, and later calls wait behind them.
 
 export * from '../../lab/lab-parts.ts';
 export { ProgramCalls } from '../../lab/client/program-calls.ts';

@@ -1,6 +1,14 @@
 // Stores a running cluster again after the browser has closed or deleted its databases. A replay in memory rebuilds the
 // disks, which are stored as a new generation. The same lab object stays in use, so pending calls continue and the
 // journal is unaffected. (architecture.md#losing-the-databases)
+//
+// After a loss, nodes drop the writes that fail, and no call is answered until the cluster is stored again. If the loss
+// interrupts a switch to another cluster, a file or a start over, the earlier cluster is replayed and stored in this
+// way.
+//
+// Clearing all of a site's data also starts a new set of Web Locks, which running threads do not see. The tab therefore
+// holds its cluster's lock in a new worker. Until a reload, it may not notice a node's worker that ends without an
+// error.
 
 import { assert } from '../../base/assert.ts';
 import { nextOf, type ClusterEntry } from '../storage/cluster-list.ts';

@@ -1,5 +1,7 @@
 // Checks every decision in the journals of storms: the code that the page shows, run on the values that it shows, must give
 // the recorded verdict. LOOM_DECISION_STORMS sets the number of storms, and LOOM_DECISION_SEED the first seed.
+//
+// Where Loom derives values from other events, the engine must have asked the rule with those values.
 
 import { isDeepStrictEqual } from 'node:util';
 import { createContext, runInContext } from 'node:vm';

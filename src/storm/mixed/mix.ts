@@ -1,6 +1,9 @@
 // What one mixed storm is made of. Each storm draws its own subset of features, faults and settings from its seed, so that nobody has
 // to think of the combination (Groce et al., "Swarm Testing", 2012). Leaving things out matters as much: a cluster that is always
 // partitioned never gets far enough to show other bugs.
+//
+// To add an ingredient, add a row here. Add it to actions.ts too if it acts, or to mixed-storm.ts if it is a client's
+// work or a tactic. Mark it `late`, because tests depend on what seeds 1 to 100 draw.
 
 import { below, between, newRng, pick } from '../../base/rng.ts';
 import type { SettingChanges } from '../../tikv/config.ts';

@@ -1,4 +1,7 @@
 // Resets whatever tests share. Most test files run in one process, so that they import the engine only once.
+//
+// The page's stores, its clock and the language are reset after each test, and mocks and databases for each file.
+// Vite's configuration lists the files that need a process of their own.
 
 import { IDBFactory } from 'fake-indexeddb';
 import { afterAll, afterEach, vi } from 'vitest';

@@ -1,6 +1,9 @@
 // Splitting by load. A leader counts and samples each second's reads. After ten seconds in a row at `split.qps-threshold` or
 // above, it splits at the sampled key that divides them best. The first read of a second closes the last one, so there
 // is no timer. (TiKV: components/raftstore/src/store/worker/split_controller.rs, split_config.rs)
+//
+// Each side must get more than three eighths of the sampled reads. Writes and the reads that followers serve do not
+// count, and a new leader counts from zero.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { below, type Rng } from '../../base/rng.ts';

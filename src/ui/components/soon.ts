@@ -1,5 +1,8 @@
 // Parts that every screen has, but that the first screen can do without for a moment. They arrive with the whole style sheet:
 // right after the first screen, and before any other screen is drawn.
+//
+// `extras.ts`, `picture-tools.ts` and `tour-parts.tsx` list these parts. The event list is one of them, and catches up
+// on the records that it missed.
 
 import { createElement, type ComponentType, type PropsWithChildren, type ReactNode } from 'react';
 import { create } from 'zustand';

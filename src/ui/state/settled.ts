@@ -1,5 +1,13 @@
 // Says when the page has finished what it was asked to do. Page tests, sweeps and demos all wait for this.
 // (architecture.md#the-clock-and-pending-work)
+//
+// It waits for imports, calls to workers, `asWork` and `inNextTask`. Work that `postpone` or `throttled` has put off,
+// such as a check while an author types, is run at once. A `poll`, such as one that follows an element's position, is
+// run until nothing changes.
+//
+// It does not wait for `wallClock.after` or `every`, which let time pass, as before a tooltip. Nor does it wait for CSS
+// transitions, libraries' own timers or the prefetch. It needs frames, so a hidden page never settles. Under `npm run
+// dev`, plain imports are not counted.
 
 import { unstable_IdlePriority, unstable_scheduleCallback } from 'scheduler';
 import { isStalled } from '../../browser/protocol/downloads.ts';

@@ -1,5 +1,7 @@
 // Visitors use Traffic's controls, the offered steps and faults in any order, while the oracle checks the screen.
 // `LOOM_VISITORS=200 LOOM_VISITOR_SEED=1000 npm run unit -- traffic-visitors` runs more of them.
+//
+// The picture, the curves and the headline are checked every second, and each remedy that a visitor takes must help.
 
 import { expect, test } from 'vitest';
 import { below, pick, newRng, type Rng } from '../../../base/rng.ts';

@@ -1,5 +1,7 @@
 // Asks Why about everything in random runs, and has the oracle check each answer. LOOM_WHY_RUNS sets the number of runs, and
 // LOOM_WHY_SEED the first seed. If LOOM_WHY_SCRIPTS names a folder, it gets a script for each false answer.
+//
+// Half of the runs have faults. Higher seeds add features, which testing/harness/drivers/why-runs.ts lists.
 
 import { writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

@@ -1,5 +1,8 @@
 // Confirms an answer of Why from the complete journal: its claims, its steps and its trace. It takes only types from
 // `projections`. An answer that lacks a claim which its question calls for is wrong too.
+//
+// For example, a sentence may not call a store a leader, follower, learner, server or winner without a claim. A new
+// kind of claim does not compile until it is checked here.
 
 import { byType, type ByType } from '../../../base/by-type.ts';
 import type { Claim } from '../../../projections/explanations/why/answer/claims.ts';
