@@ -8,11 +8,14 @@ export interface Entry {
 
 /** A view's own name and each of its aliases have these. */
 interface Name {
-  /** Demos can use every name that lessons can. Without this, only the page opens the view. */
+  /**
+   * A lesson names the view as `picture: NAME`, and a demo as `view('NAME')`. Demos and Present can use every name that
+   * lessons can. Without this, only the page opens the view.
+   */
   readonly namedIn?: 'lessons' | 'demos';
   /** The editor and the manual describe the name with this phrase. */
   readonly about?: () => string;
-  /** The words that a lesson may point at as `mark:word`. */
+  /** The words that a lesson may point at as `mark:word`, which highlights elements with `data-names="mark:word"`. */
   readonly marks?: Readonly<Record<string, () => string>>;
   /** The places for a try's handles, in a picture that is not a figure. */
   readonly handles?: readonly string[];
@@ -47,10 +50,12 @@ export interface ViewRow extends Name {
   readonly address?: string;
   /** Help opens at this place. */
   readonly manual: string;
+  /** The palette and the tab show these words. A tab's icon comes from ui/components/icon.tsx. */
   readonly entry?: () => Entry;
   /** Alt with the digit opens the tab. The digits are released, so they are not in the order of the tabs. */
   readonly tab?: { readonly icon: string; readonly digit: number; readonly formerName?: string };
   /** The view exists only in a cluster that an outside program uses. */
   readonly needsProgram?: true;
+  /** When a view replaces another, the old name becomes an alias. */
   readonly aliases?: Readonly<Record<string, Alias>>;
 }

@@ -3,7 +3,7 @@
 // While only heartbeats move, it coasts: a timer moves the session on, and each answer is drawn once.
 // Under a heavy load it strides: a timer moves the session on, and only a change gets a frame.
 //
-// For example, an idle cluster in slow motion is drawn only a few times a second. Its heartbeats still move smoothly,
+// For example, an idle cluster in slow motion is drawn only a few times a second. Its heartbeats still move,
 // because the browser's compositor animates them. Between two strides, a command's records and a look back still get
 // the next frame. An exact film does not stride.
 
