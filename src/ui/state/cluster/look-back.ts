@@ -7,7 +7,7 @@ import { Past, recordsUntil } from '../../../projections/fold/past.ts';
 import type { Line } from '../../../projections/topics/wording/line.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { advanceReplay, fractionAt, wallMsOf, type ReplayPart } from './replay-pace.ts';
+import { advanceReplay, type ReplayPart } from './replay-pace.ts';
 
 /** What is drawn while you view the past. */
 export interface Looking {
@@ -63,7 +63,6 @@ export class LookBack {
   #wallMs: number | null = null;
   /** Virtual time that was due, less than a microsecond. */
   #rest = 0;
-  #aheadMs = 0;
   #excerpt: Excerpt | null = null;
 
   constructor(session: Session, changed: () => void) {
@@ -167,7 +166,7 @@ export class LookBack {
     this.#wallMs = null;
     this.#wanted = null;
     this.#excerpt = excerpt;
-    this.#aheadMs = 0;
+    this.#rest = 0;
     this.#show({ at: excerpt.from, records: null }, true);
   }
 
@@ -226,26 +225,16 @@ export class LookBack {
     const elapsed = Math.min(wallMs - (this.#wallMs ?? wallMs), LONGEST_FRAME_MS);
     this.#wallMs = wallMs;
     const { speed } = this.#session.state();
+    const from = looking.at + this.#rest;
     const due =
-      (elapsed * Math.min(speed === 'max' ? FASTEST : speed, FASTEST)) / 1000 + this.#rest;
-    this.#rest = due - Math.floor(due);
-    const at =
       this.#excerpt === null
-        ? looking.at + Math.floor(due)
-        : this.#advance(this.#excerpt, looking.at, elapsed);
+        ? from + (elapsed * Math.min(speed === 'max' ? FASTEST : speed, FASTEST)) / 1000
+        : advanceReplay(this.#excerpt.parts, from, elapsed);
+    const at = Math.floor(due);
+    this.#rest = due - at;
     if (this.#excerpt !== null && at >= this.#excerpt.to) return this.#finish(this.#excerpt);
     if (at >= this.#session.shownAt()) return this.backToNow();
     this.#wanted = { at, records: null };
-  }
-
-  /** A frame rounds up to a microsecond. A story makes up for that, or it would rush a headline that lasted only a few. */
-  #advance({ parts, story }: Excerpt, at: Micros, elapsedMs: number): Micros {
-    const dueMs = elapsedMs - this.#aheadMs;
-    const next = advanceReplay(parts, at, Math.max(0, dueMs));
-    if (story === undefined) return next;
-    const shownMs = (fractionAt(parts, next) - fractionAt(parts, at)) * wallMsOf(parts);
-    this.#aheadMs = Math.max(0, shownMs - dueMs);
-    return next;
   }
 
   #finish({ to, story, onEnd }: Excerpt): void {

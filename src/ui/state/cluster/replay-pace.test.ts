@@ -13,7 +13,7 @@ test.each([
   ['has the first part’s speed before that part', 0, 100, 1_000_000],
   ['does not jump over the next part', 5_000_000, 100, 5_001_000],
   ['skips an empty part, and slows down for a slow one', 5_001_000, 100, 5_001_010],
-  ['moves by at least a microsecond', 5_001_000, 1, 5_001_001],
+  ['may move by less than a microsecond', 5_001_000, 5, 5_001_000.5],
   ['does not move if no time has passed', 2000, 0, 2000],
   ['stays at the end', 5_001_250, 100, 5_001_250],
 ])('a frame of a replay %s', (_, at, elapsedMs, next) => {

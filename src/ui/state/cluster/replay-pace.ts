@@ -1,4 +1,4 @@
-// Paces the replays of a run's story, What if, embeds, traces and Calls. Each of them only says how long its parts take to watch.
+// Paces the replays of a run's story, What if, reviews, embeds, traces and Calls. Each of them only says how long its parts take to watch.
 
 import type { Micros } from '../../../tikv/ids.ts';
 
@@ -13,17 +13,18 @@ export interface ReplayPart {
  * The instant that a replay shows `elapsedMs` after it showed `at`. The parts must be in order, and the time between
  * two of them is skipped.
  * A frame stops at the end of its part, so that a fast part cannot jump over a short one after it.
+ * The instant is not rounded, because a part of a few microseconds may take seconds to watch.
  */
-export function advanceReplay(parts: readonly ReplayPart[], at: Micros, elapsedMs: number): Micros {
+export function advanceReplay(parts: readonly ReplayPart[], at: number, elapsedMs: number): number {
   const part = parts.find(({ to }) => at < to);
   if (part === undefined) return at;
   const { from, to, wallMs } = part;
-  const next = at + Math.ceil(((to - from) * elapsedMs) / wallMs);
+  const next = at + ((to - from) * elapsedMs) / wallMs;
   if (next >= to) return parts.find((later) => to < later.to)?.from ?? to;
   return part === parts[0] ? next : Math.max(from, next);
 }
 
-export const wallMsOf = (parts: readonly ReplayPart[]): number =>
+const wallMsOf = (parts: readonly ReplayPart[]): number =>
   parts.reduce((sum, { wallMs }) => sum + wallMs, 0);
 
 /** The fraction of a replay that has been watched when it shows `at`. This is the position of its slider. */
