@@ -46,7 +46,7 @@ export async function writeClipboard(text: string): Promise<boolean> {
   }
 }
 
-/** The first screen's error pages use this in place of `copy`, so that they need none of the code for links. */
+/** Copies plain text. A link to Loom goes through `copy`, which warns if it may not work for other people. */
 export async function copyText(text: string, title: string): Promise<void> {
   if (await writeClipboard(text)) showNotice({ icon: 'link', text: t('Copied.') });
   else useCopyDialog.setState({ shown: { text, title, copied: false } });

@@ -1,4 +1,4 @@
-// Copies a text or a link, and warns if the link may not work for other people.
+// Copies a link, and warns if the link may not work for other people.
 
 import { paragraph, t } from '../../language/translate.ts';
 import { closeNotice, showNotice, type NoticeButton } from './notices.ts';
@@ -23,23 +23,22 @@ export const lengthWarning = (link: string): string | null =>
       )
     : null;
 
-/** True if the text is on the clipboard now. Otherwise the dialog is open. */
-export async function copy(what: Copy): Promise<boolean> {
+/** True if the link is on the clipboard now. Otherwise the dialog is open. */
+export async function copy(what: Copy & Required<Pick<Copy, 'link'>>): Promise<boolean> {
   const { text, link, feedback = 'note' } = what;
   closeNotice('copy');
-  const isUseless = link !== undefined && linksLeadNowhere();
-  const copied = !isUseless && (await writeClipboard(link?.toCode?.(text) ?? text));
+  const copied = !linksLeadNowhere() && (await writeClipboard(link.toCode?.(text) ?? text));
   const openDialog = () => useCopyDialog.setState({ shown: { ...what, copied } });
   if (!copied || feedback === 'dialog') {
     openDialog();
     return copied;
   }
-  const warns = link !== undefined && feedback !== 'caller-warns';
+  const warns = feedback !== 'caller-warns';
   const [local, long] = warns ? [localWarning(text), lengthWarning(text)] : [null, null];
-  const frail = paragraph([link?.warning ?? null, long]);
+  const frail = paragraph([link.warning ?? null, long]);
   const buttons: NoticeButton[] = [
     ...(local === null ? [] : [{ label: t('Change the address'), run: openDialog }]),
-    ...(frail === '' || !link?.save ? [] : [{ label: t('Save as a file'), run: link.save }]),
+    ...(frail === '' || !link.save ? [] : [{ label: t('Save as a file'), run: link.save }]),
   ];
   const words = paragraph([feedback === 'note' ? t('Copied.') : null, local, frail]);
   const brief = local === null && frail === '';

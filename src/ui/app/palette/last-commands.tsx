@@ -5,7 +5,7 @@ import { t } from '../../../language/translate.ts';
 import { clearCommandLog, useCommandLog, type LogEntry } from '../../actions/command-log.ts';
 import { Ticked } from '../../components/ticked.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
-import { copy } from '../../platform/copy.ts';
+import { copyText } from '../../platform/clipboard.ts';
 import { Answer, useBrief, type Fill } from './answer.tsx';
 import { PROMPT_ID } from './early-line.ts';
 import { needsReading } from './use-line.ts';
@@ -41,7 +41,7 @@ export function LastCommands({ onFill }: { readonly onFill: Fill }): ReactNode {
     focusPrompt();
   };
   const copyAll = (): void =>
-    void copy({ text: log.current?.innerText ?? '', title: t('Your commands and their answers') });
+    void copyText(log.current?.innerText ?? '', t('Your commands and their answers'));
   return (
     <section className="palette-past" aria-label={t('Your last commands')} data-all={showsAll}>
       <div className="palette-past-head">

@@ -13,7 +13,7 @@ import { act } from '../../actions/tools.ts';
 import { later } from '../../components/later.ts';
 import { isEmbedded, useRoute } from '../../navigation/navigate.ts';
 import { isOnBench } from '../../navigation/route.ts';
-import { copy } from '../../platform/copy.ts';
+import { copyText } from '../../platform/clipboard.ts';
 import { showNotice, type NoticeButton } from '../../platform/notices.ts';
 import { useOffline } from '../../platform/offline.ts';
 import { REFUSED, setViewer } from '../../state/selection/viewer-store.ts';
@@ -217,7 +217,7 @@ function SessionNotice({ notice }: { readonly notice: Exclude<Notice, StorageNot
   const reports = notice.kind === 'node-died' || notice.kind === 'history-begins-anew';
   const report = reports ? notice.reason : null;
   if (report !== null) {
-    const run = (): void => void copy({ text: report, title: t('Bug report') });
+    const run = (): void => void copyText(report, t('Bug report'));
     buttons.push({ label: t('Copy report'), keepsNotice: true, run });
   }
   return (

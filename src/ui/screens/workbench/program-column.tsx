@@ -6,7 +6,7 @@ import { t } from '../../../language/translate.ts';
 import type { CallLog } from '../../../projections/topics/programs/program-calls.ts';
 import { purposeOf } from '../../../projections/topics/programs/rpc-purposes.ts';
 import { Button } from '../../components/button.tsx';
-import { copy } from '../../platform/copy.ts';
+import { copyText } from '../../platform/clipboard.ts';
 import { useLive, useSessionState } from '../../state/cluster/live.ts';
 import { FIRST_PROGRAMS, type Language } from '../../views/calls/first-programs.ts';
 import {
@@ -40,7 +40,7 @@ export function ProgramColumn() {
   const pd = playground?.pd ?? '127.0.0.1:2379';
   const program = FIRST_PROGRAMS[language](pd);
   const name = t('A first program in {language}', { language });
-  const copyProgram = () => void copy({ text: program, title: name });
+  const copyProgram = () => void copyText(program, name);
   const words = programWords(live, log, chosen);
   const isEmpty = log.calls === 0;
   return (
