@@ -139,6 +139,9 @@ test('stored plans of the first revision still grade their hand-ins', async ({ p
   }, stored);
   await page.goto(`/${CHEAP}&teachers`);
   await expect(inPlan(page, 'Six weeks', 'Save the class file')).toBeEnabled();
+  // Students may already have the stored tasks, so even an unedited plan waits for the teacher's choice.
+  await expect(page.getByRole('group', { name: 'Six weeks' })).toContainText('5 tasks');
+  await inPlan(page, 'Six weeks', 'Use the new plan').click();
   await expect(page.getByRole('group', { name: 'Six weeks' })).toContainText('4 tasks');
   await expect(page.getByRole('group', { name: RAFT })).toContainText('2 tasks');
   await inPlan(page, RAFT, 'Use the new plan').click();

@@ -1,7 +1,7 @@
 // Relates the assignments that a teacher has stored to the revisions of the plans. (teaching.md#revisions-of-a-plan)
 
 import { revisionNumber, type Assignment, type Task } from '../grading/assignment.ts';
-import { isAsPlanned, plannedRevisions } from './schedule.ts';
+import { plannedRevisions } from './schedule.ts';
 
 /** Returns the plan's current revision with the teacher's texts and pass mark, or null if there is no newer one. */
 export function newerPlan(assignment: Assignment): Assignment | null {
@@ -9,10 +9,6 @@ export function newerPlan(assignment: Assignment): Assignment | null {
   const current = plannedRevisions(id).slice(revisionNumber(assignment)).at(-1);
   return current === undefined ? null : { ...current, title, about, pass };
 }
-
-/** An unedited copy of a retired revision holds none of the teacher's work, so the current plan takes its place. */
-export const upToDate = (stored: Assignment): Assignment =>
-  (isAsPlanned(stored) ? newerPlan(stored) : null) ?? stored;
 
 /** Loom's tests try the seeds of the current plans' challenges, so a teacher need not wait for the same check. */
 export function hasTestedSeeds({ id }: Assignment, task: Task): boolean {

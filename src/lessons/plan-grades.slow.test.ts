@@ -18,7 +18,7 @@ import { assignmentWith } from '../testing/fixtures/class.ts';
 import { entriesOf, graded, markerOf } from '../testing/fixtures/graded.ts';
 import { answerKeysOf } from './answer-keys.ts';
 import { LIBRARY } from './library.ts';
-import { otherRevisions, upToDate } from './plan-copies.ts';
+import { newerPlan, otherRevisions } from './plan-copies.ts';
 import { MEETINGS } from './plans.ts';
 import { ITEMS } from './road.ts';
 import { assignmentOf, plannedRevisions } from './schedule.ts';
@@ -167,10 +167,10 @@ describe('with two revisions', () => {
     expect(recent['c.json']).toContain('loom-work/2');
   });
 
-  test('a stored plan gives way to the new one, unless its tasks were edited', () => {
+  test('the new plan keeps the teacher’s title, and either revision grades the other’s work', () => {
     const edited = { ...first, tasks: first.tasks.slice(1) };
-    expect(upToDate({ ...first, title: 'Monday' })).toEqual({ ...second, title: 'Monday' });
-    expect(upToDate(edited)).toBe(edited);
+    expect(newerPlan({ ...first, title: 'Monday' })).toEqual({ ...second, title: 'Monday' });
+    expect(otherRevisions(second, [])).toEqual([first]);
     expect(otherRevisions(second, [edited])).toEqual([edited]);
     expect(otherRevisions(edited, [])).toEqual([second]);
   });

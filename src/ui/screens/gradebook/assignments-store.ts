@@ -7,7 +7,7 @@ import { SCENE_BYTES_MAX, sizeProblem } from '../../../lab/recording/limits.ts';
 import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
 import { t } from '../../../language/translate.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
-import { isSuperseded, upToDate } from '../../../lessons/plan-copies.ts';
+import { isSuperseded } from '../../../lessons/plan-copies.ts';
 import type { Meeting } from '../../../lessons/plans.ts';
 import { assignmentOf } from '../../../lessons/schedule.ts';
 import { isAssignmentText } from '../../../grading/assignment-link.ts';
@@ -37,16 +37,10 @@ import { askToPersist } from '../../platform/persistence.ts';
 import { offerFile } from '../../actions/say-done.ts';
 import { bytesOfFile } from '../../platform/choose-file.ts';
 
-/** `kept` is the stored assignment. `current` is the same, except that an unedited plan becomes its newest revision. */
-interface Copy {
-  readonly kept: Assignment;
-  readonly current: Assignment;
-}
-
-const stored = storedCollection<Copy>('assignment', (text, name) => {
+const stored = storedCollection<Assignment>('assignment', (text, name) => {
   const read = readAssignment(parseJson(text), LIBRARY);
   if (!read.ok) return { ...read, name };
-  return { ok: true, value: { kept: read.assignment, current: upToDate(read.assignment) } };
+  return { ok: true, value: read.assignment };
 });
 
 interface Assignments {
@@ -58,13 +52,11 @@ interface Assignments {
   readonly unreadable: readonly string[];
 }
 
-function listOf({ entries, unreadable }: Contents<Copy>): Assignments {
+function listOf({ entries, unreadable }: Contents<Assignment>): Assignments {
   const copies = entries.map(({ value }) => value).toReversed();
-  const everyKept = copies.map(({ kept }) => kept);
-  const older = copies.filter(({ kept }) => isSuperseded(kept, everyKept));
   return {
-    all: copies.filter((copy) => !older.includes(copy)).map(({ current }) => current),
-    earlier: older.filter(({ kept, current }) => kept === current).map(({ kept }) => kept),
+    all: copies.filter((copy) => !isSuperseded(copy, copies)),
+    earlier: copies.filter((copy) => isSuperseded(copy, copies)),
     unreadable: unreadable.map(({ name, reason }) => `${name}: ${reason}`),
   };
 }
@@ -78,7 +70,7 @@ export const assignmentNamed = (id: string): Assignment | undefined =>
 
 /** Finds the stored assignment with the same id and revision. */
 export const keptRevision = (assignment: Assignment): Assignment | undefined =>
-  stored.use.getState().entries.find(({ name }) => name === storageNameOf(assignment))?.value.kept;
+  stored.use.getState().entries.find(({ name }) => name === storageNameOf(assignment))?.value;
 
 /** A plan's assignment, with any changes that the teacher has made. */
 export const usePlanned = (meeting: Meeting): Assignment =>
@@ -98,9 +90,8 @@ export function keepAssignment(assignment: Assignment): void {
 }
 
 export function removeAssignment(assignment: Assignment): void {
-  const isMeant = ({ kept, current }: Copy): boolean =>
-    [kept, current].map(storageNameOf).includes(storageNameOf(assignment));
-  stored.remove(stored.use.getState().entries.filter(({ value }) => isMeant(value)));
+  const name = storageNameOf(assignment);
+  stored.remove(stored.use.getState().entries.filter(({ value }) => storageNameOf(value) === name));
   showNotice({
     topic: 'lesson',
     text: t('Removed “{title}”.', { title: assignmentTitle(assignment) }),

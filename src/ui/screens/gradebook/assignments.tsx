@@ -84,8 +84,7 @@ export function Assignments() {
     setSaid(read.ok ? '' : read.reason);
     if (read.ok) setDraft(read.assignment);
   };
-  const name = storageNameOf(draft);
-  const stored = keptRevision(draft) ?? all.find((each) => storageNameOf(each) === name);
+  const stored = keptRevision(draft);
   const findings = useFindings(draft);
   return (
     <DeskPage
@@ -128,7 +127,7 @@ export function Assignments() {
           {[said, ...unreadable].join(' ').trim()}
         </p>
         <NewerPlan assignment={titled(draft)} onChoose={setDraft} />
-        <Fragment key={name}>
+        <Fragment key={storageNameOf(draft)}>
           <TaskOrder tasks={draft.tasks} change={(tasks) => change({ tasks })} />
           <Picker tasks={draft.tasks} findings={findings} change={(tasks) => change({ tasks })} />
         </Fragment>

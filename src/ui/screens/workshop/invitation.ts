@@ -3,7 +3,7 @@
 
 import { assignmentBody, assignmentFragment } from '../../../grading/assignment-link.ts';
 import { revisionNumber, studentsCopy, type Assignment } from '../../../grading/assignment.ts';
-import { inEnglish, t } from '../../../language/translate.ts';
+import { t } from '../../../language/translate.ts';
 import { plannedRevisions } from '../../../lessons/schedule.ts';
 import { refuseAddress } from '../../actions/cluster-screen.ts';
 import { print } from '../../navigation/address.ts';
@@ -32,10 +32,11 @@ function plannedAssignment(name: string): Assignment | undefined {
 export function invitationTo(assignment: Assignment, base: string, opening?: string): Invitation {
   const fragment = assignmentFragment(assignment);
   const plan = shortName(assignment);
-  // A stored plan keeps its English title when the teacher switches to another language.
-  const isPlanned = [plannedAssignment(plan), inEnglish(() => plannedAssignment(plan))].some(
-    (planned) => planned !== undefined && assignmentFragment(planned) === fragment,
-  );
+  // The title does not affect grades, and a short address opens the plan's own in each student's language.
+  const planned = plannedAssignment(plan);
+  const isPlanned =
+    planned !== undefined &&
+    assignmentFragment({ ...planned, title: assignment.title }) === fragment;
   const rest = fragment === opening ? '' : isPlanned ? print({ screen: 'join', plan }) : fragment;
   const link = base + rest;
   return { link, isTypeable: rest !== fragment, isScannable: link.length <= SCANNABLE_MAX };

@@ -2,7 +2,6 @@
 
 import { expect, test } from 'vitest';
 import { assignmentFragment } from '../../../grading/assignment-link.ts';
-import { setLanguage } from '../../../language/translate.ts';
 import { MEETINGS } from '../../../lessons/plans.ts';
 import { assignmentOf, plannedRevisions, scheduleOf } from '../../../lessons/schedule.ts';
 import { print } from '../../navigation/address.ts';
@@ -51,8 +50,8 @@ test('an edited assignment has a short address only as a hosted class file', () 
   expect(invitationTo({ ...edited, about }, SITE).isScannable).toBe(false);
 });
 
-test('a plan that was stored in English keeps its short address in another language', () => {
-  setLanguage({ locale: 'zh-CN', translate: (message) => `译 ${message}` });
-  expect(invitationTo(RAFT, SITE).link).toBe(`${SITE}?join=raft-90.2`);
-  expect(invitationTo({ ...RAFT, title: 'Friday' }, SITE).isTypeable).toBe(false);
+test('a plan keeps its short address under another title, but not with a text for students', () => {
+  for (const title of ['Friday', '90 分钟学 Raft'])
+    expect(invitationTo({ ...RAFT, title }, SITE).link).toBe(`${SITE}?join=raft-90.2`);
+  expect(invitationTo({ ...RAFT, about: 'Work in pairs.' }, SITE).isTypeable).toBe(false);
 });
