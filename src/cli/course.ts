@@ -210,7 +210,7 @@ export async function gradeClass(
     showProgress();
     entries.push({ ...(await marker.check(submission)), work: null });
   }
-  progress.clear();
+  progress.clear('Checked every hand-in.');
   if (entries.length === 0) throw new ExitError(2, `${place} is empty.`);
   const book = gradebookOf(assignment, entries, roster);
   if (given.length === 0) return book;

@@ -25,13 +25,15 @@ export class Progress {
     if (now < this.#dueMs) return;
     const { isTTY } = this.#out;
     this.#dueMs = now + (isTTY ? EVERY_MS.terminal : EVERY_MS.log);
-    this.#isShown = isTTY;
+    this.#isShown = true;
     this.#out.write(isTTY ? `\r${words()}\x1b[K` : `${words()}\n`);
   }
 
-  /** Erases the terminal's line, before anything else is printed. */
-  clear(): void {
-    if (this.#isShown) this.#out.write('\r\x1b[K');
+  /** Erases the terminal's line before anything else is printed. A log keeps its lines, so it gets `ending` instead. */
+  clear(ending?: string): void {
+    if (!this.#isShown) return;
+    if (this.#out.isTTY) this.#out.write('\r\x1b[K');
+    else if (ending !== undefined) this.#out.write(`${ending}\n`);
     this.#isShown = false;
   }
 }
