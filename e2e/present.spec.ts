@@ -1,5 +1,6 @@
 // A talk: everything on the wall is large enough for the last row, whole and uncovered; a remote leads through it.
 
+import { whoCanWin } from '../src/lessons/scenes/who-can-win.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { serveCardsLesson } from './support/cards-lesson.ts';
@@ -81,7 +82,7 @@ test('a remote leads through a lesson, and F5 keeps the step', async ({ page }) 
   await expect(page.locator('.picture-tag')).toHaveCount(0);
   await checkWall(page);
   await page.keyboard.press('PageDown');
-  await expect(words).toHaveText('Who will be the next leader?S2, S3 or neither?');
+  await expect(words).toHaveText('Who will be the next leader?[2] S2[3] S3[0] Neither');
   await checkWall(page);
   expect(await axeFindings(page)).toEqual([]);
   await page.reload();
@@ -98,10 +99,13 @@ test('a remote leads through a lesson, and F5 keeps the step', async ({ page }) 
   );
   // The class raises its hands; nothing is shown before the next press.
   const chosen = page.locator('.picture-tag[data-part=chosen]');
+  await words.getByRole('button', { name: 'Neither' }).click();
+  await expect(words.locator('[data-chosen]')).toContainText('Neither');
   await page.getByRole('button', { name: /^S2,/ }).click();
   await expect(chosen).toHaveAttribute('data-of', 's2');
   await page.keyboard.press('3');
   await expect(chosen).toHaveAttribute('data-of', 's3');
+  await expect(page.locator('.present :focus-visible')).toHaveCount(0);
   await page.keyboard.press('PageDown');
   await page.evaluate(() => window.lab.play('max'));
   await expect(words).toContainText('S2 is the next leader.S3 did ask first.');
@@ -131,6 +135,9 @@ test('a remote leads through a lesson, and F5 keeps the step', async ({ page }) 
   await expect(page.getByRole('button', { name: 'Present' })).toBeVisible();
   await page.keyboard.press('F5');
   await expect(words).toContainText('Who will be the next leader?');
+  await expect(page.locator('.present-foot')).toBeEmpty();
+  await openLoom(page, `?${fast}&${await serveCardsLesson(page)}&step=${whoCanWin.script.length}`);
+  await expect(page.locator('.present-foot')).toHaveText('End of the lesson');
 });
 
 test('accounts, Regions, five stores and the plain cluster fit the wall', async ({ page }) => {

@@ -52,8 +52,8 @@ export interface Saying {
   readonly stretches?: readonly Stretch[];
   readonly head: string | null;
   readonly lines: readonly string[];
-  /** The place of the line that the class chose. */
-  readonly marked?: number;
+  /** A question's answers, which are its first lines. */
+  readonly options?: readonly { readonly id: string; readonly isChosen: boolean }[];
 }
 
 export interface Fitted {

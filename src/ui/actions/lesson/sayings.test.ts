@@ -14,6 +14,7 @@ test.each([
   expect(optionKeys(askOf(ids)).join(' ')).toBe(keys);
 });
 
-test('the wall shows the keys if they are not the stores’ numbers', () => {
+test('each answer has a line of its own, with its key', () => {
+  expect(optionLines(askOf('s2 s3 nobody'))).toEqual(['[2] s2', '[3] s3', '[0] nobody']);
   expect(optionLines(askOf('s2 all none'))).toEqual(['[1] s2', '[2] all', '[3] none']);
 });

@@ -12,11 +12,7 @@ import {
 import type { SceneState } from '../../state/lesson/scene-store.ts';
 import { t } from '../../../language/translate.ts';
 import { inLanguage, type Text } from '../../../language/authored.ts';
-import { lengthInLetters } from '../../../language/text-width.ts';
-import { series } from '../../../projections/state/format.ts';
 import type { Saying } from './present-layout.ts';
-
-const SHORT = 30;
 
 const storeNumber = (id: string): string | undefined => /^s(\d)$/.exec(id)?.[1];
 
@@ -28,23 +24,13 @@ export function optionKeys({ options }: Pick<Ask, 'options'>): string[] {
   return options.map(({ id }, i) => (isCounted(options) ? `${i + 1}` : (storeNumber(id) ?? '0')));
 }
 
-/** `S2, S3 or neither?` where that is short and the cards show the choice, else each answer on a line with its key. */
+/** Each answer has a line, which begins with its key. */
 export function optionLines(
   { options }: Pick<Ask, 'options'>,
   say: (text: Text) => string = inLanguage,
-  chosen: string | null = null,
 ): string[] {
-  const texts = options.map(({ text }) => say(text));
-  const [first = '', ...others] = texts.map((text, i) =>
-    i === 0 || /^\w\d/.test(text) ? text : text.charAt(0).toLowerCase() + text.slice(1),
-  );
-  const last = others.pop() ?? '';
-  const joined = t('{others} or {last}?', { others: series([first, ...others]), last });
   const keys = optionKeys({ options });
-  const onCards = !isCounted(options) && storeNumber(chosen ?? options[0]?.id ?? '') !== undefined;
-  return onCards && lengthInLetters(joined) <= SHORT
-    ? [joined]
-    : texts.map((text, i) => `[${keys[i]}] ${text}`);
+  return options.map(({ text }, i) => `[${keys[i]}] ${say(text)}`);
 }
 
 /** The question is what stands on the wall: what led to it has been read. */
@@ -101,9 +87,8 @@ export const markedOf = (
   asking && !predicted ? chosen : (answers[scene?.script[steps.length]?.id ?? ''] ?? null);
 
 function questionOf(ask: Ask, say: (text: Text) => string, chosen: string | null): Saying {
-  const lines = optionLines(ask, say, chosen);
-  const marked = lines.length > 1 ? ask.options.findIndex(({ id }) => id === chosen) : -1;
-  return { head: say(ask.question), lines, marked };
+  const options = ask.options.map(({ id }) => ({ id, isChosen: id === chosen }));
+  return { head: say(ask.question), lines: optionLines(ask, say), options };
 }
 
 const answerTo = (step: Step | undefined, id: string | null) =>

@@ -1,7 +1,7 @@
 // How a talk goes on and back.
 
 import { isStalled } from '../../../browser/protocol/downloads.ts';
-import { useViewer } from '../../state/selection/viewer-store.ts';
+import { select, useViewer } from '../../state/selection/viewer-store.ts';
 import type { Way } from './deck-turns.ts';
 import { lookAtPrevious, runToNext } from '../run-on.ts';
 import type { Live } from '../../state/cluster/live.ts';
@@ -20,6 +20,8 @@ export const hasFailed = (live: Live | null): boolean =>
 export function step(live: Live, way: Way): void {
   const { scene, phase, hastens } = useScene.getState();
   if (scene !== null && phase === 'coming') return;
+  // What the presenter clicked belongs to the step that is being left.
+  if (scene !== null) select(null);
   if (way === 'prev') return back(live);
   // A press just after a long step was meant to hurry it, so it must not replace the step's words with a question.
   if (!hastens) onward(live);

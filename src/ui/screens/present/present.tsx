@@ -1,6 +1,6 @@
 // The page on a projector: one sentence and a large picture.
 
-import { useLayoutEffect, type CSSProperties, type ReactNode } from 'react';
+import { useLayoutEffect, type CSSProperties, type MouseEvent, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import {
   familyOf,
@@ -10,7 +10,7 @@ import {
 } from '../../../projections/pictures/views/names.ts';
 import { toolActions } from '../../actions/table/hand-actions.ts';
 import { usePinned, useView } from '../../state/view/use-view.ts';
-import { useRoute } from '../../navigation/navigate.ts';
+import { isEmbedded, useRoute } from '../../navigation/navigate.ts';
 import type { Box } from '../../drawing/geometry.ts';
 import { useSize, type Size } from '../../components/use-size.ts';
 import { ActionButton } from '../../views/controls/action-button.tsx';
@@ -40,8 +40,9 @@ import {
 } from '../../actions/lesson/present-layout.ts';
 import { sayingOf } from '../../actions/lesson/sayings.ts';
 import { joinDeck } from '../../actions/lesson/deck.ts';
+import { isAtEnd } from '../../actions/lesson/deck-turns.ts';
 import { TalkControls } from './talk-controls.tsx';
-import { useTalk } from '../../actions/lesson/talk.ts';
+import { choose, useTalk } from '../../actions/lesson/talk.ts';
 import { step } from '../../actions/lesson/talk-steps.ts';
 import { demoViewOf, useViewer } from '../../state/selection/viewer-store.ts';
 import { View } from '../../views/view-components.tsx';
@@ -62,10 +63,11 @@ export function Present() {
       ref={ref}
       style={size === null ? undefined : ({ '--unit': `${unitOf(size)}px` } as CSSProperties)}
       data-phase={scene === null ? undefined : hastens ? 'ending' : phase}
+      onClick={dropClickedFocus}
     >
       <SceneMarks isAlone />
       {size !== null && size.height > 0 && <Wall size={size} />}
-      <Foot />
+      <Foot isAlone={!isOnSlide && !isEmbedded()} />
       {isRule && (
         <div className="present-rule">
           <RuleCover />
@@ -74,6 +76,12 @@ export function Present() {
       {!isOnSlide && <OwnControls />}
     </main>
   );
+}
+
+/** The remote's next key would draw a focus ring around whatever was clicked. A click from the keyboard keeps its focus. */
+function dropClickedFocus({ currentTarget, detail }: MouseEvent): void {
+  const focused = currentTarget.querySelector<HTMLElement>(':focus:not(input, select)');
+  if (detail > 0 && !focused?.closest('.present-rule')) focused?.blur();
 }
 
 /** Controls a lesson or cluster that is presented alone. A plan's slides keep their controls from one lesson to the next. */
@@ -127,7 +135,8 @@ function Wall({ size }: { size: Size }) {
   );
 }
 
-function Foot() {
+/** Only a lesson that is presented alone marks its end. In a plan or a deck, the next slide follows. */
+function Foot({ isAlone }: { readonly isAlone: boolean }): ReactNode {
   const state = useScene();
   const { scene, phase } = state;
   // A lesson pauses at every step, so “Time is stopped” is only worth showing outside lessons.
@@ -137,6 +146,7 @@ function Foot() {
       {phase === 'running' && isQuestionOpen(state) && (
         <span className="present-runs">{t('Running …')}</span>
       )}
+      {isAlone && phase !== 'failed' && isAtEnd(state, 'next', {}) && t('End of the lesson')}
       {isStopped && t('Time is stopped.')}
     </p>
   );
@@ -157,11 +167,25 @@ function Words({ saying, unit, box }: { saying: Saying; unit: number; box: Box }
   return (
     <div className="present-words" role="status" aria-live="polite" style={style}>
       {saying.head !== null && <h1>{saying.head}</h1>}
-      {saying.lines.map((line, i) => (
-        <p key={line} data-chosen={i === saying.marked || undefined}>
-          {saying.stretches?.map((stretch, j) => <Chip key={j} stretch={stretch} />) ?? line}
-        </p>
-      ))}
+      {saying.lines.map((line, i) => {
+        const option = saying.options?.[i];
+        return (
+          <p key={line} data-chosen={option?.isChosen || undefined}>
+            {option ? (
+              <button
+                type="button"
+                className="present-option"
+                aria-pressed={option.isChosen}
+                onClick={() => choose(option.id)}
+              >
+                {line}
+              </button>
+            ) : (
+              (saying.stretches?.map((stretch, j) => <Chip key={j} stretch={stretch} />) ?? line)
+            )}
+          </p>
+        );
+      })}
     </div>
   );
 }
