@@ -79,7 +79,8 @@ for (let seed = first; seed <= last; seed++) {
     await fromShareMenu(page, 'Save as a Playwright demo');
     const file = info.outputPath((await saving).suggestedFilename());
     await (await saving).saveAs(file);
-    await expect(noticeBar(page)).toContainText('npx playwright test');
+    await expect(noticeBar(page)).toContainText('“npx playwright test”');
+    await expect(noticeBar(page).getByRole('button', { name: 'How to install' })).toBeVisible();
     const hash = await page.evaluate(() => window.lab.hash());
     await page.close();
 

@@ -6,6 +6,7 @@ import type { RefereeProgress } from '../../exercises/verdict.ts';
 import type { RecordingFile } from '../../lab/recording/recording-format.ts';
 import type { handoutOf } from '../../scenes/handout.ts';
 import type { Scene } from '../../scenes/scene-format.ts';
+import type { LessonProgress } from '../../scenes/from-run/reenact.ts';
 import type { sceneFromRun } from '../../scenes/from-run/scene-from-run.ts';
 import type { Recording } from '../../sim/recording.ts';
 import type { SearchProgress } from '../../storm/shrink/find-reproduction.ts';
@@ -17,9 +18,16 @@ import { connect } from '../protocol/rpc.ts';
 /** As in scenes/from-run/scene-from-run.ts. */
 export const sceneOfRun = (
   recording: Recording,
-  names: Parameters<typeof sceneFromRun>[1],
+  options: Parameters<typeof sceneFromRun>[1],
+  onProgress: (progress: LessonProgress) => void,
   signal: AbortSignal,
-) => inThread((call) => call.sceneFromRun(recording, names), signal);
+) =>
+  watched(
+    (call) => call.sceneFromRun(recording, options),
+    (call) => call.lessonProgress(),
+    onProgress,
+    signal,
+  );
 
 /** As in scenes/from-run/demo-from-run.ts. */
 export const demoOfRun = (file: RecordingFile, build: string, signal: AbortSignal) =>

@@ -21,6 +21,7 @@ import type { Playable } from '../../lab/what-if/frames.ts';
 import type { Voice } from '../../projections/topics/wording/voice.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { runTrial } from '../../scenes/range-or-hash.ts';
+import type { LessonProgress } from '../../scenes/from-run/reenact.ts';
 import type { sceneFromRun } from '../../scenes/from-run/scene-from-run.ts';
 import type { demoFromRun } from '../../scenes/from-run/demo-from-run.ts';
 import { endingOf } from '../../scenes/scene-ending.ts';
@@ -44,6 +45,7 @@ export interface ReplayCalls {
   filmOf(scene: StudentRun['scene'], run: StudentRun | null): Film | null;
   checkTask: typeof checkTask;
   sceneFromRun: typeof sceneFromRun;
+  lessonProgress(): LessonProgress | null;
   demoFromRun: typeof demoFromRun;
   recordingOfScript: typeof recordingOfScript;
   handoutOf: typeof handoutOf;
@@ -94,6 +96,7 @@ export function replayTable(): Answering<ReplayCalls> {
     ));
   let progress: SearchProgress | null = null;
   let testing: RefereeProgress | null = null;
+  let reenacting: LessonProgress | null = null;
   let isStopped = false;
   let trying: Promise<TryPlayer> | null = null;
   let comparing = { done: 0 };
@@ -132,8 +135,14 @@ export function replayTable(): Answering<ReplayCalls> {
     filmOf: async (scene, run) =>
       (await import('../../grading/review-film.ts')).filmOf(scene, run, rareBreaths()),
     checkTask: async (...args) => (await import('../../grading/judges.ts')).checkTask(...args),
-    sceneFromRun: async (...args) =>
-      (await import('../../scenes/from-run/scene-from-run.ts')).sceneFromRun(...args),
+    async sceneFromRun(recording, options) {
+      const making = await import('../../scenes/from-run/scene-from-run.ts');
+      return making.sceneFromRun(recording, options, (now) => {
+        reenacting = now;
+        return breathe();
+      });
+    },
+    lessonProgress: () => reenacting,
     recordingOfScript: async (...args) =>
       (await import('../../scenes/script-recording.ts')).recordingOfScript(...args),
     handoutOf: async (...args) => (await import('../../scenes/handout.ts')).handoutOf(...args),

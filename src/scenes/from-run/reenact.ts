@@ -7,6 +7,7 @@ import type { Micros } from '../../tikv/ids.ts';
 import type { StepSource } from '../scene-format.ts';
 import { STEPS_MAX } from '../scene-reader.ts';
 import { waitFor } from '../step-parts.ts';
+import { newLeaders, untoldOutcomes } from './asides.ts';
 import { actionLines, messageWaits, setupLines } from './episode-lines.ts';
 import type { Episode } from './episodes.ts';
 import type { Rehearsal } from './rehearsal.ts';
@@ -23,11 +24,23 @@ export interface Draft {
   readonly script: readonly StepSource[];
   /** Unseen lines that have run since the last step, and belong to the next one. */
   readonly pending: readonly string[];
+  /** These sentences tell the next step's reader what those lines changed. */
+  readonly asides: readonly string[];
   /** How much longer the visitor watched the last action than the lesson does. */
   readonly skipped: Micros;
   /** How far the cluster is from the run's situation at that point. */
   readonly distance: number;
 }
+
+export interface LessonProgress {
+  /** The number of the action that is being tried, counted from 1. */
+  readonly action: number;
+  readonly count: number;
+  /** The search has gone back, because the lesson ended differently from the run. */
+  readonly isAgain: boolean;
+}
+
+export type OnProgress = (progress: LessonProgress) => Promise<void>;
 
 /** How often an action is tried. Only a few tries go to a mere headline, to a load, or to a lesson that has already strayed. */
 const TRIES = { most: 24, few: 3 } as const;
@@ -38,16 +51,26 @@ const RECORDS_MAX = 600_000;
 
 export class Reenactment {
   readonly #episodes: readonly Episode[];
+  readonly #onProgress: OnProgress | undefined;
   #records = 0;
   #round = 0;
 
-  constructor(episodes: readonly Episode[]) {
+  constructor(episodes: readonly Episode[], onProgress?: OnProgress) {
     this.#episodes = episodes;
+    this.#onProgress = onProgress;
   }
 
   /** Returns the draft that ends closest to the run. The cause of a difference may lie earlier, so each round goes further back. */
   async search(rehearsal: Rehearsal): Promise<Read<Draft>> {
-    const empty = { rehearsal, setup: [], script: [], pending: [], skipped: 0, distance: 0 };
+    const empty = {
+      rehearsal,
+      setup: [],
+      script: [],
+      pending: [],
+      asides: [],
+      skipped: 0,
+      distance: 0,
+    };
     let best = await this.#playOn([empty]);
     while (distanceOf(best.end) > CLOSE_ENOUGH && this.#hasTime) {
       if (++this.#round === ROUNDS) break;
@@ -59,8 +82,8 @@ export class Reenactment {
     }
     const { end } = best;
     if (!end.ok || end.pending.length === 0) return end;
-    const closing = { ...restingStep('end', end.rehearsal), setup: end.pending };
-    return { ...end, script: [...end.script, closing], pending: [] };
+    const closing = { ...restingStep('end', end.rehearsal, end.asides), setup: end.pending };
+    return { ...end, script: [...end.script, closing], pending: [], asides: [] };
   }
 
   get #hasTime(): boolean {
@@ -70,7 +93,10 @@ export class Reenactment {
   /** `drafts` has the draft before each episode so far, and gets the remaining ones. */
   async #playOn(drafts: Draft[]): Promise<{ drafts: Draft[]; end: Read<Draft> }> {
     let end: Read<Draft> = { ...(drafts.at(-1) as Draft), ok: true };
+    const count = this.#episodes.length - 1;
     for (const episode of this.#episodes.slice(drafts.length - 1)) {
+      const action = drafts.length - 1;
+      if (action > 0) await this.#onProgress?.({ action, count, isAgain: this.#round > 0 });
       end = await this.#bestTry(end, episode);
       if (!end.ok) break;
       end = { ...(await handOver(end, episode.outcome)), ok: true };
@@ -122,16 +148,19 @@ export class Reenactment {
     await act(rehearsal, episode, steering, isOpening);
     const began = lab.conductor.now;
     const steps: StepSource[] = [];
+    let toldAt = draft.rehearsal.lab.conductor.now;
     for (const { until, within } of found.stops) {
       const problem = await waitFor(lab, until, within);
       if (problem !== null) return unrepeatable(problem.text, problem.reason);
       const wait = until === null ? {} : { until, within };
-      if (isOpening) steps.push({ ...restingStep('start', rehearsal), ...wait });
-      else if (steps.length > 0) steps.push({ ...outcomeStep(rehearsal), ...wait });
+      const outcomes = untoldOutcomes(rehearsal, toldAt);
+      toldAt = lab.conductor.now;
+      if (isOpening) steps.push({ ...restingStep('start', rehearsal, outcomes), ...wait });
+      else if (steps.length > 0) steps.push({ ...outcomeStep(rehearsal, outcomes), ...wait });
       else {
         const setup = [...draft.pending, ...lines.setup];
         steps.push({
-          ...actionStep(rehearsal, episode, lines.do),
+          ...actionStep(rehearsal, episode, lines.do, [...outcomes, ...draft.asides]),
           ...(setup.length > 0 && { setup }),
           ...wait,
         });
@@ -143,6 +172,7 @@ export class Reenactment {
       setup: isOpening ? lines.setup : draft.setup,
       script: [...draft.script, ...steps],
       pending: [],
+      asides: [],
       skipped: episode.lasted - (lab.conductor.now - began),
       distance: distance(situationOf(rehearsal), episode.outcome),
     };
@@ -159,7 +189,7 @@ const distanceOf = (draft: Read<Draft>): number => (draft.ok ? draft.distance : 
 
 const unrepeatable = (line: string, reason: string): ReturnType<typeof refuse> =>
   refuse(
-    t('A lesson cannot repeat `{line}`: {reason} Undo that action, or share a link instead.', {
+    t('A lesson cannot repeat “{line}”: {reason} Undo that action, or share a link instead.', {
       line,
       reason,
     }),
@@ -200,5 +230,11 @@ async function handOver(draft: Draft, outcome: Situation): Promise<Draft> {
   const rehearsal = await copy();
   for (const line of pending) if (!(await rehearsal.lab.runSetup(line, false)).ok) return draft;
   const away = distance(situationOf(rehearsal), outcome);
-  return away < draft.distance ? { ...draft, rehearsal, pending, distance: away } : draft;
+  if (away >= draft.distance) return draft;
+  const { world, conductor } = draft.rehearsal.lab;
+  const asides = [
+    ...untoldOutcomes(rehearsal, conductor.now),
+    ...newLeaders(world, rehearsal.lab.world),
+  ];
+  return { ...draft, rehearsal, pending, asides, distance: away };
 }

@@ -60,6 +60,27 @@ test('four clicks become four actions and two turning points, and any action can
   });
 });
 
+test('a transfer’s outcome is told once, although another action has taken the headline', async () => {
+  const lab = await firstVisit(5);
+  const interrupted = ['try move', 'wait until locks().length == 2', 'join s4', 'wait 2s'];
+  for (const line of [...interrupted, 'try write', 'wait 1s'])
+    expect(await lab.run(line)).toMatchObject({ ok: true });
+  const made = await sceneFromRun(lab.conductor.recording(), NAMED);
+  if (!made.ok) throw new Error(made.reason);
+  const text = writeSceneText(made.scene);
+  expect(text.match(/c1\s+moved\s+30/g) ?? [], text).toHaveLength(1);
+});
+
+test('a lesson can end at a past moment, and reports each action that it works on', async () => {
+  const lab = await labAfter(['wait 3s', 'put a 1', 'wait 1s', 'get a', 'wait 1s', 'kill s1']);
+  const until = { at: lab.conductor.now - 1000, records: null };
+  const reports: unknown[] = [];
+  await sceneFromRun(lab.conductor.recording(), { ...NAMED, until }, async (progress) => {
+    reports.push(progress);
+  });
+  expect(reports).toEqual([1, 2].map((action) => ({ action, count: 2, isAgain: false })));
+});
+
 test('what cannot be a scene says what to do', async () => {
   const idle = (await labAfter(['wait 1s'])).conductor.recording();
   const reason = async (of: typeof idle) => {

@@ -10,11 +10,13 @@ import { t } from '../../language/translate.ts';
 import type { Picture } from '../../projections/pictures/views/names.ts';
 import { series } from '../../projections/state/format.ts';
 import { actionsOf } from '../../sim/actions.ts';
+import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { Recording } from '../../sim/recording.ts';
+import { replayTo, type Cut } from '../../sim/replay.ts';
 import { isRaw } from '../../tikv/client/request.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { episodesOf, type Episode } from './episodes.ts';
-import { Reenactment } from './reenact.ts';
+import { Reenactment, type OnProgress } from './reenact.ts';
 import { Rehearsal } from './rehearsal.ts';
 import { differences, situationOf, type Aspect } from './situation.ts';
 import { LONGEST_TITLE } from './step-texts.ts';
@@ -32,11 +34,20 @@ export interface MadeScene {
 /** The first step shows the cluster, and a last one may be needed to move its leaders. */
 const ACTIONS_MAX = STEPS_MAX - 2;
 
-/** Without a `title`, the lesson is named after its actions. */
+interface Options {
+  readonly id: string;
+  /** Without a title, the lesson is named after its actions. */
+  readonly title?: string;
+  /** The lesson leaves out the actions after this moment. */
+  readonly until?: Cut | null;
+}
+
 export async function sceneFromRun(
-  recording: Recording,
-  { id, title }: { readonly id: string; readonly title?: string },
+  run: Recording,
+  { id, title, until }: Options,
+  onProgress?: OnProgress,
 ): Promise<Read<MadeScene>> {
+  const recording = until ? await recordingUntil(run, until) : run;
   const obstacle = obstacleIn(recording);
   if (obstacle !== null) return refuse(obstacle);
   const episodes = await episodesOf(recording);
@@ -49,7 +60,7 @@ export async function sceneFromRun(
   const rehearsal = await Rehearsal.start(plan);
   const unopened = await new SceneRun(blank.scene, rehearsal.lab).begin();
   if (unopened !== null) return refuse(failureWords(unopened));
-  const draft = await new Reenactment(episodes).search(rehearsal);
+  const draft = await new Reenactment(episodes, onProgress).search(rehearsal);
   if (!draft.ok) return draft;
   const { setup, script } = draft;
   const made = read({
@@ -64,6 +75,11 @@ export async function sceneFromRun(
   const { outcome } = must(episodes.at(-1), 'an episode');
   const warnings = differences(situationOf(draft.rehearsal), outcome).flatMap(warningAbout);
   return { ...made, warnings: [...new Set(warnings)] };
+}
+
+async function recordingUntil(run: Recording, cut: Cut): Promise<Recording> {
+  const hosts = memoryHosts({ images: run.base ?? [] });
+  return (await replayTo(run, cut, { hosts })).recording();
 }
 
 function obstacleIn({ base, cluster, commands }: Recording): string | null {

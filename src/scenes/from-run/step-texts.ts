@@ -33,9 +33,10 @@ export function actionStep(
   rehearsal: Rehearsal,
   episode: Episode,
   lines: readonly string[],
+  asides: readonly string[],
 ): StepSource {
   const action = buttonOf(episode);
-  if (action === null) return outcomeStep(rehearsal);
+  if (action === null) return outcomeStep(rehearsal, asides);
   const told = rehearsal.told();
   const name = inEnglish(() => buttonOf(episode)?.label ?? '');
   const id =
@@ -48,10 +49,13 @@ export function actionStep(
   if (episode.commands.some(isReload))
     return {
       ...step,
-      ...textsOf({
-        what: t('Every computer lost power.'),
-        then: paragraph([told.what, told.then]),
-      }),
+      ...textsOf(
+        {
+          what: t('Every computer lost power.'),
+          then: paragraph([told.what, told.then]),
+        },
+        asides,
+      ),
     };
   const story = storyOf(rehearsal.lab.world, {
     voiceAt: () => ({ actor: 'you', isRuleSecret: false }),
@@ -62,34 +66,42 @@ export function actionStep(
       : undefined;
   return {
     ...step,
-    ...textsOf({ what: told.what, then: paragraph([deed?.text ?? null, told.then]) }),
+    ...textsOf({ what: told.what, then: paragraph([deed?.text ?? null, told.then]) }, asides),
   };
 }
 
 /** A step in which only time passes. */
-export function outcomeStep(rehearsal: Rehearsal): StepSource {
+export function outcomeStep(rehearsal: Rehearsal, asides: readonly string[]): StepSource {
   const told = rehearsal.told();
-  return { id: told.kind, ...textsOf(told) };
+  return { id: told.kind, ...textsOf(told, asides) };
 }
 
 /** A step that follows unseen lines. It describes the cluster, because the latest news would be about those lines. */
-export function restingStep(id: string, rehearsal: Rehearsal): StepSource {
+export function restingStep(
+  id: string,
+  rehearsal: Rehearsal,
+  asides: readonly string[],
+): StepSource {
   const { world } = rehearsal.lab;
   const leaders = mapRegions(world).map((region) => leaderOf(world, region.id)?.store);
   const [leader] = leaders;
   if (leader === undefined || leaders.includes(undefined) || isUnderLoad(world))
-    return { ...outcomeStep(rehearsal), id };
+    return { ...outcomeStep(rehearsal, asides), id };
   const { what, then } = standing(world);
   const led =
     leaders.length === 1 ? t('{store} is their leader.', { store: nodeName(leader) }) : null;
-  return { id, ...textsOf({ what, then: then ?? led }) };
+  return { id, ...textsOf({ what, then: then ?? led }, asides) };
 }
 
 /** Matches a word that a lesson would read as a placeholder or a mark. Only the visitor's keys and values look like that. */
 const MARKUP = /\S*(?:\{\{|\}\}|\]\()\S*/g;
 
 /** Each such word is bound to a name, which keeps it text. */
-function textsOf({ what, then }: Words): Pick<StepSource, 'title' | 'say' | 'bind'> {
+function textsOf(
+  { what, then: reason }: Words,
+  asides: readonly string[],
+): Pick<StepSource, 'title' | 'say' | 'bind'> {
+  const then = paragraph([reason, ...asides]);
   const bind: Record<string, string> = {};
   const literal = (text: string): string =>
     text.replace(MARKUP, (word) => {

@@ -83,7 +83,7 @@ function prepareWhileLooking(session: Session, source: WorldSource): void {
   });
 }
 
-function cutOf({ looking }: WorldSource): Cut | null {
+export function cutOf({ looking }: WorldSource): Cut | null {
   return looking === null ? null : { at: looking.at, records: looking.records };
 }
 

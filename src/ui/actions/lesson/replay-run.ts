@@ -1,5 +1,6 @@
 // Replay on the workbench and the first screen, and the notice that offers it when a shared link opens.
 
+import { create } from 'zustand';
 import { t } from '../../../language/translate.ts';
 import { routeNow } from '../../navigation/navigate.ts';
 import { showNotice } from '../../platform/notices.ts';
@@ -23,12 +24,17 @@ export function replayRun(live: Live): void {
   playPlan(live, plan);
 }
 
+/** Holds the `history` of the world's source at which a shared run opened. */
+export const useSharedHistory = create<number | null>()(() => null);
+
 export function offerReplay(live: Live): void {
   // If a link is refused, the visitor's own cluster opens in its place.
   const isRefused = live.session.state().notices.some(({ kind }) => kind === 'link-refused');
   if (isRefused || !hasActions(live.source.live) || routeNow().present) return;
+  useSharedHistory.setState(live.source.history);
   showNotice({
     icon: 'link',
+    head: t('This is a shared run.'),
     text: t('See what led to this moment.'),
     buttons: [{ label: t('Replay'), icon: 'previous', isMain: true, run: () => replayRun(live) }],
     isAboutCluster: true,

@@ -4,23 +4,19 @@
 import { demoOfRun, sceneOfRun } from '../../../browser/page/replays.ts';
 import { asWork } from '../../../browser/protocol/pending-work.ts';
 import type { Done } from '../../../browser/protocol/session-types.ts';
-import { readLink } from '../../../lab/recording/moment-link.ts';
-import {
-  readRecording,
-  refuse,
-  type Read,
-  type RecordingFile,
-} from '../../../lab/recording/recording-format.ts';
+import { readRecording, refuse } from '../../../lab/recording/recording-format.ts';
 import { paragraph, t } from '../../../language/translate.ts';
+import type { LessonProgress } from '../../../scenes/from-run/reenact.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { isPhoneNow } from '../../components/use-size.ts';
-import { isCurrent, useNavigation } from '../../navigation/navigate.ts';
-import { closeNotice, showNotice } from '../../platform/notices.ts';
+import { isCurrent, openHelp, useNavigation } from '../../navigation/navigate.ts';
+import { closeNotice, showNotice, updateNotice, type Notice } from '../../platform/notices.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { openEditor } from '../../state/library/editor-store.ts';
 import { freeSceneId, keepScene } from '../../state/library/own-scenes.ts';
-import { REFUSED, showStatus } from '../../state/selection/viewer-store.ts';
+import { REFUSED } from '../../state/selection/viewer-store.ts';
+import { cutOf } from '../act-in-past.ts';
 import { offerFile } from '../say-done.ts';
 import { sceneText } from './scene-file.ts';
 import { openScene } from './scene-player.ts';
@@ -32,12 +28,12 @@ let saving: AbortController | null = null;
 /** Shows a notice with Cancel during the work, which returns null if it is canceled. A newer save cancels an older one. */
 async function withProgress(
   heads: { readonly working: string; readonly refused: string },
-  work: (signal: AbortSignal) => Promise<Done | null>,
+  work: (signal: AbortSignal, report: (text: string) => void) => Promise<Done | null>,
 ): Promise<void> {
   saving?.abort();
   const controller = new AbortController();
   saving = controller;
-  showNotice({
+  const notice: Notice = {
     topic: 'saving',
     icon: 'slow',
     tone: 'replication',
@@ -45,8 +41,10 @@ async function withProgress(
     text: t('Loom is replaying what you did.'),
     cannotClose: true,
     buttons: [{ label: t('Cancel'), run: () => controller.abort() }],
-  });
-  const done = await asWork('saving', work(controller.signal)).catch((error: unknown) =>
+  };
+  showNotice(notice);
+  const report = (text: string): void => updateNotice({ ...notice, text });
+  const done = await asWork('saving', work(controller.signal, report)).catch((error: unknown) =>
     refuse(String(error)),
   );
   if (saving !== controller) return;
@@ -54,14 +52,10 @@ async function withProgress(
   if (done?.ok === false) showNotice({ ...REFUSED, head: heads.refused, text: done.reason });
 }
 
-/** The run up to the moment on the screen. In the past, this is the recording that a link would carry. */
-async function runShown({ session, source }: Live): Promise<Read<RecordingFile>> {
-  if (source.looking === null) return readRecording(await session.exportRecording());
-  const made = await session.link();
-  if (!made.ok) return made.recording === null ? made : readRecording(made.recording);
-  const read = readLink(made.fragment);
-  return read.ok ? { ok: true, ...read.moment } : read;
-}
+const progressWords = ({ action, count, isAgain }: LessonProgress): string =>
+  isAgain
+    ? t('Loom is trying action {action} of {count} again, to reach your result.', { action, count })
+    : t('Loom is replaying action {action} of {count}.', { action, count });
 
 /** A phone has no editor, so it plays the lesson. */
 async function openSaved(scene: Scene): Promise<void> {
@@ -69,13 +63,19 @@ async function openSaved(scene: Scene): Promise<void> {
   else openEditor(await sceneText(scene));
 }
 
-export function saveAsLesson(live: Live): Promise<void> {
+export function saveAsLesson({ session, source }: Live): Promise<void> {
   const { visit } = useNavigation.getState();
   const heads = { working: t('Making a lesson.'), refused: t('Loom could not make a lesson.') };
-  return withProgress(heads, async (signal) => {
-    const read = await runShown(live);
+  return withProgress(heads, async (signal, report) => {
+    const until = cutOf(source);
+    const read = readRecording(await session.exportRecording());
     if (!read.ok) return read;
-    const made = await sceneOfRun(read.recording, { id: ID_STEM }, signal);
+    const made = await sceneOfRun(
+      read.recording,
+      { id: ID_STEM, until },
+      (progress) => report(progressWords(progress)),
+      signal,
+    );
     if (!made?.ok) return made;
     // The id is chosen only now, because another tab may have taken one during the replay.
     const scene = keepScene({ ...made.scene, id: freeSceneId(ID_STEM) });
@@ -102,8 +102,13 @@ export function saveAsDemo({ session }: Live): Promise<void> {
     // A browser adds a number to a name that is taken, and Playwright would not find `loom.spec (1).ts`.
     const name = `loom-${made.hash.slice(0, 6)}.spec.ts`;
     offerFile(made.text, name, 'text/plain');
-    const saved = t('Saved {name}. Run it with `npx playwright test`.', { name });
-    showStatus('export', paragraph([saved, ...made.warnings]));
+    const saved = t('Saved {name}. Install Loom and Playwright, then run “npx playwright test”.', {
+      name,
+    });
+    showNotice({
+      text: paragraph([saved, ...made.warnings]),
+      buttons: [{ label: t('How to install'), run: () => openHelp('demos.md') }],
+    });
     return made;
   });
 }

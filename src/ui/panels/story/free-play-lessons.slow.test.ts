@@ -59,6 +59,9 @@ async function lessonOf(run: Lab) {
   expect(JSON.stringify(shown), text).not.toMatch(/setup|Loom|delete ann|reseed/);
   expect(requestsIn(played.lab), text).toEqual(requestsIn(run));
   expect(text).not.toMatch(/\dus\b|\.\d\d+m?s\b/);
+  for (const { setup = [], say } of scene.script)
+    if (setup.some((line) => line.startsWith('transfer-leader')))
+      expect(say, text).toMatch(/Before this step, S\d became the leader of Region \d/);
   return { scene, warnings, text, words, lab: played.lab };
 }
 

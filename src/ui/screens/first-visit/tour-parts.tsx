@@ -14,7 +14,7 @@ import type { World } from '../../../projections/state/world.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { chooseScreen, goToTraffic } from '../../actions/cluster-screen.ts';
 import { openFromTour } from '../../actions/lesson/item-list.ts';
-import { replayRun } from '../../actions/lesson/replay-run.ts';
+import { replayRun, useSharedHistory } from '../../actions/lesson/replay-run.ts';
 import { WISH_ICONS } from '../../actions/wish-icons.ts';
 import { useLive, useLiveModel, useModel } from '../../state/cluster/live.ts';
 import { hasActions } from '../../state/cluster/readings.ts';
@@ -73,6 +73,8 @@ const isChanged = ({ history }: World): boolean =>
 export function TourLinks({ visit: { act, step } }: { readonly visit: Visit }): ReactNode {
   const live = useLive();
   const canReplay = useLiveModel(hasActions);
+  // The acts would show a newcomer the sender's progress as their own.
+  const isShared = useSharedHistory() === live.source.history;
   if (!useModel(isChanged)) return null;
   const links = [
     step?.type === 'end' && { words: t('Play on by yourself'), go: () => chooseScreen('bench') },
@@ -85,5 +87,6 @@ export function TourLinks({ visit: { act, step } }: { readonly visit: Visit }): 
     },
   ].filter((link) => link !== false);
   const acts = ACTS.map((each) => ABOUT[each].name());
-  return <TourFoot links={links} acts={acts} current={act === null ? -1 : ACTS.indexOf(act)} />;
+  const current = act === null || isShared ? -1 : ACTS.indexOf(act);
+  return <TourFoot links={links} acts={acts} current={current} />;
 }

@@ -46,7 +46,7 @@ export function AskName({ assignment }: { readonly assignment: Assignment }): Re
       <NameField name={name} change={setName} submit={() => signAs(name)} />
       <p className="desk-note">
         {t(
-          'Write it as on the class list. If a classmate has the same name, add your student ID or email address after it. Your clusters follow from your name, so work under another name does not count for you.',
+          'Write it as you did when you enrolled. If someone else has the same name, add your student ID or email address after it. Your clusters follow from your name, so work under another name does not count for you.',
         )}
       </p>
       <button

@@ -1,0 +1,50 @@
+// The narrator follows only the newest action. These sentences tell what else has changed since a lesson's previous step.
+
+import { t } from '../../language/translate.ts';
+import { nameIn, nodeName } from '../../projections/state/format.ts';
+import type { World } from '../../projections/state/world.ts';
+import { endedSentence } from '../../projections/topics/clients/outcome-words.ts';
+import { pdLeader } from '../../projections/topics/cluster/pd-group.ts';
+import { leaderOf, operation } from '../../projections/topics/cluster/questions.ts';
+import { mapRegions } from '../../projections/topics/cluster/region-map.ts';
+import type { Micros } from '../../tikv/ids.ts';
+import type { Rehearsal } from './rehearsal.ts';
+
+/** Tells how the requests of earlier actions have ended after `since`, unless the headline is about them. */
+export function untoldOutcomes(rehearsal: Rehearsal, since: Micros): string[] {
+  const { world } = rehearsal.lab;
+  const { claims } = rehearsal.told();
+  const newest = world.deeds.list.at(-1)?.action;
+  return world.deeds.list.flatMap(({ action, op }) => {
+    const asked = op === null || action === newest ? null : operation(world, op);
+    if (!asked?.outcome || (asked.endedAt ?? 0) <= since) return [];
+    const isTold = claims.some((claim) => claim.type === 'op' && claim.op === op);
+    return isTold ? [] : endedSentence(asked.client, { ...asked, outcome: asked.outcome });
+  });
+}
+
+/** A step names this many new leaders of Regions. If there are more, it counts them. */
+const LEADERS_NAMED = 2;
+
+/** Tells which leaders an unseen handover has changed. */
+export function newLeaders(before: World, after: World): string[] {
+  const named = mapRegions(after).flatMap(({ id }) => {
+    const store = leaderOf(after, id)?.store;
+    if (store === undefined || store === leaderOf(before, id)?.store) return [];
+    return t('Before this step, {store} became the leader of Region {id}.', {
+      store: nodeName(store),
+      id,
+    });
+  });
+  const count = named.length;
+  const ofRegions =
+    count > LEADERS_NAMED
+      ? [t('Before this step, {count} Regions got new leaders.', { count })]
+      : named;
+  const member = pdLeader(after);
+  if (member === null || member === pdLeader(before)) return ofRegions;
+  return [
+    ...ofRegions,
+    t('Before this step, {member} became PD’s leader.', { member: nameIn(after, member) }),
+  ];
+}
