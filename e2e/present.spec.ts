@@ -105,6 +105,7 @@ test('a remote leads through a lesson, and F5 keeps the step', async ({ page }) 
   await expect(chosen).toHaveAttribute('data-of', 's2');
   await page.keyboard.press('3');
   await expect(chosen).toHaveAttribute('data-of', 's3');
+  await expect(chosen).toBeEmpty();
   await expect(page.locator('.present :focus-visible')).toHaveCount(0);
   await page.keyboard.press('PageDown');
   await page.evaluate(() => window.lab.play('max'));

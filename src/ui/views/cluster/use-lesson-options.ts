@@ -52,7 +52,7 @@ export function useLessonOptions(): Partial<PictureOptions> {
       (picture === 'bank' || (!hasMany && (isPlain || comesBefore(state.scene.id, 'pd'))));
     // A talk first says what has happened, and opens the question with the next press.
     const asking = state.asking && (!isTalk || isQuestionShown(state));
-    const tags = tagsOf({ ...state, asking }, markedOf(state, isTalk ? chosen : null));
+    const tags = tagsOf({ ...state, asking }, markedOf(state, isTalk ? chosen : null), isTalk);
     const arrows = isPlain ? refusalOf(live, state) : NONE;
     // The author has checked only the step's own picture for what it gives away.
     const isBare = isSwitched(state) && (isQuestionOpen(state) || isPremisePlaying(state));
@@ -100,8 +100,10 @@ function isMeant(state: SceneState, flight: Flight, hasMany: boolean): boolean {
 function tagsOf(
   { scene, steps, asking, phase, answers, world }: SceneState,
   marked: string | null,
+  isTalk: boolean,
 ): Tags {
-  const yours = { look: 'chosen', words: t('your answer') } as const;
+  // A talk marks the choice in its list of answers, and on a wall the label would cover messages.
+  const yours = { look: 'chosen', words: isTalk ? null : t('your answer') } as const;
   const next = scene?.script[steps.length];
   if (asking || phase === 'running')
     return Object.fromEntries(
