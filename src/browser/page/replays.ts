@@ -7,7 +7,7 @@ import type { RecordingFile } from '../../lab/recording/recording-format.ts';
 import type { handoutOf } from '../../scenes/handout.ts';
 import type { Scene } from '../../scenes/scene-format.ts';
 import type { LessonProgress } from '../../scenes/from-run/reenact.ts';
-import type { sceneFromRun } from '../../scenes/from-run/scene-from-run.ts';
+import type { LessonOptions } from '../../scenes/from-run/scene-from-run.ts';
 import type { Recording } from '../../sim/recording.ts';
 import type { SearchProgress } from '../../storm/shrink/find-reproduction.ts';
 import type { ReproductionAnswer } from '../../storm/shrink/tell-reproduction.ts';
@@ -18,7 +18,7 @@ import { connect } from '../protocol/rpc.ts';
 /** As in scenes/from-run/scene-from-run.ts. */
 export const sceneOfRun = (
   recording: Recording,
-  options: Parameters<typeof sceneFromRun>[1],
+  options: LessonOptions,
   onProgress: (progress: LessonProgress) => void,
   signal: AbortSignal,
 ) =>

@@ -34,7 +34,7 @@ export interface MadeScene {
 /** The first step shows the cluster, and a last one may be needed to move its leaders. */
 const ACTIONS_MAX = STEPS_MAX - 2;
 
-interface Options {
+export interface LessonOptions {
   readonly id: string;
   /** Without a title, the lesson is named after its actions. */
   readonly title?: string;
@@ -44,7 +44,7 @@ interface Options {
 
 export async function sceneFromRun(
   run: Recording,
-  { id, title, until }: Options,
+  { id, title, until }: LessonOptions,
   onProgress?: OnProgress,
 ): Promise<Read<MadeScene>> {
   const recording = until ? await recordingUntil(run, until) : run;

@@ -65,7 +65,7 @@ const titled = (draft: Assignment): Assignment => ({
 });
 
 export function Assignments() {
-  const { all, unreadable } = useAssignments();
+  const { unreadable } = useAssignments();
   const [draft, setDraft] = useState(() => useGradebook.getState().assignment ?? blank());
   const [said, setSaid] = useState('');
   const replace = (next: Assignment): void => {
