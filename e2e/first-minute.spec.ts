@@ -66,6 +66,17 @@ test('a program reads raw ann, a reload keeps the act, and Start over can be und
   await expect(button(page, /^ann, 100/)).toHaveCount(3);
   await button(page, 'Undo start over').click();
   await expect(button(page, /^zoe, 100/)).toHaveCount(3, SLOW);
+
+  // Whoever follows a link has not played its acts.
+  const acts = page.getByRole('list', { name: 'The four acts' });
+  await expect(acts).toBeVisible();
+  await page.evaluate(async () => {
+    const answer = await window.lab.run('share');
+    if (answer.ok && answer.kind === 'link') location.hash = answer.fragment;
+  });
+  await page.waitForFunction(() => window.lab.status().cluster?.name === 'From a link');
+  await expect(button(page, 'Find out why')).toBeVisible();
+  await expect(acts).toBeHidden();
 });
 
 test('each action takes one click and one Undo, also in the past, or says why not', async ({

@@ -55,8 +55,6 @@ test('a link is followed to the same moment, in a cluster of its own', async ({
   await expect(other.getByRole('button', { name: /^S2, .*down/ })).toBeVisible();
   expect(new URL(other.url()).hash).toBe('');
   await expect(noticeBar(other)).toContainText('This is a shared run.');
-  await expect(other.getByRole('button', { name: 'Find out why' })).toBeVisible();
-  await expect(other.getByRole('list', { name: 'The four acts' })).toBeHidden();
   // A notice offers Replay once, and Share keeps offering it.
   for (const replay of [
     () => noticeBar(other).getByRole('button', { name: 'Replay' }).click(),

@@ -199,11 +199,11 @@ test('a hosted welcome leads to the assignment, also after an edit', async ({ pa
 
   await page.goBack();
   await button(page, 'Edit the assignment').first().click();
-  await page.getByLabel('Title').fill('Raft on Friday');
+  await page.getByLabel('Your words to the class').fill('Work in pairs.');
   await page.goBack();
   await button(page, 'Present this plan').first().click();
   await expect(page.getByText('too long to type')).toBeVisible();
-  expect(await scanned(page)).toBe(site + assignmentFragment({ ...RAFT, title: 'Raft on Friday' }));
+  expect(await scanned(page)).toBe(site + assignmentFragment({ ...RAFT, about: 'Work in pairs.' }));
 
   await page.goto(short);
   await expect(page.getByLabel('Your name')).toBeVisible();
