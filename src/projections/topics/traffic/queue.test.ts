@@ -51,6 +51,8 @@ test('a full queue answers ServerIsBusy, to transactions too, and the client tri
     error: { type: 'ServerIsBusy' },
   });
   expect(lab.world.clients.c2!.ended.at(-1)!.outcome).toMatchObject({ status: 'ok' });
+  const why = await lab.run(`why op ${lab.world.clients.c2!.ended.at(-1)!.op}`);
+  expect(why).toMatchObject({ text: expect.stringMatching(/queue (?:is|was) full/) });
 });
 
 test('a pause holds the queue, and a kill empties it', async () => {
