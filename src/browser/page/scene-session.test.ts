@@ -1,12 +1,14 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { readScene } from '../../scenes/scene-reader.ts';
 import { SceneRun } from '../../scenes/scene-run.ts';
+import { RECORDING_FORMAT } from '../../sim/recording.ts';
 import { must } from '../../base/assert.ts';
 import { serveConductor } from '../worker/conductor-service.ts';
 import { PageSession } from './page-session.ts';
 import type { ConductorCalls } from '../protocol/protocol.ts';
 import { connect, type Port } from '../protocol/rpc.ts';
-import { newSceneSession } from './scene-session.ts';
+import { newPageLab } from './page-lab.ts';
+import { labTaker, newSceneSession } from './scene-session.ts';
 
 beforeEach(() => vi.stubGlobal('navigator', {}));
 afterEach(() => vi.unstubAllGlobals());
@@ -99,6 +101,25 @@ test.each([0, 1, 3])('frames never pass the end of a step, %i frames late', asyn
   const now = await played(0, true);
   expect(await played(late, false)).toBe(now);
   expect(await played(late, true)).toBe(now);
+});
+
+test('a program hears that a scene’s cluster is in memory, and gets its own lab back afterward', () => {
+  const { port1 } = new MessageChannel();
+  const caller = connect<ConductorCalls>(port1);
+  const version = { loom: '0', build: '0', recording: RECORDING_FORMAT };
+  const newLab = () => newPageLab(new PageSession(caller), caller, version);
+  const own = newLab();
+  let current = own;
+  const takeLab = labTaker(newLab(), (lab) => {
+    const before = current;
+    current = lab;
+    return before;
+  });
+  const giveBack = takeLab();
+  expect(current.status().storage.kind).toBe('memory');
+  giveBack();
+  expect(current).toBe(own);
+  port1.close();
 });
 
 test.each([true, false])(

@@ -1,12 +1,14 @@
 // A scene's session: its own conductor thread, with a cluster in memory. The visitor's cluster is stopped meanwhile.
 // The scene's commands bypass the session that views use, so the visitor's own commands can be told apart.
 
+import { t } from '../../language/translate.ts';
 import type { Scene } from '../../scenes/scene-format.ts';
 import { clusterOf } from '../../scenes/scene-run.ts';
 import type { SceneLab } from '../../scenes/step-parts.ts';
 import { RECORDING_FORMAT, type Recording } from '../../sim/recording.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import type { PageSession } from './page-session.ts';
+import type { BrowserLab } from '../protocol/browser-lab.ts';
 import type { ConductorCalls } from '../protocol/protocol.ts';
 import type { Caller } from '../protocol/rpc.ts';
 import type { Done, Session } from '../protocol/session-types.ts';
@@ -89,6 +91,27 @@ export function newSceneSession(
     },
   };
   return scene;
+}
+
+/**
+ * Returns a function that makes the scene's lab the page's, until the function that it returns is called. Only programs
+ * hear that the cluster is in memory, because the page would take that for a failure of its storage and warn about it.
+ */
+export function labTaker(
+  lab: BrowserLab,
+  putLab: (lab: BrowserLab) => BrowserLab,
+): () => () => void {
+  const inMemory: BrowserLab = {
+    ...lab,
+    status: () => ({
+      ...lab.status(),
+      storage: { kind: 'memory', reason: t('This cluster is only in memory.') },
+    }),
+  };
+  return () => {
+    const before = putLab(inMemory);
+    return () => void putLab(before);
+  };
 }
 
 const beginningOf = (scene: Scene, edition: number): Recording => ({

@@ -112,7 +112,7 @@ function connectTo({ port }: ConductorThread): Ends {
 export async function openSceneSession(
   search: string,
 ): Promise<{ on: SceneSession; takeLab: () => () => void }> {
-  const { newSceneSession } = await import('./scene-session.ts');
+  const { newSceneSession, labTaker } = await import('./scene-session.ts');
   const conductor = await startConductor();
   const { session, caller } = connectTo(conductor);
   const lab = newPageLab(session, caller, VERSION);
@@ -126,11 +126,7 @@ export async function openSceneSession(
   const named = new URLSearchParams(search).get('edition');
   const edition = named === null ? undefined : await caller.call.chooseEdition(named);
   const on = newSceneSession(session, caller, close, edition);
-  const takeLab = (): (() => void) => {
-    const before = putLab(lab);
-    return () => void putLab(before);
-  };
-  return { on, takeLab };
+  return { on, takeLab: labTaker(lab, putLab) };
 }
 
 /** What the query string asks for: `edition`, `storage=memory`, `host=one` or `host=workers`; and for a first cluster `stores`, `clients`, `pds`, `zones`, `seed` and settings. */
