@@ -4,7 +4,7 @@ import { configDefaults, defineConfig } from 'vitest/config';
 import { ownFilesOnly } from './src/scripts/content-policy.mjs';
 import { embedFiles } from './src/scripts/embed-files.mjs';
 import { compactPage, firstScreen } from './src/scripts/first-screen.mjs';
-import { OPTIMIZE_LATE, root } from './src/scripts/house.mjs';
+import { OPTIMIZE_LATE, readJson, root } from './src/scripts/house.mjs';
 import { languages } from './src/scripts/languages.mjs';
 import { licenseList } from './src/scripts/licenses.mjs';
 import { manualPictures } from './src/scripts/manual-pictures.mjs';
@@ -16,7 +16,7 @@ import { engineFingerprint, fingerprint } from './src/scripts/sources.mjs';
 
 /** Node loads these by itself (src/scripts/strip-types.mjs), except what must run for each file, or imports `browser` or Vitest. */
 const PURE_FLOORS =
-  /\/src\/(?:base|tikv|sim|language|projections|lab|scenes|storm|exercises|experiments|grading|lessons|testing)\/(?!limits\/|harness\/(?:fresh-|fakes\/(?:room-of|fake-tabs))).*(?<!\.test)\.ts$/;
+  /\/src\/(?:base|tikv|sim|language|projections|lab|scenes|storm|exercises|experiments|grading|lessons|testing)\/(?!limits\/|release\/|harness\/(?:fresh-|fakes\/(?:room-of|fake-tabs))).*(?<!\.test)\.ts$/;
 /**
  * Each of these files gets a process of its own. They replace or load modules, patch a prototype for good, serve on the wall
  * clock, or use `AsyncLocalStorage`, which hooks every later promise.
@@ -59,6 +59,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     embedFiles(fingerprint()),
   ],
   define: {
+    __VERSION__: JSON.stringify(readJson(join(root, 'package.json')).version),
     __BUILD_ID__: JSON.stringify(fingerprint()),
     __ENGINE_ID__: JSON.stringify(engineFingerprint()),
   },

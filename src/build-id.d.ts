@@ -1,3 +1,5 @@
+/** The version in package.json; set by vite.config.ts. */
+declare const __VERSION__: string;
 /** A hash of the sources that this build was made from; set by vite.config.ts. */
 declare const __BUILD_ID__: string;
 /**

@@ -1,6 +1,5 @@
 // The table of `loom`'s subcommands. A new row appears in `loom --help` and works with `npm run lab --` too.
 
-import { LOOM_VERSION } from '../browser/protocol/version.ts';
 import { helpText, verbOf } from '../lab/console/all.ts';
 import {
   ASSIGN_USAGE,
@@ -189,7 +188,7 @@ export async function runLoom(table: readonly Subcommand[]): Promise<void> {
   const subcommand = named(verb);
   if (subcommand !== undefined) return runProgram(helpOf(subcommand), subcommand.main, args);
   return runProgram(overview(table), async () => {
-    if (verb === '--version' || verb === '-v') return say(LOOM_VERSION);
+    if (verb === '--version' || verb === '-v') return say(__VERSION__);
     if (verb !== 'help')
       throw new ExitError(
         2,

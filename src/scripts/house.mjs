@@ -20,7 +20,7 @@ export const OPTIMIZE_LATE = process.version.startsWith('v20.')
   : [];
 
 /** @param {string} path */
-const readJson = (path) => JSON.parse(readFileSync(path, 'utf8'));
+export const readJson = (path) => JSON.parse(readFileSync(path, 'utf8'));
 
 /** Stops here, in plain words, on a Node that is too old for the tools. */
 export function ensureNode() {

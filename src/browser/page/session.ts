@@ -14,7 +14,6 @@ import { answersOfEnded, type ConductorCalls, type OpenRequest } from '../protoc
 import { connect, type Caller } from '../protocol/rpc.ts';
 import type { SceneSession } from './scene-session.ts';
 import type { Session } from '../protocol/session-types.ts';
-import { LOOM_VERSION } from '../protocol/version.ts';
 
 export interface OpenedSession {
   readonly session: Session;
@@ -85,7 +84,7 @@ const endedWords = (): string =>
     'The cluster’s thread crashed before it answered, and is starting again. This command may or may not have run.',
   );
 
-const VERSION = { loom: LOOM_VERSION, build: __BUILD_ID__, recording: RECORDING_FORMAT };
+const VERSION = { loom: __VERSION__, build: __BUILD_ID__, recording: RECORDING_FORMAT };
 
 /** `window.lab` is this from now on; the answer is what it was. */
 function putLab(lab: BrowserLab): BrowserLab {

@@ -3,7 +3,6 @@
 
 import { browserLocks } from '../storage/locks.ts';
 import { tellLanguage } from '../protocol/languages.ts';
-import { LOOM_VERSION } from '../protocol/version.ts';
 import { serveConductor } from './conductor-service.ts';
 import { startConductorWorker } from './start-worker.ts';
 import { hearDownloads } from '../protocol/worker-downloads.ts';
@@ -45,7 +44,7 @@ export async function startConductor(): Promise<ConductorThread> {
   } catch {
     const { port1, port2 } = new MessageChannel();
     serveConductor(port1, {
-      loom: LOOM_VERSION,
+      loom: __VERSION__,
       build: __BUILD_ID__,
       engine: __ENGINE_ID__,
       spawn: null,

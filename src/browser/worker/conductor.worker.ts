@@ -5,7 +5,6 @@ import type { Up } from './conductor-thread.ts';
 import { startNodeWorker } from './start-worker.ts';
 import { browserLocks } from '../storage/locks.ts';
 import { hearLanguage } from '../protocol/languages.ts';
-import { LOOM_VERSION } from '../protocol/version.ts';
 import { tellDownloads } from '../protocol/worker-downloads.ts';
 
 // The page knows by this lock that the thread lives.
@@ -18,7 +17,7 @@ self.postMessage(up);
 tellDownloads(self);
 
 serveConductor(self, {
-  loom: LOOM_VERSION,
+  loom: __VERSION__,
   build: __BUILD_ID__,
   engine: __ENGINE_ID__,
   spawn: typeof Worker === 'function' ? startNodeWorker : null,

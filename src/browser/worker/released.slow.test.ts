@@ -1,7 +1,6 @@
-// What an earlier release stored opens, whole. The files in testing/testdata/820c564 were written by that release's own
-// code and must never be regenerated: if this test fails, the change needs an edition (tikv/editions.ts) or a migration.
+// How the first release's recordings and clusters go on, and what happens when they are damaged.
+// testing/release/samples.test.ts checks that the samples of all releases open.
 
-import { readFileSync } from 'node:fs';
 import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
 import { openDB } from 'idb';
@@ -9,31 +8,26 @@ import { beforeEach, expect, test, vi } from 'vitest';
 import { runLine } from '../../lab/run-line.ts';
 import { linkToPast } from '../../lab/links.ts';
 import { readLink } from '../../lab/recording/moment-link.ts';
-import { readRecording, type Read } from '../../lab/recording/recording-format.ts';
+import { readRecording } from '../../lab/recording/recording-format.ts';
 import { rebase } from '../../sim/rebase.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { challengesNamed, graded, markerOf } from '../../testing/fixtures/graded.ts';
 import { replayProblem } from '../../storm/run/replays.ts';
-import { roomOf, skippingRoom } from '../../testing/harness/fakes/room-of.ts';
-import { ClusterSwitcher } from './cluster-switcher.ts';
+import { skippingRoom } from '../../testing/harness/fakes/room-of.ts';
+import { openTab, restoreDatabases } from '../../testing/release/stored-cluster.ts';
+import { accepted, storedBy } from '../../testing/release/testdata.ts';
 import { ORIGINAL } from '../protocol/session-types.ts';
 
-const file = (name: string): string =>
-  readFileSync(new URL(`../../testing/testdata/820c564/${name}`, import.meta.url), 'utf8');
-const HASHES: Record<string, string> = JSON.parse(file('hashes.json'));
+const { samples, expected } = storedBy('820c564');
+const file = (name: string): string => must(samples[name]);
+const hashOf = (name: string): string => (expected[name] as { hash: string }).hash;
+
+/** The first release gave this hash for the stored cluster before its tab closed. */
+const CLUSTER_HASH = '7e9c95543d9a3886';
 
 function must<T>(value: T | null | undefined): T {
   return value ?? expect.fail('It is missing.');
-}
-
-/** A dump writes binary keys as hexadecimal text. */
-const revived = (_name: string, value: { bytes?: string } | null) =>
-  value?.bytes === undefined ? value : Uint8Array.from(Buffer.from(value.bytes, 'hex'));
-
-function read<T>(answer: Read<T>): T {
-  if (!answer.ok) throw new Error(answer.reason);
-  return answer;
 }
 
 beforeEach(() => {
@@ -41,33 +35,10 @@ beforeEach(() => {
   vi.stubGlobal('navigator', {});
 });
 
-async function openTab({ room } = roomOf()) {
-  const hold = () => Promise.resolve(() => undefined);
-  const desk = new ClusterSwitcher(room, { exclusive: true, hold, held: async () => new Set() });
-  const first = { stores: 1, clients: 1, seed: 1, settings: {} };
-  await desk.begin(
-    { memory: null, link: null, host: 'one', first, cluster: null, stopped: null },
-    null,
-  );
-  const lab = () => must(room.running).lab;
-  const row = async () => must((await desk.list()).clusters.find(({ open }) => open === 'here'));
-  return { room, desk, lab, row };
-}
-
 /** Puts the stored cluster into the browser: a killed store, a cut link and a broken rule. Returns its session's name. */
 async function restore(): Promise<string> {
-  const { databases } = JSON.parse(file('cluster.json'), revived) as {
-    databases: { name: string; stores: Record<string, [IDBValidKey, unknown][]> }[];
-  };
-  for (const { name, stores } of databases) {
-    const database = await openDB(name, 1, {
-      upgrade: (fresh) => Object.keys(stores).forEach((store) => fresh.createObjectStore(store)),
-    });
-    for (const [store, rows] of Object.entries(stores))
-      for (const [key, value] of rows) await database.put(store, value, key);
-    database.close();
-  }
-  return must(databases.find(({ name }) => name.endsWith('/session'))).name;
+  const names = await restoreDatabases(file('cluster.json'));
+  return must(names.find((name) => name.endsWith('/session')));
 }
 
 async function change(name: string, store: string, key: IDBValidKey, to: (row: never) => unknown) {
@@ -88,13 +59,13 @@ async function expectAsItWas({ lab }: Tab): Promise<void> {
   expect(lab().evaluate("client('c1').last.value")).toMatchObject({ value: '43' });
 }
 
-test('recordings and a link replay to their hashes, and are upgraded only when they go on', async () => {
+test('a recording and a link are upgraded only when they go on', async () => {
   const { room, desk, lab } = await openTab();
-  for (const [name, hash] of Object.entries(HASHES)) {
-    if (name === 'cluster.json') continue;
+  for (const name of ['link.txt', 'transactions.json']) {
+    const hash = hashOf(name);
     const opened = name.endsWith('.txt')
-      ? read(readLink(file(name))).moment
-      : read(readRecording(file(name)));
+      ? accepted(readLink(file(name))).moment
+      : accepted(readRecording(file(name)));
     expect(await desk.openRecording(opened, 'end'), name).toEqual({ ok: true });
     expect(await runLine(lab(), 'kill s99')).toMatchObject({ ok: false });
     expect(lab().hash(), name).toBe(hash);
@@ -112,7 +83,7 @@ test('recordings and a link replay to their hashes, and are upgraded only when t
 });
 
 test('a recording keeps the mistake of its edition, which the newest edition does not make', async () => {
-  const { recording } = read(readRecording(file('lost-answer.json')));
+  const { recording } = accepted(readRecording(file('lost-answer.json')));
   const statusIn = async (edition: number) => {
     let status = '';
     const onRecords = (records: readonly JournalRecord[]) => {
@@ -125,12 +96,10 @@ test('a recording keeps the mistake of its edition, which the newest edition doe
   expect([await statusIn(1), await statusIn(NEWEST_EDITION)]).toEqual(['failed', 'undetermined']);
 });
 
-test('hand-ins keep their grade, and one that was edited is still found', async () => {
+test('a hand-in that was edited is still found', async () => {
   const marker = markerOf(challengesNamed('two-leaders'));
   const resultOf = async (text: string) =>
     (await graded(marker, { text })).outcomes[0]?.diagnosis.kind;
-  expect(await resultOf(file('hand-in-link.txt'))).toBe('solved');
-  expect(await resultOf(file('hand-in-file.json'))).toBe('solved');
   const forged = file('hand-in-file.json').replace('"hash":""', `"hash":"${'0'.repeat(16)}"`);
   expect(await resultOf(forged)).toBe('edited');
 });
@@ -143,7 +112,7 @@ test('a stored cluster comes back with its faults, its history and its link', as
     at: must(tab.lab().conductor.commands.at(-1)).at - 1,
     records: null,
   });
-  const { recording } = read(readLink(read(made as Read<{ fragment: string }>).fragment)).moment;
+  const { recording } = accepted(readLink(accepted(made).fragment)).moment;
   expect(recording).toMatchObject({ edition: 1, commands: { length: 4 } });
   expect(tab.lab().journal.since(0)[0]?.event.type).toBe('world/started');
   await expectAsItWas(tab);
@@ -167,8 +136,8 @@ test('whoever skips the replay keeps the faults, and can replay the history late
   const { id, histories } = await tab.row();
   expect(histories).toMatchObject([{ kind: 'earlier', commands: 4 }, { kind: 'earlier' }]);
   const { key } = must(histories[0]);
-  const kept = read(readRecording(read(await tab.desk.history(id, key)).text));
-  expect(await replayProblem(kept.recording, must(HASHES['cluster.json']))).toBeNull();
+  const kept = accepted(readRecording(accepted(await tab.desk.history(id, key)).text));
+  expect(await replayProblem(kept.recording, CLUSTER_HASH)).toBeNull();
   await tab.desk.removeHistory(id, key);
   expect((await tab.row()).histories).toHaveLength(1);
   await tab.room.end();
@@ -181,7 +150,7 @@ test.each<[string, (session: string) => Promise<void>]>([
   await damage(await restore());
   const { room, desk, row } = await openTab();
   const { id, histories } = await row();
-  const { text } = read(await desk.history(id, must(histories[0]).key));
+  const { text } = accepted(await desk.history(id, must(histories[0]).key));
   expect(histories[0]?.kind).toBe('unreadable');
   expect([text.includes('garbled'), text.includes('mut:M13')]).toEqual([true, true]);
   await room.end();
@@ -203,7 +172,7 @@ test('a later edition is left alone', async () => {
 
 test('a recording that no longer fits opens with a notice, and its original is kept', async () => {
   const { room, desk, row } = await openTab();
-  const { recording } = read(readRecording(file('raft-faults.json')));
+  const { recording } = accepted(readRecording(file('raft-faults.json')));
   const twice = {
     ...recording,
     commands: [...recording.commands.slice(0, 3), ...recording.commands.slice(2)],
@@ -214,8 +183,8 @@ test('a recording that no longer fits opens with a notice, and its original is k
     differs,
   });
   expect(room.state.notices).toMatchObject([{ kind: 'recording-differs', divergence: differs }]);
-  const { text } = read(await desk.history((await row()).id, ORIGINAL));
-  expect(read(readRecording(text)).recording).toEqual(twice);
+  const { text } = accepted(await desk.history((await row()).id, ORIGINAL));
+  expect(accepted(readRecording(text)).recording).toEqual(twice);
   await desk.startOver();
   expect(room.state.notices).toEqual([]);
   await room.end();

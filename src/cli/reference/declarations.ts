@@ -13,7 +13,7 @@ interface Source {
 
 /** A type, and the file in which its names are looked up. */
 export interface Type {
-  readonly node: ESTree.TSType | ESTree.TSInterfaceDeclaration;
+  readonly node: ESTree.TSType | ESTree.TSInterfaceDeclaration | ESTree.Class;
   readonly source: Source;
 }
 
@@ -32,7 +32,7 @@ export interface Variant {
 
 const sources = new Map<string, Source>();
 
-function sourceOf(path: string): Source {
+export function sourceOf(path: string): Source {
   const known = sources.get(path);
   if (known !== undefined) return known;
   // Vite comes from the checkout at run time, so that it is not bundled into the command line.
@@ -51,6 +51,7 @@ export function declared(path: string, name: string): Type | null {
     if (node?.type === 'TSTypeAliasDeclaration' && node.id.name === name)
       return { node: node.typeAnnotation, source };
     if (node?.type === 'TSInterfaceDeclaration' && node.id.name === name) return { node, source };
+    if (node?.type === 'ClassDeclaration' && node.id?.name === name) return { node, source };
     if (!('specifiers' in statement) || statement.source === null) continue;
     if (statement.specifiers.some(({ local }) => 'name' in local && local.name === name))
       return declared(posix.join(posix.dirname(path), statement.source.value), name);

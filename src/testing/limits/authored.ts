@@ -15,6 +15,7 @@ import { readSceneText } from '../../scenes/scene-text.ts';
 import { SMALL_EXPERIMENT } from '../fixtures/experiment-fields.ts';
 import { challengesNamed, graded, markerOf } from '../fixtures/graded.ts';
 import { runAll } from '../harness/drivers/lab-of.ts';
+import { pageGlobals } from '../harness/fakes/page-globals.ts';
 import { cutTo, keys, refusalOf, times, type Trial, type Trials } from './trial.ts';
 
 const ONE_RUN = { ...SMALL_EXPERIMENT, vary: { $n: [1] }, seeds: 1 };
@@ -158,11 +159,7 @@ export const AUTHORED: Trials = {
   },
   'Your own lessons in one browser': {
     async library(n) {
-      const items: Record<string, string> = Object.create({
-        getItem: (name: string) => items[name] ?? null,
-        setItem: (name: string, text: string) => (items[name] = text),
-      });
-      vi.stubGlobal('localStorage', items).stubGlobal('addEventListener', () => undefined);
+      for (const [name, value] of Object.entries(pageGlobals())) vi.stubGlobal(name, value);
       onTestFinished(() => void vi.unstubAllGlobals());
       vi.resetModules();
       const { keepScene } = await import('../../ui/state/library/own-scenes.ts');

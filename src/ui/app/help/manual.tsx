@@ -10,7 +10,6 @@ import {
 } from 'react';
 import { ENGLISH, languageNow, t } from '../../../language/translate.ts';
 import type { Session } from '../../../browser/protocol/session-types.ts';
-import { LOOM_VERSION } from '../../../browser/protocol/version.ts';
 import { placeOf } from '../../../lessons/road.ts';
 import { Button } from '../../components/button.tsx';
 import { sentence } from '../../components/sentence.tsx';
@@ -229,7 +228,7 @@ function Colophon() {
       <p>{offlineWords()[works]}</p>
       <p>
         {t('Loom {version}, revision {revision}. Apache License 2.0.', {
-          version: LOOM_VERSION,
+          version: __VERSION__,
           revision: __BUILD_ID__,
         })}{' '}
         <a href={ownAddress('licenses.txt', 'text/plain;charset=utf-8')} target="_blank">

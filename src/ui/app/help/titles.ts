@@ -53,6 +53,7 @@ export const titles = (): string[] => [
   t('Safety checks and rules'),
   t('Built-in lessons'),
   t('Glossary'),
+  t('Releases'),
 ];
 
 const byEnglish = perLanguage(() => {

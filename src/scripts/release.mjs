@@ -1,0 +1,44 @@
+// `npm run release -- X.Y.Z` prepares a release. It commits, tags and publishes nothing. (releases.md#making-a-release)
+import { spawnSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { runEntry } from './bundle.mjs';
+import { readJson, root } from './house.mjs';
+import { NOTES, releaseProblem } from './release-problem.mjs';
+
+process.chdir(root);
+const version = process.argv.slice(2).join(' ');
+const git = spawnSync('git', ['tag', '--list'], { encoding: 'utf8' });
+const problem =
+  git.status === 0
+    ? releaseProblem(version, {
+        current: readJson(join(root, 'package.json')).version,
+        tags: git.stdout.split(/\s+/),
+        notes: readFileSync(NOTES, 'utf8'),
+      })
+    : 'Git cannot list the tags of earlier releases. Install Git, and run this in a clone of Loom.';
+if (problem !== null) {
+  console.error(problem);
+  process.exit(2);
+}
+
+// The version changes last, so that it stays as it was if this step fails.
+await runEntry('src/testing/release/record-release.ts', [version]);
+
+for (const file of ['package.json', 'package-lock.json']) {
+  const data = readJson(join(root, file));
+  data.version = version;
+  if (data.packages !== undefined) data.packages[''].version = version;
+  writeFileSync(file, `${JSON.stringify(data, null, 2)}\n`);
+}
+
+console.log(`Set the version to ${version}. Review the changes, and then run:
+
+  .ci/run --all
+  git add --all
+  git commit -m "Release ${version}"
+  git tag v${version}
+  git push origin HEAD v${version}`);
+
+// The page’s code, which wrote the samples, leaves message ports open that would keep Node running.
+process.exit(0);

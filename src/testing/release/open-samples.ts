@@ -1,0 +1,152 @@
+// Opens samples, and returns what they lead to. A release stores these results, and every later one must get them too.
+// A result may gain a field, but never lose one.
+
+import { must } from '../../base/assert.ts';
+import { readExerciseText } from '../../exercises/exercise-text.ts';
+import type { Exercise } from '../../exercises/exercise.ts';
+import { readExperimentLink } from '../../experiments/experiment-link.ts';
+import { readExperimentText } from '../../experiments/experiment-text.ts';
+import type { Experiment } from '../../experiments/experiment.ts';
+import { readAssignmentBody } from '../../grading/assignment-link.ts';
+import { readAssignmentText } from '../../grading/assignment-text.ts';
+import {
+  keyOf,
+  readAssignment,
+  revisionNumber,
+  type Assignment,
+} from '../../grading/assignment.ts';
+import { creditIn } from '../../grading/gradebook.ts';
+import { judgesOf } from '../../grading/judges.ts';
+import { Marker, type Judges } from '../../grading/marks.ts';
+import { scoreOf, unpackSheet } from '../../grading/sheet.ts';
+import { writeWork } from '../../grading/work.ts';
+import { readLink } from '../../lab/recording/moment-link.ts';
+import { readRecording } from '../../lab/recording/recording-format.ts';
+import { LIBRARY } from '../../lessons/library.ts';
+import { plannedRevisions } from '../../lessons/schedule.ts';
+import { runExperiment } from '../../package/experiments.ts';
+import { playScene } from '../../scenes/play-scene.ts';
+import type { Scene } from '../../scenes/scene-format.ts';
+import { readSceneLink } from '../../scenes/scene-link.ts';
+import { readSceneText } from '../../scenes/scene-text.ts';
+import { checkLinearizable } from '../../sim/judges/linearizable.ts';
+import { memoryHosts } from '../../sim/memory-hosts.ts';
+import type { Recording } from '../../sim/recording.ts';
+import { replay } from '../../sim/replay.ts';
+import { challengesNamed, graded } from '../fixtures/graded.ts';
+import { openDatabases } from './stored-cluster.ts';
+import { accepted, type Samples } from './testdata.ts';
+
+/** Matches the name of a format, or the mark of a link. */
+export const KIND = /loom(?:-[a-z-]+)?\/\d+|#[a-z]=/;
+
+type Opener = (text: string, samples: Samples) => object | Promise<object>;
+
+/** A sample is found by its format or mark, or by its file name if it has neither. */
+const OPENERS: Readonly<Record<string, Opener>> = {
+  'loom-recording/1': (text) => replayed(accepted(readRecording(text)).recording),
+  '#m=': (text) =>
+    text.includes('challenge=')
+      ? challengeMarks(text)
+      : replayed(accepted(readLink(text)).moment.recording),
+  'loom-history/1': (text) => checkLinearizable(JSON.parse(text).entries),
+  'loom-databases/1': openDatabases,
+  'loom/1': (text, samples) => played(accepted(readSceneText(text)).scene, samples),
+  '#s=': (text, samples) => played(accepted(readSceneLink(text)).scene, samples),
+  'loom-rule/1': (text) => exerciseFields(accepted(readExerciseText(text)).exercise),
+  '#x=': openExerciseLink,
+  'loom-experiment/1': (text) => measured(accepted(readExperimentText(text)).experiment),
+  '#e=': (text) => measured(accepted(readExperimentLink(text)).experiment),
+  'loom-hand-in/1': challengeMarks,
+  'loom-assignment/1': (text) => tasksOf(assignmentIn(text)),
+  '#a=': (text) =>
+    tasksOf(accepted(readAssignmentBody(text.slice('#a='.length), LIBRARY)).assignment),
+  'loom-work/1': (text, samples) => marks(assignmentIn(samples['assignment.yaml']), text),
+  'loom-work/2': (text, samples) => marks(assignmentIn(samples['revised-assignment.yaml']), text),
+  '#w=': (text, samples) => marks(assignmentIn(samples['assignment.yaml']), text),
+  'scorm-state.txt': openScormState,
+  'plans.json': (text) => JSON.parse(text).map(openPlan),
+  'local-storage.json': async () => (await import('./stored-library.ts')).openLibrary(),
+};
+
+export const kindOf = (name: string, text: string): string =>
+  name in OPENERS ? name : must(KIND.exec(text)?.[0], `a format in ${name}`);
+
+/** `localStorage` must already hold the items of `local-storage.json`. */
+export async function openSamples(samples: Samples): Promise<Record<string, object>> {
+  const results: Record<string, object> = {};
+  // Opening a link stores its exercise, which would hide the loss of the stored one.
+  for (const name of new Set(['local-storage.json', ...Object.keys(samples)])) {
+    const text = must(samples[name], name);
+    const open = must(OPENERS[kindOf(name, text)], `a way to open ${name}`);
+    results[name] = await open(text, samples);
+  }
+  return results;
+}
+
+async function replayed(recording: Recording): Promise<object> {
+  return { hash: (await replay(recording, { hosts: memoryHosts() })).hash() };
+}
+
+/** A lesson names no edition, so it is played in that of the release's recording. */
+async function played(scene: Scene, samples: Samples): Promise<object> {
+  const { edition } = accepted(readRecording(samples['recording.json'])).recording;
+  const { hash, steps } = await playScene(scene, { edition });
+  return { hash, steps: steps.map(accepted).length };
+}
+
+const exerciseFields = ({ name, title, rule, answer }: Exercise): object => ({
+  name,
+  title,
+  rule,
+  answer,
+});
+
+async function openExerciseLink(link: string): Promise<object> {
+  const { exerciseAt } = await import('../../ui/state/library/own-exercises.ts');
+  const { searchParams, hash } = new URL(link);
+  return exerciseFields(accepted(await exerciseAt(searchParams.get('rule') ?? '', hash)).exercise);
+}
+
+async function measured({ file }: Experiment): Promise<object> {
+  return { rows: (await runExperiment(file, { seeds: 1 })).rows };
+}
+
+const assignmentIn = (text = ''): Assignment =>
+  accepted(readAssignmentText(text, LIBRARY)).assignment;
+
+const tasksOf = ({ id, tasks }: Assignment): object => ({ id, tasks: tasks.map(keyOf).join(' ') });
+
+const verdicts = new Map<string, ReturnType<Judges['rule']>>();
+
+/** Judging a right rule takes seconds, and many samples have the same one. */
+const judgeOnce: Judges['rule'] = (task, text) => {
+  const key = `${task.id} ${text}`;
+  const verdict = verdicts.get(key) ?? judgesOf(__BUILD_ID__).rule(task, text);
+  verdicts.set(key, verdict);
+  return verdict;
+};
+
+async function marks(assignment: Assignment, text: string): Promise<object> {
+  const marker = new Marker(assignment, LIBRARY, { ...judgesOf(__BUILD_ID__), rule: judgeOnce });
+  const { rows } = await graded(marker, { text });
+  const { name, cells } = must(rows[0], 'a student');
+  return { name, credits: cells.map(creditIn) };
+}
+
+function challengeMarks(text: string): Promise<object> {
+  return marks(challengesNamed('two-leaders'), text);
+}
+
+async function openScormState(text: string, samples: Samples): Promise<object> {
+  const assignment = assignmentIn(samples['assignment.yaml']);
+  const sheet = must(unpackSheet(text, null), 'a sheet');
+  return { score: scoreOf(assignment, sheet), ...(await marks(assignment, writeWork(sheet.work))) };
+}
+
+/** Hand-ins name only a plan and its revision, so the built-in plan must keep that revision's tasks. */
+function openPlan(data: unknown): object {
+  const { assignment } = accepted(readAssignment(data, LIBRARY));
+  const planned = plannedRevisions(assignment.id)[revisionNumber(assignment) - 1];
+  return tasksOf(must(planned, `the plan ${assignment.id}`));
+}

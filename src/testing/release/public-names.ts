@@ -1,0 +1,119 @@
+// Lists every name that programs, scripts and links may rely on. Flags come from the parsers and not from the help,
+// because the help could still mention a flag that is gone.
+
+import { syncBuiltinESMExports } from 'node:module';
+import util, { type ParseArgsConfig } from 'node:util';
+import { SUBCOMMANDS, type Subcommand } from '../../cli/subcommands.ts';
+import { expressionWords } from '../../lab/conditions/expression-words.ts';
+import { VERBS, type NamedVerb } from '../../lab/console/all.ts';
+import { namesOf } from '../../lab/console/completions.ts';
+import { startInMemory } from '../../lab/in-memory.ts';
+import { Args, type Names } from '../../lab/syntax/line-args.ts';
+import { LineProblem, readWords } from '../../lab/syntax/line-tokens.ts';
+import { EndOfLine, type Want } from '../../lab/syntax/line-wants.ts';
+import { SETTINGS } from '../../tikv/config.ts';
+import { ALL_RULES } from '../../tikv/node/all-rules.ts';
+import { parse, ROUTE_PARAMETERS } from '../../ui/navigation/address.ts';
+import { packageNames, parametersRead } from './source-names.ts';
+
+export async function publicNames(): Promise<string[]> {
+  const lab = await startInMemory();
+  await lab.until("leader('r1') != null");
+  const verbs = VERBS.flatMap((verb) => [...verb.aliases, ...formsOf(verb, namesOf(lab.world))]);
+  const names = [
+    ...packageNames(),
+    ...verbs.map((form) => `console ${form}`),
+    ...expressionWords(lab.world).map(({ text }) => `condition ${text.replace(/\(.*/, '')}`),
+    ...Object.keys(SETTINGS).map((name) => `setting ${name}`),
+    ...[...parametersRead(), ...handInParameters()].map((name) => `url ${name}`),
+    ...editions(),
+  ];
+  for (const command of SUBCOMMANDS) {
+    const flags = await flagsOf(command);
+    names.push(`loom ${command.name}`, ...flags.map((flag) => `loom ${command.name} --${flag}`));
+  }
+  return [...new Set(names)].toSorted();
+}
+
+/** An edition and all its rules make one name, so that a released edition can neither lose a rule nor gain one. */
+function editions(): string[] {
+  return [...new Set(ALL_RULES.flatMap(({ edition }) => edition ?? []))].map((number) => {
+    const ids = ALL_RULES.filter(({ edition }) => edition === number).map(({ id }) => id);
+    return `edition ${number} ${ids.toSorted().join(' ')}`;
+  });
+}
+
+/** The page passes these on to the grader without reading them. */
+function handInParameters(): string[] {
+  return [...ROUTE_PARAMETERS].filter((name) => {
+    const route = parse(`?${name}#w=`);
+    return route.screen === 'work' && route.query === name;
+  });
+}
+
+/** Starts the command, and stops it as soon as it gives its options to `parseArgs`. */
+async function flagsOf({ main }: Subcommand): Promise<string[]> {
+  const { parseArgs } = util;
+  const flags: string[] = [];
+  util.parseArgs = (config?: ParseArgsConfig): never => {
+    flags.push(...Object.keys(config?.options ?? {}));
+    throw new Error('Only the options are needed.');
+  };
+  syncBuiltinESMExports();
+  await Promise.allSettled([(async () => main(['--no-such-flag']))()]);
+  util.parseArgs = parseArgs;
+  syncBuiltinESMExports();
+  return flags;
+}
+
+/** These arguments take the parser further along a line. */
+const FILLERS: Partial<Record<Want['type'], readonly string[]>> = {
+  node: ['s1', 's2', 'c1'],
+  region: ['r1'],
+  key: ['a'],
+  duration: ['1s'],
+  share: ['1%'],
+  free: ['1', 'a'],
+  expression: ['{true}'],
+  'message-kind': ['all'],
+};
+
+const ARGUMENTS_MAX = 4;
+
+/** Follows the console's parser as completion does. Returns the verb alone, and with each keyword or flag that it takes. */
+function formsOf(verb: NamedVerb, names: Names): string[] {
+  const forms = [verb.word];
+  const followed = new Set<string>();
+  const visit = (words: readonly string[], room: number): void => {
+    const wants = wantsAfter(verb, words.join(' '), names);
+    for (const word of wants.flatMap(keywordsOf)) {
+      // Flags come in any order, so each keyword is followed only once under each first argument.
+      const branch = `${words[0]} ${word}`;
+      if (followed.has(branch)) continue;
+      followed.add(branch);
+      forms.push(`${verb.word} ${word}`);
+      visit([...words, word], room);
+    }
+    if (room === 0) return;
+    for (const filler of new Set(wants.flatMap(({ type }) => FILLERS[type] ?? [])))
+      visit([...words, filler], room - 1);
+  };
+  visit([], ARGUMENTS_MAX);
+  return forms;
+}
+
+/** Unlike completion, this keeps what the parser had asked for before it refused the line. */
+function wantsAfter({ read, usage }: NamedVerb, line: string, names: Names): Want[] {
+  const wants: Want[] = [];
+  try {
+    read(new Args(readWords(line).tokens, { end: line.length, usage, names, wants }), 'c1');
+  } catch (error) {
+    if (!(error instanceof EndOfLine || error instanceof LineProblem)) throw error;
+  }
+  return wants;
+}
+
+function keywordsOf(want: Want): readonly string[] {
+  if (want.type === 'option') return [`--${want.name}`];
+  return want.type === 'words' ? want.words : [];
+}

@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { readRecording } from '../../lab/recording/recording-format.ts';
+import { OperationHistory, operationHistoryText } from '../../sim/judges/operation-history.ts';
+import { rebase } from '../../sim/rebase.ts';
+import { accepted, RELEASES, storedBy } from './testdata.ts';
+
+// Loom never reads an operation history. Other programs do, so it must keep writing the same fields.
+test.each(RELEASES)(
+  'the recording of %s gives the same hash and operation history',
+  async (release) => {
+    const { samples, expected } = storedBy(release);
+    const { recording } = accepted(readRecording(samples['recording.json']));
+    const history = new OperationHistory();
+    const { hash } = await rebase(recording, null, {
+      onRecords: (records) => history.observe(records),
+    });
+    expect({ hash }).toEqual(expected['recording.json']);
+    expect(JSON.parse(operationHistoryText(history.entries()))).toMatchObject(
+      JSON.parse(samples['operation-history.json'] ?? ''),
+    );
+  },
+);

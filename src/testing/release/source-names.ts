@@ -1,0 +1,76 @@
+// Finds the public names that exist only in the source text: exported types, their members, and URL parameters.
+
+import { readFileSync } from 'node:fs';
+import { posix } from 'node:path';
+import type { ESTree } from 'vite';
+import { declared, sourceOf, textOf, type Type } from '../../cli/reference/declarations.ts';
+import { filesUnder } from '../../scripts/listing.mjs';
+
+/** Returns the text of each of the product's TypeScript files in a folder. */
+export const sourcesUnder = (folder: string): string[] =>
+  filesUnder(folder)
+    .filter((path) => /(?<!\.test)\.tsx?$/.test(path) && !path.startsWith('testing/'))
+    .map((path) => readFileSync(`${folder}/${path}`, 'utf8'));
+
+/** Programs call or fill in the members of these exports. The other types describe data that Loom returns. */
+const CALLED = /(?:Lab|Client|Transaction|Snapshot|Clusters|Calls|Demo|Options)$/;
+
+export function packageNames(): string[] {
+  const { name, exports } = JSON.parse(readFileSync('package.json', 'utf8'));
+  return Object.entries<{ default?: string }>(exports).flatMap(([entry, { default: built }]) =>
+    built === undefined
+      ? []
+      : exportsOf(posix.join(name, entry), `src/package/${posix.basename(built, '.mjs')}.ts`),
+  );
+}
+
+function exportsOf(entry: string, path: string): string[] {
+  const exported = sourceOf(path).parsed.module.staticExports.flatMap(({ entries }) => entries);
+  return exported.flatMap(({ exportName: { name }, moduleRequest }) => {
+    if (name === null)
+      return exportsOf(entry, posix.join(posix.dirname(path), moduleRequest?.value ?? ''));
+    const members = CALLED.test(name) ? membersOf(declared(path, name)) : [];
+    return [`export ${entry} ${name}`, ...members.map((member) => `member ${name}.${member}`)];
+  });
+}
+
+/** Includes inherited members, and those of an object type that is written in place, as in `clusters.freshStart`. */
+function membersOf(type: Type | null): string[] {
+  if (type === null) return [];
+  const { node, source } = type;
+  const named = (name: ESTree.Span): string[] =>
+    membersOf(declared(source.path, textOf(name, source)));
+  const own = (member: ESTree.TSSignature | ESTree.ClassElement): string[] => {
+    if (!('key' in member) || member.key.type !== 'Identifier') return [];
+    const { name } = member.key;
+    const inner = 'typeAnnotation' in member ? member.typeAnnotation?.typeAnnotation : undefined;
+    const nested =
+      inner && inner.type !== 'TSTypeReference' ? membersOf({ node: inner, source }) : [];
+    return name === 'constructor' ? [] : [name, ...nested.map((each) => `${name}.${each}`)];
+  };
+  if (node.type === 'TSTypeReference') return named(node.typeName);
+  if (node.type === 'TSTypeLiteral') return node.members.flatMap(own);
+  if (node.type === 'ClassDeclaration') return node.body.body.flatMap(own);
+  if (node.type === 'TSInterfaceDeclaration')
+    return [
+      ...node.body.body.flatMap(own),
+      ...node.extends.flatMap(({ expression }) => named(expression)),
+    ];
+  return node.type === 'TSIntersectionType' || node.type === 'TSUnionType'
+    ? node.types.flatMap((each) => membersOf({ node: each, source }))
+    : [];
+}
+
+/** These calls read a parameter: those of `URLSearchParams`, and their wrappers in address.ts and session.ts. */
+const READ = /(?<=\b(?:get|has|whole|counted|number|isOn)\(')[a-z-]+(?=')/g;
+
+/** The script in index.html runs before any module, and finds its parameters with regular expressions. */
+const READ_EARLY = /(?<=\[\?&\])[a-z-]+/g;
+
+export const parametersRead = (): string[] => [
+  ...['src/ui', 'src/browser']
+    .flatMap(sourcesUnder)
+    .filter((text) => text.includes('URLSearchParams'))
+    .flatMap((text) => text.match(READ) ?? []),
+  ...(readFileSync('src/index.html', 'utf8').match(READ_EARLY) ?? []),
+];

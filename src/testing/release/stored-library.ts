@@ -1,0 +1,75 @@
+// Fills and reads localStorage through the page's own stores. They read it as they load, so import this file only after
+// `pageGlobals` are in place.
+
+import { must } from '../../base/assert.ts';
+import { assignmentBody } from '../../grading/assignment-link.ts';
+import { keyOf, type Assignment } from '../../grading/assignment.ts';
+import type { Sheet } from '../../grading/sheet.ts';
+import type { Work } from '../../grading/work.ts';
+import type { Scene } from '../../scenes/scene-format.ts';
+import {
+  adoptAssignment,
+  decide,
+  setRoster,
+  useGradebook,
+} from '../../ui/screens/gradebook/gradebook-store.ts';
+import {
+  keepWork,
+  loadHomework,
+  signAs,
+  useHomework,
+} from '../../ui/screens/homework/homework-store.ts';
+import {
+  exerciseAddress,
+  keepExercise,
+  storedExercises,
+} from '../../ui/state/library/own-exercises.ts';
+import { keepScene, useOwnScenes } from '../../ui/state/library/own-scenes.ts';
+import { noteAnswer, noteDone, noteSolved, useProgress } from '../../ui/state/library/progress.ts';
+import { noteWork, useRuleWork } from '../../ui/state/library/rule-work.ts';
+import { accepted } from './testdata.ts';
+
+export function studyLesson(scene: Scene): void {
+  keepScene(scene);
+  noteAnswer(scene.id, 'alone');
+  noteDone(scene.id);
+  noteSolved('two-leaders', 2);
+}
+
+/** Stores the exercise with an attempt at it, and returns its link. */
+export function shareExercise(text: string): string {
+  const { exercise } = accepted(keepExercise(text));
+  noteWork(exercise.name, { text: 'entryTerm < term', hints: 1 });
+  return exerciseAddress(exercise, '');
+}
+
+/** Stores the teacher's gradebook and the student's sheet. `solved` has the keys of the solved tasks. */
+export function doHomework(assignment: Assignment, work: Work, solved: readonly string[]): Sheet {
+  adoptAssignment(assignment);
+  setRoster(`${work.by}\nBen Okafor`, {});
+  decide('benny', 'Ben Okafor');
+  accepted(loadHomework(assignmentBody(assignment)));
+  signAs(work.by);
+  for (const task of assignment.tasks) {
+    const key = keyOf(task);
+    keepWork(task, must(work.tasks[key], key), [Number(solved.includes(key)), 1]);
+  }
+  return must(useHomework.getState().sheet, 'a sheet');
+}
+
+export const openLibrary = (): object => ({
+  progress: useProgress.getState(),
+  lessons: useOwnScenes.getState().scenes.map(({ id }) => id),
+  exercises: storedExercises.use.getState().entries.map(({ name }) => name),
+  rules: useRuleWork.getState(),
+  homework: openStoredHomework(),
+});
+
+function openStoredHomework(): object | null {
+  const { assignment, roster, decisions } = useGradebook.getState();
+  if (assignment === null) return null;
+  accepted(loadHomework(assignmentBody(assignment)));
+  const { work, standings } = must(useHomework.getState().sheet, 'a sheet');
+  const kinds = Object.values(work.tasks).map(({ kind }) => kind);
+  return { roster, decisions: [...decisions], by: work.by, standings, kinds: kinds.toSorted() };
+}

@@ -1,0 +1,32 @@
+// Reads what releases have stored in `testing/testdata`.
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { filesUnder } from '../../scripts/listing.mjs';
+
+export const TESTDATA = 'src/testing/testdata';
+export const NAMES_FILE = `${TESTDATA}/public-names.txt`;
+
+export const RELEASES = readdirSync(TESTDATA, { withFileTypes: true })
+  .filter((entry) => entry.isDirectory())
+  .map(({ name }) => name);
+
+/** Maps the name of each file to its text. */
+export type Samples = Readonly<Record<string, string>>;
+
+export const listedNames = (): string[] => readFileSync(NAMES_FILE, 'utf8').match(/.+/g) ?? [];
+
+/** Scripts are left out, because people write them and Loom does not. */
+export function storedBy(release: string): { samples: Samples; expected: Record<string, object> } {
+  const folder = `${TESTDATA}/${release}`;
+  const files = filesUnder(folder)
+    .filter((name) => !name.endsWith('.loom'))
+    .map((name) => [name, readFileSync(`${folder}/${name}`, 'utf8')] as const);
+  const { 'expected.json': expected = '', ...samples } = Object.fromEntries(files);
+  return { samples, expected: JSON.parse(expected) };
+}
+
+/** Throws if Loom refused to read or write a sample. */
+export function accepted<T extends { readonly ok: boolean }>(answer: T): Extract<T, { ok: true }> {
+  if (!answer.ok) throw new Error(JSON.stringify(answer));
+  return answer as Extract<T, { ok: true }>;
+}

@@ -1,0 +1,134 @@
+// Makes a small sample of each stored format, with the writers that the page and the command line use.
+
+import { must } from '../../base/assert.ts';
+import { readExperiment } from '../../experiments/experiment-file.ts';
+import { writeExperimentLink } from '../../experiments/experiment-link.ts';
+import { writeExperimentText } from '../../experiments/experiment-text.ts';
+import { writeAssignmentLink } from '../../grading/assignment-link.ts';
+import { writeAssignmentText } from '../../grading/assignment-text.ts';
+import { assignmentData } from '../../grading/assignment.ts';
+import { revisionOf } from '../../grading/challenge-revision.ts';
+import { handInQuery, writeHandIn } from '../../grading/hand-in.ts';
+import { packSheet } from '../../grading/sheet.ts';
+import { writeWork } from '../../grading/work.ts';
+import { startInMemory } from '../../lab/in-memory.ts';
+import { linkToNow } from '../../lab/links.ts';
+import { readLink } from '../../lab/recording/moment-link.ts';
+import { LIBRARY } from '../../lessons/library.ts';
+import { MEETINGS } from '../../lessons/plans.ts';
+import { assignmentOf } from '../../lessons/schedule.ts';
+import { playScene } from '../../scenes/play-scene.ts';
+import { writeSceneLink } from '../../scenes/scene-link.ts';
+import { readSceneText, writeSceneText } from '../../scenes/scene-text.ts';
+import { operationHistoryOf, operationHistoryText } from '../../sim/judges/operation-history.ts';
+import { assignmentWith, linkOf, Players } from '../fixtures/class.ts';
+import { OWN_EXPERIMENT } from '../fixtures/own-experiment.ts';
+import { EXERCISE, LESSON } from './authored.ts';
+import { writeDatabases } from './stored-cluster.ts';
+import { accepted, type Samples } from './testdata.ts';
+
+const STUDENT = 'Zoë 李';
+
+const RUN = [
+  'put ann 43',
+  'wait 3s',
+  'split m',
+  'begin',
+  'txn-put bob 1',
+  'txn-put zoe 2',
+  'commit',
+  'wait 2s',
+  "kill {leader('r1')}",
+  'cas ann 43 44',
+  'wait 5s',
+  'get ann',
+  'wait 1s',
+  "cut {leader('r1')} c1",
+  "disk {leader('r1')} full",
+  'put zoe 45',
+  'wait 12s',
+];
+
+const TASKS = [
+  { challenge: 'two-leaders' },
+  { lesson: 'who-can-win' },
+  { rule: 'vote' },
+  { experiment: 'replicas' },
+];
+
+export async function writeSamples(): Promise<Samples> {
+  const files = {
+    ...(await runSamples()),
+    ...lessonSamples(),
+    ...experimentSamples(),
+    ...(await challengeSamples()),
+    ...(await exerciseSamples()),
+    ...(await homeworkSamples()),
+    'plans.json': JSON.stringify(MEETINGS.map((meeting) => assignmentData(assignmentOf(meeting)))),
+    'databases.json': await writeDatabases(),
+  };
+  const { studyLesson } = await import('./stored-library.ts');
+  studyLesson(accepted(readSceneText(LESSON)).scene);
+  return { ...files, 'local-storage.json': JSON.stringify(localStorage, null, 1) };
+}
+
+async function runSamples(): Promise<Samples> {
+  const lab = await startInMemory({ seed: 7 });
+  for (const line of RUN) accepted(await lab.run(line));
+  return {
+    'recording.json': lab.export(),
+    'moment-link.txt': accepted(linkToNow(lab)).fragment,
+    'operation-history.json': operationHistoryText(operationHistoryOf(lab.journal.since(0))),
+  };
+}
+
+function lessonSamples(): Samples {
+  const { scene } = accepted(readSceneText(LESSON));
+  return {
+    'lesson.yaml': writeSceneText(scene),
+    'lesson-link.txt': accepted(writeSceneLink(scene)).fragment,
+  };
+}
+
+function experimentSamples(): Samples {
+  const { experiment } = accepted(readExperiment(OWN_EXPERIMENT));
+  return {
+    'experiment.yaml': writeExperimentText(experiment),
+    'experiment-link.txt': accepted(writeExperimentLink(experiment)).fragment,
+  };
+}
+
+async function challengeSamples(): Promise<Samples> {
+  const scene = must(LIBRARY.revisions('two-leaders').at(-1), 'the challenge');
+  const { lab } = await playScene(scene);
+  for (const line of must(scene.challenge?.solution[0], 'a solution'))
+    accepted(await lab.run(line));
+  await lab.run('wait 3s');
+  const { fragment } = accepted(linkToNow(lab));
+  const fields = { challenge: scene.id, revision: revisionOf(scene), by: STUDENT, hints: 1 };
+  return {
+    'challenge.json': writeHandIn({ ...fields, moment: accepted(readLink(fragment)).moment }),
+    'challenge-link.txt': location.href + handInQuery(fields) + fragment,
+  };
+}
+
+async function exerciseSamples(): Promise<Samples> {
+  const { shareExercise } = await import('./stored-library.ts');
+  return { 'exercise.yaml': EXERCISE, 'exercise-link.txt': shareExercise(EXERCISE) };
+}
+
+async function homeworkSamples(): Promise<Samples> {
+  const { doHomework } = await import('./stored-library.ts');
+  const assignment = assignmentWith(TASKS);
+  // The student with this number gets a question of the lesson wrong, so that not every mark is full.
+  const { work, solved } = await new Players(assignment).workOf(STUDENT, 5);
+  return {
+    'assignment.yaml': writeAssignmentText(assignment),
+    'assignment-link.txt': accepted(writeAssignmentLink(assignment)).fragment,
+    'work.json': writeWork(work),
+    'work-link.txt': linkOf(work),
+    'revised-assignment.yaml': writeAssignmentText({ ...assignment, revision: 2 }),
+    'revised-work.json': writeWork({ ...work, revision: 2 }),
+    'scorm-state.txt': packSheet(doHomework(assignment, work, solved), Infinity),
+  };
+}
