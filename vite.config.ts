@@ -1,12 +1,12 @@
 import { join } from 'node:path';
 import react from '@vitejs/plugin-react';
 import { configDefaults, defineConfig } from 'vitest/config';
+import { bundledPackages } from './src/scripts/bundled-packages.mjs';
 import { ownFilesOnly } from './src/scripts/content-policy.mjs';
 import { embedFiles } from './src/scripts/embed-files.mjs';
 import { compactPage, firstScreen } from './src/scripts/first-screen.mjs';
 import { OPTIMIZE_LATE, readJson, root } from './src/scripts/house.mjs';
 import { languages } from './src/scripts/languages.mjs';
-import { licenseList } from './src/scripts/licenses.mjs';
 import { manualPictures } from './src/scripts/manual-pictures.mjs';
 import { pageFiles } from './src/scripts/page-files.mjs';
 import { pageParts } from './src/scripts/page-parts.mjs';
@@ -55,7 +55,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     firstScreen(),
     singleFile(),
     pageFiles(),
-    licenseList(),
+    bundledPackages(),
     embedFiles(fingerprint()),
   ],
   define: {

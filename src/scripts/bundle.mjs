@@ -1,10 +1,10 @@
 // Bundles TypeScript for Node: the package's entries, and the programs behind `npm run lab` and `npm run bench`.
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import './closed-pipe.mjs';
 import { cache, ensureInstalled, ensureNode, root } from './house.mjs';
-import { fingerprint } from './sources.mjs';
+import { buildIfStale } from './sources.mjs';
 
 /** Only local variables are renamed. Functions, classes and lines stay, so that stack traces remain readable. */
 const SHORT_LOCALS = {
@@ -66,12 +66,7 @@ export async function runEntry(entry, args) {
   const name = basename(entry, '.ts');
   const folder = join(cache, name);
   const program = join(folder, `${name}.mjs`);
-  const stamp = join(folder, 'sources');
-  const sources = fingerprint();
-  if (!existsSync(program) || !existsSync(stamp) || readFileSync(stamp, 'utf8') !== sources) {
-    await bundleForNode([entry], folder);
-    writeFileSync(stamp, sources);
-  }
+  await buildIfStale(folder, () => bundleForNode([entry], folder));
   // The program finds itself and its own arguments where Node would have put them.
   process.argv = [process.execPath, program, ...args];
   await import(pathToFileURL(program).href);

@@ -1,48 +1,68 @@
-// Writes `licenses.txt` beside a bundle: exactly the packages that have code or fonts in it, with their license texts.
+// Writes the text of `licenses.txt`: Loom's own license, and the notice of everything that a bundle contains. Every form of
+// Loom carries this one file, so it refers to no other.
 import { readdirSync, readFileSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { join } from 'node:path';
 import { root } from './house.mjs';
 
-/** @returns {import('vite').Plugin} */
-export const licenseList = () => ({
-  name: 'license-list',
-  apply: 'build',
-  generateBundle(_, bundle) {
-    /** @type {Set<string>} */
-    const files = new Set();
-    for (const part of Object.values(bundle))
-      if (part.type === 'asset')
-        for (const name of part.originalFileNames) files.add(resolve(root, 'src', name));
-      else
-        for (const [id, { renderedLength }] of Object.entries(part.modules))
-          if (renderedLength > 0) files.add(id);
-    this.emitFile({ type: 'asset', fileName: 'licenses.txt', source: licenses(files) });
-  },
-});
+/** @typedef {import('./bundled-packages.mjs').Package} Package */
 
-/** @param {Iterable<string>} files absolute paths @returns {string} */
-export function licenses(files) {
-  const homes = [...files].flatMap(
-    (file) => /^[^\0]*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file.replaceAll('\\', '/')) ?? [],
-  );
-  /** Packages by the text of their license. @type {Map<string, string[]>} */
-  const byText = new Map();
-  for (const home of [...new Set(homes)].toSorted()) {
-    const { name, version, license, author } = JSON.parse(
-      readFileSync(join(home, 'package.json'), 'utf8'),
-    );
-    const by = typeof author === 'string' ? author : author?.name;
-    const text = licenseIn(home) ?? `Licensed under ${license}${by ? `, by ${by}` : ''}.`;
-    byText.set(text, [...(byText.get(text) ?? []), `${name} ${version} (${license})`]);
+const LUKE_EDWARDS = 'Luke Edwards <luke.edwards05@gmail.com> (https://lukeed.com)';
+
+/**
+ * These packages are published without their MIT license file. Their repositories name these copyright holders.
+ * @type {Record<string, string>}
+ */
+const MIT_HOLDERS = {
+  '@polka/compression': LUKE_EDWARDS,
+  '@polka/url': LUKE_EDWARDS,
+  'react-remove-scroll-bar': '2025 Anton Korzunov <thekashey@gmail.com>',
+  sirv: LUKE_EDWARDS,
+};
+
+/** @param {string[]} path @returns {string} */
+const read = (...path) => readFileSync(join(...path), 'utf8').trimEnd();
+
+/** @param {string} id an SPDX identifier @returns {string} */
+const standardText = (id) => read(root, 'src', 'scripts', 'license-texts', `${id}.txt`);
+
+/** @param {string[]} holders @returns {string} */
+const mitLicense = (...holders) =>
+  `${holders.map((holder) => `Copyright (c) ${holder}\n`).join('')}\n${standardText('MIT')}`;
+
+/** @param {Package[]} packages @returns {string} */
+export function licenseNotices(packages) {
+  /** Packages that have the same notice share one copy of it. @type {Map<string, string[]>} */
+  const byNotice = new Map();
+  for (const each of packages) {
+    const notice = noticeOf(each);
+    const title = `${each.name} ${each.version} (${each.license})`;
+    byNotice.set(notice, [...(byNotice.get(notice) ?? []), title]);
   }
-  const own =
-    'Loom is licensed under the Apache License 2.0 (license.txt). It contains these packages:';
-  const parts = [...byText].map(([text, names]) => `${names.join('\n')}\n\n${text}`);
-  return `${[own, ...parts].join(`\n\n${'-'.repeat(80)}\n\n`)}\n`;
+  const sections = [
+    ['Loom has this license. The notices of what it contains follow.', read(root, 'LICENSE')],
+    ...Array.from(byNotice, ([notice, titles]) => [titles.join('\n'), notice]),
+    ['Unicode and CLDR data in the packages above', standardText('Unicode-3.0')],
+    [
+      'The functions that Vite and Rolldown add to a bundle',
+      mitLicense(
+        '2019-present, VoidZero Inc. and Vite contributors',
+        '2024-present VoidZero Inc. & Contributors',
+        '2020 Evan Wallace',
+      ),
+    ],
+  ];
+  return `${sections.map((section) => section.join('\n\n')).join(`\n\n${'-'.repeat(80)}\n\n`)}\n`;
 }
 
-/** @param {string} home */
-function licenseIn(home) {
-  const file = readdirSync(home).find((name) => /^licen[cs]e/i.test(name));
-  return file === undefined ? null : readFileSync(join(home, file), 'utf8').trim();
+/** @param {Package} described @returns {string} */
+function noticeOf({ name, license, folder }) {
+  const files = readdirSync(folder).filter((file) => /^(?:licen[cs]e|notice)/i.test(file));
+  if (files.length > 0)
+    return files
+      .toSorted()
+      .map((file) => read(folder, file))
+      .join('\n\n');
+  const holder = MIT_HOLDERS[name];
+  if (license === 'MIT' && holder !== undefined) return mitLicense(holder);
+  throw new Error(`${name} has no license file. Add its notice to src/scripts/licenses.mjs.`);
 }

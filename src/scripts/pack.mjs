@@ -1,10 +1,10 @@
 // Builds what the package ships: the page in dist/, and the command, the library and their types in lib/.
-import { existsSync, mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { ensureBuilt } from './build.mjs';
 import { bundleForNode } from './bundle.mjs';
 import { cache, ensureInstalled, ensureNode, root, runTool } from './house.mjs';
-import { fingerprint } from './sources.mjs';
+import { buildIfStale } from './sources.mjs';
 
 const MODULES = ['package/library.ts', 'package/page.ts', 'package/playwright.ts'];
 const lib = join(root, 'lib');
@@ -13,18 +13,13 @@ if (!isPlainInstall()) {
   ensureNode();
   await ensureInstalled();
   if (!(await ensureBuilt('error'))) process.exit(1);
-  await ensureLibrary();
+  await buildIfStale(lib, buildLibrary);
 }
 
-/** Several checks of one CI run pack Loom, and only the first has to build lib/. */
-async function ensureLibrary() {
-  const stamp = join(lib, '.sources');
-  const sources = fingerprint();
-  if (existsSync(stamp) && readFileSync(stamp, 'utf8') === sources) return;
+async function buildLibrary() {
   const entries = ['cli/bin.ts', ...MODULES].map((path) => `src/${path}`);
   await bundleForNode(entries, lib, { isPackage: true });
   await writeTypes();
-  writeFileSync(stamp, sources);
 }
 
 /** `prepare` is the only script that npm runs to pack a git dependency, but it also follows each install in a checkout. */

@@ -1,4 +1,4 @@
-// Adds public/, Loom's license and the service worker to the built page, with the list of files that it keeps for visits without a network.
+// Adds public/ and the service worker to the built page, with the list of files that it keeps for visits without a network.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { root } from './house.mjs';
@@ -11,8 +11,6 @@ export const pageFiles = () => ({
   buildStart() {
     const id = join(root, 'src', 'browser', 'page', 'service.worker.ts');
     this.emitFile({ type: 'chunk', id, fileName: 'service-worker.js' });
-    const license = readFileSync(join(root, 'LICENSE'));
-    this.emitFile({ type: 'asset', fileName: 'license.txt', source: license });
     const folder = join(root, 'public');
     for (const fileName of filesUnder(folder))
       this.emitFile({ type: 'asset', fileName, source: readFileSync(join(folder, fileName)) });

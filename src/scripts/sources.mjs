@@ -1,6 +1,6 @@
 // A fingerprint of what a build is made from: equal sources, equal fingerprint, on any machine.
 import { createHash } from 'node:crypto';
-import { readFileSync, statSync } from 'node:fs';
+import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { root } from './house.mjs';
 import { filesUnder } from './listing.mjs';
@@ -13,6 +13,21 @@ const matters = (path) =>
 
 /** @returns {string} 16 hexadecimal digits */
 export const fingerprint = () => digestOf(ingredients.flatMap(filesOf).filter(matters));
+
+/**
+ * Builds a folder, unless it was last built from the current sources. Returns whether it is up to date now.
+ * @param {string} folder
+ * @param {() => Promise<boolean | void>} build returns false if it fails
+ * @returns {Promise<boolean>}
+ */
+export async function buildIfStale(folder, build) {
+  const stamp = join(folder, '.sources');
+  const sources = fingerprint();
+  if (existsSync(stamp) && readFileSync(stamp, 'utf8') === sources) return true;
+  if ((await build()) === false) return false;
+  writeFileSync(stamp, sources);
+  return true;
+}
 
 /** A checkpoint holds the state of these modules, and of all that they run. */
 const CHECKPOINTED = [
