@@ -9,7 +9,7 @@ import { filesUnder, namesIn } from '../scripts/listing.mjs';
 const root = join(import.meta.dirname, '../..');
 const read = (path: string) => readFileSync(join(root, path), 'utf8');
 
-const documents = ['src', 'e2e', '.ci', 'public']
+const documents = ['src', 'e2e', '.ci', '.github', 'public']
   .flatMap((folder) => filesUnder(join(root, folder)).map((path) => join(folder, path)))
   .filter((path) => path.endsWith('.md'));
 const pages = new Map(
