@@ -14,15 +14,18 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
+import MarkdownIt from 'markdown-it';
 import { chromium } from 'playwright';
 import { findChromium } from '../package/find-chromium.mjs';
 import { serveFolder } from '../package/server.ts';
 import { root } from '../scripts/house.mjs';
+import { filesUnder } from '../scripts/listing.mjs';
 import { check, reportChecks } from './checks.ts';
 import { isWholeMatrix } from './harness/whole-matrix.ts';
 import { examplesOf, type Example } from './manual.ts';
 import { exampleFile, MANUAL_ADDRESS, withPlayground } from './spawned-playground.ts';
 
+const INSTALLED = 'node_modules/tikv-loom';
 const folder = mkdtempSync(join(tmpdir(), 'loom-package-'));
 const inFolder = (...path: string[]): string => join(folder, ...path);
 const read = (path: string): string => readFileSync(inFolder(path), 'utf8');
@@ -127,7 +130,9 @@ async function checkTypes(files: string, types: string): Promise<void> {
 /** npm clones the last commit, and builds the package there. */
 function installFromGit(): void {
   mkdirSync(inFolder('from-git'));
-  sh(`cd from-git && npm init --yes && npm install "git+${pathToFileURL(root).href}"`);
+  sh(
+    `cd from-git && npm init --yes && npm install "git+${pathToFileURL(root).href}" playwright@${pinned.playwright}`,
+  );
 }
 
 /** What somebody does first with the package that is installed in `place`. */
@@ -138,20 +143,43 @@ async function checkWaysIn(source: string, place: string): Promise<void> {
     sh(`${loom} site --single first.html`);
     await inPage(pathToFileURL(inFolder(place, 'first.html')).href, '');
   });
+  await check(`a script, from ${source}`, () => {
+    writeFileSync(inFolder(place, 'short.loom'), 'wait 3s\nput ann 70\nwait 1s\n');
+    assert.match(sh(`${loom} run short.loom`), /^hash +[\da-f]{16}$/m);
+  });
   await check(`an experiment, from ${source}`, () =>
     assert.match(sh(`${loom} experiment replicas --seeds 3 --jobs 2`), /Writes that succeed/),
   );
 }
 
-const packagesIn = (file: string): string[] =>
-  read(`node_modules/tikv-loom/${file}`).match(/^\S+(?= \d\S* \(.*\)$)/gm) ?? [];
+/** Returns the packages that a folder bundles, after checking that each has its notice. */
+function packagesIn(bundle: string): string[] {
+  const notices = read(`${INSTALLED}/${bundle}/licenses.txt`);
+  const bill: { components: { name: string }[] } = JSON.parse(
+    read(`${INSTALLED}/${bundle}/sbom.cdx.json`),
+  );
+  const names = bill.components.map(({ name }) => name);
+  for (const name of names) assert(notices.includes(`\n${name} `), `${name} has no notice.`);
+  return names;
+}
+
+/** `manual/links.test.ts` checks the anchors, in the checkout. */
+function checkLinks(): void {
+  const pages = filesUnder(inFolder(INSTALLED)).filter((path) => path.endsWith('.md'));
+  const dead = pages.flatMap((page) => {
+    const html = new MarkdownIt().render(read(`${INSTALLED}/${page}`));
+    return Array.from(html.match(/(?<= (?:href|src)=")[^"#:]+(?=["#])/g) ?? [])
+      .filter((target) => !existsSync(inFolder(INSTALLED, page, '..', target)))
+      .map((target) => `${page}: ${target}`);
+  });
+  assert.deepEqual(dead, []);
+}
 
 function checkContents(): void {
   const installed = readdirSync(inFolder('node_modules')).filter((name) => !name.startsWith('.'));
   assert.deepEqual(installed, ['tikv-loom']);
-  assert.match(read('node_modules/tikv-loom/dist/license.txt'), /Apache License\s+Version 2\.0/);
-  const page = packagesIn('dist/licenses.txt');
-  const node = packagesIn('lib/licenses.txt');
+  const page = packagesIn('dist');
+  const node = packagesIn('lib');
   // One of each kind: the page's own script, a worker's, and a font.
   for (const name of ['react', 'sorted-btree', '@fontsource/ibm-plex-mono'])
     assert(page.includes(name), `The page's licenses lack ${name}.`);
@@ -191,22 +219,19 @@ try {
   });
   const [{ size, unpackedSize, files }] = JSON.parse(packed.slice(packed.indexOf('[\n')));
   console.log(`tarball: ${size} bytes, ${unpackedSize} unpacked, ${files.length} files`);
-  await check('the tarball is small', () => assert(size < 6_000_000));
+  // A third of it is the README's animation.
+  await check('the tarball is small', () => assert(size < 10_000_000));
   sh('npm init --yes && npm install --prefix typescript-5 typescript@5.9.3');
   sh('npm install ./tikv-loom-*.tgz');
 
   await runPage('command-line.md');
   await check('nothing else is installed, and the licenses ship', checkContents);
+  await check('every link in the README and the manual leads to a file that ships', checkLinks);
   await check('the copied site works under a path', async () => {
     const site = await serveFolder(inFolder('www'));
     await inPage(`${site.address}loom/`, '').finally(() => site.close());
   });
   await checkWaysIn('the tarball', '.');
-  // npm builds the same package once more for this.
-  if (isWholeMatrix) {
-    await check('a git URL installs', installFromGit);
-    await checkWaysIn('a git URL', 'from-git');
-  }
   await check('storms print the same on one thread and on several', () => {
     const storms = (jobs: number) =>
       sh(`npx loom storm --seeds 4 --seconds 2 --jobs ${jobs}`).replace(/ in [\d.]+ s/, '');
@@ -232,6 +257,16 @@ try {
   await check('a demo in an ES module project with @playwright/test', () =>
     sh('npm pkg set type=module && npx playwright test elect'),
   );
+
+  // npm builds the same package once more for this.
+  if (isWholeMatrix) {
+    await check('a git URL installs', installFromGit);
+    await checkWaysIn('a git URL', 'from-git');
+    await check('a film, from a git URL', () => {
+      sh('cd from-git && cp ../transfer.film.mjs . && npx loom film transfer.film.mjs');
+      assert.match(read('from-git/films/transfer.vtt'), /Both keys are locked/);
+    });
+  }
 } finally {
   rmSync(folder, { recursive: true, force: true });
 }
