@@ -31,3 +31,23 @@ test('settled() waits for calls, glides and imports, but not for running time', 
   await settled(page);
   expect(await page.evaluate(() => window.lab.status().playing)).toBe(true);
 });
+
+test('the page settles after leaving a lesson that was still starting', async ({ page }) => {
+  await openStopped(page, '?course&host=one&storage=memory');
+  // The lesson's thread never hears its first command, so the lesson cannot finish starting.
+  const asked = page.evaluate(
+    () =>
+      new Promise<void>((resolve) => {
+        for (const { prototype } of [Worker, MessagePort])
+          prototype.postMessage = new Proxy(Reflect.get(prototype, 'postMessage'), {
+            apply: (post, port, args) =>
+              args[0]?.call === 'import' ? resolve() : Reflect.apply(post, port, args),
+          });
+      }),
+  );
+  await page.getByRole('button', { name: /^Start: break/ }).click();
+  await asked;
+  await page.goBack();
+  await settled(page);
+  expect(await page.locator('main.road').count()).toBe(1);
+});

@@ -59,11 +59,16 @@ export function newSceneSession(
     bind: call.bind,
     now: call.now,
   };
+  let reportClosed = (): void => undefined;
   const scene = {
     /** What views use. */
     session: session as Session,
     pace: 'shown' as ScenePace,
-    close,
+    closed: new Promise<void>((resolve) => (reportClosed = resolve)),
+    close(): void {
+      close();
+      reportClosed();
+    },
     /** What frames move time towards is reached at once. */
     async hurry() {
       // No frame may move time on once it is there.

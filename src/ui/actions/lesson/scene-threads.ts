@@ -68,13 +68,14 @@ export function update(thread: Thread, change: Partial<SceneState>): void {
   else thread.paused = { ...thread.paused, ...change };
 }
 
+/** Returns when the work is done, or when the thread is closed, after which the work would wait forever for its answers. */
 export function inTurn(thread: Thread, work: () => Promise<void>): Promise<void> {
   const next = thread.turn.then(work).catch((error: unknown) => {
     if (thread === shown) reportFailure(error);
     else end(thread);
   });
   thread.turn = next;
-  return next;
+  return Promise.race([next, thread.on.closed]);
 }
 
 /** Stops or resumes drawing the thread's cluster, if it is the one on screen. */

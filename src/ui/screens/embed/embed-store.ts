@@ -78,8 +78,9 @@ async function openRoute(step: number | undefined): Promise<void> {
   const start = route.place ?? {};
   // The address may also name a question or a sentence for its own step.
   const isStart = step === undefined || step === stepsAt(found.scene, start);
+  const asked = opening;
   await playScene(found.scene, isStart ? start : { step });
-  opening = null;
+  if (opening === asked) opening = null;
 }
 
 /** The address never changes, so this also starts over. */
