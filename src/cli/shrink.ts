@@ -21,7 +21,7 @@ export const SHRINK_USAGE = `loom shrink FILE|LINK [--expect EXPR] [--save FILE]
 
   FILE|LINK    a recording, a script or a link, as for loom run
   --expect E   what must stay true at the end, such as "term('r1') >= 3". May be given more than once.
-               Without it, the first invariant that the run violates must stay violated.
+               Without it, the first safety check that the run fails must still fail.
   --save FILE  writes the short recording to FILE
   --runs N     tries at most N changes (${SHRINK_LIMIT.runs}, or fewer if the runs are long)`;
 
