@@ -144,10 +144,10 @@ export async function checkAny(names: readonly string[]): Promise<void> {
 export const ASSIGN_USAGE = `loom assign ASSIGNMENT [--page ADDRESS] [--roster FILE] [--names COLUMNS]
 
   ASSIGNMENT      a YAML file that lists the tasks, or a plan such as raft-90
-  --page ADDRESS  where your students reach Loom; without it, only the link's ending is printed
+  --page ADDRESS  where your students reach Loom; without it, only the link’s ending is printed
   --roster FILE   tries the solutions with the seeds of exactly these students
-  --names         the roster's columns with the names, as for loom grade
-  --headings      yes or no: whether the roster's first row has headings`;
+  --names         the roster’s columns with the names, as for loom grade
+  --headings      yes or no: whether the roster’s first row has headings`;
 
 export async function printLink(args: readonly string[]): Promise<void> {
   const {
@@ -178,7 +178,7 @@ export async function printLink(args: readonly string[]): Promise<void> {
 export const SCORM_USAGE = `loom scorm ASSIGNMENT [--out FILE]
 
   ASSIGNMENT  a YAML file that lists the tasks, or a plan such as raft-90
-  --out FILE  the zip to write; without it, the assignment's title names it`;
+  --out FILE  the zip to write; without it, the assignment’s title names it`;
 
 export async function writeScorm(args: readonly string[]): Promise<void> {
   const { name, out } = readOptions(

@@ -44,7 +44,7 @@ export const EXPERIMENT_USAGE = `loom experiment [NAME|FILE|LINK] [--csv FILE] [
   --svg FILE      writes the chart
   --seeds N       runs seeds 1 to N at each point
   --jobs N        how many runs are played at once (one for each core)
-  --yaml          prints the experiment's file instead, as a start for your own
+  --yaml          prints the experiment’s file instead, as a start for your own
   --link          prints the ending of a link to it instead
   --run ROW       prints the recording of one run instead. ROW is how its row of the CSV begins: 150,equal,7
 

@@ -22,7 +22,7 @@ import { ensureWritable, writeOut } from './write-file.ts';
 export const ODDS_USAGE = `loom odds FILE|LINK --outcome EXPR [--runs N] [--csv FILE] [--svg FILE] [--jobs N]
 
   FILE|LINK    a recording, a script or a link, as for loom run
-  --outcome E  a condition that counts if it holds at the run's end, such as "leader('r1') == 's2'",
+  --outcome E  a condition that counts if it holds at the run’s end, such as "leader('r1') == 's2'",
                or one of split-vote, elected, failed-op and broken-rule
   --runs N     continues each moment N times (${USUAL_RUNS}, or fewer if the run is long)
   --csv FILE   writes the columns at, runs and odds

@@ -14,7 +14,7 @@ loom site --single FILE [ASSIGNMENT] [LESSON…] [--update]
   FOLDER         a new or empty folder
   --single FILE  writes one HTML file instead, which opens without a server or a network
   ASSIGNMENT     an assignment, or a plan such as raft-90, at which that file opens; its solutions stay out
-  LESSON         a lesson or challenge of your own that the file's course lists
+  LESSON         a lesson or challenge of your own that the file’s course lists
   --update       overwrites an earlier copy of Loom, and leaves all other files alone`;
 
 /** Source maps and the README's animation are not part of the page, and only Loom's server uses embed.html. */

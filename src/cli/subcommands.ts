@@ -46,10 +46,10 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     usage: `loom playground [--port N] [--host H] [--stores N] [--pds N] [--seed N] [--set name=value]
                 [--break RULE] [--script FILE] [--save FILE] [--gc-life-time TIME] [--no-page]
 
-  --port N          PD's port (2379); with 0, every port is a free one
-  --host H          the address to listen on (127.0.0.1); TiKV's protocol has no login here
+  --port N          PD’s port (2379); with 0, every port is a free one
+  --host H          the address to listen on (127.0.0.1); TiKV’s protocol has no login here
   --stores N        the number of stores (3)
-  --pds N           the number of PD's members: 1, 3 or 5 (1)
+  --pds N           the number of PD’s members: 1, 3 or 5 (1)
   --seed N          uses another seed
   --set n=v         changes a setting, such as --set network.latency=20
   --break RULES     breaks rules on every node from the start, such as M03,raft/vote-log
@@ -58,7 +58,7 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
   --gc-life-time T  how long old versions stay readable (2m)
   --no-page         serves no page
 
-  Standard input is the console. quit or Ctrl-C ends it, with exit code 0 if every invariant held.`,
+  Standard input is the console. quit or Ctrl-C ends it, with exit code 0 if every safety check passed.`,
     // gRPC is large, and no other command needs it.
     main: async (args) => (await import('./playground.ts')).runPlayground(args),
   },
@@ -83,10 +83,10 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
     summary: 'Checks the steps, questions and challenge of a scene.',
     usage: `loom check NAME|FILE…
 
-  Every step must succeed, every question must have an answer, and the challenge's solutions must
+  Every step must succeed, every question must have an answer, and the challenge’s solutions must
   solve it. Its wrong ways must not, and neither must doing nothing.
 
-  For an assignment, each challenge's solution must also work with many seeds. For an experiment,
+  For an assignment, each challenge’s solution must also work with many seeds. For an experiment,
   every run must reach the end, and the results must bear out its conclusions.`,
     main: checkAny,
   },
@@ -117,12 +117,12 @@ loom grade ASSIGNMENT FOLDER [--roster FILE] [--out FILE] [--give FILE=STUDENT] 
   --roster    the class: one name on each line, or a table. It works for a challenge too
   --out       writes the gradebook, with a row for each student
   --give      says whose one hand-in is, by email address, ID or name. May be given more than once
-  --names     the roster's columns with the names, by heading or number: --names First,Last
-  --headings  yes or no: whether the roster's first row has headings. A heading in --names means yes
-  --return    writes the roster's own table with the grades filled in, for your platform to import
+  --names     the roster’s columns with the names, by heading or number: --names First,Last
+  --headings  yes or no: whether the roster’s first row has headings. A heading in --names means yes
+  --return    writes the roster’s own table with the grades filled in, for your platform to import
   --into      the column that gets those grades, by heading or number
-  --out-of    that column's maximum grade, if the table does not have it
-  --replace   replaces the grades in that column that differ from Loom's`,
+  --out-of    that column’s maximum grade, if the table does not have it
+  --replace   replaces the grades in that column that differ from Loom’s`,
     main: gradeAnything,
   },
   {

@@ -27,7 +27,7 @@ type Says<T> = Readonly<Record<keyof T, () => string>>;
 const scene: Says<SceneSource> = {
   format: () => '`loom/1`',
   id: () => t('a short name of lowercase letters, digits and hyphens'),
-  title: () => t('the question that a visitor can answer afterwards'),
+  title: () => t('the question that a student can answer afterward'),
   minutes: () => t('how long it takes if you read everything'),
   seed: () => t('any whole number. The same seed gives the same history'),
   cluster: () => t('how many stores and clients, and their settings'),
@@ -53,7 +53,7 @@ const scene: Says<SceneSource> = {
     ),
   show: () => t('the optional parts of the figure to draw'),
   script: () => t('the steps, one idea each'),
-  challenge: () => t('what the visitor has to reach, from the end of the script on'),
+  challenge: () => t('what the student has to reach, from the end of the script on'),
 };
 
 const cluster: Says<SceneSource['cluster']> = {
@@ -170,7 +170,7 @@ const challenge: Says<ChallengeSource> = {
 const goal: Says<GoalSource> = {
   text: () => t('the goal in words'),
   when: () => t('its condition. It counts as soon as it was true once'),
-  end: () => t('`true`: it is ticked only while it holds, and must still hold in the end'),
+  end: () => t('`true`: it is checked off only while it holds, and must still hold in the end'),
 };
 
 const reason: Says<ReasonSource> = {

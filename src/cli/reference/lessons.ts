@@ -84,7 +84,7 @@ function placeWords({ id }: SceneSource): string {
 
 const lessonTable = (sources: readonly SceneSource[]): string =>
   table(
-    ['Lesson', 'Place', 'Minutes', 'What the class can say afterwards', 'Link'],
+    ['Lesson', 'Place', 'Minutes', 'What the class can say afterward', 'Link'],
     sources.map((source) => [
       inLanguage(source.title),
       placeWords(source),
