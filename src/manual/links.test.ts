@@ -44,3 +44,12 @@ test('the manual’s index lists every page', () => {
   const listed = pages.get(join('src/manual/README.md'))?.links ?? [];
   expect(names.filter((name) => !listed.includes(name))).toEqual([]);
 });
+
+test('the manual’s paths of source files exist', () => {
+  const manual = documents.filter((path) => path.startsWith(join('src/manual')));
+  const paths = manual.flatMap(
+    (page) => read(page).match(/(?<=`)(?:src|e2e)\/[\w./-]+\.ts(?=`)/g) ?? [],
+  );
+  expect(paths).toContain('src/ui/state/settled.ts');
+  expect(paths.filter((path) => !existsSync(join(root, path)))).toEqual([]);
+});
