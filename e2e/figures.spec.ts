@@ -159,3 +159,13 @@ test.describe('on a phone', () => {
     await expect(page.locator('.figure')).toHaveAttribute('aria-busy', 'false');
   });
 });
+
+test('in a talk, a handle that changes the run also replaces the step’s words', async ({
+  page,
+}) => {
+  await openLoom(page, `${fast}&scene=write-done&step=6&present`);
+  const words = page.locator('.present-words');
+  await expect(words).toContainText('keeps waiting');
+  await page.locator('.logs-drop-place').first().click();
+  await expect(words).toHaveText('Committed. Either follower completes the majority.');
+});

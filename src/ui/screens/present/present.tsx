@@ -47,6 +47,7 @@ import { step } from '../../actions/lesson/talk-steps.ts';
 import { demoViewOf, useViewer } from '../../state/selection/viewer-store.ts';
 import { View } from '../../views/view-components.tsx';
 import { useDoing } from '../../state/lesson/step-doing.ts';
+import { tryWords } from '../../state/lesson/try-words.ts';
 import { RuleCover } from '../../panels/rules/rule-cover.tsx';
 import { useIsRuleShown } from '../../state/selection/shown-rule.ts';
 
@@ -104,8 +105,9 @@ function Wall({ size }: { size: Size }) {
   const isDemo = useViewer(demoViewOf) !== null;
   const { what, then } = useNarrator();
   const live = { head: what, lines: then === null ? [] : [then] };
-  const doing = useDoing();
-  const own = doing === null ? sayingOf(scene, chosen, live) : { head: null, lines: [doing] };
+  // A step's words describe the lesson's own run, so they give way once a handle has changed it.
+  const instead = useDoing() ?? (scene.moves.length > 0 ? tryWords(scene) : null);
+  const own = instead === null ? sayingOf(scene, chosen, live) : { head: null, lines: [instead] };
   const saying: Saying = scene.headline === null ? own : { head: scene.headline, lines: [] };
   const closing = useEndedClosing();
   if (closing !== null && !isDemo && scene.headline === null)
