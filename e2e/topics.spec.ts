@@ -2,6 +2,7 @@
 
 import { must } from '../src/base/assert.ts';
 import { openMoment } from './support/moments.ts';
+import { settled } from './support/settled.ts';
 import { expect, test, type Page } from './support/test.ts';
 
 const openStep = (page: Page, scene: string, step: number) =>
@@ -44,4 +45,18 @@ test('a far zone is drawn farther away, and a store can be switched off and on',
   await expect(verdict).toContainText('S1 and S5');
   await store.press('Enter');
   await expect(verdict).toContainText('S1 and S3');
+
+  await page.setViewportSize({ width: 390, height: 760 });
+  await settled(page);
+  const clipped = await page
+    .locator('.replica-head > .ellipsis')
+    .evaluateAll((roles) => roles.map((role) => role.scrollWidth > role.clientWidth));
+  expect(clipped).toEqual([false, false, false]);
+});
+
+test('the highlight of a dead client has the color of its border', async ({ page }) => {
+  await openStep(page, 'txn-two-keys', 5);
+  const client = page.locator('.actor[data-mark=down]');
+  const border = await client.evaluate((card) => getComputedStyle(card).borderColor);
+  await expect(client).toHaveCSS('outline-color', border);
 });
