@@ -118,7 +118,10 @@ test('each kind of part fails in its own place, and Try again brings it back', a
     await expect(page.locator('.store-head')).toHaveCount(3);
   });
   await test.step('a screen', async () => {
+    const loading = page.getByText('Loading…', { exact: true }).waitFor();
+    await page.route('**/assets/road-*', (route) => loading.then(() => route.fallback()));
     await button(page, 'Course').click();
+    await loading;
     expect(await savedCluster(page)).toContain('precious');
     await expect(button(page, 'Reload the page')).toHaveCount(0);
     await mend('road-', page);

@@ -39,6 +39,7 @@ test('an entry arrives in memory and writes its row, a power cut takes the row, 
   expect([(await newest())?.durability, await rowsOf(lab)]).toEqual(['synced', []]);
   expect(await look(lab)).toMatchObject({
     verdict: 'Entry 8 is in S1’s log, but not in its rows yet.',
+    waiting: expect.stringMatching(/^It lost what it had applied after entry 7\./),
     families: [{ logged: [] }, { logged: [] }, { logged: [{ name: 'ann', says: '1', entry: 8 }] }],
   });
   await runAll(lab, [
@@ -59,6 +60,20 @@ test('an entry arrives in memory and writes its row, a power cut takes the row, 
   expect(families.default.rows).toMatchObject([{ durability: 'unsynced', entry: 8 }]);
   expect(await lab.run('inside s1')).toMatchObject({ text: insideText(await look(lab)), look: S1 });
   expect(lab.hash()).toBe(hash);
+});
+
+test('a store that is down says which part of its log it lost', async () => {
+  const lab = await ledByS1();
+  await runAll(lab, ['put ann 1', "wait until {peer('s1').lastIndex == 8}", 'kill s1']);
+  expect((await look(lab)).waiting).toBe('It lost the unsynced end of its log, after entry 7.');
+});
+
+test('the row of a deleted raw key says why it is there', async () => {
+  const lab = await ledByS1();
+  await runAll(lab, ['put ann 1', 'wait 1s', 'delete ann', 'wait 2s']);
+  expect((await look(lab)).families[2]?.rows).toMatchObject([
+    { says: 'raw key, deleted', note: expect.stringContaining('leaves this marker') },
+  ]);
 });
 
 test('a lock becomes a version, the newest sorts first, and the rows outlive their log', async () => {

@@ -65,7 +65,7 @@ const sceneOf = ({ id, title, briefing, config, split, load, ...answer }: Case):
 export const KEEP_UP: readonly SceneSource[] = [
   sceneOf({
     id: 'keep-up',
-    title: 'Keep up: case 1 of 3',
+    title: 'Keep up: case 1',
     briefing: 'This cluster serves a catalog.',
     split: SPLIT_UNEVENLY,
     load: 'load traffic 40/s --reads 100',
@@ -76,7 +76,7 @@ export const KEEP_UP: readonly SceneSource[] = [
   }),
   sceneOf({
     id: 'keep-up-2',
-    title: 'Keep up: case 2 of 3',
+    title: 'Keep up: case 2',
     briefing: 'The second cluster records orders.',
     split: splitEvenly(6),
     load: 'load traffic 48/s',
@@ -87,7 +87,7 @@ export const KEEP_UP: readonly SceneSource[] = [
   }),
   sceneOf({
     id: 'keep-up-3',
-    title: 'Keep up: case 3 of 3',
+    title: 'Keep up: case 3',
     briefing: 'The last cluster serves user profiles.',
     config: {
       'schedule.leader-schedule-limit': 0,

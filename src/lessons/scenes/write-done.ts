@@ -120,7 +120,7 @@ export const writeDone = defineScene({
       expect: ['!op(3).ended'],
       highlight: ['entry:{{$kim}}', 'client:c1'],
       title: 'One disk is not enough.',
-      say: 'Only S2 has [kim](entry:{{$kim}}), so [c1](client:c1) keeps waiting.',
+      say: 'Only S2 has [kim](entry:{{$kim}}), so [c1](client:c1) keeps waiting. The write is done once a follower has it too.',
       try: {
         say: 'Drag entry {{$kim}} to a follower to commit it.',
         handles: [{ name: '$to', on: 'copy', values: ['s1', 's3'], label: 'Copy entry {{$kim}}' }],

@@ -1,6 +1,7 @@
 // The whole screen, as a function of the route.
 
 import { useEffect, useLayoutEffect, type ReactNode } from 'react';
+import { t } from '../../language/translate.ts';
 import { fetchSoon, later } from '../components/later.ts';
 import { soon } from '../components/soon.ts';
 import { useScreenKind } from '../components/use-size.ts';
@@ -83,13 +84,9 @@ export function Screen() {
   );
 }
 
-function WholeScreen({ children }: { children: ReactNode }) {
+function WholeScreen(props: { children: ReactNode; whileLoading?: ReactNode }) {
   const route = useRoute((now) => now);
-  return (
-    <Loading failed={screenFailed} shows={route}>
-      {children}
-    </Loading>
-  );
+  return <Loading failed={screenFailed} shows={route} {...props} />;
 }
 
 function Help() {
@@ -152,7 +149,7 @@ function pageOf(route: Route): ReactNode {
 function Page() {
   const { route, visit } = useNavigation();
   return (
-    <WholeScreen key={visit}>
+    <WholeScreen key={visit} whileLoading={<p className="page">{t('Loading…')}</p>}>
       {pageOf(route)}
       <KeepScroll visit={visit} />
     </WholeScreen>

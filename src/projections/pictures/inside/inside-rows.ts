@@ -123,6 +123,11 @@ function defaultRow(world: World, { key, value }: DiskRow): Decoded {
   }
   const raw = decodeRawValue(value);
   const name = shown(userKey);
-  const note = t('{name} is a raw key, so it has no versions.', { name });
+  const note =
+    raw === null
+      ? t(
+          'Deleting a raw key leaves this marker. It does not affect a transactional key of the same name.',
+        )
+      : t('{name} is a raw key, so it has no versions.', { name });
   return { userKey, name, says: raw === null ? t('raw key, deleted') : shown(raw), note };
 }

@@ -2,7 +2,7 @@
 // draws this model, and the console and handouts print it.
 
 import { bytesOf } from '../../../base/bytes.ts';
-import { t } from '../../../language/translate.ts';
+import { paragraph, t } from '../../../language/translate.ts';
 import { storeNode, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import type { Cf } from '../../../tikv/kv/engine.ts';
 import type { HardState } from '../../../tikv/raft/message.ts';
@@ -47,7 +47,7 @@ export interface Inside {
   /** A lesson shows this sentence below the picture. */
   readonly verdict: string;
   readonly role: string;
-  /** What a power cut would take now, or what a store that is down has still to apply. */
+  /** What a power cut would take now, or what a store that is down has lost and must still apply. */
   readonly waiting: string | null;
   readonly vote: string;
   readonly isVoteSynced: boolean;
@@ -103,7 +103,7 @@ export function insideOf(world: World, disk: ReplicaDisk): Inside {
     nothing: nothingWords(world, disk),
     verdict: nothingWords(world, disk) ?? verdictOf(disk),
     role: roleWords(world, store, replica),
-    waiting: isDown ? restartWords(applied, log.at(-1)?.index ?? 0) : waitingWords(disk),
+    waiting: isDown ? downWords(world, disk) : waitingWords(disk),
     vote: voteWords(world, disk, hardState.written),
     isVoteSynced: isVoteSynced(disk),
     progress:
@@ -169,12 +169,25 @@ function roleWords(world: World, store: NodeId, replica: Replica | undefined): s
     : t('follower of {leader}', { leader: nodeName(leader) });
 }
 
-const restartWords = (applied: number, last: number): string | null =>
-  last > applied
-    ? t('Its rows end at entry {applied}. After a restart, it applies the log from there.', {
-        applied,
-      })
-    : null;
+/** The world keeps a replica as it was when its store went down, so whatever the disk lacks of it was lost. */
+function downWords(world: World, { store, region, applyState, log }: ReplicaDisk): string | null {
+  const before = world.replicas[store]?.[region];
+  if (before === undefined || applyState === null) return null;
+  const applied = applyState.appliedIndex;
+  const last = Math.max(applied, log.at(-1)?.index ?? 0);
+  const ofLog =
+    before.log.lastIndex > last
+      ? t('It lost the unsynced end of its log, after entry {last}.', { last })
+      : null;
+  if (last === applied) return ofLog;
+  return paragraph([
+    ofLog,
+    before.applied > applied
+      ? t('It lost what it had applied after entry {applied}.', { applied })
+      : t('Its rows end at entry {applied}.', { applied }),
+    t('After a restart, it applies the log from there.'),
+  ]);
+}
 
 function waitingWords(disk: ReplicaDisk): string {
   const { entries, rows } = disk.unsynced;
