@@ -81,7 +81,7 @@ export const versionsSeek = defineScene({
       expect: ["versions('bob').find(v => position(v.commitTs) <= 10).value == '80'"],
       highlight: ['mark:bars'],
       title: 'One timestamp, one moment for all keys.',
-      say: 'Each bar spans [the timestamps](mark:bars) that see its version. At 10, ann is 70, and a read of bob would get 80, whatever is written later. Drag “Read at 10” until ann is 90.',
+      say: 'Each version is visible for a range of [timestamps](mark:bars). At 10, ann is 70, and a read of bob would get 80, whatever is written later. Drag “Read at 10” until ann is 90.',
     },
     {
       id: 'garbage',
