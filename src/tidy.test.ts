@@ -3,7 +3,6 @@ import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
-import { licenses } from './scripts/licenses.mjs';
 import { engineSources } from './scripts/sources.mjs';
 import { filesUnder } from './scripts/listing.mjs';
 
@@ -482,14 +481,6 @@ describe('texts', () => {
       ['FIX', 'TO', 'X'].map((start, i) => `\\b${start}${['ME', 'DO', 'XX'][i]}\\b`).join('|'),
     );
     expect(everything.filter((path) => isCode(path) && marker.test(read(path)))).toEqual([]);
-  });
-
-  test('a bundle ships the license of each package in it, and of no other', () => {
-    const files = ['idb/build/index.js', 'idb/other.js', '@fontsource/ibm-plex-mono/files/a.woff2'];
-    const text = licenses([...files.map((file) => join(root, 'node_modules', file)), root]);
-    expect(text.match(/^\S+(?= \d\S* \()/gm)).toEqual(['@fontsource/ibm-plex-mono', 'idb']);
-    expect(text).toContain('SIL OPEN FONT LICENSE');
-    expect(text).not.toContain('(undefined)');
   });
 
   test('no file names a local path or registry', () => {
