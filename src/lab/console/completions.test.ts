@@ -46,6 +46,7 @@ describe('in context', () => {
   test('nodes are offered in the state that the word is about', () => {
     expect(offered('kill |')).toEqual(['s1', 's2', 'pd1', 'c1', 'c2']);
     expect(offered('restart |')).toEqual(['s3']);
+    expect(offered('unsafe remove-failed-stores s|')).toEqual(['show', 's1', 's2', 's3']);
     expect(offered('resume |')).toEqual(['s2']);
     expect(offered('pause s|')).toEqual(['s1']);
     expect(offered('heal |')).toEqual([]);

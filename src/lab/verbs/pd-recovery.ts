@@ -57,6 +57,7 @@ function storesOf(args: Args): StoreId[] {
   for (const token of args.rest({ type: 'node', kinds: ['store'] }))
     for (const text of token.text.split(',').filter((each) => each !== ''))
       stores.add(parseNodeId(nodeOf({ ...token, text }, ['store'], args.names))?.number ?? 0);
+  args.end();
   if (stores.size > 0) return [...stores];
   throw new LineProblem(
     t('Name the stores that are gone: unsafe remove-failed-stores s2,s3'),
