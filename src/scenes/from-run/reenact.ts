@@ -2,6 +2,7 @@
 // more and more steering, until it leads to the same situation as in the run.
 
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
+import { hasLoad } from '../../projections/topics/cluster/questions.ts';
 import { t } from '../../language/translate.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { StepSource } from '../scene-format.ts';
@@ -11,7 +12,7 @@ import { newLeaders, untoldOutcomes } from './asides.ts';
 import { actionLines, messageWaits, setupLines } from './episode-lines.ts';
 import type { Episode } from './episodes.ts';
 import type { Rehearsal } from './rehearsal.ts';
-import { CLOSE_ENOUGH, distance, isUnderLoad, situationOf, type Situation } from './situation.ts';
+import { CLOSE_ENOUGH, distance, situationOf, type Situation } from './situation.ts';
 import { handoverLines, steerings } from './steering.ts';
 import { actionStep, outcomeStep, restingStep } from './step-texts.ts';
 import { findStops } from './stops.ts';
@@ -120,9 +121,9 @@ export class Reenactment {
       });
       if (next !== null && (tried.size === 1 || distanceOf(next) < distanceOf(best))) best = next;
       const away = distanceOf(best);
-      const needsFew = away <= Math.max(CLOSE_ENOUGH, draft.distance) || isUnderLoad(world);
+      const needsFew = away <= Math.max(CLOSE_ENOUGH, draft.distance) || hasLoad(world);
       const isSpent = tried.size >= (needsFew ? TRIES.few : TRIES.most);
-      const isDone = away <= (isUnderLoad(world) ? CLOSE_ENOUGH : 0);
+      const isDone = away <= (hasLoad(world) ? CLOSE_ENOUGH : 0);
       if (isDone || isSpent || (best.ok && !this.#hasTime)) break;
     }
     return best;

@@ -7,7 +7,7 @@ import type { KeyVersions } from '../../projections/state/mvcc.ts';
 import { isSetupOp } from '../../projections/state/samples.ts';
 import type { World } from '../../projections/state/world.ts';
 import { pdLeader } from '../../projections/topics/cluster/pd-group.ts';
-import { leaderOf } from '../../projections/topics/cluster/questions.ts';
+import { hasLoad, leaderOf } from '../../projections/topics/cluster/questions.ts';
 import { mapRegions } from '../../projections/topics/cluster/region-map.ts';
 import { versionsNow } from '../../projections/topics/transactions/key-home.ts';
 import { heldLocks } from '../../projections/topics/transactions/transaction.ts';
@@ -40,9 +40,6 @@ export interface Situation extends Readonly<Record<Aspect, unknown>> {
   };
 }
 
-export const isUnderLoad = ({ clients }: World): boolean =>
-  Object.values(clients).some(({ load }) => load !== null);
-
 export function situationOf(rehearsal: Rehearsal, told: Told = rehearsal.told()): Situation {
   const { world, conductor } = rehearsal.lab;
   const regions = mapRegions(world);
@@ -70,7 +67,7 @@ export function situationOf(rehearsal: Rehearsal, told: Told = rehearsal.told())
       ]),
       ofPd: pdLeader(world),
     },
-    locks: isUnderLoad(world) ? [] : heldLocks(world).map(({ key }) => key),
+    locks: hasLoad(world) ? [] : heldLocks(world).map(({ key }) => key),
     headline: [
       told.kind,
       told.pace === 'rest',

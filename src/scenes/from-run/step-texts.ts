@@ -6,14 +6,13 @@ import { standing } from '../../projections/explanations/narrator/faults.ts';
 import type { Kind, Words } from '../../projections/explanations/narrator/told.ts';
 import { storyOf } from '../../projections/explanations/story/story.ts';
 import { nodeName } from '../../projections/state/format.ts';
-import { leaderOf } from '../../projections/topics/cluster/questions.ts';
+import { hasLoad, leaderOf } from '../../projections/topics/cluster/questions.ts';
 import { mapRegions } from '../../projections/topics/cluster/region-map.ts';
 import type { StepSource } from '../scene-format.ts';
 import { LONGEST_SAY } from '../scene-reader.ts';
 import { buttonOf } from './buttons.ts';
 import { isReload, type Episode } from './episodes.ts';
 import type { Rehearsal } from './rehearsal.ts';
-import { isUnderLoad } from './situation.ts';
 
 export const LONGEST_TITLE = 80;
 
@@ -85,7 +84,7 @@ export function restingStep(
   const { world } = rehearsal.lab;
   const leaders = mapRegions(world).map((region) => leaderOf(world, region.id)?.store);
   const [leader] = leaders;
-  if (leader === undefined || leaders.includes(undefined) || isUnderLoad(world))
+  if (leader === undefined || leaders.includes(undefined) || hasLoad(world))
     return { ...outcomeStep(rehearsal, asides), id };
   const { what, then } = standing(world);
   const led =

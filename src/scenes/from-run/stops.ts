@@ -3,10 +3,11 @@
 
 import { must } from '../../base/assert.ts';
 import type { Kind, Told } from '../../projections/explanations/narrator/told.ts';
+import { hasLoad } from '../../projections/topics/cluster/questions.ts';
 import { SECOND, type Micros } from '../../tikv/ids.ts';
 import type { Episode } from './episodes.ts';
 import type { Rehearsal } from './rehearsal.ts';
-import { distance, isUnderLoad, situationOf } from './situation.ts';
+import { distance, situationOf } from './situation.ts';
 import { conditionsMet, firstMet, roundDuration, unitOf } from './waits.ts';
 
 export interface Stop {
@@ -93,7 +94,7 @@ async function watch(
 ): Promise<Moment[]> {
   const { world, conductor } = rehearsal.lab;
   const began = conductor.now;
-  const isLoaded = isUnderLoad(world);
+  const isLoaded = hasLoad(world);
   const earliest = isLoaded ? Math.min(lasted, LOAD_SHOWN.least) : 0;
   let latest = settledAfter + SLACK;
   const moments: Moment[] = [];

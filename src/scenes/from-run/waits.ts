@@ -7,6 +7,7 @@ import { printDuration } from '../../lab/syntax/print-duration.ts';
 import type { World } from '../../projections/state/world.ts';
 import { pdLeader } from '../../projections/topics/cluster/pd-group.ts';
 import {
+  hasLoad,
   candidatesOf,
   leaderOf,
   replicasOf,
@@ -15,11 +16,10 @@ import {
 import { heldLocks } from '../../projections/topics/transactions/transaction.ts';
 import { SECOND, type Micros } from '../../tikv/ids.ts';
 import { LONGEST_WAIT } from '../scene-format.ts';
-import { isUnderLoad } from './situation.ts';
 
 /** The conditions that hold now, with the plainest first. A load makes those about requests come and go all the time. */
 export const conditionsMet = (world: World): string[] => [
-  ...(isUnderLoad(world) ? [] : aboutRequests(world)),
+  ...(hasLoad(world) ? [] : aboutRequests(world)),
   ...aboutRegions(world),
   ...aboutNodes(world),
 ];
@@ -55,7 +55,7 @@ function* aboutRegions(world: World): Generator<string> {
     if (leader !== undefined) yield `leader('r${id}') == '${leader}'`;
     if (candidatesOf(world, id).length > 0) yield `region('r${id}').candidates.length > 0`;
   }
-  if (!isUnderLoad(world) && isQuiet(world)) yield 'quiet()';
+  if (!hasLoad(world) && isQuiet(world)) yield 'quiet()';
   yield `operators().length ${Object.keys(world.pd.operators).length === 0 ? '==' : '>'} 0`;
 }
 
@@ -75,7 +75,7 @@ function* aboutNodes(world: World): Generator<string> {
       const peer = `peer('${store}', 'r${id}')`;
       yield `${peer}.role == '${role}'`;
       if (leader !== null) yield `${peer}.leader != null`;
-      if (!isUnderLoad(world) && applied === world.regions[id]?.applied)
+      if (!hasLoad(world) && applied === world.regions[id]?.applied)
         yield `${peer}.applied == region('r${id}').applied`;
     }
   }

@@ -5,6 +5,7 @@ import { must } from '../../base/assert.ts';
 import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
 import type { Value } from '../../base/expression.ts';
 import type { Lab } from '../../lab/lab.ts';
+import { hasLoad } from '../../projections/topics/cluster/questions.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Command } from '../../sim/command.ts';
 import { isUnseen } from '../../sim/mark.ts';
@@ -75,7 +76,7 @@ function momentOf(lab: Lab, written: StepFacts['written']): Moment {
     openOps: Object.values(clients).flatMap(({ open }) => open.map(({ op }) => op)),
     values: new Map(keys.map((key) => [key, evaluateIn(lab, valueOfKey(key)) as string | null])),
     locks: Number(evaluateIn(lab, 'locks().length')),
-    hasLoad: Object.values(clients).some(({ load }) => load !== null),
+    hasLoad: hasLoad(lab.world),
     hasFault:
       Object.values(nodes).some(({ status }) => status !== 'up') ||
       Object.values(links).some(({ cut }) => cut),
