@@ -22,12 +22,12 @@ const MIT_HOLDERS = {
 /** @param {string[]} path @returns {string} */
 const read = (...path) => readFileSync(join(...path), 'utf8').trimEnd();
 
-/** @param {string} id an SPDX identifier @returns {string} */
+/** @param {string} id an SPDX identifier in lowercase @returns {string} */
 const standardText = (id) => read(root, 'src', 'scripts', 'license-texts', `${id}.txt`);
 
 /** @param {string[]} holders @returns {string} */
 const mitLicense = (...holders) =>
-  `${holders.map((holder) => `Copyright (c) ${holder}\n`).join('')}\n${standardText('MIT')}`;
+  `${holders.map((holder) => `Copyright (c) ${holder}\n`).join('')}\n${standardText('mit')}`;
 
 /** @param {Package[]} packages @returns {string} */
 export function licenseNotices(packages) {
@@ -41,7 +41,7 @@ export function licenseNotices(packages) {
   const sections = [
     ['Loom has this license. The notices of what it contains follow.', read(root, 'LICENSE')],
     ...Array.from(byNotice, ([notice, titles]) => [titles.join('\n'), notice]),
-    ['Unicode and CLDR data in the packages above', standardText('Unicode-3.0')],
+    ['Unicode and CLDR data in the packages above', standardText('unicode-3.0')],
     [
       'The functions that Vite and Rolldown add to a bundle',
       mitLicense(
