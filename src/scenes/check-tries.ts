@@ -4,7 +4,9 @@
 import { paragraph, t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
 import type { World } from '../projections/state/world.ts';
+import { handleAdvice } from './handle-advice.ts';
 import type { Handle, HandleValue, Scene, Try } from './scene-format.ts';
+import { pictureOf } from './scene-picture.ts';
 import { withMove, type Move } from './scene-try.ts';
 import type { Finding } from './scene-warnings.ts';
 import { startTry, type TryPlayer } from './try-player.ts';
@@ -22,8 +24,13 @@ export async function checkTries(scene: Scene): Promise<Finding[]> {
     if (tried === undefined) continue;
     const checked = { step, tried, player: await startTry(scene, i) };
     const path = ['script', i, 'try'];
-    for (const [j, handle] of tried.handles.entries())
-      findings.push({ ...(await checkHandle(checked, handle)), path: [...path, 'handles', j] });
+    const { world } = (await checked.player.play([])).lab;
+    for (const [j, handle] of tried.handles.entries()) {
+      const place = [...path, 'handles', j];
+      findings.push({ ...(await checkHandle(checked, handle)), path: place });
+      const says = handleAdvice(handle, tried, pictureOf(scene, scene.script[i]), world);
+      if (says !== null) findings.push({ ok: true, isAdvice: true, says, path: place });
+    }
     if (tried.goal !== undefined)
       findings.push({ ...(await checkGoal(checked)), path: [...path, 'goal'] });
   }
@@ -105,7 +112,7 @@ async function checkGoal({ step, tried, player }: Checked): Promise<Finding> {
     situations.add(situation);
   }
   const says = t(
-    'step {step}: none of {runs} runs achieved the try’s goal. Make sure that its handles can make `when` true',
+    'step {step}: {runs, plural, one {no run} other {none of # runs}} achieved the try’s goal. Make sure that its handles can make `when` true',
     { step, runs: played.size },
   );
   return { ok: true, isAdvice: true, says };

@@ -111,7 +111,7 @@ function tryWrong(scene: Scene, index: number, { from, handles }: Try): Problem 
     const figures = series(FIGURE_NAMES);
     return {
       path,
-      message: t('A try needs a figure. Set `picture` to one of: {figures}.', { figures }),
+      message: t('This try needs a figure. Set `picture` to one of: {figures}.', { figures }),
     };
   }
   const isPremise = script[index]?.ask === null && (script[index + 1]?.ask ?? null) !== null;

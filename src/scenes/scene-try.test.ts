@@ -96,6 +96,24 @@ test.each([
   expect(found).toEqual({ ok: true, says: expect.stringMatching(says), isAdvice, path });
 });
 
+test.each([
+  ['timer:s1', [1200, 1800], 'ms', null],
+  ['timer:s1', [1.2, 1.8], 's', /numbers of milliseconds.*`\{\{\$wait\}\}ms`/],
+  ['timer:s1', ['1.2s', '1.8s'], '', /numbers of milliseconds/],
+  ['timer:s5', [1200, 1800], 'ms', /has no node s5/],
+  ['timer:s2', [1200, 1800], 'ms', /sets the timer of s1/],
+] as const)(
+  'the check knows whether a handle on %s with %j fits its figure',
+  async (on, values, unit, advice) => {
+    const handles = [{ ...WAIT, on, values: [...values], start: values[0] }];
+    const lines = [`set-timer s1 {{$wait}}${unit} s2 1.5s`];
+    const findings = await checkScene(read({ try: { ...REPLAYS, handles, do: lines } }));
+    expect(findings.filter(({ isAdvice }) => isAdvice).map(({ says }) => says)).toEqual(
+      advice === null ? [] : [expect.stringMatching(advice)],
+    );
+  },
+);
+
 test.each<[Partial<StepSource>, string, RegExp]>([
   [{ show: ['nothing'] }, 'show.0', /no part `nothing`/],
   [{ highlight: ['mark:nothing'] }, 'highlight.0', /no mark `nothing`/],

@@ -34,6 +34,7 @@ export const ELECTION: Figure<ElectionFacts> = {
     timer: () => t('The end of a store’s timer. Its values are milliseconds'),
     heal: () => t('The moment at which a store returns, in milliseconds after the try begins'),
   },
+  handleUnits: { timer: 'ms', heal: 'ms' },
   facts: electionFacts,
   verdict: electionVerdict,
   text: electionText,

@@ -133,6 +133,7 @@ export const FRESHNESS: Figure<FreshnessFacts> = {
     zones: () => t('A switch for a link, as in `zones:west-east`. Its first value cuts the link'),
     lock: () => t('A switch for a lock, beside that of the link'),
   },
+  handleUnits: { read: 's' },
   facts: freshnessFacts,
   verdict: verdictOn,
   text: textOf,

@@ -56,6 +56,8 @@ export interface Figure<Facts = unknown> {
    * allows a handle with `on: clock:pd2`.
    */
   readonly handles: Described;
+  /** The unit of a handle's values, for each place that is on an axis of time. */
+  readonly handleUnits?: Readonly<Record<string, 'ms' | 's'>>;
   /** Derives what the figure shows, as plain data without sentences. It must work for any run. */
   facts(run: FigureRun, ask: FigureAsk): Facts;
   verdict(facts: Facts): FigureVerdict;

@@ -29,6 +29,7 @@ export const MERGE: Figure<MergeFacts> = {
     split: () => t('When a split at this key is asked for, in milliseconds after the fork'),
     start: () => t('When this client starts, in milliseconds after the fork'),
   },
+  handleUnits: { split: 'ms', start: 'ms' },
   facts: mergeFacts,
   verdict: verdictOn,
   text: textOf,

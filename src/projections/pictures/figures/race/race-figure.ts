@@ -38,6 +38,7 @@ export const RACE: Figure<RaceFacts> = {
   handles: {
     start: () => t('A client’s start, such as `start:c2`, in seconds after the round’s start'),
   },
+  handleUnits: { start: 's' },
   facts: raceFacts,
   verdict: raceVerdict,
   text: raceText,

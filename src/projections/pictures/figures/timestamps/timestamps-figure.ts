@@ -47,6 +47,7 @@ export const TIMESTAMPS: Figure<TimestampsFacts> = {
     time: () =>
       t('A moment on a lane, as in `time:c1`. The values are milliseconds after the fork.'),
   },
+  handleUnits: { clock: 'ms', time: 'ms' },
   facts: timestampsFacts,
   verdict: timestampsVerdict,
   text: timestampsText,

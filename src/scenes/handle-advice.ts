@@ -1,0 +1,65 @@
+// Finds handles that play, but that their figure would draw in the wrong place or not at all. The reader accepts them,
+// because stored lessons must keep opening.
+
+import { t } from '../language/translate.ts';
+import { FIGURES } from '../projections/pictures/figures/all.ts';
+import { figureOf, type Picture } from '../projections/pictures/views/names.ts';
+import type { World } from '../projections/state/world.ts';
+import type { Handle, Try } from './scene-format.ts';
+
+/** `world` is the cluster that the student sees before any move. */
+export function handleAdvice(
+  handle: Handle,
+  tried: Try,
+  picture: Picture | null,
+  world: World,
+): string | null {
+  const { name, on = '', values } = handle;
+  const [place = '', node = ''] = on.split(':');
+  // A split is at a key, which may look like a node's name.
+  if (place !== 'split' && /^(?:s|c|pd)\d+$/.test(node) && world.nodes[node] === undefined)
+    return t('The handle {name} is on `{on}`, but this cluster has no node {node}.', {
+      name,
+      on,
+      node,
+    });
+
+  const placeholder = `{{${name}}}`;
+  const uses = [...handle.do, ...tried.do].flatMap((line) => usesIn(line, placeholder));
+  const figure = figureOf(picture);
+  const unit = figure === null ? undefined : FIGURES[figure].handleUnits?.[place];
+  const hasWords = values.some((value) => Number.isNaN(Number(value)));
+  if (
+    unit !== undefined &&
+    (hasWords || uses.some(({ suffix }) => /^(?:us|ms|s|m)$/.test(suffix) && suffix !== unit))
+  )
+    return t(
+      'The figure reads the values of {name} as numbers of {unit, select, ms {milliseconds} other {seconds}}. List such numbers, and write `{example}` in the lines.',
+      { name, unit, example: placeholder + unit },
+    );
+
+  const timers = uses
+    .filter(({ verb, before }) => verb === 'set-timer' && /^s\d+$/.test(before))
+    .map(({ before }) => before);
+  const [store] = timers;
+  return place === 'timer' && store !== undefined && !timers.includes(node)
+    ? t('The handle {name} is on `{on}`, but it sets the timer of {store}.', { name, on, store })
+    : null;
+}
+
+/** A placeholder in a console line, with the word before it and the rest of its own word. */
+interface Use {
+  readonly verb: string;
+  readonly before: string;
+  readonly suffix: string;
+}
+
+function usesIn(line: string, placeholder: string): Use[] {
+  const words = line.trim().split(/\s+/);
+  return words.flatMap((word, i) => {
+    const [, suffix] = word.split(placeholder);
+    return suffix === undefined
+      ? []
+      : [{ verb: words[0] ?? '', before: words[i - 1] ?? '', suffix }];
+  });
+}
