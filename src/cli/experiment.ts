@@ -6,6 +6,7 @@ import { experimentSvg } from '../experiments/chart/experiment-svg.ts';
 import {
   checkExperiment,
   failureLines,
+  unusedValueLines,
   type ExperimentCheck,
 } from '../experiments/check-experiment.ts';
 import { experimentCsv, variedColumns } from '../experiments/csv.ts';
@@ -110,6 +111,7 @@ function withSeedsOption(experiment: Experiment, option: string | undefined): Ex
 }
 
 async function runWithProgress(experiment: Experiment, jobs: number): Promise<Run[]> {
+  for (const line of unusedValueLines(experiment)) process.stderr.write(`${line}\n`);
   const progress = new Progress();
   const onProgress = (done: number, total: number): void =>
     progress.show(() => `${commas(done)} of ${commas(total)} runs`);
@@ -126,9 +128,13 @@ function printResults(experiment: Experiment, runs: readonly Run[]): void {
     Math.max(...rows.map((row) => row[column]?.length ?? 0));
   const widths = (rows[0] ?? []).map((_, column) => widthOf(column));
   const { title, paragraphs } = findingsOf(experiment, runs);
+  const others = experiment.measures.slice(1).map(({ name }) => name);
   const lines = [
     experiment.measures[0].label,
     ...rows.map((row) => row.map((cell, column) => cell.padStart(widths[column] ?? 0)).join('  ')),
+    ...(others.length === 0
+      ? []
+      : [`This is the first measure. --csv FILE also writes: ${others.join(', ')}`]),
     '',
     title,
     ...paragraphs.map(textOfParts),

@@ -387,3 +387,33 @@ test('odds writes its table, its chart and a run that went the other way', async
   expect(await lab(...asked, '--runs', '10001')).toBe(2);
   expect(err).toContain('1 to 10,000 times');
 });
+
+test('a mistake in a run is named: a misspelled field, a YAML file, a latency below the jitter', async () => {
+  const script = file('mistakes.loom');
+  writeFileSync(script, 'wait 1ms');
+  expect(await lab('run', script, '--expect', "key('ann').vlaue != '70'")).toBe(0);
+  expect.soft(err).toContain('Did you mean `value`?');
+  expect(await lab('run', script, '--set', 'network.latency=5')).toBe(2);
+  expect.soft(err).toMatch(/network\.jitter, which is \d+ ms/);
+  writeFileSync(script, '# Mine\nformat: loom-experiment/1\nid: mine');
+  expect.soft(await lab('run', script)).toBe(2);
+  expect(err).toContain('Use loom experiment');
+});
+
+test('a mistake in an experiment is named, and so are the measures that its table lacks', async () => {
+  const experiment = {
+    format: 'loom-experiment/1',
+    id: 'unused',
+    title: 'Unused',
+    question: 'Does it matter?',
+    cluster: { stores: 1 },
+    vary: { $wait: [1, 2], $waited: [1, 2] },
+    seeds: 1,
+    script: [{ until: '{{$waited}}ms' }],
+    measure: { time: 'now', sent: "count('network/sent')" },
+  };
+  writeFileSync(file('unused.yaml'), JSON.stringify(experiment));
+  expect(await lab('experiment', file('unused.yaml'), '--jobs', '1')).toBe(0);
+  expect.soft(err.match(/No run uses \$\w+/g)).toEqual(['No run uses $wait']);
+  expect(out).toContain('--csv FILE also writes: sent');
+});

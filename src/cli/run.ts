@@ -30,6 +30,7 @@ import { numberedCommands } from '../lab/what-if/change.ts';
 import { readWithout, runWithout } from './without.ts';
 import { ruleNaming } from '../lab/verbs/raft-looks.ts';
 import { demoFromRun } from '../scenes/from-run/demo-from-run.ts';
+import { Typos } from '../scenes/scene-typos.ts';
 import { Exports } from './exports.ts';
 import { RunReaders } from './run-readers.ts';
 import { summaryOf } from './summary.ts';
@@ -283,11 +284,19 @@ function linkOf(name: string): Moment | null {
   return read.moment;
 }
 
+/** A misspelled field is null, which can make an expectation true in every run. */
+export function warnOfTypos(expectation: string): void {
+  const typos = new Typos();
+  typos.condition(expectation, [], new Map());
+  warn(typos.found.map(({ message }) => `--expect: ${message}`));
+}
+
 function checkExpectations(lab: Lab, expressions: readonly string[]): boolean {
   let isMet = true;
   for (const text of expressions) {
     const found = lab.evaluate(text);
     if (!found.ok) throw new ExitError(2, `--expect ${text}: ${found.reason}`);
+    warnOfTypos(text);
     const holds = isTrue(found.value);
     const were = found.parts.map((part) => ` ${part.text} is ${part.value}.`).join('');
     say(holds ? `expected ${text}: true` : `expected ${text}: false.${were}`);
@@ -298,10 +307,23 @@ function checkExpectations(lab: Lab, expressions: readonly string[]): boolean {
 
 type Source = RecordingFile | { readonly script: Script };
 
+const SUBCOMMAND_FOR: ReadonlyMap<string, string> = new Map([
+  ['loom', 'scene'],
+  ['loom-experiment', 'experiment'],
+  ['loom-assignment', 'assign'],
+  ['loom-rule', 'check'],
+]);
+
 function readSource({ name, edition }: Plan): Source {
   const link = linkOf(name);
   if (link !== null) return link;
   const text = readText(name);
+  const subcommand = SUBCOMMAND_FOR.get(/^format: *["']?([a-z-]+)\//m.exec(text)?.[1] ?? '');
+  if (subcommand !== undefined)
+    throw new ExitError(
+      2,
+      `${name} is not a script or a recording. Use loom ${subcommand} for it.`,
+    );
   const read = /^\s*\{/.test(text) ? readRecording(text) : readScript(text, edition);
   if (!read.ok) throw new ExitError(2, `${name}: ${read.reason}`);
   return read;

@@ -14,7 +14,7 @@ import { reproductionText } from '../storm/shrink/reproduction-words.ts';
 import { ExitError, readOptions } from './exit-error.ts';
 import { say, wholeNumber } from './program.ts';
 import { Progress } from './progress.ts';
-import { playQuietly } from './run.ts';
+import { playQuietly, warnOfTypos } from './run.ts';
 import { writeOut } from './write-file.ts';
 
 export const SHRINK_USAGE = `loom shrink FILE|LINK [--expect EXPR] [--save FILE] [--runs N]
@@ -42,6 +42,7 @@ function checkWritable(file: string): void {
 function checkTrue(lab: Lab, text: string): void {
   const found = lab.evaluate(text);
   if (!found.ok) throw new ExitError(2, `--expect ${text}: ${found.reason}`);
+  warnOfTypos(text);
   if (isTrue(found.value)) return;
   const were = found.parts.map((part) => ` ${part.text} is ${part.value}.`).join('');
   throw new ExitError(

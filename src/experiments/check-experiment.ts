@@ -28,6 +28,19 @@ export function failureLines(experiment: Experiment, runs: readonly Run[]): stri
   ];
 }
 
+/** A varied value that nothing uses gives a flat curve, which looks like a result. */
+export function unusedValueLines({ points, cluster, script, measures }: Experiment): string[] {
+  const used = new Set(JSON.stringify([cluster, script, measures]).match(/\$\w+/g));
+  return Object.keys(points[0]?.values ?? {})
+    .filter((name) => !used.has(name))
+    .map((name) =>
+      t(
+        'No run uses {name}, so it cannot change the result. Write `{placeholder}` in `cluster` or `script`.',
+        { name, placeholder: `{{${name}}}` },
+      ),
+    );
+}
+
 export function checkExperiment(experiment: Experiment, runs: readonly Run[]): ExperimentCheck[] {
   const failures = failureLines(experiment, runs);
   if (failures.length > 0) return failures.map((says) => ({ ok: false, says }));

@@ -182,11 +182,11 @@ function relationProblem(s: Settings): string | null {
   if (s['raftstore.raft-store-max-leader-lease'] >= election * tick)
     return 'raftstore.raft-store-max-leader-lease must be below the election timeout, or two leaders could answer reads.';
   if (s['network.latency'] - s['network.jitter'] < 1)
-    return 'network.latency less network.jitter must be at least 1 ms: nothing in the simulation is faster.';
+    return `network.latency must be at least 1 ms above network.jitter, which is ${s['network.jitter']} ms.`;
   if (3 * slowest >= election * tick)
     return 'network.latency is too large for the election timeout: elections would never end. Raise raftstore.raft-election-timeout-ticks or lower network.latency.';
   if (s['disk.fsync'] - s['disk.fsync-jitter'] < 1)
-    return 'disk.fsync less disk.fsync-jitter must be at least 1 ms.';
+    return `disk.fsync must be at least 1 ms above disk.fsync-jitter, which is ${s['disk.fsync-jitter']} ms.`;
   if (s['coprocessor.region-max-size'] < s['coprocessor.region-split-size'])
     return 'coprocessor.region-max-size must be at least coprocessor.region-split-size.';
   if (s['coprocessor.region-max-keys'] < s['coprocessor.region-split-keys'])
