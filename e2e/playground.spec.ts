@@ -73,6 +73,7 @@ test('a program runs while tabs kill its leader, hide, look back, and save the r
     await expect(page.getByText('Waiting for a program…')).toBeVisible();
     await put('before');
     await expect(page.getByText('Your program is connected')).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Real speed' })).toBeVisible();
 
     await fromBar(page.locator(LEADER), 'Kill');
     await expect(page.getByRole('treeitem', { name: /was killed/ })).toBeVisible();
@@ -87,6 +88,16 @@ test('a program runs while tabs kill its leader, hide, look back, and save the r
     expect(await page.evaluate(() => window.lab.now())).toBeLessThan(playground.lab.now());
     await setHidden(page, false);
     await expect(page.getByRole('treeitem', { name: /put hidden9/ })).toBeVisible();
+
+    // The bar about the past takes its room from the list after the call was chosen.
+    await page.setViewportSize({ width: 1366, height: 660 });
+    await page
+      .getByRole('treeitem', { name: /put hidden9/ })
+      .first()
+      .click();
+    await expect(page.getByText('You are looking at the past.').first()).toBeVisible();
+    await expect(page.getByRole('treeitem', { selected: true })).toBeInViewport({ ratio: 0.9 });
+    await page.getByRole('button', { name: 'Back to live' }).click();
 
     await page.getByRole('searchbox').fill('before');
     await expect(page.getByRole('treeitem', { name: /hidden9/ })).toHaveCount(0);

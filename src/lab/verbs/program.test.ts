@@ -59,7 +59,7 @@ test('a transfer that meets a new leader', async () => {
       "Tso to PD: start timestamp 2",
       "get ann: not found",
       "KvGet ann to S1: not found",
-      "S2 became the leader. The client doesn’t know yet.",
+      "S2 became the leader. The client had last asked another store.",
       "commit ann = 70, bob = 130: committed",
       "KvPrewrite ann, bob to S1: NotLeader: try S2",
       "KvPrewrite retry to S2: both keys are locked",
@@ -134,7 +134,7 @@ test('a client that cannot connect to a dead leader shows only its lookups, and 
       "GetRegion retry to PD: Region 1, led by S1",
       "GetRegion retry to PD: Region 1, led by S2",
       "RawGet a to S2: not found",
-      "S2 became the leader. The client doesn’t know yet.",
+      "S2 became the leader. The client had last asked another store.",
     ]
   `);
   expect(lastExplanation(program)).toMatchInlineSnapshot(

@@ -82,7 +82,7 @@ export function noteStatement(world: World, note: CallNote): string {
 export const noteWords = (world: World, note: CallNote): string =>
   paragraph([
     asSentence(noteStatement(world, note)),
-    note.region?.isNews === true ? t('The client doesn’t know yet.') : null,
+    note.region?.isNews === true ? t('The client had last asked another store.') : null,
   ]);
 
 export interface CallFilter {

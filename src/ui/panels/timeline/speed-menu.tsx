@@ -3,6 +3,7 @@
 import { DropdownMenu } from 'radix-ui';
 import type { KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
+import { isFollowing } from '../../actions/playground.ts';
 import { menuActions } from '../../actions/table/table.ts';
 import { ActionList } from '../action-bar/action-menu.tsx';
 import { useActions } from '../action-bar/use-actions.ts';
@@ -11,23 +12,26 @@ import { Icon } from '../../components/icon.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { Slider } from '../../components/slider.tsx';
 import { secondWords, speedName } from '../../state/selection/speed-words.ts';
-import { SPEEDS, stepped, stopOf } from '../../state/selection/speed.ts';
-import { useSession, useSessionState, type Live } from '../../state/cluster/live.ts';
+import { MILLISECOND, SPEEDS, stepped, stopOf } from '../../state/selection/speed.ts';
+import { useIsPast, useSession, useSessionState, type Live } from '../../state/cluster/live.ts';
 
 export function SpeedMenu() {
-  const { speed } = useSessionState();
+  const state = useSessionState();
+  const isPast = useIsPast();
+  // A playground follows the wall clock, so the chosen speed applies only to its past.
+  const isFixed = isFollowing(state) && !isPast;
   return (
     <Menu
       side="top"
       className="menu floating speed-menu"
       opener={
         <Button look="plain" className="speed-button">
-          {speedName(speed)}
+          {speedName(isFixed ? 1000 * MILLISECOND : state.speed)}
           <Icon name="down" size={14} />
         </Button>
       }
     >
-      <SpeedSlider />
+      {!isFixed && <SpeedSlider />}
       <Entries />
     </Menu>
   );

@@ -211,7 +211,12 @@ function useScrolling(chosen: string | null) {
   });
   useLayoutEffect(() => {
     if (chosen === null) sticks.current = true;
-    else reveal(box.current?.querySelector('[aria-selected="true"]') ?? null);
+    const rows = box.current;
+    if (chosen === null || rows === null) return undefined;
+    // An observer reports at once, and again when the bar about the past takes room from the list.
+    const observer = new ResizeObserver(() => reveal(rows.querySelector('[aria-selected="true"]')));
+    observer.observe(rows);
+    return () => observer.disconnect();
   }, [chosen]);
   const onScroll = ({ target }: UIEvent) => {
     const { scrollTop, clientHeight, scrollHeight } = target as Element;
