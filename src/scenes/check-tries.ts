@@ -24,12 +24,16 @@ export async function checkTries(scene: Scene): Promise<Finding[]> {
     if (tried === undefined) continue;
     const checked = { step, tried, player: await startTry(scene, i) };
     const path = ['script', i, 'try'];
-    const { world } = (await checked.player.play([])).lab;
+    const nodes = new Set<string>();
+    for (const [j, handle] of tried.handles.entries())
+      findings.push({
+        ...(await checkHandle(checked, handle, nodes)),
+        path: [...path, 'handles', j],
+      });
     for (const [j, handle] of tried.handles.entries()) {
-      const place = [...path, 'handles', j];
-      findings.push({ ...(await checkHandle(checked, handle)), path: place });
-      const says = handleAdvice(handle, tried, pictureOf(scene, scene.script[i]), world);
-      if (says !== null) findings.push({ ok: true, isAdvice: true, says, path: place });
+      const says = handleAdvice(handle, tried, pictureOf(scene, scene.script[i]), nodes);
+      if (says !== null)
+        findings.push({ ok: true, isAdvice: true, says, path: [...path, 'handles', j] });
     }
     if (tried.goal !== undefined)
       findings.push({ ...(await checkGoal(checked)), path: [...path, 'goal'] });
@@ -40,15 +44,19 @@ export async function checkTries(scene: Scene): Promise<Finding[]> {
 /**
  * Checks that a handle (a control that the student moves) has at least one position that works as the first move.
  * Refused positions are tried again after that move, because they may depend on it. For example, a store can restart
- * only after it was killed.
+ * only after it was killed. It adds the nodes that exist after each first move to `nodes`.
  */
 async function checkHandle(
   { step, tried, player }: Checked,
   { name, values }: Handle,
+  nodes: Set<string>,
 ): Promise<Finding> {
   const refused: HandleValue[] = [];
-  for (const value of values)
-    if ((await player.play([{ name, value }])).tried.refused !== null) refused.push(value);
+  for (const value of values) {
+    const played = await player.play([{ name, value }]);
+    if (played.tried.refused !== null) refused.push(value);
+    for (const node of Object.keys(played.lab.world.nodes)) nodes.add(node);
+  }
   const first = values.find((value) => !refused.includes(value));
   const refusals: string[] = [];
   for (const value of refused) {

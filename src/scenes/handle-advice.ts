@@ -4,20 +4,19 @@
 import { t } from '../language/translate.ts';
 import { FIGURES } from '../projections/pictures/figures/all.ts';
 import { figureOf, type Picture } from '../projections/pictures/views/names.ts';
-import type { World } from '../projections/state/world.ts';
 import type { Handle, Try } from './scene-format.ts';
 
-/** `world` is the cluster that the student sees before any move. */
+/** `nodes` includes those that join only after a move. */
 export function handleAdvice(
   handle: Handle,
   tried: Try,
   picture: Picture | null,
-  world: World,
+  nodes: ReadonlySet<string>,
 ): string | null {
   const { name, on = '', values } = handle;
   const [place = '', node = ''] = on.split(':');
   // A split is at a key, which may look like a node's name.
-  if (place !== 'split' && /^(?:s|c|pd)\d+$/.test(node) && world.nodes[node] === undefined)
+  if (place !== 'split' && /^(?:s|c|pd)\d+$/.test(node) && !nodes.has(node))
     return t('The handle {name} is on `{on}`, but this cluster has no node {node}.', {
       name,
       on,
