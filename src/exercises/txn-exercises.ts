@@ -46,7 +46,7 @@ const conflict = (): Exercise => ({
       cost: t(
         'Your snapshot does not contain their write, so yours would overwrite an update that you never saw.',
       ),
-      think: t('Did your snapshot contain their write?'),
+      think: t('From which timestamp on is their write visible?'),
     },
     {
       when: 'true',

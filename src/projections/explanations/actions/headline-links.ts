@@ -7,6 +7,7 @@ import { operation } from '../../topics/cluster/questions.ts';
 import { FULL } from '../../state/bottleneck.ts';
 import { measureTraffic } from '../../topics/traffic/measure.ts';
 import { isStaleRead } from '../../topics/transactions/staleness.ts';
+import { txnOf } from '../../topics/transactions/transaction.ts';
 import type { Claim, Kind, Told } from '../narrator/told.ts';
 
 const LABELS = {
@@ -99,7 +100,10 @@ export function headlineLinks(world: World, told: Told): HeadlineLinks {
     claim.type === 'event' && claim.event === 'discarded' ? claim.at : [],
   );
   const name = figureOf(world, told);
-  const asked = operation(world, claims.find((claim) => claim.type === 'op')?.op ?? -1);
+  // Of two competing transfers, the one that had to wait or start over needs the explanation.
+  const loser = txnOf(world, claims.find((claim) => claim.type === 'met')?.startTs ?? -1);
+  const op = loser?.move ? loser.lastOp : claims.find((claim) => claim.type === 'op')?.op;
+  const asked = operation(world, op ?? -1);
   return {
     why: asked ? { type: 'operation', op: asked.op } : subjectOf(world, claims, region),
     figure: name

@@ -96,7 +96,7 @@ const FAILURES: Readonly<Partial<Record<string, () => string>>> = {
   lagging: () => t('refused, the store is behind'),
   starting: () => t('refused, still starting'),
   RegionNotInitialized: () => t('refused, no data yet'),
-  StaleCommand: () => t('refused, the leader has changed'),
+  StaleCommand: () => t('refused, its term or role has changed'),
   EpochNotMatch: () => t('refused, the Region has changed'),
   KeyNotInRegion: () => t('refused, the key is in another Region'),
   RegionNotFound: () => t('refused, no such Region here'),

@@ -290,6 +290,21 @@ export const TERMS: Readonly<Record<string, () => Term>> = {
     is: t('A mark on a key: a transaction is about to change it, or needs it to stay as it is.'),
     why: t('It keeps others from changing the key until the transaction is decided.'),
   }),
+  latch: () => ({
+    forms: t('latch|latches'),
+    is: t('A mark in a store’s memory: a request is writing this key right now.'),
+    why: t('Other writes wait for it, so the key cannot change between a check and the write.'),
+  }),
+  'two-phase commit': () => ({
+    forms: t('two-phase commit|2PC'),
+    is: t('A transaction first locks every key that it writes, and then commits them.'),
+    why: t('Each Region has its own log, so no single entry can change keys in two Regions.'),
+  }),
+  'lost update': () => ({
+    forms: t('lost update|lost updates'),
+    is: t('A transaction overwrites a change that it never saw.'),
+    why: t('TiKV prevents this by checking for a write conflict before it locks a key.'),
+  }),
   prewrite: () => ({
     forms: t('prewrite|prewrites'),
     is: t('The first phase of a commit: all keys are locked, with their new values beside them.'),

@@ -73,7 +73,8 @@ function Asked({ text, term }: { text: string; term: string }) {
         <button
           type="button"
           className="term"
-          onPointerEnter={byMouse(true)}
+          // A word that appears under a resting mouse is entered too, but nobody has asked about it.
+          onPointerMove={byMouse(true)}
           onPointerLeave={byMouse(false)}
           onClick={(event) => {
             event.preventDefault();

@@ -225,9 +225,13 @@ function Operations({
   layout: TimelineLayout;
   y: number;
 }) {
-  return operations.slice(0, OPERATIONS_MAX).map((asked, i, all) => {
+  // Operations that start together share a line, so only the longest has room for words after it.
+  const endOf = ({ endedAt }: Asked): number =>
+    endedAt === null ? layout.right : layout.x(endedAt);
+  const inOrder = operations.toSorted((a, b) => a.startedAt - b.startedAt || endOf(a) - endOf(b));
+  return inOrder.slice(0, OPERATIONS_MAX).map((asked, i, all) => {
     const from = layout.x(asked.startedAt);
-    const to = asked.endedAt === null ? layout.right : layout.x(asked.endedAt);
+    const to = endOf(asked);
     const next = all[i + 1];
     const room = (next === undefined ? layout.right : layout.x(next.startedAt)) - to - 14;
     const words = operationWords(asked);

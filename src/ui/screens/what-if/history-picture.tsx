@@ -45,7 +45,7 @@ export function HistoryPicture(props: Props): ReactNode {
       tags[id] = {
         look: 'note',
         tone: 'replication',
-        words: besideName && words && `${besideName}: ${words}`,
+        words: besideName && words && t('{label}: {value}', { label: besideName, value: words }),
       };
     // When both runs are on the screen, a difference is marked with an outline and no text. Do not outline a whole card
     // if one of its keys is already outlined.

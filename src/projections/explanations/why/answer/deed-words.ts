@@ -118,5 +118,7 @@ export function replayWords(given: GivenCommand): string {
   const { command } = given;
   if (command.type === 'mutate') return t('Replay this with the rule in force');
   if (command.type === 'write-rule') return t('Replay this with TiKV’s own rule');
-  return t('Replay this without “{command}”', { command: commandMark(command, given).text });
+  const words =
+    command.type === 'request' ? requestWords(command.request) : commandMark(command, given).text;
+  return t('Replay this without “{command}”', { command: words });
 }

@@ -25,7 +25,7 @@ const REPLIES: Readonly<Partial<Record<string, () => string>>> = {
   DiskFull: () => t('“The disk is full.”'),
   ServerIsBusy: () => t('“I am busy.”'),
   crowded: () => t('“My queue is full.”'),
-  StaleCommand: () => t('“The leader has changed.”'),
+  StaleCommand: () => t('“My term or role has changed.”'),
   ProposalInMergingMode: () => t('“The Region is being merged.”'),
   RecoveryInProgress: () => t('“A recovery is under way.”'),
   RaftEntryTooLarge: () => t('“That is too large.”'),
@@ -37,6 +37,10 @@ export function symptomOf(
   { calls, client: id }: Journey,
   delay: Delay,
 ): BriefStep | null {
+  // An attempt turns out to be wasted only at its end, when the client starts over.
+  const restart =
+    delay.cost === 'conflict' ? asked.records.numbered(delay.facts.record ?? -1) : null;
+  if (restart !== null) return stepOf({ ...delay.cause, record: restart });
   const own = calls.filter(({ from, to }) => from < delay.to && to > delay.from);
   const isRetried = own.some(({ kind }) => kind === 'failed');
   // Prefer a call that was rejected or timed out, which says more than one that found the store unreachable.

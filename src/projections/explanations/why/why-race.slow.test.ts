@@ -1,0 +1,40 @@
+// What Why says about two transfers that compete for one account.
+
+import { expect, test } from 'vitest';
+import { must } from '../../../base/assert.ts';
+import { askedOf } from '../../../lab/why-asked.ts';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { headlineLinks } from '../actions/headline-links.ts';
+import { narrate } from '../narrator/narrate.ts';
+import { why } from './why.ts';
+
+/** Runs the lines until the transfer of `loser` has ended. */
+async function race(loser: string, lines: readonly string[]) {
+  const lab = await labOf(3, { clients: 2 }, () => undefined);
+  await runAll(lab, ['wait 3s', 'begin', 'put ann 100', 'put bob 100', 'commit', 'wait 2s']);
+  await runAll(lab, lines);
+  await runAll(lab, [`wait until {client('${loser}').open.length == 0}`]);
+  const { op } = must(lab.world.clients[loser]?.ended.at(-1), 'the transfer');
+  return { lab, subject: { type: 'operation', op } as const };
+}
+
+test.each(['c1', 'c2'])('the headline’s Why is about %s if it started over', async (loser) => {
+  const { lab, subject } = await race(loser, [
+    `latency ${loser} pd1 80ms`,
+    'c1: move 30 ann bob',
+    'c2: move 20 ann bob',
+  ]);
+  expect(headlineLinks(lab.world, narrate(lab.world, lab.conductor.now)).why).toEqual(subject);
+});
+
+test('a transfer starts over after the commit that it conflicts with', async () => {
+  const { lab, subject } = await race('c1', [
+    'c2: move 20 ann bob',
+    'wait 150ms',
+    'c1: move 30 ann bob',
+  ]);
+  const { brief } = why(askedOf(lab.world, lab.journal, lab.conductor.now), subject);
+  expect(brief.steps.map(({ sentence }) => sentence).join(' ')).toMatch(
+    /^You asked c2 .* committed ann .* start over/,
+  );
+});
