@@ -213,6 +213,23 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
 const focusIsIn = (page: Page, selector: string): Promise<boolean> =>
   page.evaluate((wanted) => document.activeElement?.matches(wanted) === true, selector);
 
+test('a heading takes the focus from a control that goes away', async ({ page }) => {
+  await openStopped(page, '?seed=7&host=one&storage=memory');
+  await until(page, 'leader() != null');
+  const words = page.getByRole('region', { name: 'The cluster in words' });
+  const press = (name: string) => page.getByRole('button', { name, exact: true }).press('Enter');
+  await page.keyboard.press('Tab');
+  await press('Course');
+  await expect.soft(page.getByRole('heading', { name: /^One road/ })).toBeFocused();
+  await expect.soft(words).toHaveCount(0);
+  await press('Workbench');
+  await expect.soft(page.locator('.job-headline')).toBeFocused();
+  await page.keyboard.press('Space');
+  await expect(page.getByRole('button', { name: 'Stop time' })).toBeVisible();
+  await page.keyboard.press('2');
+  await expect(words.locator('[aria-live]').first()).toHaveText('S2 is selected.');
+});
+
 test('keys are not taken from a field', async ({ page }) => {
   await openLoom(page, '?seed=7&host=one');
   await page.keyboard.press('w');

@@ -7,6 +7,7 @@ import { ClusterNotices } from '../panels/notices/cluster-notices.tsx';
 import { useRoute } from '../navigation/navigate.ts';
 import { kindOf } from '../navigation/route.ts';
 import { useLive } from '../state/cluster/live.ts';
+import { restoreLostFocus } from './lost-focus.ts';
 import { Spoken } from './spoken.tsx';
 import { ClusterLayers } from './cluster-layers.tsx';
 
@@ -14,11 +15,12 @@ export function AroundCluster(): ReactNode {
   const live = useLive();
   const isPage = useRoute(kindOf) === 'page';
   useEffect(() => closeOutdated(live), [live]);
+  useEffect(() => restoreLostFocus(), []);
   return (
     <>
       <ShareDialog />
       {!isPage && <ClusterNotices />}
-      <Spoken />
+      {!isPage && <Spoken />}
       <ClusterLayers />
     </>
   );

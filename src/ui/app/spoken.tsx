@@ -20,6 +20,7 @@ import {
 import { useLive, useModel, useSessionState } from '../state/cluster/live.ts';
 import { useInScene, useVisitorActs } from '../state/lesson/scene-store.ts';
 import { useNarration } from '../state/view/use-narration.ts';
+import { useViewer } from '../state/selection/viewer-store.ts';
 import { useRoute } from '../navigation/navigate.ts';
 import { isOnBench } from '../navigation/route.ts';
 import { paragraph, t } from '../../language/translate.ts';
@@ -84,6 +85,7 @@ export const Spoken = memo(function Spoken() {
       )}
       {told.links.length > 0 && <ul aria-label={t('Links')}>{items(told.links)}</ul>}
       <Messages />
+      <SpokenSelection />
       {hasHeadline && isVisitors && <SpokenHeadline />}
     </section>
   );
@@ -114,6 +116,16 @@ function Sampled() {
     return every(SAMPLE_EVERY_MS, sample);
   }, [source]);
   return items(messages);
+}
+
+/** A digit selects a store without moving the focus, so nothing else would announce it. */
+function SpokenSelection() {
+  const node = useViewer(({ selection }) => (selection?.type === 'node' ? selection.node : null));
+  return (
+    <div aria-live="polite">
+      {node !== null && t('{node} is selected.', { node: nodeName(node) })}
+    </div>
+  );
 }
 
 /**

@@ -93,7 +93,7 @@ export function isFreeSpace(event: KeyboardEvent): boolean {
   const { key, target } = event;
   if (key !== ' ' || hasModifier(event) || !(target instanceof Element)) return false;
   return (
-    (clicked.has(target) || target.matches('body, [role="dialog"]')) &&
+    (clicked.has(target) || target.matches('body, h1, h2, [role="dialog"]')) &&
     !isInside(event, TEXT_FIELDS)
   );
 }

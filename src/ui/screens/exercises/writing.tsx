@@ -2,11 +2,12 @@
 // referee below them.
 
 import type { EditorView } from '@codemirror/view';
-import { useEffect, useRef, type RefObject } from 'react';
+import { useEffect, useRef, useState, type RefObject } from 'react';
 import { builtInExercises } from '../../../exercises/catalog.ts';
 import type { Exercise } from '../../../exercises/exercise.ts';
 import type { RuleVerdict } from '../../../exercises/verdict.ts';
 import { mistakeWords } from '../../../projections/topics/wording/expression-mistake-words.ts';
+import { postpone } from '../../clock/timers.ts';
 import { Button } from '../../components/button.tsx';
 import { Phrased } from '../../components/phrased.tsx';
 import { t } from '../../../language/translate.ts';
@@ -105,6 +106,9 @@ function Offer({ attempt }: { attempt: Attempt }) {
 
 type View = RefObject<EditorView | null>;
 
+/** Every half-typed name is a mistake, which a screen reader would read out after each letter. */
+const TYPING_PAUSE_MS = 600;
+
 function Editor({ attempt, viewRef }: { attempt: Attempt; viewRef: View }) {
   const { exercise, work, compiled } = attempt;
   const place = useRef<HTMLDivElement>(null);
@@ -131,12 +135,14 @@ function Editor({ attempt, viewRef }: { attempt: Attempt; viewRef: View }) {
   }, [exercise, viewRef]);
   const mistake =
     compiled.ok || work.text.trim() === '' ? '' : mistakeWords(compiled.problem.mistake);
+  const [lasting, setLasting] = useState(mistake);
+  useEffect(() => postpone(TYPING_PAUSE_MS, () => setLasting(mistake)), [mistake]);
   return (
     <div>
       <h2 id={PROMPT_ID}>{exercise.prompt}</h2>
       <div className="rule-editor" ref={place} data-wrong={mistake !== '' || undefined} />
       <p id={MISTAKE_ID} className="rule-mistake" aria-live="polite">
-        <Ticked>{mistake}</Ticked>
+        <Ticked>{mistake === lasting ? mistake : ''}</Ticked>
       </p>
     </div>
   );

@@ -1,0 +1,65 @@
+// Keeps a keyboard user's place when the focused control goes away. The browser would drop the focus on the body, where
+// a screen reader says nothing and Tab may start over from the top.
+
+import { poll } from '../clock/timers.ts';
+import type { Cancel } from '../clock/wall-clock.ts';
+import { watchKeys } from '../navigation/keys.ts';
+
+/** These manage the focus themselves. */
+// Untranslated: this is a selector.
+const POPUPS = '[role="dialog"], [role="menu"]';
+// Untranslated: this is a selector.
+const HEADINGS = ':is(h1, h2):not(.top-bar *, .unseen *)';
+/** Browsers do not all report that a focused element was removed, and the next screen may arrive much later. */
+const LOOK_EVERY_MS = 150;
+
+/**
+ * The element that had the focus last, and then its ancestors. It is null until Tab is pressed, and again after a
+ * click. It outlives the listeners, which start over with each cluster.
+ */
+let trail: readonly HTMLElement[] | null = null;
+
+const isLost = (): boolean => document.activeElement === document.body;
+
+/** A heading says where the user is, and a second Enter on it sets nothing off. */
+function restore(): void {
+  if (trail === null || !isLost() || !document.hasFocus() || document.querySelector(POPUPS)) return;
+  const [last, ...ancestors] = trail;
+  // A control that is only hidden or disabled for a while gets the focus back afterward.
+  if (last?.isConnected) return last.focus({ preventScroll: true });
+  const headings = ancestors
+    .filter(({ isConnected }) => isConnected)
+    .flatMap((ancestor) => Array.from(ancestor.querySelectorAll<HTMLElement>(HEADINGS)));
+  for (const heading of headings) {
+    heading.tabIndex = -1;
+    heading.focus({ preventScroll: true });
+    if (!isLost()) return;
+  }
+}
+
+export function restoreLostFocus(): Cancel {
+  let stopLooking = trail && poll(LOOK_EVERY_MS, restore);
+  const onKey = ({ key, target }: KeyboardEvent): void => {
+    if (key !== 'Tab' || isInPopup(target)) return;
+    // Tab may leave the page, and must not be pulled back.
+    trail = [];
+    stopLooking ??= poll(LOOK_EVERY_MS, restore);
+  };
+  const stop = new AbortController();
+  const options = { capture: true, signal: stop.signal };
+  watchKeys(onKey, stop.signal);
+  addEventListener('focusin', noteFocus, options);
+  addEventListener('pointerdown', () => (trail = null), options);
+  return () => {
+    stop.abort();
+    stopLooking?.();
+  };
+}
+
+function noteFocus(event: FocusEvent): void {
+  if (trail === null || isInPopup(event.target)) return;
+  trail = event.composedPath().filter((each) => each instanceof HTMLElement);
+}
+
+const isInPopup = (target: EventTarget | null): boolean =>
+  target instanceof Element && target.closest(POPUPS) !== null;
