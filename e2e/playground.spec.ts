@@ -129,6 +129,7 @@ test('a program runs while tabs kill its leader, hide, look back, and save the r
     await phone.goto(server.address);
     await phone.getByRole('treeitem', { name: /put meanwhile/ }).tap();
     await expect(sidePanel(phone).getByText(/^One put/)).toBeInViewport({ ratio: 1 });
+    await expect(phone.getByRole('treeitem', { selected: true })).toBeInViewport();
     await expect.poll(() => hashOf(phone)).toBe(hash);
     await phone.close();
 
