@@ -87,6 +87,8 @@ export class Housekeeping {
     const safePoint = this.services.allow(oldEnough, now);
     if (safePoint < oldEnough && safePoint <= this.gcSafePoint) return;
     const request = { type: 'gc', safePoint } as const;
-    await lab.serve(() => lab.conductor.give({ type: 'request', client, request }));
+    // Without the mark, the story would say that you asked for this round.
+    const mark = { role: 'setup' } as const;
+    await lab.serve(() => lab.conductor.give({ type: 'request', client, request }, { mark }));
   }
 }

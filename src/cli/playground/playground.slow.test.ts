@@ -245,6 +245,11 @@ test('old versions are collected, and a program that dies in mid-commit is repor
     expect((await info('k')).writes.map(({ shortValue }) => shortValue)).toEqual(['new']),
   );
   expect((await info('left')).lock.startTs).toBe(0);
+  const { commands } = running.playground.lab.conductor.recording();
+  expect(commands.find(({ command }) => command.type === 'request')).toMatchObject({
+    command: { request: { type: 'gc' } },
+    mark: { role: 'setup' },
+  });
   expect((await client.store(route, 'Get', { key: 'k', version })).error.abort).toContain(
     'GC life time',
   );
