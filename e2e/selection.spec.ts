@@ -181,4 +181,19 @@ test('on a phone, the sheet waits for a double tap, and closes after an action',
   await thingBar(page).getByRole('button', { name: 'Tap again: Kill' }).click();
   await expect(selection(page)).toBeHidden();
   await expect(page.getByText('You killed S2').first()).toBeVisible();
+
+  // At this size, the arrow that promises more lies over the client's Cut off button.
+  await page.setViewportSize({ width: 360, height: 680 });
+  await nodeOf(page, 'c1').click();
+  const arrow = selection(page).locator('.whole-lines-more');
+  await expect(arrow).toBeVisible();
+  await settled(page);
+  const { x, y, width, height } = (await arrow.boundingBox())!;
+  await page.mouse.click(x + width / 2, y + height / 2);
+  await expect(button(page, 'Cut off')).toBeInViewport({ ratio: 1 });
+
+  await button(page, 'Now').click();
+  await run(page, 'put ann 1');
+  await nodeOf(page, 'c1').click();
+  await expect(button(page, 'Kill')).toBeInViewport({ ratio: 1 });
 });

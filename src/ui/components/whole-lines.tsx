@@ -11,6 +11,9 @@ const REST_MS = 150;
 // Untranslated: it is a selector.
 const UNBREAKABLE = '.button, .chip, .why-number,  svg, input, select';
 
+// Untranslated: it is a selector.
+const CONTROLS = 'a, button, input, select, summary';
+
 /** A larger thing is cut after all, because covering it would leave a hole. */
 const TALLEST_COVERED = 72;
 
@@ -44,11 +47,35 @@ function clearHeight(box: HTMLElement, y: number, edge: 'top' | 'bottom'): numbe
   }
 }
 
+/** The covers let the pointer through, so that a swipe can begin on them. It must not reach the controls that they hide. */
+function markCovered(box: HTMLElement, isCovered: (place: DOMRect) => boolean): void {
+  const controls = [...box.querySelectorAll(CONTROLS)];
+  const covered = controls.map((control) => isCovered(control.getBoundingClientRect()));
+  controls.forEach((control, i) => control.toggleAttribute('data-covered', covered[i]));
+}
+
+/** A click on the lower cover, which has the arrow, brings the hidden lines to the top. */
+function turnPage(frame: HTMLElement, box: HTMLElement, event: MouseEvent): void {
+  if (!frame.hasAttribute('data-more')) return;
+  if (event.target instanceof Element && event.target.closest(CONTROLS)) return;
+  const shown = box.clientHeight - parseFloat(frame.style.getPropertyValue('--cut-below'));
+  const y = event.clientY - box.getBoundingClientRect().top;
+  if (y < shown || y > box.clientHeight) return;
+  event.stopPropagation();
+  box.scrollBy({ top: shown - MORE_HEIGHT });
+}
+
 function coverCutLines(frame: HTMLElement, box: HTMLElement): void {
   const { top, bottom } = box.getBoundingClientRect();
   const hasMore = box.scrollHeight - box.scrollTop - box.clientHeight > 1;
   const above = box.scrollTop > 0 ? clearHeight(box, top, 'bottom') - top : 0;
   const below = hasMore ? bottom - clearHeight(box, bottom - MORE_HEIGHT, 'top') : 0;
+  markCovered(
+    box,
+    (place) =>
+      (place.bottom > top && place.bottom <= top + above + 1) ||
+      (place.top < bottom && place.top >= bottom - below - 1),
+  );
   frame.style.setProperty('--cut-above', `${above}px`);
   frame.style.setProperty('--cut-below', `${below}px`);
   frame.toggleAttribute('data-more', hasMore);
@@ -68,9 +95,12 @@ function useWholeLines(ref: RefObject<HTMLDivElement | null>): void {
       frame.style.removeProperty('--cut-above');
       frame.style.removeProperty('--cut-below');
       frame.removeAttribute('data-more');
+      for (const control of box.querySelectorAll('[data-covered]'))
+        control.removeAttribute('data-covered');
       measure.cancel();
       soon();
     };
+    const clicked = (event: MouseEvent): void => turnPage(frame, box, event);
     const sizes = new ResizeObserver(() => coverCutLines(frame, box));
     const changes = new MutationObserver(soon);
     sizes.observe(box);
@@ -81,10 +111,12 @@ function useWholeLines(ref: RefObject<HTMLDivElement | null>): void {
       attributeFilter: ['open'],
     });
     box.addEventListener('scroll', scrolled, { passive: true });
+    box.addEventListener('click', clicked);
     return () => {
       measure.cancel();
       sizes.disconnect();
       changes.disconnect();
+      box.removeEventListener('click', clicked);
       box.removeEventListener('scroll', scrolled);
     };
   }, [ref]);

@@ -1,10 +1,11 @@
 // The selected thing in the side panel: its name and state, its actions, and then its facts.
 
-import { useMemo, useRef, type KeyboardEvent, type ReactNode } from 'react';
+import { useMemo, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { perLanguage, t } from '../../../language/translate.ts';
 import { isAlive } from '../../../projections/topics/cluster/questions.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { CloseButton } from '../../components/close-button.tsx';
+import { useScreenKind } from '../../components/use-size.ts';
 import { WholeLines } from '../../components/whole-lines.tsx';
 import { useModel } from '../../state/cluster/live.ts';
 import { useInScene } from '../../state/lesson/scene-store.ts';
@@ -94,6 +95,10 @@ function Actions({ selection, isPlain }: Required<Props>): ReactNode {
   const isLesson = useInScene() && isPlain;
   // A lesson keeps its keys as they are, unless you ask to write one.
   const hasForm = useFormWanted(({ pair }) => !isLesson || pair !== undefined) && isClient;
+  const { phone } = useScreenKind();
+  const isBusy = useModel((world) => (world.clients[node]?.open.length ?? 0) > 0, [node]);
+  // A phone has room for the form or the faults, and a busy client is tapped to interrupt it. The order then stays.
+  const [isFormLast] = useState(phone && isBusy);
   if (selection.type === 'dying') return <DyingPanel client={selection.client} />;
   if (thing === null)
     return (
@@ -105,8 +110,9 @@ function Actions({ selection, isPlain }: Required<Props>): ReactNode {
   const asksInWords = isPlain && node.startsWith('s');
   return (
     <>
-      {hasForm && <ClientForm client={node} />}
+      {hasForm && !isFormLast && <ClientForm client={node} />}
       <ThingButtons thing={thing} hasWhy={!asksInWords} />
+      {hasForm && isFormLast && <ClientForm client={node} />}
       {asksInWords && <WhyThisRole node={node} />}
     </>
   );
