@@ -129,8 +129,9 @@ const sentence = ({ text, beginsWithName }: Clause): string =>
 
 /** Keeps the first `NAMED` clauses, and replaces any others with one clause that says how many there are. */
 function few(clauses: readonly string[], rest: (count: number) => string): Clause[] {
-  const left = clauses.length - NAMED;
-  return [...clauses.slice(0, NAMED), ...(left > 0 ? [rest(left)] : [])].map(afterName);
+  const named = [...new Set(clauses.slice(0, NAMED))];
+  const left = clauses.length - named.length;
+  return [...named, ...(left > 0 ? [rest(left)] : [])].map(afterName);
 }
 
 function invariantClauses(

@@ -145,3 +145,9 @@ test('with a rule off, a store that lacks a write is elected', async () => {
   await runAll(lab, ['mutate M02 on', 'wait 3s']);
   expect(await ask(lab, 'what-if mutate M02 at 8s')).toMatch(/^M02 is already switched off/);
 });
+
+test('two requests that differ in the same way share one sentence', async () => {
+  const reading = ['get a', 'wait 1s'];
+  const lab = await after('put a 1', 'wait 1s', 'put a 2', 'wait 1s', ...reading, ...reading);
+  expect((await ask(lab, 'what-if without 3')).match(/would have found/g)).toHaveLength(1);
+});
