@@ -60,8 +60,11 @@ test('a wrong rule is written, refuted by its reproduction, and kept across a re
   await page.setViewportSize({ width: 1366, height: 660 });
   await settled(page);
   expect(await page.getByRole('region', { name: 'The verdict' }).evaluateAll(clipped)).toBe(0);
+  await page.setViewportSize({ width: 360, height: 680 });
   await button(page, 'Play the reproduction').click();
   await expect(button(page, 'Pause')).toBeVisible();
+  await expect(page.locator('.rule-pill')).toBeInViewport();
+  await page.setViewportSize({ width: 1366, height: 660 });
   await button(page, 'Fix the rule').click();
   await expect(editor(page)).toBeFocused();
   await expect(picture(page).locator('.rule-tag')).toHaveText(asked);

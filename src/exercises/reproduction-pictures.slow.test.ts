@@ -73,3 +73,8 @@ test('a missed conflict has the same timestamps in its facts and in its transact
     [`at ${facts['myStart']}`],
   ]);
 });
+
+test('a second vote says which store got the first', async () => {
+  const { rows, facts } = await picturesOf('vote-again', 'votedFor == null || longerLog');
+  expect(rows[1]?.note).toBe(`It has voted for S2, whose replica has the id ${facts['votedFor']}.`);
+});

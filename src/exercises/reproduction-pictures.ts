@@ -2,8 +2,10 @@
 // end of its step: the stores' logs for a rule of Raft, the keys' versions for a rule of transactions.
 
 import { filledIn, type Facts } from '../base/flat-rule.ts';
+import { t } from '../language/translate.ts';
 import { foldRecord } from '../projections/fold/fold.ts';
 import { keepWorld } from '../projections/state/copy-on-write.ts';
+import { nodeName } from '../projections/state/format.ts';
 import { placeOf } from '../projections/state/mvcc.ts';
 import { newWorld, type World } from '../projections/state/world.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';
@@ -48,6 +50,20 @@ function judgedEntry(world: World, region: RegionId, { node, facts }: Decision):
       term === facts['entryTerm'] && ends.filter((end) => end >= index).length === facts['copies'],
   );
   return entry?.index ?? null;
+}
+
+/** The rule sees a vote as a replica's id, while the picture names stores. */
+function withVote(row: Row, world: World | undefined, decision: Decision | null | undefined): Row {
+  if (row.id !== decision?.node) return row;
+  const voter = Object.values(world?.replicas[row.id] ?? {}).find(
+    ({ vote }) => vote === decision.facts['votedFor'],
+  );
+  if (!voter?.votedFor) return row;
+  const note = t('It has voted for {store}, whose replica has the id {id}.', {
+    store: nodeName(voter.votedFor),
+    id: voter.vote,
+  });
+  return { ...row, note };
 }
 
 export async function reproductionPictures(
@@ -102,7 +118,7 @@ export async function reproductionPictures(
     : logRows(worlds, region ?? 1, first);
   return steps.map((step, i) => ({
     ...step,
-    rows: rows[i] ?? [],
+    rows: (rows[i] ?? []).map((row) => withVote(row, worlds[i], asked.get(step.records)?.decision)),
     decision: null,
     refusal: null,
     judged: step.kind === 'decision' ? (judged.get(step.records) ?? null) : null,

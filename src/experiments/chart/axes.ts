@@ -52,13 +52,14 @@ function shelvesInUse(plotted: Plotted): { above: ShelfKind[]; below: ShelfKind[
   };
 }
 
-export function axesOf(plotted: Plotted, size: Size): Axes {
+/** Bare axes keep no room for the shelves and the legend that the runs will bring. */
+export function axesOf(plotted: Plotted, size: Size, { isBare = false } = {}): Axes {
   const { experiment, measure, span } = plotted;
   const { width, height } = size;
   const type = width < NARROW ? 12 : 14;
   const labels = [...resultLabels(plotted), guessLabel(plotted)];
   const hasLegend = !fitBeside(labels, { width, height: height - FOOT_MAX });
-  const { above, below } = shelvesInUse(plotted);
+  const { above, below } = isBare ? { above: [], below: [] } : shelvesInUse(plotted);
   const names = [
     ...valueAxis(span, 0, height).ticks.map((tick) => measureWords(measure, tick)),
     ...[...above, ...below].map((kind) => SHELF_NAMES[kind]()),
@@ -69,7 +70,7 @@ export function axesOf(plotted: Plotted, size: Size): Axes {
   const columns = columnsOf(experiment.x, left, right);
   const named = columnLabels(experiment.x, columns, { width, type });
   const base = height - FOOT_MAX + (named.some(({ row }) => row > 0) ? 0 : LINE);
-  const roof = LINE + (hasLegend ? legendOf(labels, width).height : 0);
+  const roof = LINE + (hasLegend && !isBare ? legendOf(labels, width).height : 0);
   const shelfHeight = (kind: ShelfKind): number =>
     kind === 'yes' || kind === 'no' ? Math.max(LINE, (base - roof) / 9) : LINE;
   const taken = (kinds: readonly ShelfKind[]): number =>

@@ -40,7 +40,7 @@ export function readingWords(plotted: Plotted, invitation: string | null = null)
     ? t('The bars are 95% confidence intervals.')
     : t('Large marks are medians, and a colored band holds 80% of runs.');
   return paragraph([
-    t('Each dot is one run.'),
+    t('Each small dot is one run.'),
     invitation,
     points.some(({ runs }) => runs.length > dotsEach)
       ? t('About {count, number} runs are drawn for each point, but all of them count.', {

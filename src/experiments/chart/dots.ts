@@ -162,13 +162,24 @@ export function dotMarks(dots: readonly Dot[]): Mark[] {
         d: alike.map(({ x, y }) => `M${rounded(x)},${rounded(y)}${SHAPES[shape]}`).join(''),
         stroke: shape === 'cross' ? 'fault' : seriesLook(series).paint,
         strokeWidth: shape === 'dot' ? rounded(size) : 1.5,
-        opacity: shape === 'dot' ? 0.62 : 1,
+        // The smallest dots would vanish if they were translucent.
+        opacity: shape === 'dot' && size >= 2 ? 0.62 : 1,
       };
     },
   );
 }
 
-export function dotNear(dots: readonly Dot[], spot: Spot, reach: number): Dot | null {
-  const nearest = least(dots, (dot) => squaredDistance(dot, spot));
-  return nearest !== undefined && squaredDistance(nearest, spot) <= reach * reach ? nearest : null;
+/** A point's marker looks like a large dot, so it stands for the nearest of its own runs. */
+export function dotNear(
+  { dots, points }: { readonly dots: readonly Dot[]; readonly points: readonly PlacedPoint[] },
+  spot: Spot,
+  reach: number,
+): Dot | null {
+  const distance = (to: Spot | null): number => (to ? squaredDistance(to, spot) : Infinity);
+  const nearest = least(dots, (dot) => distance(dot));
+  if (nearest !== undefined && distance(nearest) <= reach * reach) return nearest;
+  const point = least(points, ({ marker }) => distance(marker));
+  if (point === undefined || distance(point.marker) > reach * reach) return null;
+  const own = dots.filter(({ run }) => run.point === point.index);
+  return least(own, (dot) => distance(dot)) ?? null;
 }

@@ -118,7 +118,7 @@ test.each(CASES)(
       expect(chart.dots.filter(({ x, y }) => x < left || x > right || y < 0 || y > base)).toEqual(
         [],
       );
-      expect(chart.dots.filter((dot) => dotNear(chart.dots, dot, 1) !== dot)).toEqual([]);
+      expect(chart.dots.filter((dot) => dotNear(chart, dot, 1) !== dot)).toEqual([]);
     }
   },
 );
@@ -200,4 +200,9 @@ test('a file has the colors of the page', () => {
   expect(
     Object.entries(PAINTS).filter(([name, color]) => !tokens.includes(`--${name}: ${color};`)),
   ).toEqual([]);
+});
+
+test('the marker of a share leads to one of its runs, although their dots are far away', () => {
+  const chart = chartOf({ measure: SHARE, seeds: 8, vary: { $n: [1, 2] } }, (seed) => seed % 2);
+  expect(chart.points.map(({ marker }) => dotNear(chart, marker!, 24)?.run.point)).toEqual([0, 1]);
 });

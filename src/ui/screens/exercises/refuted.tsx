@@ -62,6 +62,11 @@ export function Refuted({
   useEffect(() => listenToSpace(toggle));
   const head = useRef<HTMLHeadingElement>(null);
   useEffect(() => head.current?.focus(), []);
+  const picture = useRef<HTMLElement>(null);
+  // On a phone, the button that plays is a screen below the picture.
+  useEffect(() => {
+    if (playing) picture.current?.scrollIntoView({ block: 'nearest' });
+  }, [playing]);
   const step = steps[at];
   const decision = step?.decision ?? undefined;
   const shown = [decision, step?.refusal].flatMap((each) => each ?? []);
@@ -120,6 +125,7 @@ export function Refuted({
         </div>
       </section>
       <section
+        ref={picture}
         className="rule-picture"
         aria-label={t('Step {step} of the reproduction', { step: at + 1 })}
         tabIndex={0}

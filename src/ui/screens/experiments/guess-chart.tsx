@@ -18,6 +18,7 @@ import type { Guess } from '../../../experiments/experiment.ts';
 import { measureWords, variedWords } from '../../../experiments/value-words.ts';
 import { textWidth } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
+import { useScreenKind } from '../../components/use-size.ts';
 import { hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
 import { Drawn, Marks, spotOf } from './frame/drawn.tsx';
 
@@ -105,7 +106,7 @@ const listenForArrows = (enter: () => void): (() => void) =>
 export function GuessChart(props: Props): ReactNode {
   const { plotted, size, guess, onGuess } = props;
   const { experiment, measure } = plotted;
-  const axes = axesOf(plotted, size);
+  const axes = axesOf(plotted, size, { isBare: useScreenKind().phone });
   const { columns, top, bottom, value } = axes;
   const [active, setActive] = useState<number | null>(null);
   const handles = useRef<(SVGGElement | null)[]>([]);

@@ -78,8 +78,8 @@ export function RunsChart({ plotted, size, chosen, onChoose }: Props): ReactNode
         cursor={pointed && 'pointer'}
         onKeyDown={press}
         // A click has whole pixels, so it could choose a neighbor of the dot that is ringed.
-        onPointerUp={(event) => onChoose(dotNear(chart.dots, spotOf(event), REACH)?.run ?? null)}
-        onPointerMove={(event) => setPointedRun(dotNear(chart.dots, spotOf(event), REACH)?.run)}
+        onPointerUp={(event) => onChoose(dotNear(chart, spotOf(event), REACH)?.run ?? null)}
+        onPointerMove={(event) => setPointedRun(dotNear(chart, spotOf(event), REACH)?.run)}
         onPointerLeave={() => setPointedRun(undefined)}
       >
         {pointed !== undefined && (
