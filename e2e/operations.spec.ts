@@ -22,8 +22,9 @@ test('a dead store is replaced with picked and typed commands', async ({ page })
   await page.getByLabel('Command', { exact: true }).fill('config set max-replicas 2');
   await page.getByRole('button', { name: 'Send' }).click();
   await expect(page.locator('.challenge-line')).toHaveText(
-    'config is not allowed here. Use: join, store.',
+    'This config command is not allowed here. Use: join, store.',
   );
+  await expect(page.getByText('is not allowed here')).toHaveCount(1);
   await pick(page, 'join s4');
   await page.evaluate(() => window.lab.until("stores().some(s => s.id == 's4' && s.pd == 'Up')"));
   await pick(page, 'store');
@@ -35,6 +36,10 @@ test('a dead store is replaced with picked and typed commands', async ({ page })
     timeout: 120_000,
   });
   await expect(page.getByText('This is the winning moment.')).toBeVisible();
+  await page.keyboard.type('region\nstore 3\n');
+  await expect(answer(page)).toContainText('s3 Tombstone');
+  await page.keyboard.press('ArrowUp');
+  await expect(page.getByLabel('Command', { exact: true })).toHaveValue('region');
   await expect(page.locator('.big-primary')).toHaveText('Next drill: A disk hangs');
   await page.getByRole('button', { name: 'For operators' }).click();
   await expect(page.getByRole('button', { name: /^Replace a dead store.*Solved/ })).toBeVisible();

@@ -1,7 +1,7 @@
 // Unsafe recovery: the page names the cost, asks, and follows PD's stages.
 
 import { expect, test } from './support/test.ts';
-import { card, chooseByKey, type } from './support/gestures.ts';
+import { card, chooseByKey, promptOf, type } from './support/gestures.ts';
 import { openStopped, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shoot, shootThemes } from './support/shots.ts';
@@ -55,8 +55,10 @@ test('the page asks before it loses writes', async ({ page }) => {
   await expect(view).toContainText('because you aborted it');
   await run(page, 'resume s1');
   await expect(view).toHaveAccessibleName('The cluster has not recovered.');
+  await run(page, 'cut s1 pd1');
   await button('Recover and lose two writes').click();
   await expect(view).toContainText('PD asks the surviving stores');
+  await button('Heal the network').click();
   await run(page, 'wait 3s');
   await expect(view).toHaveAccessibleName('S1 is serving again. Two confirmed writes are lost.');
   await expect(view).toContainText('Three Regions have a majority again.');
@@ -66,6 +68,12 @@ test('the page asks before it loses writes', async ({ page }) => {
     .poll(() => page.evaluate(async () => 's5' in (await window.lab.state()).nodes))
     .toBe(true);
   expect(await page.evaluate(() => window.lab.status().violations)).toEqual([]);
+  await page.keyboard.press('/');
+  await promptOf(page).fill('recover');
+  const show = page.getByRole('option', { name: 'Show the recovery' });
+  await expect(show).toHaveCount(1);
+  await show.click();
+  await expect(page.locator('.recovery-shown')).toContainText(/The recovery lost .*ann = 60/);
 });
 
 /** S3 has the last copy. Neither it nor PD has heard of its removal, and S2's word of that is held. */

@@ -49,7 +49,9 @@ test('the referee refuses what is not allowed, and counts what is done', async (
     const answer = await lab.run(line);
     return answer.ok ? 'taken' : answer.reason;
   };
-  expect(await reasonOf('pause s1')).toBe('`pause` is not allowed here. Use: put, kill, destroy.');
+  expect(await reasonOf('pause s1')).toBe(
+    'This `pause` command is not allowed here. Use: put, kill, destroy.',
+  );
   expect(await reasonOf('mutate M02 on')).toBe('You cannot break this rule here.');
   expect(await reasonOf('mutate M01 on')).toBe('taken');
   expect(await reasonOf('put a 1')).toBe('taken');

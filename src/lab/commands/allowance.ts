@@ -53,7 +53,7 @@ export function foulWords(foul: Foul, { allow }: Pick<Permit, 'allow'>): string 
     case 'no-actions-left':
       return t('No actions left.');
     case 'verb-not-allowed':
-      return t('`{verb}` is not allowed here. Use: {allowed}.', {
+      return t('This `{verb}` command is not allowed here. Use: {allowed}.', {
         verb: foul.verb,
         allowed: series(allow),
       });

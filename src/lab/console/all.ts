@@ -110,6 +110,10 @@ export function unknownWord(word: string): string {
     return t(
       'A running cluster cannot change its edition. Put this line into the header of a script, before its first command.',
     );
+  if (word.toLowerCase() === 'cluster')
+    return t(
+      'Loom has no `cluster` command. Its counterparts of TiUP’s scale-out, scale-in, stop and start are `join`, `store delete`, `kill` and `restart`.',
+    );
   const near = MEANT.get(word.toLowerCase()) ?? closestWord(word, VERBS.flatMap(wordsOf));
   const meant =
     near === null || whyVerbForbidden(verbOf(near)?.word ?? near) !== null

@@ -21,6 +21,14 @@ function refusalOf(line: string): { at: string | null; reason: string } {
   };
 }
 
+test.each([
+  ['tiup cluster scale-out prod topology.yaml', '`join`'],
+  ['stop s3', '`kill s3`'],
+  ['store --state Down', '`store check down`'],
+])('an operator’s habit, %s, leads to %s', (line, advice) => {
+  expect(refusalOf(line).reason).toContain(advice);
+});
+
 describe('lines', () => {
   test.each<[string, Command | string]>([
     ['kill s1', { type: 'kill', node: 's1' }],

@@ -225,6 +225,8 @@ function label(args: Args): Action {
 
 /** Explains a subcommand that pd-ctl has and Loom does not. */
 function absenceOf(word: string): string | null {
+  if (word.startsWith('--state'))
+    return t('To list the stores in one state, try `store check down`.');
   if (word === 'weight')
     return t(
       'All stores have the same weight in Loom. In TiKV, PD gives more to a store that weighs more.',

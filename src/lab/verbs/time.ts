@@ -39,7 +39,15 @@ export const TIME_VERBS: readonly Verb[] = [
     isFree: true,
     what: () => t('Stops time. Only in the page.'),
     example: 'stop',
-    read: () => ({ type: 'pace', pace: { type: 'stop' } }),
+    read(args): Action {
+      const node = args.peek() ?? '';
+      if (args.names.nodes.includes(node))
+        throw new LineProblem(
+          t('`stop` stops time. To stop a node, use `kill {node}`.', { node }),
+          args.place(),
+        );
+      return { type: 'pace', pace: { type: 'stop' } };
+    },
   },
   {
     usage: 'speed DURATION|max',

@@ -13,7 +13,7 @@ import {
   regionsOverlap,
   type Region,
 } from '../../tikv/raftstore/region.ts';
-import { own, ownReplica } from '../state/copy-on-write.ts';
+import { own, ownReplica, type Own } from '../state/copy-on-write.ts';
 import {
   isRecovering,
   lacksWithin,
@@ -84,13 +84,17 @@ export function foldOutdated(world: World, store: NodeId, region: RegionId): voi
 
 type LossEvent = Extract<RecoveryEvent, { described: Region }>;
 
-export function foldLoss(world: World, store: NodeId, event: LossEvent): void {
+export function foldLoss(world: Own<World>, store: NodeId, event: LossEvent): void {
   const { described: region } = event;
   const known = world.regions[region.id];
   if (event.type === 'raftstore/members-edited') {
     if (known !== undefined) own(world, world, 'regions')[region.id] = { ...known, region };
     return;
   }
+  // New entries will reuse the indexes of those that a survivor missed, which must not count as catching up.
+  world.returning = world.returning.filter(({ lacks }) =>
+    lacks.every((lack) => lack.region !== region.id),
+  );
   const sources = Object.values(world.replicas[store] ?? {})
     .flatMap(({ described }) => described ?? [])
     .filter((other) => other.id !== region.id && other.peers.length > 0 && covers(region, other));

@@ -14,18 +14,22 @@ import { closeNotice, showNotice } from '../platform/notices.ts';
 import { closePalette } from '../state/selection/palette-store.ts';
 import { setViewer, type ViewerState } from '../state/selection/viewer-store.ts';
 import type { Live } from '../state/cluster/live.ts';
-import { runLine } from './tools.ts';
+import { runLine, type LineOptions } from './tools.ts';
 import { mayAdvise } from '../../projections/topics/wording/advice.ts';
 
 const WARNING = 'typed';
 
-export async function runTyped({ session, source }: Live, line: string): Promise<RunAnswer> {
+export async function runTyped(
+  { session, source }: Live,
+  line: string,
+  options?: LineOptions,
+): Promise<RunAnswer> {
   const recovery = mayAdvise('unsafe') ? recoveryIn(line, source.world) : null;
   // Untranslated: This is a console line.
   const asked =
     recovery === null ? line : `${printCommand({ type: 'pd', request: recovery })} --dry-run`;
   const otherKind = otherKindNote(source.world, readLine(line, namesOf(source.world)));
-  const { answer } = await runLine(session, asked);
+  const { answer } = await runLine(session, asked, options);
   if (recovery !== null) {
     setViewer({ recovery });
     closePalette();

@@ -23,11 +23,17 @@ import { addressOf } from '../platform/public-address.ts';
 
 export { act, actAll, giveLogged } from './act.ts';
 
+export interface LineOptions {
+  readonly keepsSelection?: boolean;
+  /** The caller shows the answer, so no notice repeats it. */
+  readonly showsAnswer?: boolean;
+}
+
 /** Runs a line as if it had been typed into the console, and shows the result. */
 export async function runLine(
   session: Session,
   line: string,
-  { keepsSelection = false }: { readonly keepsSelection?: boolean } = {},
+  { keepsSelection = false, showsAnswer = false }: LineOptions = {},
 ): Promise<{ readonly said: SaidLine; readonly answer: RunAnswer }> {
   const closeSelection = selectionCloser();
   const answered = logLine(session, line);
@@ -37,7 +43,7 @@ export async function runLine(
   if (answer.ok && answer.kind === 'command' && !keepsSelection) closeSelection(answer.command);
   if (answer.ok && answer.kind === 'text' && answer.look !== undefined) showLook(answer.look);
   setViewer({ said });
-  if (needsNotice(answer, said)) showAnswer(said.answer, said.refused);
+  if (!showsAnswer && needsNotice(answer, said)) showAnswer(said.answer, said.refused);
   return { said, answer };
 }
 

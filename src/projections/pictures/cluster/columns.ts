@@ -5,6 +5,7 @@ import { t } from '../../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import { leadersOf, leaseOf, storesOf } from '../../topics/cluster/questions.ts';
 import { groupsOf, holdsMajority, mapRegions } from '../../topics/cluster/region-map.ts';
+import { canServe } from '../../topics/cluster/store-status.ts';
 import { mishapWords } from '../../topics/network/link-words.ts';
 import type { LinkState, NodeStatus } from '../../state/cluster.ts';
 import { duration, nameIn, namesIn, series } from '../../state/format.ts';
@@ -114,13 +115,14 @@ function sideOf(
   const some = t('a majority in {count} of {all} Regions', { count, all: regions.length });
   const can = count === 0 ? t('no majority') : regions.length === 1 ? t('a majority') : some;
   // A majority is counted among a Region's voters. Showing the number of stores next to it would mislead, unless every
-  // store is a voter in every Region.
+  // store is a voter in every Region, and those on this side can serve.
   const isOnAll = mapRegions(world).every(({ voters }) => voters.length === storesOf(world).length);
+  const allCount = isOnAll && stores.every((store) => canServe(world, store));
   const side = {
     stores,
     ...(only !== null && { ability: abilityOf(world, now, stores, only) }),
     actors: companyOf(world, stores),
-    captions: isOnAll ? [`${size} · ${can}`, can, size] : [can, size],
+    captions: allCount ? [`${size} · ${can}`, can, size] : [can, size],
   };
   const everyone = Object.keys(world.nodes).length - storesOf(world).length;
   if (groupsOf(world).every((each) => companyOf(world, each).length === everyone)) return side;

@@ -164,7 +164,7 @@ function forecastRegion(
   };
 }
 
-const rawWritesOf = ({ content, before }: AppliedEntry): readonly Write[] =>
+export const rawWritesOf = ({ content, before }: AppliedEntry): readonly Write[] =>
   content.type === 'delete-range' ? before.map(([key]) => [key, null]) : writesIn(content);
 
 /** The operation that was under way when the entry was applied, and asked for this write. */

@@ -137,7 +137,9 @@ test('a forbidden line is refused in any form and in the past, and a program may
     });
   }
   expect(await run(`join s4\n${line}`)).toMatchObject({ ok: false });
-  expect(wordsOf(await run(line))).toBe('`config` is not allowed here. Use: join, store.');
+  expect(wordsOf(await run(line))).toBe(
+    'This `config` command is not allowed here. Use: join, store.',
+  );
   expect([await program.hash(), referee.attempt()?.failed]).toEqual([hash, null]);
   expect(await program.run(line)).toMatchObject({ ok: true });
   expect(referee.attempt()?.failed).toEqual({ kind: 'verb-not-allowed', verb: 'config' });

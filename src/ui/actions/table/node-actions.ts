@@ -44,7 +44,12 @@ interface Subject {
 }
 
 /** A store offers its part in each of `regions`. A shortcut means the first of them in which it has a replica. */
-export function nodeActions(world: World, node: NodeId, regions: readonly RegionId[]): Action[] {
+export function nodeActions(
+  world: World,
+  node: NodeId,
+  regions: readonly RegionId[],
+  { offersRecovery = true } = {},
+): Action[] {
   const state = world.nodes[node];
   if (state === undefined) return [];
   const name = nameIn(world, node);
@@ -91,7 +96,7 @@ export function nodeActions(world: World, node: NodeId, regions: readonly Region
       retire: isUp ? retire : null,
       destroy: destroyEntry(subject),
     }),
-    ...section(thing, inMore(t('Cluster')), isUp ? recoveryEntries(world) : {}),
+    ...section(thing, inMore(t('Cluster')), isUp && offersRecovery ? recoveryEntries(world) : {}),
   ];
 }
 

@@ -170,13 +170,20 @@ export function allActions(live: Live, text = ''): Action[] {
   const named = (text.match(/\b\d+|(?<=\br)\d+/gi) ?? [])
     .map(Number)
     .filter((id) => id in world.regions);
+  // Recovery is the same on every node, so only one lists it.
+  const recoverer = things.find((thing) => {
+    const node = thing.type === 'node' ? world.nodes[thing.node] : undefined;
+    return node?.status === 'up' && node.kind !== 'client';
+  });
   // Every store's part in every Region would be thousands of actions.
   const actionsListed = (thing: Target): Action[] => {
     if (thing.type !== 'node') return everyActionOn(live, thing);
     const offered = regionsOffered(world, thing.node, regionNow(live));
     const held = offered.filter((id) => world.replicas[thing.node]?.[id] !== undefined);
     const usual = isSameThing(thing, selected) ? offered : [held[0] ?? regionNow(live)];
-    return nodeActions(world, thing.node, [...new Set([...usual, ...named])]);
+    return nodeActions(world, thing.node, [...new Set([...usual, ...named])], {
+      offersRecovery: thing === recoverer,
+    });
   };
   return allowed(live, [
     ...things.flatMap(actionsListed),

@@ -1,4 +1,4 @@
-// The headline's step as an action. Without one, it recovers a lost majority or ends a load.
+// The headline's step as an action. Without one, it recovers a lost majority, shows what that lost, or ends a load.
 
 import type { Action } from '../../actions/table/action.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -39,6 +39,7 @@ export function tryNext(
   }
   if (recoveryWithout(world, ['destroyed']) !== null)
     return offered(recoveryEntries(world)['recover'] ?? null);
+  if (told.kind === 'data-lost') return offered(recoveryEntries(world)['show-recovery'] ?? null);
   // Between two steps of the traffic, a button that stops it would catch the next click.
   if (
     trafficLoad(world) !== null ||

@@ -76,8 +76,10 @@ export function ChallengeTools({ challenge }: { challenge: Challenge }) {
   const isBusy = useScene(({ scene }) => scene !== null && hasBusyStores(scene));
   const { narrow } = useScreenKind();
   const isSolved = useAttempt(({ winningRecord }) => winningRecord !== null);
-  if (isSolved) return null;
   const typed = isBusy ? allow.filter((verb) => verb !== 'join') : allow;
+  const hasConsole = isOperated({ allow: typed });
+  // A win can come in the middle of a line. Without the console, the remaining letters would act as shortcuts.
+  if (isSolved && (!hasConsole || narrow)) return null;
   return (
     <div
       className="challenge-tools"
@@ -86,20 +88,24 @@ export function ChallengeTools({ challenge }: { challenge: Challenge }) {
       aria-label={t('What you may do')}
     >
       <ChallengeLine />
-      {isOperated({ allow: typed }) && <OperatorConsole allow={allow} />}
-      <Button
-        icon={playing ? 'pause' : 'play'}
-        onClick={() => (playing ? session.stop() : session.play())}
-      >
-        {playing ? t('Pause') : t('Run (context: verb)')}
-      </Button>
-      <span className="top-line" aria-hidden="true" />
-      <Tools allow={allow} />
-      {isBusy && <CapacityTools allow={allow} />}
-      {own && allow.some(isKeyed) && <KeyTools allow={allow} />}
-      <ClientTools allow={own ? allow.filter((verb) => !isKeyed(verb)) : allow} />
-      <BankTools allow={allow} />
-      <Budget most={challenge.budget.actions} />
+      {hasConsole && <OperatorConsole allow={allow} />}
+      {!isSolved && (
+        <>
+          <Button
+            icon={playing ? 'pause' : 'play'}
+            onClick={() => (playing ? session.stop() : session.play())}
+          >
+            {playing ? t('Pause') : t('Run (context: verb)')}
+          </Button>
+          <span className="top-line" aria-hidden="true" />
+          <Tools allow={allow} />
+          {isBusy && <CapacityTools allow={allow} />}
+          {own && allow.some(isKeyed) && <KeyTools allow={allow} />}
+          <ClientTools allow={own ? allow.filter((verb) => !isKeyed(verb)) : allow} />
+          <BankTools allow={allow} />
+          <Budget most={challenge.budget.actions} />
+        </>
+      )}
     </div>
   );
 }

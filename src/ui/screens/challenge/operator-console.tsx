@@ -1,6 +1,6 @@
 // The command line of an operator's challenge: type a line or pick one, and read the answer.
 
-import { useLayoutEffect, useRef, useState, type FormEvent } from 'react';
+import { useLayoutEffect, useRef, useState, type FormEvent, type KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import { useRealTime } from '../../actions/lesson/learn-time.ts';
 import { Button } from '../../components/button.tsx';
@@ -13,6 +13,8 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
   const live = useLive();
   const groups = useModel((world) => operatorLines(world, allow), [allow]);
   const [line, setLine] = useState('');
+  const input = useRef<HTMLInputElement>(null);
+  const sent = useRef<readonly string[]>([]);
   const [sentAt, setSentAt] = useState<number | null>(null);
   // What was said before this challenge opened is about another cluster.
   const [earlier] = useState(() => useViewer.getState().said);
@@ -37,11 +39,20 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
   const send = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
     if (line.trim() === '') return;
+    sent.current = [...sent.current.filter((each) => each !== line), line];
+    // The line stays selected, so that Enter looks again and typing replaces it.
+    input.current?.setSelectionRange(0, line.length);
     const { runTyped } = await import('../../actions/run-typed.ts');
-    const answer = await runTyped(live, line);
+    const answer = await runTyped(live, line, { showsAnswer: true });
     setSentAt(answer.ok && answer.kind === 'command' ? Math.floor(answer.at) * 1000 : null);
-    // A line that only looks stays, so that Enter looks again.
-    if (answer.ok && answer.kind === 'command') setLine('');
+    if (answer.ok && answer.kind === 'command') setLine((now) => (now === line ? '' : now));
+  };
+  const recall = (event: KeyboardEvent): void => {
+    if (!['ArrowUp', 'ArrowDown'].includes(event.key) || event.nativeEvent.isComposing) return;
+    event.preventDefault();
+    const lines = [...sent.current, ''];
+    const place = lines.includes(line) ? lines.indexOf(line) : sent.current.length;
+    setLine(lines[place + (event.key === 'ArrowUp' ? -1 : 1)] ?? line);
   };
   return (
     <form className="operator-console" onSubmit={(event) => void send(event)}>
@@ -78,6 +89,7 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
         ))}
       </select>
       <input
+        ref={input}
         className="input"
         aria-label={t('Command')}
         // Untranslated: This is a console line.
@@ -86,6 +98,7 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
         autoComplete="off"
         spellCheck={false}
         value={line}
+        onKeyDown={recall}
         onChange={({ target }) => setLine(target.value)}
       />
       <Button type="submit">{t('Send')}</Button>

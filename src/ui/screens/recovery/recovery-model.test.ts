@@ -5,7 +5,9 @@ import { leaderOf } from '../../../projections/topics/cluster/questions.ts';
 import { hasLostEntries } from '../../../projections/state/recovery.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { QUIET_PD } from '../../../storm/run/quiet-pd.ts';
-import { holdupWords, recoveryModel } from './recovery-model.ts';
+import { columnsOf } from '../../../projections/pictures/cluster/columns.ts';
+import { tryNext } from '../../panels/story/try-next.ts';
+import { holdupWords, lossSentences, recoveryModel } from './recovery-model.ts';
 
 test('the lanes fit a short loss, and the finished recovery has a leader and the blame', async () => {
   const lab = await labOf(2, { stores: 3, settings: QUIET_PD, broken: [] }, () => undefined);
@@ -33,4 +35,30 @@ test('the lanes fit a short loss, and the finished recovery has a leader and the
   await run("wait until {seen('pd/recovery-stage', e => e.stage == 'Finished')}");
   expect(leaderOf(lab.world, 1)).not.toBeNull();
   expect(hasLostEntries(lab.world.recovery)).toBe(true);
+});
+
+test('a survivor that was cut off never catches up, and the headline leads to what it lost', async () => {
+  const lab = await labOf(2, { stores: 3, settings: QUIET_PD, broken: [] }, () => undefined);
+  const run = (lines: string) => runAll(lab, lines.split('; '));
+  const caption = () => columnsOf(lab.world, lab.world.at, 1).groups[0]?.captions[0];
+  await run('wait 3s; put bob 70; wait 1s; isolate s2; wait 4s; put ann 60; delete bob; wait 4s');
+  expect(caption()).toBe('2 of 3 stores · a majority');
+  await run('destroy s1; destroy s3; wait 5s');
+  expect.soft(caption()).toBe('no majority');
+  await run('unsafe remove-failed-stores s1,s3; wait 1s; heal; wait 5s');
+  expect.soft(lab.world.history.map(({ type }) => type)).not.toContain('caught-up');
+  expect.soft(tryNext(lab.world, 1)?.label).toBe('Show the recovery');
+  expect(lossSentences(lab.world)).toEqual(['The recovery lost ann = 60 and the deletion of bob.']);
+});
+
+test('a lost transaction is named by its keys', async () => {
+  const lab = await labOf(2, { stores: 3, settings: QUIET_PD, broken: [] }, () => undefined);
+  const run = (lines: string) => runAll(lab, lines.split('; '));
+  await run('wait 3s; kill s2; wait 4s; begin; put ann 1; put bob 2; commit; wait 4s');
+  await run('destroy s1; destroy s3; restart s2; wait 5s');
+  expect(lossSentences(lab.world)).toEqual([]);
+  await run('unsafe remove-failed-stores s1,s3; wait 5s');
+  expect(lossSentences(lab.world)).toEqual([
+    'The recovery lost transaction records for ann and bob.',
+  ]);
 });

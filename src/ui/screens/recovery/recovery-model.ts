@@ -4,6 +4,7 @@ import { t } from '../../../language/translate.ts';
 import { endsOf } from '../../../projections/pictures/cluster/rows.ts';
 import {
   forecastRecovery,
+  rawWritesOf,
   transactionsHarmedIn,
   type LostWrite,
   type RecoveryForecast,
@@ -63,20 +64,72 @@ export interface RecoveryModel {
 }
 
 export const COLUMNS_SHOWN = 3;
-/** An outcome names this many writes. */
-export const WRITES_NAMED = 2;
+/** The forecast names this many writes in one place. */
+export const WRITES_NAMED = 3;
+/** The account of a past recovery has room for more. */
+const LOSSES_NAMED = 30;
 /** The lanes have a margin at each end: this share of what happened, and at least a millisecond. */
 const MARGIN_SHARE = 0.25;
 const MARGIN_MIN: Micros = 1000;
+
+/** `ann = 60, bob = 7 and 2 more` */
+export const firstOf = (names: readonly string[], most: number): string =>
+  listed(
+    names.length > most
+      ? [...names.slice(0, most), t('{count} more', { count: names.length - most })]
+      : names,
+  );
+
+/** What the newest recovery has lost, as far as Loom remembered those entries. */
+export function lossSentences({ recovery: { run, losses } }: World): string[] {
+  const lost = losses
+    .filter(({ at }) => at >= (run?.stages[0]?.at ?? Infinity))
+    .flatMap(({ keys, entries }) => entries.map((entry) => ({ range: keys, entry })));
+  const writes = lost.flatMap(({ range, entry }) =>
+    rawWritesOf(entry)
+      .filter(([key]) => regionHolds(range, boundOf('raw', key)))
+      .map(([key, value]) => writeWords(key, value)),
+  );
+  const txnKeys = lost.flatMap(({ range, entry: { content } }) =>
+    content.type === 'txn' && content.does !== 'collect'
+      ? content.keys.filter((key) => regionHolds(range, boundOf('txn', key)))
+      : [],
+  );
+  const keys = [...new Set(txnKeys)].map((key) => shown(key));
+  return [
+    writes.length === 0
+      ? []
+      : t('The recovery lost {writes}.', { writes: firstOf(writes, LOSSES_NAMED) }),
+    keys.length === 0
+      ? []
+      : t('The recovery lost transaction records for {keys}.', {
+          keys: firstOf(keys, LOSSES_NAMED),
+        }),
+  ].flat();
+}
+
+const awaitedStores = (world: World, failed: readonly StoreId[]): NodeId[] =>
+  Object.values(world.pd.stores)
+    .filter(({ id, state }) => state !== 'Tombstone' && !failed.includes(id))
+    .map(({ node }) => node);
+
+export function isSurvivorCutOff(world: World, failed: readonly StoreId[]): boolean {
+  const pd = pdLeader(world);
+  return (
+    pd !== null &&
+    awaitedStores(world, failed).some(
+      (node) => world.nodes[node]?.status === 'up' && !reaches(world, node, pd),
+    )
+  );
+}
 
 /** Says who keeps a recovery from going on: PD itself, or survivors that are stopped or cut off from it. */
 export function holdupWords(world: World, failed: readonly StoreId[]): string | null {
   const pd = pdLeader(world);
   if (pd === null) return t('PD is not available, and a recovery cannot run without it.');
-  const silent = Object.values(world.pd.stores)
-    .filter(({ id, state }) => state !== 'Tombstone' && !failed.includes(id))
-    .map(({ node }) => node)
-    .filter((node) => world.nodes[node]?.status !== 'up' || !reaches(world, node, pd));
+  const silent = awaitedStores(world, failed).filter(
+    (node) => world.nodes[node]?.status !== 'up' || !reaches(world, node, pd),
+  );
   if (silent.length === 0) return null;
   return t('{stores} cannot answer PD, and a recovery waits for every survivor.', {
     stores: nodeNames(silent),

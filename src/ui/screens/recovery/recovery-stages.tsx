@@ -1,4 +1,4 @@
-// How far the newest unsafe recovery has come, whoever started it, and the way to abort it.
+// How far the newest unsafe recovery has come, whoever started it, what it has lost, and the way to abort it.
 
 import { t, paragraph } from '../../../language/translate.ts';
 import { clock } from '../../../projections/state/format.ts';
@@ -15,6 +15,7 @@ import { useLive, useLiveModel } from '../../state/cluster/live.ts';
 import { act } from '../../actions/tools.ts';
 import { setViewer } from '../../state/selection/viewer-store.ts';
 import { ABORT_RECOVERY } from '../../actions/lost-majority.ts';
+import { lossSentences } from './recovery-model.ts';
 
 const close = (): void => setViewer({ recoveryStagesOpen: false });
 
@@ -31,6 +32,7 @@ const stagesOf = ({ recovery }: World) => ({
 export function RecoveryStages() {
   const { session } = useLive();
   const { isRunning, isForgotten, stages } = useLiveModel(stagesOf);
+  const losses = useLiveModel(lossSentences);
   return (
     <Window
       open
@@ -38,6 +40,7 @@ export function RecoveryStages() {
       className="recovery-shown"
       title={isRunning ? t('PD is recovering the cluster') : t('The last unsafe recovery')}
     >
+      {losses.length > 0 && <p className="recovery-problem">{paragraph(losses)}</p>}
       <ol className="recovery-stages" aria-label={t('Stages')} aria-live="polite" tabIndex={0}>
         {stages.map(({ when, words, plans }, i) => (
           <li key={i}>

@@ -11,7 +11,7 @@ import {
 } from '../../../projections/topics/recovery/recovery-forecast.ts';
 import { storesOf } from '../../../projections/topics/cluster/questions.ts';
 import { journalWords } from '../../../projections/topics/journal/journal-sentences.ts';
-import { capital, counted, listed, nodeNames } from '../../../projections/state/format.ts';
+import { capital, counted, nodeNames } from '../../../projections/state/format.ts';
 import { isRecovering } from '../../../projections/state/recovery.ts';
 import type { World } from '../../../projections/state/world.ts';
 import {
@@ -35,7 +35,15 @@ import { Window } from '../../components/window.tsx';
 import { useLive, useLiveModel } from '../../state/cluster/live.ts';
 import { actAll, giveLogged } from '../../actions/tools.ts';
 import { select, setViewer, type ViewerState } from '../../state/selection/viewer-store.ts';
-import { holdupWords, pdRestartsOf, recoveryModel, type RecoveryModel } from './recovery-model.ts';
+import {
+  firstOf,
+  holdupWords,
+  isSurvivorCutOff,
+  pdRestartsOf,
+  recoveryModel,
+  WRITES_NAMED,
+  type RecoveryModel,
+} from './recovery-model.ts';
 import { RecoveryLanes, RecoveryPicture } from './recovery-picture.tsx';
 import { mayAdvise } from '../../../projections/topics/wording/advice.ts';
 
@@ -51,8 +59,6 @@ const FAILED = 'Failed';
 const FINISHED = 'Finished';
 // Untranslated: this is a console line.
 const UNTIL_REPORTED = "wait until {last('pd/recovery-stage').stage != 'CollectReport'}";
-/** Lost writes that a sentence lists. */
-const LISTED = 3;
 
 export function RecoveryView({ request }: { readonly request: Request }) {
   const { session, source } = useLive();
@@ -71,6 +77,7 @@ export function RecoveryView({ request }: { readonly request: Request }) {
   }, [session]);
   const progress = useLiveModel((world) => progressOf(world, startedAt), [startedAt]);
   const holdup = useLiveModel((world) => holdupWords(world, request.stores), [request]);
+  const isCutOff = useLiveModel((world) => isSurvivorCutOff(world, request.stores), [request]);
   const pdRestarts = useLiveModel(pdRestartsOf);
   const command: Command = { type: 'pd', request };
   const recover = async (): Promise<void> => {
@@ -188,6 +195,11 @@ export function RecoveryView({ request }: { readonly request: Request }) {
             })}
           </Big>
         )}
+        {progress?.isRunning === true && isCutOff && mayAdvise('heal') && (
+          <Big isPrimary onClick={() => void giveLogged(session, { type: 'heal', node: null })}>
+            {t('Heal the network')}
+          </Big>
+        )}
         {progress?.isRunning === true && (
           <Big isPrimary={false} onClick={() => void giveLogged(session, ABORT_RECOVERY)}>
             {t('Abort the recovery')}
@@ -266,15 +278,11 @@ const unconfirmedOf = ({ forecast }: RecoveryModel) =>
 const harmsUnconfirmed = (model: RecoveryModel): boolean =>
   model.forecast.transactions.length + unconfirmedOf(model).length > 0;
 
-/** `ann = 60, bob = 7 and 2 more` */
-function someWrites(writes: readonly (readonly [Bytes, Bytes | null])[]): string {
-  const named = writes.slice(0, LISTED).map(([key, value]) => writeWords(key, value));
-  return listed(
-    writes.length > LISTED
-      ? [...named, t('{count} more', { count: writes.length - LISTED })]
-      : named,
+const someWrites = (writes: readonly (readonly [Bytes, Bytes | null])[]): string =>
+  firstOf(
+    writes.map(([key, value]) => writeWords(key, value)),
+    WRITES_NAMED,
   );
-}
 
 function questionOf({ restartable, forecast }: RecoveryModel): string {
   if (restartable.length === 0 || !mayAdvise('restart')) return forecastHeadline(forecast);
