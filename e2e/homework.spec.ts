@@ -112,6 +112,12 @@ test('an answer counts without its verdict, and a right rule leads back to the t
     .getByRole('textbox')
     .first()
     .fill(RULES['vote']?.[0] ?? '');
+  await button('Test my rule').evaluate((start: HTMLElement) => {
+    start.click();
+    document.querySelector<HTMLElement>('.learn-back')?.click();
+  });
+  await expect(button(/^Who gets a vote/)).toContainText('Not solved yet');
+  await button(/^Who gets a vote/).click();
   await button('Test my rule').click();
   await button('All tasks').click({ timeout: 120_000 });
   await expect(page.getByText('2 of 2 tasks done.')).toBeVisible();

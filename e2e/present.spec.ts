@@ -171,6 +171,11 @@ test('accounts, Regions, five stores and the plain cluster fit the wall', async 
   await expect(down).toHaveCount(1);
   await kill.click();
   await expect(down).toHaveCount(0);
+
+  await page.keyboard.press('PageUp');
+  await expect(page.locator('.present-foot')).toHaveText('You are looking at the past.');
+  await page.keyboard.press('?');
+  await expect(page.getByRole('heading', { name: 'Presenting' })).toBeInViewport();
 });
 
 test('a step’s words leave when the next step starts', async ({ page }) => {

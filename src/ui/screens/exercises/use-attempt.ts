@@ -102,15 +102,19 @@ export function useAttempt(exercise: Exercise, given: string | null): Attempt {
       setLast((now) => (now?.test.type === 'running' ? { text, test: { type: 'canceled' } } : now)),
     );
     show({ type: 'running', progress: null });
+    // A student may leave before the verdict, and the hand-in must still have the rule.
+    noteWork(name, {
+      tries: workOn(name).tries + 1,
+      tested: { text, verdict: 'unfinished' },
+      rule: exercise.rule,
+    });
     try {
       const onProgress = (progress: RefereeProgress): void => show({ type: 'running', progress });
       const tested = await testRule(exercise, text, onProgress, signal);
       if (tested === null || signal.aborted) return;
       const { verdict, pictures } = tested;
       noteWork(name, {
-        tries: workOn(name).tries + 1,
         tested: { text, verdict: verdict.kind },
-        rule: exercise.rule,
         ...(verdict.kind === 'right' && { solved: text }),
       });
       show({ type: 'done', ...tested });

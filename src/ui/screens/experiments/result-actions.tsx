@@ -1,6 +1,6 @@
 // What follows the results: the question about them, and the way on.
 
-import { useEffect, type ReactNode } from 'react';
+import { useEffect, useState, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { t } from '../../../language/translate.ts';
 import { EXPERIMENT_IDS } from '../../../lessons/experiments/all.ts';
@@ -26,8 +26,12 @@ function wayAfter(id: string): Way {
     : wayTo(t('Next experiment'), { screen: 'experiment', source });
 }
 
-const Onward = ({ way }: { readonly way: Way }): ReactNode => (
-  <BigButton isPrimary onClick={way.go}>
+const reveal = (button: HTMLElement | null): void =>
+  void button?.scrollIntoView({ block: 'nearest' });
+
+/** A button that appears under an answer may be below the edge of the window. */
+const Onward = ({ way, isNew }: { readonly way: Way; readonly isNew?: boolean }): ReactNode => (
+  <BigButton isPrimary ref={isNew ? reveal : null} onClick={way.go}>
     {way.words}
   </BigButton>
 );
@@ -37,6 +41,7 @@ export function ResultActions({ trial, task, children }: Props): ReactNode {
   const { id, ask } = experiment;
   const isOnRoad = task === undefined && isBuiltIn(experiment);
   const isRight = answer === null ? null : answer === ask?.answer;
+  const [wasUnanswered] = useState(ask !== null && task?.answer === null);
   useEffect(() => {
     if (isOnRoad) noteExperiment(experimentProgressId(id), isRight);
   }, [id, isOnRoad, isRight]);
@@ -44,7 +49,9 @@ export function ResultActions({ trial, task, children }: Props): ReactNode {
     return (
       <>
         {ask !== null && <ResultQuestion ask={ask} answer={task.answer} onAnswer={task.onAnswer} />}
-        {(ask === null || task.answer !== null) && <Onward way={task.onward} />}
+        {(ask === null || task.answer !== null) && (
+          <Onward way={task.onward} isNew={wasUnanswered} />
+        )}
         {children}
       </>
     );

@@ -22,7 +22,7 @@ import { earlierKeyOf, withAnswers } from '../../../grading/lesson-revision.ts';
 import type { PlayedQuestion } from '../../../grading/marks.ts';
 import { seededScene } from '../../../grading/names.ts';
 import { taskTitle } from '../../../grading/own-rule.ts';
-import type { Sheet } from '../../../grading/sheet.ts';
+import { isSolved, type Sheet } from '../../../grading/sheet.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
 import type { RouteTo } from '../../navigation/route.ts';
 import {
@@ -168,9 +168,11 @@ function settle(task: LessonTask): void {
 function keepRule(task: RuleTask, name: string): void {
   const { solved, tested, tries } = workOn(name);
   const text = solved ?? tested?.text;
-  const kept = useHomework.getState().sheet?.work.tasks[keyOf(task)];
+  const { sheet } = useHomework.getState();
+  const kept = sheet?.work.tasks[keyOf(task)];
+  const isNewlySolved = solved !== null && !isSolved(sheet?.standings[keyOf(task)]);
   // The editor's store changes with every key press, and tests after the right one are not tries.
-  const isKnown = kept?.kind === 'rule' && kept.text === text;
+  const isKnown = kept?.kind === 'rule' && kept.text === text && !isNewlySolved;
   if (text !== undefined && !isKnown)
     keepWork(task, { kind: 'rule', text, tries }, [Number(solved !== null), 1]);
 }
@@ -215,8 +217,8 @@ function watchRuns(task: ChallengeTask, scene: Scene): () => void {
   return useAttempt.subscribe(({ attempt }) => {
     const state = useScene.getState();
     if (state.scene !== scene || !isChallengeOpen(state) || attempt === null) return;
-    const isSolved = attempt.solvedAt !== null;
-    if (attempt.actions === 0 && !isSolved) return;
+    const isWon = attempt.solvedAt !== null;
+    if (attempt.actions === 0 && !isWon) return;
     // All goals can hold for a moment without solving it, so solving counts as one more.
     const met = attempt.goals.filter((at) => at !== null).length;
     const keep = (exported: string): void => {
@@ -225,7 +227,7 @@ function watchRuns(task: ChallengeTask, scene: Scene): () => void {
       const moment = { recording: read.recording, hash: read.hash ?? '', build: __BUILD_ID__ };
       const hints = hintsOf(useProgress.getState(), task.id);
       const run = { kind: 'challenge', revision: revisionOf(task.scene), hints, moment } as const;
-      keepWork(task, run, [met + Number(isSolved), attempt.goals.length + 1]);
+      keepWork(task, run, [met + Number(isWon), attempt.goals.length + 1]);
     };
     state.live?.session
       .exportRecording()

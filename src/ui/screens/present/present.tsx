@@ -24,7 +24,7 @@ import {
   useInScene,
   useScene,
 } from '../../state/lesson/scene-store.ts';
-import { useLive, useSessionState } from '../../state/cluster/live.ts';
+import { useIsPast, useLive, useSessionState } from '../../state/cluster/live.ts';
 import { Loading } from '../../components/loading.tsx';
 import { BothDesigns, useEndedClosing } from '../designs/use-closing.ts';
 import { WallPicture } from './wall-picture.tsx';
@@ -143,13 +143,14 @@ function Foot({ isAlone }: { readonly isAlone: boolean }): ReactNode {
   const { scene, phase } = state;
   // A lesson pauses at every step, so “Time is stopped” is only worth showing outside lessons.
   const isStopped = !useSessionState().playing && scene === null;
+  const isPast = useIsPast() && scene === null;
   return (
     <p className="present-foot">
       {phase === 'running' && isQuestionOpen(state) && (
         <span className="present-runs">{t('Running …')}</span>
       )}
       {isAlone && phase !== 'failed' && isAtEnd(state, 'next', {}) && t('End of the lesson')}
-      {isStopped && t('Time is stopped.')}
+      {isPast ? t('You are looking at the past.') : isStopped && t('Time is stopped.')}
     </p>
   );
 }

@@ -1,7 +1,7 @@
 // The keys of a talk, as the remotes of Logitech (R400, R500) and Kensington send them. They are heard before all others;
 // the letters of the faults stay what they are.
 
-import { routeNow } from '../../navigation/navigate.ts';
+import { openHelp, routeNow } from '../../navigation/navigate.ts';
 import { isFreeSpace, hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
 import { kindOf } from '../../navigation/route.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
@@ -38,6 +38,7 @@ const KEYS: Readonly<Record<string, Act>> = {
   B: toggleBlack,
   z: toggleSpot,
   Z: toggleSpot,
+  '?': () => openHelp('teaching.md#presenting'),
 };
 
 function actOf(key: string): Act | null {

@@ -15,7 +15,7 @@ import { isRecord } from '../../../base/plain.ts';
 export interface RuleWork {
   /** The current text in the editor, which may be untested or wrong. */
   readonly text: string;
-  /** How many times the student has tested an answer and received a result. */
+  /** How many times the student has started a test. */
   readonly tries: number;
   readonly hints: number;
   /** The text that was tested last, and its verdict. */
