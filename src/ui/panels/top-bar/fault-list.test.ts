@@ -15,3 +15,11 @@ test('every fault is listed, but a secret rule is not named', async () => {
   expect(counted()).toEqual([expect.stringMatching(/^The rule \S+ is switched off$/)]);
   expect(counted(true)).toEqual(['A rule is switched off']);
 });
+
+test('a destroyed store is a fault until PD has removed it', async () => {
+  const lab = await labOf(7);
+  await runAll(lab, ['wait 3s', 'destroy s3', 'join s4', 'wait 3s', 'store delete s3']);
+  expect(faultsOf(lab.world, false)).toHaveLength(1);
+  await runAll(lab, ["wait until {stores().some(s => s.pd == 'Tombstone')}"]);
+  expect(faultsOf(lab.world, false)).toEqual([]);
+});

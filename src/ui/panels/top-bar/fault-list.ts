@@ -1,7 +1,7 @@
 // What is broken right now, for the count in the top bar.
 
 import { t } from '../../../language/translate.ts';
-import { brokenThings } from '../../../projections/topics/network/broken.ts';
+import { brokenThings, type Fault } from '../../../projections/topics/network/broken.ts';
 import { faultWords, type FaultWords } from '../../../projections/topics/network/fault-words.ts';
 import { brokenName } from '../../../projections/topics/rules/mutation-words.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -31,11 +31,18 @@ const rulesOf = (world: World, isRuleSecret: boolean): ListedFault[] => [
   })),
 ];
 
+/** Once PD has removed a destroyed store, nothing is left to repair. */
+const isOver = ({ pd }: World, fault: Fault): boolean =>
+  fault.type === 'destroyed' &&
+  Object.values(pd.stores).some(({ node, state }) => node === fault.node && state === 'Tombstone');
+
 export const faultsOf = (world: World, isRuleSecret: boolean): ListedFault[] => [
-  ...brokenThings(world).map(({ key, fault, mend }) => ({
-    key,
-    mend,
-    ...faultWords(world, fault),
-  })),
+  ...brokenThings(world)
+    .filter(({ fault }) => !isOver(world, fault))
+    .map(({ key, fault, mend }) => ({
+      key,
+      mend,
+      ...faultWords(world, fault),
+    })),
   ...rulesOf(world, isRuleSecret),
 ];
