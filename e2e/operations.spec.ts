@@ -2,7 +2,9 @@
 
 import { expect, test, type Page } from './support/test.ts';
 import { openLoom } from './support/live-page.ts';
+import { backToCluster } from './support/road.ts';
 import { axeFindings, scrolls } from './support/screen-page.ts';
+import { settled } from './support/settled.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
@@ -43,6 +45,11 @@ test('a dead store is replaced with picked and typed commands', async ({ page })
   await expect(page.locator('.big-primary')).toHaveText('Next drill: A disk hangs');
   await page.getByRole('button', { name: 'For operators' }).click();
   await expect(page.getByRole('button', { name: /^Replace a dead store.*Solved/ })).toBeVisible();
+  await backToCluster(page, 'bench');
+  await page.keyboard.press('Control+k');
+  await settled(page);
+  await expect(page.getByRole('dialog').getByRole('combobox')).toBeVisible();
+  expect(await page.getByRole('region', { name: 'Your last commands' }).count()).toBe(0);
 });
 
 test('a long answer opens, and killing a leader is foretold and fails', async ({ page }) => {

@@ -8,6 +8,8 @@ import type { Consequences } from '../../projections/explanations/triggers/conse
 
 export interface LogEntry {
   readonly id: number;
+  /** Each lesson has a session of its own, which the log must not keep alive. */
+  readonly givenIn: WeakRef<Session>;
   readonly line: string;
   /** It is null while the line is being carried out. */
   readonly answer: RunAnswer | null;
@@ -53,7 +55,15 @@ export function logLine(
 ): (answer: RunAnswer, words: string) => void {
   lastId += 1;
   const id = lastId;
-  const entry = { id, line: line.trim(), answer: null, words: '', history: null, caused: null };
+  const entry = {
+    id,
+    givenIn: new WeakRef(session),
+    line: line.trim(),
+    answer: null,
+    words: '',
+    history: null,
+    caused: null,
+  };
   useCommandLog.setState(({ entries }) => ({ entries: [...entries, entry].slice(-ENTRIES_MAX) }));
   return (answer, words) => updateEntry(id, { answer, words, history: historyOf(session) });
 }

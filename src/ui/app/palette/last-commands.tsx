@@ -6,6 +6,7 @@ import { clearCommandLog, useCommandLog, type LogEntry } from '../../actions/com
 import { Ticked } from '../../components/ticked.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { copyText } from '../../platform/clipboard.ts';
+import { useLive } from '../../state/cluster/live.ts';
 import { Answer, useBrief, type Fill } from './answer.tsx';
 import { PROMPT_ID } from './early-line.ts';
 import { needsReading } from './use-line.ts';
@@ -13,7 +14,8 @@ import { needsReading } from './use-line.ts';
 const focusPrompt = (): void => document.getElementById(PROMPT_ID)?.focus();
 
 export function LastCommands({ onFill }: { readonly onFill: Fill }): ReactNode {
-  const entries = useCommandLog((log) => log.entries);
+  const { session } = useLive();
+  const entries = useCommandLog().entries.filter(({ givenIn }) => givenIn.deref() === session);
   const { phone } = useScreenKind();
   const [showsAll, setShowsAll] = useState(false);
   const newest = entries.at(-1);
