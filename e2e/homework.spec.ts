@@ -112,6 +112,7 @@ test('an answer counts without its verdict, and a right rule leads back to the t
     .getByRole('textbox')
     .first()
     .fill(RULES['vote']?.[0] ?? '');
+  expect(await page.getByText(/^Rule \d+ of/).count()).toBe(0);
   await button('Test my rule').evaluate((start: HTMLElement) => {
     start.click();
     document.querySelector<HTMLElement>('.learn-back')?.click();

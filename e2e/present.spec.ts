@@ -138,7 +138,7 @@ test('a remote leads through a lesson, and F5 keeps the step', async ({ page }) 
   await expect(words).toContainText('Who will be the next leader?');
   await expect(page.locator('.present-foot')).toBeEmpty();
   await openLoom(page, `?${fast}&${await serveCardsLesson(page)}&step=${whoCanWin.script.length}`);
-  await expect(page.locator('.present-foot')).toHaveText('End of the lesson');
+  await expect(page.locator('.present-foot')).toHaveText('End of the lesson. Esc ends the talk.');
 });
 
 test('accounts, Regions, five stores and the plain cluster fit the wall', async ({ page }) => {

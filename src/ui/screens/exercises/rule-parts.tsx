@@ -8,11 +8,13 @@ import { valueOf, type Facts, type FactValue, type FlatRule } from '../../../bas
 import { builtInExercises } from '../../../exercises/catalog.ts';
 import type { Exercise, Picture } from '../../../exercises/exercise.ts';
 import { t } from '../../../language/translate.ts';
+import { useOpenTask } from '../../state/lesson/task-store.ts';
 import { useRuleWork, workOn } from '../../state/library/rule-work.ts';
 
 export function RuleCount({ exercise }: { exercise: Exercise }) {
   const works = useRuleWork();
-  if (exercise.number === null)
+  const isTask = useOpenTask() !== null;
+  if (exercise.number === null || isTask)
     return <div className="lesson-count">{t('Your teacher’s exercise')}</div>;
   return (
     <div className="lesson-count">

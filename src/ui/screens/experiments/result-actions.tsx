@@ -26,8 +26,9 @@ function wayAfter(id: string): Way {
     : wayTo(t('Next experiment'), { screen: 'experiment', source });
 }
 
-const reveal = (button: HTMLElement | null): void =>
-  void button?.scrollIntoView({ block: 'nearest' });
+function reveal(button: HTMLElement | null): void {
+  button?.scrollIntoView({ block: 'nearest' });
+}
 
 /** A button that appears under an answer may be below the edge of the window. */
 const Onward = ({ way, isNew }: { readonly way: Way; readonly isNew?: boolean }): ReactNode => (

@@ -149,7 +149,10 @@ function Foot({ isAlone }: { readonly isAlone: boolean }): ReactNode {
       {phase === 'running' && isQuestionOpen(state) && (
         <span className="present-runs">{t('Running …')}</span>
       )}
-      {isAlone && phase !== 'failed' && isAtEnd(state, 'next', {}) && t('End of the lesson')}
+      {isAlone &&
+        phase !== 'failed' &&
+        isAtEnd(state, 'next', {}) &&
+        t('End of the lesson. Esc ends the talk.')}
       {isPast ? t('You are looking at the past.') : isStopped && t('Time is stopped.')}
     </p>
   );
