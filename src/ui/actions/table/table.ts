@@ -1,6 +1,6 @@
 // The table of actions, as they stand at the moment on the screen.
 
-import { storesOf } from '../../../projections/topics/cluster/questions.ts';
+import { isAlive, storesOf } from '../../../projections/topics/cluster/questions.ts';
 import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
@@ -173,7 +173,7 @@ export function allActions(live: Live, text = ''): Action[] {
   // Recovery is the same on every node, so only one lists it.
   const recoverer = things.find((thing) => {
     const node = thing.type === 'node' ? world.nodes[thing.node] : undefined;
-    return node?.status === 'up' && node.kind !== 'client';
+    return node !== undefined && node.kind !== 'client' && isAlive(world, node.id);
   });
   // Every store's part in every Region would be thousands of actions.
   const actionsListed = (thing: Target): Action[] => {
