@@ -196,7 +196,12 @@ export function layoutFaults(): Fault[] {
     }
     const unscrolled = clips;
     clips = new Map();
+    // Scrolling lifts a panel's cover from its controls, but the page hears of it only after this function has returned.
+    const isLifted =
+      element.hasAttribute('data-covered') && before.some(({ by, top }) => by.scrollTop !== top);
+    if (isLifted) element.removeAttribute('data-covered');
     const cover = coverOf(element);
+    if (isLifted) element.setAttribute('data-covered', '');
     clips = unscrolled;
     for (const { by, left, top } of before) by.scrollTo({ left, top, behavior: 'instant' });
     return cover;
