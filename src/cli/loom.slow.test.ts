@@ -233,6 +233,7 @@ test.each([
   [['run', 'a', '--seed', 'x'], 2, '--seed must be a whole number below 2^32, not x.'],
   [['run', 'a', '--set', 'x'], 2, 'Write name=value'],
   [['run', 'a', '--break', 'M03,M99'], 2, 'There is no rule `M99`'],
+  [['storm', '--break', 'M03,M99'], 2, 'There is no rule `M99`'],
   [['run', 'a', '--history'], 2, /--history <value>' argument missing/],
   [['frobnicate'], 2, '`frobnicate`'],
 ])('%j ends with %d', async (args, code, message) => {

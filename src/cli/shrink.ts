@@ -1,7 +1,5 @@
 // `loom shrink`: shortens a script, a recording or a link while its violation stays, or while a condition stays true.
 
-import { accessSync, constants, existsSync } from 'node:fs';
-import { dirname } from 'node:path';
 import { isTrue } from '../base/expression-interpreter.ts';
 import type { Lab } from '../lab/lab.ts';
 import { writeRecording } from '../lab/recording/recording-format.ts';
@@ -15,7 +13,7 @@ import { ExitError, readOptions } from './exit-error.ts';
 import { say, wholeNumber } from './program.ts';
 import { Progress } from './progress.ts';
 import { playQuietly, warnOfTypos } from './run.ts';
-import { writeOut } from './write-file.ts';
+import { ensureWritable, writeOut } from './write-file.ts';
 
 export const SHRINK_USAGE = `loom shrink FILE|LINK [--expect EXPR] [--save FILE] [--runs N]
 
@@ -30,14 +28,6 @@ const OPTIONS = {
   save: { type: 'string' },
   runs: { type: 'string' },
 } as const;
-
-function checkWritable(file: string): void {
-  try {
-    accessSync(existsSync(file) ? file : dirname(file), constants.W_OK);
-  } catch (error) {
-    throw new ExitError(2, `Cannot write ${file}: ${(error as Error).message}`);
-  }
-}
 
 function checkTrue(lab: Lab, text: string): void {
   const found = lab.evaluate(text);
@@ -58,7 +48,7 @@ export async function shrinkFile(args: string[]): Promise<void> {
   const given = readOptions(args, OPTIONS, { usage: SHRINK_USAGE, which: 'The file is missing.' });
   const { name, expect = [], save, runs } = given;
   const limit = runs === undefined ? {} : { runs: wholeNumber('runs', runs), records: Infinity };
-  if (save !== undefined) checkWritable(save);
+  if (save !== undefined) ensureWritable(save);
   const lab = await playQuietly(name);
   for (const text of expect) checkTrue(lab, text);
   const whole = lab.conductor.recording();

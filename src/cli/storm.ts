@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { writeRecording } from '../lab/recording/recording-format.ts';
 import { plural } from '../projections/state/format.ts';
-import { RULE_NAMES, ruleIdOf } from '../sim/broken-rules.ts';
+import { RULE_NAMES } from '../sim/broken-rules.ts';
 import type { Search } from '../storm/shrink/find-reproduction.ts';
 import type { Reproduction } from '../storm/shrink/harm.ts';
 import { drawLoss, lossText } from '../storm/lost-majority/plan.ts';
@@ -18,6 +18,7 @@ import { mixText } from '../storm/mixed/mix.ts';
 import { CORRECTIONS } from '../tikv/node/all-rules.ts';
 import { ExitError } from './exit-error.ts';
 import { say, wholeNumber } from './program.ts';
+import { readRules } from './run.ts';
 import { isMixed, mixOf, type StormJob } from './storm-jobs.ts';
 import { inOrder, jobCount } from './threads.ts';
 
@@ -58,13 +59,6 @@ const KINDS = [
 const PROFILES_IN_TURN = PROFILES.filter((profile) => profile !== 'calm');
 
 const inTurn = <T>(items: readonly T[], seed: number): T => items[seed % items.length] as T;
-
-function ruleOf(name: string): string {
-  const rule = ruleIdOf(name);
-  if (rule === null)
-    throw new ExitError(2, `Unknown rule \`${name}\`. Use a name such as M03 or raft/vote-log.`);
-  return rule;
-}
 
 function save(
   folder: string,
@@ -152,7 +146,7 @@ export async function runStorms(args: string[]): Promise<number> {
   const search = { from, seeds, seconds: given.seconds ?? 60 };
   if (options.break.includes('all')) return breakEach(RULE_NAMES, search, way);
   if (options.break.includes('corrections')) return breakEach(CORRECTIONS, search, way);
-  const broken = options.break.map(ruleOf);
+  const broken = options.break.flatMap(readRules);
   const folder = options.save ?? '.';
   const jobs = (index: number): StormJob => {
     const seed = from + index;

@@ -35,6 +35,10 @@ test('neither a check nor a failed write changes the folder', async () => {
   expect([readdirSync(folder), textOf('old')]).toEqual([['old'], 'earlier']);
 });
 
+test('a missing folder is named, without the system’s jargon', () => {
+  expect(() => ensureWritable(file('no/such'))).toThrow(`: there is no folder ${file('no')}.`);
+});
+
 test.skipIf(process.platform === 'win32')('links and permissions stay as they are', () => {
   writeFileSync(file('private'), 'earlier', { mode: 0o600 });
   for (const name of ['private', 'missing']) {

@@ -3,6 +3,7 @@
 import {
   chmodSync,
   closeSync,
+  existsSync,
   lstatSync,
   openSync,
   readFileSync,
@@ -28,8 +29,12 @@ interface Draft {
 /** A draft's name ends like its file's, so that a name which the system forbids fails early. */
 const NAME_KEPT = 50;
 
-export const cannotWrite = (file: string, error: unknown): string =>
-  `Cannot write ${file}: ${(error as Error).message}`;
+export function cannotWrite(file: string, error: unknown): string {
+  const { code, message } = error as NodeJS.ErrnoException;
+  const folder = dirname(file);
+  const lacksFolder = code === 'ENOENT' && !existsSync(folder);
+  return `Cannot write ${file}: ${lacksFolder ? `there is no folder ${folder}.` : message}`;
+}
 
 function orRefuse<T>(file: string, work: () => T): T {
   try {
