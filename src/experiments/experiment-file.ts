@@ -75,10 +75,16 @@ export function fieldsOf(data: unknown): FileFields {
     const typo = misspelled(data, ['format'], Object.keys(FILE_SCHEMA.entries));
     throw new FieldError(typo?.path ?? [], typo?.message ?? formatProblem(format));
   }
-  const read = readShape(FILE_SCHEMA, data);
+  const read = readShape(FILE_SCHEMA, data, adviceFor);
   if (!read.ok) throw new FieldError(read.problem.path, read.problem.message);
   return read.value;
 }
+
+/** The library and recordings say `settings`, and an author who removed them would measure nothing. */
+const adviceFor = (field: string): string | null =>
+  field === 'settings' || field === 'config'
+    ? t('is not a field here. Settings go into `cluster.config`.')
+    : null;
 
 const formatProblem = (format: unknown): string =>
   typeof format === 'string' && /^loom-experiment\/\d+$/.test(format)

@@ -25,7 +25,12 @@ export function clusterAt(template: ClusterTemplate, point: Point): ClusterConfi
     if (value !== null) return value;
     throw new FieldError(
       path,
-      t('`{text}` is not a number, true or false. Write 1200, not 1200ms.', { text }),
+      Object.hasOwn(point.values, text)
+        ? t('`{text}` needs braces. Write {placeholder}, with the quotes.', {
+            text,
+            placeholder: `"{{${text}}}"`,
+          })
+        : t('`{text}` is not a number, true or false. Write 1200, not 1200ms.', { text }),
     );
   };
   const count = (field: 'stores' | 'clients' | 'pds'): number =>
