@@ -68,6 +68,7 @@ async function classicScript(entry) {
  * @param {import('vite').Rolldown.OutputBundle} bundle
  */
 function refuseCircles(bundle) {
+  // The single file imports its scripts from blobs, and blobs cannot import each other in a circle.
   /** @type {Set<string>} */
   const done = new Set();
   /** @param {string} name @param {string[]} way */

@@ -1,5 +1,6 @@
 // Reads a node's disk at any moment of a recording: what is durable, and what is not synced yet. Unsynced writes have no
-// event, so the inspector replays the recording in memory and reads the copy. The running cluster is never asked.
+// event, and adding one would change every hash. So the inspector replays the recording in memory and reads the copy.
+// The running cluster is never asked.
 // (architecture.md#looking-inside-a-store)
 
 import { clonePlain, type Plain } from '../base/plain.ts';

@@ -1,5 +1,8 @@
 // Passes a stretch of time in which stores only count their ticks. The nodes end in the state, and the inputs have the
 // keys, that running every tick would give. (determinism.md#idle-ticks)
+//
+// With short ticks, most inputs only raise a counter. While nothing else is due anywhere, each store in memory adds
+// them up in one step and runs only the last. A condition that reads `now` still sees every tick.
 
 import { assert, must } from '../base/assert.ts';
 import type { Micros } from '../tikv/ids.ts';

@@ -81,6 +81,7 @@ const SHOWN_BY_SCRIPTS = [
   'raftstore/report-full-disk',
   'raftstore/merge-rollback-quorum',
   'raftstore/tombstone-keeps-id',
+  // No storm has yet shown the harm of these two, but sim/judges/safe-ts.test.ts does.
   'resolved-ts/freeze-source',
   'resolved-ts/forget-lost-indexes',
   'txn/max-ts-synced',

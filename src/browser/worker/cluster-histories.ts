@@ -1,5 +1,12 @@
-// The histories of the open cluster. A new one is shown as soon as its commands are stored, while it still runs in
-// memory. Time then stands still until it has disks of its own. (architecture.md#changing-history)
+// The histories of the open cluster. (architecture.md#changing-history) Every change of history takes the same steps:
+//
+// 1. The new history is replayed in memory, from the last checkpoint that it shares with the old one.
+// 2. One transaction stores both histories, and marks the new one as the next generation.
+// 3. The page draws the new history, which still runs in memory.
+// 4. Time stands still while that generation gets its disks. Then the old disks are deleted.
+//
+// A refusal in the first two steps changes nothing. If the tab ends after them, the next tab finds the mark and
+// finishes the move.
 
 import { must } from '../../base/assert.ts';
 import { partingOf, type Destination } from '../../lab/histories/destination.ts';

@@ -1,4 +1,7 @@
 // Starts a stored cluster from its databases after a reload, or after a switch to or from Traffic. (determinism.md#reloads)
+//
+// A switch closes the cluster too, but the page remembers its commands, clock and hash. If the databases still agree
+// with them when it is opened again, the cluster is replayed without a power cut.
 
 import { assert } from '../../base/assert.ts';
 import { equalPlain } from '../../base/plain.ts';

@@ -92,7 +92,7 @@ export class Client {
     }));
   }
 
-  /** A new timestamp of PD. */
+  /** A new timestamp from PD. In a recording, this is an empty transaction that is rolled back. */
   async currentTimestamp(): Promise<Answer<number>> {
     const begun = await this.begin();
     if (!begun.ok) return begun;

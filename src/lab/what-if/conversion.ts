@@ -1,5 +1,9 @@
 // Fits a changed history to the conversion of the sample keys. The recorded conversion carries the values of the original
 // history, and each recorded write takes its key for the kind that it was there.
+//
+// Suppose that a write to zoe is left out. The changed run then converts zoe with its older value. A put or delete that
+// moves across the conversion becomes raw or transactional to match its key. Any other write of the wrong kind is left
+// out, and so is a transfer if the keys cannot be converted. Reads stay as they are.
 
 import { must } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';

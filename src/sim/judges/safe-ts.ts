@@ -1,5 +1,8 @@
 // The promise behind stale reads: a replica has every commit at or below its safe-ts, now and later. A reader that meets
 // a lock still gets the right value, so the judges of reads would miss most ways to break it.
+//
+// After an unsafe recovery, this judge excuses only replicas that were given up or had applied lost entries, and
+// transactions that lost a lock or a version and then wrote a lock again.
 
 import type { Bytes } from '../../base/bytes.ts';
 import { keysInRange } from '../../base/key-ranges.ts';

@@ -1,5 +1,5 @@
 // The end of a mixed storm. First the administrator makes progress possible, and does no more than that. Then the cluster has to come
-// to rest on its own.
+// to rest on its own. Restarting or adding a store could hide a bug, so that happens only if it cannot recover otherwise.
 
 import { decides } from '../../projections/state/membership.ts';
 import { isPdGroup, pdLeader } from '../../projections/topics/cluster/pd-group.ts';

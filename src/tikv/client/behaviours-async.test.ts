@@ -1,4 +1,4 @@
-// Commits without a second phase, and reads at one moment. (tikv-sources.md#ids-in-test-names)
+// Commits without a second phase, and reads at one moment. (tikv/README.md#ids-in-test-names)
 import { describe, expect, test } from 'vitest';
 import {
   begin,

@@ -1,5 +1,5 @@
 // How a transaction is committed, rule by rule, and what its client knows when an answer is missing.
-// (tikv-sources.md#ids-in-test-names)
+// (tikv/README.md#ids-in-test-names)
 import { describe, expect, test } from 'vitest';
 import {
   begin,

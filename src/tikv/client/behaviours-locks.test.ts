@@ -1,5 +1,5 @@
 // What a client does about the locks of others: readers pass them, writers wait for them, and of the dead nothing stays.
-// (tikv-sources.md#ids-in-test-names)
+// (tikv/README.md#ids-in-test-names)
 import { describe, expect, test } from 'vitest';
 import {
   begin,

@@ -1,5 +1,5 @@
 // Pessimistic transactions: whom a statement waits for, what it gives back when it fails, and how long locks live.
-// (tikv-sources.md#ids-in-test-names)
+// (tikv/README.md#ids-in-test-names)
 import { describe, expect, test } from 'vitest';
 import {
   begin,

@@ -52,6 +52,7 @@ function* askInTurn(parent: Calls, request: StoreSafeTsRequest, path: StalePath)
     }
     // None of the replicas that answered has a safe-ts yet, which happens after a split. If the leader is among them,
     // it can serve an ordinary read instead, so the client uses the latest timestamp that it has from PD.
+    // Otherwise it reads at the oldest moment that the request allows.
     if (answered.some((id) => id === located.leader?.id)) return (yield* recall()).heard.timestamp;
     if (answered.length > 0) return 0;
     if (yield* endPass(read, located.region, failure)) located = yield* calls.locate(key);

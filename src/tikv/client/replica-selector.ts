@@ -42,7 +42,8 @@ export const sharedLabels = (labels: readonly StoreLabel[], store: StoreInfo | u
 
 /**
  * Gets the stores' labels from PD, so that the client can find the nearest replica. This is skipped if the read asks
- * for a specific store, or if a periodic refresh has already provided the labels.
+ * for a specific store, or if a periodic refresh has already provided the labels. That refresh runs only while
+ * resolved-ts is on, so otherwise every such read asks PD.
  */
 export function* loadLabels({ store }: ReplicaPath): Part<void> {
   const { stores, refreshedSince } = (yield* recall()).heard;

@@ -1,4 +1,4 @@
-// Slow, stuck and full disks. (tikv-sources.md#ids-in-test-names)
+// Slow, stuck and full disks. (tikv/README.md#ids-in-test-names)
 import { describe, expect, test } from 'vitest';
 import type { TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { NodeId } from '../ids.ts';

@@ -1,4 +1,4 @@
-// Members that come and go. (tikv-sources.md#ids-in-test-names)
+// Members that come and go. (tikv/README.md#ids-in-test-names)
 import { describe, expect, test } from 'vitest';
 import type { ClusterOptions, TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { NodeId } from '../ids.ts';

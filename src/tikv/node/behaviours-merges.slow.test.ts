@@ -1,5 +1,5 @@
 // Regions that are merged: when a merge may begin, how it ends, and what it means for reads and writes.
-// (tikv-sources.md#ids-in-test-names)
+// (tikv/README.md#ids-in-test-names)
 import { describe, expect, test } from 'vitest';
 import { put } from '../../testing/harness/drivers/led-cluster.ts';
 import {

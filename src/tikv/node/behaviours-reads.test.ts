@@ -1,4 +1,4 @@
-// Leases, read indexes, and reads at replicas. (tikv-sources.md#ids-in-test-names)
+// Leases, read indexes, and reads at replicas. (tikv/README.md#ids-in-test-names)
 import { expect, test } from 'vitest';
 import type { ClusterOptions, TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { ClientRequest, ReadPath } from '../client/request.ts';

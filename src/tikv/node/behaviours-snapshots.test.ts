@@ -1,4 +1,4 @@
-// Snapshots, and logs that are given up. (tikv-sources.md#ids-in-test-names)
+// Snapshots, and logs that are given up. (tikv/README.md#ids-in-test-names)
 import { expect, test } from 'vitest';
 import type { ClusterOptions, TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { NodeId } from '../ids.ts';

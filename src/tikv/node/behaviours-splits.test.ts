@@ -1,4 +1,4 @@
-// Regions that are split. (tikv-sources.md#ids-in-test-names)
+// Regions that are split. (tikv/README.md#ids-in-test-names)
 import { describe, expect, test } from 'vitest';
 import type { ClusterOptions, TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { Micros, NodeId } from '../ids.ts';

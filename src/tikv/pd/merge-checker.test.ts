@@ -1,4 +1,4 @@
-// Which Regions PD merges, and how the two operators of a merge belong together. (tikv-sources.md#ids-in-test-names)
+// Which Regions PD merges, and how the two operators of a merge belong together. (tikv/README.md#ids-in-test-names)
 import { must } from '../../base/assert.ts';
 import { expect, test } from 'vitest';
 import { become, bench, created, cut, IDLE, rule } from '../../testing/harness/drivers/pd-hands.ts';

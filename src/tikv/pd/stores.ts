@@ -64,7 +64,10 @@ export const isMember = ({ membership }: KnownStore): boolean => membership === 
 export const isUp = (store: KnownStore | undefined): boolean =>
   store !== undefined && isMember(store) && store.liveness === 'Connected';
 
-/** PD places no more replicas on a store whose disk is this full. (PD: low-space-ratio 0.8) */
+/**
+ * PD places no more replicas on a store whose disk is this full. That includes every disk that a command has made full
+ * or almost full. (PD: low-space-ratio 0.8)
+ */
 const LOW_SPACE_PERCENT = 80;
 
 export function hasSpace({ stats }: Pick<KnownStore, 'stats'>): boolean {

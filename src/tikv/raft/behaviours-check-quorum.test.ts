@@ -1,4 +1,4 @@
-// CheckQuorum and PreVote. (tikv-sources.md#ids-in-test-names)
+// CheckQuorum and PreVote. (tikv/README.md#ids-in-test-names)
 
 import { describe, expect, test } from 'vitest';
 import {

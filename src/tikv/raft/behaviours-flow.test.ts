@@ -1,4 +1,4 @@
-// Flow control and progress. (tikv-sources.md#ids-in-test-names)
+// Flow control and progress. (tikv/README.md#ids-in-test-names)
 
 import { describe, expect, test } from 'vitest';
 import { bytesOf } from '../../base/bytes.ts';

@@ -1,4 +1,4 @@
-// Membership. (tikv-sources.md#ids-in-test-names)
+// Membership. (tikv/README.md#ids-in-test-names)
 
 import { describe, expect, test } from 'vitest';
 import {

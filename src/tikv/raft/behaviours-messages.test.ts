@@ -1,4 +1,4 @@
-// Appends, heartbeats, proposals, one message at a time. (tikv-sources.md#ids-in-test-names)
+// Appends, heartbeats, proposals, one message at a time. (tikv/README.md#ids-in-test-names)
 
 import { describe, expect, test } from 'vitest';
 import { bytesOf } from '../../base/bytes.ts';

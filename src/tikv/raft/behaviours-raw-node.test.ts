@@ -1,4 +1,4 @@
-// RawNode and Ready. (tikv-sources.md#ids-in-test-names)
+// RawNode and Ready. (tikv/README.md#ids-in-test-names)
 
 import { describe, expect, test } from 'vitest';
 import { AssertionFailed } from '../../base/assert.ts';

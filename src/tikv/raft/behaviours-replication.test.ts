@@ -1,4 +1,4 @@
-// Replication and commit. (tikv-sources.md#ids-in-test-names)
+// Replication and commit. (tikv/README.md#ids-in-test-names)
 
 import { describe, expect, test } from 'vitest';
 import {

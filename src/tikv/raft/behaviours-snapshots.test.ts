@@ -1,4 +1,4 @@
-// Snapshots. (tikv-sources.md#ids-in-test-names)
+// Snapshots. (tikv/README.md#ids-in-test-names)
 
 import { describe, expect, test } from 'vitest';
 import {

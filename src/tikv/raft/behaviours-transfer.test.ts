@@ -1,4 +1,4 @@
-// Leader transfer and reads. (tikv-sources.md#ids-in-test-names)
+// Leader transfer and reads. (tikv/README.md#ids-in-test-names)
 
 import { describe, expect, test } from 'vitest';
 import { bytesOf } from '../../base/bytes.ts';

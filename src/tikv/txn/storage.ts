@@ -1,6 +1,8 @@
 // A store's transaction layer on top of its Raft groups. A command takes its latches, gets a snapshot, runs, proposes
 // its batch as one log entry, and is answered once that is applied. Its events are reported when they become true:
 // refusals and reads at once, and the rest when this store applies the batch.
+// Before it proposes a batch, the store raises max_ts and publishes the command's in-memory locks. Once the batch is
+// applied, it withdraws those locks, wakes the waiters and answers.
 // (TiKV: src/storage/mod.rs, src/storage/txn/scheduler.rs)
 
 import { must } from '../../base/assert.ts';

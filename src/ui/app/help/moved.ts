@@ -49,6 +49,12 @@ const MOVED: Readonly<Record<string, string>> = {
   'command-line.md#shrink': 'storms.md#shrink-a-run-of-your-own',
   'command-line.md#assign-and-scorm': 'homework.md#the-assignments-file',
   'command-line.md#only-in-a-checkout': 'testing.md',
+  'testing.md#busy-stores': 'testing.md#storms',
+  'testing.md#long-readers': 'testing.md#storms',
+  'limits.md#cleared-storage': 'hosting.md#what-the-browser-stores',
+  'tikv-sources.md#ids-in-test-names': 'tikv-sources.md',
+  'why.md#rules-in-the-console': 'console.md#rules',
+  'writing-lessons.md#common-mistakes': 'writing-lessons.md#commands-and-answers',
   'workbench.md#six-actions': 'workbench.md#seven-actions',
 };
 
