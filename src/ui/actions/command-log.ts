@@ -82,4 +82,8 @@ export function logGiven(session: Session, line: string, given: Given): void {
   return answered({ ok: true, kind: 'command', line, command, record: record.n, op, at }, '');
 }
 
-export const clearCommandLog = (): void => useCommandLog.setState({ entries: [] });
+export function clearCommandLog(session: Session): void {
+  useCommandLog.setState(({ entries }) => ({
+    entries: entries.filter(({ givenIn }) => givenIn.deref() !== session),
+  }));
+}

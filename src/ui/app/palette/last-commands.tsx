@@ -38,7 +38,7 @@ export function LastCommands({ onFill }: { readonly onFill: Fill }): ReactNode {
     focusPrompt();
   };
   const clear = (): void => {
-    clearCommandLog();
+    clearCommandLog(session);
     setShowsAll(false);
     focusPrompt();
   };
