@@ -16,7 +16,7 @@ const loadPage = async () => ({
   ...(await import('./state/library/rule-work.ts')),
   ...(await import('./state/library/progress.ts')),
   ...(await import('./state/library/editor-store.ts')),
-  ...(await import('./app/palette/recall.ts')),
+  ...(await import('./actions/recall.ts')),
   ...(await import('./platform/memory.ts')),
   ...(await import('./platform/notices.ts')),
   ...(await import('./state/selection/viewer-store.ts')),

@@ -3,6 +3,7 @@
 import { useLayoutEffect, useRef, useState, type RefObject } from 'react';
 import { verbIn } from '../../../lab/console/line-verb.ts';
 import type { RunAnswer } from '../../../lab/verbs/answers.ts';
+import { addLine, linesOf, stepThrough, type Recall } from '../../actions/recall.ts';
 import { runTyped } from '../../actions/run-typed.ts';
 import type { Action } from '../../actions/table/action.ts';
 import { courseAction, pageActions } from '../../actions/table/page-actions.ts';
@@ -14,15 +15,12 @@ import type { Live } from '../../state/cluster/live.ts';
 import { useReader } from '../help/reader-store.ts';
 import { takeEarlyLine, type Entered } from './early-line.ts';
 import type { Lesson } from './lesson-search.ts';
-import { addLine, linesOf } from './recall.ts';
 import type { Deed } from './row.ts';
 import { settledListing, type Place, type Typed } from './use-listing.ts';
 
-export interface LineState extends Typed {
+export interface LineState extends Typed, Recall {
   /** The characters that the last error was about. */
   readonly wrong: { readonly from: number; readonly to: number } | null;
-  /** How many lines back it was recalled from, and what had been typed before that. */
-  readonly recalled: { readonly back: number; readonly draft: string } | null;
 }
 
 export interface Line {
@@ -167,11 +165,8 @@ function lineOf(place: Place, input: Line['input'], set: SetState): Verbs {
     recall(by) {
       const lines = linesOf(clusterOf(live));
       set((now) => {
-        const back = (now.recalled?.back ?? 0) + by;
-        const draft = now.recalled?.draft ?? now.text;
-        const text = lines[lines.length - back];
-        if (back === 0) return written(draft);
-        return text === undefined ? now : { ...written(text), recalled: { back, draft } };
+        const next = stepThrough(lines, now, by);
+        return next === null ? now : { ...written(next.text), ...next };
       });
     },
   };

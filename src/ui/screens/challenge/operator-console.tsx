@@ -3,18 +3,24 @@
 import { useLayoutEffect, useRef, useState, type FormEvent, type KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import { useRealTime } from '../../actions/lesson/learn-time.ts';
+import { addLine, linesOf, stepThrough, type Recall } from '../../actions/recall.ts';
 import { Button } from '../../components/button.tsx';
 import { Ticked } from '../../components/ticked.tsx';
 import { useLive, useModel } from '../../state/cluster/live.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { operatorLines } from './operator-lines.ts';
 
+/** Every attempt has a new cluster. Drills share one list, so that they do not crowd out those of stored clusters. */
+const DRILLS = 'drills';
+
+const typed = (text: string): Recall => ({ text, recalled: null });
+
 export function OperatorConsole({ allow }: { allow: readonly string[] }) {
   const live = useLive();
   const groups = useModel((world) => operatorLines(world, allow), [allow]);
-  const [line, setLine] = useState('');
+  const [prompt, setPrompt] = useState(typed(''));
+  const line = prompt.text;
   const input = useRef<HTMLInputElement>(null);
-  const sent = useRef<readonly string[]>([]);
   const [sentAt, setSentAt] = useState<number | null>(null);
   // What was said before this challenge opened is about another cluster.
   const [earlier] = useState(() => useViewer.getState().said);
@@ -39,20 +45,20 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
   const send = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
     if (line.trim() === '') return;
-    sent.current = [...sent.current.filter((each) => each !== line), line];
+    addLine(DRILLS, line.trim());
     // The line stays selected, so that Enter looks again and typing replaces it.
+    setPrompt({ text: line, recalled: { back: 1, draft: '' } });
     input.current?.setSelectionRange(0, line.length);
     const { runTyped } = await import('../../actions/run-typed.ts');
     const answer = await runTyped(live, line, { showsAnswer: true });
     setSentAt(answer.ok && answer.kind === 'command' ? Math.floor(answer.at) * 1000 : null);
-    if (answer.ok && answer.kind === 'command') setLine((now) => (now === line ? '' : now));
+    if (answer.ok && answer.kind === 'command')
+      setPrompt((now) => (now.text === line ? typed('') : now));
   };
   const recall = (event: KeyboardEvent): void => {
     if (!['ArrowUp', 'ArrowDown'].includes(event.key) || event.nativeEvent.isComposing) return;
     event.preventDefault();
-    const lines = [...sent.current, ''];
-    const place = lines.includes(line) ? lines.indexOf(line) : sent.current.length;
-    setLine(lines[place + (event.key === 'ArrowUp' ? -1 : 1)] ?? line);
+    setPrompt(stepThrough(linesOf(DRILLS), prompt, event.key === 'ArrowUp' ? 1 : -1) ?? prompt);
   };
   return (
     <form className="operator-console" onSubmit={(event) => void send(event)}>
@@ -77,7 +83,7 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
         className="input"
         aria-label={t('Pick a command')}
         value=""
-        onChange={({ target }) => setLine(target.value)}
+        onChange={({ target }) => setPrompt(typed(target.value))}
       >
         <option value="">{t('Pick')}</option>
         {groups.map(({ purpose, lines }) => (
@@ -99,7 +105,7 @@ export function OperatorConsole({ allow }: { allow: readonly string[] }) {
         spellCheck={false}
         value={line}
         onKeyDown={recall}
-        onChange={({ target }) => setLine(target.value)}
+        onChange={({ target }) => setPrompt(typed(target.value))}
       />
       <Button type="submit">{t('Send')}</Button>
     </form>

@@ -1,8 +1,8 @@
-// The lines that the palette's Up key recalls. Each cluster has its own key, because only one tab at a time runs a cluster.
-// Like a shell, it forgets the oldest lines.
+// The lines that Up recalls, in the palette and at a drill's prompt. Each cluster has its own key, because only one tab at
+// a time runs a cluster. Like a shell, it forgets the oldest lines.
 
-import { forget, itemsOf, recall, remember } from '../../platform/memory.ts';
-import { wallClock } from '../../clock/wall-clock.ts';
+import { forget, itemsOf, recall, remember } from '../platform/memory.ts';
+import { wallClock } from '../clock/wall-clock.ts';
 
 const KIND = 'console';
 const LINES_MAX = 100;
@@ -30,4 +30,19 @@ export function addLine(cluster: string, line: string): void {
     .map(({ key }) => ({ key, at: Number(recall('localStorage', key)?.['at']) || 0 }))
     .toSorted((one, other) => other.at - one.at);
   for (const { key } of byAge.slice(CLUSTERS_MAX)) forget(key);
+}
+
+export interface Recall {
+  readonly text: string;
+  /** How many lines back it was recalled from, and what had been typed before that. */
+  readonly recalled: { readonly back: number; readonly draft: string } | null;
+}
+
+/** Goes one line further back, or forward again as far as the draft. Null: there is no such line. */
+export function stepThrough(lines: readonly string[], now: Recall, by: 1 | -1): Recall | null {
+  const back = (now.recalled?.back ?? 0) + by;
+  const draft = now.recalled?.draft ?? now.text;
+  const text = lines[lines.length - back];
+  if (back === 0) return { text: draft, recalled: null };
+  return text === undefined ? null : { text, recalled: { back, draft } };
 }
