@@ -62,3 +62,11 @@ test('a paused scheduler evicts nobody, nor does one that sees two slow stores',
   expect((await said('store')).match(/slow score 100/g)).toHaveLength(2);
   expect(count('pd/slow-store-evicted')).toBe(0);
 });
+
+test('a follower with a full disk is not said to have caught up', async () => {
+  const { run, said } = await cluster();
+  await run('disk s3 full; c2: load uniform 5/s; wait 4s');
+  const answer = await said('why s3');
+  expect(answer).toContain('filled the disk of S3');
+  expect(answer).not.toContain('catch up');
+});

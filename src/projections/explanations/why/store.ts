@@ -239,10 +239,14 @@ function followerTopic(asked: Asked, replica: Replica): Topic {
   const way = { from: leader.store, to: replica.store };
   const wait = { ...patiently(asked, now), awaited: messagesFor(region, 'answers') };
   const unheard = [...outages(asked, leader.store, now), ...linkTroubles(asked, way, wait)];
+  const full = diskTroubles(asked, replica.store, now, ['full']);
   const holdUps = [
     ...diskWaits(asked, replica, now),
-    ...catchingUp(asked, leader, replica, now),
-    ...diskTroubles(asked, replica.store, now, ['full']),
+    // A replica on a full disk takes no entries, so it is not catching up.
+    ...catchingUp(asked, leader, replica, now).filter(
+      ({ kind }) => kind !== 'behind' || full.length === 0,
+    ),
+    ...full,
     ...recoveryOf(asked, region, now),
   ];
   const won = lastElection(asked, region, world.at);
