@@ -160,7 +160,9 @@ if (folder !== undefined) {
       await openStopped(page, QUERY);
       await openRecordingFile(page, path);
       // A warning about the file replaces the news that it is open.
-      await expect(page.getByText(right[1] ?? 'It runs in its own cluster.').first()).toBeVisible();
+      await expect(
+        page.getByText(right[1] ?? 'The recording runs in its own cluster.').first(),
+      ).toBeVisible();
       const hash = /^hash\s+(\w+)/m.exec(run.stdout)?.[1];
       await expect.poll(() => page.evaluate(() => window.lab.hash()), { message: name }).toBe(hash);
     }

@@ -30,7 +30,7 @@ test('a saved recording opens with the same journal; a damaged one says where it
   expect(await page.evaluate(() => window.lab.hash())).toBe(hash);
 
   await choose(page, recording);
-  await expect(page.getByText('It runs in its own cluster.').first()).toBeVisible();
+  await expect(page.getByText('The recording runs in its own cluster.').first()).toBeVisible();
   await page.evaluate(() => window.lab.stop());
   expect(await page.evaluate(() => window.lab.hash())).toBe(hash);
 });

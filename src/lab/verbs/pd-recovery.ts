@@ -54,7 +54,9 @@ function timeoutOf(args: Args): Micros {
 /** `s2,s3`, `2,3` or `s2 s3`. */
 function storesOf(args: Args): StoreId[] {
   const stores = new Set<StoreId>();
-  for (const token of args.rest({ type: 'node', kinds: ['store'] }))
+  const tokens = args.rest({ type: 'node', kinds: ['store'] });
+  // pd-ctl can find the failed stores by itself, but Loom has to be told.
+  for (const token of tokens.some(({ text }) => text === '--auto-detect') ? [] : tokens)
     for (const text of token.text.split(',').filter((each) => each !== ''))
       stores.add(parseNodeId(nodeOf({ ...token, text }, ['store'], args.names))?.number ?? 0);
   args.end();

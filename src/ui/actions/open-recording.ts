@@ -29,7 +29,7 @@ export async function openRecording(
   );
   if (!done.ok) return done;
   if (kindOf(routeNow()) !== 'cluster') navigate(clusterScreen());
-  say(openLine(name), done, t('It runs in its own cluster.'));
+  say(openLine(name), done, t('The recording runs in its own cluster.'));
   // A warning about the file matters more than that it is open.
   const isNew = ({ topic, text: words }: Notice): boolean =>
     topic !== undefined && !before.some((old) => old.topic === topic && old.text === words);

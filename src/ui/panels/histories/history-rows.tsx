@@ -97,7 +97,7 @@ function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history
     say(
       t('replay the original recording of {cluster}', { cluster: clusterName(cluster.name) }),
       done,
-      t('It runs in its own cluster.'),
+      t('The recording runs in its own cluster.'),
     );
   };
   const link = async () => {

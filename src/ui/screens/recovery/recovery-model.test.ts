@@ -24,6 +24,13 @@ test('the lanes fit a short loss, and the finished recovery has a leader and the
   expect(lanes.map(({ bands }) => bands.at(-1)?.to)).toEqual([to, to, to]);
 
   expect(holdupWords(lab.world, [1, 2])).toBeNull();
+  expect.soft(holdupWords(lab.world, [1])).toMatch(/^S2 is destroyed too/);
+  expect
+    .soft(recoveryModel(lab.world, lab.conductor.now, [1]).columns[0]?.left)
+    .toBe('1 of 3 replicas');
+  expect
+    .soft(await lab.run('unsafe remove-failed-stores --auto-detect'))
+    .toMatchObject({ reason: expect.stringContaining('Name the stores that are gone') });
   await run('pause s3');
   expect(holdupWords(lab.world, [1, 2])).toMatch(/^S3 cannot answer PD/);
   await run('resume s3; pause pd1');

@@ -113,6 +113,9 @@ const awaitedStores = (world: World, failed: readonly StoreId[]): NodeId[] =>
     .filter(({ id, state }) => state !== 'Tombstone' && !failed.includes(id))
     .map(({ node }) => node);
 
+const isDestroyed = (world: World, node: NodeId): boolean =>
+  world.nodes[node]?.status === 'destroyed';
+
 export function isSurvivorCutOff(world: World, failed: readonly StoreId[]): boolean {
   const pd = pdLeader(world);
   return (
@@ -123,11 +126,18 @@ export function isSurvivorCutOff(world: World, failed: readonly StoreId[]): bool
   );
 }
 
-/** Says who keeps a recovery from going on: PD itself, or survivors that are stopped or cut off from it. */
+/** Says who keeps a recovery from going on: PD itself, lost stores that were not named, or survivors that are stopped or cut off from it. */
 export function holdupWords(world: World, failed: readonly StoreId[]): string | null {
   const pd = pdLeader(world);
   if (pd === null) return t('PD is not available, and a recovery cannot run without it.');
-  const silent = awaitedStores(world, failed).filter(
+  const awaited = awaitedStores(world, failed);
+  const destroyed = awaited.filter((node) => isDestroyed(world, node));
+  if (destroyed.length > 0)
+    return t(
+      '{stores} {count, plural, one {is} other {are}} destroyed too. The recovery cannot finish unless the command names {count, plural, one {it} other {them}}.',
+      { stores: nodeNames(destroyed), count: destroyed.length },
+    );
+  const silent = awaited.filter(
     (node) => world.nodes[node]?.status !== 'up' || !reaches(world, node, pd),
   );
   if (silent.length === 0) return null;
@@ -200,7 +210,9 @@ function columnOf(
     const store = storeNode(storeId);
     return (
       store === survivor ||
-      (!failed.includes(storeId) && world.replicas[store]?.[region.id] !== undefined)
+      (!failed.includes(storeId) &&
+        !isDestroyed(world, store) &&
+        world.replicas[store]?.[region.id] !== undefined)
     );
   }).length;
   return {

@@ -150,7 +150,7 @@ export function RecoveryView({ request }: { readonly request: Request }) {
         tabIndex={0}
       >
         {progress === null ? (
-          <Cost model={model} />
+          <Cost model={model} canFinish={holdup === null} />
         ) : (
           <ol className="recovery-stages" aria-live="polite">
             {progress.stages.map((words, i) => (
@@ -341,7 +341,13 @@ function lossOf(model: RecoveryModel): string {
   return harmsUnconfirmed(model) ? t('Only unconfirmed writes are lost.') : t('Nothing is lost.');
 }
 
-function Cost({ model }: { readonly model: RecoveryModel }) {
+function Cost({
+  model,
+  canFinish,
+}: {
+  readonly model: RecoveryModel;
+  readonly canFinish: boolean;
+}) {
   const { forecast, survivors, restartable, columns } = model;
   const failed = forecast.failed.map(storeNode);
   const lost = lostOf(model);
@@ -369,7 +375,7 @@ function Cost({ model }: { readonly model: RecoveryModel }) {
         <p className="recovery-problem">{paragraph(riskSentences(forecast))}</p>
       )}
       <ul className="recovery-facts">
-        {columns.length > 0 && (
+        {columns.length > 0 && canFinish && (
           <Fact icon="check">
             {capital(
               t(
