@@ -1,6 +1,6 @@
 // A TiKV server, which routes each input to the component that handles it. On its first start, a store writes its
 // identity and the first Region, offers that Region to PD, registers, and only then starts its peers. After a restart,
-// it only has to register again. (TiKV: src/server/node.rs: check_store, check_or_prepare_bootstrap_cluster,
+// it only has to register again. (TiKV: src/server/raft_server.rs: check_store, check_or_prepare_bootstrap_cluster,
 // bootstrap_cluster, put_store, start_store)
 
 import type { Rng } from '../../base/rng.ts';
