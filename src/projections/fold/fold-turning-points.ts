@@ -21,10 +21,10 @@ import { isRefusedForLog } from '../topics/raft/refused-vote.ts';
 /** Call after the store's vote is folded. */
 export function noteTie(world: World, at: Micros, store: NodeId, region: RegionId): void {
   const term = world.replicas[store]?.[region]?.term ?? 0;
+  // Confirming a tie counts two majorities for each candidate, so the term's remaining votes skip that.
+  if (newestItem(world.history, 'tie', (item) => item.region === region)?.term === term) return;
   const stores = tiedCandidates(world, region, term);
-  if (stores.length === 0) return;
-  const earlier = newestItem(world.history, 'tie', (item) => item.region === region);
-  if (earlier?.term !== term) put(world, at, { type: 'tie', region, term, stores });
+  if (stores.length > 0) put(world, at, { type: 'tie', region, term, stores });
 }
 
 /**

@@ -22,7 +22,7 @@ export function tiedCandidates(world: World, region: RegionId, term: number): No
       const choice = voted.find((each) => each.store === store)?.votedFor;
       return choice === undefined ? hears(store) : choice === candidate;
     };
-    return canDecide(world, region, hears) && !canDecide(world, region, mayBack);
+    return !canDecide(world, region, mayBack) && canDecide(world, region, hears);
   };
   const isOpen = voted.every(({ role }) => role !== 'leader');
   return isOpen && candidates.length > 1 && candidates.every(isOutvoted) ? candidates : [];
