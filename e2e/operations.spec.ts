@@ -42,6 +42,9 @@ test('a dead store is replaced with picked and typed commands', async ({ page })
   await expect(answer(page)).toContainText('s3 Tombstone');
   await page.keyboard.press('ArrowUp');
   await expect(page.getByLabel('Command', { exact: true })).toHaveValue('region');
+  await page.getByLabel('Command', { exact: true }).fill('oper');
+  for (const key of ['ArrowUp', 'ArrowDown']) await page.keyboard.press(key);
+  await expect(page.getByLabel('Command', { exact: true })).toHaveValue('oper');
   await expect(page.locator('.big-primary')).toHaveText('Next drill: A disk hangs');
   await page.getByRole('button', { name: 'For operators' }).click();
   await expect(page.getByRole('button', { name: /^Replace a dead store.*Solved/ })).toBeVisible();
