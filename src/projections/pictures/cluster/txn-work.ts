@@ -185,7 +185,7 @@ function outcomeOf(
     return stepOf(
       t('{step}: {client} helped', { step: words, client }),
       state,
-      t('by {client}', { client }),
+      t('{client} helped', { client }),
     );
   }
   // Show the values only for a finished read of at most two keys, because more would not fit in the step's label.
