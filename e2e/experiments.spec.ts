@@ -145,6 +145,8 @@ test('a watched run says how it ended, and leads to Why and to its odds', async 
   await page.setViewportSize({ width: 390, height: 844 });
   await expect(note.getByRole('button', { name: 'Why?' })).toBeInViewport({ ratio: 1 });
   await shootThemes(page, 'watched-phone');
+  await button(page, 'Play from here').click();
+  await expect(note).toBeHidden();
   await page.setViewportSize({ width: 1280, height: 720 });
   await note.getByRole('button', { name: 'Why?' }).click();
   await expect(page.getByRole('region', { name: 'Why', exact: true })).toContainText('split');

@@ -1,18 +1,21 @@
 // What a run from a chart is about, and the questions that its ending invites.
 
-import type { ReactNode } from 'react';
+import { useEffect, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { askWhy } from '../../actions/open-why.ts';
 import { openOdds } from '../../actions/open-odds.ts';
 import { Button } from '../../components/button.tsx';
 import { CloseButton } from '../../components/close-button.tsx';
+import { isPhoneNow } from '../../components/use-size.ts';
 import { unbroken } from '../../drawing/words.ts';
 import { useLive } from '../../state/cluster/live.ts';
 import type { RunNote } from '../../state/lesson/scene-store.ts';
+import { closeSide } from '../../state/selection/panels.ts';
 
 export function WatchedNote({ note }: { readonly note: RunNote }): ReactNode {
   const live = useLive();
   const { title, text, subject, outcome, close } = note;
+  useGiveWay();
   return (
     <section className="watched-note" aria-label={t('This run')}>
       <h2 className="job-label">{unbroken(title)}</h2>
@@ -32,4 +35,17 @@ export function WatchedNote({ note }: { readonly note: RunNote }): ReactNode {
       )}
     </section>
   );
+}
+
+/** On a phone, the note hides the headline and half of the picture, so the sheet closes when the run starts to play. */
+function useGiveWay(): void {
+  const { source } = useLive();
+  useEffect(() => {
+    let wasReplaying = source.looking?.replaying === true;
+    return source.subscribe(() => {
+      const isReplaying = source.looking?.replaying === true;
+      if (isReplaying && !wasReplaying && isPhoneNow()) closeSide('now');
+      wasReplaying = isReplaying;
+    });
+  }, [source]);
 }
