@@ -8,6 +8,7 @@ import { shoot } from './support/shots.ts';
 import { recorded } from '../src/testing/harness/drivers/lab-of.ts';
 import { byPalette, menuEntry, sidePanel } from './support/bench.ts';
 import { OPENING_SPEED } from '../src/browser/protocol/pace.ts';
+import { playUntil } from './support/lesson.ts';
 import { settled } from './support/settled.ts';
 
 const headline = (page: Page) => sidePanel(page).getByRole('heading', { level: 2 });
@@ -199,4 +200,23 @@ test('a phone shows both accounts in a lesson and in a challenge', async ({ page
   await page.getByRole('button', { name: /^Kill c1 before bob’s commit/ }).click();
   await run(page, 'speed 1s');
   await expect(account(page, 'bob')).toContainText('counts as 130');
+});
+
+test('a short phone shows what there is to choose from', async ({ page }) => {
+  await page.setViewportSize({ width: 375, height: 667 });
+  await openLoom(page, '?host=one&storage=memory&scene=txn-two-keys');
+  await playUntil(page, page.locator('.lesson-show'));
+  await expect.soft(page.locator('.lesson-show')).not.toBeInViewport({ ratio: 0.5 });
+  await expect.soft(page.locator('.answer').last()).toBeInViewport({ ratio: 0.7 });
+  await page.setViewportSize({ width: 667, height: 375 });
+  await expect.soft(page.locator('.lesson-premise')).toBeInViewport({ ratio: 1 });
+  await page.setViewportSize({ width: 375, height: 667 });
+
+  await openLoom(page, '?host=one&storage=memory&scene=wrong-total&step=2');
+  await page.getByRole('button', { name: 'Kill c1 at a step' }).click();
+  await expect(page.locator('.dying-place').first()).toBeInViewport({ ratio: 1 });
+
+  await page.setViewportSize({ width: 667, height: 375 });
+  await openLoom(page, '?host=one&storage=memory');
+  await expect(page.locator('.replica-card').first()).toBeInViewport({ ratio: 0.9 });
 });
