@@ -165,7 +165,15 @@ test('a dropped file keeps the runs that did not fail, and a bad one says what i
   await openStopped(page, QUERY);
   await dropOn(page, page.locator('main'), [file]);
   await button(page, 'Skip the guess').click();
-  await button(page, 'Run 2 more each').click();
+  await expect(button(page, 'Run 2 more each')).toBeEnabled();
+  // The button is disabled while the runs last, so the headline must take over at once.
+  const focused = await button(page, 'Run 2 more each').evaluate(async (more: HTMLElement) => {
+    more.focus();
+    more.click();
+    await Promise.resolve();
+    return document.activeElement?.tagName;
+  });
+  expect(focused).toBe('H1');
   await expect(chartOn(page)).toHaveAttribute('data-dots', '8');
   await expect(page.locator('.trial-failed')).toContainText(/4 runs failed.*\$n = 2 and seed 1/);
   await button(page, 'Watch seed 1').click();

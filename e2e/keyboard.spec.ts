@@ -188,6 +188,9 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
   await page.keyboard.press('x');
   await recorded(page, 'cut s3 s2');
   await expect(page.getByRole('gridcell', { name: 'S3 to S2, cut' })).toBeFocused();
+  await expect(page.locator('[aria-live]').getByRole('list', { name: 'Links' })).toContainText(
+    'cut',
+  );
 
   // Heal: everything that is broken, by one press.
   await page.keyboard.press('Shift+H');
@@ -227,7 +230,7 @@ test('a heading takes the focus from a control that goes away', async ({ page })
   await page.keyboard.press('Space');
   await expect(page.getByRole('button', { name: 'Stop time' })).toBeVisible();
   await page.keyboard.press('2');
-  await expect(words.locator('[aria-live]').first()).toHaveText('S2 is selected.');
+  await expect(words.getByText('S2 is selected.')).toHaveAttribute('aria-live', 'polite');
 });
 
 test('keys are not taken from a field', async ({ page }) => {

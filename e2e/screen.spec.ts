@@ -135,8 +135,7 @@ test('a new cluster of five stores fits with its logs, and the old one can be op
   const list = page.getByRole('dialog', { name: 'Clusters in this browser' });
   await expect(list.getByText(/5 stores, seed 11/)).toBeVisible();
   await list
-    .getByRole('listitem')
-    .filter({ hasText: 'Cluster 1' })
+    .getByRole('group', { name: 'Cluster 1' })
     .getByRole('button', { name: 'Open', exact: true })
     .click();
   await expect(list).toBeHidden();

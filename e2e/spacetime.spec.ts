@@ -54,6 +54,13 @@ test('Messages shows what had to happen first', async ({ page }) => {
   await page.keyboard.press('Alt+5');
   await expect(picture.getByText(/s folded/).first()).toBeVisible();
   await expect(item(/heartbeat/)).toHaveCount(0);
+  const times = await picture.evaluate((list) =>
+    (list.getAttribute('aria-owns')?.split(' ') ?? []).map((id) =>
+      parseFloat(document.getElementById(id)?.ariaLabel ?? ''),
+    ),
+  );
+  expect(times).toHaveLength(await picture.getByRole('option').count());
+  expect(times).toEqual(times.toSorted((a, b) => a - b));
   await shoot(page, 'spacetime-plain');
   await press(/leads term 7/);
   await expect(sidePanel(page).getByRole('heading', { name: /leads term 7/ })).toBeVisible();

@@ -1,7 +1,7 @@
 // Keeps a keyboard user's place when the focused control goes away. The browser would drop the focus on the body, where
 // a screen reader says nothing and Tab may start over from the top.
 
-import { poll } from '../clock/timers.ts';
+import { throttled } from '../clock/timers.ts';
 import type { Cancel } from '../clock/wall-clock.ts';
 import { watchKeys } from '../navigation/keys.ts';
 
@@ -11,7 +11,13 @@ const POPUPS = '[role="dialog"], [role="menu"]';
 // Untranslated: this is a selector.
 const HEADINGS = ':is(h1, h2):not(.top-bar *, .unseen *)';
 /** Browsers do not all report that a focused element was removed, and the next screen may arrive much later. */
-const LOOK_EVERY_MS = 150;
+const CHANGES = {
+  subtree: true,
+  childList: true,
+  attributeFilter: ['disabled', 'hidden', 'inert', 'class'],
+};
+/** A panel that knows a better place for the focus gets this long to put it there. */
+const WAIT_MS = 150;
 
 /**
  * The element that had the focus last, and then its ancestors. It is null until Tab is pressed, and again after a
@@ -38,21 +44,30 @@ function restore(): void {
 }
 
 export function restoreLostFocus(): Cancel {
-  let stopLooking = trail && poll(LOOK_EVERY_MS, restore);
+  const restoring = throttled(restore);
+  const look = (): void => {
+    if (trail?.length && isLost()) restoring.request(WAIT_MS);
+  };
+  const observer = new MutationObserver(look);
+  const observe = (): void => observer.observe(document.body, CHANGES);
+  if (trail !== null) observe();
+  look();
   const onKey = ({ key, target }: KeyboardEvent): void => {
     if (key !== 'Tab' || isInPopup(target)) return;
     // Tab may leave the page, and must not be pulled back.
     trail = [];
-    stopLooking ??= poll(LOOK_EVERY_MS, restore);
+    observe();
   };
   const stop = new AbortController();
   const options = { capture: true, signal: stop.signal };
   watchKeys(onKey, stop.signal);
   addEventListener('focusin', noteFocus, options);
+  addEventListener('focus', look, options);
   addEventListener('pointerdown', () => (trail = null), options);
   return () => {
     stop.abort();
-    stopLooking?.();
+    observer.disconnect();
+    restoring.cancel();
   };
 }
 

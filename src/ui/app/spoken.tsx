@@ -74,6 +74,7 @@ export const Spoken = memo(function Spoken() {
   // Skip the headline on the first screen, in presentation mode and during a lesson's script. Each of those announces
   // its own text to screen readers.
   const hasHeadline = useRoute((route) => !route.present && (isInScene || isOnBench(route)));
+  const isAnnouncing = hasHeadline && isVisitors;
   return (
     <section className="unseen" aria-label={t('The cluster in words')}>
       <h2>{t('The cluster in words')}</h2>
@@ -83,10 +84,13 @@ export const Spoken = memo(function Spoken() {
       {told.transactions.length > 0 && (
         <ul aria-label={t('Transactions')}>{items(told.transactions)}</ul>
       )}
-      {told.links.length > 0 && <ul aria-label={t('Links')}>{items(told.links)}</ul>}
+      {/* One broken link seldom changes the headline, so nothing else would announce it. */}
+      <div aria-live={isAnnouncing ? 'polite' : undefined}>
+        {told.links.length > 0 && <ul aria-label={t('Links')}>{items(told.links)}</ul>}
+      </div>
       <Messages />
       <SpokenSelection />
-      {hasHeadline && isVisitors && <SpokenHeadline />}
+      {isAnnouncing && <SpokenHeadline />}
     </section>
   );
 });

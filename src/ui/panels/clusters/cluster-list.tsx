@@ -202,7 +202,7 @@ function Row({ row, onChanged, onOpened }: RowProps) {
       else setProblem(done.reason);
     });
   return (
-    <div className="cluster-row">
+    <div className="cluster-row" role="group" aria-label={clusterName(row.name)}>
       <div className="cluster-about">
         <strong>{clusterName(row.name)}</strong>
         <span className="cluster-facts">

@@ -54,7 +54,7 @@ export function ChallengeWin({ scene, challenge, attempt }: Props): ReactNode {
           {t('Rule off: {rule}', { rule: sceneText(scene, rule.text) })}
         </p>
       )}
-      <div className="challenge-ways" tabIndex={-1}>
+      <div className="challenge-ways">
         {screen === 'task' ? <NextTask /> : <OnwardButton {...onwardWay(scene.id, screen)} />}
         <button type="button" className="lesson-link" onClick={() => backTo(Infinity)}>
           {rule === undefined ? t('Try again') : t('Try it with another rule')}

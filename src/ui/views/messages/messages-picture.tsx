@@ -104,6 +104,8 @@ export function MessagesPicture(props: PictureProps) {
       aria-label={t('Messages and events, oldest first')}
       aria-orientation="horizontal"
       aria-activedescendant={selectedId}
+      // The marks are drawn last, to lie on top, but are read in the order of time.
+      aria-owns={figures.map(idOf).join(' ')}
       onKeyDown={onKeyDown}
       onPointerDown={press}
       onPointerMove={(event) => drag !== null && setDrag([drag[0], pointOf(event)[0]])}

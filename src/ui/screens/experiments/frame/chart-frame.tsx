@@ -33,8 +33,10 @@ interface FrameProps {
 /** A headline with more characters is set smaller. */
 const LONG_HEADLINE = 64;
 
+/** A button that a new stage has disabled still has the focus, until the browser notices. */
 function takeLostFocus(element: HTMLElement | null): void {
-  if (document.activeElement === document.body) element?.focus();
+  // Untranslated: this is a selector.
+  if (document.activeElement?.matches('body, :disabled')) element?.focus();
 }
 
 export function ChartFrame(props: FrameProps): ReactNode {
