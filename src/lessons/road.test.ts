@@ -81,4 +81,5 @@ test('keywords belong to items that exist', () => {
     expect(idsOf(family as Family)).toEqual(expect.arrayContaining(Object.keys(byId)));
   const found = ITEMS.filter((item) => keywordsOf(item).includes('pessimistic'));
   expect(found.map(({ id }) => id)).toContain('txn-lock-first');
+  expect(ITEMS.find((item) => keywordsOf(item).includes('odds'))?.id).toBe('split-chance');
 });
