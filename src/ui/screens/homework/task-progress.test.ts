@@ -47,5 +47,6 @@ test('only answers that must be right are marked as right or wrong', () => {
   const sheet = withWork(sheetWith(2), keyOf(mystery), wrong, [0, 1]);
   expect(progressWords(WORKSHOP, lesson, sheet)).toBe('Done');
   expect(progressWords(WORKSHOP, mystery, sheet)).toBe('0 of 1 right');
+  expect(progressWords(WORKSHOP, lesson, sheetWith())).toBe('Not answered yet');
   expect(freePredictions(assignmentWith([{ lesson: 'split-vote' }]), lesson)).toEqual([]);
 });

@@ -39,7 +39,9 @@ export function stateOf(task: Task, sheet: Sheet | null): 'missing' | 'attempted
 
 export function progressWords(assignment: Assignment, task: Task, sheet: Sheet | null): string {
   const standing = sheet?.standings[keyOf(task)];
-  if (sheet === null || standing === undefined) return t('Not started');
+  // Reading a lesson leaves no record, so the student may well have started it.
+  if (sheet === null || standing === undefined)
+    return task.kind === 'lesson' ? t('Not answered yet') : t('Not started');
   const [reached, of] = standing;
   if (freePredictions(assignment, task).length > 0 && isDone(task, sheet))
     return isSolved(standing)
