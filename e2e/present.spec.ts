@@ -4,7 +4,8 @@ import { whoCanWin } from '../src/lessons/scenes/who-can-win.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { serveCardsLesson } from './support/cards-lesson.ts';
-import { openLoom } from './support/live-page.ts';
+import { press } from './support/gestures.ts';
+import { openLoom, openStopped } from './support/live-page.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
@@ -176,6 +177,19 @@ test('accounts, Regions, five stores and the plain cluster fit the wall', async 
   await expect(page.locator('.present-foot')).toHaveText('You are looking at the past.');
   await page.keyboard.press('?');
   await expect(page.getByRole('heading', { name: 'Presenting' })).toBeInViewport();
+});
+
+test('a presented workbench writes, and kills a store in either order of keys', async ({
+  page,
+}) => {
+  await openStopped(page, `?${fast}&bench`);
+  const down = page.locator('.replica-card[data-mark=down]');
+  await press(page, '2 k');
+  await expect(down).toHaveCount(1);
+  await press(page, 'w');
+  await expect(page.getByRole('list', { name: /^Clients/ })).not.toContainText('c1: is idle');
+  await press(page, 'k 3');
+  await expect(down).toHaveCount(2);
 });
 
 test('a step’s words leave when the next step starts', async ({ page }) => {

@@ -184,7 +184,7 @@ function requestActions({ source }: Live): Action[] {
       ? tryEntry(source.world, { type })
       : { unavailable: t('Open the bank first.') };
   };
-  const withForm = isOnBench(routeNow()) ? clients : [];
+  const withForm = isOnBench(routeNow()) && !routeNow().present ? clients : [];
   const forms = withForm.map((client): Action => ({
     ...CLIENTS,
     id: `form-${client}`,

@@ -5,6 +5,8 @@ import { t } from '../../../language/translate.ts';
 import { offerOf } from '../../../projections/explanations/actions/offers.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Wish } from '../../../projections/explanations/actions/offer.ts';
+import { routeNow } from '../../navigation/navigate.ts';
+import { isOnBench } from '../../navigation/route.ts';
 import { runLine } from '../tools.ts';
 import { WISH_ICONS } from '../wish-icons.ts';
 import type { Action } from './action.ts';
@@ -52,6 +54,8 @@ export const tryActions = (world: World): Action[] =>
         place: 'cluster',
         heading: t('Change the cluster'),
       }),
+      // A talk has no room for the client's form, which W opens elsewhere.
+      ...(type === 'write' && routeNow().present && isOnBench(routeNow()) && { shortcut: 'W' }),
       keywords: [type],
       line,
       get hint() {

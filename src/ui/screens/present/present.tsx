@@ -9,6 +9,7 @@ import {
   replacesCluster,
 } from '../../../projections/pictures/views/names.ts';
 import { toolActions } from '../../actions/table/hand-actions.ts';
+import { touch } from '../../actions/touch.ts';
 import { usePinned, useView } from '../../state/view/use-view.ts';
 import { isEmbedded, useRoute } from '../../navigation/navigate.ts';
 import type { Box } from '../../drawing/geometry.ts';
@@ -24,7 +25,7 @@ import {
   useInScene,
   useScene,
 } from '../../state/lesson/scene-store.ts';
-import { useIsPast, useLive, useSessionState } from '../../state/cluster/live.ts';
+import { useIsPast, useLive, useSessionState, type Live } from '../../state/cluster/live.ts';
 import { Loading } from '../../components/loading.tsx';
 import { BothDesigns, useEndedClosing } from '../designs/use-closing.ts';
 import { WallPicture } from './wall-picture.tsx';
@@ -44,7 +45,7 @@ import { isAtEnd } from '../../actions/lesson/deck-turns.ts';
 import { TalkControls } from './talk-controls.tsx';
 import { choose, useTalk } from '../../actions/lesson/talk.ts';
 import { step } from '../../actions/lesson/talk-steps.ts';
-import { demoViewOf, useViewer } from '../../state/selection/viewer-store.ts';
+import { demoViewOf, select, useViewer } from '../../state/selection/viewer-store.ts';
 import { View } from '../../views/view-components.tsx';
 import { useDoing } from '../../state/lesson/step-doing.ts';
 import { tryWords } from '../../state/lesson/try-words.ts';
@@ -90,12 +91,21 @@ function OwnControls(): ReactNode {
   const live = useLive();
   const kill = !useInScene() && toolActions().find(({ id }) => id === 'stop-start');
   useLayoutEffect(() => joinDeck(live), [live]);
+  useLayoutEffect(() => applyToolsToSelection(live), [live]);
   return (
     <TalkControls turn={(way) => step(live, way)}>
       {kill && <ActionButton look="small" aria-keyshortcuts={kill.shortcut} action={kill} />}
     </TalkControls>
   );
 }
+
+/** A fault's key acts on the selected node, as on the workbench. It also clears the selection, because Esc would end the talk. */
+const applyToolsToSelection = (live: Live): (() => void) =>
+  useViewer.subscribe(({ tool, selection }, before) => {
+    if (tool === null || tool === before.tool || selection?.type !== 'node') return;
+    select(null);
+    touch(live, { type: 'node', node: selection.node });
+  });
 
 function Wall({ size }: { size: Size }) {
   const pinned = usePinned();
