@@ -50,7 +50,7 @@ test('a store dies in the middle of a transfer', async () => {
   await runAll(lab, ['move 30 ann zoe as A', "wait until {txn('A').phase == 'committing'}"]);
   await runAll(lab, ["kill {leader('r1')}", "wait until {messages().some(m => m.kind == 'vote')}"]);
   expect(card(lab)).toEqual([
-    'transfer: 30 from ann to zoe',
+    'transfer A: 30 from ann to zoe',
     'Read both (done)',
     'Lock both (done)',
     'Commit ann, the primary (committed)',
@@ -69,7 +69,7 @@ test.each(['', 'pessimistic', 'async', '1pc'])(
   async (mode) => {
     const lab = await labAfter([...BANK, `move 30 ann zoe ${mode}`], []);
     expect((await watch(lab, card)).join()).not.toMatch(/blocked|failed|no-answer/);
-    expect(card(lab)[0]).toBe('transfer: 30 from ann to zoe');
+    expect(card(lab)[0]).toMatch(/^transfer \w+: 30 from ann to zoe$/);
     expect(card(lab).join()).not.toMatch(/to-do|running/);
   },
 );
@@ -114,7 +114,7 @@ test('a wait for a lock has two ends, and a deadlock stays in sight', async () =
   expect(card(lab).at(-1)).toBe('Lock zoe (done)');
   await runAll(lab, ['rollback', 'move 500 ann zoe', 'wait 2s']);
   expect(card(lab).slice(0, 2)).toEqual([
-    'transfer: 500 from ann to zoe',
+    expect.stringMatching(/^transfer \w+: 500 from ann to zoe$/),
     'Read both: not enough money (failed)',
   ]);
 });

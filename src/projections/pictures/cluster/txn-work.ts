@@ -248,11 +248,17 @@ function progressOf(world: World, subject: Subject, stage: Stage): Progress {
   return { state: 'running', ...(txn?.phase === 'committed' && { note: t('in the background') }) };
 }
 
-function moveDoing(move: MoveRequest, { operation }: Subject): string {
+/** Locks and waits name a transaction by its letter, so the card does too, as soon as there is one. */
+function moveDoing(move: MoveRequest, { operation, txn }: Subject): string {
   const amount = move.amount;
   const from = brief(move.from);
   const to = brief(move.to);
-  return operation?.endedAt === null
+  const isRunning = operation?.endedAt === null;
+  if (txn !== null)
+    return isRunning
+      ? t('moves {amount} from {from} to {to} as {txn}', { amount, from, to, txn: txn.name })
+      : t('transfer {txn}: {amount} from {from} to {to}', { amount, from, to, txn: txn.name });
+  return isRunning
     ? t('moves {amount} from {from} to {to}', { amount, from, to })
     : t('transfer: {amount} from {from} to {to}', { amount, from, to });
 }
