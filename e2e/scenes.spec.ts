@@ -241,7 +241,7 @@ test('a scene from a file: a damaged one changes nothing and says where', async 
   await chooseFile(page, OWN.replace("leader('r1') != null", "leeder('r1') != null"));
   const notice = page.getByRole('status').filter({ hasText: 'could not open own.yaml' });
   await expect(notice).toContainText('Line 8, column 12');
-  await expect(notice).toContainText('Did you mean `leader`?');
+  await expect(notice).toContainText('Did you mean leader?');
   expect(await hash(page)).toBe(before);
   await backToCluster(page, 'bench');
 

@@ -6,6 +6,7 @@ import { shortClock } from '../../../projections/state/format.ts';
 import { Button } from '../../components/button.tsx';
 import { CloseButton } from '../../components/close-button.tsx';
 import { Icon } from '../../components/icon.tsx';
+import { Ticked } from '../../components/ticked.tsx';
 import { withCommandKey } from '../../navigation/keys.ts';
 import { closeNotice, type Notice, type NoticeButton } from '../../platform/notices.ts';
 
@@ -18,7 +19,7 @@ interface Props {
 }
 
 export function NoticeView({ notice, isLive, children }: Props) {
-  const { head, text, icon = 'info', tone, title, list = [], progress, undo } = notice ?? {};
+  const { head, text = '', icon = 'info', tone, title, list = [], progress, undo } = notice ?? {};
   const close = (): void => {
     closeNotice(notice?.topic);
     notice?.onClose?.();
@@ -31,7 +32,7 @@ export function NoticeView({ notice, isLive, children }: Props) {
       <div className="notice-words">
         {notice !== undefined && <Icon name={icon} />}
         <p role={isLive ? 'status' : undefined} title={title}>
-          {head !== undefined && <strong>{head}</strong>} {text}
+          {head !== undefined && <strong>{head}</strong>} <Ticked>{text}</Ticked>
         </p>
       </div>
       {progress !== undefined && <Progress {...progress} />}
@@ -57,7 +58,9 @@ export function NoticeView({ notice, isLive, children }: Props) {
       {list.length > 0 && (
         <ul className="notice-list" tabIndex={0}>
           {list.map((line) => (
-            <li key={line}>{line}</li>
+            <li key={line}>
+              <Ticked>{line}</Ticked>
+            </li>
           ))}
         </ul>
       )}

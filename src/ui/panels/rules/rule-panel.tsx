@@ -9,6 +9,7 @@ import { ruleById } from '../../../tikv/node/all-rules.ts';
 import { leaveRule } from '../../actions/show-rule.ts';
 import { askedAt } from '../../actions/why-answer.ts';
 import { Icon } from '../../components/icon.tsx';
+import { Ticked } from '../../components/ticked.tsx';
 import { WholeLines } from '../../components/whole-lines.tsx';
 import { unbroken } from '../../drawing/words.ts';
 import { useLive, type Live } from '../../state/cluster/live.ts';
@@ -90,10 +91,6 @@ function advanceTo({ session, source }: Live, record: number | null): void {
   source.lookBack.toRecord(record);
 }
 
-/** Renders the parts of a comment that are between backticks as code. */
-const withCode = (comment: string): ReactNode =>
-  comment.split('`').map((part, i) => (i % 2 === 0 ? part : <code key={i}>{part}</code>));
-
 function Meanings({ meanings }: { readonly meanings: readonly Meaning[] }): ReactNode {
   return (
     <dl className="rule-meanings">
@@ -102,7 +99,9 @@ function Meanings({ meanings }: { readonly meanings: readonly Meaning[] }): Reac
           <dt>
             <code>{name}</code>
           </dt>
-          <dd>{withCode(about)}</dd>
+          <dd>
+            <Ticked>{about}</Ticked>
+          </dd>
         </div>
       ))}
     </dl>
