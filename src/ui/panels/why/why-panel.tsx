@@ -1,7 +1,7 @@
 // The Why panel. It shows the question, a one-sentence answer, where the time went and the main steps. The full chain
 // of causes is collapsed below them.
 
-import { useEffect, useRef, type SyntheticEvent } from 'react';
+import { useEffect, useRef, useState, type RefObject, type SyntheticEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import { seconds } from '../../../projections/state/format.ts';
 import {
@@ -45,6 +45,15 @@ export function WhyPanel() {
 function Answer({ open: { about, answer } }: { readonly open: OpenWhy }) {
   const { brief } = answer;
   const heading = useRef<HTMLHeadingElement>(null);
+  const scene = useScene();
+  const current = useWhyMarks(({ marks }) => marks?.current ?? null);
+  const sentences = brief.steps.map((step) =>
+    isOnlyMoment(brief, step)
+      ? momentWords(step)
+      : unbroken(stepInVoice(step, voiceOfAct(scene, step))),
+  );
+  const body = useRef<HTMLDivElement>(null);
+  const isBelow = useIsStepBelow(body, current);
   useEffect(() => heading.current?.focus({ preventScroll: true }), []);
   return (
     <section className="job why-panel" aria-label={t('Why')}>
@@ -54,7 +63,7 @@ function Answer({ open: { about, answer } }: { readonly open: OpenWhy }) {
         </h2>
         <CloseButton closes={t('Close Why')} onClose={closeWhy} />
       </header>
-      <WholeLines className="why-body">
+      <WholeLines className="why-body" ref={body}>
         {about.via !== undefined && brief.trace === null && (
           <p className="why-about">{unbroken(about.via.text)}</p>
         )}
@@ -71,7 +80,9 @@ function Answer({ open: { about, answer } }: { readonly open: OpenWhy }) {
           )}
         </BriefLead>
         <MainRule answer={answer} />
-        {brief.steps.length > 0 && <Steps brief={brief} />}
+        {brief.steps.length > 0 && (
+          <Steps steps={brief.steps} sentences={sentences} current={current} />
+        )}
         {reasonsBelow(answer).length + answer.chain.length > 0 && (
           <details className="why-fold" onToggle={showUnfolded}>
             <summary>
@@ -84,21 +95,48 @@ function Answer({ open: { about, answer } }: { readonly open: OpenWhy }) {
           </details>
         )}
       </WholeLines>
+      {current !== null && isBelow && (
+        <p className="why-below" aria-hidden>
+          <span className="why-number">{current + 1}</span>
+          {sentences[current]}
+        </p>
+      )}
       <WhenDecided about={about} answer={answer} />
       <WhatIfNot brief={brief} />
     </section>
   );
 }
 
-function Steps({ brief }: { readonly brief: Brief }) {
-  const { steps } = brief;
-  const scene = useScene();
-  const current = useWhyMarks(({ marks }) => marks?.current ?? null);
-  const sentences = steps.map((step) =>
-    isOnlyMoment(brief, step)
-      ? momentWords(step)
-      : unbroken(stepInVoice(step, voiceOfAct(scene, step))),
-  );
+/**
+ * Whether the chosen step is below the visible part of the answer. The picture shows that step, and a new answer does
+ * not scroll to it, so its words are then repeated under the answer.
+ */
+function useIsStepBelow(body: RefObject<HTMLElement | null>, current: number | null): boolean {
+  const [isBelow, setIsBelow] = useState(false);
+  useEffect(() => {
+    const step = body.current?.querySelector('.why-step[aria-current]');
+    if (current === null || !step) return undefined;
+    const observer = new IntersectionObserver(
+      (entries) => {
+        for (const { boundingClientRect: box, rootBounds, intersectionRatio } of entries)
+          setIsBelow(intersectionRatio < 0.9 && box.bottom > (rootBounds?.bottom ?? Infinity));
+      },
+      // The margin is the strip that the arrow for more covers.
+      { root: body.current, rootMargin: '0px 0px -16px', threshold: [0, 0.9] },
+    );
+    observer.observe(step);
+    return () => observer.disconnect();
+  }, [body, current]);
+  return isBelow;
+}
+
+interface StepsProps {
+  readonly steps: Brief['steps'];
+  readonly sentences: readonly string[];
+  readonly current: number | null;
+}
+
+function Steps({ steps, sentences, current }: StepsProps) {
   const list = useRef<HTMLOListElement>(null);
   const shown = useRef(current);
   useEffect(() => {
