@@ -121,7 +121,7 @@ function noDifferenceWords(isRuleOff: boolean, isUnsettled: boolean): string {
     ? t(
         'So far it would have made no difference, but a request or a lock is still open. Run longer to see how it ends.',
       )
-    : t('It would have made no difference.');
+    : t('It would have made no difference to the clients.');
 }
 
 const sentence = ({ text, beginsWithName }: Clause): string =>

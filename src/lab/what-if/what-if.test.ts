@@ -65,7 +65,9 @@ test('operations are matched by their commands, although their numbers shift', a
   const moved = await ask(lab, 'what-if 4 at 2400ms');
   expect(moved).toMatch(/read a \d.* earlier\?/);
   expect(moved).toContain('But c1’s request to read a would have found 1 instead of 2.');
-  expect(await ask(lab, 'what-if without 4')).toContain('It would have made no difference.');
+  expect(await ask(lab, 'what-if without 4')).toContain(
+    'It would have made no difference to the clients.',
+  );
   await runAll(lab, ['get a']);
   expect(await ask(lab, 'what-if without 4')).toContain('So far it would have made no difference');
 });

@@ -13,7 +13,7 @@ export function HistoriesDialog({ onClose }: { readonly onClose: () => void }) {
       open
       title={t('Histories')}
       about={t(
-        'Acting in the past starts a new history. Open an earlier one to continue from its end.',
+        'Acting in the past starts a new history. Open an earlier one to continue from its end. To compare a run with and without an action, press What if beside that action.',
       )}
       closes={t('Close')}
       onClose={onClose}
