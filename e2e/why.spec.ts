@@ -81,7 +81,7 @@ test('a slow write gives its reason first, and its steps move the picture', asyn
   await page.goForward();
   await expect(steps(page).nth(3)).toHaveAttribute('aria-current', 'step');
   // The chosen step is below the fold, so its words are repeated in view until it is scrolled to.
-  const repeated = why(page).locator('.why-below');
+  const repeated = why(page).getByTestId('step-below');
   await expect(repeated).toBeInViewport({ ratio: 1 });
   await steps(page).last().scrollIntoViewIfNeeded();
   await expect(repeated).toBeHidden();

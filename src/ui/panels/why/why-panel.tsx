@@ -96,16 +96,20 @@ function Answer({ open: { about, answer } }: { readonly open: OpenWhy }) {
         )}
       </WholeLines>
       {current !== null && isBelow && (
-        <p className="why-below" aria-hidden>
-          <span className="why-number">{current + 1}</span>
-          {sentences[current]}
-        </p>
+        <div className="why-odds" data-testid="step-below" aria-hidden>
+          <p className="why-about">
+            {current + 1}. {sentences[current]}
+          </p>
+        </div>
       )}
       <WhenDecided about={about} answer={answer} />
       <WhatIfNot brief={brief} />
     </section>
   );
 }
+
+/** A lower answer, as on a phone, needs all its height for the summary. */
+const LEAST_HEIGHT = 240;
 
 /**
  * Whether the chosen step is below the visible part of the answer. The picture shows that step, and a new answer does
@@ -119,7 +123,12 @@ function useIsStepBelow(body: RefObject<HTMLElement | null>, current: number | n
     const observer = new IntersectionObserver(
       (entries) => {
         for (const { boundingClientRect: box, rootBounds, intersectionRatio } of entries)
-          setIsBelow(intersectionRatio < 0.9 && box.bottom > (rootBounds?.bottom ?? Infinity));
+          setIsBelow(
+            rootBounds !== null &&
+              rootBounds.height > LEAST_HEIGHT &&
+              intersectionRatio < 0.9 &&
+              box.bottom > rootBounds.bottom,
+          );
       },
       // The margin is the strip that the arrow for more covers.
       { root: body.current, rootMargin: '0px 0px -16px', threshold: [0, 0.9] },
