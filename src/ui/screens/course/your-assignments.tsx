@@ -4,6 +4,7 @@ import { useState } from 'react';
 import { inLanguage } from '../../../language/authored.ts';
 import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
+import { Ticked } from '../../components/ticked.tsx';
 import { navigate } from '../../navigation/navigate.ts';
 import { joined } from '../../state/library/joined.ts';
 
@@ -24,7 +25,11 @@ export function YourAssignments() {
           <span className="ellipsis">{inLanguage(title)}</span>
         </Button>
       ))}
-      {problem !== '' && <p role="status">{problem}</p>}
+      {problem !== '' && (
+        <p role="status">
+          <Ticked>{problem}</Ticked>
+        </p>
+      )}
     </section>
   );
 }

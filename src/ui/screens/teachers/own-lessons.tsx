@@ -6,6 +6,7 @@ import type { Scene } from '../../../scenes/scene-format.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { Button } from '../../components/button.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
+import { Ticked } from '../../components/ticked.tsx';
 import { navigate } from '../../navigation/navigate.ts';
 import {
   exerciseAddress,
@@ -83,7 +84,9 @@ function SaidRow({ said: { words, undo }, forget }: { said: Said; forget: () => 
   };
   return (
     <li ref={reveal} className="own-said">
-      <p role="status">{words}</p>
+      <p role="status">
+        <Ticked>{words}</Ticked>
+      </p>
       {undo !== undefined && (
         <Button look="small" icon="undo" onClick={takeBack}>
           {t('Undo')}
