@@ -130,7 +130,7 @@ function useIsStepBelow(body: RefObject<HTMLElement | null>, current: number | n
               box.bottom > rootBounds.bottom,
           );
       },
-      // The margin is the strip that the arrow for more covers.
+      // Untranslated: the margin is CSS. It is the strip that the arrow for more covers.
       { root: body.current, rootMargin: '0px 0px -16px', threshold: [0, 0.9] },
     );
     observer.observe(step);
