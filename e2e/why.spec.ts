@@ -77,14 +77,8 @@ test('a slow write gives its reason first, and its steps move the picture', asyn
   await expect(why(page)).toBeHidden();
   await expect(noticeBar(page)).not.toContainText('in the past');
   expect(await isPlaying(page)).toBe(false);
-  await page.setViewportSize({ width: 1366, height: 600 });
   await page.goForward();
   await expect(steps(page).nth(3)).toHaveAttribute('aria-current', 'step');
-  // The chosen step is below the fold, so its words are repeated in view until it is scrolled to.
-  const repeated = why(page).getByTestId('step-below');
-  await expect(repeated).toBeInViewport({ ratio: 1 });
-  await steps(page).last().scrollIntoViewIfNeeded();
-  await expect(repeated).toBeHidden();
 });
 
 test('a trace opens from Why, unfolds by keys, and plays a step in the cluster', async ({

@@ -1,7 +1,7 @@
 // The Why panel. It shows the question, a one-sentence answer, where the time went and the main steps. The full chain
 // of causes is collapsed below them.
 
-import { useEffect, useRef, useState, type RefObject, type SyntheticEvent } from 'react';
+import { useEffect, useRef, type SyntheticEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import { seconds } from '../../../projections/state/format.ts';
 import {
@@ -45,15 +45,6 @@ export function WhyPanel() {
 function Answer({ open: { about, answer } }: { readonly open: OpenWhy }) {
   const { brief } = answer;
   const heading = useRef<HTMLHeadingElement>(null);
-  const scene = useScene();
-  const current = useWhyMarks(({ marks }) => marks?.current ?? null);
-  const sentences = brief.steps.map((step) =>
-    isOnlyMoment(brief, step)
-      ? momentWords(step)
-      : unbroken(stepInVoice(step, voiceOfAct(scene, step))),
-  );
-  const body = useRef<HTMLDivElement>(null);
-  const isBelow = useIsStepBelow(body, current);
   useEffect(() => heading.current?.focus({ preventScroll: true }), []);
   return (
     <section className="job why-panel" aria-label={t('Why')}>
@@ -63,7 +54,7 @@ function Answer({ open: { about, answer } }: { readonly open: OpenWhy }) {
         </h2>
         <CloseButton closes={t('Close Why')} onClose={closeWhy} />
       </header>
-      <WholeLines className="why-body" ref={body}>
+      <WholeLines className="why-body">
         {about.via !== undefined && brief.trace === null && (
           <p className="why-about">{unbroken(about.via.text)}</p>
         )}
@@ -80,9 +71,7 @@ function Answer({ open: { about, answer } }: { readonly open: OpenWhy }) {
           )}
         </BriefLead>
         <MainRule answer={answer} />
-        {brief.steps.length > 0 && (
-          <Steps steps={brief.steps} sentences={sentences} current={current} />
-        )}
+        {brief.steps.length > 0 && <Steps brief={brief} />}
         {reasonsBelow(answer).length + answer.chain.length > 0 && (
           <details className="why-fold" onToggle={showUnfolded}>
             <summary>
@@ -95,57 +84,21 @@ function Answer({ open: { about, answer } }: { readonly open: OpenWhy }) {
           </details>
         )}
       </WholeLines>
-      {current !== null && isBelow && (
-        <div className="why-odds" data-testid="step-below" aria-hidden>
-          <p className="why-about">
-            {current + 1}. {sentences[current]}
-          </p>
-        </div>
-      )}
       <WhenDecided about={about} answer={answer} />
       <WhatIfNot brief={brief} />
     </section>
   );
 }
 
-/** A lower answer, as on a phone, needs all its height for the summary. */
-const LEAST_HEIGHT = 240;
-
-/**
- * Whether the chosen step is below the visible part of the answer. The picture shows that step, and a new answer does
- * not scroll to it, so its words are then repeated under the answer.
- */
-function useIsStepBelow(body: RefObject<HTMLElement | null>, current: number | null): boolean {
-  const [isBelow, setIsBelow] = useState(false);
-  useEffect(() => {
-    const step = body.current?.querySelector('.why-step[aria-current]');
-    if (current === null || !step) return undefined;
-    const observer = new IntersectionObserver(
-      (entries) => {
-        for (const { boundingClientRect: box, rootBounds, intersectionRatio } of entries)
-          setIsBelow(
-            rootBounds !== null &&
-              rootBounds.height > LEAST_HEIGHT &&
-              intersectionRatio < 0.9 &&
-              box.bottom > rootBounds.bottom,
-          );
-      },
-      // Untranslated: the margin is CSS. It is the strip that the arrow for more covers.
-      { root: body.current, rootMargin: '0px 0px -16px', threshold: [0, 0.9] },
-    );
-    observer.observe(step);
-    return () => observer.disconnect();
-  }, [body, current]);
-  return isBelow;
-}
-
-interface StepsProps {
-  readonly steps: Brief['steps'];
-  readonly sentences: readonly string[];
-  readonly current: number | null;
-}
-
-function Steps({ steps, sentences, current }: StepsProps) {
+function Steps({ brief }: { readonly brief: Brief }) {
+  const { steps } = brief;
+  const scene = useScene();
+  const current = useWhyMarks(({ marks }) => marks?.current ?? null);
+  const sentences = steps.map((step) =>
+    isOnlyMoment(brief, step)
+      ? momentWords(step)
+      : unbroken(stepInVoice(step, voiceOfAct(scene, step))),
+  );
   const list = useRef<HTMLOListElement>(null);
   const shown = useRef(current);
   useEffect(() => {
