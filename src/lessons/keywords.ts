@@ -113,7 +113,7 @@ const RULES: ById = {
 
 const EXPERIMENTS: ById = {
   'election-range': () => t('randomized election timeout, Figure 16, downtime'),
-  'split-chance': () => t('split vote, probability, odds'),
+  'split-chance': () => t('split vote, probability, odds of a split vote'),
   replicas: () => t('availability, replication factor, binomial'),
   distance: () => t('write latency, distance, far apart, geo-replication, round trip'),
   'scale-out': () => t('throughput, horizontal scaling, capacity'),
