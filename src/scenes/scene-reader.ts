@@ -117,7 +117,7 @@ const steer = v.union(
   ],
   () =>
     t(
-      "is not a known way to steer. Write '{ electionTimeout: { s1: 1200ms } }', '{ latency: { from: s1, to: s2, ms: 40 } }', '{ hold: { kind: MsgAppend, from: s1 } }' or '{ drop: { from: s1, to: s2 } }'",
+      "must be '{ electionTimeout: { s1: 1200ms } }', '{ latency: { from: s1, to: s2, ms: 40 } }' with ms from 1 to 60,000, '{ hold: { kind: MsgAppend, from: s1 } }' or '{ drop: { from: s1, to: s2 } }'",
     ),
 );
 

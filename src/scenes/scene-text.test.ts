@@ -93,6 +93,7 @@ test.each([
   ['raftstore.prevote: true', 'raftstore.prevote: 12', 'cluster', 'raftstore.prevote'],
   ['s1: 1200ms', 's9: 1200ms', 'steer[0]', 'There is no store s9'],
   ['s1: 1200ms', 's1: soon', 'steer[0]', 'electionTimeout'],
+  ['steer:', 'steer:\n  - latency: { from: s1, to: s2, ms: 0 }', 'steer[0]', 'from 1 to 60,000'],
   [
     'highlight: store:s1',
     'highlight: stor:s1',

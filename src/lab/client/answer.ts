@@ -46,7 +46,7 @@ const REMEDIES = {
   /** The versions that a read needs are not there: too old, or not written yet. (client-go: ErrTxnAbortedByGC) */
   'no-snapshot': 'Read at a newer timestamp that PD has issued.',
   /** The request makes no sense now. */
-  misuse: 'Change the program: the message says how.',
+  misuse: 'Change the program: the message says why.',
   /** The client died; whatever it had open is gone. */
   'client-died':
     'Begin again. If it was committing, read a key to see whether the transaction happened.',

@@ -155,7 +155,11 @@ test('every other error says what it is', async () => {
   for (let i = 0; i < 2; i++) await got(client.begin());
   expect(await client.begin()).toMatchObject({
     ok: false,
-    error: { type: 'misuse', message: expect.stringContaining('at most 4 clients') },
+    error: {
+      type: 'misuse',
+      message: expect.stringContaining('at most 4 clients'),
+      remedy: 'Change the program: the message says why.',
+    },
   });
 });
 
