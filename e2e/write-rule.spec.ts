@@ -117,7 +117,7 @@ test('the other verdicts, a stopped test, a shared rule, and the rule in a clust
     await expect(page.locator('.rule-mistake')).toHaveText(mistake);
   }
 
-  await judge(page, 'term >= myTerm && index >= myIndex', 'Your rule is safe, but nobody can win.');
+  await judge(page, 'term >= myTerm && index >= myIndex', 'With your rule, nobody can win.');
   await expect(page.locator('.rule-pill')).toHaveText('No leader for 30 s');
   expect(await axeFindings(page)).toEqual([]);
   await button(page, /ask why/).click();
@@ -131,7 +131,7 @@ test('the other verdicts, a stopped test, a shared rule, and the rule in a clust
   await expect(rule.getByRole('button', { name: 'Open the exercise' })).toBeVisible();
   await page.locator('.invariants-chip').click();
   await button(page, 'Open the exercise').click();
-  await expect(headline(page)).toHaveText('Your rule is safe, but nobody can win.');
+  await expect(headline(page)).toHaveText('With your rule, nobody can win.');
   await button(page, 'Fix the rule').click();
 
   await editor(page).fill(builtInExercises()[0]?.answer ?? '');

@@ -144,7 +144,7 @@ describe('the referee', () => {
       played,
       must(played.stall, 'a stall'),
     );
-    expect(headline).toBe('Your rule is safe, but nobody can win.');
+    expect(headline).toBe('With your rule, nobody can win.');
     expect(reproduction?.decisions).toMatchObject([{ node: 's1', said: false }]);
   });
 

@@ -79,44 +79,45 @@ function harmText({ name, node, text, says }: RuleHarm): string {
   return /^c\d/.test(finding) ? finding : capital(finding);
 }
 
+/** A stall does not show that a rule is safe: it may have kept the run from reaching the harm. */
 function stallWords(stall: Stall): readonly [...Words, text: string] {
   const seconds = PATIENCE / 1e6;
   switch (stall.what) {
     case 'leader':
       return [
-        t('Your rule is safe, but nobody can win.'),
+        t('With your rule, nobody can win.'),
         t('No leader for {seconds} s', { seconds }),
         t('A majority of the stores is up and connected, yet nobody is elected.'),
       ];
     case 'write':
       return [
-        t('Your rule is safe, but nothing commits.'),
+        t('With your rule, nothing commits.'),
         t('No write for {seconds} s', { seconds }),
         t('A majority of the stores is up and connected, yet no write is confirmed.'),
       ];
     case 'read':
       return [
-        t('Your rule is safe, but nobody can read.'),
+        t('With your rule, nobody can read.'),
         t('No read for {seconds} s', { seconds }),
         t('A majority of the stores is up and connected, yet no read is answered.'),
       ];
     case 'transaction':
       return [
-        t('Your rule is safe, but transactions cannot commit.'),
+        t('With your rule, transactions cannot commit.'),
         t('No commit for {seconds} s', { seconds }),
         t('Nothing competes with c3’s transaction, yet it never commits.'),
       ];
     case 'replica': {
       const store = nodeName(stall.store);
       return [
-        t('Your rule is safe, but a replica never catches up.'),
+        t('With your rule, a replica never catches up.'),
         t('{store} stays behind', { store }),
         t('{store} is up and connected, yet its log stays behind.', { store }),
       ];
     }
     case 'talk':
       return [
-        t('Your rule is safe, but the stores talk forever.'),
+        t('With your rule, the stores talk forever.'),
         t('Endless messages'),
         t('{store} and a peer exchanged the same messages until Loom ended it.', {
           store: nodeName(stall.store),
