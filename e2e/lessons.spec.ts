@@ -341,6 +341,16 @@ test('a challenge offers to read what the learner wrote', async ({ page }) => {
   await expect(read).toBeEnabled();
 });
 
+test('on a short phone, a true story’s tools leave its answers in sight', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await openLoom(page, '?host=one&storage=memory&scene=story-witness&question=1');
+  const tools = page.getByRole('group', { name: 'Detective’s tools' });
+  await expect(tools).toBeInViewport();
+  const answers = await page.locator('.answers').boundingBox();
+  const top = (await tools.boundingBox())?.y ?? 0;
+  expect((answers?.y ?? Infinity) + (answers?.height ?? 0)).toBeLessThanOrEqual(top);
+});
+
 test('a Region without a leader shows which survivors are apart', async ({ page }) => {
   await openLoom(page, '?host=one&storage=memory&scene=story-survivors&step=4');
   await expect(page.locator('.majority-card').filter({ hasText: 'no link to S3' })).toBeVisible();
