@@ -14,6 +14,7 @@ export type MissingSign =
   | 'choice-colon'
   | 'index-bracket'
   | 'parenthesis'
+  | 'list-bracket'
   | 'item-comma'
   | 'argument-comma';
 

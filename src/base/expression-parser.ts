@@ -217,6 +217,7 @@ class Parser {
   #list(open: Token): Expression {
     const items: Expression[] = [];
     while (!this.#isSign(']')) {
+      if (this.#peek().type === 'end') this.#expect(']', 'list-bracket');
       if (items.length > 0) this.#expect(',', 'item-comma');
       items.push(this.#expression());
     }
@@ -256,6 +257,7 @@ class Parser {
     this.#take();
     const args: Argument[] = [];
     while (!this.#isSign(')')) {
+      if (this.#peek().type === 'end') this.#expect(')', 'parenthesis');
       if (args.length > 0) this.#expect(',', 'argument-comma');
       args.push(this.#argument());
     }

@@ -25,6 +25,8 @@ test.each([
   ['now.map(e => 1)', '`map` works on a list, not on a number.'],
   ['ages > 1', 'does not work with a list and a number. For how many there are, add `.length`.'],
   ['(now', 'Missing `)` at the end of the parentheses.'],
+  ["person('ann'", 'Missing `)` at the end of the parentheses.'],
+  ['[1, 2', 'Missing `]` at the end of the list.'],
 ])('the mistake in %s is explained', (text, words) => {
   expect(evaluateText(text, vocabulary)).toMatchObject({ reason: expect.stringContaining(words) });
 });

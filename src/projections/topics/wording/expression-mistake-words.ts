@@ -28,6 +28,7 @@ const MISSING_SIGNS: Readonly<Record<MissingSign, () => string>> = {
   'choice-colon': () => t('Missing `:` between the two values of `? :`.'),
   'index-bracket': () => t('Missing `]` after the index.'),
   parenthesis: () => t('Missing `)` at the end of the parentheses.'),
+  'list-bracket': () => t('Missing `]` at the end of the list.'),
   'item-comma': () => t('Missing `,` between the items of a list.'),
   'argument-comma': () => t('Missing `,` between the arguments.'),
 };
