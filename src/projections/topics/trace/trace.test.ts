@@ -76,7 +76,7 @@ test('a lock wait that outlasts one call is measured whole, and blamed on the re
   );
   expect(rows).toContain('Retries: zoe is locked');
   expect(await whyText(lab, 'op 9')).toMatch(
-    /^You asked c1 to lock zoe, and c2 waited 1\.\d\d s for the lock on zoe\./,
+    /^c2 waited 1\.\d\d s for the lock on zoe, because of c1’s request to lock zoe\./,
   );
   const whole = await traceOf(lab, 'txn A');
   expect(whole.rows).toContain('c1 has no request');

@@ -119,7 +119,15 @@ test('a wait for a lock names the request that took it, not its holder’s later
   const lab = await after(['begin pessimistic', 'c2: begin pessimistic', DONE, 'lock x', DONE]);
   await runAll(lab, ['c2: lock x', 'wait 400ms', 'lock y', 'wait 400ms', 'rollback', DONE]);
   expect(await said(lab, 'why c2')).toMatch(
-    /^You asked c1 to lock x, and c2 waited [\d.]+ s for the lock on x\.$/,
+    /^c2 waited [\d.]+ s for the lock on x, because of c1’s request to lock x\.$/,
+  );
+});
+
+test('the answer about a transfer that met another one begins with its own client', async () => {
+  const lab = await after(['begin', 'put x 100', 'put y 100', 'commit', DONE, 'wait 1s']);
+  await runAll(lab, ['move 30 x y', 'wait 60ms', 'c2: move 20 x y', DONE]);
+  expect(await said(lab, 'why c2')).toMatch(
+    /^c2 lost .* start over \(WriteConflict\), because of c1’s request to move 30 from x to y\.$/,
   );
 });
 

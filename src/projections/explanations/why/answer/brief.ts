@@ -8,7 +8,8 @@ import type { Decision } from '../../../topics/rules/decision.ts';
 import { brokenName } from '../../../topics/rules/mutation-words.ts';
 import { yesOrNo } from '../../../topics/rules/written-words.ts';
 import type { Act, GivenCommand } from '../../../state/acts.ts';
-import { namesIn } from '../../../state/format.ts';
+import { requestWords } from '../../../topics/clients/request-words.ts';
+import { namesIn, nodeName } from '../../../state/format.ts';
 import type { Trace } from '../../../topics/trace/trace.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
 import { actorSubject, OWN_VOICE, type VoiceAt } from '../../../topics/wording/voice.ts';
@@ -47,6 +48,8 @@ export interface Reason {
   readonly because: string | null;
   /** The number of other root causes, which the summary counts but does not name. */
   readonly more: number;
+  /** Whether the effect comes first, as it must if the root is another client's request and would seem to be the subject. */
+  readonly isEffectFirst?: true;
 }
 
 /** A request, and what came of it. */
@@ -125,13 +128,23 @@ function rootWords(root: BriefRoot, voiceAt: VoiceAt): string {
   }
 }
 
-/** Builds the brief's one-sentence summary from the root cause and its effect. */
-export function reasonSentence(
-  { root, effect, because, more }: Reason,
-  voiceAt: VoiceAt = () => OWN_VOICE,
-): string {
+function statementOf({ root, effect, isEffectFirst }: Reason, voiceAt: VoiceAt): string {
   const cause = rootWords(root, voiceAt);
-  const statement = effect === null ? cause : t('{cause}, and {effect}', { cause, effect });
+  if (effect === null) return cause;
+  const command = root.kind === 'command' ? root.given.command : null;
+  return isEffectFirst && command?.type === 'request'
+    ? t('{effect}, because of {client}’s request to {operation}', {
+        effect,
+        client: nodeName(command.client),
+        operation: requestWords(command.request),
+      })
+    : t('{cause}, and {effect}', { cause, effect });
+}
+
+/** Builds the brief's one-sentence summary from the root cause and its effect. */
+export function reasonSentence(reason: Reason, voiceAt: VoiceAt = () => OWN_VOICE): string {
+  const { because, more } = reason;
+  const statement = statementOf(reason, voiceAt);
   const whole =
     because === null ? statement : t('{statement}, because {because}', { statement, because });
   return more === 0

@@ -374,7 +374,7 @@ const SELF_EVIDENT: readonly Delay['cost'][] = [
 /** Returns the reason for a delay, or null if the records give none. */
 function delayReason(
   asked: Asked,
-  { trace: { from: at }, ended }: Journey,
+  { trace: { from: at }, ended, client }: Journey,
   { gap, cost, cause, from, facts }: Delay,
   { blame, effect }: { readonly blame: Blame | null; readonly effect: string },
 ): Reason | null {
@@ -393,6 +393,9 @@ function delayReason(
     ended?.event.outcome.status !== 'failed' &&
     isRaised(asked, 'client.rpc-timeout', at);
   const reason = withEffect(blame, effect);
+  const command = commandOf(blame.suspect.cause);
+  if (command?.type === 'request' && command.client !== client && reason.effect === effect)
+    return { ...reason, isEffectFirst: true };
   return isPatient
     ? { ...reason, because: settingClause(asked, 'client.rpc-timeout', at) }
     : reason;
