@@ -114,6 +114,25 @@ test('a history’s picture opens the key that differs, and leaves the live clus
   expect(await page.evaluate(() => window.lab.hash())).toBe(hash);
 });
 
+test('a tag leaves the caption of a partition’s side readable', async ({ page }) => {
+  await openStopped(page, '?seed=2&host=one&storage=memory');
+  for (const line of ['partition s2 | s1 s3', 'wait 3s']) await run(page, line);
+  await page.keyboard.press('i');
+  const view = page.getByRole('dialog');
+  await expect(view).toContainText('your run: ');
+  await page.keyboard.press('Alt+ArrowLeft');
+  const caption = view.locator('.store-group span', { hasText: 'no majority' });
+  const tag = view.locator('.picture-tag[data-of=s2] span');
+  await expect(caption).toBeVisible();
+  await expect
+    .poll(async () => {
+      const [above, below] = [await caption.boundingBox(), await tag.boundingBox()];
+      return above && below && below.y - above.y - above.height;
+    })
+    .toBeGreaterThanOrEqual(0);
+  await shoot(page, 'what-if-partition');
+});
+
 test('What if offers only the commands that a challenge allows', async ({ page }) => {
   const scene = {
     format: 'loom/1',
