@@ -97,3 +97,17 @@ test.each([
   expect(rows).toHaveLength(1);
   expect((await whyOf(lab, `why event ${rows[0]?.record}`)).main?.decision.rule).toBe(rule);
 });
+
+test('of the power cuts before the first action, only the last is told', async () => {
+  const lab = await firstVisit(5);
+  const cutTwice = async (): Promise<number> => {
+    for (const line of ['wait 4s', 'wait 5s']) {
+      await lab.conductor.give({ type: 'power-cut', kept: [] });
+      await runAll(lab, [line]);
+    }
+    return storyOf(lab.world).filter(({ text }) => text.startsWith('Power cut')).length;
+  };
+  expect(await cutTwice()).toBe(1);
+  await runAll(lab, ['try write', 'wait 3s']);
+  expect(await cutTwice()).toBe(3);
+});

@@ -78,7 +78,22 @@ export function storyOf(world: World, options: StoryOptions = {}): StoryRow[] {
   for (const action of new Set(steps.map((step) => step.action)))
     rows.push(...actionRow(askedIn(steps.filter((step) => step.action === action)), voiceAt));
   rows.sort((a, b) => b.at - a.at || (b.record ?? world.records) - (a.record ?? world.records));
-  return withJoinedSetup(rows);
+  const isUnseen = betweenEarlyCuts(world, steps[0]?.record ?? Infinity);
+  return withJoinedSetup(rows.filter((row) => !isUnseen(row)));
+}
+
+/**
+ * The cluster also runs behind pages that do not show it, and each reload there is a power cut. Of those before the
+ * first action, the story tells only the last, and what followed it.
+ */
+function betweenEarlyCuts(world: World, firstAction: number): (row: StoryRow) => boolean {
+  const cuts = world.deeds.list
+    .filter(({ command, record }) => command.type === 'power-cut' && record < firstAction)
+    .map(({ record }) => record);
+  const [first = 0] = cuts;
+  const last = cuts.at(-1) ?? 0;
+  return ({ kind, record }) =>
+    kind === 'outcome' && record !== null && record >= first && record < last;
 }
 
 function withJoinedSetup(rows: readonly StoryRow[]): StoryRow[] {
