@@ -93,6 +93,7 @@ test('a plan’s assignment can be edited, and its run sheet follows', async ({ 
   await inPlan(page, 'Six weeks', 'Edit the assignment').click();
   await expect(page.getByLabel('Title')).toHaveValue('Week 2: The log');
   await page.goBack();
+  await expect(page.getByRole('combobox', { name: 'Week' })).toHaveValue('Week 2: The log');
   await inPlan(page, RAFT, 'Run sheet').click();
   await expect(page.getByRole('rowheader').last()).toHaveText('81–91 Review');
   await inPlan(page, RAFT, 'Edit the assignment').click();

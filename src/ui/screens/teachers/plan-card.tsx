@@ -1,6 +1,7 @@
 // A ready-made plan, with the ways to present it, and to hand out and edit its assignment.
 
-import { useState, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
+import { create } from 'zustand';
 import { must } from '../../../base/assert.ts';
 import { fileNameOf } from '../../../grading/assignment.ts';
 import { classContent } from '../../../grading/class-file.ts';
@@ -17,9 +18,12 @@ import { NewerPlan } from '../gradebook/newer-plan.tsx';
 import { totalWords } from '../gradebook/task-words.ts';
 import { forgetCountdowns } from '../workshop/countdown.ts';
 
+/** The index of each plan's chosen week. It outlives the card, which is on the run sheet too. */
+const useWeeks = create<Readonly<Record<string, number>>>()(() => ({}));
+
 /** `children` is the button for the run sheet. */
 export function PlanCard({ plan, children }: { plan: Plan; children: ReactNode }): ReactNode {
-  const [index, setIndex] = useState(0);
+  const index = useWeeks((weeks) => weeks[plan.id] ?? 0);
   const { said, save } = useClassFile();
   const meeting = must(plan.meetings[index], 'a meeting');
   const assignment = usePlanned(meeting);
@@ -49,7 +53,8 @@ export function PlanCard({ plan, children }: { plan: Plan; children: ReactNode }
         <select
           className="input"
           aria-label={t('Week')}
-          onChange={({ target }) => setIndex(target.selectedIndex)}
+          value={meeting.title()}
+          onChange={({ target }) => useWeeks.setState({ [plan.id]: target.selectedIndex })}
         >
           {plan.meetings.map(({ id, title }) => (
             <option key={id}>{title()}</option>
