@@ -56,6 +56,7 @@ test('the footer waits for the lesson to play, and a question is added and undon
   await expect(page.getByText('so it stays a draft')).toBeVisible();
   await button(page, 'Present').click();
   await expect(text).toBeFocused();
+  await expect(page.getByText('Fix the lesson’s mistake first.')).toBeVisible();
 
   await text.fill(LESSON);
   await expect(footer).toContainText('No mistakes');

@@ -9,7 +9,7 @@ import type { Scene } from '../../../scenes/scene-format.ts';
 import { Button } from '../../components/button.tsx';
 import { Window } from '../../components/window.tsx';
 import { useScene } from '../../state/lesson/scene-store.ts';
-import { addQuestion, showMistake, statusOf, stepAtCursor } from './draft-actions.ts';
+import { addQuestion, askToFix, statusOf, stepAtCursor } from './draft-actions.ts';
 import { QuestionPicker, type PickerProps } from './question-picker.tsx';
 
 const SEARCH_MS = 20_000;
@@ -22,7 +22,7 @@ export function AddQuestion({ view }: { readonly view: EditorView }): ReactNode 
   const open = (): void => {
     const { scene } = statusOf(view);
     hasAdded.current = false;
-    if (scene === null) showMistake(view);
+    if (scene === null) askToFix(view);
     else
       setRequest({ scene, near: [stepAtCursor(view) - 1, useScene.getState().steps.length - 1] });
   };

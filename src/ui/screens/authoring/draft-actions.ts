@@ -35,6 +35,14 @@ export function showMistake(view: EditorView): void {
   view.focus();
 }
 
+const tell = (text: string): void => showNotice({ topic: 'lesson', text });
+
+/** Answers a button that needs a lesson without mistakes. */
+export function askToFix(view: EditorView): void {
+  showMistake(view);
+  tell(t('Fix the lesson’s mistake first. The cursor is on its line.'));
+}
+
 /** A preview stores nothing, because merely opening an old draft must not replace the newer lesson with its id. */
 export function preview(view: EditorView, place: Place = {}): void {
   const { scene } = statusOf(view);
@@ -46,7 +54,7 @@ let played: Scene | null = null;
 
 export function playToCursor(view: EditorView): void {
   const { scene } = statusOf(view);
-  if (scene === null) return showMistake(view);
+  if (scene === null) return askToFix(view);
   played = keepScene(scene);
   playScene(played, { step: stepAtCursor(view) }).catch(reportFailure);
 }
@@ -70,12 +78,10 @@ export function addQuestion(view: EditorView, index: number, fields: Partial<Ste
   preview(view, { question: earlier.filter(({ ask }) => ask !== null).length + 1 });
 }
 
-const tell = (text: string): void => showNotice({ topic: 'lesson', text });
-
 /** The talk is a visit of its own, so that its address keeps the place through a reload. */
 export function present(view: EditorView): void {
   const { scene, phase } = statusOf(view);
-  if (scene === null || phase === 'fails') return showMistake(view);
+  if (scene === null || phase === 'fails') return askToFix(view);
   const editor = useNavigation.getState();
   // A talk cannot show a challenge, so it ends with the last step.
   openScene({ ...keepScene(scene), challenge: null });
