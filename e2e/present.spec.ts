@@ -5,7 +5,8 @@ import { expect, test, type Page } from './support/test.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { serveCardsLesson } from './support/cards-lesson.ts';
 import { press } from './support/gestures.ts';
-import { openLoom, openStopped } from './support/live-page.ts';
+import { openLoom, openStopped, run } from './support/live-page.ts';
+import { settled } from './support/settled.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
@@ -190,6 +191,20 @@ test('a presented workbench writes, and kills a store in either order of keys', 
   await expect(page.getByRole('list', { name: /^Clients/ })).not.toContainText('c1: is idle');
   await press(page, 'k 3');
   await expect(down).toHaveCount(2);
+});
+
+test('a talk takes the headline’s step with Enter, or with its button', async ({ page }) => {
+  await openStopped(page, `?${fast}&traffic`);
+  const talk = page.getByRole('toolbar', { name: 'Talk' });
+  await run(page, 'wait 7s');
+  await expect(talk).toContainText('More traffic');
+  await press(page, 'Enter');
+  await settled(page);
+  await run(page, 'wait 8s');
+  await talk.getByRole('button', { name: 'Split the data' }).click();
+  await settled(page);
+  await run(page, 'wait 15s');
+  await expect(talk).toContainText('Add three stores');
 });
 
 test('a step’s words leave when the next step starts', async ({ page }) => {

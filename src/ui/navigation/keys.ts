@@ -19,7 +19,7 @@ const BEFORE_FOCUS = [
   'time',
 ] as const;
 /** The parts of the page whose shortcuts apply only if the focused element lets the key event bubble up. */
-const AFTER_FOCUS = ['what-if', 'why', 'cluster', 'ended-talk'] as const;
+const AFTER_FOCUS = ['what-if', 'why', 'step', 'cluster', 'ended-talk'] as const;
 
 type Scope = (typeof BEFORE_FOCUS)[number] | (typeof AFTER_FOCUS)[number];
 

@@ -39,6 +39,12 @@ const listSuggestion = (live: Live): Action[] =>
     ) ?? [],
   ].flat();
 
+/** The step that fits the headline, if there is one. */
+export function useSuggestion(): Action | undefined {
+  useSpeaker();
+  return useActions(listSuggestion)[0];
+}
+
 const leaveFigure = (live: Live): void =>
   setViewer({ view: openedByClusterTab(live), region: null });
 
@@ -88,8 +94,7 @@ function Links({ isFigure }: Props): ReactNode {
 
 export function StepButton({ isFigure }: Props): ReactNode {
   const live = useLive();
-  useSpeaker();
-  const [action] = useActions(listSuggestion);
+  const action = useSuggestion();
   const why = useModel(whyNothing);
   const usual = action && { label: action.title ?? action.label, run: () => perform(live, action) };
   const step = useBankStep() ?? usual;

@@ -42,6 +42,7 @@ import {
 import { sayingOf } from '../../actions/lesson/sayings.ts';
 import { joinDeck } from '../../actions/lesson/deck.ts';
 import { isAtEnd } from '../../actions/lesson/deck-turns.ts';
+import { HeadlineStep } from './headline-step.tsx';
 import { TalkControls } from './talk-controls.tsx';
 import { choose, useTalk } from '../../actions/lesson/talk.ts';
 import { step } from '../../actions/lesson/talk-steps.ts';
@@ -89,11 +90,13 @@ function dropClickedFocus({ currentTarget, detail }: MouseEvent): void {
 /** Controls a lesson or cluster that is presented alone. A plan's slides keep their controls from one lesson to the next. */
 function OwnControls(): ReactNode {
   const live = useLive();
-  const kill = !useInScene() && toolActions().find(({ id }) => id === 'stop-start');
+  const isFree = !useInScene();
+  const kill = isFree && toolActions().find(({ id }) => id === 'stop-start');
   useLayoutEffect(() => joinDeck(live), [live]);
   useLayoutEffect(() => applyToolsToSelection(live), [live]);
   return (
     <TalkControls turn={(way) => step(live, way)}>
+      {isFree && <HeadlineStep />}
       {kill && <ActionButton look="small" aria-keyshortcuts={kill.shortcut} action={kill} />}
     </TalkControls>
   );
