@@ -178,3 +178,9 @@ test('an action is the student’s if they did it, but not what steers or shares
   expect(actors(['kill'])).toEqual(['lesson', 'you', 'lesson']);
   expect(actors([])).toEqual(['lesson', 'lesson', 'lesson']);
 });
+
+test('in a counterexample, the faults are the referee’s and the written rule is the student’s', () => {
+  const state = { ...NO_SCENE, staged: { actor: 'referee', at: 'all' } } as const;
+  expect(voiceAt(state, 0, { type: 'kill', node: 's1' }).actor).toBe('referee');
+  expect(voiceAt(state, 0, { type: 'write-rule', rule: 'vote', text: 'true' }).actor).toBe('you');
+});

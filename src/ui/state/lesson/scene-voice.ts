@@ -44,9 +44,13 @@ function isActed({ scene, steps, acted }: Told, at: Micros, command?: Command): 
   return step !== undefined && acted.includes(step.id) && isDeedOf(step, line);
 }
 
+/** The referee gives the command that installs a rule, but the student wrote that rule. */
+const isOwnRule = ({ staged }: Told, command?: Command): boolean =>
+  staged?.actor === 'referee' && command?.type === 'write-rule';
+
 /** The rule is secret whoever acts, because the visitor can restore it and break it again without knowing its name. */
 export const voiceAt = (state: Told, at: Micros, command?: Command): Voice => ({
-  actor: isActed(state, at, command) ? 'you' : actorAt(state, at),
+  actor: isActed(state, at, command) || isOwnRule(state, command) ? 'you' : actorAt(state, at),
   isRuleSecret: isCaseOpen(state),
 });
 

@@ -112,7 +112,7 @@ function rootWords(root: BriefRoot, voiceAt: VoiceAt): string {
           });
     case 'written':
       return t('{actor} rewrote the rule “{rule}”, which said {said} where TiKV says {tikvSays}', {
-        actor: actorSubject(voiceAt(root.at).actor),
+        actor: actorSubject(voiceAt(root.at, root.given.command).actor),
         rule: root.rule,
         said: yesOrNo(root.said),
         tikvSays: yesOrNo(!root.said),
