@@ -43,6 +43,13 @@ test('the page asks before it loses writes', async ({ page }) => {
   await expect(view.getByRole('gridcell', { name: /was on disk/ })).toHaveCount(6);
   await expect(button(/^ann, /)).toHaveText([/100/, /60/, /60/]);
   await expect(view.getByText('lost', { exact: true })).toHaveCount(4);
+  // Above its key, a tag would cover the head of the card.
+  const [tag, key] = await Promise.all(
+    [view.getByText('lost', { exact: true }).first(), button(/^ann, /).nth(1)].map((it) =>
+      it.boundingBox(),
+    ),
+  );
+  expect(tag?.y).toBeGreaterThan(key?.y ?? Infinity);
   await expect(button('Show when ann = 60 was confirmed')).toBeVisible();
   expect(await axeFindings(page, view)).toEqual([]);
   await shoot(page, 'recovery');
