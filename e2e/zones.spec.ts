@@ -24,6 +24,7 @@ test('a new cluster has three zones, which menus change and a reload keeps', asy
   await openStopped(page, '?seed=7&host=workers');
   await fromClusterMenu(page, 'New cluster');
   await page.getByRole('radio', { name: '3 zones' }).check({ force: true });
+  await expect(page.getByRole('dialog')).toContainText('2 of a Region’s 3 replicas');
   await page.getByLabel(/^Seed/).fill('11');
   await page.getByRole('button', { name: 'Create' }).click();
   await expect(ocean(page)).toHaveText('80 ms each way');

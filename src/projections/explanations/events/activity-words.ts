@@ -139,7 +139,7 @@ const SINGLES: ByType<Single, string, [voice: Voice]> = {
     t('PD refused. {reason}.', { reason: withoutStop(journalWords(reason)) }),
   'store-down': ({ store }) => t('PD marked {store} as down.', { store: nodeName(store) }),
   'store-empty': ({ store }) =>
-    t('{store} is empty and has left the cluster.', { store: nodeName(store) }),
+    t('{store} has left the cluster for good.', { store: nodeName(store) }),
 };
 
 /** The commands that beginners give most have plainer sentences here than in the event list. */

@@ -11,6 +11,7 @@ import {
 import { microsOf } from '../../../tikv/config.ts';
 import { leaderOf } from '../../topics/cluster/questions.ts';
 import { leaderOfKey } from '../../topics/transactions/key-home.ts';
+import { storyOf } from '../story/story.ts';
 import { narrate } from './narrate.ts';
 import type { Claim } from './told.ts';
 import { sampled } from '../../../testing/harness/whole-matrix.ts';
@@ -166,7 +167,7 @@ test('the oracle catches false claims, and sentences that have outlived their fa
 });
 
 test('data that a recovery has lost comes before the last action', async () => {
-  const { hear } = await listener(1);
+  const { lab, hear } = await listener(1);
   const lost = [
     'isolate s3',
     'wait 4s',
@@ -178,6 +179,8 @@ test('data that a recovery has lost comes before the last action', async () => {
   ];
   const heard = await hear([...lost, 'wait 20s', 'unsafe remove-failed-stores 1,2', 'wait 30s']);
   expect(heard.at(-1)?.kind).toBe('data-lost');
+  // Nobody emptied the store that was given up.
+  expect(storyOf(lab.world).map(({ text }) => text)).toContain('S1 has left the cluster for good.');
 });
 
 test('a destroyed leader is not merely down', async () => {

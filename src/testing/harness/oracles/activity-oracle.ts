@@ -162,7 +162,7 @@ const PAST: Claims = [
         .some((each) => each.at === at && each.event.reason.startsWith(why)),
   ],
   [/^PD marked (S\d+) as down\.$/, became('Down')],
-  [/^(S\d+) is empty and has left/, became('Tombstone')],
+  [/^(S\d+) has left the cluster for good\.$/, became('Tombstone')],
   [
     /^(c\d) made ([\d,]+) requests?(?:, and ([\d,]+) did not succeed)?\.$/,
     (f, [who, all, failed = '0'], at) =>

@@ -171,7 +171,11 @@ function storeWords(stores: number): string {
     ? needed === 1
       ? t('With one store, nothing works while it is down.')
       : t('A majority of two is two, so no store may fail.')
-    : t('A majority is {needed} of {stores}, so {may} may fail.', { needed, stores, may });
+    : t('A majority is {needed} of a Region’s {stores} replicas, so {may} may fail.', {
+        needed,
+        stores,
+        may,
+      });
 }
 
 const pdWords = (pds: number): string =>

@@ -15,7 +15,7 @@ function taskOf(place: ItemPlace): string {
 export const ForOperators = () => (
   <DoorPage
     title={t('For operators')}
-    about={t('Rehearse what you will be paged for, with pd-ctl’s own commands.')}
+    about={t('Rehearse what you will be paged for. Most drills take pd-ctl’s own commands.')}
   >
     <div className="road-sheet">
       <Rows

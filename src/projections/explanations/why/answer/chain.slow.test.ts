@@ -87,9 +87,21 @@ test('a failed transaction leads to the one that came first, and a wait to the d
     expect(await ask(lab, line)).toMatch(/locked by[^]*c1 died[^]*You set c1 to die/);
 });
 
+test('a retired store that still runs is not said to have a replica', async () => {
+  const lab = await started();
+  await runAll(lab, [
+    'join s4',
+    'wait 2s',
+    'store delete s3',
+    "wait until {store('s3').pd == 'Tombstone'} within 90s",
+    'wait 2s',
+  ]);
+  expect(await ask(lab, 'why pd')).toContain('every running store in the cluster already has one');
+});
+
 test('PD says why it does not move a Region', async () => {
   const lab = await started();
-  expect(await ask(lab, 'why pd')).toContain('every running store already has one');
+  expect(await ask(lab, 'why pd')).toContain('every running store in the cluster already has one');
   await runAll(lab, ['kill s3']);
   expect(await ask(lab, 'why pd')).toMatch(/until S3 has been silent for[^]*You killed S3/);
   await runAll(lab, [

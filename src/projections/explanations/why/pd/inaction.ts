@@ -303,7 +303,7 @@ function noTarget(
   }
   const bars = hindrances(probe, verdicts, [fit.rule]);
   if (verdicts.some(({ bar }) => bar !== 'absent')) return barred(need, statement, bars);
-  const none = hindrance(t('every running store already has one'));
+  const none = hindrance(t('every running store in the cluster already has one'));
   return barred(need, statement, [none, ...bars], t('Add a store'));
 }
 
@@ -416,7 +416,7 @@ function replicaBalance(probe: Probe): Finding[] {
   if (wanted.length === 0) {
     const evidence = spares.some(isUp)
       ? t('no store without a replica holds less by more than a Region’s size')
-      : t('every running store already has one');
+      : t('every running store in the cluster already has one');
     const statement = t('PD is not moving a replica of Region {region} for balance', { region });
     return even(evidence, statement, gates);
   }
