@@ -177,6 +177,12 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
   await expect(page.getByRole('menuitem', { name: /^Resume/ })).toBeVisible();
   await page.keyboard.press('Escape');
 
+  // The picture's links are no tab stops, so the tool says where to find them.
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('x');
+  await expect(noticeBar(page)).toContainText('open a store’s Links');
+  await page.keyboard.press('Escape');
+
   // Among the squares of the links, the arrows move, Enter selects, and X cuts.
   await fromPanels(page, 'Links');
   await tabTo(page, '.link-square');
@@ -185,6 +191,17 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
   await page.keyboard.press('ArrowDown');
   expect(await place()).toBe('s3>s2');
   await page.keyboard.press('Enter');
+  // Shift+Tab leads from the panel back to its thing, but passes through the panel on its way to the top bar.
+  const square = page.locator('.link-square[data-way="s3>s2"]');
+  await expect(thingBar(page)).toBeVisible();
+  await page.keyboard.press('Tab');
+  await expect(thingBar(page).getByRole('button').first()).toBeFocused();
+  await page.keyboard.press('Shift+Tab');
+  await expect(square).toBeFocused();
+  for (let presses = 0; presses < 60 && !(await focusIsIn(page, '.top-bar *')); presses++)
+    await page.keyboard.press('Shift+Tab');
+  expect(await focusIsIn(page, '.top-bar *')).toBe(true);
+  await square.focus();
   await page.keyboard.press('x');
   await recorded(page, 'cut s3 s2');
   await expect(page.getByRole('gridcell', { name: 'S3 to S2, cut' })).toBeFocused();
@@ -201,6 +218,10 @@ test('kill, drop, heal: without a mouse', async ({ page }) => {
   await page.keyboard.press(',');
   await back.press('Enter');
   await expect(back).toBeHidden();
+
+  // A replica among the keys says whose it is.
+  await showView(page, 'Keys');
+  await expect(page.locator('[data-cell="s1 1"]')).toHaveAccessibleName('Store 1, Region 1');
 
   // Share: where the clipboard is closed, the link stands in a dialog.
   await page.evaluate(() =>
@@ -223,10 +244,10 @@ test('a heading takes the focus from a control that goes away', async ({ page })
   const press = (name: string) => page.getByRole('button', { name, exact: true }).press('Enter');
   await page.keyboard.press('Tab');
   await press('Course');
-  await expect.soft(page.getByRole('heading', { name: /^One road/ })).toBeFocused();
-  await expect.soft(words).toHaveCount(0);
+  await expect(page.getByRole('heading', { name: /^One road/ })).toBeFocused();
+  await expect(words).toHaveCount(0);
   await press('Workbench');
-  await expect.soft(page.locator('.job-headline')).toBeFocused();
+  await expect(page.locator('.job-headline')).toBeFocused();
   await page.keyboard.press('Space');
   await expect(page.getByRole('button', { name: 'Stop time' })).toBeVisible();
   await page.keyboard.press('2');

@@ -27,16 +27,19 @@ export function usePanelFocus(panel: RefObject<HTMLElement | null>, selection: S
     // A digit selects a store without moving the focus, so the first Tab leads to the panel from anywhere.
     let isFresh = true;
     let hasFocus = false;
+    // Shift+Tab also meets the panel at its place in the document. Leading back to the thing from there would make a loop.
+    let isPassingBack = false;
     const onKey = (event: KeyboardEvent): void => {
       const active = document.activeElement;
       if (event.key !== 'Tab' || panel.current === null || active?.closest(POPUPS)) return;
       const stops = [...panel.current.querySelectorAll(STOPS)];
       if (!panel.current.contains(active)) {
+        isPassingBack = event.shiftKey;
         if (event.shiftKey || stops.length === 0 || !(isFresh || origin() === active)) return;
         event.preventDefault();
         focus(stops[0]);
       } else if (event.shiftKey) {
-        if (stops[0]?.contains(active) && focus(origin())) event.preventDefault();
+        if (!isPassingBack && stops[0]?.contains(active) && focus(origin())) event.preventDefault();
       } else if (stops.at(-1)?.contains(active)) {
         // The browser then goes on from the thing.
         focus(origin());

@@ -1,9 +1,10 @@
 // A Region in the pictures of keys: its box with its name, who leads it, and the cards of its replicas.
 
 import type { ComponentProps, ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
 import { isAlive } from '../../../projections/topics/cluster/questions.ts';
 import { replicaStatus } from '../../../projections/topics/raft/replica-status.ts';
-import { nodeName } from '../../../projections/state/format.ts';
+import { longName, nodeName } from '../../../projections/state/format.ts';
 import { regionStatus } from '../../../projections/topics/status/region-status.ts';
 import { statusLabel } from '../../../projections/topics/status/status-words.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
@@ -77,6 +78,7 @@ export function ReplicaCard({ store, region, tools, names }: CardProps): ReactNo
       {...(tools && {
         ...press,
         tabIndex: -1,
+        'aria-label': t('{store}, Region {region}', { store: longName(store), region }),
         'aria-pressed': isChosen,
         'data-cell': `${store} ${region}`,
       })}
