@@ -19,7 +19,7 @@ function askWords(tool: Tool, end: string | null): string {
   if (end !== null) return t('{word}: choose the other end of the link from {end}.', { word, end });
   if (targets.includes('message')) return t('{word}: choose a message.', { word });
   if (tool === 'cut')
-    return t('{word}: choose a node or a link, or press Esc and open a store’s Links.', { word });
+    return t('{word}: choose a node or a link, or cancel and open a store’s Links.', { word });
   if (targets.includes('link')) return t('{word}: choose a link, or its two ends.', { word });
   if (tool === 'campaign' || tool === 'retire') return t('{word}: choose a store.', { word });
   return t('{word}: choose a store, a client or PD.', { word });
