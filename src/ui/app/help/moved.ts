@@ -55,6 +55,10 @@ const MOVED: Readonly<Record<string, string>> = {
   'tikv-sources.md#ids-in-test-names': 'tikv-sources.md',
   'why.md#rules-in-the-console': 'console.md#rules',
   'writing-lessons.md#common-mistakes': 'writing-lessons.md#commands-and-answers',
+  'performance.md#drawing': 'performance.md#processor-time-and-memory',
+  'performance.md#following-a-drag': 'testing.md#benchmarks',
+  'performance.md#answering-why': 'testing.md#benchmarks',
+  'performance.md#judging-a-rule': 'testing.md#benchmarks',
   'workbench.md#six-actions': 'workbench.md#seven-actions',
 };
 
