@@ -256,7 +256,7 @@ function moveDoing(move: MoveRequest, { operation, txn }: Subject): string {
   const isRunning = operation?.endedAt === null;
   if (txn !== null)
     return isRunning
-      ? t('moves {amount} from {from} to {to} as {txn}', { amount, from, to, txn: txn.name })
+      ? t('moves {amount} from {from} to {to} ({txn})', { amount, from, to, txn: txn.name })
       : t('transfer {txn}: {amount} from {from} to {to}', { amount, from, to, txn: txn.name });
   return isRunning
     ? t('moves {amount} from {from} to {to}', { amount, from, to })
