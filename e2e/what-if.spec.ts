@@ -126,7 +126,8 @@ test('a tag leaves the caption of a partition’s side readable', async ({ page 
   await expect(caption).toBeVisible();
   await expect
     .poll(async () => {
-      const [above, below] = [await caption.boundingBox(), await tag.boundingBox()];
+      const above = await caption.boundingBox();
+      const below = await tag.boundingBox();
       return above && below && below.y - above.y - above.height;
     })
     .toBeGreaterThanOrEqual(0);
