@@ -80,6 +80,9 @@ test('--edition overrides a script’s header and a recording’s own edition', 
 });
 
 test('a script that stops is told of editions, and an empty one gets a warning', async () => {
+  // Progress is due while the cluster starts, as on a slow machine, but no line is running then.
+  const later = performance.now() + 60_000;
+  vi.spyOn(performance, 'now').mockReturnValue(later);
   writeFileSync(file('stops.loom'), 'history --x\n');
   expect(await lab('run', file('stops.loom'))).toBe(1);
   expect(err).toMatch(/^Line 1, [^]*name that version’s edition/);

@@ -192,7 +192,7 @@ async function runScript(script: Script, plan: Plan, running: RunReaders): Promi
   let line = 0;
   const onRecords: RunReaders['onRecords'] = (records) => {
     running.onRecords(records);
-    progress.show(() => `Running line ${line}, at ${clock(lab.world.at)} s`);
+    if (line > 0) progress.show(() => `Running line ${line}, at ${clock(lab.world.at)} s`);
   };
   const cluster = changedCluster(script.cluster, plan);
   const seed = plan.seed ?? script.seed;
