@@ -115,7 +115,9 @@ if (folder !== undefined) {
         .toMatchObject({ status, all: expect.stringMatching(says) });
       await chooseWith(page, page.getByRole('button', { name: 'Open a lesson from a file' }), path);
       if (status === 2) {
-        await expect(page.getByText(`could not open ${name}`)).toContainText(says);
+        // A notice shows code in its own font, without the backticks.
+        const shown = RegExp(says.source.replaceAll('`', ''), says.flags);
+        await expect(page.getByText(`could not open ${name}`)).toContainText(shown);
         continue;
       }
       await expect(page.locator('.learn-title')).toHaveText(/Two values|How many|Does one/);
