@@ -52,7 +52,7 @@ test('Back, Forward and a reload lead through the first screen, the course, a le
   const scrolled = () => page.locator('.road').evaluate((list) => list.scrollTop);
 
   // The road scrolls only in a low window.
-  await page.setViewportSize({ width: 1440, height: 620 });
+  await page.setViewportSize({ width: 1440, height: 580 });
   await openStopped(page, '?host=one');
   await run(page, 'kill s3');
   const own = await hash(page);
@@ -60,6 +60,7 @@ test('Back, Forward and a reload lead through the first screen, the course, a le
   await expectScreen(1);
   const lesson = itemRow(page, 'Where is a key kept?');
   await lesson.evaluate((first) => first.closest('.road')?.scrollTo(0, 60));
+  expect(await scrolled()).toBe(60);
   await lesson.click();
   await expectScreen(2);
   await run(page, 'kill s1');
