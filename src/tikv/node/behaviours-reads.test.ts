@@ -142,6 +142,22 @@ test('store:L6 reads before and behind a write do not share a round', async () =
   expect(w.outcome(second)).toMatchObject({ result: { value: '2' } });
 });
 
+test('a leader answers its own read while it confirms the first read of a follower', async () => {
+  // With no checks of the lease, it expires, and each read is the first that its peer asks about.
+  const w = await led({ settings: { 'raftstore.check-leader-lease-interval': 3_600_000 } });
+  await w.run(1500);
+  w.lose = (_from, _to, message) => is(message, 'MsgHeartbeat');
+  const atFollower = await w.request(get(ON_S3));
+  await w.run(100);
+  const atLeader = await w.request(get({ type: 'read-index' }), 'c2');
+  await w.run(100);
+  w.lose = () => false;
+  await w.run(400);
+  for (const op of [atFollower, atLeader])
+    expect(w.outcome(op)).toMatchObject({ result: { value: 'a' } });
+  expect(w.eventsOf('s1', 'raft/read-index-confirmed')).toHaveLength(2);
+});
+
 test('store:L7 an old leader that hears nothing of a transfer gives no old value', async () => {
   const w = await led();
   await w.admin('s1', { type: 'transfer-leader', to: 3 });

@@ -84,6 +84,8 @@ export const REASONS: Readonly<Record<string, () => string>> = {
     t('Followers wait for longer than the lease lasts before they elect another leader.'),
   'raftstore/read-applied': () =>
     t('Before that, the newest writes are in the log, not yet in the data.'),
+  'raftstore/unique-read-ids': () =>
+    t('Otherwise Raft mistakes one read for a retry of another, and ignores it.'),
   'raftstore/read-own-term': () => t('Until then it cannot know which entries are committed.'),
   'raftstore/vote-after-start': () =>
     t(
