@@ -81,3 +81,13 @@ test('what cannot be taken back says why, and changes nothing', async () => {
   expect(answer.ok ? '' : answer.reason).toMatch(/disk of S1 is gone/);
   expect(lab.conductor.recording().commands).toHaveLength(1);
 });
+
+test('undo does not reach past an unsafe recovery, unless PD refused it', async () => {
+  const lab = await newLab();
+  for (const line of ['kill s2', 'kill s3', 'wait 30s', 'lag c1 200ms']) await lab.run(line);
+  expect(await lab.run('unsafe remove-failed-stores s2,s3')).toMatchObject({ ok: true });
+  await lab.run('skew s1 250ms');
+  expect(await lab.run('unsafe remove-failed-stores s2,s3')).toMatchObject({ kind: 'pd-refused' });
+  expect(await lab.run('undo')).toMatchObject({ text: expect.stringContaining('Undone: skew') });
+  expect(await lab.run('undo')).toMatchObject({ ok: false, kind: 'cannot-undo' });
+});

@@ -58,6 +58,8 @@ export function foldPd(world: World, at: Micros, event: PdEvent): void {
       return;
     case 'pd/command-refused':
       pd.refused = { at, reason: event.reason };
+      // A refused recovery changed nothing, so it must not keep undo from the fault before it.
+      if (event.command.type === 'remove-failed-stores') own(world, world, 'undo').pop();
       return;
     case 'pd/tso-bound-saved':
       pd.boundMs = event.boundMs;

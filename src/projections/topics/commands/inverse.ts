@@ -77,7 +77,7 @@ const INVERSES: {
   admin: movedOn,
   'set-timer': movedOn,
 
-  pd: notTakenBack,
+  pd: ({ request }) => (request.type === 'remove-failed-stores' ? movedOn() : null),
 
   request: notTakenBack,
   outside: notTakenBack,
