@@ -79,13 +79,27 @@ test('--edition overrides a script’s header and a recording’s own edition', 
   expect(err).toContain('--edition: `0` is not an edition.');
 });
 
-test('a script that stops is told of editions, and an empty one gets a warning', async () => {
+test('a script is told of editions if one can have stopped it, and an empty one gets a warning', async () => {
   // Progress is due while the cluster starts, as on a slow machine, but no line is running then.
   const later = performance.now() + 60_000;
   vi.spyOn(performance, 'now').mockReturnValue(later);
   writeFileSync(file('stops.loom'), 'history --x\n');
   expect(await lab('run', file('stops.loom'))).toBe(1);
   expect(err).toMatch(/^Line 1, [^]*name that version’s edition/);
+  for (const [line, canBeEdition] of [
+    ['kil s1', false],
+    ['kill s9', false],
+    ['wait soon', false],
+    ['wait until {leadr()}', false],
+    ['kill leader', true],
+    ['campaign s1 r9', true],
+    ['wait until {false} within 1ms', true],
+  ] as const) {
+    err = '';
+    writeFileSync(file('stops.loom'), line);
+    expect(await lab('run', file('stops.loom'))).toBe(1);
+    expect.soft(err.includes('edition'), err).toBe(canBeEdition);
+  }
   writeFileSync(file('empty.loom'), '# Later.\nstores 1\n');
   expect(await lab('run', file('empty.loom'))).toBe(0);
   expect(err).toContain('This script has no commands');

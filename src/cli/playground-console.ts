@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { isTrue } from '../base/expression-interpreter.ts';
 import { WITHIN } from '../lab/conditions/goal.ts';
 import { readLine } from '../lab/console/console.ts';
+import type { Names } from '../lab/syntax/line-args.ts';
 import type { Action } from '../lab/verbs/verb.ts';
 import { operation } from '../projections/topics/cluster/questions.ts';
 import { clock } from '../projections/state/format.ts';
@@ -30,6 +31,10 @@ export class PlaygroundConsole {
   constructor(playground: Playground, actions: ConsoleActions) {
     this.#playground = playground;
     this.#actions = actions;
+  }
+
+  names(): Names {
+    return this.#playground.lab.names();
   }
 
   /** Carries out one line, and prints what came of it. Returns why it was refused, or null. */

@@ -18,7 +18,7 @@ test.each([
   const read = readScript(`edition 2\n${lines}`);
   if (!read.ok) throw new Error(read.reason);
   const running = new PlaygroundScript(read.script, (text) => said.push(text));
-  void running.run({ run });
+  void running.run({ run, names: () => ({ nodes: ['s1'], regions: [] }) });
   await settle();
   expect([running.finish(), said]).toEqual([exitCode, words]);
 });

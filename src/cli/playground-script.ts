@@ -15,14 +15,15 @@ export class PlaygroundScript {
     this.#say = say;
   }
 
-  async run(console: Pick<PlaygroundConsole, 'run'>): Promise<void> {
+  async run(console: Pick<PlaygroundConsole, 'run' | 'names'>): Promise<void> {
     for (const line of this.#script.lines) {
       this.#line = line;
       const refusal = await console.run(line.text);
       this.#line = null;
       if (refusal === null) continue;
       this.#hasFailed = true;
-      this.#say(stopWords(this.#script, `The script stopped at line ${line.number}: ${refusal}`));
+      const reason = `The script stopped at line ${line.number}: ${refusal}`;
+      this.#say(stopWords(this.#script, reason, { line: line.text, names: console.names() }));
       return;
     }
     if (this.#script.lines.length > 0) this.#say('The script has ended.');

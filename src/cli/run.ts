@@ -210,7 +210,7 @@ async function runScript(script: Script, plan: Plan, running: RunReaders): Promi
           ? ''
           : `\n${text}\n${' '.repeat(answer.from)}${'^'.repeat(Math.max(1, (answer.to ?? 0) - answer.from))}`;
       const reason = `Line ${number}, at ${clock(lab.conductor.now)}: ${answer.reason}${place}`;
-      throw new ExitError(1, stopWords(script, reason));
+      throw new ExitError(1, stopWords(script, reason, { line: text, names: lab.names(), answer }));
     }
     warn(warningsOf({ number, text }, answer));
     const { telling } = running;

@@ -37,7 +37,7 @@ export async function recordingOfScript(
         line: line.number,
         reason: answer.reason,
       });
-      return refuse(stopWords(read.script, stop));
+      return refuse(stopWords(read.script, stop, { line: line.text, names: lab.names(), answer }));
     }
     notes.push(...warningsOf(line, answer));
   }

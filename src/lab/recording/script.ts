@@ -13,9 +13,12 @@ import { listed } from '../../projections/state/format.ts';
 import { withPds, type ClusterConfig } from '../../sim/cluster-config.ts';
 import { SETTINGS, type SettingName } from '../../tikv/config.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
+import { readLine } from '../console/console.ts';
 import { quotesNote } from '../syntax/curly-quotes.ts';
+import type { Names } from '../syntax/line-args.ts';
 import { durationOf } from '../syntax/read-duration.ts';
 import type { RunAnswer } from '../verbs/answers.ts';
+import type { Refused } from '../verbs/refusals.ts';
 import {
   clusterProblem,
   readEdition,
@@ -119,9 +122,34 @@ const EARLIER_EDITIONS = Array.from(
   (_, i) => `edition ${FIRST_EDITION + i}`,
 );
 
-/** The reason for which a script stopped at a line, and the remedy that a script without an edition has. */
-export function stopWords({ edition }: Script, reason: string): string {
-  if (edition !== null) return reason;
+interface Stop {
+  readonly line: string;
+  readonly names: Names;
+  readonly answer?: Pick<Refused, 'kind'> & { readonly from?: number | null };
+}
+
+/** Whether the line is wrong in every edition. Edition 1 reads whatever a later one does. */
+function isTypo({ line, names, answer }: Stop): boolean {
+  // Only a condition that cannot be parsed has its mistake marked.
+  if (answer?.kind === 'bad-expression') return typeof answer.from === 'number';
+  // Regions, leaders and timestamps come from the run, so another edition may have the one that the line names.
+  let dependsOnRun = false;
+  const askRun = (): null => {
+    dependsOnRun = true;
+    return null;
+  };
+  const anyRun: Names = {
+    ...names,
+    regions: (line.match(/\d+/g) ?? []).map(Number),
+    timestamp: askRun,
+    value: () => askRun() ?? { problem: '' },
+  };
+  return [names, anyRun].every((each) => !readLine(line, each, FIRST_EDITION).ok) && !dependsOnRun;
+}
+
+/** The reason for which a script stopped at a line, and the remedy if another edition may get past it. */
+export function stopWords({ edition }: Script, reason: string, stop: Stop): string {
+  if (edition !== null || isTypo(stop)) return reason;
   const remedy = t(
     'If this script worked in an earlier version of Loom, name that version’s edition in its first line: {lines}',
     { lines: listed(EARLIER_EDITIONS, 'or') },
