@@ -16,7 +16,7 @@ export interface ReviewedQuestion {
   readonly played: PlayedQuestion | null;
   /** The answers are sorted, because the roster's order would tell who gave which. */
   readonly answers: readonly Answer[];
-  /** A wrong prediction is a miss even if the assignment credits it, and so is “I don’t know”. */
+  /** A wrong prediction is a miss even if the assignment credits it, and so is “Show me the answer”. */
   readonly missed: number;
 }
 

@@ -6,7 +6,7 @@ import type { Cell, Row } from './gradebook.ts';
 import type { Question } from './marks.ts';
 import { cellFor } from './tables.ts';
 
-/** An answer is the id of an option, or null for “I don’t know”. */
+/** An answer is the id of an option, or null for “Show me the answer”. */
 export type Answer = string | null;
 
 export interface TallyLine {
@@ -37,13 +37,13 @@ export function answersTo(rows: readonly Row[], task: Task, question: Question):
   return given.filter((answer) => answer === null || options.some((each) => each.id === answer));
 }
 
-/** One line for each option. A lesson also offers “I don’t know”. */
+/** One line for each option. A lesson also offers “Show me the answer”. */
 export function tallyLines(
   task: Task,
   { options, right }: Question,
   answers: readonly Answer[],
 ): TallyLine[] {
-  const unsure = task.kind === 'lesson' ? [{ id: null, text: t('I don’t know') }] : [];
+  const unsure = task.kind === 'lesson' ? [{ id: null, text: t('Show me the answer') }] : [];
   return [...options, ...unsure].map(({ id, text }) => ({
     text,
     count: answers.filter((answer) => answer === id).length,

@@ -110,6 +110,8 @@ describe('questions', async () => {
       ]);
       expect(review).toMatchObject({ people: 5, leftOut: { otherAssignment: 1, unreadable: 1 } });
       expect(JSON.stringify(review)).not.toMatch(NAMES);
+      const { lines } = questionWords(must(review.questions[0], 'a question'));
+      expect(lines.at(-1)).toMatchObject({ text: 'Show me the answer', count: 1 });
     }
   });
 

@@ -27,7 +27,7 @@ const worded = (key: AnswerKey, questions: readonly Question[]): Question[] =>
 function answerWords({ options, right }: Question, given: string | null | undefined): string {
   const textOf = (id: string): string => options.find((each) => each.id === id)?.text ?? id;
   const answer =
-    given === undefined ? t('No answer') : given === null ? t('I don’t know') : textOf(given);
+    given === undefined ? t('No answer') : given === null ? t('Show me the answer') : textOf(given);
   return given === right
     ? t('{answer} · Right', { answer })
     : t('{answer} · The right answer: {right}', { answer, right: textOf(right ?? '') });
