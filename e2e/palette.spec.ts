@@ -15,6 +15,7 @@ import {
 } from './support/gestures.ts';
 import { openLoom, openStopped, reload, run } from './support/live-page.ts';
 import { axeFindings, scrolls, smallTexts } from './support/screen-page.ts';
+import { settled } from './support/settled.ts';
 import { shoot, shootThemes } from './support/shots.ts';
 
 const rowsOf = (page: Page, section: string) =>
@@ -166,6 +167,26 @@ test('Show all has what each command caused first, and keeps it in another histo
   expect(await answers(page).innerText()).toBe(before);
   await button(page, 'Clear').click();
   await expect(answers(page)).toBeHidden();
+  await expect(promptOf(page)).toBeFocused();
+});
+
+test('a wait that ends leaves the palette open if it was opened again meanwhile', async ({
+  page,
+}) => {
+  await openBench(page, '&storage=memory');
+  await page.keyboard.press('Control+k');
+  await promptOf(page).fill('wait 1s');
+  await expect(highlighted(page)).toContainText('wait 1s');
+  const field = await page
+    .getByRole('button', { name: 'Search or type a command' })
+    .elementHandle();
+  // Both happen in one task, so the wait cannot end between them.
+  await promptOf(page).evaluate((prompt, opener) => {
+    prompt.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter', bubbles: true }));
+    opener?.dispatchEvent(new MouseEvent('click', { bubbles: true }));
+  }, field);
+  await settled(page);
+  await expect(answers(page)).toContainText('wait 1s');
   await expect(promptOf(page)).toBeFocused();
 });
 

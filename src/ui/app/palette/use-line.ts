@@ -119,10 +119,12 @@ function lineOf(place: Place, input: Line['input'], set: SetState): Verbs {
     addLine(clusterOf(live), text.trim());
     // The next line may be typed while this one is being answered.
     set((now) => (now.text === typed ? written('') : now));
+    const { opened } = usePalette.getState();
     const answer = await runTyped(live, text);
     const field = input.current;
     if (field === null || (field.value !== '' && field.value !== typed)) return;
-    if (!stays && !needsReading(answer)) closePalette();
+    // A line such as `wait` can take long, and the user may have opened the palette again for the next one.
+    if (!stays && !needsReading(answer) && usePalette.getState().opened === opened) closePalette();
     if (answer.ok) return;
     const { from, to } = answer;
     set(() => ({ ...written(text), wrong: from === null ? null : { from, to: to ?? from } }));
