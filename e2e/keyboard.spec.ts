@@ -254,6 +254,22 @@ test('a heading takes the focus from a control that goes away', async ({ page })
   await expect(words.getByText('S2 is selected.')).toHaveAttribute('aria-live', 'polite');
 });
 
+for (const [action, heading] of [
+  ['Course', 'h1:has-text("One road")'],
+  ['New cluster', '.job-headline'],
+] as const)
+  test(`a heading takes the focus after ${action}, even if Tab was never pressed`, async ({
+    page,
+  }) => {
+    await openStopped(page, '?seed=7&host=one&storage=memory');
+    await page.keyboard.press('Control+k');
+    await page.keyboard.type(action);
+    await expect(page.getByRole('option', { selected: true })).toContainText(action);
+    await page.keyboard.press('Enter');
+    if (action === 'New cluster') await page.getByRole('button', { name: 'Create' }).press('Enter');
+    await expect(page.locator(heading)).toBeFocused();
+  });
+
 test('keys are not taken from a field', async ({ page }) => {
   await openLoom(page, '?seed=7&host=one');
   await page.keyboard.press('w');

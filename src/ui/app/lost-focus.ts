@@ -3,7 +3,8 @@
 
 import { throttled } from '../clock/timers.ts';
 import type { Cancel } from '../clock/wall-clock.ts';
-import { watchKeys } from '../navigation/keys.ts';
+import { isInside, watchKeys } from '../navigation/keys.ts';
+import { useNavigation } from '../navigation/navigate.ts';
 
 /** These manage the focus themselves. */
 // Untranslated: this is a selector.
@@ -20,10 +21,15 @@ const CHANGES = {
 const WAIT_MS = 150;
 
 /**
- * The element that had the focus last, and then its ancestors. It is null until Tab is pressed, and again after a
- * click. It outlives the listeners, which start over with each cluster.
+ * The element that had the focus last, and then its ancestors. It is null until Tab is pressed, or Enter in a dialog
+ * or on the way to another screen, and again after a click. It outlives the listeners, which can start over.
  */
 let trail: readonly HTMLElement[] | null = null;
+/** The trail of the control that got the last Enter. The palette and screen readers reach a control without Tab. */
+let entered: readonly HTMLElement[] | null = null;
+
+const trailOf = (event: Event): HTMLElement[] =>
+  event.composedPath().filter((each) => each instanceof HTMLElement);
 
 const isLost = (): boolean => document.activeElement === document.body;
 
@@ -50,9 +56,20 @@ export function restoreLostFocus(): Cancel {
   };
   const observer = new MutationObserver(look);
   const observe = (): void => observer.observe(document.body, CHANGES);
-  if (trail !== null) observe();
-  look();
-  const onKey = ({ key, target }: KeyboardEvent): void => {
+  const arrive = (): void => {
+    trail ??= entered;
+    if (trail !== null) observe();
+    look();
+  };
+  arrive();
+  const stopArriving = useNavigation.subscribe(({ visit }, before) => {
+    if (visit !== before.visit) arrive();
+  });
+  const onKey = (event: KeyboardEvent): void => {
+    const { key, target } = event;
+    if (key === 'Enter' && !isLost()) entered = trailOf(event);
+    // A dialog such as New cluster can change the screen without a new visit.
+    if (key === 'Enter' && isInside(event, '.dialog')) arrive();
     if (key !== 'Tab' || isInPopup(target)) return;
     // Tab may leave the page, and must not be pulled back.
     trail = [];
@@ -63,9 +80,10 @@ export function restoreLostFocus(): Cancel {
   watchKeys(onKey, stop.signal);
   addEventListener('focusin', noteFocus, options);
   addEventListener('focus', look, options);
-  addEventListener('pointerdown', () => (trail = null), options);
+  addEventListener('pointerdown', () => (trail = entered = null), options);
   return () => {
     stop.abort();
+    stopArriving();
     observer.disconnect();
     restoring.cancel();
   };
@@ -73,7 +91,7 @@ export function restoreLostFocus(): Cancel {
 
 function noteFocus(event: FocusEvent): void {
   if (trail === null || isInPopup(event.target)) return;
-  trail = event.composedPath().filter((each) => each instanceof HTMLElement);
+  trail = trailOf(event);
 }
 
 const isInPopup = (target: EventTarget | null): boolean =>
