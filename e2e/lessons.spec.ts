@@ -351,6 +351,12 @@ test('on a short phone, a true story’s tools leave its answers in sight', asyn
   expect((answers?.y ?? Infinity) + (answers?.height ?? 0)).toBeLessThanOrEqual(top);
 });
 
+test('on a phone on its side, three answers are in sight', async ({ page }) => {
+  await page.setViewportSize({ width: 780, height: 360 });
+  await openLoom(page, `${fast}&scene=write-done&question=1`);
+  await expect(page.locator('.answer').nth(2)).toBeInViewport({ ratio: 1 });
+});
+
 test('a Region without a leader shows which survivors are apart', async ({ page }) => {
   await openLoom(page, '?host=one&storage=memory&scene=story-survivors&step=4');
   await expect(page.locator('.majority-card').filter({ hasText: 'no link to S3' })).toBeVisible();
