@@ -1,7 +1,7 @@
 // The layout sweep of the workbench: small and large clusters, with their panels and views, at every size.
 
 import { sampled } from '../src/testing/harness/whole-matrix.ts';
-import { fromPanels, nodeOf, showView, sidePanel, thingBar } from './support/bench.ts';
+import { fromPanels, nodeOf, noticeBar, showView, sidePanel, thingBar } from './support/bench.ts';
 import { openBench, SLOW_WRITE, splits } from './support/bench-runs.ts';
 import { faultsAtEverySize, SIZES } from './support/sweep.ts';
 import { expect, test, type Page } from './support/test.ts';
@@ -78,6 +78,16 @@ test('40 Regions fit every size with every panel and in every view', async ({ pa
   expect(
     await sweep(page, [...STATES.slice(0, -1), panel('Close all panels'), ...OTHER_VIEWS]),
   ).toEqual([]);
+});
+
+test('on a short phone, the notice of a lost majority leaves the survivor in sight', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 360, height: 640 });
+  await openBench(page, 3, ['put ann 100', 'wait 1s', 'destroy s1', 'destroy s2', 'wait 5s']);
+  await settled(page);
+  await expect(noticeBar(page)).toContainText('A Region has lost its majority');
+  await expect(page.locator('.replica-card')).toBeInViewport({ ratio: 1 });
 });
 
 test('the calm workbench has its seven actions and at most 36 other controls, and the picture has half of the screen', async ({
