@@ -68,7 +68,11 @@ export interface StartOptions {
   readonly onRecords?: (records: readonly JournalRecord[]) => void;
 }
 
-const clients = new WeakMap<Lab, Client>();
+/**
+ * A lab holds its client under this key. A WeakMap would keep every finished cluster until a full garbage collection,
+ * because V8's quick collections keep a map's values and the client refers to its lab. That halves the speed of short runs.
+ */
+const CLIENT = Symbol('client');
 
 /** Starts a cluster. Rejects with a `TypeError` if an option is wrong. There is nothing to close. */
 export async function startInMemory(options: StartOptions = {}): Promise<Lab> {
@@ -78,7 +82,7 @@ export async function startInMemory(options: StartOptions = {}): Promise<Lab> {
   const program = programOn(lab);
   const { run, until, step, client } = program;
   const idle = lab.idle.bind(lab);
-  clients.set(lab, client);
+  Object.defineProperty(lab, CLIENT, { value: client });
   return Object.assign(lab, { run, until, step, idle: () => idle(program.hasOpenCalls) });
 }
 
@@ -108,7 +112,7 @@ function optionsProblem(options: StartOptions): string | null {
 
 /** A client in the shape of TiKV's own: raw keys, transactions and snapshots. */
 export function clientOf(lab: Lab): Client {
-  const client = clients.get(lab);
+  const client = (lab as { [CLIENT]?: Client } | null | undefined)?.[CLIENT];
   if (client === undefined)
     throw new TypeError('clientOf needs a lab. Try clientOf(await startInMemory()).');
   return client;
