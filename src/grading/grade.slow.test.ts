@@ -13,7 +13,7 @@ import { gradebookOf, type Outcome } from './gradebook.ts';
 import { equalRuns, listCsv, listedName, listedNote } from './hand-in-list.ts';
 import { handInQuery, writeHandIn, type HandIn } from './hand-in.ts';
 import { writeLink, type Moment } from '../lab/recording/moment-link.ts';
-import { playScene } from '../scenes/play-scene.ts';
+import { playScene, type PlayOptions } from '../scenes/play-scene.ts';
 import type { Scene } from '../scenes/scene-format.ts';
 import { LIBRARY } from '../lessons/library.ts';
 import { challengesNamed, entriesOf, graded, markerOf } from '../testing/fixtures/graded.ts';
@@ -23,8 +23,8 @@ const BUILD = __BUILD_ID__;
 const scene = sceneOf(twoLeaders);
 
 /** A learner's run: these lines, and what the page would then hand in. */
-async function runOf(lines: readonly string[]): Promise<Moment> {
-  const { lab } = await playScene(scene);
+async function runOf(lines: readonly string[], options?: PlayOptions): Promise<Moment> {
+  const { lab } = await playScene(scene, options);
   for (const line of lines) expect(await lab.run(line)).toMatchObject({ ok: true });
   return { recording: lab.conductor.recording(), hash: lab.hash(), build: BUILD };
 }
@@ -62,12 +62,13 @@ function shown(outcome: Outcome) {
 const gradeText = async (text: string, name = 'a file', by = marker) =>
   (await graded(by, { [name]: text })).outcomes.map(shown);
 
+const SOLUTION = [...(twoLeaders.challenge?.solution?.[0] ?? []), 'wait 5s'];
+
 let solved: Moment;
 let idle: Moment;
 
 beforeAll(async () => {
-  const [solution = []] = twoLeaders.challenge?.solution ?? [];
-  solved = await runOf([...solution, 'wait 5s']);
+  solved = await runOf(SOLUTION);
   idle = await runOf(['wait 1s']);
 });
 
@@ -159,7 +160,7 @@ test('a changed challenge grades each run by the revision that it was made with'
     note: expect.not.stringContaining('earlier revision'),
   });
   // Hand-ins of the first release name no revision.
-  const early = { ...solved, recording: { ...solved.recording, edition: 1 } };
+  const early = await runOf(SOLUTION, { edition: 1 });
   expect(await gradeOf(stricter, early, null)).toMatchObject({ result: 'solved' });
   expect(await gradeOf(reseeded, solved, null)).toMatchObject({ result: 'solved' });
 });
