@@ -72,10 +72,11 @@ describe.each(everyNth(10, [1, 2, 3, 4, 5, 6, 7, 8, 9, 10]))('seed %i', (seed) =
     const dead = leaderOf(lab.world, 1)!.store;
     const regions = Object.keys(lab.world.regions).map(Number);
     const healthy = regions.filter((id) => leaderOf(lab.world, id)!.store !== dead);
+    // An answer counts when it arrives, so the dead store's last one can fall into the second after its death.
     const serving = () =>
       regions.filter((id) =>
-        Object.values(measureTraffic(lab.world, 1).stores).some(
-          ({ replicas }) => replicas[id]?.served,
+        Object.entries(measureTraffic(lab.world, 1).stores).some(
+          ([store, { replicas }]) => store !== dead && replicas[id]?.served,
         ),
       );
     await runAll(lab, [`kill ${dead}`, 'wait 1100ms']);
