@@ -135,7 +135,14 @@ function expectedClaim(name: string, world: World, region: RegionId): RegExp | u
   if (name === 'alarm' && status.kind === 'leaderless' && !hasLed) return NO_ALARM;
   // The guide names the bad disk, but no election follows from it.
   if (name === 'guide' && labelOf(status).startsWith('impaired/disk')) return GUIDE_CALM;
+  // The guide tells what the visitor's request is waiting for, and a request that waits for PD needs no leader yet.
+  if (name === 'guide' && tellsOfWaitForPd(world)) return GUIDE_CALM;
   return READERS[name]?.claims[status.kind];
+}
+
+function tellsOfWaitForPd(world: World): boolean {
+  const { kind, claims } = narrate(world, world.at);
+  return kind === 'pd-out' && claims.some((claim) => claim.type === 'op' && claim.is === 'open');
 }
 
 const labelOf = (status: RegionStatus): string =>
