@@ -49,6 +49,7 @@ test('a film shows what it waits for, and says what it cannot show', async ({ pa
 /** What only this picture draws. A figure is known by its name. */
 const DRAWN: Partial<Record<Picture, string>> = {
   cards: '.present .replica-card',
+  answers: '.step-chip[data-large]',
   sides: '.cluster-picture',
   splits: '.row-size',
   locks: '.cluster-picture:not(:has(.row-size))',
@@ -77,7 +78,8 @@ test('a demo can show every picture of a lesson, also inside another lesson', as
   for (const line of ['stop', 'wait 3s', 'put bob 1', 'begin', 'put ann 70', 'commit', 'wait 1s'])
     await demo.run(line);
   await expect(demo.view('program')).rejects.toThrow("needs a program's calls");
-  await demo.run(OUTSIDE.example);
+  // Only a single request, such as this read, has its answer in large type.
+  for (const line of [OUTSIDE.example, 'wait 1s', 'get bob']) await demo.run(line);
   for (const name of PICTURES) await show(name);
 
   await demo.open('?scene=first-split&host=one');

@@ -63,7 +63,7 @@ function refusalOf({ session }: Live): string | null {
 }
 
 function show(live: Live, name: DemoView, keys: readonly Bytes[]): string | null {
-  const { view, pins, isPlain } = named(name);
+  const { view, pins, isPlain, topic } = named(name);
   const needsKeys = pins === 'given';
   if (!needsKeys && keys.length > 0) return `The view ${name} takes no keys.`;
   if (needsKeys && isInScene()) return 'A scene chooses its own keys, with `accounts`.';
@@ -79,8 +79,8 @@ function show(live: Live, name: DemoView, keys: readonly Bytes[]): string | null
   else if (routeNow().screen === 'first') replaceRoute({ screen: 'bench' });
   else setMode({ present: false });
   if (pins !== 'in-use') pin(keys);
-  // Under accounts and plain cards, the page chooses the depth.
-  const chosen = pins !== undefined || isPlain ? null : view;
+  // Under accounts and plain cards, the page chooses the view. A topic applies only while its own view is chosen.
+  const chosen = pins !== undefined || (isPlain && topic === undefined) ? null : view;
   setViewer({ view: chosen, demoView: name });
   stopFollowing = pins === 'in-use' ? followTransactions(live) : null;
   return null;
