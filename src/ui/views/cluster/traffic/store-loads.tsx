@@ -25,6 +25,8 @@ const LONG = 10;
 const COUNTED = 3;
 const COUNT_WIDTH = 60;
 const COUNT_HEIGHT = 20;
+/** The room on each side of a pile whose count stands beside it. The rest of the last count fits in the margin. */
+const BESIDE_PILE = 46;
 
 export function StoreLoads({
   overview: { traffic, faults },
@@ -99,7 +101,7 @@ function Queue(props: QueueProps): ReactNode {
   const { store, count, box } = props;
   const isBeside = isCountBeside(props.hasMargin, box);
   const { dots, pitch, width, height } = isBeside
-    ? pileOf(count, box.width - COUNT_WIDTH - 8, PILE)
+    ? pileOf(count, box.width - 2 * BESIDE_PILE, PILE)
     : pileOf(count, box.width - 4, box.height - (props.isLaneTaken ? COUNT_HEIGHT : 0));
   const middle = box.width / 2;
   const place = isBeside
