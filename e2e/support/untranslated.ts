@@ -84,7 +84,7 @@ const ALLOWED: readonly RegExp[] = [
   // TiKV's identifiers have an underscore or a capital inside, as `start_ts` and `NotLeader` do.
   /\b\w*(?:_|[a-z][A-Z])\w*/g,
   // Names and units.
-  /\b(?:Loom|Tso|Raft(?: Engine)?|PD\d?|pd\d?)\b|(?<![a-z])(?:ms|min|[KMG]B)\b/g,
+  /\b(?:Loom|Tso|Raft(?: Engine)?|raft-rs|PD\d?|pd\d?)\b|(?<![a-z])(?:ms|min|[KMG]B)\b/g,
   // One letter is a key or a unit. With a number, it names a node, a Region or a transaction.
   /(?<![a-z])[a-z](?![a-z])/gi,
 ];
@@ -107,6 +107,8 @@ const ALLOWED_IN: readonly (readonly [where: RegExp, text: RegExp])[] = [
   [/^settings-group$|^dialog\[aria-label\]$/, /^[a-z-]+$/],
   // The suggested zones, which become the values of a label.
   [/^menu-item$/, /^[^a-z]+(?:west|east)$/i],
+  // Each language is offered under its own name.
+  [/^palette-title$/, /^[^A-Za-z]+English$/],
   // The console line that What if changes.
   [/^what-if-form$/, /^\d+\. /],
   // The title of an English page of the manual, and the hash of the build.
