@@ -79,7 +79,7 @@ const SHOWN_BY_SCRIPTS = [
   'client/bound-retries',
   'client/leave-silent-leader',
   'raftstore/report-full-disk',
-  'raftstore/unique-read-ids',
+  'raft/read-index-by-peer',
   'raftstore/merge-rollback-quorum',
   'raftstore/tombstone-keeps-id',
   // No storm has yet shown the harm of these two, but sim/judges/safe-ts.test.ts does.

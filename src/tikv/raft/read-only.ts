@@ -8,6 +8,8 @@ import type { Message } from './message.ts';
 export interface ReadIndexStatus {
   /** What the asker knows the read by. */
   readonly ctx: Bytes;
+  /** The peer that asked, or 0 if requests are told apart by their contexts alone. */
+  readonly asker: number;
   /** What heartbeats and their answers know it by: the context and a number. */
   readonly token: Bytes;
   readonly request: Message;
@@ -16,10 +18,12 @@ export interface ReadIndexStatus {
   readonly acks: Set<number>;
 }
 
+const keyOf = ({ asker, ctx }: Pick<ReadIndexStatus, 'asker' | 'ctx'>): string => `${asker} ${ctx}`;
+
 export class ReadOnly {
   /** By token. A map keeps the order in which its keys came, so it is the queue as well. */
   readonly #pending = new Map<Bytes, ReadIndexStatus>();
-  readonly #tokens = new Map<Bytes, Bytes>();
+  readonly #tokens = new Map<string, Bytes>();
   #lastToken: Bytes = '';
   #rounds = 0;
 
@@ -33,18 +37,18 @@ export class ReadOnly {
   }
 
   /** Returns the token; a request that waits already keeps its own. */
-  add(request: Message, index: number, self: number): Bytes {
+  add(request: Message, index: number, self: number, asker: number): Bytes {
     const ctx = readContext(request);
-    const waiting = this.#tokens.get(ctx);
+    const waiting = this.#tokens.get(keyOf({ asker, ctx }));
     if (waiting !== undefined) return waiting;
     const token = ctx + u64Bytes(++this.#rounds);
-    this.#put({ ctx, token, request, index, acks: new Set([self]) });
+    this.#put({ ctx, asker, token, request, index, acks: new Set([self]) });
     return token;
   }
 
   #put(status: ReadIndexStatus): void {
     this.#pending.set(status.token, status);
-    this.#tokens.set(status.ctx, status.token);
+    this.#tokens.set(keyOf(status), status.token);
     this.#lastToken = status.token;
   }
 
@@ -62,7 +66,7 @@ export class ReadOnly {
     if (!this.#pending.has(token)) return confirmed;
     for (const status of this.#pending.values()) {
       this.#pending.delete(status.token);
-      this.#tokens.delete(status.ctx);
+      this.#tokens.delete(keyOf(status));
       confirmed.push(status);
       if (status.token === token) break;
     }

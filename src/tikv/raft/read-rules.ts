@@ -1,6 +1,6 @@
 // The rules of ReadIndex, which lets a leader serve an up-to-date read without adding an entry to its log.
 
-import type { Rule } from '../rules/rule.ts';
+import type { Procedure, Rule } from '../rules/rule.ts';
 
 /**
  * A new leader serves reads only after it has committed an entry of its own term. Until then, its commit index may be
@@ -55,3 +55,10 @@ export const readIndexQuorum: Rule<{
     by: facts.by,
   }),
 };
+
+/**
+ * A leader treats a request for a read index as a retry only if the same peer already waits with the same id. Each peer
+ * numbers its own reads, so otherwise a follower's read could leave the leader's own unanswered. TiKV's ids are random
+ * UUIDs, so raft-rs compares the ids alone.
+ */
+export const readsByPeer: Procedure = { id: 'raft/read-index-by-peer', source: null, edition: 5 };

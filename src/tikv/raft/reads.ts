@@ -2,13 +2,13 @@
 // heartbeats that it still leads, and then returns that index.
 
 import type { Bytes } from '../../base/bytes.ts';
-import { decide, holds } from '../rules/decide.ts';
+import { decide, holds, isOn } from '../rules/decide.ts';
 import type { Verdict } from '../rules/rule.ts';
 import { newMessage, type Message } from './message.ts';
 import { isMajority } from './quorum.ts';
 import type { Raft } from './raft.ts';
 import { readContext } from './read-only.ts';
-import { readIndexOwnTerm, readIndexQuorum } from './read-rules.ts';
+import { readIndexOwnTerm, readIndexQuorum, readsByPeer } from './read-rules.ts';
 import { bcastHeartbeatWith } from './replicate.ts';
 import { send } from './send.ts';
 import { couldAnswerRead, isWritten, mayAnswerRead } from './written.ts';
@@ -57,7 +57,8 @@ export function readIndexAsLeader(raft: Raft, request: Message): void {
   const isAsked = isWritten(raft, 'read') && by !== 'lease';
   const confirmed = isAsked ? mayAnswerRead(raft, new Set([raft.id]), verdict) : verdict;
   if (confirmed.holds) return answer(raft, { request, index: committed }, confirmed);
-  bcastHeartbeatWith(raft, raft.readOnly.add(request, committed, raft.id));
+  const asker = isOn(readsByPeer, raft.broken) ? from : 0;
+  bcastHeartbeatWith(raft, raft.readOnly.add(request, committed, raft.id, asker));
 }
 
 /** Returns true if the leader may assume that its commit index covers every write acknowledged so far. */

@@ -77,8 +77,9 @@ export function saveRaft(raft: Raft) {
     votes: [...tracker.votes].toSorted(([a], [b]) => a - b),
     surplusGrants: tracker.surplusGrants,
     groupCommit: tracker.groupCommit,
-    reads: raft.readOnly.waiting().map(({ ctx, token, request, index, acks }) => ({
+    reads: raft.readOnly.waiting().map(({ ctx, asker, token, request, index, acks }) => ({
       ctx,
+      asker,
       token,
       request,
       index,

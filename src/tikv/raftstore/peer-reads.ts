@@ -3,13 +3,13 @@
 // raftstore/src/store/peer.rs inspect, read_local, read_index, maybe_renew_leader_lease)
 
 import { NONE } from '../../base/lists.ts';
-import { u32Bytes, type Bytes } from '../../base/bytes.ts';
+import { u32Bytes, u64Bytes, type Bytes } from '../../base/bytes.ts';
 import { microsOf, type Settings } from '../config.ts';
 import type { Micros, RegionId, StoreId } from '../ids.ts';
 import { newMessage, type Message, type ReadState } from '../raft/message.ts';
 import type { RawNode } from '../raft/raw-node.ts';
 import { readsEarly } from '../raft/reads.ts';
-import { holds, isOn } from '../rules/decide.ts';
+import { holds } from '../rules/decide.ts';
 import type { ApplyObserver } from './apply.ts';
 import type { DiskUsage } from './disk-usage.ts';
 import { Lease } from './lease.ts';
@@ -17,7 +17,7 @@ import type { RegionError } from './message.ts';
 import type { PeerResult, PeerSink } from './peer-context.ts';
 import type { PeerStorage } from './peer-storage.ts';
 import { lockCheckIn, ReadIndexQueue, roundOf, type PendingRead } from './read-queue.ts';
-import { leaseValid, readOwnTerm, uniqueReadIds } from './read-rules.ts';
+import { leaseValid, readOwnTerm } from './read-rules.ts';
 import type { Region } from './region.ts';
 import { epochCurrent } from './rules.ts';
 
@@ -157,10 +157,9 @@ export class PeerReads {
   }
 
   #begin(tag: number, path: PendingRead['path'], version: number, lockCheck: Bytes = ''): void {
-    const { incarnation, sink, broken } = this.#options;
+    const { incarnation, sink } = this.#options;
     this.#rounds += 1;
-    const asker = isOn(uniqueReadIds, broken.rules) ? this.#peer.raw.id : 0;
-    const context = u32Bytes(incarnation) + u32Bytes(asker) + u32Bytes(this.#rounds) + lockCheck;
+    const context = u32Bytes(incarnation) + u64Bytes(this.#rounds) + lockCheck;
     this.#queue.push({
       context,
       tag,

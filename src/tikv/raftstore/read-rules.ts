@@ -2,7 +2,7 @@
 
 import type { Micros } from '../ids.ts';
 import type { MessageType } from '../raft/message.ts';
-import type { Procedure, Rule } from '../rules/rule.ts';
+import type { Rule } from '../rules/rule.ts';
 import type { LeaseState } from './lease.ts';
 
 /**
@@ -81,15 +81,4 @@ export const readApplied: Rule<{
   paper: 'Raft thesis §6.4',
   source: 'tikv components/raftstore/src/store/peer.rs ready_to_handle_unsafe_replica_read',
   holds: ({ applied, readIndex }) => applied >= readIndex,
-};
-
-/**
- * A request for a read index has an id that no other peer uses. Raft ignores a request if one with the same id is
- * already waiting, so a leader would never answer its own read if a follower had just used that id. TiKV draws a random
- * UUID, while Loom includes the peer's id.
- */
-export const uniqueReadIds: Procedure = {
-  id: 'raftstore/unique-read-ids',
-  source: 'tikv components/raftstore/src/store/read_queue.rs ReadIndexRequest',
-  edition: 5,
 };

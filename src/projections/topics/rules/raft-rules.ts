@@ -182,6 +182,10 @@ export const RAFT_RULES: Readonly<Record<string, RuleWords>> = {
             term: f('term'),
           }),
   },
+  'raft/read-index-by-peer': {
+    rule: () =>
+      t('A leader keeps the reads of different replicas apart, even if their ids are equal.'),
+  },
   'raft/read-index-quorum': {
     rule: () =>
       t('A leader answers a read only after a majority has confirmed that it is still the leader.'),

@@ -50,6 +50,8 @@ export const REASONS: Readonly<Record<string, () => string>> = {
     t('After a power cut it could act in a term that it had already left.'),
   'raft/must-sync': () => t('Data that is only in a cache is lost with the power.'),
   'raft/read-index-own-term': () => t('Until then it cannot know which entries are committed.'),
+  'raft/read-index-by-peer': () =>
+    t('Otherwise Raft mistakes one read for a retry of another, and ignores it.'),
   'raft/read-index-quorum': () =>
     t('A newer leader may have accepted writes that this one has not seen.'),
   'raft/conf-change-pending': () =>
@@ -84,8 +86,6 @@ export const REASONS: Readonly<Record<string, () => string>> = {
     t('Followers wait for longer than the lease lasts before they elect another leader.'),
   'raftstore/read-applied': () =>
     t('Before that, the newest writes are in the log, not yet in the data.'),
-  'raftstore/unique-read-ids': () =>
-    t('Otherwise Raft mistakes one read for a retry of another, and ignores it.'),
   'raftstore/read-own-term': () => t('Until then it cannot know which entries are committed.'),
   'raftstore/vote-after-start': () =>
     t(

@@ -74,9 +74,6 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
         term: f('term'),
       }),
   },
-  'raftstore/unique-read-ids': {
-    rule: () => t('Each request for a read index has an id that no other replica uses.'),
-  },
   'raftstore/read-applied': {
     rule: () => t('A store answers a read after it has applied everything up to the read index.'),
     found: (f) =>
