@@ -144,7 +144,13 @@ export class Tellers {
     const paid = this.#of.accounts.map(
       (key) => ({ type: 'txn-put', key, value: `${EACH}` }) as const,
     );
-    const outcome = await storm.ask('c1', [BEGIN, ...paid, COMMIT]);
+    const fund = (): ReturnType<Storm['ask']> => storm.ask('c1', [BEGIN, ...paid, COMMIT]);
+    let outcome = await fund();
+    // If the first election is tied, a client with a short backoff gives up before there is a leader.
+    if (outcome?.status === 'failed' && outcome.why.type === 'gave-up') {
+      const { last } = outcome.why;
+      if (last.type === 'refused' && last.error === 'NotLeader') outcome = await fund();
+    }
     if (outcome?.status !== 'ok' || outcome.result.type !== 'commit')
       this.wrong.push('the accounts cannot be opened');
     else this.#openedMs = this.#newestMs = physicalOf(outcome.result.commitTs ?? 0) + 1;

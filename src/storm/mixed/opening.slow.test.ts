@@ -1,0 +1,8 @@
+// A storm's setup must not be mistaken for a fault of the engine.
+
+import { expect, test } from 'vitest';
+import { runSwarmOnce } from './mixed-storm.ts';
+
+test('the accounts are funded even if the first election is tied and the client gives up early', async () => {
+  expect((await runSwarmOnce(82_900_004, [])).breaches).toEqual([]);
+});
