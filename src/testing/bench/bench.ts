@@ -66,7 +66,7 @@ const USAGE = `npm run bench [-- PART …] [--rounds N] [--json FILE]
              a first visit at 1.6 Mbit/s and 150 ms, in turns with the built page in LOOM_OLD_DIST if that is set
   laptop     the processor time of an idle and a paused page, in the same turns
   load       the speed of a page that draws a steady load, in the same turns
-  memory     the heaps of a page and its workers during half a virtual hour of load, in the same turns
+  memory     the heaps of a page and its workers during a virtual hour of load, in the same turns
   traffic    Traffic on six stores, once: speed and controls at 200 a second for LOOM_TRAFFIC_SECONDS (30); then memory, a reload
              and going back after LOOM_TRAFFIC_MINUTES (10) at LOOM_TRAFFIC_SPEED (1s), for each of LOOM_TRAFFIC_KEYS (all,growing,one)
   reload     a reload after a busy virtual hour, and after an idle day
