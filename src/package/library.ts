@@ -70,7 +70,7 @@ export interface StartOptions {
 
 /**
  * A lab holds its client under this key. A WeakMap would keep every finished cluster until a full garbage collection,
- * because V8's quick collections keep a map's values and the client refers to its lab. That halves the speed of short runs.
+ * because V8's quick collections keep a map's values and the client refers to its lab. That slows short runs.
  */
 const CLIENT = Symbol('client');
 
