@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import './closed-pipe.mjs';
-import { cache, ensureInstalled, ensureNode, root } from './house.mjs';
+import { cache, ensureInstalled, ensureNode, root, run } from './house.mjs';
 import { buildIfStale } from './sources.mjs';
 
 /** Only local variables are renamed. Functions, classes and lines stay, so that stack traces remain readable. */
@@ -52,6 +52,18 @@ export async function bundleForNode(entries, folder, { isPackage = false } = {})
 }
 
 /**
+ * The bundler keeps hundreds of megabytes until its process ends. A server would hold them for hours, and a benchmark
+ * would count them as its own.
+ * @param {string} entry
+ * @param {string} folder
+ * @returns {Promise<boolean>} whether the bundle was written
+ */
+async function bundleInChild(entry, folder) {
+  const args = [join(root, 'src', 'scripts', 'bundle-entry.mjs'), entry, folder];
+  return (await run(process.execPath, args, { print: (text) => process.stderr.write(text) })) === 0;
+}
+
+/**
  * Runs a program in this process, after bundling it if a source has changed.
  * @param {string} entry
  * @param {string[]} args
@@ -66,7 +78,7 @@ export async function runEntry(entry, args) {
   const name = basename(entry, '.ts');
   const folder = join(cache, name);
   const program = join(folder, `${name}.mjs`);
-  await buildIfStale(folder, () => bundleForNode([entry], folder));
+  if (!(await buildIfStale(folder, () => bundleInChild(entry, folder)))) process.exit(1);
   // The program finds itself and its own arguments where Node would have put them.
   process.argv = [process.execPath, program, ...args];
   await import(pathToFileURL(program).href);
