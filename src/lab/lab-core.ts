@@ -29,7 +29,7 @@ import { Gate, limitProblem } from './recording/gate.ts';
 import type { Goal } from './conditions/goal.ts';
 import { JournalTail } from './conditions/journal-tail.ts';
 import type * as labParts from './lab-parts.ts';
-import type { Names } from './syntax/line-args.ts';
+import type { NameMeant, Names } from './syntax/line-args.ts';
 import type {
   EventsAnswer,
   IdleAnswer,
@@ -421,10 +421,14 @@ export class LabCore {
   }
 
   /** Resolves an expression to a name, as in `kill {leader('r1')}`. The recording holds the name. */
-  #nameMeant(expression: string): { text: string } | { problem: string } {
+  #nameMeant(expression: string): NameMeant {
     const parsed = parseExpression(expression, this.#vocabulary);
     const result = parsed.ok ? evaluate(parsed.expression, this.#vocabulary) : parsed;
-    if (!result.ok) return { problem: this.#parts().mistakeWords(result.problem.mistake) };
+    if (!result.ok)
+      return {
+        problem: this.#parts().mistakeWords(result.problem.mistake),
+        isMalformed: !parsed.ok,
+      };
     const { value } = result;
     if (typeof value === 'string' || typeof value === 'number') return { text: `${value}` };
     return { problem: t('`{expression}` has no name as its value right now.', { expression }) };

@@ -142,7 +142,11 @@ function isTypo({ line, names, answer }: Stop): boolean {
     ...names,
     regions: (line.match(/\d+/g) ?? []).map(Number),
     timestamp: askRun,
-    value: () => askRun() ?? { problem: '' },
+    value: (expression) => {
+      const meant = names.value?.(expression);
+      if (meant && 'problem' in meant && meant.isMalformed) return meant;
+      return askRun() ?? { problem: '' };
+    },
   };
   return [names, anyRun].every((each) => !readLine(line, each, FIRST_EDITION).ok) && !dependsOnRun;
 }

@@ -28,8 +28,13 @@ export interface Names {
   /** Lists the nodes of each zone. */
   zones?(): ReadonlyMap<string, readonly NodeId[]>;
   /** Evaluates an expression in braces that is used as a name: `kill {leader('r1')}`. */
-  value?(expression: string): { readonly text: string } | { readonly problem: string };
+  value?(expression: string): NameMeant;
 }
+
+/** `isMalformed` says that the expression cannot be parsed, so that no state of the cluster gives it a value. */
+export type NameMeant =
+  | { readonly text: string }
+  | { readonly problem: string; readonly isMalformed?: boolean };
 
 type LinePlace = Pick<Token, 'from' | 'to'>;
 
