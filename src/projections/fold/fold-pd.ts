@@ -8,6 +8,7 @@ import type { StoreInfo } from '../../tikv/pd/message.ts';
 import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import { foldRecoveryStage, forgetRecovery } from './fold-recovery.ts';
 import { dropMergeOrders } from './fold-merge.ts';
+import { foldPdRefusal } from './undo.ts';
 import { own, ownEntry, type Own } from '../state/copy-on-write.ts';
 import { ENDED_OPERATORS_KEPT, operatorOn, type PdState } from '../state/pd.ts';
 import type { World } from '../state/world.ts';
@@ -58,9 +59,7 @@ export function foldPd(world: World, at: Micros, event: PdEvent): void {
       return;
     case 'pd/command-refused':
       pd.refused = { at, reason: event.reason };
-      // A refused recovery changed nothing, so it must not keep undo from the fault before it.
-      if (event.command.type === 'remove-failed-stores') own(world, world, 'undo').pop();
-      return;
+      return foldPdRefusal(world, event.command);
     case 'pd/tso-bound-saved':
       pd.boundMs = event.boundMs;
       return;

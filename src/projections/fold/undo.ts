@@ -5,6 +5,7 @@
 import { equalPlain } from '../../base/plain.ts';
 import type { Command } from '../../sim/command.ts';
 import type { NodeId } from '../../tikv/ids.ts';
+import type { PdCommand } from '../../tikv/pd/command.ts';
 import { inverseOf } from '../topics/commands/inverse.ts';
 import { own } from '../state/copy-on-write.ts';
 import type { UndoStep } from '../state/timeline.ts';
@@ -52,6 +53,14 @@ export function foldTrapMet(world: World, node: NodeId): void {
   const step = world.undo[place];
   if (step === undefined) return;
   own(world, world, 'undo')[place] = { ...step, back: [{ type: 'restart', node }], done: 0 };
+}
+
+/** A command that PD refused changed nothing, so it must not keep undo from the step before it. */
+export function foldPdRefusal(world: World, refused: PdCommand): void {
+  const place = world.undo.findLastIndex(
+    ({ command }) => command.type === 'pd' && equalPlain(command.request, refused),
+  );
+  if (place >= 0) own(world, world, 'undo').splice(place, 1);
 }
 
 /** What an undo would take back now; null: nothing was broken, changed or mended. */
