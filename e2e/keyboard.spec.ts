@@ -111,7 +111,11 @@ test('a run by keyboard alone', async ({ page }) => {
   await page.keyboard.press('?');
   const heading = (name: string) => page.getByRole('heading', { name, exact: true });
   await expect(heading('Keyboard')).toBeFocused();
+  // Help opens many Tab stops away from its search, so the field shows its key until it has the focus.
+  const searchKey = page.locator('.help-search[aria-keyshortcuts="/"] + kbd');
+  await expect(searchKey).toBeVisible();
   await page.keyboard.press('/');
+  await expect(searchKey).toBeHidden();
   await page.keyboard.insertText('<b>nowhere');
   await expect(page.getByText('Nothing in the manual matches “<b>nowhere”')).toBeVisible();
   await page.keyboard.press('Escape');

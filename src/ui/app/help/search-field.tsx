@@ -45,6 +45,7 @@ export function Search() {
         aria-label={t('Search the manual')}
         aria-expanded={hits.length > 0}
         aria-controls="manual-hits"
+        aria-keyshortcuts="/"
         aria-activedescendant={hits.length > 0 ? `manual-hit-${index}` : undefined}
         placeholder={t('Search the manual')}
         autoComplete="off"
@@ -56,6 +57,7 @@ export function Search() {
         onFocus={() => void manualIndex().prepare()}
         onKeyDown={onKeyDown}
       />
+      <kbd className="key">/</kbd>
       <div className="help-results" hidden={!searching}>
         <p role="status">{searching && countWords(found.length, query.trim())}</p>
         <div
