@@ -195,6 +195,8 @@ describe('what is wrong, where, and what exists', () => {
     ['wait soon', 'soon', '`soon` is not a duration. Try 500ms'],
     ['wait 1.0000001s', '1.0000001s', 'not a duration'],
     ['wait until {a', '{a', 'closing }'],
+    ["wait until {leader('r1)}", "'r1)}", "closing '"],
+    ['wait untill {a}', 'untill', 'Did you mean `until`?'],
     ['loss s1 s2 110%', '110%', '0% to 100%'],
     ['partition s1,s2', 's1,s2', 'partition s1,s2|s3'],
     ['partition s1|s9', 's9', 'no store s9'],

@@ -108,31 +108,34 @@ function quoted(line: string, from: number, quote: string): Token {
     else bytes += meant;
     at += hex === null ? 2 : 4;
   }
-  if (at >= line.length)
-    throw new LineProblem(t('The closing {quote} is missing.', { quote }), {
-      from,
-      to: line.length,
-    });
+  if (at >= line.length) throw unclosedQuote(line, from);
   const next = line[at + 1];
   if (next !== undefined && !/\s/.test(next))
     throw new LineProblem(t('Put a space after the closing quote.'), { from: at + 1, to: at + 2 });
   return { type: 'quoted', text: textOf(bytes), bytes, from, to: at + 1 };
 }
 
+const unclosedQuote = (line: string, from: number): LineProblem =>
+  new LineProblem(t('The closing {quote} is missing.', { quote: line.charAt(from) }), {
+    from,
+    to: line.length,
+  });
+
 function braces(line: string, from: number): Token {
-  let quote: string | null = null;
+  let quoteAt: number | null = null;
   for (let at = from + 1; at < line.length; at++) {
     const char = line[at] as string;
-    if (quote !== null) {
+    if (quoteAt !== null) {
       if (char === '\\') at += 1;
-      else if (char === quote) quote = null;
+      else if (char === line[quoteAt]) quoteAt = null;
     } else if (char === "'" || char === '"') {
-      quote = char;
+      quoteAt = at;
     } else if (char === '}') {
       const text = line.slice(from + 1, at);
       return { type: 'braces', text, bytes: bytesOf(text), from, to: at + 1 };
     }
   }
+  if (quoteAt !== null) throw unclosedQuote(line, quoteAt);
   throw new LineProblem(t("The closing '}' of this expression is missing."), {
     from,
     to: line.length,

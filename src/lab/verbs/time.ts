@@ -1,5 +1,6 @@
 // Commands that move time, undo, or only look. They are not recorded, but the commands that undo gives are.
 
+import { closestWord } from '../../base/closest-word.ts';
 import { t } from '../../language/translate.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { WITHIN_MAX } from '../syntax/argument-limits.ts';
@@ -119,7 +120,11 @@ function passing(args: Args): Micros {
 const UNTIL = "wait until {leader('r1')}";
 
 function wait(args: Args): Action {
-  if (!args.has('until')) return { type: 'wait', for: passing(args) };
+  if (!args.has('until')) {
+    const word = closestWord(args.peek() ?? '', ['until']);
+    if (word !== null) throw new LineProblem(t('Did you mean `{word}`?', { word }), args.place());
+    return { type: 'wait', for: passing(args) };
+  }
   const token = args.take('expression', { type: 'expression' });
   if (token.type !== 'braces')
     throw new LineProblem(t('Put the expression in braces: {example}', { example: UNTIL }), token);
