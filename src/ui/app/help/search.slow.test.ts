@@ -13,6 +13,7 @@ test.each([
   ["don't edit a recording", 'file-formats.md#recordings'],
   ['leases', 'glossary.md#lease'],
   ['what is a quorum?', 'glossary.md#quorum'],
+  ['how many events can a condition search', 'limits.md#what-loom-keeps-in-memory'],
   ['safe point', 'glossary.md#safe-point'],
   ['entries', 'glossary.md#entry'],
   ['deadlok', 'glossary.md#deadlock'],

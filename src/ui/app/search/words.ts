@@ -37,8 +37,8 @@ const NUMBERS = ['zero', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 
 
 /** People type whole questions, and these words say nothing about the subject. */
 const SMALL_WORDS: ReadonlySet<string> = new Set(
-  `a about an and are at be by can do does find for how i if in is it lesson lessons me my of on or
-  that the to what when where which who why with`.split(/\s+/),
+  `a about an and are at be by can do does find for how i if in is it lesson lessons many me much my of
+  on or that the to what when where which who why with`.split(/\s+/),
 );
 
 const SMALL_CHINESE_WORDS =
