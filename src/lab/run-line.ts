@@ -184,7 +184,9 @@ async function beginStep(
 async function undo(lab: LabCore, allowance?: Allowance): Promise<RunAnswer> {
   const step = newestUndo(lab.world);
   if (step === null) return lineRefused(nothingToUndo(), lab.now());
-  if (step.why !== null) return lab.refuse('cannot-undo', irreversibleWords(step.why, lab.world));
+  const line = printCommand(step.command);
+  if (step.why !== null)
+    return lab.refuse('cannot-undo', irreversibleWords(step.why, line, lab.world));
   const back = step.back.slice(step.done);
   const refused = beyond(lab, allowance, back);
   if (refused !== null) return refused;
@@ -192,7 +194,7 @@ async function undo(lab: LabCore, allowance?: Allowance): Promise<RunAnswer> {
     const given = await lab.give(command);
     if (!given.ok) return given;
   }
-  const undone = t('Undone: {line}', { line: printCommand(step.command) });
+  const undone = t('Undone: {line}', { line });
   const text = `${undone}\n${back.map(printCommand).join('\n')}`;
   return { ok: true, kind: 'text', text, at: lab.now() };
 }

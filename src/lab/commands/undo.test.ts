@@ -78,7 +78,7 @@ test('what cannot be taken back says why, and changes nothing', async () => {
   await lab.run('destroy s1');
   const answer = await lab.run('undo');
   expect(answer).toMatchObject({ ok: false });
-  expect(answer.ok ? '' : answer.reason).toMatch(/disk of S1 is gone/);
+  expect(answer.ok ? '' : answer.reason).toMatch(/disk of S1 is gone.*still has a majority/);
   expect(lab.conductor.recording().commands).toHaveLength(1);
 });
 
@@ -89,5 +89,8 @@ test('undo does not reach past an unsafe recovery, unless PD refused it', async 
   await lab.run('skew s1 250ms');
   expect(await lab.run('unsafe remove-failed-stores s2,s3')).toMatchObject({ kind: 'pd-refused' });
   expect(await lab.run('undo')).toMatchObject({ text: expect.stringContaining('Undone: skew') });
-  expect(await lab.run('undo')).toMatchObject({ ok: false, kind: 'cannot-undo' });
+  expect(await lab.run('undo')).toMatchObject({
+    kind: 'cannot-undo',
+    reason: expect.stringContaining('`unsafe remove-failed-stores s2,s3` has no opposite'),
+  });
 });

@@ -5,14 +5,15 @@ import { isPdNode } from '../../../tikv/ids.ts';
 import { nameIn, type WithPds } from '../../state/format.ts';
 import type { Irreversible } from '../../state/timeline.ts';
 
-export function irreversibleWords(why: Irreversible, world: WithPds): string {
+/** `line` is the command, as the console would read it. */
+export function irreversibleWords(why: Irreversible, line: string, world: WithPds): string {
   switch (why.type) {
     case 'disk-gone': {
       const node = nameIn(world, why.node);
       return isPdNode(why.node)
         ? t('The disk of {node} is gone, and nothing can bring it back.', { node })
         : t(
-            'The disk of {node} is gone, and nothing can bring it back. A new store can take its place.',
+            'The disk of {node} is gone, and nothing can bring it back. A new store can take its place in each Region that still has a majority.',
             { node },
           );
     }
@@ -23,6 +24,6 @@ export function irreversibleWords(why: Irreversible, world: WithPds): string {
     case 'on-its-way':
       return t('The message is already on its way and cannot be called back.');
     case 'moved-on':
-      return t('The replicas have moved on since, and their history cannot be undone.');
+      return t('`{line}` has no opposite command, so `undo` cannot get past it.', { line });
   }
 }
