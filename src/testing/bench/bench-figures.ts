@@ -1,7 +1,8 @@
-// How fast a figure follows a handle: every built-in try that replays, dragged with the mouse in Chromium.
+// How fast a figure follows a handle: every built-in try that replays in a figure, dragged with the mouse in Chromium.
 
 import type { Page } from 'playwright';
 import { SCRIPTED } from '../../lessons/catalogue.ts';
+import { VIEWS } from '../../projections/pictures/views/view-table.ts';
 import type { TrySource } from '../../scenes/scene-format.ts';
 import { inBrowser, PAGE_ADDRESS } from './bench-page.ts';
 import { percentile, type Figure } from './figures.ts';
@@ -13,9 +14,15 @@ const FRAME_MS = 16;
 const READING_MS = 1500;
 const REACHING_MS = 500;
 
-/** A handle with two positions is a switch, and nobody drags it far. */
-const isDragged = (tried: TrySource | undefined): boolean =>
-  tried?.from !== undefined && (tried.handles[0]?.values.length ?? 0) > 2;
+/** The view of all keys has handles too, but it is not a figure. */
+const HANDLES_OF_KEYS: readonly string[] = VIEWS.map.handles;
+
+function isDragged(tried: TrySource | undefined): boolean {
+  const handle = tried?.handles[0];
+  if (tried?.from === undefined || handle === undefined) return false;
+  // A handle with two positions is a switch, and nobody drags it far.
+  return handle.values.length > 2 && !HANDLES_OF_KEYS.includes(handle.on);
+}
 
 const TRIES = SCRIPTED.flatMap(({ id, script }) =>
   script.flatMap((step, i) => (isDragged(step.try) ? [{ id, step: i + 1 }] : [])),
