@@ -21,7 +21,7 @@ function isDragged(tried: TrySource | undefined): boolean {
   const handle = tried?.handles[0];
   if (tried?.from === undefined || handle === undefined) return false;
   // A handle with two positions is a switch, and nobody drags it far.
-  return handle.values.length > 2 && !HANDLES_OF_KEYS.includes(handle.on);
+  return handle.values.length > 2 && !HANDLES_OF_KEYS.some((place) => place === handle.on);
 }
 
 const TRIES = SCRIPTED.flatMap(({ id, script }) =>
