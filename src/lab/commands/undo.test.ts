@@ -90,6 +90,7 @@ test('undo does not reach past an unsafe recovery, unless PD refused it', async 
   expect(await lab.run('unsafe remove-failed-stores s2,s3')).toMatchObject({ kind: 'pd-refused' });
   expect(await lab.run('undo')).toMatchObject({ text: expect.stringContaining('Undone: skew') });
   expect(await lab.run('undo')).toMatchObject({
+    ok: false,
     kind: 'cannot-undo',
     reason: expect.stringContaining('`unsafe remove-failed-stores s2,s3` has no opposite'),
   });
