@@ -1,6 +1,6 @@
 // Loom as one file: a student's tour of it without a network, and a teacher's way to it.
 
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { unzipSync } from 'fflate';
 import { classContent } from '../src/grading/class-file.ts';
@@ -48,6 +48,28 @@ test('a student’s tour, on real workers and without a network', async ({ page,
   await expectPictureInHelp(page);
   expect(troubles).toEqual([]);
   expect(workers).toBeGreaterThan(5);
+});
+
+test('only a file that cannot be read is called damaged', async ({ page }, { outputDir }) => {
+  const address = await written(outputDir, 'loom.html', classContent(null, []));
+  const html = readFileSync(new URL(address), 'utf8');
+  const advice = page.locator('.late');
+  writeFileSync(new URL(address), html.slice(0, html.length / 2));
+  await page.goto(`${address}?bench`);
+  await expect(advice).toContainText('this file is damaged or incomplete');
+  await expect(advice).toBeVisible();
+
+  writeFileSync(new URL(address), html);
+  // This holds back the loader, as a busy computer would.
+  await page.addInitScript(() =>
+    addEventListener('DOMContentLoaded', (event) => event.stopImmediatePropagation(), {
+      once: true,
+    }),
+  );
+  await page.reload();
+  await expect(advice).toContainText('Loom is still starting');
+  await page.evaluate(() => dispatchEvent(new Event('DOMContentLoaded')));
+  await expect(page.locator('.transport')).toBeVisible();
 });
 
 test('a teacher saves a file with a lesson, and that file saves all the others', async ({

@@ -44,7 +44,7 @@ function shell(page, styles, loader) {
     .replace('<html', '<html data-single')
     .replace(
       ADVICE,
-      'Loom has not started. Save this file on your computer, and open it there in a browser. If you did, the file is damaged: download it again.',
+      'Loom is still starting. If nothing happens, download this file again, save it on your computer, and open it there in a browser.',
     )
     .replace('</body>', () => `<script>${loader}</script>\n${archive}\n</body>`);
   return html.replace(POLICY, contentPolicy(html, 'blob:'));

@@ -1,7 +1,12 @@
 // The entry point of the single file, in place of the page's script tags. It is built into that file as a classic script.
+// Untranslated file: the languages are in the archive, which could not be used if these sentences are shown.
 
 import { openArchive } from '../../browser/single/open-archive.ts';
 import { removeEarlyScreen } from '../screens/first-visit/early/early-state.ts';
+
+const DAMAGED = 'Loom cannot start, because this file is damaged or incomplete. Download it again.';
+const NOT_STARTED =
+  'Loom could not start. Save this file on your computer, and open it there in a browser. If you already did, download it again.';
 
 function bytesOf(base64: string): Uint8Array {
   const text = atob(base64);
@@ -10,22 +15,32 @@ function bytesOf(base64: string): Uint8Array {
   return bytes;
 }
 
-async function start(): Promise<void> {
+/** Adds the styles to the page, and returns the addresses of the first scripts. Throws if the archive cannot be read. */
+function unpack(): string[] {
   const packed = document.getElementById('loom-archive');
   const { styles = '', scripts = '' } = packed?.dataset ?? {};
   const file = openArchive(bytesOf(packed?.textContent ?? ''));
   packed?.remove();
   const sheet = document.head.appendChild(document.createElement('style'));
   sheet.textContent = new TextDecoder().decode(file.read(styles));
-  for (const name of scripts.split(' ')) await import(/* @vite-ignore */ file.moduleAddress(name));
+  return scripts.split(' ').map((name) => file.moduleAddress(name));
+}
+
+async function start(): Promise<void> {
+  let advice = DAMAGED;
+  try {
+    const addresses = unpack();
+    advice = NOT_STARTED;
+    for (const address of addresses) await import(/* @vite-ignore */ address);
+  } catch (error) {
+    document.querySelector('.late')?.replaceChildren(advice);
+    // The advice is behind that screen.
+    removeEarlyScreen();
+    reportError(error);
+  }
 }
 
 // The archive follows this script, so that a file that was cut off still says so.
 addEventListener('DOMContentLoaded', () => {
-  if (document.documentElement.dataset['unusable'] !== undefined) return;
-  start().catch((error: unknown) => {
-    // The advice for a damaged file is behind that screen.
-    removeEarlyScreen();
-    reportError(error);
-  });
+  if (document.documentElement.dataset['unusable'] === undefined) void start();
 });
