@@ -31,18 +31,31 @@ function signalGroup(group: number, signal: string): void {
   }
 }
 
-for (const [name, browser, query] of [
-  // Under a driver, Firefox can deadlock when a worker starts another.
-  ['Firefox', firefox, '?seed=7&host=one'],
-  ['WebKit', webkit, '?seed=7'],
+const QUERY = '?seed=7';
+const RESTARTS = 30;
+
+for (const [name, browser] of [
+  ['Firefox', firefox],
+  ['WebKit', webkit],
 ] as const) {
   test(`a tour in ${name}`, async ({ launch, baseURL }) => {
     const page = await launch(browser);
-    await tourOf(page, `${baseURL}/${query}`);
+    await tourOf(page, `${baseURL}/${QUERY}`);
+    await test.step('each restart gets a new worker', async () => {
+      await page.goto(`${baseURL}/?bench&host=workers`);
+      await running(page);
+      await page.evaluate('window.lab.stop()');
+      for (let restarts = 0; restarts < RESTARTS; restarts++) {
+        await page.evaluate(`window.lab.run('kill s1').then(() => window.lab.run('restart s1'))`);
+        expect(await page.evaluate('window.lab.hosts()')).toContainEqual(
+          expect.objectContaining({ node: 's1', worker: true }),
+        );
+      }
+    });
   });
 
   test(`a tour of the single file in ${name}`, async ({ launch }, { outputDir }) => {
-    await tourOfSingleFile(await launch(browser), outputDir, query);
+    await tourOfSingleFile(await launch(browser), outputDir, QUERY);
   });
 }
 

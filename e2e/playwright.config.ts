@@ -74,9 +74,8 @@ export default defineConfig({
     },
   },
   projects: [{ name: 'chromium' }],
-  // The drivers of other browsers sometimes hang, so the tour may start again in a fresh browser.
   ...(process.env['LOOM_TOUR']
-    ? { projects: [{ name: 'tour', testMatch: '*.tour.ts', retries: 2 }], workers: 1 }
+    ? { projects: [{ name: 'tour', testMatch: '*.tour.ts' }], workers: 1 }
     : {}),
   webServer: {
     command: `node src/scripts/start.mjs --port ${port} --host 127.0.0.1 --exact`,

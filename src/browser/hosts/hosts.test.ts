@@ -1,5 +1,5 @@
 import 'fake-indexeddb/auto';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { Conductor } from '../../sim/conductor.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import { replay } from '../../sim/replay.ts';
@@ -19,6 +19,7 @@ import {
 import { diskName, IdbDisk } from '../storage/idb-disk.ts';
 import { IdbNode } from './idb-node.ts';
 import type { Locks, Release } from '../storage/locks.ts';
+import { reportWaiting } from '../protocol/database-requests.ts';
 import { serve } from '../protocol/rpc.ts';
 
 /** Exclusive locks that a thread's end lets go of. */
@@ -205,6 +206,44 @@ test('a node whose worker cannot be loaded runs in this thread', async () => {
   await hosts.prepare(2);
   await hosts.start(boot);
   expect([hosts.workers(), deaths]).toEqual([[], []]);
+  await hosts.stop();
+});
+
+test('a node whose worker never answers runs in this thread, and the next one gets a worker again', async () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  onTestFinished(() => void vi.useRealTimers());
+  const terminate = vi.fn<() => void>();
+  const silent = [{ postMessage: () => undefined, addEventListener: () => undefined, terminate }];
+  const locks = fakeLocks();
+  const { hosts, deaths } = setUp({ locks, spawn: () => silent.pop() ?? fakeThread(locks, []) });
+  const starting = hosts.start(boot);
+  vi.advanceTimersByTime(10_000);
+  const host = await starting;
+  await host.run({ type: 'boot', cause });
+  expect([hosts.workers(), deaths]).toEqual([[], []]);
+  expect(terminate).toHaveBeenCalledOnce();
+  await host.stop();
+  await hosts.start(boot);
+  expect(hosts.workers()).toEqual(['pd1']);
+  await hosts.stop();
+});
+
+test('the page hears of a long wait for a disk’s lock, and of its end', async () => {
+  vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
+  const heard: (string | null)[] = [];
+  reportWaiting((name) => heard.push(name));
+  onTestFinished(() => {
+    reportWaiting(null);
+    vi.useRealTimers();
+  });
+  const locks = fakeLocks();
+  const { hosts, name } = setUp({ locks, spawn: null });
+  const release = await locks.hold(name);
+  const starting = hosts.start(boot);
+  vi.advanceTimersByTime(10_000);
+  release();
+  await starting;
+  expect(heard).toEqual([name, null]);
   await hosts.stop();
 });
 

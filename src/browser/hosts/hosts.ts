@@ -20,9 +20,10 @@ import type { DiskLog } from '../storage/disk-log.ts';
 import { diskName, type IdbDisk } from '../storage/idb-disk.ts';
 import { IdbNode, keptOf, openDisk, type NodeAnswer, type NodePlace } from './idb-node.ts';
 import type { Locks, Release } from '../storage/locks.ts';
-import { deleteDatabase } from '../protocol/database-requests.ts';
+import { deleteDatabase, reportIfSlow } from '../protocol/database-requests.ts';
 import { connect, type Caller, type Port } from '../protocol/rpc.ts';
 import { DamagedData, reasonOf } from '../protocol/stored.ts';
+import { awaitStartup } from '../protocol/worker-startup.ts';
 
 /** The calls that a node's worker answers (node.worker.ts). */
 export interface NodeCalls {
@@ -83,6 +84,7 @@ export function browserHosts(options: HostsOptions): BrowserHosts {
   const seen = new Set<string>();
   /** Workers that are up and have no node yet. */
   const prepared: NodeThread[] = [];
+  let isStopped = false;
   const nameOf = (node: NodeId, life: number) =>
     diskName(options.cluster, options.generation, node, life);
   const hosts: BrowserHosts = {
@@ -90,9 +92,10 @@ export function browserHosts(options: HostsOptions): BrowserHosts {
     async prepare(count) {
       const { spawn } = options;
       if (spawn === null) return;
-      const threads = Array.from({ length: count - prepared.length }, spawn);
-      const loaded = await Promise.all(threads.map(loads));
-      prepared.push(...threads.filter((_, index) => loaded[index]));
+      const starting = Array.from({ length: count - prepared.length }, () => startThread(spawn));
+      for (const thread of await Promise.all(starting))
+        if (isStopped) thread?.terminate();
+        else if (thread !== null) prepared.push(thread);
     },
     async start(boot, saved) {
       const name = nameOf(boot.node, boot.generation);
@@ -130,28 +133,39 @@ export function browserHosts(options: HostsOptions): BrowserHosts {
       return terminate !== undefined;
     },
     async stop() {
+      isStopped = true;
       for (const thread of prepared.splice(0)) thread.terminate();
       await Promise.all([...running.values()].map(async (host) => host.stop()));
       running.clear();
     },
   };
   const start = async (boot: Boot, place: Place, saved?: Plain): Promise<RunningNode> => {
-    if (hosts.log !== null) return startTogether(boot, { ...place, log: hosts.log }, saved);
-    const thread = options.spawn === null ? null : (prepared.shift() ?? options.spawn());
-    return thread === null || !(await loads(thread))
-      ? startHere(boot, place, saved)
-      : startWorker(boot, { ...place, thread }, saved);
+    const { log } = hosts;
+    if (log !== null)
+      return reportIfSlow(place.name, startTogether(boot, { ...place, log }, saved));
+    const { spawn } = options;
+    // A prepared worker is greeted again, because the browser may have ended it since.
+    const thread = spawn && (await startThread(() => prepared.shift() ?? spawn()));
+    const starting =
+      thread === null
+        ? startHere(boot, place, saved)
+        : startWorker(boot, { ...place, thread }, saved);
+    return reportIfSlow(place.name, starting);
   };
   return hosts;
 }
 
-/** False if the worker's script cannot be fetched, as after a deployment or without a network. Its node then runs in this thread. */
-export function loads(thread: NodeThread): Promise<boolean> {
-  return new Promise((resolve) => {
-    thread.addEventListener('error', () => resolve(false));
-    const greeted = connect<NodeCalls>(thread).call.greet();
-    void greeted.then(() => resolve(true));
-  });
+/** Returns a worker that has answered, or null if the browser refuses it, cannot fetch its script, or never starts it. */
+export async function startThread(spawn: () => NodeThread): Promise<NodeThread | null> {
+  try {
+    const thread = spawn();
+    const caller = connect<NodeCalls>(thread);
+    const hasStarted = await awaitStartup(thread, caller.call.greet());
+    caller.abandon();
+    return hasStarted ? thread : null;
+  } catch {
+    return null;
+  }
 }
 
 interface Place extends NodePlace {
@@ -262,7 +276,7 @@ class WorkerHost implements RunningNode {
   async run(request: RunRequest): Promise<RunResult> {
     let answer: NodeAnswer;
     try {
-      answer = await this.#caller.call.run(request);
+      answer = await reportIfSlow(this.#place.name, this.#caller.call.run(request));
     } catch {
       answer = { ok: false, reason: this.#death ?? ENDED, storageFull: false };
     }
@@ -292,8 +306,9 @@ class WorkerHost implements RunningNode {
   /** The worker is gone, and its disk is free. */
   async #end(): Promise<void> {
     this.#thread.terminate();
-    const release = await this.#ended;
-    release?.();
+    if (this.#ended === null) return;
+    const release = await reportIfSlow(this.#place.name, this.#ended);
+    release();
   }
 }
 

@@ -1,23 +1,23 @@
 // Web Locks for a thread that has lived through a clearing of the site's data. Chromium then starts a new set of locks, but a
 // running thread keeps the old set, which no new tab sees. So each request here goes through a new worker.
 
-import { connect } from '../protocol/rpc.ts';
-import type { Locks, Release } from '../storage/locks.ts';
-import { loads, type NodeCalls, type NodeThread } from './hosts.ts';
+import { connect, type Caller } from '../protocol/rpc.ts';
+import { PATIENCE_MS, type Locks, type Release } from '../storage/locks.ts';
+import { startThread, type NodeCalls, type NodeThread } from './hosts.ts';
 
-/** `own` serves if no worker can be loaded. */
+/** Falls back to `own`, this thread's locks, if no worker starts. */
 export function workerLocks(spawn: () => NodeThread, own: Locks): Locks {
   return {
     exclusive: true,
     async hold(name, signal) {
-      const thread = spawn();
-      if (!(await loads(thread))) return own.hold(name, signal);
+      const thread = await startThread(spawn);
+      if (thread === null) return own.hold(name, extendIfFree(signal, await own.held(), name));
       const release: Release = () => thread.terminate();
-      const caller = connect<NodeCalls>(thread);
+      const caller = callerOf(thread);
       try {
-        // The worker's start may have used up the caller's patience, which is meant for another owner.
-        if ((await caller.call.held()).has(name)) signal?.throwIfAborted();
-        signal?.addEventListener('abort', () => caller.fail(signal.reason as Error));
+        const limit = extendIfFree(signal, await caller.call.held(), name);
+        limit?.throwIfAborted();
+        limit?.addEventListener('abort', () => caller.fail(limit.reason as Error));
         await caller.call.hold(name);
         return release;
       } catch (error) {
@@ -26,11 +26,26 @@ export function workerLocks(spawn: () => NodeThread, own: Locks): Locks {
       }
     },
     async held() {
-      const thread = spawn();
-      if (!(await loads(thread))) return own.held();
-      return connect<NodeCalls>(thread)
+      const thread = await startThread(spawn);
+      if (thread === null) return own.held();
+      return callerOf(thread)
         .call.held()
         .finally(() => thread.terminate());
     },
   };
+}
+
+/** The caller's timeout is meant for another owner. If the worker's start has used it up, a free lock gets a new one. */
+const extendIfFree = (
+  signal: AbortSignal | undefined,
+  held: ReadonlySet<string>,
+  name: string,
+): AbortSignal | undefined =>
+  signal?.aborted === true && !held.has(name) ? AbortSignal.timeout(PATIENCE_MS) : signal;
+
+function callerOf(thread: NodeThread): Caller<NodeCalls> {
+  const caller = connect<NodeCalls>(thread);
+  // Untranslated: it is a detail for a bug report.
+  thread.addEventListener('error', () => caller.fail(new Error('The lock’s worker failed.')));
+  return caller;
 }

@@ -29,7 +29,7 @@ function collectGarbage(): void {
 }
 
 interface Wait {
-  readonly name: string | null;
+  readonly name: string;
   readonly slow: number;
   /** It is called after 1, 2, 4, … seconds. */
   readonly repeat?: () => void;
@@ -45,7 +45,7 @@ function waitFor<T>(answer: Promise<T>, { name, slow, repeat }: Wait): Promise<T
     seconds += 1;
     if (wasOpeningAborted) collectGarbage();
     if (Number.isInteger(Math.log2(seconds))) repeat?.();
-    if (seconds !== slow || name === null) return;
+    if (seconds !== slow) return;
     overdue.set(answer, name);
     onWaiting?.(name);
   }, 1000);
@@ -55,12 +55,12 @@ function waitFor<T>(answer: Promise<T>, { name, slow, repeat }: Wait): Promise<T
   });
 }
 
+/** Tells the page of a long wait for something else that a database needs, such as its lock or the worker that writes it. */
+export const reportIfSlow = <T>(name: string, answer: Promise<T>): Promise<T> =>
+  waitFor(answer, { name, slow: SLOW_TRANSACTION });
+
 /** Repeats a request until one is answered. A slow request cannot be told from a dropped one, so later answers go to `discard`. */
-function ask<T>(
-  name: string | null,
-  request: () => Promise<T>,
-  discard?: (late: T) => void,
-): Promise<T> {
+function ask<T>(name: string, request: () => Promise<T>, discard?: (late: T) => void): Promise<T> {
   let isAnswered = false;
   let repeat!: () => void;
   const answer = new Promise<T>((resolve, reject) => {
@@ -124,4 +124,4 @@ export function openDatabase(
 export const deleteDatabase = (name: string): Promise<void> => ask(name, () => deleteDB(name));
 
 export const listDatabases = (): Promise<IDBDatabaseInfo[]> =>
-  ask(null, () => indexedDB.databases());
+  ask('loom/*', () => indexedDB.databases());

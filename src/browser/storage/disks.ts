@@ -9,7 +9,7 @@ import type { DiskImage } from '../../tikv/node/node.ts';
 import { diskName, eraOf, IdbDisk, type StoredWindow } from './idb-disk.ts';
 import type { Locks } from './locks.ts';
 import type { Clock } from './session-db.ts';
-import { deleteDatabase } from '../protocol/database-requests.ts';
+import { deleteDatabase, reportIfSlow } from '../protocol/database-requests.ts';
 import { unlessDamaged } from '../protocol/stored.ts';
 
 export interface FoundDisk {
@@ -46,7 +46,7 @@ export async function findDisks(
       await deleteDatabase(diskName(cluster, generation, node, life));
     const name = diskName(cluster, generation, node, destroyed + 1);
     if (destroyed > 0) return { node, name, state: 'destroyed', image: null, window: null };
-    const release = await locks.hold(name);
+    const release = await reportIfSlow(name, locks.hold(name));
     try {
       const { state, image, window } = await readDisk(name);
       // What an earlier life did is part of the history already.

@@ -7,6 +7,7 @@ import { serveConductor } from './conductor-service.ts';
 import { startConductorWorker } from './start-worker.ts';
 import { hearDownloads } from '../protocol/worker-downloads.ts';
 import { beginWork } from '../protocol/pending-work.ts';
+import { awaitStartup } from '../protocol/worker-startup.ts';
 
 export interface ConductorThread {
   readonly port: Worker | MessagePort;
@@ -16,52 +17,56 @@ export interface ConductorThread {
   end(): void;
 }
 
-/** The first word of a conductor's worker. */
+/** The first message of a conductor's worker. */
 export interface Up {
   /** The name of the lock that it holds. */
   readonly alive: string;
 }
 
-/** The conductor's worker; if the browser starts none (a sandboxed frame), the same code in this thread. */
+/** Starts the conductor in a worker. If the browser starts none, as in a sandboxed frame, it runs in this thread. */
 export async function startConductor(): Promise<ConductorThread> {
   const endWork = beginWork('worker');
   try {
-    const worker = startConductorWorker();
-    const { data } = await new Promise<MessageEvent<Up>>((up, down) => {
-      worker.addEventListener('message', up, { once: true });
-      worker.addEventListener('error', down, { once: true });
-    });
-    const ended = endOf(worker, data.alive);
-    const stopTelling = tellLanguage(worker);
-    const stopHearing = hearDownloads(worker);
-    void ended.then(stopTelling).then(stopHearing);
-    const end = (): void => {
-      stopTelling();
-      stopHearing();
-      worker.terminate();
-    };
-    return { port: worker, ended, end };
-  } catch {
-    const { port1, port2 } = new MessageChannel();
-    serveConductor(port1, {
-      loom: __VERSION__,
-      build: __BUILD_ID__,
-      engine: __ENGINE_ID__,
-      spawn: null,
-    });
-    return { port: port2, ended: new Promise(() => undefined), end: () => port2.close() };
+    return (await startInWorker().catch(() => null)) ?? startInThisThread();
   } finally {
     endWork();
   }
 }
 
+async function startInWorker(): Promise<ConductorThread | null> {
+  const worker = startConductorWorker();
+  const greeting = new Promise<MessageEvent<Up>>((resolve) => {
+    worker.addEventListener('message', resolve, { once: true });
+  });
+  if (!(await awaitStartup(worker, greeting))) return null;
+  const ended = endOf(worker, (await greeting).data.alive);
+  const stopTelling = tellLanguage(worker);
+  const stopHearing = hearDownloads(worker);
+  const end = (): void => {
+    stopTelling();
+    stopHearing();
+    worker.terminate();
+  };
+  // A worker keeps running after an uncaught error, but whatever it was doing is only half done.
+  void ended.then(end);
+  return { port: worker, ended, end };
+}
+
+function startInThisThread(): ConductorThread {
+  const channel = new MessageChannel();
+  serveConductor(channel.port1, {
+    loom: __VERSION__,
+    build: __BUILD_ID__,
+    engine: __ENGINE_ID__,
+    spawn: null,
+  });
+  const end = (): void => channel.port2.close();
+  return { port: channel.port2, ended: new Promise(() => undefined), end };
+}
+
 function endOf(worker: Worker, lock: string): Promise<string> {
   return new Promise((ended) => {
-    worker.addEventListener('error', ({ message }) => {
-      // What it was doing is left half done.
-      worker.terminate();
-      ended(message);
-    });
+    worker.addEventListener('error', ({ message }) => ended(message));
     const watch = async (): Promise<void> => {
       const locks = browserLocks();
       if (!(await locks.held()).has(lock)) return;

@@ -3,10 +3,30 @@
 
 import { singleFile } from '../protocol/single-file.ts';
 
+/**
+ * Every worker that has not been terminated. Firefox garbage collects a starting worker if only its own listeners refer
+ * to it, and no event reports that.
+ */
+const liveWorkers = new Set<Worker>();
+
+function keepAlive(worker: Worker): Worker {
+  const terminate = worker.terminate.bind(worker);
+  liveWorkers.add(worker);
+  worker.terminate = (): void => {
+    liveWorkers.delete(worker);
+    terminate();
+  };
+  return worker;
+}
+
 export const startConductorWorker = (): Worker =>
-  singleFile()?.startWorker('conductor') ??
-  new Worker(new URL('./conductor.worker.ts', import.meta.url), { type: 'module' });
+  keepAlive(
+    singleFile()?.startWorker('conductor') ??
+      new Worker(new URL('./conductor.worker.ts', import.meta.url), { type: 'module' }),
+  );
 
 export const startNodeWorker = (): Worker =>
-  singleFile()?.startWorker('node') ??
-  new Worker(new URL('../hosts/node.worker.ts', import.meta.url), { type: 'module' });
+  keepAlive(
+    singleFile()?.startWorker('node') ??
+      new Worker(new URL('../hosts/node.worker.ts', import.meta.url), { type: 'module' }),
+  );

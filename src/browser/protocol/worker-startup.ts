@@ -1,0 +1,38 @@
+// Waits a limited time for a new worker's first message. A browser may fail to start a worker without reporting an
+// error. The caller then does the work in its own thread, with the same results. (architecture.md#waiting-for-the-browser)
+
+const TIMEOUT_SECONDS = 10;
+/** Nodes start one after another, so a browser that starts no workers must not cost each of them the full timeout. */
+const NEXT_TIMEOUT_SECONDS = 2;
+
+interface StartingWorker {
+  terminate(): void;
+  addEventListener(type: 'error', listener: () => void): void;
+}
+
+let hasLastTimedOut = false;
+
+/** Resolves with true when `greeting` does. If the worker fails or stays silent, terminates it and resolves with false. */
+export async function awaitStartup(
+  worker: StartingWorker,
+  greeting: Promise<unknown>,
+): Promise<boolean> {
+  let secondsLeft = hasLastTimedOut ? NEXT_TIMEOUT_SECONDS : TIMEOUT_SECONDS;
+  let timer: ReturnType<typeof setInterval> | undefined;
+  const outcome = await new Promise<'started' | 'error' | 'timeout'>((resolve) => {
+    // Counting ticks leaves out the time in which this thread was busy or asleep, and could not have heard the worker.
+    timer = setInterval(() => {
+      secondsLeft -= 1;
+      if (secondsLeft === 0) resolve('timeout');
+    }, 1000);
+    worker.addEventListener('error', () => resolve('error'));
+    greeting.then(
+      () => resolve('started'),
+      () => resolve('error'),
+    );
+  });
+  clearInterval(timer);
+  hasLastTimedOut = outcome === 'timeout';
+  if (outcome !== 'started') worker.terminate();
+  return outcome === 'started';
+}
