@@ -226,6 +226,9 @@ test('where nodes run together, a full storage stops time; with room again, it g
   await page.evaluate(() => window.lab.play('max'));
   await expect.poll(kinds, { intervals: [50], timeout: 45_000 }).toContain('nothing-stored');
   expect(await page.evaluate(() => window.lab.export())).toContain('ann');
+  expect(await page.evaluate(() => window.lab.now())).toBeGreaterThan(0);
+  await expect(page.locator('.behind')).toHaveText('waiting for storage');
+  await expect(page.locator('.button-play')).toHaveAttribute('aria-label', /Run time/);
   await devtools.send('Storage.overrideQuotaForOrigin', { origin });
   // The recording may have met the full storage first. Its notice stays until it is closed.
   await page.waitForFunction(

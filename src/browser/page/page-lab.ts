@@ -6,7 +6,7 @@ import { breath } from '../protocol/breath.ts';
 import { asWork } from '../protocol/pending-work.ts';
 import type { BrowserLab } from '../protocol/browser-lab.ts';
 import type { PageSession } from './page-session.ts';
-import { isStuck, type ConductorCalls } from '../protocol/protocol.ts';
+import { isStorageRefusing, isStuck, type ConductorCalls } from '../protocol/protocol.ts';
 import type { Caller } from '../protocol/rpc.ts';
 import type { Done, Speed } from '../protocol/session-types.ts';
 
@@ -28,13 +28,19 @@ export function newPageLab(
     isStuck: () => isStuck(session.state()),
     sendsPartsSingly: true,
   });
+  // A read waits behind the program's earlier calls, unless those are waiting for room in the storage.
+  const read = <T>(send: () => Promise<T>): Promise<T> =>
+    isStorageRefusing(session.state())
+      ? send()
+      : session.unlessStorageRefuses(program.read(send), send);
   const through = <Calls extends object>(way: 'read' | 'hold', calls: Calls): Calls =>
     Object.fromEntries(
       Object.entries(calls).map(([name, send]) => [
         name,
         (...args: unknown[]) => {
-          if (way === 'hold') session.noteDriven();
-          return program[way](async () => send(...args));
+          if (way === 'read') return read(async () => send(...args));
+          session.noteDriven();
+          return program.hold(async () => send(...args));
         },
       ]),
     ) as Calls;
@@ -53,7 +59,7 @@ export function newPageLab(
     client: program.client,
     ...through('read', { now, state, events, hash }),
     async idle() {
-      const answer = await program.read(call.idle);
+      const answer = await read(call.idle);
       if (!answer.idle) return answer;
       return session.drawn
         ? answer
@@ -92,7 +98,7 @@ export function newPageLab(
         ),
     }),
     ...through('hold', {
-      export: call.export,
+      export: session.exportRecording,
       import: (recording: unknown) => call.import(recording, 'end'),
       follow: (recording: unknown) => call.import(recording, 'beginning'),
       async play(speed?: number | 'max') {

@@ -8,6 +8,7 @@ import type { Packed } from '../../sim/packing.ts';
 import { PageJournal } from './page-journal.ts';
 import { OPENING_SPEED } from '../protocol/pace.ts';
 import {
+  isStorageRefusing,
   STARTING,
   type ConductorCalls,
   type News,
@@ -194,8 +195,22 @@ export class PageSession implements Session {
   /** Stops time once the frame in progress has arrived. */
   readonly stand = (): Promise<void> => {
     this.stop();
-    return this.#clock.settled();
+    return this.unlessStorageRefuses(this.#clock.settled(), () => Promise.resolve());
   };
+
+  /** Waits for `answer`. If the storage refuses to store before then, that wait may never end, so `instead` answers. */
+  unlessStorageRefuses<T>(answer: Promise<T>, instead: () => Promise<T>): Promise<T> {
+    return new Promise((resolve, reject) => {
+      const check = (): void => {
+        if (!isStorageRefusing(this.#engine)) return;
+        unsubscribe();
+        instead().then(resolve, reject);
+      };
+      const unsubscribe = this.subscribe(check);
+      void answer.then(resolve, reject).finally(unsubscribe);
+      check();
+    });
+  }
 
   get #follows(): boolean {
     return this.#engine.playground?.link === 'following';
@@ -222,7 +237,7 @@ export class PageSession implements Session {
   readonly frame: Session['frame'] = (wallMs, napMs) => {
     this.#drawn = true;
     const runs = this.runsByItself() && this.#visible && this.#engine.phase.name === 'running';
-    if (!runs) return this.#clock.stand();
+    if (!runs || isStorageRefusing(this.#engine)) return this.#clock.stand();
     const pace = this.#tempo === null ? this.#own : { speed: this.#tempo, autoPace: false };
     this.#clock.frame(wallMs, this.#journal.reached, pace, napMs);
     // A playground has its own speed, and so has the narrator.
@@ -311,7 +326,8 @@ export class PageSession implements Session {
   };
   readonly switchCluster: Session['switchCluster'] = (wish) =>
     this.#caller.call.switchCluster(wish);
-  readonly exportRecording: Session['exportRecording'] = () => this.#caller.call.export();
+  readonly exportRecording: Session['exportRecording'] = () =>
+    this.unlessStorageRefuses(this.#caller.call.export(), this.#caller.call.export);
   readonly importRecording: Session['importRecording'] = (json) =>
     this.#caller.call.import(json, 'end');
 }

@@ -23,6 +23,7 @@ import type {
   Clusters,
   Done,
   Given,
+  Phase,
   PlaygroundCalls,
   SessionState,
   TrafficWish,
@@ -67,16 +68,23 @@ export const STARTING: EngineState = {
   playground: null,
 };
 
-/** The cluster is waiting for the browser's storage. */
-export const isStuck = ({ waitingFor, notices }: EngineState): boolean =>
-  waitingFor !== null || notices.some(({ kind }) => kind === 'nothing-stored');
+/** The browser refuses to store anything, usually because it has no room. Time cannot move until that changes. */
+export const isStorageRefusing = ({ notices }: EngineState): boolean =>
+  notices.some(({ kind }) => kind === 'nothing-stored');
+
+/** The cluster is waiting for the browser's storage, which is either slow or refuses to store. */
+export const isStuck = (state: EngineState): boolean =>
+  state.waitingFor !== null || isStorageRefusing(state);
+
+/** The page has selected a cluster, but does not hold its lock. */
+export const isLockedOut = ({ name }: Phase): boolean => name === 'elsewhere' || name === 'waiting';
 
 export interface OpenRequest {
   /** Nothing is stored, with the reason that is shown; null: IndexedDB. */
   readonly memory: string | null;
   /** The link to a moment that the page's address ends in; null: it has none. */
   readonly link: string | null;
-  /** All nodes in the conductor's thread, or each always in a worker of its own; null: as it suits (whereabouts.ts). */
+  /** All nodes in the conductor's thread, or each always in a worker of its own; null: as it suits (hosts/host-placement.ts). */
   readonly host: 'one' | 'workers' | null;
   /** The address's `edition`, as it was written. */
   readonly edition?: string | null;

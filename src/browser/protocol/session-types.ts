@@ -36,6 +36,8 @@ export type Phase =
       readonly of: Micros;
     }
   | { readonly name: 'running' }
+  /** The cluster's lock has not come, and no tab has said that it owns it. It opens when the lock comes. `clusters` works. */
+  | { readonly name: 'waiting' }
   /** Another tab has this cluster open. `clusters` works: another one can be opened or made. */
   | { readonly name: 'elsewhere' }
   /** A newer Loom wrote this database, or with `gaveWay` asked for it while this tab was open. `clusters` works. */

@@ -141,7 +141,10 @@ export class DiskLog {
         return;
       } catch (error) {
         if (isLost()) return onStuck(null);
-        if (this.#isLeft) throw new LogRefused(reasonOf(error));
+        if (this.#isLeft) {
+          onStuck(null);
+          throw new LogRefused(reasonOf(error));
+        }
         // The first failure may be a closing that the browser has not reported yet.
         const isStuck = tries > 0 || isQuotaExceeded(error);
         if (isStuck) onStuck(error);

@@ -10,32 +10,35 @@ function locksOf(manager: LockManager | undefined): Locks {
   return browserLocks();
 }
 
+async function granted(...args: Parameters<typeof claim>) {
+  const claimed = await claim(...args);
+  return claimed.status === 'granted' ? claimed.release : expect.fail(claimed.status);
+}
+
 afterEach(() => {
   vi.unstubAllGlobals();
 });
 
 test('a cluster that another tab has is refused as soon as that tab says so', async () => {
   const locks = locksOf(fakeLocks());
-  const release = await claim(locks, 'c');
-  expect(release).not.toBeNull();
-  expect(await claim(locks, 'c')).toBeNull();
-  const other = await claim(locks, 'd');
-  expect(other).not.toBeNull();
-  other?.();
-  release?.();
-  const next = await claim(locks, 'c');
-  expect(next).not.toBeNull();
-  next?.();
+  const release = await granted(locks, 'c');
+  expect(await claim(locks, 'c')).toEqual({ status: 'owned' });
+  const other = await granted(locks, 'd');
+  other();
+  release();
+  const next = await granted(locks, 'c');
+  next();
 });
 
 test('the lock of a tab that is ending, and answers nobody, is waited for', async () => {
   const locks = locksOf(fakeLocks());
   const dying = await locks.hold('c');
-  const claimed = claim(locks, 'c');
+  const first = granted(locks, 'c');
+  const second = claim(locks, 'c', { signal: new AbortController().signal });
   dying();
-  const release = await claimed;
-  expect(release).not.toBeNull();
-  release?.();
+  const release = await first;
+  expect(await second).toEqual({ status: 'owned' });
+  release();
 });
 
 test('giving up is heard even where the manager overhears it, and the lock is let go of when it comes', async () => {
@@ -52,13 +55,11 @@ test('giving up is heard even where the manager overhears it, and the lock is le
 test('without locks, an owner that answers still is one', async () => {
   const locks = locksOf(undefined);
   expect(locks.exclusive).toBe(false);
-  const release = await claim(locks, 'c');
-  expect(release).not.toBeNull();
-  expect(await claim(locks, 'c')).toBeNull();
-  release?.();
-  const next = await claim(locks, 'c');
-  expect(next).not.toBeNull();
-  next?.();
+  const release = await granted(locks, 'c');
+  expect(await claim(locks, 'c')).toEqual({ status: 'owned' });
+  release();
+  const next = await granted(locks, 'c');
+  next();
 });
 
 test('without locks, a frozen owner whose connections the browser closes hears that it lost the cluster', async () => {
@@ -67,17 +68,16 @@ test('without locks, a frozen owner whose connections the browser closes hears t
   const second = newTab();
   const open = vi.spyOn(indexedDB, 'open');
   const lost = vi.fn<() => void>();
-  const release = await frozen.run(() => claim(frozen.locks, 'c', lost));
+  const release = await frozen.run(() => granted(frozen.locks, 'c', { onLost: lost }));
   const connections = open.mock.results.map(({ value }) => (value as IDBOpenDBRequest).result);
   frozen.stall();
   for (const token of connections.filter(({ name }) => name.startsWith('loom owner ')))
     forceCloseDatabase(token as never);
-  const taken = await second.run(() => claim(second.locks, 'c'));
-  expect(taken).not.toBeNull();
+  const taken = await second.run(() => granted(second.locks, 'c'));
   frozen.wake();
   await vi.waitFor(() => expect(lost).toHaveBeenCalledOnce(), 10_000);
-  release?.();
-  taken?.();
+  release();
+  taken();
   const names = async () => (await indexedDB.databases()).map(({ name }) => name);
   await vi.waitFor(async () => expect(await names()).toEqual(['loom owners']), 10_000);
 });

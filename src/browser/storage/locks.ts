@@ -51,43 +51,79 @@ export const noLocks: Locks = {
 };
 
 const CHANNEL = 'loom';
-/** A tab that is just ending lets go within this time. */
+/** How long a claim waits by default. A tab that is closing usually releases its lock much sooner. */
 export const PATIENCE_MS = 5000;
 /** Without Web Locks, an owner has this long to answer. It is all that protects a tab of an earlier release. */
 export const ANSWER_MS = 400;
 
+const RETRY_MS = 1000;
+
 /**
- * Takes a cluster's lock, or resolves with null if another tab has it. An owner that answers ends the wait at once; a tab that
- * is closing is waited for. `onLost` is called if the browser gives the lock to another tab.
+ * `owned` means that another tab has shown that it owns the cluster. `unanswered` only means that the lock did not come
+ * in time: its holder may be closing, busy or asleep, or the browser may be slow.
  */
+export type Claim =
+  | { readonly status: 'granted'; readonly release: Release }
+  | { readonly status: 'owned' | 'unanswered' };
+
+interface ClaimOptions {
+  /** Called if the browser later gives the lock to another tab. */
+  readonly onLost?: (() => void) | undefined;
+  /** Ends the wait, in place of the default timeout. */
+  readonly signal?: AbortSignal | undefined;
+}
+
+/** Takes a cluster's lock. An owner that answers ends the wait at once. */
 export async function claim(
   locks: Locks,
   name: string,
-  onLost: () => void = () => undefined,
-): Promise<Release | null> {
+  { onLost = () => undefined, signal: limit }: ClaimOptions = {},
+): Promise<Claim> {
   const channel = new BroadcastChannel(CHANNEL);
   const giveUp = new AbortController();
   const { signal } = giveUp;
-  const timer = setTimeout(() => giveUp.abort(), PATIENCE_MS);
-  let owned = false;
+  const stopWaiting = (): void => giveUp.abort('unanswered');
+  const timer = limit === undefined ? setTimeout(stopWaiting, PATIENCE_MS) : undefined;
+  limit?.addEventListener('abort', stopWaiting);
+  let isOwner = false;
   channel.addEventListener('message', ({ data }: MessageEvent<Record<string, string>>) => {
-    if (owned && data['wanted'] === name) channel.postMessage({ owned: name });
-    if (!owned && data['owned'] === name) giveUp.abort();
+    if (isOwner && data['wanted'] === name) channel.postMessage({ owned: name });
+    if (!isOwner && data['owned'] === name) giveUp.abort('owned');
   });
-  channel.postMessage({ wanted: name });
+  const ask = (): void => channel.postMessage({ wanted: name });
+  ask();
+  // The question is repeated, because the lock may pass to a tab that was itself still waiting when it was asked.
+  const asking = setInterval(ask, RETRY_MS);
   const release = await (locks.exclusive
-    ? locks.hold(name, signal).catch(() => null)
+    ? holdWithRetries(locks, name, signal)
     : holdWithoutWebLocks(name, { signal, onLost }));
   clearTimeout(timer);
+  clearInterval(asking);
   if (release === null) {
     channel.close();
-    return null;
+    return { status: signal.reason === 'unanswered' ? 'unanswered' : 'owned' };
   }
-  owned = true;
-  return () => {
-    channel.close();
-    release();
+  isOwner = true;
+  return {
+    status: 'granted',
+    release() {
+      channel.close();
+      release();
+    },
   };
+}
+
+/** A request that fails says nothing about other tabs, so it is repeated until `signal` aborts. */
+async function holdWithRetries(
+  locks: Locks,
+  name: string,
+  signal: AbortSignal,
+): Promise<Release | null> {
+  for (;;) {
+    const release = await locks.hold(name, signal).catch(() => null);
+    if (release !== null || signal.aborted) return release;
+    await new Promise((again) => setTimeout(again, RETRY_MS));
+  }
 }
 
 async function holdWithoutWebLocks(

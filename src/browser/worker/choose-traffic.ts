@@ -9,33 +9,39 @@ import {
 } from '../../projections/topics/traffic/traffic-cluster.ts';
 import type { ClusterPlan, TrafficWish } from '../protocol/session-types.ts';
 import type { ClusterEntry } from '../storage/cluster-list.ts';
-import type { Release } from '../storage/locks.ts';
+import type { Claim } from '../storage/locks.ts';
 import type { RunningCluster } from './running-cluster.ts';
 
 /** The seed to use if the URL gives none. It is fixed, so that all students who open the URL see the same cluster. */
 const USUAL_SEED = 1;
 
+type TrafficChoice =
+  | { readonly open: ClusterEntry | ClusterPlan }
+  /** Its lock has not come, but no other tab has said that it has this cluster open. */
+  | { readonly waitFor: ClusterEntry };
+
 /**
- * Returns a Traffic cluster that no other tab has open, or else the plan for a new one. `claim` takes a cluster's lock,
+ * Chooses a Traffic cluster that no other tab has open, or else the plan for a new one. `claim` takes a cluster's lock,
  * and is null if the page runs without storage.
  */
 export async function chooseTraffic(
   { seed, last }: TrafficWish,
   entries: readonly ClusterEntry[],
-  claim: ((id: string) => Promise<Release | null>) | null,
-): Promise<ClusterEntry | ClusterPlan> {
+  claim: ((entry: ClusterEntry) => Promise<Claim>) | null,
+): Promise<TrafficChoice> {
   const fitting = entries
     .filter((entry) => entry.isTraffic && (seed === null || entry.seed === seed))
     .toSorted((a, b) => Number(b.id === last) - Number(a.id === last));
   for (const entry of fitting) {
-    const release = await claim?.(entry.id);
-    release?.();
-    if (release !== null) return entry;
+    const claimed = await claim?.(entry);
+    if (claimed?.status === 'unanswered') return { waitFor: entry };
+    if (claimed?.status === 'granted') claimed.release();
+    if (claimed?.status !== 'owned') return { open: entry };
   }
   const taken = new Set(entries.map((entry) => entry.name));
   let name = t('Traffic');
   for (let number = 2; taken.has(name); number++) name = t('Traffic {number}', { number });
-  return { ...TRAFFIC_CLUSTER, name, seed: seed ?? USUAL_SEED, isTraffic: true };
+  return { open: { ...TRAFFIC_CLUSTER, name, seed: seed ?? USUAL_SEED, isTraffic: true } };
 }
 
 /**

@@ -28,14 +28,15 @@ import { isAllStored } from '../protocol/storage-advice.ts';
 import { persistently } from './persistently.ts';
 import type { ClusterHistories } from './cluster-histories.ts';
 import { listClusters } from './cluster-rows.ts';
-import { RerunEnded, openElsewhere, refusalOf } from './switch-refusals.ts';
+import { RerunEnded, lockRefusal, refusalOf } from './switch-refusals.ts';
 import { cancelMove, finishMove } from './unfinished-move.ts';
 import { clearGeneration, openSession, retireGenerations } from './generations.ts';
 import { memoryShelves, removeKept, shelfName, storedShelf, textOf } from './kept-histories.ts';
 import type { RunningCluster } from './running-cluster.ts';
 import { startFromRecording, startNew, whole, type Surroundings } from './live-cluster.ts';
-import { claim, type Locks, type Release } from '../storage/locks.ts';
-import type { OpenRequest } from '../protocol/protocol.ts';
+import type { Locks, Release } from '../storage/locks.ts';
+import { ClusterLocks } from './cluster-locks.ts';
+import { isLockedOut, type OpenRequest } from '../protocol/protocol.ts';
 import { sessionName, type SessionDb } from '../storage/session-db.ts';
 import type { ClusterPlan, Clusters, Done, TrafficWish } from '../protocol/session-types.ts';
 import type { Opened } from './start-recording.ts';
@@ -43,7 +44,6 @@ import { deleteUnder, dumpUnder, sizeUnder } from '../storage/stored-rows.ts';
 import { reportWaiting } from '../protocol/database-requests.ts';
 import { DamagedData, reasonOf } from '../protocol/stored.ts';
 
-const lockName = (id: string): string => `loom/${id}`;
 const DONE: Done = { ok: true };
 const newerWords = (): string =>
   t(
@@ -60,9 +60,10 @@ interface Held {
 }
 
 export class ClusterSwitcher {
+  /** Queues work that no call has asked for, so that it does not overlap with a call. */
+  schedule: (work: () => Promise<void>) => void = () => undefined;
   readonly #cluster: RunningCluster;
-  #locks: Locks;
-  readonly #locksAfterLoss: Locks;
+  readonly #locks: ClusterLocks;
   /** The list of stored clusters, or null if the page runs in memory only. */
   #list: ClusterList | null = null;
   #shelf = storedShelf;
@@ -88,8 +89,7 @@ export class ClusterSwitcher {
 
   constructor(cluster: RunningCluster, locks: Locks, locksAfterLoss: Locks = locks) {
     this.#cluster = cluster;
-    this.#locks = locks;
-    this.#locksAfterLoss = locksAfterLoss;
+    this.#locks = new ClusterLocks(locks, locksAfterLoss);
   }
 
   /**
@@ -124,7 +124,9 @@ export class ClusterSwitcher {
   async #openList(): Promise<string | null> {
     reportWaiting((waitingFor) => this.#cluster.set({ waitingFor }));
     try {
-      await this.#discardUnstarted(await this.#connectList(null));
+      const list = await this.#connectList(null);
+      await this.#locks.check();
+      await this.#discardUnstarted(list);
       return null;
     } catch (error) {
       if (!(error instanceof DamagedData)) return reasonOf(error);
@@ -196,7 +198,7 @@ export class ClusterSwitcher {
     const cluster = this.#cluster;
     const { running } = cluster;
     running?.live.interrupt('lost');
-    this.#locks = this.#locksAfterLoss;
+    this.#locks.renew();
     // Wait for any new history to write its disks. A failure is harmless, because they are written again below.
     await this.histories?.settled().catch(() => undefined);
     try {
@@ -246,9 +248,8 @@ export class ClusterSwitcher {
 
   /** Deletes the clusters whose tab closed during their first start. They never ran, so no work is lost. */
   async #discardUnstarted(list: ClusterList): Promise<void> {
-    if (!this.#locks.exclusive) return;
     for (const id of await list.starting())
-      if (!(await this.#locks.held()).has(lockName(id)) && (await list.get(id)) === null)
+      if ((await this.#locks.held())?.(id) === false && (await list.get(id)) === null)
         await this.#discard(id);
   }
 
@@ -313,16 +314,34 @@ export class ClusterSwitcher {
     }
   }
 
-  /** Acquires the cluster's lock. If another tab holds it, this gives up the cluster and returns null. */
-  async #claim({ id }: ClusterEntry): Promise<Held | null> {
+  /** Acquires the cluster's lock. If it cannot, this stops the cluster, shows why, and returns null. */
+  async #claim(entry: ClusterEntry): Promise<Held | null> {
     this.#held?.release();
-    const release = await claim(this.#locks, lockName(id), () => this.#yield());
-    if (release === null) {
-      this.#yield();
-      return null;
-    }
-    this.#held = { release, session: this.#held?.session ?? null };
+    this.#locks.cancelWait();
+    const claimed = await this.#locks.claim(entry, () => this.#yield());
+    if (claimed.status === 'owned') this.#yield();
+    if (claimed.status === 'unanswered') void this.#waitForLock(entry);
+    if (claimed.status !== 'granted') return null;
+    this.#held = { release: claimed.release, session: this.#held?.session ?? null };
     return this.#held;
+  }
+
+  /** Opens the cluster once its lock is free. Nobody awaits this, so the page can open another cluster meanwhile. */
+  async #waitForLock({ id, seed, isTraffic }: ClusterEntry): Promise<void> {
+    this.#cluster.abandon();
+    this.#cluster.set({ phase: { name: 'waiting' } });
+    const outcome = await this.#locks.wait(id);
+    this.schedule(async () => {
+      if (outcome === 'canceled' || !this.#isWaitingFor(id)) return;
+      await this.#leave();
+      if (outcome === 'free') await this.#openRecent(id);
+      else if (isTraffic) await this.openTraffic({ seed, last: null });
+      else this.#yield();
+    });
+  }
+
+  #isWaitingFor(id: string): boolean {
+    return this.#entry?.id === id && this.#cluster.state.phase.name === 'waiting';
   }
 
   /** Gives up the cluster, because another tab owns it. */
@@ -410,10 +429,10 @@ export class ClusterSwitcher {
   }
 
   async list(): Promise<Awaited<ReturnType<Clusters['list']>>> {
-    const held = await this.#locks.held();
+    const isHeld = this.#list && (await this.#locks.held());
     // This tab keeps the lock of a cluster that has failed, so a held lock does not always mean another tab.
     const isElsewhere = (id: string) =>
-      held.has(lockName(id)) && !(this.#held !== null && this.#entry?.id === id);
+      isHeld?.(id) === true && !(this.#held !== null && this.#entry?.id === id);
     return listClusters(await this.#entries(), {
       isStored: this.#list !== null,
       shelf: this.#shelf,
@@ -544,9 +563,14 @@ export class ClusterSwitcher {
 
   async openTraffic(wish: TrafficWish): Promise<Done> {
     const { chooseTraffic } = await import('./choose-traffic.ts');
-    const take = (id: string) => claim(this.#locks, lockName(id));
-    const chosen = await chooseTraffic(wish, await this.#entries(), this.#list && take);
-    return this.#switchTo(chosen);
+    const claim = (entry: ClusterEntry) => this.#locks.claim(entry);
+    const chosen = await chooseTraffic(wish, await this.#entries(), this.#list && claim);
+    if ('open' in chosen) return this.#switchTo(chosen.open);
+    this.#park();
+    await this.#leave();
+    this.#show(chosen.waitFor);
+    void this.#waitForLock(chosen.waitFor);
+    return DONE;
   }
 
   async leaveTraffic(): Promise<Done> {
@@ -595,12 +619,12 @@ export class ClusterSwitcher {
       return refuse(t('This cluster is gone.'), 'no-cluster');
     const isOurs = this.#entry?.id === id;
     if (isOurs) await this.#leave();
-    const release = await claim(this.#locks, lockName(id));
-    if (release === null) return openElsewhere(entry);
+    const claimed = await this.#locks.claim(entry);
+    if (claimed.status !== 'granted') return lockRefusal(entry, claimed.status === 'owned');
     await this.forgetDeleted();
     await this.#list.putAside((await this.#list.get(id)) ?? entry);
     await this.#showDeleted();
-    release();
+    claimed.release();
     const { stores, clients, seed, settings } = entry;
     if (isOurs && entry.isTraffic) await this.#openRecent(this.#ownId);
     else if (isOurs) await this.#make({ stores, clients, seed, settings });
@@ -663,7 +687,8 @@ export class ClusterSwitcher {
   async undoStartOver(): Promise<Done> {
     const entry = this.#entry;
     if (entry === null || entry.aside === null) return nothingToUndo();
-    if (this.#cluster.state.phase.name === 'elsewhere') return openElsewhere(entry);
+    const { phase } = this.#cluster.state;
+    if (isLockedOut(phase)) return lockRefusal(entry, phase.name === 'elsewhere');
     const back = { ...entry, generation: entry.aside, aside: entry.generation };
     await this.#storeHistory();
     return this.#openInstead(back, () => this.#keep(back));

@@ -32,6 +32,7 @@ import { browserLocks, type Locks } from '../storage/locks.ts';
 import type { Stretch } from '../protocol/pace.ts';
 import {
   answersOfEnded,
+  isStorageRefusing,
   isStuck,
   type ConductorCalls,
   type OpenRequest,
@@ -71,6 +72,8 @@ const NEEDS_SOON_CODE =
 /** That code also has the words for PD's refusals. */
 const needsSoonCode = (call: string, [first]: readonly unknown[]): boolean =>
   call === 'give' ? (first as Command | null)?.type === 'pd' : NEEDS_SOON_CODE.test(call);
+/** These calls store nothing, so they are answered from memory while the storage refuses to store. */
+const STORES_NOTHING = new Set(['now', 'state', 'events', 'hash', 'idle', 'cancel']);
 const GOES_ON: PumpAnswer = { ended: false };
 const noCluster = perLanguage(() => answersOfEnded(notRunning()));
 
@@ -129,6 +132,8 @@ class ConductorService {
       locks,
       spawn !== null && locks.exclusive ? workerLocks(spawn, locks) : locks,
     );
+    // A failure is shown as the page's phase.
+    this.#switcher.schedule = (work) => void this.#inTurn(work).catch(() => undefined);
     this.#cluster.historyLines = {
       run: (request) =>
         this.#onHistories((of) => of.run(request), refuse(notRunning(), 'no-cluster')),
@@ -168,10 +173,11 @@ class ConductorService {
     this.#later = code;
   }
 
-  /** No answer tells of what is not stored. That of an ordinary frame tells nothing, so that the next one need not wait. */
+  /** Holds an answer back until what it reports is stored. An ordinary frame reports nothing, so the next need not wait. */
   async finish(call: string, value: unknown): Promise<unknown> {
     const tells = call === 'pump' ? value !== GOES_ON : call in this.#lab;
     if (!tells || (call === 'export' && this.#stuck !== null)) return value;
+    if (STORES_NOTHING.has(call) && isStorageRefusing(this.#cluster.state)) return value;
     try {
       await this.#cluster.told();
       await this.#recovered;
@@ -331,9 +337,9 @@ class ConductorService {
     return recording ? writeRecording(recording) : (await this.#opened()).lab.export();
   }
 
-  /** The cluster, once what is being opened is open. */
+  /** Waits until a cluster that is being opened is open. A turn that needs room in the storage may never end. */
   async #opened(): Promise<Running> {
-    await this.#turn;
+    if (this.#cluster.running === null || !isStorageRefusing(this.#cluster.state)) await this.#turn;
     const { running } = this.#cluster;
     assert(running !== null, 'No cluster is running on this page.');
     return running;

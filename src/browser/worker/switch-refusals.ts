@@ -20,8 +20,16 @@ export class RerunEnded extends Error {
   }
 }
 
-export const openElsewhere = ({ name }: ClusterEntry): Refused =>
-  refuse(t('{name} is open in another tab. Close it there first.', { name }), 'open-elsewhere');
+/** `hasOwner` is true only if another tab has said that it has the cluster open. */
+export const lockRefusal = ({ name }: ClusterEntry, hasOwner: boolean): Refused =>
+  refuse(
+    hasOwner
+      ? t('{name} is open in another tab. Close it there first.', { name })
+      : t('{name} is still locked. If Loom is open in other tabs, close them and try again.', {
+          name,
+        }),
+    'open-elsewhere',
+  );
 
 export const noRoom = (state: EngineState): Refused =>
   refuse(paragraph([t('The browser’s storage is full.'), roomAdvice(state)]), 'storage-full');

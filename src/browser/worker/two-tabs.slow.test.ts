@@ -192,7 +192,7 @@ describe.each([
     await owner.load();
     owner.tab.stall();
     await second.load();
-    expect(second.room.state.phase).toEqual({ name: 'elsewhere' });
+    expect(second.room.state.phase).toEqual({ name: 'waiting' });
     owner.tab.wake();
     await owner.does(() => owner.write());
     for (const page of [owner, second]) page.close();

@@ -2,6 +2,7 @@
 // bank gets a cluster of its own. Every step is in the recording, as Loom's setup.
 // Untranslated file: it writes console lines, and the name of a cluster, which is stored.
 
+import { isLockedOut } from '../../browser/protocol/protocol.ts';
 import { create } from 'zustand';
 import type { RunAnswer } from '../../lab/verbs/answers.ts';
 import { hasCuts } from '../../projections/topics/cluster/reach.ts';
@@ -65,7 +66,7 @@ function hasRoom(world: World): boolean {
 
 async function open({ session, source }: Live): Promise<void> {
   const { phase } = session.state();
-  if (phase.name === 'elsewhere' || !hasRoom(source.live)) {
+  if (isLockedOut(phase) || !hasRoom(source.live)) {
     const { warning, buttons } = await wayBack(session);
     const made = await session.clusters.create({ name: t('The bank'), ...PLAN });
     if (!made.ok) return showStatus('', made.reason, true);

@@ -1,6 +1,7 @@
 // Time on a page that follows a playground. Many views stop time for a moment, and that stops only this tab. Only a
 // deliberate pause reaches the playground, because programs are waiting for it.
 
+import { isStorageRefusing } from '../../browser/protocol/protocol.ts';
 import type { Session, SessionState } from '../../browser/protocol/session-types.ts';
 import type { WorldSource } from '../state/cluster/world-source.ts';
 
@@ -8,12 +9,12 @@ export const isFollowing = ({ playground }: SessionState): boolean =>
   playground?.link === 'following';
 
 export const isTimeRunning = (state: SessionState): boolean =>
-  state.playing && state.playground?.paused !== true;
+  state.playing && state.playground?.paused !== true && !isStorageRefusing(state);
 
 /** What the play button and the space bar do. */
 export function toggleTime(session: Session): void {
   const state = session.state();
-  if (!state.playing && state.playground?.paused !== true) session.play();
+  if (!isTimeRunning(state) && state.playground?.paused !== true) session.play();
   else if (isFollowing(state))
     void import('./tools.ts').then(({ runLine }) =>
       runLine(session, isTimeRunning(state) ? 'stop' : 'run'),

@@ -1,5 +1,6 @@
 // The way back to the visitor's cluster, for actions that open another one in its place.
 
+import { isLockedOut } from '../../browser/protocol/protocol.ts';
 import type { Done, Session } from '../../browser/protocol/session-types.ts';
 import { t } from '../../language/translate.ts';
 import type { Recording } from '../../sim/recording.ts';
@@ -18,7 +19,7 @@ export interface WayBack {
 /** Call it before leaving: a cluster in memory ends then, and only its recording can bring it back. */
 export async function wayBack(session: Session): Promise<WayBack> {
   const { phase, cluster, storage } = session.state();
-  if (cluster === null || phase.name === 'elsewhere') return { buttons: [], warning: null };
+  if (cluster === null || isLockedOut(phase)) return { buttons: [], warning: null };
   const recording = storage.kind === 'memory' ? await session.exportRecording() : null;
   const goBack = async (): Promise<void> => {
     const opening =

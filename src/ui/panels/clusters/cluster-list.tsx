@@ -170,6 +170,11 @@ function Row({ row, onChanged, onOpened }: RowProps) {
     t('{stores, plural, one {# store} other {# stores}}, seed {seed}', { stores, seed: row.seed }),
     row.bytes,
   );
+  const { phase, cluster } = session.state();
+  const lockedFacts =
+    phase.name === 'waiting' && cluster?.id === row.id
+      ? t('{facts}, still locked', { facts })
+      : t('{facts}, open in another tab', { facts });
   const remove = () =>
     session.clusters.remove(row.id).then((done) => {
       // Untranslated: it stands in for a console line.
@@ -205,9 +210,7 @@ function Row({ row, onChanged, onOpened }: RowProps) {
     <div className="cluster-row" role="group" aria-label={clusterName(row.name)}>
       <div className="cluster-about">
         <strong>{clusterName(row.name)}</strong>
-        <span className="cluster-facts">
-          {row.open === 'elsewhere' ? t('{facts}, open in another tab', { facts }) : facts}
-        </span>
+        <span className="cluster-facts">{row.open === 'elsewhere' ? lockedFacts : facts}</span>
         {problem !== null && <span className="dialog-problem">{problem}</span>}
       </div>
       <RowActions

@@ -1,5 +1,5 @@
-// What stands in place of the picture when there is none to show: starting, open elsewhere, newer than this page, no room.
-// Each says what happened and what is safe, and always offers a way on.
+// The pages that replace the picture while no cluster runs: it is starting, locked, newer than this page, or has no room.
+// Each says what happened and what is safe, and offers a way to continue.
 
 import { useState, type ReactNode } from 'react';
 import type { Phase } from '../../../browser/protocol/session-types.ts';
@@ -20,6 +20,8 @@ export function PhasePage({ phase }: { phase: Exclude<Phase, { name: 'running' |
   switch (phase.name) {
     case 'starting':
       return <Starting />;
+    case 'waiting':
+      return <Waiting />;
     case 'elsewhere':
       return <Elsewhere />;
     case 'newer':
@@ -47,6 +49,22 @@ export function Page({ title, children }: { title: string; children: ReactNode }
 const Starting = () => (
   <Page title={t('The cluster starts')}>
     <p>{t('Each node opens its database.')}</p>
+  </Page>
+);
+
+const Waiting = () => (
+  <Page title={t('Waiting to open this cluster')}>
+    <p>
+      {t(
+        'Only one tab at a time can run a cluster, and this one is still locked. A tab that is closing, busy or asleep may still have it.',
+      )}
+    </p>
+    <p>
+      {t(
+        'It will open by itself as soon as it is free. If Loom is open in other tabs, close them, or work with another cluster here.',
+      )}
+    </p>
+    <WaysOn first="new" />
   </Page>
 );
 

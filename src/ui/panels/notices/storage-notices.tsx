@@ -61,7 +61,9 @@ export function StorageNotices({ session }: { readonly session: Session }): Reac
           icon="slow"
           tone="replication"
           head={t('Loom is waiting for its database {name}.', { name: waitingFor })}
-          text={t('Another tab may be holding it. If Loom is open in other tabs, close them.')}
+          text={t(
+            'The computer may be busy, or another tab may be holding it. If this goes on, close Loom’s other tabs, and then reload this one.',
+          )}
           cannotClose
           buttons={files}
         />

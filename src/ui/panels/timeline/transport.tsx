@@ -1,6 +1,8 @@
 // Run and stop, the two steps, the speed menu, and the clock.
 
 import { useRef, useSyncExternalStore } from 'react';
+import { isStorageRefusing, isStuck } from '../../../browser/protocol/protocol.ts';
+import type { SessionState } from '../../../browser/protocol/session-types.ts';
 import { t } from '../../../language/translate.ts';
 import { shortClock } from '../../../projections/state/format.ts';
 import { useRunOn } from '../../actions/run-on.ts';
@@ -13,10 +15,21 @@ import { SpeedMenu } from './speed-menu.tsx';
 /** Below this factor, a delay is only the jitter of frames. */
 const BEHIND_FROM = 1.5;
 
+/** Says why time does not move at the chosen speed, or returns null if it does. */
+function speedNote(state: SessionState): string | null {
+  const { playing, behind, hasTempo } = state;
+  if (isStorageRefusing(state) || (playing && isStuck(state))) return t('waiting for storage');
+  if (!playing) return null;
+  if (hasTempo) return t('paced for reading');
+  return behind < BEHIND_FROM
+    ? null
+    : t('{times}× slower than asked', { times: Math.round(behind) });
+}
+
 export function Transport() {
   const live = useLive();
   const { source } = live;
-  const { playing, behind, hasTempo } = useSessionState();
+  const note = speedNote(useSessionState());
   // The actions read these two.
   useSyncExternalStore(source.subscribe, () => source.looking?.replaying);
   useRunOn(({ stepBy }) => stepBy);
@@ -36,12 +49,7 @@ export function Transport() {
       ))}
       <div className="speed">
         <SpeedMenu />
-        {playing && hasTempo && <span className="behind">{t('paced for reading')}</span>}
-        {playing && behind >= BEHIND_FROM && (
-          <span className="behind">
-            {t('{times}× slower than asked', { times: Math.round(behind) })}
-          </span>
-        )}
+        {note !== null && <span className="behind">{note}</span>}
       </div>
       <Clock />
     </div>

@@ -1,0 +1,41 @@
+// The page goes on, or says what it is waiting for, if a worker or a lock does not come.
+
+import { BLANK, complete, openLoom, openStopped, run, waitForPhase } from './support/live-page.ts';
+import { expect, freshTest as test } from './support/test.ts';
+
+for (const name of ['conductor', 'node'])
+  test(`a ${name} worker that never starts gives a working cluster`, async ({ page, context }) => {
+    // An empty script neither answers nor reports an error.
+    await context.route(`**/${name}.worker-*.js`, (route) =>
+      route.fulfill({ contentType: 'text/javascript', body: '' }),
+    );
+    await openStopped(page, '?host=workers&stores=1&seed=3');
+    expect(await complete(page, 'put a 1')).toMatchObject({ status: 'ok' });
+    await run(page, 'kill s1');
+    await run(page, 'restart s1');
+    expect(await complete(page, 'get a')).toMatchObject({ result: { value: '1' } });
+    const hosts = await page.evaluate(() => window.lab.hosts());
+    expect(hosts.map(({ worker }) => worker)).toEqual([false, false, false]);
+    expect(await page.evaluate(() => window.lab.status().storage.kind)).toBe('indexeddb');
+  });
+
+test('a cluster whose lock comes late opens by itself', async ({ page, context }) => {
+  const { cluster } = await openStopped(page, '?host=one&seed=3');
+  await complete(page, 'put a 1');
+  await page.goto(BLANK);
+  const holder = await context.newPage();
+  await holder.goto(BLANK);
+  await holder.evaluate(
+    (name) =>
+      new Promise<void>((held) => {
+        void navigator.locks.request(name, () => new Promise(() => held()));
+      }),
+    `loom/${cluster?.id}`,
+  );
+  await openLoom(page, '?host=one', 'waiting');
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Waiting to open this cluster');
+  await expect(page.getByRole('group', { name: 'Cluster 1' })).toContainText('still locked');
+  await holder.close();
+  await waitForPhase(page, 'running');
+  expect(await complete(page, 'get a')).toMatchObject({ result: { value: '1' } });
+});

@@ -1,0 +1,62 @@
+// Takes the locks that keep a stored cluster to one tab, and goes on waiting for a lock whose holder does not answer.
+
+import { reportIfSlow } from '../protocol/database-requests.ts';
+import { claim, type Claim, type Locks } from '../storage/locks.ts';
+import type { ClusterEntry } from '../storage/cluster-list.ts';
+
+const lockName = (id: string): string => `loom/${id}`;
+
+export class ClusterLocks {
+  #locks: Locks;
+  readonly #locksAfterLoss: Locks;
+  #wait: AbortController | null = null;
+
+  constructor(locks: Locks, locksAfterLoss: Locks) {
+    this.#locks = locks;
+    this.#locksAfterLoss = locksAfterLoss;
+  }
+
+  /** Rejects if the browser offers locks but refuses to grant them. No cluster can be stored safely then. */
+  async check(): Promise<void> {
+    const name = lockName(crypto.getRandomValues(new Uint32Array(2)).join('-'));
+    const release = await reportIfSlow(name, this.#locks.hold(name));
+    release();
+  }
+
+  /** Call this after the site's data was cleared, because the browser may have started a new set of locks. */
+  renew(): void {
+    this.#locks = this.#locksAfterLoss;
+  }
+
+  /** Returns a test for whether any tab holds a cluster's lock now, or null if the browser cannot tell. */
+  async held(): Promise<((id: string) => boolean) | null> {
+    if (!this.#locks.exclusive) return null;
+    const names = await reportIfSlow(lockName('*'), this.#locks.held());
+    return (id) => names.has(lockName(id));
+  }
+
+  claim({ id, starting }: ClusterEntry, onLost?: () => void): Promise<Claim> {
+    const name = lockName(id);
+    // No other tab knows of a new cluster, so a delay can only mean that the browser is slow.
+    const signal = starting === true ? new AbortController().signal : undefined;
+    return reportIfSlow(name, claim(this.#locks, name, { onLost, signal }));
+  }
+
+  /**
+   * Waits in the background, in place of any earlier wait, until the lock is free or its owner answers. The lock is not
+   * kept, because the page may have chosen another cluster before it can open this one.
+   */
+  async wait(id: string): Promise<'free' | 'owned' | 'canceled'> {
+    this.cancelWait();
+    this.#wait = new AbortController();
+    const { signal } = this.#wait;
+    const claimed = await claim(this.#locks, lockName(id), { signal });
+    if (claimed.status === 'granted') claimed.release();
+    if (signal.aborted) return 'canceled';
+    return claimed.status === 'owned' ? 'owned' : 'free';
+  }
+
+  cancelWait(): void {
+    this.#wait?.abort();
+  }
+}
