@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import react from '@vitejs/plugin-react';
 import { configDefaults, defineConfig } from 'vitest/config';
 import { bundledPackages } from './src/scripts/bundled-packages.mjs';
+import { untaggedTestFiles } from './src/scripts/ci-tag.mjs';
 import { ownFilesOnly } from './src/scripts/content-policy.mjs';
 import { embedFiles } from './src/scripts/embed-files.mjs';
 import { compactPage, firstScreen } from './src/scripts/first-screen.mjs';
@@ -33,9 +34,10 @@ const ISOLATED = [
 ];
 
 /** The test files that the chosen tier leaves out. `npm test` chooses one, and Vitest alone runs both. */
-const OTHER_TIER: Record<string, string[]> = {
-  quick: ['**/*.slow.test.{ts,tsx}'],
-  slow: ['**/!(*.slow).test.{ts,tsx}'],
+const OTHER_TIER: Record<string, () => string[]> = {
+  quick: () => ['**/*.slow.test.{ts,tsx}'],
+  ci: untaggedTestFiles,
+  slow: () => ['**/!(*.slow).test.{ts,tsx}'],
 };
 
 export default defineConfig(({ isSsrBuild }) => ({
@@ -83,7 +85,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     update: 'none',
     // Vitest would leave one core free.
     maxWorkers: '100%',
-    exclude: [...configDefaults.exclude, ...(OTHER_TIER[process.env['LOOM_TIER'] ?? ''] ?? [])],
+    exclude: [...configDefaults.exclude, ...(OTHER_TIER[process.env['LOOM_TIER'] ?? '']?.() ?? [])],
     execArgv: [
       '--import',
       new URL('src/scripts/strip-types.mjs', import.meta.url).href,

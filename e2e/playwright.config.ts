@@ -1,8 +1,6 @@
 import { cpus } from 'node:os';
 import { defineConfig } from 'playwright/test';
 import { findChromium } from '../src/package/find-chromium.mjs';
-import { isWholeMatrix } from '../src/testing/harness/whole-matrix.ts';
-import { NOT_IN_SAMPLE } from './sample.ts';
 // Playwright's own compiler needs 20 seconds for the engine in a fresh clone. This one needs two.
 import '../src/scripts/strip-types.mjs';
 
@@ -28,7 +26,7 @@ export default defineConfig({
   testDir: '.',
   ...(tier === 'quick' && { testMatch: QUICK }),
   ...(tier === 'slow' && { testIgnore: QUICK }),
-  ...(tier === 'slow' && !isWholeMatrix && { grepInvert: NOT_IN_SAMPLE }),
+  ...(tier === 'ci' && { grep: /@ci\b/ }),
   outputDir: '../test-results',
   fullyParallel: true,
   forbidOnly: Boolean(process.env['CI']),

@@ -2,12 +2,15 @@
 import { appendFileSync } from 'node:fs';
 import { timeRow } from './tally.mjs';
 
-/** A file may appear several times, such as once for each of its tests. @typedef {[file: string, seconds: number]} FileTime */
+/**
+ * The time of a Node test file, or of one page test, which also has a title.
+ * @typedef {{ file: string, title?: string, tests: number, seconds: number }} TestTime
+ */
 
-/** @type {FileTime[]} */
+/** @type {TestTime[]} */
 export const fileTimes = [];
 
-/** `.ci/run` collects the times of all its parts in the file that LOOM_FILE_TIMES names. @param {FileTime[]} times */
+/** `.ci/run` collects the times of each part in the file that LOOM_FILE_TIMES names. @param {TestTime[]} times */
 export function noteFileTimes(times) {
   fileTimes.push(...times);
   const collected = process.env['LOOM_FILE_TIMES'];
@@ -15,11 +18,11 @@ export function noteFileTimes(times) {
     appendFileSync(collected, times.map((time) => `${JSON.stringify(time)}\n`).join(''));
 }
 
-/** @param {FileTime[]} times @returns {string[]} */
+/** @param {TestTime[]} times @returns {string[]} */
 export function slowestRows(times) {
   /** @type {Map<string, number>} */
   const sums = new Map();
-  for (const [file, seconds] of times) sums.set(file, (sums.get(file) ?? 0) + seconds);
+  for (const { file, seconds } of times) sums.set(file, (sums.get(file) ?? 0) + seconds);
   return [...sums]
     .toSorted(([, a], [, b]) => b - a)
     .slice(0, Number(process.env['LOOM_SLOWEST'] ?? 10))

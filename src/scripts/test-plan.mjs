@@ -1,7 +1,7 @@
 // Turns the arguments of `npm test` into the steps to run.
 
 /**
- * @typedef {'quick' | 'slow' | 'all'} Tier
+ * @typedef {'quick' | 'slow' | 'ci' | 'all'} Tier `ci` is the slow tier without its untagged tests.
  * @typedef {'types' | 'lint' | 'lint with types' | 'format' | 'dead code' | 'unit tests' | 'page tests' | 'other browsers'} StepName
  * @typedef {object} Plan
  * @property {Tier} tier
@@ -11,12 +11,13 @@
  */
 
 export const USAGE =
-  'Usage: npm test -- [checks | unit | node | browser | tour] [--tier quick | slow | all] [FILTER…]';
+  'Usage: npm test -- [checks | unit | node | browser | tour] [--tier quick | slow | ci | all] [FILTER…]';
 
 /** @type {Record<Tier, StepName[]>} */
 const CHECKS = {
   quick: ['types', 'lint', 'format'],
   slow: ['lint with types', 'dead code'],
+  ci: ['lint with types', 'dead code'],
   all: ['types', 'lint with types', 'format', 'dead code'],
 };
 
@@ -34,7 +35,7 @@ export function planTests(words) {
   const args = words.flatMap((word) => (word.startsWith('--tier=') ? word.split('=') : [word]));
   let tier = args.length === 0 ? 'quick' : 'all';
   while (args.includes('--tier')) tier = args.splice(args.indexOf('--tier'), 2)[1] ?? '';
-  if (tier !== 'quick' && tier !== 'slow' && tier !== 'all') return null;
+  if (tier !== 'quick' && tier !== 'slow' && tier !== 'ci' && tier !== 'all') return null;
   const part = Object.entries(PARTS).find(([name]) => name === args[0])?.[1];
   if (part !== undefined)
     return { tier, lanes: [part(tier)], args: args.slice(1), expectsTests: args[0] !== 'checks' };

@@ -15,6 +15,7 @@ test.each([
   ['unit raft -t vote', 'all', 'unit tests', ['raft', '-t', 'vote']],
   ['--tier all unit --tier=slow storm', 'slow', 'unit tests', ['storm']],
   ['checks --tier slow', 'slow', 'lint with types, dead code', []],
+  ['unit --tier ci', 'ci', 'unit tests', []],
   ['browser opens', 'all', 'page tests', ['opens']],
   ['tour', 'all', 'other browsers', []],
 ])('npm test -- %s runs the tier %s: %s', (line, tier, steps, args) => {
@@ -30,7 +31,7 @@ test('an unknown tier is refused', () => {
 function summaryOf(...rows: string[]) {
   const folder = mkdtempSync(join(tmpdir(), 'loom-summary-'));
   writeFileSync(join(folder, 'results'), rows.join('\n'));
-  const program = [join(import.meta.dirname, 'ci-summary.mjs'), join(folder, 'results')];
+  const program = [join(import.meta.dirname, 'ci-summary.mjs'), folder];
   const { status, stdout } = spawnSync(process.execPath, program, { encoding: 'utf8' });
   rmSync(folder, { recursive: true });
   return { status, stdout, last: stdout.trimEnd().split('\n').at(-1) };
@@ -57,10 +58,11 @@ test('a part of CI fails if it counts nothing, or ends badly', () => {
 });
 
 test('the list of slow files adds up each file’s tests, and keeps the ten slowest', () => {
-  const others = Array.from({ length: 12 }, (_, i): [string, number] => [`${i}.test.ts`, i]);
+  const time = (file: string, seconds: number) => ({ file, tests: 1, seconds });
+  const others = Array.from({ length: 12 }, (_, i) => time(`${i}.test.ts`, i));
   vi.stubEnv('LOOM_SLOWEST', undefined);
   onTestFinished(() => void vi.unstubAllEnvs());
-  const rows = slowestRows([['a.spec.ts', 6], ...others, ['a.spec.ts', 6.5]]);
+  const rows = slowestRows([time('a.spec.ts', 6), ...others, time('a.spec.ts', 6.5)]);
   expect(rows).toHaveLength(10);
   expect(rows.slice(0, 2)).toEqual(['  12.5 s  a.spec.ts', '  11.0 s  11.test.ts']);
 });

@@ -87,11 +87,19 @@ async function runPlaywright({ args, print }, variables) {
   );
 }
 
-/** @param {import('playwright/types/testReporter').JSONReportSuite} suite @returns {import('./slowest-files.mjs').FileTime[]} */
+/** @param {import('playwright/types/testReporter').JSONReportSuite} suite @returns {import('./slowest-files.mjs').TestTime[]} */
 function timesIn({ file, specs, suites = [] }) {
-  const results = specs.flatMap(({ tests }) => tests).flatMap((test) => test.results);
-  const ms = results.reduce((total, { duration }) => total + duration, 0);
-  return [[`e2e/${file}`, ms / 1000], ...suites.flatMap(timesIn)];
+  const own = specs.map(({ title, tests }) => {
+    const ms = tests
+      .flatMap(({ results }) => results)
+      .reduce((total, { duration }) => total + duration, 0);
+    return { file: `e2e/${file}`, title, tests: tests.length, seconds: ms / 1000 };
+  });
+  // Tests in different groups may have the same title.
+  const grouped = suites.flatMap((suite) =>
+    timesIn(suite).map((time) => ({ ...time, title: `${suite.title} › ${time.title}` })),
+  );
+  return [...own, ...grouped];
 }
 
 /** Gives a runner a file for its report, and reads that file. @param {(file: string) => Promise<number>} runner */

@@ -8,7 +8,11 @@ export default class UnitReporter {
   /** @param {readonly TestModule[]} files */
   onTestRunEnd(files) {
     const tally = sum(...files.map(count));
-    const times = files.map((file) => [`src/${file.relativeModuleId}`, seconds(file)]);
+    const times = files.map((file) => ({
+      file: `src/${file.relativeModuleId}`,
+      tests: [...file.children.allTests()].length,
+      seconds: seconds(file),
+    }));
     writeFileSync(process.env['LOOM_TALLY'] ?? '', JSON.stringify({ tally, times }));
   }
 }

@@ -1,0 +1,16 @@
+// Finds the slow tests that have opted in to the default run of `.ci/run`. (testing.md#what-runs-for-each-change)
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { root } from './house.mjs';
+import { filesUnder } from './listing.mjs';
+
+/**
+ * Vitest's own tags would load every file to filter it, and many files build their fixtures while they load.
+ * @returns {string[]} The Node test files, relative to `src`, that lack the line `// @ci`.
+ */
+export const untaggedTestFiles = () =>
+  filesUnder(join(root, 'src')).filter(
+    (path) =>
+      /\.test\.tsx?$/.test(path) &&
+      !/^\/\/ @ci$/m.test(readFileSync(join(root, 'src', path), 'utf8')),
+  );
