@@ -3,12 +3,20 @@
 import { BLANK, complete, openLoom, openStopped, run, waitForPhase } from './support/live-page.ts';
 import { expect, freshTest as test } from './support/test.ts';
 
-for (const name of ['conductor', 'node'])
+/** Each rewrites the conductor's script, so that a worker neither answers nor reports an error. */
+const SILENCED = {
+  conductor: () => '',
+  // A route does not reach the script of a worker that another worker starts.
+  node: (script: string) =>
+    `self.Worker = class extends EventTarget { postMessage() {} terminate() {} };${script}`,
+};
+
+for (const [name, rewrite] of Object.entries(SILENCED))
   test(`a ${name} worker that never starts gives a working cluster`, async ({ page, context }) => {
-    // An empty script neither answers nor reports an error.
-    await context.route(`**/${name}.worker-*.js`, (route) =>
-      route.fulfill({ contentType: 'text/javascript', body: '' }),
-    );
+    await context.route('**/conductor.worker-*.js', async (route) => {
+      const body = rewrite(await (await route.fetch()).text());
+      await route.fulfill({ contentType: 'text/javascript', body });
+    });
     await openStopped(page, '?host=workers&stores=1&seed=3');
     expect(await complete(page, 'put a 1')).toMatchObject({ status: 'ok' });
     await run(page, 'kill s1');

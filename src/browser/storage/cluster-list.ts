@@ -335,3 +335,11 @@ function isEntry(row: unknown): row is ClusterEntry {
     (entry.aside === null || Number.isSafeInteger(entry.aside))
   );
 }
+
+/** The cluster that was opened last, or else the newest one. Traffic's clusters do not count. */
+export async function recentOutsideTraffic(list: ClusterList | null): Promise<ClusterEntry | null> {
+  if (list === null) return null;
+  const id = await list.recent();
+  const entries = (await list.all()).filter(({ isTraffic }) => !isTraffic);
+  return entries.find((entry) => entry.id === id) ?? entries.at(-1) ?? null;
+}

@@ -19,6 +19,7 @@ import {
   nextOf,
   openingOf,
   openWholeList,
+  recentOutsideTraffic,
   type ClusterEntry,
   type ClusterList,
   type Home,
@@ -27,8 +28,21 @@ import { DatabaseWatch, type Interruption } from '../storage/database-watch.ts';
 import { isAllStored } from '../protocol/storage-advice.ts';
 import { persistently } from './persistently.ts';
 import type { ClusterHistories } from './cluster-histories.ts';
+import {
+  describeDeleted,
+  discardCluster,
+  discardUnstarted,
+  purgeDeleted,
+} from './deleted-clusters.ts';
 import { listClusters } from './cluster-rows.ts';
-import { RerunEnded, lockRefusal, refusalOf } from './switch-refusals.ts';
+import {
+  RerunEnded,
+  bugRefusal,
+  clusterGone,
+  lockRefusal,
+  newerWords,
+  refusalOf,
+} from './switch-refusals.ts';
 import { cancelMove, finishMove } from './unfinished-move.ts';
 import { clearGeneration, openSession, retireGenerations } from './generations.ts';
 import { memoryShelves, removeKept, shelfName, storedShelf, textOf } from './kept-histories.ts';
@@ -40,15 +54,11 @@ import { isLockedOut, type OpenRequest } from '../protocol/protocol.ts';
 import { sessionName, type SessionDb } from '../storage/session-db.ts';
 import type { ClusterPlan, Clusters, Done, TrafficWish } from '../protocol/session-types.ts';
 import type { Opened } from './start-recording.ts';
-import { deleteUnder, dumpUnder, sizeUnder } from '../storage/stored-rows.ts';
+import { dumpUnder } from '../storage/stored-rows.ts';
 import { reportWaiting } from '../protocol/database-requests.ts';
 import { DamagedData, reasonOf } from '../protocol/stored.ts';
 
 const DONE: Done = { ok: true };
-const newerWords = (): string =>
-  t(
-    'A newer version of Loom wrote the clusters in this browser, so this version does not touch them.',
-  );
 
 /**
  * The resources that this tab holds for its open cluster: the lock that keeps other tabs out, and the session database.
@@ -115,7 +125,8 @@ export class ClusterSwitcher {
 
   /** Opens the cluster with this id, or else the most recent one. Creates a cluster if there is none. */
   async #openRecent(id: string | null = null): Promise<void> {
-    const entry = (id === null ? null : await this.#list?.get(id)) ?? (await this.#recent());
+    const entry =
+      (id === null ? null : await this.#list?.get(id)) ?? (await recentOutsideTraffic(this.#list));
     if (entry === null) await this.#make(this.#first);
     else await this.#open(entry);
   }
@@ -126,11 +137,11 @@ export class ClusterSwitcher {
     try {
       const list = await this.#connectList(null);
       await this.#locks.check();
-      await this.#discardUnstarted(list);
+      await discardUnstarted(list, this.#locks);
       return null;
     } catch (error) {
       if (!(error instanceof DamagedData)) return reasonOf(error);
-      this.#newer(error);
+      this.#cluster.set({ phase: { name: 'newer', where: error.where } });
       return newerWords();
     }
   }
@@ -246,24 +257,6 @@ export class ClusterSwitcher {
     if (otherClusters !== this.#cluster.state.otherClusters) this.#cluster.set({ otherClusters });
   }
 
-  /** Deletes the clusters whose tab closed during their first start. They never ran, so no work is lost. */
-  async #discardUnstarted(list: ClusterList): Promise<void> {
-    for (const id of await list.starting())
-      if ((await this.#locks.held())?.(id) === false && (await list.get(id)) === null)
-        await this.#discard(id);
-  }
-
-  async #recent(): Promise<ClusterEntry | null> {
-    if (this.#list === null) return null;
-    const id = await this.#list.recent();
-    const entries = (await this.#list.all()).filter(({ isTraffic }) => !isTraffic);
-    return entries.find((entry) => entry.id === id) ?? entries.at(-1) ?? null;
-  }
-
-  #newer({ where }: DamagedData): void {
-    this.#cluster.set({ phase: { name: 'newer', where } });
-  }
-
   #show(entry: ClusterEntry): void {
     this.#entry = entry;
     this.#parked.delete(entry.id);
@@ -310,7 +303,7 @@ export class ClusterSwitcher {
       if (!entry.isTraffic) await this.#list?.setRecent(entry.id).catch(() => undefined);
     } catch (error) {
       if (!(error instanceof DamagedData) || !error.later) throw error;
-      this.#newer(error);
+      this.#cluster.set({ phase: { name: 'newer', where: error.where } });
     }
   }
 
@@ -332,16 +325,13 @@ export class ClusterSwitcher {
     this.#cluster.set({ phase: { name: 'waiting' } });
     const outcome = await this.#locks.wait(id);
     this.schedule(async () => {
-      if (outcome === 'canceled' || !this.#isWaitingFor(id)) return;
+      const isWanted = this.#entry?.id === id && this.#cluster.state.phase.name === 'waiting';
+      if (outcome === 'canceled' || !isWanted) return;
       await this.#leave();
       if (outcome === 'free') await this.#openRecent(id);
       else if (isTraffic) await this.openTraffic({ seed, last: null });
       else this.#yield();
     });
-  }
-
-  #isWaitingFor(id: string): boolean {
-    return this.#entry?.id === id && this.#cluster.state.phase.name === 'waiting';
   }
 
   /** Gives up the cluster, because another tab owns it. */
@@ -460,7 +450,7 @@ export class ClusterSwitcher {
     if (isSwitch || this.#list !== null) this.#park();
     return this.#instead(
       () => this.#beginNew(entry, plan.filled),
-      () => this.#discard(entry.id),
+      () => discardCluster(this.#list, entry.id),
     );
   }
 
@@ -483,13 +473,7 @@ export class ClusterSwitcher {
     } catch (error) {
       if (await this.#isLost()) return this.#backAfterLoss(before, recording, discard);
       await this.#back();
-      return (
-        refusalOf(error, this.#cluster) ??
-        refuse(
-          t('Loom cannot start it. That is a bug in Loom: {error}', { error: reasonOf(error) }),
-          'cannot-start',
-        )
-      );
+      return refusalOf(error, this.#cluster) ?? bugRefusal(error);
     }
   }
 
@@ -549,11 +533,6 @@ export class ClusterSwitcher {
     });
   }
 
-  async #discard(id: string): Promise<void> {
-    await deleteUnder(`loom/${id}/`);
-    await this.#list?.remove(id);
-  }
-
   #park(): void {
     const { running } = this.#cluster;
     if (this.#entry === null || running === null) return;
@@ -575,7 +554,8 @@ export class ClusterSwitcher {
 
   async leaveTraffic(): Promise<Done> {
     const entries = await this.#entries();
-    const own = entries.find(({ id }) => id === this.#ownId) ?? (await this.#recent());
+    const own =
+      entries.find(({ id }) => id === this.#ownId) ?? (await recentOutsideTraffic(this.#list));
     return this.#switchTo(own ?? this.#first);
   }
 
@@ -594,8 +574,7 @@ export class ClusterSwitcher {
       return this.#instead(() => this.#resume(...parked));
     }
     const entry = await this.#list?.get(id);
-    if (entry === null || entry === undefined)
-      return refuse(t('This cluster is gone.'), 'no-cluster');
+    if (entry === null || entry === undefined) return clusterGone();
     if (this.#isHere(id)) return DONE;
     if (isSwitch) this.#park();
     else this.#cluster.left.delete(id);
@@ -604,8 +583,7 @@ export class ClusterSwitcher {
 
   async rename(id: string, name: string): Promise<Done> {
     const entry = this.#entry?.id === id ? this.#entry : await this.#list?.get(id);
-    if (entry === null || entry === undefined)
-      return refuse(t('This cluster is gone.'), 'no-cluster');
+    if (entry === null || entry === undefined) return clusterGone();
     if (name.trim() === '') return refuse(t('A cluster needs a name.'));
     const renamed = { ...entry, name: name.trim().slice(0, 80) };
     await this.#list?.rename(renamed);
@@ -615,8 +593,7 @@ export class ClusterSwitcher {
 
   async remove(id: string): Promise<Done> {
     const entry = await this.#list?.get(id);
-    if (this.#list === null || entry === null || entry === undefined)
-      return refuse(t('This cluster is gone.'), 'no-cluster');
+    if (this.#list === null || entry === null || entry === undefined) return clusterGone();
     const isOurs = this.#entry?.id === id;
     if (isOurs) await this.#leave();
     const claimed = await this.#locks.claim(entry);
@@ -641,20 +618,14 @@ export class ClusterSwitcher {
     return this.open(entry.id);
   }
 
-  /** Removes the databases of the most recently deleted cluster, which can then no longer be restored. */
   async forgetDeleted(): Promise<Done> {
-    const entry = await this.#list?.deleted();
-    if (entry === null || entry === undefined) return DONE;
-    await deleteUnder(`loom/${entry.id}/`);
-    await this.#list?.forgetDeleted();
+    await purgeDeleted(this.#list);
     await this.#showDeleted();
     return DONE;
   }
 
   async #showDeleted(): Promise<void> {
-    const entry = (await this.#list?.deleted()) ?? null;
-    const bytes = entry === null ? null : await sizeUnder(`loom/${entry.id}/`);
-    this.#cluster.set({ deleted: entry === null ? null : { name: entry.name, bytes } });
+    this.#cluster.set({ deleted: await describeDeleted(this.#list) });
   }
 
   async startOver(filled?: true): Promise<Done> {
@@ -714,7 +685,7 @@ export class ClusterSwitcher {
         if (refusalOf(error, this.#cluster) !== null) throw error;
         throw new ReplayRefused({ kind: 'engine-failed', error: reasonOf(error) });
       });
-    const done = await this.#instead(begin, () => this.#discard(entry.id));
+    const done = await this.#instead(begin, () => discardCluster(this.#list, entry.id));
     return done.ok ? { ok: true, ...found } : done;
   }
 

@@ -4,7 +4,7 @@ import { refuse } from '../../lab/recording/recording-format.ts';
 import type { Refused } from '../../lab/verbs/refusals.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { roomAdvice } from '../protocol/storage-advice.ts';
-import { isQuotaExceeded } from '../protocol/stored.ts';
+import { isQuotaExceeded, reasonOf } from '../protocol/stored.ts';
 import type { ClusterEntry } from '../storage/cluster-list.ts';
 import type { EngineState } from '../protocol/protocol.ts';
 
@@ -29,6 +29,19 @@ export const lockRefusal = ({ name }: ClusterEntry, hasOwner: boolean): Refused 
           name,
         }),
     'open-elsewhere',
+  );
+
+export const clusterGone = (): Refused => refuse(t('This cluster is gone.'), 'no-cluster');
+
+export const newerWords = (): string =>
+  t(
+    'A newer version of Loom wrote the clusters in this browser, so this version does not touch them.',
+  );
+
+export const bugRefusal = (error: unknown): Refused =>
+  refuse(
+    t('Loom cannot start it. That is a bug in Loom: {error}', { error: reasonOf(error) }),
+    'cannot-start',
   );
 
 export const noRoom = (state: EngineState): Refused =>
