@@ -5,7 +5,7 @@ import { bundledPackages } from './src/scripts/bundled-packages.mjs';
 import { untaggedTestFiles } from './src/scripts/ci-tag.mjs';
 import { ownFilesOnly } from './src/scripts/content-policy.mjs';
 import { embedFiles } from './src/scripts/embed-files.mjs';
-import { compactPage, firstScreen } from './src/scripts/first-screen.mjs';
+import { firstScreen } from './src/scripts/first-screen.mjs';
 import { OPTIMIZE_LATE, readJson, root } from './src/scripts/house.mjs';
 import { languages } from './src/scripts/languages.mjs';
 import { manualPictures } from './src/scripts/manual-pictures.mjs';
@@ -48,7 +48,6 @@ export default defineConfig(({ isSsrBuild }) => ({
   base: './',
   plugins: [
     react(),
-    compactPage(),
     ownFilesOnly(),
     languages(),
     manualPictures(),

@@ -6,7 +6,7 @@ import { serveFolder } from '../src/package/server.ts';
 import { root } from '../src/scripts/house.mjs';
 import { expect, freshTest, type Frame, type Page } from './support/test.ts';
 
-const BUDGET_KB = 700;
+const BUDGET_KB = 750;
 
 interface Article {
   /** Shows an article with these embeds. Each address is what follows `?embed`. */

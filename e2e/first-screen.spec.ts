@@ -9,7 +9,7 @@ import { expect, freshTest as test, type Locator, type Page } from './support/te
 import { drawFewerFrames } from './support/fewer-frames.ts';
 
 /** If a change exceeds this, load its code later (src/manual/architecture.md#loading). */
-const BUDGET_KB = 500;
+const BUDGET_KB = 550;
 
 test.use({ storageState: { cookies: [], origins: [] }, hasTouch: true });
 

@@ -18,21 +18,6 @@ export const withoutFirstScreen = (html) =>
     .replace(added.markup, '')
     .replace(added.styles, (css) => css.match(/@font-face\{.*?\}/g)?.join('') ?? '');
 
-/**
- * Every embed of an article downloads the page again, so its comments and indentation are left out. A minifier would write
- * syntax that old browsers cannot parse. This runs first, because the content policy has the hashes of the inline scripts.
- * @returns {import('vite').Plugin}
- */
-export const compactPage = () => ({
-  name: 'compact-page',
-  apply: 'build',
-  transformIndexHtml: {
-    order: 'pre',
-    handler: (html) =>
-      html.replaceAll(/^ *(?:(?:<!--(?! early screen ).*-->|\/\/ .*)\r?\n)?/gm, ''),
-  },
-});
-
 /** @returns {import('vite').Plugin} */
 export const firstScreen = () => ({
   name: 'first-screen',
@@ -142,14 +127,7 @@ export function withImports(bundle, isRoot) {
 /** @param {string} code @returns {(selector: string) => boolean} */
 function selectorTest(code) {
   // A class is a whole word in a string, unlike a property of the same name.
-  const wordsIn = (/** @type {string} */ text) =>
-    text.match(/(?<=["'`\s}])[\w-]+(?=["'`\s$])/g) ?? [];
-  // Sentences are full of words such as `answer`, so a name without a hyphen counts only where a class is set.
-  const settings = [...code.matchAll(/\bclass(?=((?:Name|List|=)[^]{0,100}))/g)];
-  const words = new Set([
-    ...wordsIn(code).filter((word) => word.includes('-')),
-    ...settings.flatMap(([, text = '']) => wordsIn(text)),
-  ]);
+  const words = new Set(code.match(/(?<=["'`\s}])[\w-]+(?=["'`\s$])/g));
   // Some names are put together, as in `button-${look}`.
   const stems = code.match(/\b[a-z][\w-]*-(?=\$)/g) ?? [];
   return function canMatch(selector) {

@@ -12,11 +12,6 @@ const LANGUAGE = /([\w-]+)\.language\.js$/;
 const SCRAMBLED = 'scrambled';
 /** Messages may not use ICU skeletons (message-check.mjs), so their parser is stubbed to keep the download small. */
 const SKELETON_PARSER = /@formatjs[\\/]icu-skeleton-parser/;
-/**
- * A call in the ICU message parser that the build removes. Only date and time skeletons need it, and it would pull in a
- * table of every country's time format.
- */
-const TIME_FORMATS = 'getBestPattern(skeleton, this.locale)';
 const NO_SKELETONS = `const refuse = () => { throw new Error('A message has a skeleton.'); };
 export { refuse as parseDateTimeSkeleton, refuse as parseNumberSkeleton, refuse as parseNumberSkeletonFromString };`;
 
@@ -71,10 +66,6 @@ export const languages = () => ({
       if (code !== SCRAMBLED) this.addWatchFile(translationsPath(code));
       return { code: await languageModule(code), map: { mappings: '' } };
     },
-  },
-  transform: {
-    filter: { id: /icu-messageformat-parser/ },
-    handler: (code) => ({ code: code.replace(TIME_FORMATS, 'skeleton'), map: null }),
   },
   transformIndexHtml: () => [
     {

@@ -1,4 +1,4 @@
-// Gives commands to the session. The first screen needs this before the console lines of tools.ts.
+// Gives commands to the session.
 
 import type { Given, Session } from '../../browser/protocol/session-types.ts';
 import type { Mark } from '../../sim/mark.ts';

@@ -3,6 +3,7 @@
 
 import { isStorageRefusing } from '../../browser/protocol/protocol.ts';
 import type { Session, SessionState } from '../../browser/protocol/session-types.ts';
+import { runLine } from './tools.ts';
 import type { WorldSource } from '../state/cluster/world-source.ts';
 
 export const isFollowing = ({ playground }: SessionState): boolean =>
@@ -15,10 +16,7 @@ export const isTimeRunning = (state: SessionState): boolean =>
 export function toggleTime(session: Session): void {
   const state = session.state();
   if (!isTimeRunning(state) && state.playground?.paused !== true) session.play();
-  else if (isFollowing(state))
-    void import('./tools.ts').then(({ runLine }) =>
-      runLine(session, isTimeRunning(state) ? 'stop' : 'run'),
-    );
+  else if (isFollowing(state)) void runLine(session, isTimeRunning(state) ? 'stop' : 'run');
   else session.stop();
 }
 
