@@ -1,5 +1,6 @@
 // An axis of timestamps, for Rows on disk and for Versions. A timestamp is given by its place: the n-th that PD has issued.
 
+import { range as steps, tickStep } from 'd3';
 import type { Range } from '../../state/selection/versions-store.ts';
 
 export interface TimeAxis {
@@ -38,13 +39,9 @@ export function zoomed(axis: TimeAxis, one: number, other: number): Range {
 /** Which timestamps have their number written: every one, every second, every fifth … */
 export function numbersOf({ range, pitch }: TimeAxis): number[] {
   const room = `${Math.max(1, Math.round(range.to))}`.length * 8 + 8;
-  const steps = [1, 2, 5].map((each) => {
-    let step = each;
-    while (step * pitch < room) step *= 10;
-    return step;
-  });
-  const by = Math.min(...steps);
+  const closest = tickStep(0, Math.max(1, room / pitch), 1);
+  // D3 may round the step down, and the numbers would then touch.
+  const by = closest * pitch < room ? tickStep(0, 2 * closest, 1) : closest;
   const first = Math.max(by, Math.ceil(range.from / by) * by);
-  const count = Math.max(0, Math.floor((range.to - first) / by) + 1);
-  return Array.from({ length: count }, (_, i) => first + i * by);
+  return steps(first, Math.floor(range.to) + 1, by);
 }

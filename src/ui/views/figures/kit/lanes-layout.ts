@@ -1,7 +1,6 @@
 // Where lanes, bars and their labels go: names at the left, and time running right.
 
-import { tickStep } from 'd3';
-import { linearScale, type Scale } from './scale.ts';
+import { scaleLinear, tickStep, type ScaleLinear } from 'd3';
 import type { Hue } from '../../../../projections/pictures/figures/kit/figure.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import type { Box, Segment } from '../../../drawing/geometry.ts';
@@ -69,7 +68,7 @@ export interface PlacedLane extends Omit<Lane, 'bars'> {
 export interface LanesLayout {
   readonly narrow: boolean;
   /** An instant outside the axis is at the nearer end. The domain has both ends of each cut. */
-  readonly x: Scale;
+  readonly x: ScaleLinear<number, number>;
   readonly lanes: readonly PlacedLane[];
   readonly top: number;
   /** Where the gap of the last lane ends. */
@@ -104,13 +103,12 @@ export function uncovered({ from, to }: Stretch, others: readonly Stretch[]): St
 export function layOutLanes(plan: LanesPlan): LanesLayout {
   const { left, width, narrow, nameWidth, from, to, cuts = [] } = plan;
   const ends = [left + nameWidth + (narrow ? 6 : 14), left + width];
-  const drawn = linearScale([from, to - cutBefore(cuts, to)], ends);
+  const drawn = scaleLinear([from, to - cutBefore(cuts, to)], ends);
   const bends = [from, ...cuts.flatMap((cut) => [cut.from, cut.to]), to];
-  const x = linearScale(
+  const x = scaleLinear(
     bends,
     bends.map((at) => drawn(at - cutBefore(cuts, at))),
-    true,
-  );
+  ).clamp(true);
   let { top } = plan;
   const lanes = plan.lanes.map((lane) => {
     const card = { x: left, y: top, width: nameWidth, height: lane.height };
@@ -130,8 +128,8 @@ export function layOutLanes(plan: LanesPlan): LanesLayout {
 
 /** The room of the bars, with the gaps between them. */
 export function areaOf({ x, top, bottom }: LanesLayout): Box {
-  const left = x.range[0] ?? 0;
-  const right = x.range.at(-1) ?? 0;
+  const left = x.range()[0] ?? 0;
+  const right = x.range().at(-1) ?? 0;
   return { x: left, y: top, width: right - left, height: bottom - top };
 }
 

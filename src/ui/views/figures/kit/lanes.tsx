@@ -83,7 +83,7 @@ export function TimeAxis({
   const { x, narrow } = layout;
   const sizes = [leastType(narrow)];
   const row = { ...areaOf(layout), y: y + (narrow ? 6 : 8), height: 40 };
-  const pieces = pairs(x.domain).map(([from, to], i) => {
+  const pieces = pairs(x.domain()).map(([from, to], i) => {
     const left = x(from);
     const right = x(to);
     const isCut = i % 2 === 1;

@@ -1,7 +1,6 @@
 // The chart of the figure Timestamps. Its number line stands upright, so that "above the bound" is above.
 
-import { pairs, ticks as niceTicks } from 'd3';
-import { linearScale, type Scale } from '../kit/scale.ts';
+import { pairs, scaleLinear, type ScaleLinear } from 'd3';
 import type {
   Bound,
   Oracle,
@@ -13,6 +12,8 @@ import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Box, Point, Segment } from '../../../drawing/geometry.ts';
 import type { DrawingProps, Held } from '../kit/drawing.ts';
 import { handleSize } from '../kit/handle.tsx';
+
+type Scale = ScaleLinear<number, number>;
 
 export interface ChartAsk extends DrawingProps<TimestampsFacts> {
   readonly oracle: Oracle;
@@ -74,7 +75,7 @@ function scaleOf(
   const high = bounds.length > 0 ? highest : highest + (highest - Math.min(highest, ...values)) / 8;
   const least = Math.min(high, ...values);
   const low = facts.from === 0 ? 0 : least - Math.max(500, (high - least) / 8);
-  return linearScale([low, high], [bottom, top + (narrow ? 22 : HEADROOM)]);
+  return scaleLinear([low, high], [bottom, top + (narrow ? 22 : HEADROOM)]);
 }
 
 function dotsOf(ask: ChartAsk, y: Scale, level: Chart['level']): Dot[] {
@@ -95,20 +96,17 @@ function startOf({ facts, oracle, x, top }: ChartAsk, y: Scale): Start | null {
   const { takeover, aheadMs } = oracle;
   if (!facts.showsClock || takeover === null) return null;
   const { at, clockMs, clockFrom, startMs } = takeover;
-  const [first = 0, last = 0] = x.domain;
+  const [first = 0, last = 0] = x.domain();
   const rate =
     at === clockFrom.at ? 0.001 : (clockMs - clockFrom.ms) / (at - clockFrom.at) || 0.001;
   const reading = (when: number): Point => ({ x: x(when), y: y(clockMs + (when - at) * rate) });
   const reaches = (ms: number): number => at + (ms - clockMs) / rate;
-  const from = Math.max(clockFrom.at, first, reaches(y.domain[0] ?? 0));
+  const from = Math.max(clockFrom.at, first, reaches(y.domain()[0] ?? 0));
   const ring = reading(at);
   const ceiling = y(startMs + aheadMs);
   return {
     takeover,
-    clock: {
-      from: reading(from),
-      to: reading(Math.min(last, reaches(linearScale(y.range, y.domain)(top + HEADROOM)))),
-    },
+    clock: { from: reading(from), to: reading(Math.min(last, reaches(y.invert(top + HEADROOM)))) },
     ring,
     jump: startMs > clockMs ? { from: ring, to: { x: ring.x, y: y(startMs) - 22 } } : null,
     room: { x: ring.x, y: ceiling, width: x(last) - ring.x, height: y(startMs) - ceiling },
@@ -152,7 +150,7 @@ export function layOutChart(ask: ChartAsk): Chart {
     ask,
     bounds.map(({ ms }) => ms),
   );
-  const [left = 0, right = 0] = x.range;
+  const [left = 0, right = 0] = x.range();
   const start = startOf(ask, y);
   const bound = start?.takeover.found ?? bounds.at(-1);
   const level = bound && {
@@ -167,9 +165,7 @@ export function layOutChart(ask: ChartAsk): Chart {
   const dots = dotsOf(ask, y, level ?? null);
   const fall = fallOf(dots);
   const plot = { x: left, y: top, width: right - left, height: bottom - top };
-  const ticks = niceTicks(y.domain[0] ?? 0, y.domain[1] ?? 0, Math.min(5, plot.height / 60)).map(
-    (ms) => ({ ms, y: y(ms) }),
-  );
+  const ticks = y.ticks(Math.min(5, plot.height / 60)).map((ms) => ({ ms, y: y(ms) }));
   const order = bounds.length === 0 ? dots : [];
   return {
     plot,

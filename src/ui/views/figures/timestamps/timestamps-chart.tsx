@@ -1,5 +1,6 @@
 // Draws the chart of timestamps: dots, the staircase of bounds, and a new leader's clock.
 
+import { area, line } from 'd3';
 import type { ReactNode } from 'react';
 import { hasJumped } from '../../../../projections/pictures/figures/timestamps/oracle.ts';
 import { commas } from '../../../../projections/state/format.ts';
@@ -8,18 +9,23 @@ import { leastType } from '../kit/drawing.ts';
 import { Arrow, Label, Line, Thing, Tile } from '../kit/sheet.tsx';
 import type { Chart, Start } from './chart-layout.ts';
 
-const outline = (points: readonly Point[]): string =>
-  points.map(({ x, y }, i) => `${i === 0 ? 'M' : 'L'}${x},${y}`).join('');
+const outline = line<Point>(
+  ({ x }) => x,
+  ({ y }) => y,
+);
 
 function Stairs({ chart: { stairs, plot, start } }: { chart: Chart }) {
   const end = start?.ring.x ?? Infinity;
-  const taken = stairs.map(({ x, y }) => ({ x: Math.min(x, end), y }));
-  const floor = taken.map(({ x }) => ({ x, y: plot.y + plot.height })).toReversed();
+  const below = area<Point>(
+    ({ x }) => Math.min(x, end),
+    plot.y + plot.height,
+    ({ y }) => y,
+  );
   return (
     <>
-      <path className="timestamps-taken" d={outline([...taken, ...floor])} />
+      <path className="timestamps-taken" d={below(stairs) ?? ''} />
       {start !== null && <Tile {...start.room} hue="commit" look="wash" radius={0} />}
-      <path className="timestamps-stairs" d={outline(stairs)} />
+      <path className="timestamps-stairs" d={outline(stairs) ?? ''} />
     </>
   );
 }
@@ -64,7 +70,7 @@ export function TimestampsChart({ chart, narrow, isBoundMarked }: ChartProps): R
         </g>
       ))}
       <Arrow from={foot} to={plot} hue="ink" weight={1.5} />
-      <path className="timestamps-order" d={outline(chart.order)} />
+      <path className="timestamps-order" d={outline(chart.order) ?? ''} />
       {level !== null && (
         <Thing refs={['mark:bound']}>
           <Line from={level.from} to={level.to} kind={isBoundMarked ? 'heavy' : 'strong'} />

@@ -31,7 +31,7 @@ function TimestampsDrawing(props: DrawingProps<TimestampsFacts>) {
   });
   const { layout, badges, answers, overlap, notes } = lanes;
   const { x } = layout;
-  const [left = 0, right = 0] = x.range;
+  const [left = 0, right = 0] = x.range();
   const now = x(facts.now);
   const isOverlapMarked = isMarked('mark:overlap');
   const held = moment && x(instantOf(moment, moment.value));
