@@ -69,8 +69,7 @@ test('what the page knows of a record goes when the record does', async () => {
   );
 });
 
-test('the event list is worded again in another language', async () => {
-  await loadSoonParts();
+test('the event list catches up when its code arrives, and is worded again in another language', async () => {
   const records = await recorded(3, {}, [5, 'put a 1', 1, 'kill leader', 5]);
   const fedSource = () => {
     const listeners: RecordListener[] = [];
@@ -83,7 +82,10 @@ test('the event list is worded again in another language', async () => {
     return source;
   };
   const source = fedSource();
+  await loadSoonParts();
   const english = [...source.lines];
+  expect(english.length).toBeGreaterThan(5);
+  expect(english).toEqual(fedSource().lines);
   await inScrambled(() => {
     expect(source.lines).not.toEqual(english);
     expect(source.lines).toEqual(fedSource().lines);

@@ -5,6 +5,7 @@
 
 import type { Session } from '../../../browser/protocol/session-types.ts';
 import { languageNow, type Language } from '../../../language/translate.ts';
+import type { EventList } from '../../../projections/explanations/events/event-list.ts';
 import type { EventIndex } from '../../../projections/explanations/triggers/triggers.ts';
 import { foldRecord } from '../../../projections/fold/fold.ts';
 import { newWorld, type World } from '../../../projections/state/world.ts';
@@ -12,11 +13,16 @@ import type { Line } from '../../../projections/topics/wording/line.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { resetVersions } from '../selection/versions-store.ts';
-import { EventLines } from './event-lines.ts';
+import { soonModule } from '../../components/soon.ts';
 import { LookBack, type Looking } from './look-back.ts';
 import { reportFailure, setViewer, useViewer } from '../selection/viewer-store.ts';
 import { RecordNumbers } from '../../../projections/explanations/triggers/record-numbers.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
+
+/** The sentences for all events are a large download. The first screen does not wait for them, and an embed has none. */
+const listing = soonModule(() => import('../../../projections/explanations/events/event-list.ts'));
+
+const NO_LINES: readonly Line[] = [];
 
 type Subscribe = (listener: () => void) => () => void;
 
@@ -39,7 +45,7 @@ export class WorldSource {
   /** The present, even while you view the past. */
   live = newWorld();
   readonly lookBack: LookBack;
-  #list = new EventLines(this.live);
+  #list: EventList | null = null;
   /** The language of the list's lines, or null if they are in several. */
   #listedIn: Language | null = languageNow();
   /** Where in the journal a record stands. */
@@ -68,7 +74,7 @@ export class WorldSource {
       reset: (begin) => {
         this.#foldError = null;
         this.live = begin ?? newWorld();
-        this.#list = new EventLines(this.live);
+        this.#list = listing.getState().code?.newEventList() ?? null;
         this.#numbers = new RecordNumbers();
         this.history = ++histories;
         this.lookBack.reset(begin);
@@ -87,7 +93,8 @@ export class WorldSource {
     const kept = this.#session.kept();
     this.#foldError = null;
     this.live = begin;
-    this.#list.rewind(begin, shared, kept);
+    this.#list &&=
+      listing.getState().code?.rewoundList(this.#list, begin, { shared, kept }) ?? null;
     this.#numbers.forgetFrom(kept.length === 0 ? 0 : shared);
     this.history = ++histories;
     this.lookBack.rewind(begin);
@@ -103,10 +110,12 @@ export class WorldSource {
 
   #take(batch: readonly JournalRecord[], reached: Micros): void {
     if (this.#listedIn !== languageNow()) this.#listedIn = null;
+    const { code } = listing.getState();
     try {
+      if (this.#list === null) this.#listAgain();
       for (const record of batch) {
         this.#numbers.take(record);
-        this.#list.take(this.live, record);
+        if (this.#list !== null) code?.listRecord(this.#list, this.live, record);
         foldRecord(this.live, record);
         this.lookBack.note(this.live);
       }
@@ -136,21 +145,24 @@ export class WorldSource {
 
   /** The newest lines, oldest first. */
   get lines(): readonly Line[] {
-    if (this.#listedIn !== languageNow()) this.#listAgain();
-    return this.#list.lines;
+    if (this.#list === null || this.#listedIn !== languageNow()) this.#listAgain();
+    return this.#list?.lines ?? NO_LINES;
   }
 
   /** A line is worded from the world before its record. Those whose records are gone keep their language. */
   #listAgain(): void {
+    const { code } = listing.getState();
+    if (code === null) return;
+    this.#list ??= code.newEventList();
     this.#listedIn = languageNow();
     const world = this.lookBack.earliestWorld();
     if (world === null) return;
     const from = world.records;
     const kept = this.#session.kept();
     const before = kept.filter(({ n }) => n < from);
-    this.#list.rewind(world, from, before);
+    this.#list = code.rewoundList(this.#list, world, { shared: from, kept: before });
     for (const record of kept.filter(({ n }) => n >= from && n < this.live.records)) {
-      this.#list.take(world, record);
+      code.listRecord(this.#list, world, record);
       foldRecord(world, record);
     }
   }
