@@ -184,6 +184,18 @@ async function scanned(page: Page): Promise<string> {
   return decodeQR({ ...size, data: Uint8Array.from(pixels.split(','), Number) });
 }
 
+test('on localhost, the welcome invites to the address entered for the class', async ({ page }) => {
+  await page.goto(`/${CHEAP}&teachers`);
+  await button(page, 'Present this plan').first().click();
+  await expect(page.getByText('Open the class file from your teacher')).toBeVisible();
+  await page.goBack();
+  await button(page, /^Class links/).click();
+  await page.getByLabel('Address that others use').fill('http://class.test/');
+  await page.goto(`/${CHEAP}&slides=raft-90&present`);
+  await expect(page.locator('.slide-address')).toContainText('http://class.test/?join=raft-90');
+  await expect(page.locator('.slide-address')).toHaveText(await scanned(page));
+});
+
 test('a hosted welcome leads to the assignment, also after an edit', async ({ page, context }) => {
   const site = 'http://class.test/';
   await context.route(`${site}**`, async (route) => {

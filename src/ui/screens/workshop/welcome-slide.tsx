@@ -8,7 +8,12 @@ import { later } from '../../components/later.ts';
 import { Loading } from '../../components/loading.tsx';
 import { openingAddress } from '../../navigation/page-meta.ts';
 import { copy } from '../../platform/copy.ts';
-import { isPageLocal, linkBase } from '../../platform/public-address.ts';
+import {
+  enteredAddress,
+  isPageLocal,
+  linkBase,
+  usePublicAddress,
+} from '../../platform/public-address.ts';
 import { invitationTo, type Invitation } from './invitation.ts';
 import { NumberedSteps, SlideFrame } from '../present/slide-frame.tsx';
 
@@ -23,9 +28,13 @@ function howToOpen(invitation: Invitation | null): string {
 }
 
 export function WelcomeSlide({ assignment }: { readonly assignment: Assignment }): ReactNode {
+  usePublicAddress();
+  const base = isPageLocal() && !enteredAddress().ok ? null : linkBase();
+  // An entered address may lead to a plain Loom, which does not open this class file's assignment by itself.
+  const opening = isPageLocal() ? undefined : openingAddress();
   const invitation = useMemo(
-    () => (isPageLocal() ? null : invitationTo(assignment, linkBase(), openingAddress())),
-    [assignment],
+    () => (base === null ? null : invitationTo(assignment, base, opening)),
+    [assignment, base, opening],
   );
   const steps = [
     howToOpen(invitation),
