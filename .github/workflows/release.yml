@@ -39,7 +39,7 @@ jobs:
           manual=$GITHUB_SERVER_URL/$GITHUB_REPOSITORY/blob/$GITHUB_REF_NAME/src/manual
           awk -v heading="## $version" '/^## / { inside = $0 == heading; next } inside' src/manual/releases.md |
             sed -E "s|\]\(#|](releases.md#|g; s|\]\(([^):]+)\)|]($manual/\1)|g" >"$folder/notes.md"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: release
           path: ${{ runner.temp }}/release
@@ -51,7 +51,7 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v5
+      - uses: actions/download-artifact@v8
         with:
           name: release
       - run: gh release create "$GITHUB_REF_NAME" ./*.tgz ./*.html --verify-tag --title "Loom ${GITHUB_REF_NAME#v}" --notes-file notes.md

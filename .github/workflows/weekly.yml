@@ -1,4 +1,4 @@
-# Runs what is too slow for a pull request: every test, the installed package, and storms on new seeds.
+# Runs what is too slow for a pull request: every test, the installed package, other browsers, and storms on new seeds.
 name: Weekly checks
 
 on:
@@ -32,10 +32,23 @@ jobs:
       - run: npm run test:all
       - run: .ci/run --all package
       - if: failure()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: screenshots-node-${{ matrix.node }}
           path: test-results
+
+  tour:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    # The tour installs Firefox and WebKit only as root on Debian, because Ubuntu's Firefox is a snap.
+    container:
+      image: node:24-bookworm
+      # Browsers need more shared memory than Docker's default of 64 MB.
+      options: --init --shm-size 2g
+    steps:
+      - uses: actions/checkout@v5
+      - run: npm ci
+      - run: npm test -- tour
 
   storms:
     runs-on: ubuntu-latest
@@ -54,7 +67,7 @@ jobs:
       # Each run takes the next seeds, and running a failed job again repeats its own.
       - run: npm run storm -- --profile ${{ matrix.profile }} --seeds 500 --from $((10000000 + GITHUB_RUN_NUMBER * 500)) --save "$RUNNER_TEMP/storms"
       - if: failure() || cancelled()
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v7
         with:
           name: recordings-${{ matrix.profile }}
           path: ${{ runner.temp }}/storms
