@@ -59,7 +59,7 @@ test('a refused vote, a commit, a write conflict and a reader at a lock are thre
   await expect(panel(page)).toContainText(/In Loom\s*src\/tikv\/raft\/.*In raft-rs/);
   await expect(panel(page).getByRole('link')).toHaveAttribute(
     'href',
-    'https://github.com/tikv/raft-rs/blob/HEAD/src/raft_log.rs',
+    /^https:\/\/github.com\/tikv\/raft-rs\/blob\/[0-9a-f]{40}\/src\/raft_log.rs$/,
   );
   expect(await axeFindings(page)).toEqual([]);
   await button(page, 'What if this rule were off?').click();

@@ -11,6 +11,7 @@ import { limitParts } from './reference/limits.ts';
 import type { Parts } from './reference/markup.ts';
 import { planParts } from './reference/plans.ts';
 import { playgroundParts } from './reference/playground.ts';
+import { revisionParts } from './reference/revisions.ts';
 import { settingParts } from './reference/settings.ts';
 import { SHAPES_FILE, shapesSource } from './reference/shapes.ts';
 import { subcommandParts } from './reference/subcommands.ts';
@@ -31,6 +32,7 @@ const allParts = async (): Promise<Parts> => ({
   ...invariantParts(),
   ...lessonParts(),
   ...planParts(),
+  ...revisionParts(),
   ...viewParts(),
   ...subcommandParts(SUBCOMMANDS),
 });

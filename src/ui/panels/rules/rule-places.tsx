@@ -3,16 +3,8 @@
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { RuleCode } from '../../../projections/topics/rules/rule-code.ts';
+import { UPSTREAM } from '../../../projections/topics/rules/upstream.ts';
 import type { AnyRule, Repository, SourcePlace } from '../../../tikv/rules/rule.ts';
-
-const PROJECTS: Readonly<Record<Repository, { readonly name: string; readonly owner: string }>> = {
-  'raft-rs': { name: 'raft-rs', owner: 'tikv' },
-  tikv: { name: 'TiKV', owner: 'tikv' },
-  pd: { name: 'PD', owner: 'tikv' },
-  'client-go': { name: 'client-go', owner: 'tikv' },
-  tidb: { name: 'TiDB', owner: 'pingcap' },
-  etcd: { name: 'etcd', owner: 'etcd-io' },
-};
 
 interface Props {
   readonly rule: AnyRule;
@@ -38,13 +30,13 @@ export function RulePlaces({ rule, code }: Props): ReactNode {
 /** Links to the rule's file in the upstream project. It omits the function, which the top of the panel names. */
 function Upstream({ source }: { readonly source: SourcePlace }): ReactNode {
   const [repository, path] = source.split(' ') as [Repository, string];
-  const { name, owner } = PROJECTS[repository];
+  const { name, owner, revision = 'HEAD' } = UPSTREAM[repository];
   return (
     <>
       <dt>{t('In {project}', { project: name })}</dt>
       <dd>
         <a
-          href={`https://github.com/${owner}/${repository}/blob/HEAD/${path}`}
+          href={`https://github.com/${owner}/${repository}/blob/${revision}/${path}`}
           target="_blank"
           rel="noreferrer"
         >
