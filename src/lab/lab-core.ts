@@ -424,11 +424,7 @@ export class LabCore {
   #nameMeant(expression: string): NameMeant {
     const parsed = parseExpression(expression, this.#vocabulary);
     const result = parsed.ok ? evaluate(parsed.expression, this.#vocabulary) : parsed;
-    if (!result.ok)
-      return {
-        problem: this.#parts().mistakeWords(result.problem.mistake),
-        isMalformed: !parsed.ok,
-      };
+    if (!result.ok) return { problem: this.#parts().mistakeWords(result.problem.mistake) };
     const { value } = result;
     if (typeof value === 'string' || typeof value === 'number') return { text: `${value}` };
     return { problem: t('`{expression}` has no name as its value right now.', { expression }) };

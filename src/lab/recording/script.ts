@@ -8,11 +8,17 @@
 //   wait until {leader('r1')}
 //   put ann 43
 
+import { parseExpression } from '../../base/expression-parser.ts';
 import { t } from '../../language/translate.ts';
 import { listed } from '../../projections/state/format.ts';
+import { newWorld } from '../../projections/state/world.ts';
 import { withPds, type ClusterConfig } from '../../sim/cluster-config.ts';
 import { SETTINGS, type SettingName } from '../../tikv/config.ts';
 import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
+import { parseNodeId } from '../../tikv/ids.ts';
+import { JournalTail } from '../conditions/journal-tail.ts';
+import { unknownFields } from '../conditions/unknown-fields.ts';
+import { vocabularyOf } from '../conditions/vocabulary.ts';
 import { readLine } from '../console/console.ts';
 import { quotesNote } from '../syntax/curly-quotes.ts';
 import type { Names } from '../syntax/line-args.ts';
@@ -125,35 +131,60 @@ const EARLIER_EDITIONS = Array.from(
 interface Stop {
   readonly line: string;
   readonly names: Names;
-  readonly answer?: Pick<Refused, 'kind'> & { readonly from?: number | null };
+  readonly answer?: Pick<Refused, 'kind' | 'detail'>;
 }
 
-/** Whether the line is wrong in every edition. Edition 1 reads whatever a later one does. */
-function isTypo({ line, names, answer }: Stop): boolean {
-  // Only a condition that cannot be parsed has its mistake marked.
-  if (answer?.kind === 'bad-expression') return typeof answer.from === 'number';
-  // Regions, leaders and timestamps come from the run, so another edition may have the one that the line names.
+/** Whether the expression cannot be parsed, or names a field or event that does not exist. */
+function hasTypo(text: string): boolean {
+  const known = vocabularyOf({ world: newWorld(), journal: new JournalTail(), now: () => 0 });
+  const parsed = parseExpression(text, known);
+  return !parsed.ok || unknownFields(parsed.expression, text, new Map()).problems.length > 0;
+}
+
+/** Regions, leaders and timestamps come from the run, so another edition may have the one that the line names. */
+function isReadableInAnotherRun({ line, names }: Stop): boolean {
+  const stores = names.nodes.filter((node) => parseNodeId(node)?.kind === 'store');
   let dependsOnRun = false;
-  const askRun = (): null => {
-    dependsOnRun = true;
-    return null;
-  };
-  const anyRun: Names = {
-    ...names,
-    regions: (line.match(/\d+/g) ?? []).map(Number),
-    timestamp: askRun,
-    value: (expression) => {
-      const meant = names.value?.(expression);
-      if (meant && 'problem' in meant && meant.isMalformed) return meant;
-      return askRun() ?? { problem: '' };
-    },
-  };
-  return [names, anyRun].every((each) => !readLine(line, each, FIRST_EDITION).ok) && !dependsOnRun;
+  const isReadable = stores.some((_, first) => {
+    let next = first;
+    const anyRun: Names = {
+      ...names,
+      regions: [...new Set([1, ...(line.match(/\d+/g) ?? []).map(Number)])],
+      timestamp: () => {
+        dependsOnRun = true;
+        return null;
+      },
+      value: (expression) => {
+        // The stores stand in for leaders in turn, so that a typo in the rest of the line is still found.
+        if (/^leader\('r\d+'\)$/.test(expression))
+          return { text: stores[next++ % stores.length] ?? '' };
+        dependsOnRun ||= !hasTypo(expression);
+        return { problem: '' };
+      },
+    };
+    return readLine(line, anyRun, FIRST_EDITION).ok;
+  });
+  return isReadable || dependsOnRun;
+}
+
+function mayPassInAnotherEdition(stop: Stop): boolean {
+  // Edition 1 reads whatever a later one does.
+  const read = readLine(stop.line, stop.names, FIRST_EDITION);
+  if (!read.ok) return isReadableInAnotherRun(stop);
+  if (read.warning !== undefined) return true;
+  const { action } = read;
+  if (action.type === 'until') return !hasTypo(action.expression);
+  // The script's own faults decide whether an undo or a recovery is possible. Only a recovery's duration may differ.
+  const isRecovery =
+    action.type === 'command' &&
+    action.command.type === 'pd' &&
+    ['remove-failed-stores', 'abort-recovery'].includes(action.command.request.type);
+  return isRecovery ? stop.answer?.detail === 'recovery-already-runs' : action.type !== 'undo';
 }
 
 /** The reason for which a script stopped at a line, and the remedy if another edition may get past it. */
 export function stopWords({ edition }: Script, reason: string, stop: Stop): string {
-  if (edition !== null || isTypo(stop)) return reason;
+  if (edition !== null || !mayPassInAnotherEdition(stop)) return reason;
   const remedy = t(
     'If this script worked in an earlier version of Loom, name that version’s edition in its first line: {lines}',
     { lines: listed(EARLIER_EDITIONS, 'or') },

@@ -31,10 +31,7 @@ export interface Names {
   value?(expression: string): NameMeant;
 }
 
-/** `isMalformed` says that the expression cannot be parsed, so that no state of the cluster gives it a value. */
-export type NameMeant =
-  | { readonly text: string }
-  | { readonly problem: string; readonly isMalformed?: boolean };
+export type NameMeant = { readonly text: string } | { readonly problem: string };
 
 type LinePlace = Pick<Token, 'from' | 'to'>;
 
