@@ -1,6 +1,6 @@
 // Everything without a mouse: time, a write, a kill, a restart, a cut, a heal, the console, help. The focus can always be seen.
 
-import { expect, test, type Page } from './support/test.ts';
+import { expect, freshTest, test, type Page } from './support/test.ts';
 import { printCommand } from '../src/lab/commands/print-command.ts';
 import {
   menuEntry,
@@ -344,3 +344,34 @@ test('Space belongs to time after a click, and to a control that the keyboard re
   for (const key of ['Shift+Tab', 'Tab', 'Space']) await page.keyboard.press(key);
   await recorded(page, 'join s4', 'join s5');
 });
+
+freshTest(
+  'Help keeps a search begun while it loads, and its lines clear the text',
+  async ({ page }) => {
+    let release = (): void => undefined;
+    const released = new Promise<void>((resolve) => (release = resolve));
+    await page.route(/\/manual-[^/]*\.js$/, (route) => released.then(() => route.continue()));
+    await openStopped(page, '?host=one&storage=memory');
+    await page.keyboard.press('?');
+    await expect(page.getByText('Loading the manual')).toBeVisible();
+    await page.keyboard.type('/parti');
+    release();
+    await settled(page);
+    await page.keyboard.type('tion');
+    const search = page.getByRole('combobox', { name: 'Search the manual' });
+    await expect.soft(search).toHaveValue('partition');
+
+    await search.clear();
+    const heading = page.getByRole('heading', { name: 'Keyboard', exact: true });
+    await heading.focus();
+    const back = page.getByRole('dialog').getByRole('button', { name: 'Back' });
+    for (const [part, side, least] of [
+      [page.getByRole('article'), 'paddingLeft', 8],
+      [heading, 'paddingLeft', 8],
+      [back, 'paddingRight', 12],
+    ] as const) {
+      const room = await part.evaluate((element, name) => getComputedStyle(element)[name], side);
+      expect.soft(Number.parseFloat(room)).toBeGreaterThanOrEqual(least);
+    }
+  },
+);

@@ -32,7 +32,7 @@ test('Back, Forward and a reload lead through the first screen, the course, a le
     { address: '?scene=one-map&step=1&host=one', shows: page.locator('.scene-next') },
     {
       address: '?scene=one-map&step=1&help=course%23lessons&host=one',
-      shows: page.locator('.help-manual'),
+      shows: page.locator('.help-page'),
     },
   ];
   const expectScreen = async (index: number): Promise<void> => {

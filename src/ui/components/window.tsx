@@ -1,7 +1,7 @@
 // A dialog over the page.
 
 import { Dialog } from 'radix-ui';
-import { useRef, type ReactNode } from 'react';
+import { useRef, type KeyboardEventHandler, type ReactNode } from 'react';
 import { Icon } from './icon.tsx';
 import { Loading } from './loading.tsx';
 
@@ -17,6 +17,7 @@ interface WindowProps {
   readonly onOpenAutoFocus?: (event: Event) => void;
   readonly onCloseAutoFocus?: (event: Event) => void;
   readonly onEscapeKeyDown?: (event: KeyboardEvent) => void;
+  readonly onKeyDown?: KeyboardEventHandler;
   readonly children: ReactNode;
 }
 

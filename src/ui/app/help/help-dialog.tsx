@@ -1,5 +1,6 @@
 // Help: the manual in a dialog. Its pages and the Markdown library load later than this frame.
 
+import type { KeyboardEventHandler, ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { later } from '../../components/later.ts';
 import { Window } from '../../components/window.tsx';
@@ -10,7 +11,7 @@ import { Loading } from '../../components/loading.tsx';
 const Manual = later(() => import('./manual.tsx'), 'Manual');
 
 function close(): void {
-  useReader.setState({ query: '', contentsOpen: false });
+  useReader.setState({ query: '', earlyQuery: null, contentsOpen: false });
   closeLayer('help');
 }
 
@@ -21,6 +22,36 @@ function endSearch(event: KeyboardEvent): void {
   useReader.setState({ query: '' });
 }
 
+const beginSearch: KeyboardEventHandler = (event) => {
+  if (event.key !== '/' || event.target instanceof HTMLInputElement) return;
+  event.preventDefault();
+  const field = document.getElementById('manual-search');
+  if (field === null) useReader.setState({ earlyQuery: '' });
+  else field.focus();
+};
+
+/** After a slash, a plain field takes the reader's words until the real search arrives. */
+function WhileLoading(): ReactNode {
+  const earlyQuery = useReader((reader) => reader.earlyQuery);
+  return (
+    <div className="help-manual">
+      <p className="dialog-text">{t('Loading the manual …')}</p>
+      {earlyQuery !== null && (
+        <input
+          id="manual-search"
+          className="input help-search"
+          aria-label={t('Search the manual')}
+          autoComplete="off"
+          autoFocus
+          maxLength={200}
+          value={earlyQuery}
+          onChange={({ target }) => useReader.setState({ earlyQuery: target.value })}
+        />
+      )}
+    </div>
+  );
+}
+
 export function HelpDialog() {
   return (
     <Window
@@ -29,9 +60,10 @@ export function HelpDialog() {
       closes={t('Close help')}
       open
       onClose={close}
+      onKeyDown={beginSearch}
       onEscapeKeyDown={endSearch}
     >
-      <Loading whileLoading={<p className="dialog-text">{t('Loading the manual …')}</p>}>
+      <Loading whileLoading={<WhileLoading />}>
         <Manual />
       </Loading>
     </Window>

@@ -37,10 +37,9 @@ function follow(event: MouseEvent): void {
 }
 
 function onKeyDown(event: KeyboardEvent): void {
-  if (event.target instanceof HTMLInputElement || !['/', 'Backspace'].includes(event.key)) return;
+  if (event.target instanceof HTMLInputElement || event.key !== 'Backspace') return;
   event.preventDefault();
-  if (event.key === '/') document.getElementById('manual-search')?.focus();
-  else goBack();
+  goBack();
 }
 
 function sceneKind(): Shown['scene'] {
@@ -171,7 +170,9 @@ function Article({ page, visit, hidden }: { page: Page; visit: Visit; hidden: bo
     noteScroll(element.scrollTop);
     // The keyboard and a screen reader go on from the heading. After Back to a search, they go on in its field.
     heading?.setAttribute('tabindex', '-1');
-    const searching = useReader.getState().query !== '';
+    const { query, earlyQuery } = useReader.getState();
+    if (earlyQuery !== null) useReader.setState({ query: earlyQuery, earlyQuery: null });
+    const searching = query !== '' || earlyQuery !== null;
     const target = searching ? document.getElementById('manual-search') : (heading ?? element);
     target?.focus({ preventScroll: true });
   }, [visit]);

@@ -18,6 +18,8 @@ interface Reader {
   readonly visit: Visit;
   readonly earlier: readonly Visit[];
   readonly query: string;
+  /** A search that was begun while the manual was still loading. */
+  readonly earlyQuery: string | null;
   /** On a narrow screen the contents take the place of the page. */
   readonly contentsOpen: boolean;
 }
@@ -27,6 +29,7 @@ const VISITS_KEPT = 100;
 export const useReader = create<Reader>()(() => ({
   visit: { place: '', scrollTop: null, query: '' },
   earlier: [],
+  earlyQuery: null,
   query: '',
   contentsOpen: false,
 }));
