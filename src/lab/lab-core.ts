@@ -260,8 +260,8 @@ export class LabCore {
     const { Goal, WITHIN } = this.#parts();
     const options = { text: expression, now: this.conductor.now, within: within ?? WITHIN };
     const goal = new Goal(parsed.expression, this.#vocabulary, options);
-    const answer = async (): Promise<RunAnswer> => {
-      const end = await goal.answer(this.now());
+    const answer = (): RunAnswer => {
+      const end = goal.answer(this.now());
       return end.met ? { ok: true, kind: 'time', at: end.at } : this.refuse(end.kind, end.why);
     };
     return { type: 'condition', goal, answer };

@@ -9,7 +9,7 @@ import type { Goal } from './conditions/goal.ts';
 import type { Upstream } from './recording/feed.ts';
 
 /** `answer` is called at the instant at which the wait ends. */
-export type Wait<Answer> = { answer(isCanceled: boolean): Answer | Promise<Answer> } &
+export type Wait<Answer> = { answer(isCanceled: boolean): Answer } &
   /** A `part` is one of several requests for one batch. */
   (
     | { readonly type: 'condition' | 'request' | 'part'; readonly goal: Goal }
@@ -71,7 +71,7 @@ export class Waits {
   }
 
   /** Moves no time. If the wait is already over, `onEnd` is called at once. */
-  add<Answer>(wait: Wait<Answer>, onEnd: (answer: Answer | Promise<Answer>) => void): void {
+  add<Answer>(wait: Wait<Answer>, onEnd: (answer: Answer) => void): void {
     const pending: Pending = {
       wait,
       end: () => onEnd(wait.answer(pending.isCanceled)),
@@ -90,10 +90,10 @@ export class Waits {
     const begun = beginning instanceof Promise ? await beginning : beginning;
     if (begun.type === 'again') return this.finish(begin);
     if (begun.type === 'answered') return begun.answer;
-    const answers: (Answer | Promise<Answer>)[] = [];
+    const answers: Answer[] = [];
     this.add(begun, (answer) => answers.push(answer));
     while (answers.length === 0) await this.move();
-    return answers[0] as Answer | Promise<Answer>;
+    return answers[0] as Answer;
   }
 
   /** Moves time until at least one wait has ended. */

@@ -95,7 +95,7 @@ test.each(["leader('r1') != null", 'now > 1234'])(
         goal,
       };
       while (!(await pump(pumped)));
-      const answer = await goal.answer(0);
+      const answer = goal.answer(0);
       return [answer.met ? null : answer.why, conductor.now, conductor.hash()];
     };
     let wall = 0;

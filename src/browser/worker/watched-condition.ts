@@ -11,7 +11,7 @@ export class WatchedCondition {
   readonly goal: Goal;
   readonly answer: Promise<UntilAnswer>;
   readonly #lab: LabCore;
-  #resolve: ((answer: UntilAnswer | Promise<UntilAnswer>) => void) | null = null;
+  #resolve: ((answer: UntilAnswer) => void) | null = null;
 
   constructor(lab: LabCore, goal: Goal) {
     this.#lab = lab;

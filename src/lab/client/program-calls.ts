@@ -39,11 +39,8 @@ export class ProgramCalls {
     return this.#ended.length > 0;
   }
 
-  async news(): Promise<Progress> {
-    const ended = this.#ended
-      .splice(0)
-      .map(async (call) => ({ ...call, answer: await call.answer }));
-    return { ok: true, ended: await Promise.all(ended) };
+  news(): Progress {
+    return { ok: true, ended: this.#ended.splice(0) };
   }
 
   async start(lab: LabCore, id: number, call: ProgramCall, lines: BeginLine): Promise<Progress> {

@@ -11,6 +11,7 @@ import { durationOf } from '../syntax/read-duration.ts';
 import { WITHIN_MAX } from '../syntax/argument-limits.ts';
 import type { UnmetKind, UntilAnswer } from '../verbs/answers.ts';
 import { notTextWords, placedMistakeWords } from './evaluation.ts';
+import { unknownFields } from './unknown-fields.ts';
 
 /** The default time limit of a condition. */
 export const WITHIN: Micros = 30_000_000;
@@ -92,19 +93,16 @@ export class Goal {
   }
 
   /** What the caller gets once it is settled. `at` is in milliseconds. */
-  answer(at: number): UntilAnswer | Promise<UntilAnswer> {
+  answer(at: number): UntilAnswer {
     if (this.#unmet === null) return { met: true, at };
     const unmet = { met: false, at, ...this.#unmet } as const;
     if (unmet.kind !== 'timed-out') return unmet;
-    const late = { ...unmet, timedOutAfter: this.#within / 1000 };
-    return this.#expression.type === 'literal' ? late : this.#withTypos(late);
-  }
-
-  /** The list of all fields is large, so a page loads it only when a condition times out. */
-  async #withTypos(late: UntilAnswer & { met: false }): Promise<UntilAnswer> {
-    const { unknownFields } = await import('./unknown-fields.ts');
     const typos = paragraph(unknownFields(this.#expression, this.#text, new Map()).problems);
-    return typos === '' ? late : { ...late, why: paragraph([late.why, typos]), typos };
+    return {
+      ...unmet,
+      timedOutAfter: this.#within / 1000,
+      ...(typos && { why: paragraph([unmet.why, typos]), typos }),
+    };
   }
 }
 
