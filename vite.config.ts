@@ -29,7 +29,6 @@ const ISOLATED = [
   'cli/playground/*.slow.test.ts',
   'manual/examples.slow.test.ts',
   'ui/screens/{homework/open-task,workshop/dropped-hand-ins}.test.ts',
-  'ui/state/cluster/event-lines.slow.test.ts',
   'ui/two-tabs.slow.test.ts',
 ];
 
