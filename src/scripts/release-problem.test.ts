@@ -3,7 +3,6 @@ import { releaseProblem } from './release-problem.mjs';
 
 const CHECKOUT = {
   current: '1.9.0',
-  tags: ['v1.8.0', 'v3.0.0'],
   notes: '# Releases\n\n## 2.0.0\n\n## 1.10.0\n\nNewer.\n\n## 1.9.0\r\n\r\nNew.\n',
 };
 
@@ -12,11 +11,7 @@ test.each(['1.9.0', '1.10.0'])('%s may be prepared', (version) => {
 });
 
 test.each([
-  ['', 'three numbers'],
-  ['v2.0.0', 'three numbers'],
-  ['2.01.0', 'three numbers'],
   ['1.8.11', 'is lower'],
-  ['3.0.0', 'already exists'],
   ['2.0.0', 'has no notes'],
   ['2.1.0', 'has no notes'],
 ])('“%s” is refused: %s', (version, reason) => {

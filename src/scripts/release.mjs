@@ -1,22 +1,19 @@
 // `npm run release -- X.Y.Z` prepares a release. It commits, tags and publishes nothing. (releases.md#making-a-release)
-import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { runEntry } from './bundle.mjs';
 import { readJson, root } from './house.mjs';
+import { folderProblem } from './release-folder.mjs';
 import { NOTES, releaseProblem } from './release-problem.mjs';
 
 process.chdir(root);
 const version = process.argv.slice(2).join(' ');
-const git = spawnSync('git', ['tag', '--list'], { encoding: 'utf8' });
 const problem =
-  git.status === 0
-    ? releaseProblem(version, {
-        current: readJson(join(root, 'package.json')).version,
-        tags: git.stdout.split(/\s+/),
-        notes: readFileSync(NOTES, 'utf8'),
-      })
-    : 'Git cannot list the tags of earlier releases. Install Git, and run this in a clone of Loom.';
+  folderProblem(version) ??
+  releaseProblem(version, {
+    current: readJson(join(root, 'package.json')).version,
+    notes: readFileSync(NOTES, 'utf8'),
+  });
 if (problem !== null) {
   console.error(problem);
   process.exit(2);

@@ -1,14 +1,25 @@
 // Stores what a release promises to keep: its samples and its public names. `npm run release` runs this program.
 
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import 'fake-indexeddb/auto';
-import { must } from '../../base/assert.ts';
 import { say } from '../../cli/program.ts';
+import {
+  folderProblem,
+  NAMES_FILE,
+  storeRelease,
+  TESTDATA,
+} from '../../scripts/release-folder.mjs';
 import { pageGlobals } from '../harness/fakes/page-globals.ts';
 import { openSamples } from './open-samples.ts';
 import { publicNames } from './public-names.ts';
-import { listedNames, NAMES_FILE, TESTDATA } from './testdata.ts';
+import { listedNames } from './testdata.ts';
 import { writeSamples } from './write-samples.ts';
+
+const version = process.argv.slice(2).join(' ');
+const problem = folderProblem(version);
+if (problem !== null) {
+  process.stderr.write(`${problem}\n`);
+  process.exit(2);
+}
 
 const listed = listedNames();
 const names = await publicNames();
@@ -23,12 +34,7 @@ Object.defineProperties(globalThis, Object.getOwnPropertyDescriptors(pageGlobals
 const samples = await writeSamples();
 const expected = await openSamples(samples);
 
-const folder = `${TESTDATA}/${must(process.argv[2], 'a version')}`;
-rmSync(folder, { recursive: true, force: true });
-mkdirSync(folder);
-for (const [name, text] of Object.entries(samples)) writeFileSync(`${folder}/${name}`, text);
-writeFileSync(`${folder}/expected.json`, `${JSON.stringify(expected, null, 1)}\n`);
-say(`Stored ${Object.keys(samples).length} samples in ${folder}.`);
-
-writeFileSync(NAMES_FILE, `${names.join('\n')}\n`);
+const files = { ...samples, 'expected.json': `${JSON.stringify(expected, null, 1)}\n` };
+storeRelease(version, { files, names });
+say(`Stored ${Object.keys(samples).length} samples in ${TESTDATA}/${version}.`);
 say(`Added ${names.length - listed.length} names to ${NAMES_FILE}.`);

@@ -2,12 +2,11 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { filesUnder } from '../../scripts/listing.mjs';
+import { NAMES_FILE, TESTDATA } from '../../scripts/release-folder.mjs';
 
-export const TESTDATA = 'src/testing/testdata';
-export const NAMES_FILE = `${TESTDATA}/public-names.txt`;
-
+/** An interrupted release may leave a hidden folder behind. */
 export const RELEASES = readdirSync(TESTDATA, { withFileTypes: true })
-  .filter((entry) => entry.isDirectory())
+  .filter((entry) => entry.isDirectory() && !entry.name.startsWith('.'))
   .map(({ name }) => name);
 
 /** Maps the name of each file to its text. */
