@@ -15,26 +15,27 @@ import {
   revisionNumber,
   type Assignment,
 } from '../../grading/assignment.ts';
-import { creditIn } from '../../grading/gradebook.ts';
+import { creditIn, scoreIn } from '../../grading/gradebook.ts';
 import { judgesOf } from '../../grading/judges.ts';
 import { Marker, type Judges } from '../../grading/marks.ts';
 import { scoreOf, unpackSheet } from '../../grading/sheet.ts';
-import { writeWork } from '../../grading/work.ts';
+import { writeWork, type Work } from '../../grading/work.ts';
 import { readLink } from '../../lab/recording/moment-link.ts';
 import { readRecording } from '../../lab/recording/recording-format.ts';
 import { LIBRARY } from '../../lessons/library.ts';
 import { plannedRevisions } from '../../lessons/schedule.ts';
 import { runExperiment } from '../../package/experiments.ts';
-import { playScene } from '../../scenes/play-scene.ts';
-import type { Scene } from '../../scenes/scene-format.ts';
 import { readSceneLink } from '../../scenes/scene-link.ts';
 import { readSceneText } from '../../scenes/scene-text.ts';
+import { recordingOfScript } from '../../scenes/script-recording.ts';
 import { checkLinearizable } from '../../sim/judges/linearizable.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { replay } from '../../sim/replay.ts';
 import { challengesNamed, graded } from '../fixtures/graded.ts';
-import { openDatabases } from './stored-cluster.ts';
+import { openCheckpoint, openDatabases, openTraffic } from './stored-cluster.ts';
+import { openDemo } from './stored-demo.ts';
+import { openLesson } from './stored-lesson.ts';
 import { accepted, type Samples } from './testdata.ts';
 
 /** Matches the name of a format, or the mark of a link. */
@@ -42,7 +43,7 @@ export const KIND = /loom(?:-[a-z-]+)?\/\d+|#[a-z]=/;
 
 type Opener = (text: string, samples: Samples) => object | Promise<object>;
 
-/** A sample is found by its format or mark, or by its file name if it has neither. */
+/** A sample is found by its file name if that is listed here, and otherwise by its format or mark. */
 const OPENERS: Readonly<Record<string, Opener>> = {
   'loom-recording/1': (text) => replayed(accepted(readRecording(text)).recording),
   '#m=': (text) =>
@@ -51,8 +52,8 @@ const OPENERS: Readonly<Record<string, Opener>> = {
       : replayed(accepted(readLink(text)).moment.recording),
   'loom-history/1': (text) => checkLinearizable(JSON.parse(text).entries),
   'loom-databases/1': openDatabases,
-  'loom/1': (text, samples) => played(accepted(readSceneText(text)).scene, samples),
-  '#s=': (text, samples) => played(accepted(readSceneLink(text)).scene, samples),
+  'loom/1': (text, samples) => openLesson(accepted(readSceneText(text)).scene, editionOf(samples)),
+  '#s=': (text, samples) => openLesson(accepted(readSceneLink(text)).scene, editionOf(samples)),
   'loom-rule/1': (text) => exerciseFields(accepted(readExerciseText(text)).exercise),
   '#x=': openExerciseLink,
   'loom-experiment/1': (text) => measured(accepted(readExperimentText(text)).experiment),
@@ -64,6 +65,13 @@ const OPENERS: Readonly<Record<string, Opener>> = {
   'loom-work/1': (text, samples) => marks(assignmentIn(samples['assignment.yaml']), text),
   'loom-work/2': (text, samples) => marks(assignmentIn(samples['revised-assignment.yaml']), text),
   '#w=': (text, samples) => marks(assignmentIn(samples['assignment.yaml']), text),
+  'plan-work.json': openPlanWork,
+  'traffic-databases.json': (text, samples) => openTraffic(text, editionOf(samples)),
+  'checkpoint-databases.json': openCheckpoint,
+  'script.txt': async (text) => ({
+    hash: JSON.parse(accepted(await recordingOfScript(text)).recording).hash,
+  }),
+  'demo.txt': openDemo,
   'scorm-state.txt': openScormState,
   'plans.json': (text) => JSON.parse(text).map(openPlan),
   'local-storage.json': async () => (await import('./stored-library.ts')).openLibrary(),
@@ -84,16 +92,15 @@ export async function openSamples(samples: Samples): Promise<Record<string, obje
   return results;
 }
 
+/** The hash leaves out the commands' marks, so they are listed beside it. */
 async function replayed(recording: Recording): Promise<object> {
-  return { hash: (await replay(recording, { hosts: memoryHosts() })).hash() };
+  const conductor = await replay(recording, { hosts: memoryHosts() });
+  return { hash: conductor.hash(), marks: conductor.commands.map(({ mark }) => mark ?? null) };
 }
 
-/** A lesson names no edition, so it is played in that of the release's recording. */
-async function played(scene: Scene, samples: Samples): Promise<object> {
-  const { edition } = accepted(readRecording(samples['recording.json'])).recording;
-  const { hash, steps } = await playScene(scene, { edition });
-  return { hash, steps: steps.map(accepted).length };
-}
+/** Lessons and restarted traffic would run in the newest edition, so they get that of the release's recording. */
+const editionOf = (samples: Samples): number =>
+  accepted(readRecording(samples['recording.json'])).recording.edition;
 
 const exerciseFields = ({ name, title, rule, answer }: Exercise): object => ({
   name,
@@ -130,8 +137,16 @@ const judgeOnce: Judges['rule'] = (task, text) => {
 async function marks(assignment: Assignment, text: string): Promise<object> {
   const marker = new Marker(assignment, LIBRARY, { ...judgesOf(__BUILD_ID__), rule: judgeOnce });
   const { rows } = await graded(marker, { text });
-  const { name, cells } = must(rows[0], 'a student');
-  return { name, credits: cells.map(creditIn) };
+  const row = must(rows[0], 'a student');
+  return { name: row.name, credits: row.cells.map(creditIn), grade: scoreIn(row) };
+}
+
+function openPlanWork(text: string): Promise<object> {
+  const { assignment, revision = 1 } = JSON.parse(text) as Work;
+  return marks(
+    must(plannedRevisions(assignment ?? '')[revision - 1], `the plan ${assignment}`),
+    text,
+  );
 }
 
 function challengeMarks(text: string): Promise<object> {

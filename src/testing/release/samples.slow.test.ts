@@ -7,23 +7,41 @@ import { pageGlobals } from '../harness/fakes/page-globals.ts';
 import { KIND, kindOf, openSamples } from './open-samples.ts';
 import { sourcesUnder } from './source-names.ts';
 import { RELEASES, storedBy } from './testdata.ts';
+import { writeSamples } from './write-samples.ts';
+
+/** The first release also pays for loading the page's stores and judging a rule, which is slow on a busy machine. */
+const TIMEOUT_MS = 120_000;
 
 afterAll(() => void vi.resetModules());
 
-test.each(RELEASES)('the samples of %s lead to what that release got', async (release) => {
-  const { samples, expected } = storedBy(release);
-  const globals = pageGlobals(JSON.parse(samples['local-storage.json'] ?? ''));
-  for (const [name, value] of Object.entries(globals)) vi.stubGlobal(name, value);
+function loadPage(stored: Record<string, string>): void {
+  for (const [name, value] of Object.entries(pageGlobals(stored))) vi.stubGlobal(name, value);
   vi.resetModules();
-  expect(Object.keys(expected).toSorted()).toEqual(Object.keys(samples).toSorted());
-  expect(await openSamples(samples)).toMatchObject(expected);
-});
+}
 
-test('this version has a sample of every format and kind of link in the source', () => {
+test.each(RELEASES)(
+  'the samples of %s lead to what that release got',
+  async (release) => {
+    const { samples, expected } = storedBy(release);
+    loadPage(JSON.parse(samples['local-storage.json'] ?? ''));
+    expect(Object.keys(expected).toSorted()).toEqual(Object.keys(samples).toSorted());
+    expect(await openSamples(samples)).toMatchObject(expected);
+  },
+  TIMEOUT_MS,
+);
+
+test('the next release writes all of this version’s samples, and every format and kind of link in the source', async () => {
+  loadPage({});
+  const samples = await writeSamples();
+  expect(Object.keys(samples)).toEqual(
+    expect.arrayContaining(Object.keys(storedBy(__VERSION__).samples)),
+  );
   const literal = new RegExp(`(?<=')(?:${KIND.source})(?=')`, 'g');
   const declared = new Set(sourcesUnder('src').flatMap((text) => text.match(literal) ?? []));
-  const sampled = Object.entries(storedBy(__VERSION__).samples)
+  const sampled = Object.entries(samples)
     .map(([name, text]) => kindOf(name, text))
     .filter((kind) => KIND.test(kind));
   expect(new Set(sampled), 'See “Adding a format” in testdata/README.md').toEqual(declared);
+  // The release command opens what it has written, and stops if that fails.
+  await openSamples(samples);
 });

@@ -1,11 +1,15 @@
 // Stores a cluster in IndexedDB as a tab does, and opens a dump of such databases again.
 
+import { deserialize, serialize } from 'node:v8';
 import { IDBFactory } from 'fake-indexeddb';
 import { openDB } from 'idb';
-import { must } from '../../base/assert.ts';
+import { assert, must } from '../../base/assert.ts';
+import type { TrafficWish } from '../../browser/protocol/session-types.ts';
 import { dumpUnder } from '../../browser/storage/stored-rows.ts';
 import { ClusterSwitcher } from '../../browser/worker/cluster-switcher.ts';
+import type { EngineOptions, RunningCluster } from '../../browser/worker/running-cluster.ts';
 import { runLine } from '../../lab/run-line.ts';
+import { fieldOf } from '../../lab/syntax/field-path.ts';
 import { roomOf, skippingRoom } from '../harness/fakes/room-of.ts';
 import { accepted } from './testdata.ts';
 
@@ -13,14 +17,16 @@ interface Dump {
   readonly databases: { name: string; stores: Record<string, [IDBValidKey, unknown][]> }[];
 }
 
-/** Opens the stored cluster, or else a new one with one store. */
-export async function openTab({ room } = roomOf()) {
+const ANY_TRAFFIC: TrafficWish = { seed: null, last: null };
+
+/** Opens the stored cluster, or else a new one with one store. With `traffic`, it opens Traffic's cluster instead. */
+export async function openTab({ room } = roomOf(), traffic?: TrafficWish) {
   await room.loadSoon();
   const hold = () => Promise.resolve(() => undefined);
   const desk = new ClusterSwitcher(room, { exclusive: true, hold, held: async () => new Set() });
   const first = { stores: 1, clients: 1, seed: 1, settings: {} };
   await desk.begin(
-    { memory: null, link: null, host: 'one', first, cluster: null, stopped: null },
+    { memory: null, link: null, host: 'one', first, cluster: null, stopped: null, traffic },
     null,
   );
   const lab = () => must(room.running, 'a cluster').lab;
@@ -35,9 +41,13 @@ export async function openTab({ room } = roomOf()) {
   return { room, desk, lab, row, run };
 }
 
-/** A dump writes binary keys as hexadecimal text. */
-const revived = (_name: string, value: { bytes?: string } | null): unknown =>
-  typeof value?.bytes === 'string' ? Uint8Array.from(Buffer.from(value.bytes, 'hex')) : value;
+/** A dump writes binary keys as hexadecimal text, and `closeAndDump` adds checkpoints as structured clones. */
+function revived(_name: string, value: { bytes?: string; clone?: string } | null): unknown {
+  if (typeof value?.clone === 'string') return deserialize(Buffer.from(value.clone, 'base64'));
+  return typeof value?.bytes === 'string'
+    ? Uint8Array.from(Buffer.from(value.bytes, 'hex'))
+    : value;
+}
 
 /** Replaces the browser's databases with those of a dump, and returns their names. */
 export async function restoreDatabases(dump: string): Promise<string[]> {
@@ -54,15 +64,32 @@ export async function restoreDatabases(dump: string): Promise<string[]> {
   return databases.map(({ name }) => name);
 }
 
+function emptyBrowser(options: Partial<EngineOptions> = {}): ReturnType<typeof roomOf> {
+  globalThis.indexedDB = new IDBFactory();
+  return roomOf({ build: __BUILD_ID__, engine: __ENGINE_ID__, ...options });
+}
+
+async function closeAndDump(room: RunningCluster): Promise<string> {
+  await room.end();
+  const dump = JSON.parse(await dumpUnder('loom/')) as Dump;
+  // The page's dump leaves out the contents of maps and sets, without which no engine can resume from a checkpoint.
+  for (const { name, stores } of dump.databases)
+    for (const row of stores['checkpoints'] ?? []) {
+      const database = await openDB(name);
+      row[1] = { clone: serialize(await database.get('checkpoints', row[0])).toString('base64') };
+      database.close();
+    }
+  return JSON.stringify(dump);
+}
+
 /** Dumps a cluster whose second history branches off its first. */
 export async function writeDatabases(): Promise<string> {
-  const { room, desk, run } = await openTab(roomOf({ build: __BUILD_ID__, engine: __ENGINE_ID__ }));
+  const { room, desk, run } = await openTab(emptyBrowser());
   await run('put ann 1', 'wait 4s', 'put ann 2', 'wait 1s');
   accepted(await must(desk.histories, 'histories').backTo({ at: 3_500_000, records: null }));
   await desk.histories?.settled();
   await run('put ann 3', 'begin', 'txn-put bob 4', 'commit', 'wait 2s');
-  await room.end();
-  return JSON.stringify(JSON.parse(await dumpUnder('loom/')));
+  return closeAndDump(room);
 }
 
 export async function openDatabases(dump: string): Promise<object> {
@@ -90,4 +117,66 @@ async function readFromDisks(dump: string): Promise<object> {
   const ann = accepted(lab().evaluate("client('c1').last.value")).value;
   await room.end();
   return { notices, ann };
+}
+
+/** Dumps Traffic's cluster while requests wait in its leader's queue. */
+export async function writeTraffic(): Promise<string> {
+  const { room, run } = await openTab(emptyBrowser(), ANY_TRAFFIC);
+  await run('load traffic 200/s', 'wait 300ms');
+  return closeAndDump(room);
+}
+
+/** Opening Traffic restarts its load, which would upgrade the cluster and change its hash unless the edition is named. */
+export async function openTraffic(dump: string, edition: number): Promise<object> {
+  await restoreDatabases(dump);
+  const tab = roomOf();
+  tab.room.edition = edition;
+  const { room, desk, lab } = await openTab(tab, ANY_TRAFFIC);
+  const result = {
+    hash: lab().hash(),
+    notices: room.state.notices.map(({ kind }) => kind),
+    clusters: (await desk.list()).clusters.map(({ name }) => name),
+    rate: lab().world.clients['c1']?.load?.load.rate,
+  };
+  await room.end();
+  return result;
+}
+
+/** Dumps a short history with a checkpoint, and a write that comes after it. */
+export async function writeCheckpoint(): Promise<string> {
+  // If the wall clock stood still, checkpoints would seem free, and the sample would have several.
+  let ms = 0;
+  const { room, run } = await openTab(
+    emptyBrowser({ checkpointEvery: 1000, wallMs: () => (ms += 1) }),
+  );
+  await run('put ann 1', 'wait until {op(1).ended}');
+  await room.afterCall();
+  await run('put ann 2', 'wait until {op(2).ended}');
+  return closeAndDump(room);
+}
+
+/** The engine that stamped a checkpoint resumes from it, and any other replays the history. The results must not differ. */
+export async function openCheckpoint(dump: string): Promise<object> {
+  const { databases } = JSON.parse(dump, revived) as Dump;
+  const [row] = databases.flatMap(({ stores }) => stores['checkpoints'] ?? []);
+  const stamp = fieldOf(must(row, 'a checkpoint')[1], 'engine');
+  const openWith = async (engine: string): Promise<object> => {
+    await restoreDatabases(dump);
+    const tab = roomOf({ engine });
+    const { room, lab } = await openTab(tab);
+    const skipped = tab.news.findLast((each) => each.news === 'reset')?.begin?.records ?? 0;
+    const result = {
+      hash: lab().hash(),
+      notices: room.state.notices.map(({ kind }) => kind),
+      ann: accepted(lab().evaluate("key('ann').value")).value,
+    };
+    await room.end();
+    const hasResumed = skipped > 0;
+    assert(
+      hasResumed === (engine === stamp),
+      'a checkpoint is used exactly when its stamp matches',
+    );
+    return result;
+  };
+  return { thisEngine: await openWith(__ENGINE_ID__), otherEngine: await openWith('other') };
 }

@@ -14,7 +14,7 @@ export type Samples = Readonly<Record<string, string>>;
 
 export const listedNames = (): string[] => readFileSync(NAMES_FILE, 'utf8').match(/.+/g) ?? [];
 
-/** Scripts are left out, because people write them and Loom does not. */
+/** A `.loom` file is left out, because it is only the source of the recording beside it. */
 export function storedBy(release: string): { samples: Samples; expected: Record<string, object> } {
   const folder = `${TESTDATA}/${release}`;
   const files = filesUnder(folder)

@@ -9,22 +9,25 @@ import { writeAssignmentText } from '../../grading/assignment-text.ts';
 import { assignmentData } from '../../grading/assignment.ts';
 import { revisionOf } from '../../grading/challenge-revision.ts';
 import { handInQuery, writeHandIn } from '../../grading/hand-in.ts';
-import { packSheet } from '../../grading/sheet.ts';
+import { emptySheet, packSheet } from '../../grading/sheet.ts';
 import { writeWork } from '../../grading/work.ts';
 import { startInMemory } from '../../lab/in-memory.ts';
 import { linkToNow } from '../../lab/links.ts';
 import { readLink } from '../../lab/recording/moment-link.ts';
 import { LIBRARY } from '../../lessons/library.ts';
-import { MEETINGS } from '../../lessons/plans.ts';
+import { meetingNamed, MEETINGS } from '../../lessons/plans.ts';
 import { assignmentOf } from '../../lessons/schedule.ts';
 import { playScene } from '../../scenes/play-scene.ts';
 import { writeSceneLink } from '../../scenes/scene-link.ts';
 import { readSceneText, writeSceneText } from '../../scenes/scene-text.ts';
+import { recordingOfScript } from '../../scenes/script-recording.ts';
 import { operationHistoryOf, operationHistoryText } from '../../sim/judges/operation-history.ts';
 import { assignmentWith, linkOf, Players } from '../fixtures/class.ts';
 import { OWN_EXPERIMENT } from '../fixtures/own-experiment.ts';
-import { EXERCISE, LESSON } from './authored.ts';
-import { writeDatabases } from './stored-cluster.ts';
+import { firstVisit } from '../harness/drivers/visitor.ts';
+import { CHALLENGE_LESSON, EXERCISE, FIGURE_LESSON, LESSON, SCRIPT } from './authored.ts';
+import { writeCheckpoint, writeDatabases, writeTraffic } from './stored-cluster.ts';
+import { writeDemo } from './stored-demo.ts';
 import { accepted, type Samples } from './testdata.ts';
 
 const STUDENT = 'Zoë 李';
@@ -59,6 +62,7 @@ const TASKS = [
 export async function writeSamples(): Promise<Samples> {
   const files = {
     ...(await runSamples()),
+    ...(await firstVisitSamples()),
     ...lessonSamples(),
     ...experimentSamples(),
     ...(await challengeSamples()),
@@ -66,6 +70,11 @@ export async function writeSamples(): Promise<Samples> {
     ...(await homeworkSamples()),
     'plans.json': JSON.stringify(MEETINGS.map((meeting) => assignmentData(assignmentOf(meeting)))),
     'databases.json': await writeDatabases(),
+    'traffic-databases.json': await writeTraffic(),
+    'checkpoint-databases.json': await writeCheckpoint(),
+    'script.txt': SCRIPT,
+    'busy-recording.json': accepted(await recordingOfScript(SCRIPT)).recording,
+    'plan-work.json': await planWork(),
   };
   const { studyLesson } = await import('./stored-library.ts');
   studyLesson(accepted(readSceneText(LESSON)).scene);
@@ -82,11 +91,23 @@ async function runSamples(): Promise<Samples> {
   };
 }
 
+/** A transfer between the sample keys first converts them, so this run has every kind of command mark. */
+async function firstVisitSamples(): Promise<Samples> {
+  const lab = await firstVisit(7);
+  for (const line of ['try move 30 ann bob', 'wait 1s']) accepted(await lab.run(line));
+  return { 'marked-recording.json': lab.export(), 'demo.txt': await writeDemo(lab) };
+}
+
 function lessonSamples(): Samples {
   const { scene } = accepted(readSceneText(LESSON));
   return {
     'lesson.yaml': writeSceneText(scene),
     'lesson-link.txt': accepted(writeSceneLink(scene)).fragment,
+    // These stay as an author types them, because the writer would replace the shorthands.
+    'figure-lesson.yaml': FIGURE_LESSON,
+    'challenge-lesson.yaml': CHALLENGE_LESSON,
+    'figure-lesson-link.txt': accepted(writeSceneLink(accepted(readSceneText(FIGURE_LESSON)).scene))
+      .fragment,
   };
 }
 
@@ -115,6 +136,13 @@ async function challengeSamples(): Promise<Samples> {
 async function exerciseSamples(): Promise<Samples> {
   const { shareExercise } = await import('./stored-library.ts');
   return { 'exercise.yaml': EXERCISE, 'exercise-link.txt': shareExercise(EXERCISE) };
+}
+
+async function planWork(): Promise<string> {
+  const plan = assignmentOf(must(meetingNamed('raft-90'), 'the plan'));
+  // A wrong prediction and the tasks that are left undone make the score depend on the plan's credit rule and points.
+  const { work } = await new Players({ ...plan, tasks: plan.tasks.slice(0, 3) }).workOf(STUDENT, 6);
+  return writeWork({ ...emptySheet(plan, STUDENT).work, tasks: work.tasks });
 }
 
 async function homeworkSamples(): Promise<Samples> {

@@ -1,0 +1,37 @@
+// Exports a run as a demo, and plays such a demo on a cluster in memory instead of the page.
+
+import { strictEqual } from 'node:assert';
+import { runOpening } from '../../lab/first-writes.ts';
+import { startInMemory } from '../../lab/in-memory.ts';
+import type { Lab } from '../../lab/lab.ts';
+import { demoFromRun } from '../../scenes/from-run/demo-from-run.ts';
+import { runDemoText } from '../fixtures/free-play.ts';
+import { accepted } from './testdata.ts';
+
+/** The run must begin with the sample keys, as the first screen does. */
+export async function writeDemo(lab: Lab): Promise<string> {
+  const run = { recording: lab.conductor.recording(), hash: lab.hash() };
+  return accepted(await demoFromRun(run, __BUILD_ID__)).text;
+}
+
+export async function openDemo(text: string): Promise<object> {
+  let lab!: Lab;
+  const demo = {
+    async open(query: string, { edition }: { edition: number }): Promise<void> {
+      const pairs = [...new URLSearchParams(query)].map(([name, value]) => [
+        name,
+        JSON.parse(value),
+      ]);
+      const { seed, stores, clients, ...settings } = Object.fromEntries(pairs);
+      lab = await startInMemory({ seed, edition, cluster: { stores, clients, settings } });
+      await runOpening(lab.conductor, 'samples');
+    },
+    run: async (line: string): Promise<object> => accepted(await lab.run(line)),
+    wait: (time: string): Promise<object> => demo.run(`wait ${time}`),
+    hash: (): string => lab.hash(),
+  };
+  await runDemoText(text, demo, (found: string) => ({
+    toBe: (hash: string) => strictEqual(found, hash),
+  }));
+  return { hash: lab.hash() };
+}
