@@ -77,7 +77,7 @@ const notForTeachers = (): string =>
 // Untranslated: this default becomes part of the file's fields, which links and assignments store.
 const PROMPT = 'Say yes if';
 
-const FILE = v.strictObject({
+export const ExerciseSchema = v.strictObject({
   format: v.literal(FORMAT, () => t('must be {format}', { format: FORMAT })),
   name: v.pipe(
     plain(40),
@@ -138,7 +138,7 @@ const FILE = v.strictObject({
   wrong: v.optional(list(expression, 20), []),
 });
 
-type File = v.InferOutput<typeof FILE>;
+type File = v.InferOutput<typeof ExerciseSchema>;
 
 export interface ExerciseFile {
   /** The exercise in the language that was active when the file was read. `exerciseIn` uses the current language. */
@@ -198,7 +198,7 @@ const hasValues = (fact: FactFields): fact is Extract<FactFields, { values: unkn
   typeof fact === 'object' && 'values' in fact;
 
 function fileOf(data: unknown): File {
-  const read = readShape(FILE, data);
+  const read = readShape(ExerciseSchema, data);
   if (read.ok) return read.value;
   const { path, message } = read.problem;
   if (path.length === 0)

@@ -256,7 +256,7 @@ const TaskSchema = v.strictObject(
   () => t('must name its kind, as in challenge: stop-writes'),
 );
 
-const Schema = v.strictObject({
+export const AssignmentSchema = v.strictObject({
   format: v.literal(ASSIGNMENT_FORMAT),
   id: v.pipe(v.string(notAnId), v.regex(/^[a-z][a-z0-9-]{0,39}$/, notAnId)),
   revision: v.optional(wholeNumberUpTo(REVISION_MAX), 1),
@@ -300,7 +300,7 @@ export function readAssignment(
             format: ASSIGNMENT_FORMAT,
           }),
     );
-  const checked = readShape(Schema, data);
+  const checked = readShape(AssignmentSchema, data);
   if (!checked.ok) return refuseAt(checked.problem.path, checked.problem.message);
   const { id, revision, title, about, pass, predictions } = checked.value;
   const tasks: Task[] = [];

@@ -71,8 +71,11 @@ function figureIn(picture: Picture | null): Figure | null {
   return name && FIGURES[name];
 }
 
+export const knownParts = (picture: Picture | null): string[] =>
+  Object.keys(figureIn(picture)?.parts ?? {});
+
 function partsWrong(scene: Scene, step: Step, path: FieldPath): Problem {
-  const known = Object.keys(figureIn(pictureOf(scene, step))?.parts ?? {});
+  const known = knownParts(pictureOf(scene, step));
   return firstOf(partsOf(scene, step), (part, i) =>
     notAmong(
       part,
@@ -83,14 +86,14 @@ function partsWrong(scene: Scene, step: Step, path: FieldPath): Problem {
   );
 }
 
-const marksOf = (picture: Picture | null): string[] =>
+export const knownMarks = (picture: Picture | null): string[] =>
   Object.keys((figureIn(picture) ?? named(picture)).marks ?? {});
 
 function markWrong(picture: Picture | null, ref: string | null, path: FieldPath): Problem {
   const word = /^mark:([a-z-]+)$/.exec(ref ?? '')?.[1];
   if (word === undefined) return null;
   const message = t('This picture has no mark `{word}`.', { word: word.slice(0, 40) });
-  return notAmong(word, marksOf(picture), path, message);
+  return notAmong(word, knownMarks(picture), path, message);
 }
 
 function marksWrong(picture: Picture | null, step: Step, path: FieldPath): Problem {
@@ -100,12 +103,17 @@ function marksWrong(picture: Picture | null, step: Step, path: FieldPath): Probl
   );
 }
 
+export function knownHandles(picture: Picture | null): readonly string[] {
+  const figure = figureIn(picture);
+  return figure === null ? (named(picture).handles ?? []) : Object.keys(figure.handles);
+}
+
 function tryWrong(scene: Scene, index: number, { from, handles }: Try): Problem {
   const { script, challenge } = scene;
   const path = ['script', index, 'try'];
   const picture = pictureOf(scene, script[index]);
   const figure = figureIn(picture);
-  const known = figure === null ? (named(picture).handles ?? []) : Object.keys(figure.handles);
+  const known = knownHandles(picture);
   // Only a figure has sliders for the handles without a place.
   if (figure === null && (known.length === 0 || handles.some(({ on }) => on === undefined))) {
     const figures = series(FIGURE_NAMES);

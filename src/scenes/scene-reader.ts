@@ -360,7 +360,7 @@ const challenge = v.strictObject({
   wrong: v.optional(attempts, []),
 });
 
-const SceneSchema = v.strictObject({
+export const SceneSchema = v.strictObject({
   format: v.literal(SCENE_FORMAT),
   id: slug,
   title: words(80),

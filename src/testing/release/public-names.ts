@@ -1,4 +1,4 @@
-// Lists every name that programs, scripts and links may rely on. Flags come from the parsers and not from the help,
+// Lists every name that programs, scripts, lessons and links may rely on. Flags come from the parsers and not from the help,
 // because the help could still mention a flag that is gone.
 
 import { syncBuiltinESMExports } from 'node:module';
@@ -14,6 +14,7 @@ import { EndOfLine, type Want } from '../../lab/syntax/line-wants.ts';
 import { SETTINGS } from '../../tikv/config.ts';
 import { ALL_RULES } from '../../tikv/node/all-rules.ts';
 import { parse, ROUTE_PARAMETERS } from '../../ui/navigation/address.ts';
+import { contentNames } from './content-names.ts';
 import { packageNames, parametersRead } from './source-names.ts';
 
 export async function publicNames(): Promise<string[]> {
@@ -27,6 +28,7 @@ export async function publicNames(): Promise<string[]> {
     ...Object.keys(SETTINGS).map((name) => `setting ${name}`),
     ...[...parametersRead(), ...handInParameters()].map((name) => `url ${name}`),
     ...editions(),
+    ...contentNames(),
   ];
   for (const command of SUBCOMMANDS) {
     const flags = await flagsOf(command);

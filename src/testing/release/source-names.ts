@@ -1,8 +1,9 @@
-// Finds the public names that exist only in the source text: exported types, their members, and URL parameters.
+// Finds the public names that exist only in the source text: exported types, their members, URL parameters and message kinds.
 
 import { readFileSync } from 'node:fs';
 import { posix } from 'node:path';
 import type { ESTree } from 'vite';
+import { must } from '../../base/assert.ts';
 import { declared, sourceOf, textOf, type Type } from '../../cli/reference/declarations.ts';
 import { filesUnder } from '../../scripts/listing.mjs';
 
@@ -74,3 +75,12 @@ export const parametersRead = (): string[] => [
     .flatMap((text) => text.match(READ) ?? []),
   ...(readFileSync('src/index.html', 'utf8').match(READ_EARLY) ?? []),
 ];
+
+/** A lesson highlights messages by the kinds that the pictures know, which only a type lists. */
+export function messageHighlights(): string[] {
+  const { node, source } = must(
+    declared('src/projections/state/messages.ts', 'MessageKind'),
+    'the kinds of message',
+  );
+  return (textOf(node, source).match(/(?<=')[a-z-]+(?=')/g) ?? []).map((kind) => `message:${kind}`);
+}

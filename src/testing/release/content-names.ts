@@ -1,0 +1,85 @@
+// Lists the names by which links and authored files refer to pictures, fields and built-in content. They come from the
+// tables that the readers check against, so a name disappears here as soon as a reader would refuse it.
+
+import { builtInExercises } from '../../exercises/catalog.ts';
+import { ExerciseSchema } from '../../exercises/exercise-file.ts';
+import { FILE_SCHEMA } from '../../experiments/experiment-schema.ts';
+import { AssignmentSchema } from '../../grading/assignment.ts';
+import { KINDS } from '../../lab/verbs/network.ts';
+import { BUILT_IN } from '../../lessons/catalogue.ts';
+import { LIBRARY } from '../../lessons/library.ts';
+import { MEETINGS, PLANS } from '../../lessons/plans.ts';
+import { CHAPTERS } from '../../lessons/road.ts';
+import {
+  addressOfView,
+  DEMO_VIEWS,
+  PICTURES,
+  VIEW_NAMES,
+} from '../../projections/pictures/views/names.ts';
+import { knownHandles, knownMarks, knownParts } from '../../scenes/figure-meaning.ts';
+import { SceneSchema } from '../../scenes/scene-reader.ts';
+import { HIGHLIGHTS, refProblem } from '../../scenes/scene-refs.ts';
+import { RULE_NAMES } from '../../sim/broken-rules.ts';
+import { ALL_RULES } from '../../tikv/node/all-rules.ts';
+import { TEACHERS_PAGES } from '../../ui/navigation/route.ts';
+import { schemaNames } from './schema-names.ts';
+import { messageHighlights } from './source-names.ts';
+
+export const contentNames = (): string[] => [
+  ...pictureNames(),
+  ...fieldNames(),
+  ...builtInNames(),
+  ...engineNames(),
+  ...addressValues(),
+];
+
+const under = (owner: string, names: readonly (string | number)[]): string[] =>
+  names.map((name) => `${owner} ${name}`);
+
+function pictureNames(): string[] {
+  // The examples are only text, so each counts only while the reader accepts it.
+  const highlights = HIGHLIGHTS.filter((ref) => refProblem(ref, ['s1', 's2', 'c1']) === null);
+  return [
+    ...PICTURES.flatMap((picture) => [
+      `picture ${picture}`,
+      ...under(`picture ${picture} mark`, knownMarks(picture)),
+      ...under(`picture ${picture} part`, knownParts(picture)),
+      ...under(`picture ${picture} handle`, knownHandles(picture)),
+    ]),
+    ...under('view', DEMO_VIEWS),
+    ...under('highlight', [...highlights, ...messageHighlights()]),
+  ];
+}
+
+const fieldNames = (): string[] => [
+  ...under('field lesson', schemaNames(SceneSchema)),
+  ...under('field exercise', schemaNames(ExerciseSchema)),
+  ...under('field experiment', schemaNames(FILE_SCHEMA)),
+  ...under('field assignment', schemaNames(AssignmentSchema)),
+];
+
+const builtInNames = (): string[] => [
+  ...BUILT_IN.map(({ id, challenge }) => `${challenge ? 'challenge' : 'lesson'} ${id}`),
+  ...under('experiment', LIBRARY.experimentIds),
+  ...CHAPTERS.map(({ id }) => `chapter ${id}`),
+  ...[...PLANS, ...MEETINGS].map(({ id }) => `plan ${id}`),
+  ...LIBRARY.rules.map(({ id }) => `exercise ${id}`),
+  ...builtInExercises().flatMap(({ name, number, facts }) => [
+    `exercise ${name} number ${number}`,
+    ...facts.map((fact) => `exercise ${name} fact ${fact.name}`),
+  ]),
+];
+
+const engineNames = (): string[] => [
+  ...under('message', KINDS),
+  ...under('switch', RULE_NAMES),
+  ...ALL_RULES.flatMap((rule) => [
+    `rule ${rule.id}`,
+    ...under(`rule ${rule.id} fact`, 'writable' in rule ? Object.keys(rule.writable ?? {}) : []),
+  ]),
+];
+
+const addressValues = (): string[] => [
+  ...VIEW_NAMES.flatMap((view) => addressOfView(view) ?? []).map((value) => `url bench=${value}`),
+  ...TEACHERS_PAGES.map((page) => `url teachers=${page}`),
+];
