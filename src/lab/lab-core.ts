@@ -7,6 +7,8 @@
 
 import { isDrawnFrom, type FigureRun } from '../projections/pictures/figures/kit/run.ts';
 import { paragraph, t } from '../language/translate.ts';
+import { refusalWords } from '../projections/topics/commands/refusal-words.ts';
+import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
 import { assert, must } from '../base/assert.ts';
 import { evaluate } from '../base/expression-interpreter.ts';
 import { parseExpression } from '../base/expression-parser.ts';
@@ -62,8 +64,6 @@ export interface LabOptions {
   readonly functions?: Vocabulary['functions'];
   /** The page runs time itself, and handles `run`, `stop` and `speed`. */
   readonly paced?: boolean;
-  /** Resolves once the lab's parts have arrived, if it starts without them. */
-  readonly loadParts?: () => Promise<unknown>;
   /** How far the recording has been run again for a link to a past moment; null: to the end. May give the thread away. */
   readonly onLinking?: (place: Linking | null) => Promise<void>;
 }
@@ -252,7 +252,7 @@ export class LabCore {
     if (!parsed.ok) {
       const { mistake, ...place } = parsed.problem;
       return answered({
-        ...this.refuse('bad-expression', this.#parts().mistakeWords(mistake)),
+        ...this.refuse('bad-expression', mistakeWords(mistake)),
         from: from + place.from,
         to: from + place.to,
       });
@@ -294,10 +294,9 @@ export class LabCore {
     if (command.type === 'pd' && pd.refused !== null && pd.refused !== refused)
       return this.#pdRefused(pd.refused.reason);
     if (!given.ok) {
-      await this.#options.loadParts?.();
       return this.refuse(
         given.refusal.kind,
-        inLanguage(() => this.#parts().refusalWords(given.refusal)),
+        inLanguage(() => refusalWords(given.refusal)),
       );
     }
     // An upgrade may have come first.
@@ -424,7 +423,7 @@ export class LabCore {
   #nameMeant(expression: string): NameMeant {
     const parsed = parseExpression(expression, this.#vocabulary);
     const result = parsed.ok ? evaluate(parsed.expression, this.#vocabulary) : parsed;
-    if (!result.ok) return { problem: this.#parts().mistakeWords(result.problem.mistake) };
+    if (!result.ok) return { problem: mistakeWords(result.problem.mistake) };
     const { value } = result;
     if (typeof value === 'string' || typeof value === 'number') return { text: `${value}` };
     return { problem: t('`{expression}` has no name as its value right now.', { expression }) };

@@ -1,11 +1,9 @@
-// What a lab needs only for conditions and for refusals. The page's first screen starts its lab before these arrive.
+// What a lab needs only for conditions and for PD's refusals. The page's first screen starts its lab before these arrive.
 
 export {
   journalWords,
   readJournalSentence,
 } from '../projections/topics/journal/journal-sentences.ts';
-export { refusalWords } from '../projections/topics/commands/refusal-words.ts';
-export { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
 export { evaluateText } from './conditions/evaluation.ts';
 export { Goal, readGoal, WITHIN } from './conditions/goal.ts';
 export { vocabularyOf } from './conditions/vocabulary.ts';

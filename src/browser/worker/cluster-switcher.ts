@@ -8,6 +8,7 @@ import type { Moment } from '../../lab/recording/moment-link.ts';
 import type { ImportAnswer } from '../../lab/client/page-api.ts';
 import { clusterProblem, refuse, seedProblem } from '../../lab/recording/recording-format.ts';
 import { paragraph, t } from '../../language/translate.ts';
+import { misfitWords } from '../../projections/topics/commands/refusal-words.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { ReplayRefused } from '../../sim/replay.ts';
 import {
@@ -380,7 +381,7 @@ export class ClusterSwitcher {
     try {
       await this.#beginNew(entry, plan.filled);
     } catch (error) {
-      const refused = refusalOf(error, this.#cluster);
+      const refused = refusalOf(error, this.#cluster.state);
       if (refused === null || this.#list === null) throw error;
       await this.#leave();
       this.#inMemory(refused.reason);
@@ -473,7 +474,7 @@ export class ClusterSwitcher {
     } catch (error) {
       if (await this.#isLost()) return this.#backAfterLoss(before, recording, discard);
       await this.#back();
-      return refusalOf(error, this.#cluster) ?? bugRefusal(error);
+      return refusalOf(error, this.#cluster.state) ?? bugRefusal(error);
     }
   }
 
@@ -526,7 +527,6 @@ export class ClusterSwitcher {
   /** Called if the engine throws while it plays back a recording. Reopens the previous cluster and shows a notice. */
   async leaveFollowed(error: unknown): Promise<void> {
     await this.#back();
-    const { misfitWords } = await this.#cluster.loadSoon();
     this.#cluster.notice({
       kind: 'link-refused',
       reason: misfitWords({ kind: 'engine-failed', error: reasonOf(error) }),
@@ -682,7 +682,7 @@ export class ClusterSwitcher {
     const begin = () =>
       this.#begin(entry, start).catch((error: unknown) => {
         // If an imported recording makes the engine throw, refuse it. `#instead` then reopens the previous cluster.
-        if (refusalOf(error, this.#cluster) !== null) throw error;
+        if (refusalOf(error, this.#cluster.state) !== null) throw error;
         throw new ReplayRefused({ kind: 'engine-failed', error: reasonOf(error) });
       });
     const done = await this.#instead(begin, () => discardCluster(this.#list, entry.id));

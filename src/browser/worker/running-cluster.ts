@@ -2,6 +2,7 @@
 // journal, and closing it has the same effect as closing the tab. (determinism.md#reloads-and-crashes)
 
 import { LabCore, type Linking } from '../../lab/lab-core.ts';
+import { misfitWords } from '../../projections/topics/commands/refusal-words.ts';
 import { isHeavy } from '../../projections/topics/traffic/loads.ts';
 import type { Rebased } from '../../sim/rebase.ts';
 import { ReplayRefused } from '../../sim/replay.ts';
@@ -220,10 +221,7 @@ export class RunningCluster {
       return this.set({ linking });
     };
     const parts = () => must(this.soon, 'the code for conditions');
-    const lab = new LabCore(
-      { loom, build, onLinking, paced: true, loadParts: () => this.loadSoon() },
-      parts,
-    );
+    const lab = new LabCore({ loom, build, onLinking, paced: true }, parts);
     lab.histories = this.historyLines;
     const judging = new Judging(() => this.soon && new this.soon.InvariantMonitor());
     return new Readers(lab, savepoints, judging);
@@ -460,7 +458,6 @@ export class RunningCluster {
           (kind) => error instanceof kind,
         );
         if (isFinal) throw error;
-        const { misfitWords } = await this.loadSoon();
         reason = error instanceof ReplayRefused ? misfitWords(error.misfit) : reasonOf(error);
       }
     return { why: head.build === build ? 'disks-differ' : 'other-build', reason };

@@ -15,5 +15,3 @@ export { storeAgain } from './store-again.ts';
 export { startRecording } from './start-recording.ts';
 export { disksOf, isAsLeft, startAgain } from './start-again.ts';
 export { dataOn, lostAmong, withPd } from '../storage/lost-disks.ts';
-export { misfitWords } from '../../projections/topics/commands/refusal-words.ts';
-export { replayRefusal } from './replay-refusal.ts';

@@ -3,6 +3,8 @@
 import { refuse } from '../../lab/recording/recording-format.ts';
 import type { Refused } from '../../lab/verbs/refusals.ts';
 import { paragraph, t } from '../../language/translate.ts';
+import { misfitWords } from '../../projections/topics/commands/refusal-words.ts';
+import { ReplayRefused } from '../../sim/replay.ts';
 import { roomAdvice } from '../protocol/storage-advice.ts';
 import { isQuotaExceeded, reasonOf } from '../protocol/stored.ts';
 import type { ClusterEntry } from '../storage/cluster-list.ts';
@@ -47,12 +49,13 @@ export const bugRefusal = (error: unknown): Refused =>
 export const noRoom = (state: EngineState): Refused =>
   refuse(paragraph([t('The browser’s storage is full.'), roomAdvice(state)]), 'storage-full');
 
-interface Asked {
-  readonly state: EngineState;
-  readonly soon: { replayRefusal(error: unknown): Refused | null } | null;
+/** Null if the replay ended for another reason than a recording that does not fit, or a cancellation. */
+export function replayRefusal(error: unknown): Refused | null {
+  if (error instanceof ReplayRefused) return refuse(misfitWords(error.misfit), 'replay-differs');
+  return error instanceof RerunEnded ? refuse(error.message, 'canceled') : null;
 }
 
 /** A refusal that a person can do something about. Null means a bug in Loom. */
-export function refusalOf(error: unknown, { state, soon }: Asked): Refused | null {
-  return isQuotaExceeded(error) ? noRoom(state) : (soon?.replayRefusal(error) ?? null);
+export function refusalOf(error: unknown, state: EngineState): Refused | null {
+  return isQuotaExceeded(error) ? noRoom(state) : replayRefusal(error);
 }

@@ -7,6 +7,7 @@ import { rebaseOn } from '../../sim/rebase.ts';
 import { planOf, type Recording } from '../../sim/recording.ts';
 import { ReplayRefused, replayOnTo, type Cut, type ReplayOptions } from '../../sim/replay.ts';
 import type { Micros } from '../../tikv/ids.ts';
+import { droppedWords } from '../recording/divergence.ts';
 
 /** The recording's end, a past moment of it, or its end without the command at an index. */
 export interface Destination {
@@ -58,7 +59,5 @@ export async function runTo(
   const { fits, dropped } = await rebaseOn(conductor, recording, edit, progress);
   if (edit === null && (!fits || dropped.length > 0))
     throw new ReplayRefused({ kind: 'history-differs' });
-  // Storing a cluster again drops nothing, and so waits for no download.
-  if (dropped.length === 0) return [];
-  return (await import('../recording/divergence.ts')).droppedWords(dropped);
+  return droppedWords(dropped);
 }
