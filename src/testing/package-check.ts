@@ -21,7 +21,7 @@ import { serveFolder } from '../package/server.ts';
 import { root } from '../scripts/house.mjs';
 import { filesUnder } from '../scripts/listing.mjs';
 import { check, reportChecks } from './checks.ts';
-import { isWholeMatrix } from './harness/whole-matrix.ts';
+import { isWholeMatrix, sampled } from './harness/whole-matrix.ts';
 import { examplesOf, type Example } from './manual.ts';
 import { exampleFile, MANUAL_ADDRESS, withPlayground } from './spawned-playground.ts';
 
@@ -116,15 +116,14 @@ async function runPage(page: string): Promise<void> {
 const tsc = (version: 5 | 7): string =>
   `node "${join(version === 7 ? root : inFolder('typescript-5'), 'node_modules/typescript/bin/tsc')}"`;
 
-/** With both compilers and both ways to resolve modules, and without `skipLibCheck`. */
+/** Checks with both ways to resolve modules, and without `skipLibCheck`. */
 async function checkTypes(files: string, types: string): Promise<void> {
   const strict = `--noEmit --strict --allowJs --checkJs --target es2022 ${types}`;
-  for (const version of [5, 7] as const)
+  for (const version of sampled<(5 | 7)[]>([7], [5, 7]))
     for (const modules of ['nodenext', 'esnext --moduleResolution bundler'])
-      if (isWholeMatrix || version === 7 || modules === 'nodenext')
-        await check(`types of ${files}: TypeScript ${version}, ${modules}`, () =>
-          sh(`${tsc(version)} ${strict} --module ${modules} ${files}`),
-        );
+      await check(`types of ${files}: TypeScript ${version}, ${modules}`, () =>
+        sh(`${tsc(version)} ${strict} --module ${modules} ${files}`),
+      );
 }
 
 /** npm clones the last commit, and builds the package there. */
@@ -200,6 +199,19 @@ async function checkPlayground(): Promise<void> {
   });
 }
 
+async function checkDemos(): Promise<void> {
+  await runPage('demos.md');
+  await check('the film is in the working directory', () => {
+    assert.match(read('films/transfer.vtt'), /Both keys are locked/);
+    assert(existsSync(inFolder('films/transfer-pictures/00001.jpg')));
+  });
+  sh(`npm install @playwright/test@${pinned.playwright} @types/node@${pinned['@types/node']}`);
+  await checkTypes('failover.spec.ts elect.spec.ts transfer.film.mjs', '--types node');
+  await check('a demo in an ES module project with @playwright/test', () =>
+    sh('npm pkg set type=module && npx playwright test elect'),
+  );
+}
+
 const TYPED = `import 'tikv-loom/page';
 import { clientOf, startInMemory, type RunAnswer, type Snapshot, type World } from 'tikv-loom';
 const lab = await startInMemory({ cluster: { settings: { 'network.latency': 40 } } });
@@ -221,7 +233,8 @@ try {
   console.log(`tarball: ${size} bytes, ${unpackedSize} unpacked, ${files.length} files`);
   // A third of it is the README's animation.
   await check('the tarball is small', () => assert(size < 10_000_000));
-  sh('npm init --yes && npm install --prefix typescript-5 typescript@5.9.3');
+  sh('npm init --yes');
+  if (isWholeMatrix) sh('npm install --prefix typescript-5 typescript@5.9.3');
   sh('npm install ./tikv-loom-*.tgz');
 
   await runPage('command-line.md');
@@ -241,22 +254,13 @@ try {
     assert.match(sh('npx loom film nothing-is-lost', 1), /npm install --save-dev playwright/),
   );
 
-  await check('the Python programs run against the playground', checkPlayground);
+  if (isWholeMatrix) await check('the Python programs run against the playground', checkPlayground);
 
   await runPage('library.md');
   writeFileSync(inFolder('typed.mts'), TYPED);
   await checkTypes('typed.mts conflict.mts', '');
 
-  await runPage('demos.md');
-  await check('the film is in the working directory', () => {
-    assert.match(read('films/transfer.vtt'), /Both keys are locked/);
-    assert(existsSync(inFolder('films/transfer-pictures/00001.jpg')));
-  });
-  sh(`npm install @playwright/test@${pinned.playwright} @types/node@${pinned['@types/node']}`);
-  await checkTypes('failover.spec.ts elect.spec.ts transfer.film.mjs', '--types node');
-  await check('a demo in an ES module project with @playwright/test', () =>
-    sh('npm pkg set type=module && npx playwright test elect'),
-  );
+  if (isWholeMatrix) await checkDemos();
 
   // npm builds the same package once more for this.
   if (isWholeMatrix) {
