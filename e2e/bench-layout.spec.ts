@@ -90,7 +90,7 @@ test('on a short phone, the notice of a lost majority leaves the survivor in sig
   await expect(page.locator('.replica-card')).toBeInViewport({ ratio: 1 });
 });
 
-test('the calm workbench has its seven actions and at most 36 other controls, and the picture has half of the screen', async ({
+test('the calm workbench has its seven actions and at most 36 other controls, and the picture has half of the screen @ci', async ({
   page,
 }) => {
   await openBench(page, 3, SLOW_WRITE);

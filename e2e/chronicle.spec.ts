@@ -14,7 +14,7 @@ import { shootThemes } from './support/shots.ts';
 import { fromMore, sidePanel, thingBar } from './support/bench.ts';
 import { type } from './support/gestures.ts';
 
-test('one line reads every key at one timestamp', async ({ page }) => {
+test('one line reads every key at one timestamp @ci', async ({ page }) => {
   const records = await recorded(CHRONICLE_SEED, CHRONICLE_CLUSTER, CHRONICLE_FIXTURE);
   await showStaticPage(page, { records, at: records.at(-1)?.at ?? 0 });
   await page.keyboard.press('Alt+3');
@@ -64,7 +64,7 @@ test('one line reads every key at one timestamp', async ({ page }) => {
   await expect(page.locator(`[data-versions='pam'] [data-state=locked]`)).toBeInViewport();
 });
 
-test('one transfer, three protocols, and the client dies in all of them', async ({ page }) => {
+test('one transfer, three protocols, and the client dies in all of them @ci', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one');
   await type(page, 'compare move 30 ann bob');
   const picture = page.getByRole('region', { name: 'The same transfer, committed in three ways' });

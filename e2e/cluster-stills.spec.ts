@@ -82,7 +82,7 @@ test('every replica has its name, and the arrows lead from one to the next', asy
   await expect(inspector.getByRole('heading', { name: 'Its part in Region 1021' })).toBeVisible();
 });
 
-test('a Region is looked at, opened, and the way leads back', async ({ page }) => {
+test('a Region is looked at, opened, and the way leads back @ci', async ({ page }) => {
   await show(page, deadStoreFixture());
   await page.getByRole('main').getByRole('button', { name: /^S1,/ }).focus();
   for (let row = 0; row < 3; row++) await page.keyboard.press('ArrowDown');

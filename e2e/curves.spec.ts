@@ -8,7 +8,9 @@ import { expect, test } from './support/test.ts';
 
 test.use({ hasTouch: true, viewport: { width: 1366, height: 660 } });
 
-test('a second of the curves leads to its figures, its trace and the past', async ({ page }) => {
+test('a second of the curves leads to its figures, its trace and the past @ci', async ({
+  page,
+}) => {
   await openStopped(page, '?host=one&storage=memory&seed=7');
   for (const line of ['wait 4s', 'load traffic 30/s', 'wait 8s', 'kill s1', 'kill s2', 'wait 3s'])
     await run(page, line);

@@ -95,7 +95,7 @@ const MIXES = {
 };
 
 for (const [name, mix] of Object.entries(MIXES))
-  test(`an article with ${name} stays within its budget, and stores nothing`, async ({
+  test(`an article with ${name} stays within its budget, and stores nothing${name === 'three figures' ? ' @ci' : ''}`, async ({
     page,
     article,
   }) => {
@@ -120,7 +120,7 @@ for (const [name, mix] of Object.entries(MIXES))
     expect(stored).toEqual([]);
   });
 
-test('a lesson shows an answer with its question, plays, scrubs and starts over', async ({
+test('a lesson shows an answer with its question, plays, scrubs and starts over @ci', async ({
   page,
   article,
 }) => {

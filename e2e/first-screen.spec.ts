@@ -146,7 +146,7 @@ const stylesOf = (page: Page): Promise<string[]> =>
     }),
   );
 
-test('a kill needs only the first files, which stay within their budget', async ({ page }) => {
+test('a kill needs only the first files, which stay within their budget @ci', async ({ page }) => {
   const asked = new Set<string>();
   page.on('request', (request) => asked.add(new URL(request.url()).pathname));
   // All later parts wait for these.

@@ -396,7 +396,7 @@ const DATA: readonly Action[] = [
 
 const TABLES = { stores: NODES, links: LINKS, 'messages and data': [...DATA, ...MESSAGES] };
 for (const [name, actions] of Object.entries(TABLES)) {
-  test(`${name} by hand, in one way each`, ({ page }) => doEach(page, actions, 'one'));
+  test(`${name} by hand, in one way each @ci`, ({ page }) => doEach(page, actions, 'one'));
   test(`${name} by hand, in all other ways`, ({ page }) => doEach(page, actions, 'others'));
 }
 

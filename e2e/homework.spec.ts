@@ -16,7 +16,7 @@ import { addFiles, fileOf } from './support/live-page.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
-test('a student’s work outlasts a reload, and counts in the gradebook under that name only', async ({
+test('a student’s work outlasts a reload, and counts in the gradebook under that name only @ci', async ({
   page,
 }) => {
   const week = assignmentWith([{ challenge: 'two-leaders' }, { lesson: 'case-lost-write' }]);
@@ -178,7 +178,7 @@ test('a classmate’s link in a student’s folder is a copy with and without an
   await shootThemes(page, 'gradebook-copied');
 });
 
-test('one drop takes an assignment, its homework and a single challenge, and loses none', async ({
+test('one drop takes an assignment, its homework and a single challenge, and loses none @ci', async ({
   page,
 }) => {
   const button = (name: string) => page.getByRole('button', { name });

@@ -141,7 +141,7 @@ test('Keys in free play, and the lessons about keys', async ({ page }) => {
   expect(await scrolls(page)).toBe(false);
 });
 
-test('no view shows a control byte, and Split here takes the whole key', async ({ page }) => {
+test('no view shows a control byte, and Split here takes the whole key @ci', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one&storage=memory');
   const stem = String.raw`k\x01`.repeat(6);
   const run = (...lines: string[]): Promise<void> =>

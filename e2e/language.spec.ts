@@ -102,7 +102,7 @@ test('the control and the address choose the language, and the cluster does not 
 test.describe('in a Chinese browser', () => {
   test.use({ locale: 'zh-TW', serviceWorkers: 'block' });
 
-  test('the first screen is never English, keeps a click, and falls back without its catalog', async ({
+  test('the first screen is never English, keeps a click, and falls back without its catalog @ci', async ({
     page,
   }) => {
     const { promise: scripts, resolve: sendScripts } = deferred();

@@ -14,7 +14,7 @@ test.use({ storageState: { cookies: [], origins: [] } });
 
 const fast = '?host=one&storage=memory';
 
-test('a first visit: kill the leader, nothing is lost, and the workbench is one click away', async ({
+test('a first visit: kill the leader, nothing is lost, and the workbench is one click away @ci', async ({
   page,
 }) => {
   await openLoom(page, fast);
@@ -52,7 +52,7 @@ test('a first visit: kill the leader, nothing is lost, and the workbench is one 
   await expect(page.getByRole('button', { name: 'Workbench' })).toBeVisible();
 });
 
-test('a lesson asks, lets one be wrong, and plays the world in which one is right', async ({
+test('a lesson asks, lets one be wrong, and plays the world in which one is right @ci', async ({
   page,
 }) => {
   await page.goto(`/${fast}&scene=who-can-win&step=4`);
@@ -89,7 +89,10 @@ test('cards show the answers to a question, and the vote that was refused', asyn
   await expect(page.locator('[data-cell="s3 1"]')).toHaveAttribute('data-mark', 'leader');
 });
 
-test('a challenge has a referee, a budget, and a result to hand in', async ({ page, context }) => {
+test('a challenge has a referee, a budget, and a result to hand in @ci', async ({
+  page,
+  context,
+}) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto(`/${fast}&scene=two-leaders`);
   await expect(page.getByText('Referee: no promise is broken')).toBeVisible();

@@ -35,7 +35,7 @@ const place = (page: Page) =>
     clusters: (await window.lab.clusters.list()).clusters.map(({ name }) => name),
   }));
 
-test('a link is followed to the same moment, in a cluster of its own', async ({
+test('a link is followed to the same moment, in a cluster of its own @ci', async ({
   page,
   browser,
 }) => {

@@ -17,7 +17,7 @@ async function until(page: Page, condition: string, within = '20s'): Promise<voi
   expect(answer, condition).toMatchObject({ met: true });
 }
 
-test('a click merges a Region, and its cards join store by store', async ({ page }) => {
+test('a click merges a Region, and its cards join store by store @ci', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one&storage=memory');
   await until(page, 'leader() != null');
   await complete(page, 'put ann 1');

@@ -66,7 +66,7 @@ test('the opening is shortly before the first election, and a wait can be cancel
   expect(answer).toMatchObject({ met: false, why: expect.stringContaining('stopped waiting') });
 });
 
-test('a write is read back, and every record of it can be looked up', async ({ page }) => {
+test('a write is read back, and every record of it can be looked up @ci', async ({ page }) => {
   await stoppedAtOpening(page);
   expect(await complete(page, 'put ann 43')).toMatchObject({ status: 'ok' });
   const { first, next } = await page.evaluate(async () => ({
@@ -104,7 +104,9 @@ test('a recording that is exported opens elsewhere with the same journal, and go
   expect(await complete(page, 'get zoe')).toMatchObject({ result: { value: '1' } });
 });
 
-test('bad input is refused in words, and only accepted commands are recorded', async ({ page }) => {
+test('bad input is refused in words, and only accepted commands are recorded @ci', async ({
+  page,
+}) => {
   await stoppedAtOpening(page);
   const before = await page.evaluate(async () => [
     await window.lab.hash(),

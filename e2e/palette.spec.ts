@@ -35,7 +35,7 @@ async function enter(page: Page, line: string): Promise<void> {
   await page.keyboard.press('Shift+Enter');
 }
 
-test('a word lists actions, lessons and the manual; Tab completes; Enter runs and closes', async ({
+test('a word lists actions, lessons and the manual; Tab completes; Enter runs and closes @ci', async ({
   page,
 }) => {
   await openBench(page);
@@ -190,7 +190,7 @@ test('a wait that ends leaves the palette open if it was opened again meanwhile'
   await expect(promptOf(page)).toBeFocused();
 });
 
-test('an error is marked and runs nothing; help and why stay open, and can be clicked', async ({
+test('an error is marked and runs nothing; help and why stay open, and can be clicked @ci', async ({
   page,
 }) => {
   await openBench(page);

@@ -105,7 +105,7 @@ test('a plan’s assignment can be edited, and its run sheet follows', async ({ 
   await expect(page.getByText('7 tasks, about 33 min')).toBeVisible();
 });
 
-test('a workshop’s run sheet fits one page, and presents its lessons', async ({ page }) => {
+test('a workshop’s run sheet fits one page, and presents its lessons @ci', async ({ page }) => {
   for (const plan of ['tikv-90', 'raft-90']) {
     await page.goto(`/${CHEAP}&teachers=run-sheet&plan=${plan}`);
     await expect(page.getByRole('rowheader').last()).toHaveText('80–90 Review');

@@ -180,7 +180,7 @@ test('accounts, Regions, five stores and the plain cluster fit the wall', async 
   await expect(page.getByRole('heading', { name: 'Presenting' })).toBeInViewport();
 });
 
-test('a presented workbench writes, and kills a store in either order of keys', async ({
+test('a presented workbench writes, and kills a store in either order of keys @ci', async ({
   page,
 }) => {
   await openStopped(page, `?${fast}&bench`);
@@ -193,7 +193,7 @@ test('a presented workbench writes, and kills a store in either order of keys', 
   await expect(down).toHaveCount(2);
 });
 
-test('a talk takes the headline’s step with Enter, or with its button', async ({ page }) => {
+test('a talk takes the headline’s step with Enter, or with its button @ci', async ({ page }) => {
   await openStopped(page, `?${fast}&traffic`);
   const talk = page.getByRole('toolbar', { name: 'Talk' });
   await run(page, 'wait 7s');

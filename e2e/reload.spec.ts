@@ -110,7 +110,7 @@ async function readBack(page: Page, values: readonly number[]): Promise<void> {
   expect(values.filter((value) => !found.has(value))).toEqual([]);
 }
 
-test('if the cluster’s thread crashes, the page reopens the cluster and answers every line', async ({
+test('if the cluster’s thread crashes, the page reopens the cluster and answers every line @ci', async ({
   page,
 }) => {
   /** As the browser ends it when there is no memory left: without a word. */

@@ -45,6 +45,20 @@ async function turn(page: Page, key = 'PageDown'): Promise<void> {
   await expectAnonymous(page);
 }
 
+test('a review replays Loom’s own solution, and counts a dropped hand-in @ci', async ({ page }) => {
+  const plan = assignmentOf(must(meetingNamed('raft-90'), 'a plan'));
+  const counts = page.locator('.review-inbox').getByRole('status');
+  await page.goto('/?review=raft-90&present');
+  await expect(counts).toHaveText('No hand-ins yet');
+  await turn(page);
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText('Loom’s own solution');
+  await expect(page.locator('.review-picture .cluster-picture')).toBeVisible();
+  await turn(page, 'PageUp');
+  await drop(page, { 'Amara.loom.json': handInFile(plan, 'Amara Okonkwo', {}) });
+  await expect(counts).toContainText(/1 .* handed in/, { timeout: 120_000 });
+  await expectAnonymous(page);
+});
+
 for (const [id, from] of [
   ['raft-90', 'the single file'],
   ['tikv-90', 'a server'],

@@ -36,7 +36,7 @@ async function smallTargets(page: Page): Promise<string[]> {
   return small ?? smallTargets(page);
 }
 
-test('a finger kills, writes, asks why and repairs, and everything is large enough', async ({
+test('a finger kills, writes, asks why and repairs, and everything is large enough @ci', async ({
   page,
 }) => {
   await openStopped(page, '?seed=7&host=one');

@@ -7,7 +7,9 @@ import { fitsEverySize, showStaticPage } from './support/screen-page.ts';
 
 const still = { records: ringFixture().records, at: 13_705_000 };
 
-test('the picture shows what the journal says, and Logs add Raft’s numbers', async ({ page }) => {
+test('the picture shows what the journal says, and Logs add Raft’s numbers @ci', async ({
+  page,
+}) => {
   await showStaticPage(page, still);
   const candidate = page.getByRole('gridcell', { name: /^Store 2, Region 1, candidate/ });
   await expect(page.getByRole('gridcell', { name: /^Store 1/ })).toContainText('on disk');

@@ -88,7 +88,7 @@ test('a refused vote, a commit, a write conflict and a reader at a lock are thre
   await expect(page.getByRole('heading', { name: /^Why did this read take/ })).toBeVisible();
 });
 
-test('a row of All events and a switched-off rule lead to their code', async ({ page }) => {
+test('a row of All events and a switched-off rule lead to their code @ci', async ({ page }) => {
   await openStopped(page, `?bench&seed=2&clients=2${REST}`);
   await runAll(page, 'wait 3s', 'begin', 'put x 1', 'wait 1s', 'c2: begin', 'c2: put x 2');
   await runAll(

@@ -209,7 +209,7 @@ test('a full storage is the crash of the store whose commit was refused; with ro
   expect(await complete(page, 'get ann')).toEqual(VALUE);
 });
 
-test('where nodes run together, a full storage stops time; with room again, it goes on, and nothing is lost', async ({
+test('where nodes run together, a full storage stops time; with room again, it goes on, and nothing is lost @ci', async ({
   page,
   baseURL,
 }) => {

@@ -119,7 +119,7 @@ script:
   await expect(page.getByText('There is no lesson at /lessons/none.yaml')).toBeVisible();
 });
 
-test('a handout has the cluster as a table, and fits one sheet with or without its answers', async ({
+test('a handout has the cluster as a table, and fits one sheet with or without its answers @ci', async ({
   page,
 }) => {
   await page.goto(`/${fast}&teachers=handouts`);

@@ -37,7 +37,7 @@ async function playScript(page: Page): Promise<number> {
   return page.evaluate(() => window.lab.now());
 }
 
-test('dragging the timeline shows any past instant as it was, and End leads back', async ({
+test('dragging the timeline shows any past instant as it was, and End leads back @ci', async ({
   page,
 }) => {
   const now = await playScript(page);
@@ -68,7 +68,7 @@ test('dragging the timeline shows any past instant as it was, and End leads back
   expect(await page.evaluate(() => window.lab.hash())).toBe(hash);
 });
 
-test('keys move through the past, which stays while the cluster runs and can be played up to now', async ({
+test('keys move through the past, which stays while the cluster runs and can be played up to now @ci', async ({
   page,
 }) => {
   const now = (await playScript(page)) / 1000;
@@ -113,7 +113,7 @@ test('keys move through the past, which stays while the cluster runs and can be 
   await expect(noticeBar(page)).not.toContainText(PAST, { timeout: 30_000 });
 });
 
-test('N runs to the next event that is looked for, Shift N looks back at the one before', async ({
+test('N runs to the next event that is looked for, Shift N looks back at the one before @ci', async ({
   page,
 }) => {
   await openStopped(page, '?seed=7&storage=memory');
@@ -165,7 +165,7 @@ test('a condition is checked as it is typed, and time stands where it holds', as
   await expect(noticeBar(page)).toContainText('did not happen within', { timeout: 60_000 });
 });
 
-test('Undo takes a fault out of the history, by key and by button', async ({ page }) => {
+test('Undo takes a fault out of the history, by key and by button @ci', async ({ page }) => {
   await playScript(page);
   await page.keyboard.press('3');
   await page.keyboard.press('r');

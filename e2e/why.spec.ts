@@ -37,7 +37,9 @@ async function slowWrite(page: Page): Promise<void> {
   await run(page, 'wait 500ms');
 }
 
-test('a slow write gives its reason first, and its steps move the picture', async ({ page }) => {
+test('a slow write gives its reason first, and its steps move the picture @ci', async ({
+  page,
+}) => {
   await slowWrite(page);
   const entries = () => page.evaluate(() => history.length);
   const before = await entries();
@@ -81,7 +83,7 @@ test('a slow write gives its reason first, and its steps move the picture', asyn
   await expect(steps(page).nth(3)).toHaveAttribute('aria-current', 'step');
 });
 
-test('a trace opens from Why, unfolds by keys, and plays a step in the cluster', async ({
+test('a trace opens from Why, unfolds by keys, and plays a step in the cluster @ci', async ({
   page,
 }) => {
   await slowWrite(page);

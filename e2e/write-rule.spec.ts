@@ -21,7 +21,7 @@ async function judge(page: Page, text: string, verdict: string | RegExp): Promis
   await expect(headline(page)).toHaveText(verdict, { timeout: 150_000 });
 }
 
-test('a wrong rule is written, refuted by its reproduction, and kept across a reload', async ({
+test('a wrong rule is written, refuted by its reproduction, and kept across a reload @ci', async ({
   page,
 }) => {
   await openStopped(page, `${CHEAP}&rule=1`);

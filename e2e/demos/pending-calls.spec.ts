@@ -3,7 +3,7 @@
 import { Demo } from '../../src/package/demo.ts';
 import { expect, freshTest as test } from '../support/test.ts';
 
-test('an exact demo kills a client in the middle of its commit', async ({ page, baseURL }) => {
+test('an exact demo kills a client in the middle of its commit @ci', async ({ page, baseURL }) => {
   const demo = new Demo(page, baseURL!, Infinity);
   await demo.open('?seed=7', { exact: true });
   const held = await page.evaluateHandle(async () => {

@@ -1,5 +1,6 @@
 // Homework from a teacher's file to the gradebook: what students can read, whose work counts, and who is flagged.
 
+// @ci
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

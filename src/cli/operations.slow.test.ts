@@ -1,3 +1,4 @@
+// @ci
 import { expect, test } from 'vitest';
 import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts } from '../sim/memory-hosts.ts';

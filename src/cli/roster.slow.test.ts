@@ -1,5 +1,6 @@
 // The roster decides whose a hand-in is, keeps namesakes apart, and comes back whole in the saved table.
 
+// @ci
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

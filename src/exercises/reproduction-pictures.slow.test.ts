@@ -1,5 +1,6 @@
 // The picture at a reproduction's deciding step shows the very facts that the rule was asked about.
 
+// @ci
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { foldRecord } from '../projections/fold/fold.ts';

@@ -1,3 +1,4 @@
+// @ci
 import { expect, test } from 'vitest';
 import { experimentWith } from '../testing/fixtures/experiment-fields.ts';
 import { THIS_THREAD as threads } from './jobs.ts';

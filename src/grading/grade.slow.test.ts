@@ -1,5 +1,6 @@
 // What learners hand in is replayed and judged: copied, edited and foreign runs are found, changed names are not.
 
+// @ci
 import { writeFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { must } from '../base/assert.ts';

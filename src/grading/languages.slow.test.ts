@@ -1,5 +1,6 @@
 // The reader's language changes no hand-in, no grade and no saved table.
 
+// @ci
 import { beforeAll, expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { writeAssignmentLink } from './assignment-link.ts';

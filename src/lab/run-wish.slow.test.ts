@@ -1,3 +1,4 @@
+// @ci
 import { expect, test } from 'vitest';
 import { storyOf } from '../projections/explanations/story/story.ts';
 import { narrate } from '../projections/explanations/narrator/narrate.ts';

@@ -1,5 +1,6 @@
 // No change to a built-in lesson regrades stored work: its cluster gives the answers that its keys have.
 
+// @ci
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { questionCount } from '../grading/assignment.ts';

@@ -1,6 +1,7 @@
 // Scenes that were damaged on their way. None throws. Each is refused with its place and a remedy, or
 // is played: to its end, or to the step that does not come about, and both times to the same journal. LOOM_SCENES=1000 plays many.
 
+// @ci
 import { expect, test } from 'vitest';
 import { below, newRng } from '../base/rng.ts';
 import { playScene } from '../scenes/play-scene.ts';

@@ -1,5 +1,6 @@
 // What a teacher or a student gets back from a copy: of a built-in lesson, of an assignment, or of work under a new name.
 
+// @ci
 import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import type { Assignment } from '../grading/assignment.ts';

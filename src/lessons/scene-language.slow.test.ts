@@ -1,5 +1,6 @@
 // A language never reaches a journal: every built-in scene comes to its golden values with all messages scrambled.
 
+// @ci
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { goldenDifference, goldenOf, type Golden } from '../scenes/golden.ts';

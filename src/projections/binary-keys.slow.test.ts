@@ -1,5 +1,6 @@
 // Keys and values with control bytes, in everything that a cluster says about them.
 
+// @ci
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { listRecord, newEventList } from './explanations/events/event-list.ts';

@@ -1,5 +1,6 @@
 // Lessons and scripts as people type them: they mean what the clean text means, or the cause is named.
 
+// @ci
 import { describe, expect, test } from 'vitest';
 import type { Shape } from '../lab/conditions/shape.ts';
 import { EVENT_SHAPES } from '../lab/conditions/shapes.ts';

@@ -1,3 +1,4 @@
+// @ci
 import { expect, test } from 'vitest';
 import { leaderOf } from '../projections/topics/cluster/questions.ts';
 import { whoCanWin } from '../lessons/scenes/who-can-win.ts';

@@ -1,5 +1,6 @@
 // Scenes written to hang their player. Each must end quickly, with an explanation.
 
+// @ci
 import { expect, test } from 'vitest';
 import { playScene } from './play-scene.ts';
 import { readScene } from './scene-reader.ts';

@@ -1,3 +1,4 @@
+// @ci
 import { describe, expect, test } from 'vitest';
 import { below, between, newRng, pick, type Rng } from '../base/rng.ts';
 import { inCuts, withSaves } from '../storm/run/replays.ts';

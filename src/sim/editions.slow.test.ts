@@ -1,3 +1,4 @@
+// @ci
 import { expect, test } from 'vitest';
 import { Conductor } from './conductor.ts';
 import { memoryHosts } from './memory-hosts.ts';

@@ -1,3 +1,4 @@
+// @ci
 import { expect, test } from 'vitest';
 import { mix, ofInteger, ofIntegerField, ofName, ofPlain, ofText } from '../base/field-hash.ts';
 import { recorded } from '../testing/harness/drivers/lab-of.ts';

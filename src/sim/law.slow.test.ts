@@ -1,6 +1,7 @@
 // Determinism with real nodes: one recording gives one journal, however time is cut, and whatever is cloned, frozen or
 // saved.
 
+// @ci
 import { expect, test } from 'vitest';
 import { below, between, newRng, pick, type Rng } from '../base/rng.ts';
 import { inCuts, withSaves } from '../storm/run/replays.ts';

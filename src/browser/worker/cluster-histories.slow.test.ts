@@ -1,5 +1,6 @@
 // Histories of a cluster, through the calls of a page. LOOM_HISTORY_RUNS sets the number of random runs.
 
+// @ci
 import { afterEach, expect, test, vi } from 'vitest';
 import { below, newRng } from '../../base/rng.ts';
 import { readLink } from '../../lab/recording/moment-link.ts';

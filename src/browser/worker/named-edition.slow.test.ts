@@ -1,5 +1,6 @@
 // The page's address names an edition.
 
+// @ci
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Recording } from '../../sim/recording.ts';

@@ -1,6 +1,7 @@
 // How the first release's recordings and clusters go on, and what happens when they are damaged.
 // testing/release/samples.test.ts checks that the samples of all releases open.
 
+// @ci
 import { IDBFactory } from 'fake-indexeddb';
 import 'fake-indexeddb/auto';
 import { openDB } from 'idb';

@@ -1,5 +1,6 @@
 // The page waits for a lock that does not come, or for room in the storage.
 
+// @ci
 import { afterEach, describe, expect, onTestFinished, test, vi } from 'vitest';
 import { fakePage, type FakePage } from '../../testing/harness/fakes/fake-page.ts';
 import { fakeBrowser } from '../../testing/harness/fakes/fake-tabs.ts';

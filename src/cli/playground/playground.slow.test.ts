@@ -1,5 +1,6 @@
 // The playground as a client sees it over gRPC. The official clients are in `.ci/run`.
 
+// @ci
 import { once } from 'node:events';
 import { afterEach, expect, test, vi } from 'vitest';
 import type { DoorClient, Route } from '../../testing/playground/door-client.ts';

@@ -1,5 +1,6 @@
 // UnsafeDestroyRange and RawChecksum in virtual time: what the stores do, and what the judges and the views make of it.
 
+// @ci
 import { expect, test } from 'vitest';
 import { txnAnswerIn } from '../../projections/topics/programs/wire.ts';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';

@@ -1,5 +1,6 @@
 // One transfer, three ways to commit it, played by the real engine.
 
+// @ci
 import { expect, test } from 'vitest';
 import { settingsFrom } from '../../tikv/config.ts';
 import { labOf } from '../../testing/harness/drivers/lab-of.ts';

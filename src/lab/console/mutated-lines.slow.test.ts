@@ -1,6 +1,7 @@
 // Proof: whatever becomes of a line on its way into the console, nothing throws, a refusal says what is wrong and what can be
 // done, and leaves the cluster as it was; what is taken is a command that its own printed line gives again.
 
+// @ci
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { memoryHosts } from '../../sim/memory-hosts.ts';

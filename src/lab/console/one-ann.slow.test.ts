@@ -1,5 +1,6 @@
 // No control gives a key a twin, and a typed line that would gets a better one offered.
 
+// @ci
 import { expect, test } from 'vitest';
 import { orderedMap, rangeWords } from '../../projections/topics/pd/ordered-map.ts';
 import { openRowsOf } from '../../projections/pictures/cluster/cards.ts';

@@ -1,5 +1,6 @@
 // Console and `lab.run` leave the line of the table that the page's tests use as well.
 
+// @ci
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { SAME_LINES, STAND, type SameLine } from '../../testing/fixtures/same-line.ts';

@@ -1,3 +1,4 @@
+// @ci
 import { expect, test } from 'vitest';
 import { RECORDING_FORMAT, type Recording, type TimedCommand } from '../../sim/recording.ts';
 import { Gate } from './gate.ts';

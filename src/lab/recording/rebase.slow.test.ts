@@ -1,5 +1,6 @@
 // Random recordings of the real engine, each with one command removed, moved or added. `LOOM_REBASES=500` tries many.
 
+// @ci
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { below, between, newRng, pick, type Rng } from '../../base/rng.ts';

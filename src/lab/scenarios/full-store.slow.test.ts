@@ -1,4 +1,5 @@
 // PD gives no replica to a store whose disk is full.
+// @ci
 import { expect, test } from 'vitest';
 import { labAfter, membersOf } from '../../testing/harness/drivers/lab-after.ts';
 import { runAll } from '../../testing/harness/drivers/lab-of.ts';

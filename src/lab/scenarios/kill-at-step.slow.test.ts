@@ -1,4 +1,5 @@
 // A client that is killed at a step of its commit: what it leaves, and how that ends.
+// @ci
 import { expect, test } from 'vitest';
 import { brokenThings } from '../../projections/topics/network/broken.ts';
 import { versionsOn } from '../../projections/state/mvcc.ts';

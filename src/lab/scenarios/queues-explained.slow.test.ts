@@ -1,5 +1,6 @@
 // What traces, Why, the console and the other readers of the journal say about requests that wait for a processor.
 
+// @ci
 import { expect, test } from 'vitest';
 import { narrate } from '../../projections/explanations/narrator/narrate.ts';
 import { isOnlyMoment } from '../../projections/explanations/why/answer/brief.ts';

@@ -1,5 +1,6 @@
 // What Loom sets up for an action makes that action work, and is never called the visitor's doing.
 
+// @ci
 import { expect, test } from 'vitest';
 import { linkKey } from '../../projections/state/world.ts';
 import { isSetup } from '../../sim/mark.ts';

@@ -1,5 +1,6 @@
 // A stale read as the workbench gives and tells it, and the quiet of the traffic behind it.
 
+// @ci
 import { expect, test } from 'vitest';
 import { isDrawnFrom } from '../../projections/pictures/figures/kit/run.ts';
 import { oracleOf } from '../../projections/pictures/figures/timestamps/oracle.ts';

@@ -1,5 +1,6 @@
 // Zones and their distances: what the network does with them, what the world says, and that both last.
 
+// @ci
 import { expect, test } from 'vitest';
 import { nodesIn, zoneOf } from '../../projections/topics/cluster/zone.ts';
 import { clusterAfter } from '../../sim/cluster-after.ts';

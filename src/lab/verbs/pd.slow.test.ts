@@ -1,4 +1,5 @@
 // What PD knows and wants, asked for on the console; and what it refuses, with the way out.
+// @ci
 import { describe, expect, test } from 'vitest';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import type { Lab } from '../lab.ts';

@@ -1,5 +1,6 @@
 // What if treats an action as one thing, and never leaves half a conversion or a key of both kinds.
 
+// @ci
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { newRng, pick } from '../../base/rng.ts';

@@ -1,5 +1,6 @@
 // Learners find other ways than an author's solution. Each has to be judged rightly, and explained by what really happened.
 
+// @ci
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { playScene } from '../../scenes/play-scene.ts';

@@ -1,5 +1,6 @@
 // Each true story does its harm with the guard off, and none with it on.
 
+// @ci
 import { expect, test } from 'vitest';
 import { whatIf } from '../../lab/what-if/what-if.ts';
 import { playScene } from '../../scenes/play-scene.ts';

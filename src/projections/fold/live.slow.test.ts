@@ -1,4 +1,5 @@
 // The world against the cluster itself: what it says of timers, disks, messages and data is what then happens.
+// @ci
 import { flightById } from '../state/flights.ts';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { below, newRng, pick } from '../../base/rng.ts';

@@ -1,3 +1,4 @@
+// @ci
 import { describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { clonePlain, deepFreeze, equalPlain } from '../../base/plain.ts';

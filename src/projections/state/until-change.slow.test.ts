@@ -1,3 +1,4 @@
+// @ci
 import { expect, test } from 'vitest';
 import { equalPlain } from '../../base/plain.ts';
 import { deadStoreFixture } from '../../testing/fixtures/cluster-fixtures.ts';

@@ -1,5 +1,6 @@
 // Runs the text of exported demos on a cluster in memory. The page's test runs them in a browser.
 
+// @ci
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { below, newRng } from '../../base/rng.ts';

@@ -1,5 +1,6 @@
 // A run becomes a lesson that a teacher could present as it is. Random runs are in free-play-lessons.slow.test.ts.
 
+// @ci
 import { expect, test } from 'vitest';
 import type { Lab } from '../../lab/lab.ts';
 import { heldKey } from '../../projections/pictures/cluster/replica-keys.ts';

@@ -1,5 +1,6 @@
 // The judges over requests from outside programs: silent under faults, and firing when a rule is switched off.
 
+// @ci
 import { expect, test } from 'vitest';
 import { englishOf } from '../../base/phrase.ts';
 import {

@@ -1,5 +1,6 @@
 // A storm's setup must not be mistaken for a fault of the engine.
 
+// @ci
 import { expect, test } from 'vitest';
 import { runSwarmOnce } from './mixed-storm.ts';
 

@@ -1,3 +1,4 @@
+// @ci
 import { expect, test } from 'vitest';
 import { runStorm } from './kinds.ts';
 

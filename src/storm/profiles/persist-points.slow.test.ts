@@ -1,6 +1,7 @@
 // A power cut at every persist point: a storm is run once to learn when each disk write began and became durable, and then
 // again for each of these instants, with the power of that node cut there. Every judge watches each run.
 
+// @ci
 import { expect, test } from 'vitest';
 import type { JournalRecord } from '../../sim/record.ts';
 import type { Recording } from '../../sim/recording.ts';

@@ -1,6 +1,7 @@
 // What any release stored opens, and leads to the same results. Never regenerate the samples: if this test fails, the
 // change needs an edition or a migration. (architecture.md#changing-loom-without-breaking-stored-data)
 
+// @ci
 import 'fake-indexeddb/auto';
 import { afterAll, expect, test, vi } from 'vitest';
 import { pageGlobals } from '../harness/fakes/page-globals.ts';

@@ -1,5 +1,6 @@
 // What must hold when power, links and disks fail: nothing acknowledged is lost, nothing is promised before it is
 // durable, nothing is said to be done that may not be.
+// @ci
 import { describe, expect, test } from 'vitest';
 import { TestCluster } from '../../testing/harness/drivers/test-cluster.ts';
 import type { ClientRequest } from '../client/request.ts';

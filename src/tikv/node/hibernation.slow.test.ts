@@ -1,4 +1,5 @@
 // Idle Regions sleep, and wake for whatever happens to them.
+// @ci
 import { expect, test } from 'vitest';
 import { QUIET_PD } from '../../storm/run/quiet-pd.ts';
 import { TestCluster } from '../../testing/harness/drivers/test-cluster.ts';

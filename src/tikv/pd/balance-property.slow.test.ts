@@ -1,5 +1,6 @@
 // Properties of PD's scheduling over random clusters: Regions of all sizes, stores that join, go and die. In the end PD
 // rests; every Region has its replicas on different stores that serve; the stores are as even as the schedulers promise.
+// @ci
 import { expect, test } from 'vitest';
 import { below, between, newRng, pick } from '../../base/rng.ts';
 import { evennessProblems } from '../../storm/profiles/balance-invariants.ts';

@@ -1,4 +1,5 @@
 // A repair that is impossible must not hide one that is possible. Each case also runs with its rule off.
+// @ci
 import { expect, test } from 'vitest';
 import { labAfter, membersOf, type ScriptStep } from '../../testing/harness/drivers/lab-after.ts';
 

@@ -1,5 +1,6 @@
 // PD settles whatever people ask of it, even if their requests contradict each other. Nothing moves back and forth
 // forever.
+// @ci
 import { expect, test } from 'vitest';
 import { below, between, newRng, pick } from '../../base/rng.ts';
 import { PdHarness } from '../../testing/harness/drivers/pd-harness.ts';

@@ -1,4 +1,5 @@
 // A full disk beside a store that does not answer. Each case also runs with its rule off, where it goes wrong.
+// @ci
 import { expect, test } from 'vitest';
 import { runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { type Lab, labAfter } from '../../testing/harness/drivers/lab-after.ts';

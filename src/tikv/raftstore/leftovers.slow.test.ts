@@ -1,4 +1,5 @@
 // Replicas of Regions that no longer exist. pd/leftovers.test.ts has the cases in which PD says that one must stay.
+// @ci
 import { expect, test } from 'vitest';
 import {
   type Lab,

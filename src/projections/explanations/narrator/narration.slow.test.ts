@@ -1,6 +1,7 @@
 // The guide over a real cluster: what it leads with, and what its activity lists. How the sentences read is in
 // projections/testdata, and ui/panels/now/now.test.ts checks them in free play.
 
+// @ci
 import { expect, test } from 'vitest';
 import { narrate } from './narrate.ts';
 import { costOfLosing, shortfallsOf } from '../../topics/status/availability.ts';

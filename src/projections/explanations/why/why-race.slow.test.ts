@@ -1,5 +1,6 @@
 // What Why says about two transfers that compete for one account.
 
+// @ci
 import { expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';
 import { askedOf } from '../../../lab/why-asked.ts';

@@ -1,4 +1,5 @@
 // Each answer about a store, an entry or a Region says only what the records prove.
+// @ci
 import { expect, test } from 'vitest';
 import type { RecordOf } from '../../topics/journal/search.ts';
 import { statusPhrase } from '../../topics/status/status-words.ts';

@@ -1,4 +1,5 @@
 // The oracle checks an answer's claims. These tests check sentences that could be false or misleading although their claims hold.
+// @ci
 import { expect, test } from 'vitest';
 import type { ClusterConfig } from '../../../sim/cluster-config.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';

@@ -1,4 +1,5 @@
 // `why` and the answers to clients name a recovery, a hung disk or a gap in PD's routes when that is the reason.
+// @ci
 import { expect, test } from 'vitest';
 import { listRecord, newEventList } from '../events/event-list.ts';
 import { foldRecord } from '../../fold/fold.ts';

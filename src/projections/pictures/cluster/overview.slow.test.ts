@@ -1,5 +1,6 @@
 // The picture's model on journals of the real engine: locks, who waits for whom, and what is kept between changes.
 
+// @ci
 import { expect, test } from 'vitest';
 import { equalPlain } from '../../../base/plain.ts';
 import {

@@ -1,3 +1,4 @@
+// @ci
 import { expect, test } from 'vitest';
 import { labAfter, type Lab } from '../../../testing/harness/drivers/lab-after.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';

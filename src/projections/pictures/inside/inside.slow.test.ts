@@ -1,6 +1,7 @@
 // At random moments of storms, the rows that Look inside draws as on disk are those that a real power cut leaves.
 // `LOOM_INSIDE_STORMS=100 npm run unit -- inside/inside.slow` tries more.
 
+// @ci
 import { expect, test } from 'vitest';
 import { hexOf } from '../../../base/bytes.ts';
 import { between, newRng } from '../../../base/rng.ts';

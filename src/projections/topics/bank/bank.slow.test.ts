@@ -1,5 +1,6 @@
 // Transfers between two accounts on the real engine, told as the bank tells them: phase after phase, one sentence each.
 
+// @ci
 import { expect, test } from 'vitest';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';

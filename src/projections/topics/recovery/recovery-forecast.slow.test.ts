@@ -1,5 +1,6 @@
 // The forecast of an unsafe recovery names what is still undecided, and the judges excuse only what was really gone.
 
+// @ci
 import { expect, test } from 'vitest';
 import { valueIn } from '../clients/unseen.ts';
 import { endedWords } from '../clients/outcome-words.ts';

@@ -1,5 +1,6 @@
 // What the pictures say that a read returns, compared with a read that a client really makes from that moment on.
 
+// @ci
 import { expect, test } from 'vitest';
 import { below, newRng, pick, type Rng } from '../../../base/rng.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';

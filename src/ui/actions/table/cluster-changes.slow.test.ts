@@ -1,5 +1,6 @@
 // The actions that change the cluster do what they say, and the cost that a tool shows is what using it costs.
 
+// @ci
 import { expect, test } from 'vitest';
 import { must } from '../../../base/assert.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';

@@ -1,3 +1,4 @@
+// @ci
 import { expect, test } from 'vitest';
 import { isAboutSource } from './pages.ts';
 import { bestOf, excerptOf, searchManual } from './search.ts';

@@ -1,5 +1,6 @@
 // Search and glossary links in a language that has no spaces between its words.
 
+// @ci
 import { expect, test } from 'vitest';
 import { setLanguage } from '../../../language/translate.ts';
 import { termsIn } from '../../../projections/topics/wording/terms.ts';

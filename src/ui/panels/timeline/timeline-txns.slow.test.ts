@@ -1,3 +1,4 @@
+// @ci
 import { expect, test } from 'vitest';
 import { txnFixture } from '../../../testing/fixtures/cluster-fixtures.ts';
 import { worldOf } from '../../../testing/fixtures/world-of.ts';

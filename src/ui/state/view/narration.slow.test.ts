@@ -1,3 +1,4 @@
+// @ci
 import { expect, test } from 'vitest';
 import { nextStep } from '../../../projections/explanations/actions/next-step.ts';
 import { runAll } from '../../../testing/harness/drivers/lab-of.ts';

@@ -1,5 +1,6 @@
 // `why key` names the log entry that last changed a key, or took its lock, and the request behind that entry.
 
+// @ci
 import { expect, test } from 'vitest';
 import { recordsOf } from '../../../topics/journal/search.ts';
 import { reasonSentence } from '../answer/brief.ts';

@@ -1,5 +1,6 @@
 // The pictures `splits`, `locks`, `zones`, `stores` and `reads`, at the steps of their lessons.
 
+// @ci
 import { expect, test } from 'vitest';
 import { must } from '../../../../base/assert.ts';
 import type { Lab } from '../../../../lab/lab.ts';

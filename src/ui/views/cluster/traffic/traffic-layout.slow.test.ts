@@ -1,3 +1,4 @@
+// @ci
 import { expect, test } from 'vitest';
 import { overviewOf } from '../../../../projections/pictures/cluster/overview.ts';
 import { overviewOn } from '../../../../projections/pictures/cluster/topics/topic.ts';
