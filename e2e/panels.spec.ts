@@ -105,6 +105,9 @@ test('the drawer shows logs and links, and is remembered for each view', async (
   await expect(square(page, 's3>s1')).toHaveAttribute('aria-selected', 'true');
   await expect(part(page, 'Links')).toContainText(/S3 to S1: 30\sms/);
   await page.keyboard.press('Escape');
+  await square(page, 's3>s1').click({ modifiers: ['Shift'] });
+  await expect(square(page, 's1>s3')).toHaveAttribute('aria-selected', 'true');
+  await page.keyboard.press('Escape');
   await square(page, 's1>s2').hover();
   await page.mouse.down();
   await square(page, 's1>s3').hover();

@@ -84,6 +84,8 @@ test('a plan’s assignment can be edited, and its run sheet follows', async ({ 
   await page.keyboard.press('Enter');
   await page.getByLabel('Block of “Who can be elected?”').selectOption('Block 1');
   await expect(inBlock(2)).toHaveText([/^4What survives/, /^5Is a write safe/, /^6Lose a/]);
+  await button(page, /^Move “What survives.* down$/).click();
+  await expect(inBlock(2)).toHaveText([/^4Is a write safe/, /^5What survives/, /^6Lose a/]);
   await page.getByLabel('A prediction in a lesson').selectOption('Only if it is right');
   expect(await axeFindings(page)).toEqual([]);
 

@@ -54,7 +54,7 @@ test('a review replays Loom’s own solution, and counts a dropped hand-in @ci',
   await expect(page.getByRole('heading', { level: 1 })).toHaveText('Loom’s own solution');
   await expect(page.locator('.review-picture .cluster-picture')).toBeVisible();
   await turn(page, 'PageUp');
-  await drop(page, { 'Amara.loom.json': handInFile(plan, 'Amara Okonkwo', {}) });
+  await drop(page, await workshopPile(plan, PARTICIPANTS.slice(0, 1)));
   await expect(counts).toContainText(/1 .* handed in/, { timeout: 120_000 });
   await expectAnonymous(page);
 });

@@ -152,6 +152,10 @@ test('Esc and a reload keep the step and the countdown @ci', async ({ page }) =>
   expect(await axeFindings(page)).toEqual([]);
   await page.keyboard.press('r');
   await expect(timer).toHaveText('5:00');
+  await button(page, /^Add a minute/).click();
+  await expect(timer).toHaveText('6:00');
+  await button(page, /^Restart the countdown/).click();
+  await expect(timer).toHaveText('5:00');
 });
 
 test('a class file presents the assignment that it carries, even with 30 tasks', async ({

@@ -46,6 +46,19 @@ async function commit(client: DoorClient, key: string, value: string): Promise<n
   return commitVersion;
 }
 
+test('a compare-and-swap says whether the key had a value', async () => {
+  const { client } = await start();
+  const route = await client.route('raw', 'k');
+  const create = (value: string) =>
+    client.store(route, 'RawCAS', { key: 'k', value, previousNotExist: true }, 'RawCompareAndSwap');
+  expect(await create('1')).toMatchObject({ succeed: true, previousNotExist: true });
+  expect(await create('2')).toMatchObject({
+    succeed: false,
+    previousNotExist: false,
+    previousValue: '1',
+  });
+});
+
 test('raw and transactional clients share a port, and each sees only its own keys and Regions', async () => {
   const { client, playground } = await start();
   await client.store(await client.route('raw', 'k'), 'RawPut', { key: 'k', value: 'raw\xff' });

@@ -49,6 +49,13 @@ test.each([
   expect(firstMerge(pd)).toEqual(merge);
 });
 
+test('a Region with exactly max-merge-region-keys keys is merged', () => {
+  // The harness reports one key for each Region.
+  const pd = withSizes([900, 100, 600], { 'schedule.max-merge-region-keys': 1 });
+  pd.pass(6000);
+  expect(firstMerge(pd)).toEqual([1, 2]);
+});
+
 test('PD merges nothing by default', () => {
   const pd = bench(3, IDLE);
   cut(pd, 2);
