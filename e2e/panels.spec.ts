@@ -76,7 +76,7 @@ test('each job of the side panel answers its own question @ci', async ({ page })
   await expect(part(page, 'Now')).toBeVisible();
 });
 
-test('the drawer shows logs and links, and is remembered for each view', async ({ page }) => {
+test('the drawer shows logs and links, and is remembered for each view @ci', async ({ page }) => {
   const writes = Array.from({ length: 6 }, (_, i) => `put k ${i}`);
   await openBench(page, 'put ann 100', ...writes, 'wait 3s');
   await fromPanels(page, 'Logs');

@@ -62,7 +62,7 @@ for (const from of ['a server', 'the single file'])
       expect(loom('grade', assignment, work)).toMatch(/^Li Liu,Solved,.*two-leaders/m);
   });
 
-test('a plan’s assignment can be edited, and its run sheet follows', async ({ page }) => {
+test('a plan’s assignment can be edited, and its run sheet follows @ci', async ({ page }) => {
   await page.goto(`/${CHEAP}&teachers`);
   await inPlan(page, RAFT, 'Edit the assignment').click();
   await expect(page.getByText('7 tasks, about 33 min')).toBeVisible();
