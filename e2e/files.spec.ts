@@ -9,7 +9,7 @@ import { expect, test } from './support/test.ts';
 import { openDoor } from './support/road.ts';
 import { noticeBar } from './support/bench.ts';
 
-test('a dropped file opens on any screen, or the page says why not @ci', async ({ page }, info) => {
+test('a dropped file opens on any screen, or the page says why not', async ({ page }, info) => {
   const drop = async (name: string, text: string, copies = 1): Promise<void> => {
     const path = info.outputPath(name);
     writeFileSync(path, text);

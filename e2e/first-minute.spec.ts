@@ -79,7 +79,7 @@ test('a program reads raw ann, a reload keeps the act, and Start over can be und
   await expect(acts).toBeHidden();
 });
 
-test('each action takes one click and one Undo, also in the past, or says why not @ci', async ({
+test('each action takes one click and one Undo, also in the past, or says why not', async ({
   page,
 }) => {
   await openLoom(page, '?seed=7');

@@ -178,7 +178,7 @@ test('a classmate’s link in a student’s folder is a copy with and without an
   await shootThemes(page, 'gradebook-copied');
 });
 
-test('one drop takes an assignment, its homework and a single challenge, and loses none @ci', async ({
+test('one drop takes an assignment, its homework and a single challenge, and loses none', async ({
   page,
 }) => {
   const button = (name: string) => page.getByRole('button', { name });

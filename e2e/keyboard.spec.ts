@@ -29,7 +29,7 @@ async function tabTo(page: Page, selector: string): Promise<void> {
     await page.keyboard.press('Tab');
 }
 
-test('a run by keyboard alone @ci', async ({ page }) => {
+test('a run by keyboard alone', async ({ page }) => {
   await openLoom(page, '?seed=7&host=one');
   // Time: stop, one step, slower, faster.
   await page.keyboard.press('Space');

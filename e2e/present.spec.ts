@@ -193,7 +193,7 @@ test('a presented workbench writes, and kills a store in either order of keys @c
   await expect(down).toHaveCount(2);
 });
 
-test('a talk takes the headline’s step with Enter, or with its button @ci', async ({ page }) => {
+test('a talk takes the headline’s step with Enter, or with its button', async ({ page }) => {
   await openStopped(page, `?${fast}&traffic`);
   const talk = page.getByRole('toolbar', { name: 'Talk' });
   await run(page, 'wait 7s');

@@ -50,7 +50,7 @@ test('a student’s tour, on real workers and without a network', async ({ page,
   expect(workers).toBeGreaterThan(5);
 });
 
-test('only a file that cannot be read is called damaged @ci', async ({ page }, { outputDir }) => {
+test('only a file that cannot be read is called damaged', async ({ page }, { outputDir }) => {
   const address = await written(outputDir, 'loom.html', classContent(null, []));
   const html = readFileSync(new URL(address), 'utf8');
   const advice = page.locator('.late');

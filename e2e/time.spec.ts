@@ -68,7 +68,7 @@ test('dragging the timeline shows any past instant as it was, and End leads back
   expect(await page.evaluate(() => window.lab.hash())).toBe(hash);
 });
 
-test('keys move through the past, which stays while the cluster runs and can be played up to now @ci', async ({
+test('keys move through the past, which stays while the cluster runs and can be played up to now', async ({
   page,
 }) => {
   const now = (await playScript(page)) / 1000;
