@@ -5,9 +5,9 @@
 // untranslated words that support/untranslated.ts does not list, and for the golden hash. The course's stops have their
 // marks and verdict checked at every step.
 //
-// Each test loads the page once, for several scenes of one picture. The sample has the stops, one lesson of each other
-// picture, a challenge and a drill, and the other tests begin with "more of". Screenshots are blank, so open the scene
-// at the size that the finding names.
+// Each test loads the page once, for several scenes of one picture. A picture's first test has its stops, or else one
+// scene, and the test of the rest begins with "more of". Screenshots are blank, so open the scene at the size that the
+// finding names.
 
 import { CHALLENGES, SCENES, SCRIPTED } from '../src/lessons/catalogue.ts';
 import { placeOf } from '../src/lessons/road.ts';
