@@ -6,18 +6,16 @@ import { untaggedTestFiles } from './src/scripts/ci-tag.mjs';
 import { ownFilesOnly } from './src/scripts/content-policy.mjs';
 import { embedFiles } from './src/scripts/embed-files.mjs';
 import { firstScreen } from './src/scripts/first-screen.mjs';
-import { OPTIMIZE_LATE, readJson, root } from './src/scripts/house.mjs';
-import { languages } from './src/scripts/languages.mjs';
-import { manualPictures } from './src/scripts/manual-pictures.mjs';
+import { OPTIMIZE_LATE, root } from './src/scripts/house.mjs';
+import { buildConstants, contentPlugins } from './src/scripts/page-content.mjs';
 import { pageFiles } from './src/scripts/page-files.mjs';
 import { pageParts } from './src/scripts/page-parts.mjs';
-import { ruleCode } from './src/scripts/rule-code.mjs';
 import { singleFile } from './src/scripts/single-file.mjs';
-import { engineFingerprint, fingerprint } from './src/scripts/sources.mjs';
+import { fingerprint } from './src/scripts/sources.mjs';
 
 /** Node loads these by itself (src/scripts/strip-types.mjs), except what must run for each file, or imports `browser` or Vitest. */
 const PURE_FLOORS =
-  /\/src\/(?:base|tikv|sim|language|projections|lab|scenes|storm|exercises|experiments|grading|lessons|testing)\/(?!limits\/|release\/|harness\/(?:fresh-|fakes\/(?:room-of|fake-tabs))).*(?<!\.test)\.ts$/;
+  /\/src\/(?:base|tikv|sim|language|projections|lab|scenes|storm|exercises|experiments|grading|lessons|testing)\/(?!dom\/|limits\/|release\/|harness\/(?:fresh-|fakes\/(?:room-of|fake-tabs))).*(?<!\.test)\.ts$/;
 /**
  * Each of these files gets a process of its own. They replace or load modules, patch a prototype for good, serve on the wall
  * clock, or use `AsyncLocalStorage`, which hooks every later promise.
@@ -31,6 +29,8 @@ const ISOLATED = [
   'ui/screens/{homework/open-task,workshop/dropped-hand-ins}.test.ts',
   'ui/two-tabs.slow.test.ts',
 ];
+
+const DOM_TESTS = '**/*.dom.slow.test.ts';
 
 /** The test files that the chosen tier leaves out. `npm test` chooses one, and Vitest alone runs both. */
 const OTHER_TIER: Record<string, () => string[]> = {
@@ -48,9 +48,7 @@ export default defineConfig(({ isSsrBuild }) => ({
   plugins: [
     react(),
     ownFilesOnly(),
-    languages(),
-    manualPictures(),
-    ruleCode(),
+    contentPlugins(),
     pageParts(),
     firstScreen(),
     singleFile(),
@@ -58,11 +56,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     bundledPackages(),
     embedFiles(fingerprint()),
   ],
-  define: {
-    __VERSION__: JSON.stringify(readJson(join(root, 'package.json')).version),
-    __BUILD_ID__: JSON.stringify(fingerprint()),
-    __ENGINE_ID__: JSON.stringify(engineFingerprint()),
-  },
+  define: buildConstants(),
   // Packages that only a worker imports are found too late otherwise, and the page reloads.
   optimizeDeps: { include: ['idb', 'intl-messageformat', 'sorted-btree'] },
   build: {
@@ -100,9 +94,19 @@ export default defineConfig(({ isSsrBuild }) => ({
         test: {
           name: 'shared',
           include: ['**/*.test.{ts,tsx}'],
-          exclude: ISOLATED,
+          exclude: [...ISOLATED, DOM_TESTS],
           isolate: false,
           setupFiles: [join(root, 'src/testing/harness/fresh-state.ts')],
+        },
+      },
+      {
+        extends: true,
+        test: {
+          name: 'dom',
+          include: [DOM_TESTS],
+          execArgv: OPTIMIZE_LATE,
+          isolate: false,
+          globalSetup: [join(root, 'src/testing/dom/bundle-page.ts')],
         },
       },
       { extends: true, test: { name: 'isolated', include: ISOLATED } },

@@ -1,0 +1,50 @@
+// Finds the page's elements by their accessible names, and reads their text.
+//
+// Testing Library's queries compute styles for every element. Here there are no style sheets, so that is only slow.
+
+import { computeAccessibleName, getRole } from 'dom-accessibility-api';
+
+export type Name = string | RegExp;
+
+const CONTROLS = 'button, a[href], input, select, textarea, summary, [tabindex], [role=option]';
+const NAMED = `${CONTROLS}, [role], [aria-label], [aria-labelledby], table, fieldset`;
+
+const BLOCK = { getPropertyValue: (name: string) => (name === 'display' ? 'block' : '') };
+
+const spaced = (text: string): string => text.replaceAll(/\s+/g, ' ').trim();
+
+export const nameOf = (element: Element): string =>
+  spaced(computeAccessibleName(element, { getComputedStyle: () => BLOCK as CSSStyleDeclaration }));
+
+function rawText(node: Node): string {
+  if (node.nodeType === node.TEXT_NODE) return node.textContent ?? '';
+  if ((node as HTMLElement).hidden) return '';
+  return ` ${Array.from(node.childNodes, rawText).join('')} `;
+}
+
+/** Elements are separated by spaces, except before punctuation, and all white space becomes a plain space. */
+export const textOf = (element: Element): string =>
+  spaced(rawText(element)).replaceAll(/ (?=[.,:;?)’])/g, '');
+
+const shownIn = (scope: Element, selector: string): HTMLElement[] =>
+  [...scope.querySelectorAll<HTMLElement>(selector)].filter(
+    (element) => element.closest('[hidden], [inert]') === null,
+  );
+
+/** A string must be the whole name. Without a role, controls take precedence over anything else of that name. */
+export function allNamed(scope: Element, name: Name, role?: string): HTMLElement[] {
+  const found = shownIn(scope, NAMED)
+    .filter((element) => role === undefined || getRole(element) === role)
+    .filter((element) =>
+      typeof name === 'string' ? nameOf(element) === name : name.test(nameOf(element)),
+    );
+  const controls = found.filter((element) => element.matches(CONTROLS));
+  return role === undefined && controls.length > 0 ? controls : found;
+}
+
+/** Lists the role and name of everything that a test could ask for. */
+export const outlineOf = (scope: Element): string =>
+  shownIn(scope, NAMED)
+    .filter((element) => nameOf(element) !== '')
+    .map((element) => `${getRole(element) ?? element.localName}: ${nameOf(element).slice(0, 100)}`)
+    .join('\n');

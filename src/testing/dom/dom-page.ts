@@ -1,0 +1,186 @@
+// What a DOM test can do with a page. Each action returns once the page has settled, and fails if the page has thrown.
+
+import { userEvent, type UserEvent } from '@testing-library/user-event';
+import type { BrowserLab } from '../../browser/protocol/browser-lab.ts';
+import { printCommand } from '../../lab/commands/print-command.ts';
+import { allNamed, outlineOf, textOf, type Name } from './controls.ts';
+import type { FakeWindow } from './fake-window.ts';
+import type * as pageEntry from './page-entry.ts';
+
+export type PageEntry = typeof pageEntry;
+
+/** An element, or its accessible name. */
+export type Target = Name | Element;
+
+export interface Where {
+  readonly within?: Target;
+  readonly role?: string;
+}
+
+const PATIENCE_MS = 50_000;
+/** The page takes a much longer frame for a pause, and moves no time for it. */
+const FRAME_MS = 100;
+
+export class DomPage {
+  readonly window: FakeWindow['window'];
+  readonly document: Document;
+  readonly downloads: readonly File[];
+  /** For gestures that have no method here. Call `settle` after them. */
+  readonly user: UserEvent;
+  readonly #fake: FakeWindow;
+  readonly #entry: PageEntry;
+  #nextRecord = 0;
+
+  constructor(fake: FakeWindow, entry: PageEntry) {
+    this.#fake = fake;
+    this.#entry = entry;
+    this.window = fake.window;
+    this.document = fake.window.document;
+    this.downloads = fake.downloads;
+    this.user = userEvent.setup({ document: this.document, delay: null, pointerEventsCheck: 0 });
+  }
+
+  get lab(): BrowserLab {
+    return this.window.lab;
+  }
+
+  all(name: Name, { within = this.document.body, role }: Where = {}): HTMLElement[] {
+    return allNamed(this.find(within), name, role);
+  }
+
+  has(name: Name, where?: Where): boolean {
+    return this.all(name, where).length > 0;
+  }
+
+  /** Fails unless exactly one element has this name. */
+  find(target: Target, where: Where = {}): HTMLElement {
+    if (typeof target !== 'string' && !(target instanceof RegExp)) return target as HTMLElement;
+    const found = this.all(target, where);
+    if (found.length === 1) return found[0]!;
+    throw new Error(`${found.length} elements are named ${target}:\n${this.outline(where.within)}`);
+  }
+
+  /** The first match of a CSS selector, for an element that has no name. */
+  css(selector: string): HTMLElement {
+    const element = this.document.querySelector<HTMLElement>(selector);
+    if (element === null) throw new Error(`Nothing matches ${selector}.`);
+    return element;
+  }
+
+  text(target: Target = this.document.body, where?: Where): string {
+    return textOf(this.find(target, where));
+  }
+
+  /** The text of each match of a CSS selector. */
+  texts(selector: string, within: Target = this.document.body): string[] {
+    return Array.from(this.find(within).querySelectorAll(selector), textOf);
+  }
+
+  outline(within: Target = this.document.body): string {
+    return outlineOf(this.find(within));
+  }
+
+  /** The commands that the cluster has been given since the last call, as console lines. */
+  async newCommands(): Promise<string[]> {
+    const { records, next } = await this.lab.events(this.#nextRecord);
+    this.#nextRecord = next;
+    return records.flatMap(({ event }) =>
+      event.type === 'command/given' ? [printCommand(event.command)] : [],
+    );
+  }
+
+  clipboard(): Promise<string> {
+    return this.window.navigator.clipboard.readText();
+  }
+
+  async click(target: Target, where?: Where): Promise<void> {
+    await this.user.click(this.find(target, where));
+    await this.settle();
+  }
+
+  async hover(target: Target, where?: Where): Promise<void> {
+    await this.user.hover(this.find(target, where));
+    await this.settle();
+  }
+
+  /** Presses at the first point, moves through the others, and releases. Every element's top left corner is at 0, 0. */
+  async drag(element: Target, ...points: [x: number, y: number][]): Promise<void> {
+    const target = this.find(element);
+    for (const [index, [clientX, clientY]] of points.entries()) {
+      const place = { target, coords: { clientX, clientY } };
+      await this.user.pointer(index === 0 ? { ...place, keys: '[MouseLeft>]' } : place);
+      await this.settle();
+    }
+    await this.user.pointer('[/MouseLeft]');
+    await this.settle();
+  }
+
+  /** Takes keys in user-event's notation, such as `{Control>}z{/Control}`. */
+  async press(keys: string): Promise<void> {
+    await this.user.keyboard(keys);
+    await this.settle();
+  }
+
+  /** Sets a text field or a slider, or chooses an option by its value or text. */
+  async fill(target: Target, value: string, where?: Where): Promise<void> {
+    const field = this.find(target, where);
+    if (field.localName === 'select') await this.user.selectOptions(field, value);
+    else {
+      field.focus();
+      // React ignores a value that is set through the element's own property.
+      Reflect.set(Object.getPrototypeOf(field) as object, 'value', value, field);
+      this.#send(field, 'input');
+    }
+    await this.settle();
+  }
+
+  /** Answers the file chooser that the page opened last. The files are given by their names. */
+  async chooseFiles(contents: Record<string, BlobPart>): Promise<void> {
+    const input = this.#fake.choosers.pop();
+    if (input === undefined) throw new Error('The page has not asked for a file.');
+    const files = Object.entries(contents).map(([name, content]) => new File([content], name));
+    Object.defineProperty(input, 'files', { value: files, configurable: true });
+    this.#send(input, 'change');
+    await this.settle();
+  }
+
+  /** Chooses the first of the palette's entries whose name begins with these words. The first use on a page indexes the manual, which is slow. */
+  async fromPalette(words: string): Promise<void> {
+    await this.press('{Control>}k{/Control}');
+    await this.fill(this.css('[role=dialog] [role=combobox]'), words);
+    const options = this.all(/./, { role: 'option' });
+    await this.click(options.find((option) => textOf(option).startsWith(words)) ?? words);
+  }
+
+  /** Runs console lines, such as `kill s1` and `wait 2s`, and fails if one is refused. */
+  async run(...lines: string[]): Promise<void> {
+    for (const line of lines) {
+      const answer = await this.lab.run(line);
+      if (!answer.ok) throw new Error(`${line}: ${JSON.stringify(answer)}`);
+    }
+    await this.settle();
+  }
+
+  /** Moves the page's own clock, which otherwise stands still. Timers fire, and a playing cluster moves on. */
+  async wait(ms: number, frameMs = FRAME_MS): Promise<void> {
+    for (let left = ms; left > 0; left -= frameMs) {
+      this.#entry.clock.advance(Math.min(left, frameMs));
+      await this.settle();
+    }
+  }
+
+  async settle(): Promise<void> {
+    await this.#entry.settled(AbortSignal.timeout(PATIENCE_MS));
+    if (this.#fake.errors.length > 0) throw this.#fake.errors.shift();
+    const failure = this.#entry.failure();
+    if (failure !== null) throw new Error(failure);
+  }
+
+  close(): Promise<void> {
+    return this.#fake.close();
+  }
+
+  #send(element: Element, type: string): void {
+    element.dispatchEvent(new this.window.Event(type, { bubbles: true }));
+  }
+}

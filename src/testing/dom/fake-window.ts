@@ -1,0 +1,123 @@
+// A window for the DOM tests: happy-dom, and stand-ins for the parts of a browser that it lacks.
+
+import { resolveObjectURL } from 'node:buffer';
+import * as databases from 'fake-indexeddb';
+import { GlobalWindow } from 'happy-dom';
+import type { Size } from '../../ui/components/use-size.ts';
+import { fakeLocks } from '../harness/fakes/fake-locks.ts';
+
+/** What outlasts a reload. */
+export interface Profile {
+  readonly localStorage: Record<string, string>;
+  readonly sessionStorage: Record<string, string>;
+  readonly indexedDB: IDBFactory;
+  readonly historyState?: unknown;
+}
+
+export interface FakeWindow {
+  readonly window: Window & typeof globalThis;
+  /** The files that the page has saved, oldest first. */
+  readonly downloads: File[];
+  /** The file inputs that have asked for a file, oldest first. */
+  readonly choosers: HTMLInputElement[];
+  /** Whatever the page has thrown without catching it. */
+  readonly errors: unknown[];
+  close(): Promise<void>;
+}
+
+/** Nothing is laid out, so every element claims this size. It is about the room that a picture has in the workbench. */
+const ELEMENT: Size = { width: 1000, height: 600 };
+
+/** Node's own classes can be streamed and sent to a port, and those of happy-dom cannot. */
+const FROM_NODE = { Blob, File, Response, URL, MessagePort, DOMException, structuredClone };
+
+export function fakeWindow(url: string, size: Size, profile: Profile): FakeWindow {
+  const happy = new GlobalWindow({
+    url,
+    ...size,
+    settings: {
+      device: { prefersReducedMotion: 'reduce' },
+      navigation: { disableChildFrameNavigation: true, disableChildPageNavigation: true },
+    },
+  });
+  const window = happy as unknown as FakeWindow['window'];
+  const ports: (MessagePort | BroadcastChannel)[] = [];
+  const fake: FakeWindow = {
+    window,
+    downloads: [],
+    choosers: [],
+    errors: [],
+    async close() {
+      for (const port of ports) port.close();
+      await happy.happyDOM.close();
+    },
+  };
+  const { default: _shared, ...databaseClasses } = databases;
+  Object.assign(window, FROM_NODE, databaseClasses, {
+    indexedDB: profile.indexedDB,
+    globalThis: window,
+    loomOnDemand: true,
+    reportError: (error: unknown) => fake.errors.push(error),
+    requestIdleCallback: (run: () => void) => window.setTimeout(run),
+    fetch: () => Promise.reject(new TypeError('A DOM test has no network.')),
+    BroadcastChannel: class extends BroadcastChannel {
+      constructor(name: string) {
+        super(name);
+        ports.push(this);
+      }
+    },
+    MessageChannel: class extends MessageChannel {
+      constructor() {
+        super();
+        ports.push(this.port1);
+      }
+    },
+  });
+  window.addEventListener('error', ({ error }) => fake.errors.push(error));
+  for (const storage of ['localStorage', 'sessionStorage'] as const)
+    for (const [key, text] of Object.entries(profile[storage])) window[storage].setItem(key, text);
+  window.history.replaceState(profile.historyState ?? null, '');
+  Object.defineProperty(window.navigator, 'locks', { value: fakeLocks() });
+  fakeLayout(window);
+  catchFileDialogs(fake);
+  window.document.body.innerHTML = '<div id="root"></div>';
+  return fake;
+}
+
+function fakeLayout({
+  document,
+  Element,
+  HTMLElement,
+  DOMRect,
+  EventTarget,
+}: FakeWindow['window']): void {
+  for (const { prototype } of [Element, HTMLElement])
+    Object.defineProperties(prototype, {
+      clientWidth: { value: ELEMENT.width, configurable: true },
+      clientHeight: { value: ELEMENT.height, configurable: true },
+    });
+  Element.prototype.getBoundingClientRect = () => new DOMRect(0, 0, ELEMENT.width, ELEMENT.height);
+  Object.assign(document, {
+    fonts: Object.assign(new EventTarget(), { status: 'loaded', ready: Promise.resolve() }),
+    getAnimations: () => [],
+    elementsFromPoint: () => [],
+  });
+}
+
+/** The page saves and chooses files by clicking elements that may never join the document. */
+function catchFileDialogs({ window: { document }, downloads, choosers }: FakeWindow): void {
+  const createElement = document.createElement.bind(document);
+  const onClick = (event: Event): void => {
+    const element = event.currentTarget as HTMLAnchorElement & HTMLInputElement;
+    if (element.type === 'file') choosers.push(element);
+    const blob = element.download ? resolveObjectURL(element.href) : undefined;
+    if (blob === undefined) return;
+    event.preventDefault();
+    downloads.push(new File([blob as Blob], element.download, { type: blob.type }));
+  };
+  document.createElement = (tag: string) => {
+    const element = createElement(tag);
+    if (tag === 'a' || tag === 'input') element.addEventListener('click', onClick);
+    return element;
+  };
+}

@@ -1,0 +1,27 @@
+// Takes the place of start-worker.ts in the DOM tests' bundle. The real conductor answers, but from the test's own thread.
+
+import { serveConductor } from '../../browser/worker/conductor-service.ts';
+import type { Up } from '../../browser/worker/conductor-thread.ts';
+
+type FakeWorker = Pick<
+  MessagePort & Worker,
+  'postMessage' | 'addEventListener' | 'removeEventListener' | 'terminate'
+>;
+
+export function startConductorWorker(): FakeWorker {
+  const { port1, port2 } = new MessageChannel();
+  port1.postMessage({ alive: 'no lock' } satisfies Up);
+  serveConductor(port1, {
+    loom: __VERSION__,
+    build: __BUILD_ID__,
+    engine: __ENGINE_ID__,
+    spawn: null,
+  });
+  // The page treats a bare port as a sign that the browser has no workers.
+  return {
+    postMessage: (message: unknown) => port2.postMessage(message),
+    addEventListener: port2.addEventListener.bind(port2),
+    removeEventListener: port2.removeEventListener.bind(port2),
+    terminate: () => port2.close(),
+  };
+}

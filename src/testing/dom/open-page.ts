@@ -1,0 +1,72 @@
+// Opens the whole page in Node, for the DOM tests. (testing.md#dom-tests)
+
+import { readFileSync } from 'node:fs';
+import { setImmediate } from 'node:timers/promises';
+import { compileFunction } from 'node:vm';
+import { IDBFactory } from 'fake-indexeddb';
+import { onTestFinished } from 'vitest';
+import type { Size } from '../../ui/components/use-size.ts';
+import { PAGE_SCRIPT } from './bundle-page.ts';
+import { DomPage, type PageEntry } from './dom-page.ts';
+import { fakeWindow, type FakeWindow, type Profile } from './fake-window.ts';
+
+export interface PageOptions {
+  readonly size?: Size;
+  /** By default, it is that of a visitor who has reached the workbench. A first visit has `{}`. */
+  readonly localStorage?: Record<string, string>;
+}
+
+const DESKTOP: Size = { width: 1440, height: 900 };
+export const PHONE: Size = { width: 390, height: 760 };
+
+/** Opens an address such as `?seed=1` with time stopped. The page closes when the test ends. */
+export function openPage(
+  address: string,
+  { size = DESKTOP, localStorage = { 'loom.tools': '{"all":true}' } }: PageOptions = {},
+): Promise<DomPage> {
+  const url = new URL(address, 'https://loom.example/');
+  url.search += `${url.search === '' ? '' : '&'}host=one`;
+  const sessionStorage = { 'loom.clock': '{"playing":false}' };
+  return load(url.href, size, { localStorage, sessionStorage, indexedDB: new IDBFactory() });
+}
+
+/** Closes the page, and opens its address again with all that it stored. */
+export async function reload(page: DomPage): Promise<DomPage> {
+  const { window } = page;
+  window.dispatchEvent(new window.Event('pagehide'));
+  await page.settle();
+  const { href } = window.location;
+  const profile: Profile = {
+    localStorage: Object.fromEntries(Object.entries(window.localStorage)),
+    sessionStorage: Object.fromEntries(Object.entries(window.sessionStorage)),
+    indexedDB: window.indexedDB,
+    historyState: window.history.state,
+  };
+  await page.close();
+  return load(href, { width: window.innerWidth, height: window.innerHeight }, profile);
+}
+
+async function load(url: string, size: Size, profile: Profile): Promise<DomPage> {
+  const fake = fakeWindow(url, size, profile);
+  const entry = runScript(fake.window);
+  const page = new DomPage(fake, entry);
+  onTestFinished(() => page.close());
+  await entry.boot();
+  await setImmediate();
+  await page.settle();
+  return page;
+}
+
+let script: { names: string[]; run: ReturnType<typeof compileFunction> } | undefined;
+
+/** The window's globals are passed as arguments, so the page shares Node's built-in classes with its test. */
+function runScript(window: FakeWindow['window']): PageEntry {
+  if (script === undefined) {
+    const names = Object.getOwnPropertyNames(window).filter(
+      (name) => Reflect.get(window, name) !== Reflect.get(globalThis, name) || name === 'indexedDB',
+    );
+    const code = `${readFileSync(PAGE_SCRIPT, 'utf8')}\nreturn entry;`;
+    script = { names, run: compileFunction(code, names, { filename: PAGE_SCRIPT }) };
+  }
+  return script.run(...script.names.map((name) => Reflect.get(window, name))) as PageEntry;
+}
