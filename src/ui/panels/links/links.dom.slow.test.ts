@@ -15,5 +15,5 @@ test('a click selects one direction of a link, and a Shift-click selects both', 
   await page.click(page.css('[data-place="1-2"]'));
   await page.press('{/Shift}');
   await page.click(/^Cut/, { within: /^Actions/ });
-  expect(await page.newCommands()).toEqual(['cut s2 s3 --both']);
+  expect(await page.newCommands()).toEqual(['partition s2|s3']);
 });
