@@ -186,3 +186,24 @@ test('the referee knows when time alone would win, and only then', async () => {
   expect(await dueAfter('wait 2s')).toBeNull();
   expect(referee?.attempt.solvedAt).toBeGreaterThan((due ?? Infinity) - 1);
 });
+
+test.each([
+  ['goals', { goals: [{ text: 'Another leader', when: "leader('r1') != $first" }] }],
+  ['never', { never: [{ text: 'It still leads.', when: "leader('r1') == $first" }] }],
+  ['because', { because: [{ text: 'It led.', when: '$first != null' }, { text: 'Saved.' }] }],
+  ['moment', { moment: { before: '$first != null' } }],
+])('a bound name in a challenge’s %s is reported, and the challenge plays', async (field, part) => {
+  const goals = [{ text: 'a is saved', when: "key('a').exists" }];
+  const findings = await checkScene(
+    sceneOf({
+      ...SOURCE,
+      script: [{ ...READY, bind: { $first: "leader('r1')" } }],
+      challenge: { ...SOURCE.challenge, goals, ...part } as ChallengeSource,
+    }),
+  );
+  expect(findings[0]).toEqual({
+    ok: false,
+    says: expect.stringMatching(RegExp(`${field}.*cannot use \\$first`)),
+  });
+  expect(findings.find(({ says }) => says.startsWith('solution 1'))?.ok).toBe(field !== 'goals');
+});

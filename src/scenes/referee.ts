@@ -1,7 +1,6 @@
 // The referee scores a student's attempt at a challenge. It tracks which goals are met, whether the student did
 // something forbidden, and when the challenge is solved. It reads only the journal, so a replay gets the same result.
 
-import { assert } from '../base/assert.ts';
 import { evaluate, isTrue } from '../base/expression-interpreter.ts';
 import { parseExpression } from '../base/expression-parser.ts';
 import {
@@ -261,10 +260,10 @@ export class Referee {
     this.#change({ solvedAt: at / 1000, because: reason?.text ?? null });
   }
 
+  /** A condition that reads a step's binding does not parse here, so it never holds. `typosOf` tells its author. */
   #parse(text: string): Expression {
     const parsed = parseExpression(text, this.#vocabulary);
-    assert(parsed.ok, 'the scene reader has checked every goal');
-    return parsed.expression;
+    return parsed.ok ? parsed.expression : this.#parse('false');
   }
 
   /**

@@ -5,7 +5,7 @@ import { readTokens } from '../base/expression-tokens.ts';
 import type { Step } from './scene-format.ts';
 
 /** The names in `bind` that an expression reads. */
-export function namesRead(expression: string, bind: Step['bind']): string[] {
+export function namesRead(expression: string, bind: Readonly<Record<string, unknown>>): string[] {
   const read = readTokens(expression);
   const tokens = read.ok ? read.tokens : [];
   const parameters = tokens.filter((_, i) => tokens[i + 1]?.text === '=>').map(({ text }) => text);

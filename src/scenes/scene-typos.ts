@@ -1,5 +1,6 @@
-// What is misspelled in a scene that plays all the same: a field or an event in any of its conditions, or a key in curly
-// quotes. `check` reports these as errors and the editor as warnings, but the reader accepts them, as it always has.
+// Mistakes that do not keep a scene from playing: a misspelled field or event in a condition, a key in curly quotes, or a
+// bound name in a challenge. `check` reports these as errors and the editor as warnings. The reader accepts them, so that
+// stored scenes still open.
 
 import { parseExpression } from '../base/expression-parser.ts';
 import type { Value } from '../base/expression.ts';
@@ -9,10 +10,12 @@ import { unknownFields } from '../lab/conditions/unknown-fields.ts';
 import { vocabularyOf } from '../lab/conditions/vocabulary.ts';
 import { withBraces } from '../lab/console/console.ts';
 import { refereeFunctions } from './referee.ts';
+import { namesRead } from './scene-bindings.ts';
 import type { Scene, Step } from './scene-format.ts';
 import { quotesNote } from '../lab/syntax/curly-quotes.ts';
 import type { FieldPath, FieldProblem } from '../lab/syntax/field-path.ts';
 import { readWords } from '../lab/syntax/line-tokens.ts';
+import { t } from '../language/translate.ts';
 import { newWorld } from '../projections/state/world.ts';
 
 type Bound = Map<string, Shape>;
@@ -26,7 +29,8 @@ export function typosOf({ setup = [], script, challenge }: Scene): FieldProblem[
   const { goals, never, because, solution, wrong } = challenge;
   for (const [field, list] of Object.entries({ goals, never, because }))
     for (const [i, { when = '' }] of list.entries())
-      typos.condition(when, ['challenge', field, i, 'when'], bound);
+      typos.refereeCondition(when, ['challenge', field, i, 'when'], bound);
+  typos.refereeCondition(challenge.moment?.before ?? '', ['challenge', 'moment', 'before'], bound);
   for (const [field, attempts] of Object.entries({ solution, wrong }))
     for (const [i, lines] of attempts.entries()) typos.lines(lines, ['challenge', field, i], bound);
   return typos.found;
@@ -65,6 +69,18 @@ export class Typos {
       if (message !== null) this.found.push({ path: [...path, i], message });
       for (const text of conditionsIn(line)) this.condition(text, [...path, i], bound);
     }
+  }
+
+  refereeCondition(text: string, path: FieldPath, bound: Bound): void {
+    const [name] = namesRead(text, Object.fromEntries(bound));
+    if (name !== undefined) {
+      const message = t(
+        'A challenge’s conditions cannot use {name}, because a hand-in is graded without the steps’ bindings. Write its value instead.',
+        { name },
+      );
+      this.found.push({ path, message });
+    }
+    this.condition(text, path, bound);
   }
 
   /** The reader has refused what does not parse, so such a text is a duration or empty. */
