@@ -6,7 +6,7 @@ import { breath } from '../protocol/breath.ts';
 import { asWork } from '../protocol/pending-work.ts';
 import type { BrowserLab } from '../protocol/browser-lab.ts';
 import type { PageSession } from './page-session.ts';
-import { isStorageRefusing, isStuck, type ConductorCalls } from '../protocol/protocol.ts';
+import { isStuck, type ConductorCalls } from '../protocol/protocol.ts';
 import type { Caller } from '../protocol/rpc.ts';
 import type { Done, Speed } from '../protocol/session-types.ts';
 
@@ -30,9 +30,7 @@ export function newPageLab(
   });
   // A read waits behind the program's earlier calls, unless those are waiting for room in the storage.
   const read = <T>(send: () => Promise<T>): Promise<T> =>
-    isStorageRefusing(session.state())
-      ? send()
-      : session.unlessStorageRefuses(program.read(send), send);
+    session.unlessStorageRefuses(() => program.read(send), send);
   const through = <Calls extends object>(way: 'read' | 'hold', calls: Calls): Calls =>
     Object.fromEntries(
       Object.entries(calls).map(([name, send]) => [

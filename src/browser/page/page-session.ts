@@ -195,11 +195,15 @@ export class PageSession implements Session {
   /** Stops time once the frame in progress has arrived. */
   readonly stand = (): Promise<void> => {
     this.stop();
-    return this.unlessStorageRefuses(this.#clock.settled(), () => Promise.resolve());
+    return this.unlessStorageRefuses(
+      () => this.#clock.settled(),
+      () => Promise.resolve(),
+    );
   };
 
-  /** Waits for `answer`. If the storage refuses to store before then, that wait may never end, so `instead` answers. */
-  unlessStorageRefuses<T>(answer: Promise<T>, instead: () => Promise<T>): Promise<T> {
+  /** While the storage refuses to store, `ask` may never be answered, so `instead` answers. */
+  unlessStorageRefuses<T>(ask: () => Promise<T>, instead: () => Promise<T>): Promise<T> {
+    if (isStorageRefusing(this.#engine)) return instead();
     return new Promise((resolve, reject) => {
       const check = (): void => {
         if (!isStorageRefusing(this.#engine)) return;
@@ -207,8 +211,7 @@ export class PageSession implements Session {
         instead().then(resolve, reject);
       };
       const unsubscribe = this.subscribe(check);
-      void answer.then(resolve, reject).finally(unsubscribe);
-      check();
+      void ask().then(resolve, reject).finally(unsubscribe);
     });
   }
 
@@ -327,7 +330,7 @@ export class PageSession implements Session {
   readonly switchCluster: Session['switchCluster'] = (wish) =>
     this.#caller.call.switchCluster(wish);
   readonly exportRecording: Session['exportRecording'] = () =>
-    this.unlessStorageRefuses(this.#caller.call.export(), this.#caller.call.export);
+    this.unlessStorageRefuses(this.#caller.call.export, this.#caller.call.export);
   readonly importRecording: Session['importRecording'] = (json) =>
     this.#caller.call.import(json, 'end');
 }
