@@ -2,6 +2,7 @@
 // an answer when it clears the storage. (architecture.md#losing-the-databases)
 
 import { deleteDB, openDB, unwrap, wrap, type IDBPDatabase, type OpenDBCallbacks } from 'idb';
+import { WHOLE_STORAGE } from './protocol.ts';
 
 /** The page hears of a wait after this many seconds. A large transaction may well take a few. */
 const SLOW_REQUEST = 3;
@@ -124,4 +125,4 @@ export function openDatabase(
 export const deleteDatabase = (name: string): Promise<void> => ask(name, () => deleteDB(name));
 
 export const listDatabases = (): Promise<IDBDatabaseInfo[]> =>
-  ask('loom/*', () => indexedDB.databases());
+  ask(WHOLE_STORAGE, () => indexedDB.databases());

@@ -160,7 +160,7 @@ export interface SessionState {
   readonly otherClusters: number;
   /** The databases lack a part of the running history. */
   readonly isBehindOnStoring: boolean;
-  /** The database for which the browser has kept this tab waiting for seconds. */
+  /** The database for which the browser has kept this tab waiting for seconds, or `loom/*` for the storage as a whole. */
   readonly waitingFor: string | null;
   readonly storage:
     | { readonly kind: 'indexeddb' }

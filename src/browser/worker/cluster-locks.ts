@@ -1,6 +1,7 @@
 // Takes the locks that keep a stored cluster to one tab, and goes on waiting for a lock whose holder does not answer.
 
 import { reportIfSlow } from '../protocol/database-requests.ts';
+import { WHOLE_STORAGE } from '../protocol/protocol.ts';
 import { claim, type Claim, type Locks } from '../storage/locks.ts';
 import type { ClusterEntry } from '../storage/cluster-list.ts';
 
@@ -19,7 +20,7 @@ export class ClusterLocks {
   /** Rejects if the browser offers locks but refuses to grant them. No cluster can be stored safely then. */
   async check(): Promise<void> {
     const name = lockName(crypto.getRandomValues(new Uint32Array(2)).join('-'));
-    const release = await reportIfSlow(name, this.#locks.hold(name));
+    const release = await reportIfSlow(WHOLE_STORAGE, this.#locks.hold(name));
     release();
   }
 
@@ -31,7 +32,7 @@ export class ClusterLocks {
   /** Returns a test for whether any tab holds a cluster's lock now, or null if the browser cannot tell. */
   async held(): Promise<((id: string) => boolean) | null> {
     if (!this.#locks.exclusive) return null;
-    const names = await reportIfSlow(lockName('*'), this.#locks.held());
+    const names = await reportIfSlow(WHOLE_STORAGE, this.#locks.held());
     return (id) => names.has(lockName(id));
   }
 
@@ -39,7 +40,7 @@ export class ClusterLocks {
     const name = lockName(id);
     // No other tab knows of a new cluster, so a delay can only mean that the browser is slow.
     const signal = starting === true ? new AbortController().signal : undefined;
-    return reportIfSlow(name, claim(this.#locks, name, { onLost, signal }));
+    return reportIfSlow(WHOLE_STORAGE, claim(this.#locks, name, { onLost, signal }));
   }
 
   /**

@@ -11,7 +11,7 @@ import { useUpdates } from '../../platform/updates.ts';
 import { useInScene } from '../../state/lesson/scene-store.ts';
 import { REFUSED } from '../../state/selection/viewer-store.ts';
 import { Lasting } from './lasting.ts';
-import { isAboutStorage, saveFirstWords, storageWords } from './storage-words.ts';
+import { isAboutStorage, saveFirstWords, storageWords, waitingWords } from './storage-words.ts';
 
 export function StorageNotices({ session }: { readonly session: Session }): ReactNode {
   const state = useSyncExternalStore(session.subscribe, session.state);
@@ -60,7 +60,7 @@ export function StorageNotices({ session }: { readonly session: Session }): Reac
           topic="waiting"
           icon="slow"
           tone="replication"
-          head={t('Loom is waiting for its database {name}.', { name: waitingFor })}
+          head={waitingWords(waitingFor)}
           text={t(
             'The computer may be busy, or another tab may be holding it. If this goes on, close Loom’s other tabs, and then reload this one.',
           )}

@@ -1,5 +1,6 @@
 // The sentences about a browser that refuses, loses or takes back its storage.
 
+import { WHOLE_STORAGE } from '../../../browser/protocol/protocol.ts';
 import type { Notice, SessionState } from '../../../browser/protocol/session-types.ts';
 import { roomAdvice } from '../../../browser/protocol/storage-advice.ts';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -19,6 +20,11 @@ export const isAboutStorage = (notice: Notice): notice is StorageNotice =>
 
 export const saveFirstWords = (): string =>
   t('Save the recording before you reload or close this tab.');
+
+export const waitingWords = (name: string): string =>
+  name === WHOLE_STORAGE
+    ? t('Loom is waiting for the browser’s storage.')
+    : t('Loom is waiting for its database {name}.', { name });
 
 function lossWords({ cluster }: Extract<Notice, { kind: 'storage-lost' }>): Words {
   if (cluster === 'memory')
