@@ -15,8 +15,11 @@ const problemsOf = (ran: Costs) =>
   checkAllowances({ ...TABLE, ...ran }, TABLE, ALLOWANCES).problems;
 
 test('the allowances add up to less than 25 minutes', () => {
-  const seconds: number[] = Object.values(readJson(join(root, '.ci/allowances.json')));
-  expect(seconds.reduce((a, b) => a + b)).toBeLessThan(25 * 60);
+  const allowances = readJson(join(root, '.ci/allowances.json'));
+  const { package: packaging, conformance, incidents, trace, ...alone } = allowances;
+  // These four parts run in two lanes, side by side.
+  const longerLane = Math.max(packaging + conformance, incidents + trace);
+  expect(Object.values<number>(alone).reduce((a, b) => a + b, longerLane)).toBeLessThan(25 * 60);
 });
 
 test('the time that a run took never decides', () => {
