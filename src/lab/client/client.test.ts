@@ -239,3 +239,12 @@ test('an option that is false is as good as none', async () => {
   await got(txn.set('a', '1'));
   expect(await got(txn.commit())).toMatchObject({ path: '2pc' });
 });
+
+test('a reverse scan, a scan of keys and a deleted range include their start but not their end', async () => {
+  await got(client.raw.batchPut(['a', 'b', 'c', 'd'].map((key) => [key, `${key}1`])));
+  expect(await got(client.raw.reverseScan('a', 'd', 1))).toEqual([['c', 'c1']]);
+  expect(await got(client.raw.scanKeys('b', 'd', 9))).toEqual(['b', 'c']);
+
+  await got(client.raw.deleteRange('b', 'd'));
+  expect(await got(client.raw.scanKeys('', '', 9))).toEqual(['a', 'd']);
+});

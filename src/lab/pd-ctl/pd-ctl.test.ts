@@ -102,3 +102,24 @@ test('a Region goes where a person says, as whom they say, and the operator says
   expect(await printed(lab, 'region 1')).toMatchObject({ leader: { store_id: 4 } });
   expect(await printed(lab, 'operator history')).toContainEqual(expect.stringMatching(words));
 });
+
+test('`member` and `health` follow a change of PD’s leader and the death of a member', async () => {
+  const lab = await labOf(7, { stores: 1, settings: { 'pd.members': 3 } });
+  await runAll(lab, ['wait until {pdLeader()}']);
+  const first = lab.world.pd.group.leader;
+  const heir = first === 'pd3' ? 'pd2' : 'pd3';
+  await runAll(lab, [`member leader transfer ${heir}`, 'wait 2s', 'kill pd1']);
+
+  expect(await printed(lab, 'member leader show')).toMatchObject({ name: heir });
+  expect(await printed(lab, 'member')).toMatchObject({
+    members: [1, 2, 3].map((id) => ({ member_id: id, client_urls: [`http://pd${id}:2379`] })),
+    leader: { name: heir },
+    etcd_leader: { name: heir },
+  });
+  expect(await printed(lab, 'health')).toMatchObject(
+    [false, true, true].map((health) => ({ health })),
+  );
+  expect(await lab.run('health')).toMatchObject({
+    text: expect.stringMatching(new RegExp(`^PD1 +down.*${heir} +leader.*one more member`, 'is')),
+  });
+});

@@ -79,3 +79,16 @@ test.for([0, 400])(
     expect(receives.length).toBeGreaterThan(100);
   },
 );
+
+test('Mermaid: exactly 240 items are kept, answers are dashed, and messages in flight are open', () => {
+  const diagram = new Diagram(() => true, true).take(records);
+  const text = mermaidOf(diagram, { from: 0, to: 7.54e6 });
+  const items = text.split('\n').filter((line) => /: /.test(line) && !/ later| earlier/.test(line));
+  expect(items).toHaveLength(240);
+  expect(text).toMatch(/s\d-->>c1: /);
+
+  const put = records.find(({ event }) => event.type === 'client/op-started')!;
+  expect(mermaidOf(diagram, { from: put.at - 1, to: put.at + 1 })).toMatch(
+    /c1-\)\w+: .*\(in flight\)/,
+  );
+});
