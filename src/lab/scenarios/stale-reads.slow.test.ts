@@ -1,4 +1,5 @@
 // Stale reads in a whole cluster: what moves a safe-ts, what holds it back, and what the reader gets.
+// @ci
 
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
