@@ -126,3 +126,24 @@ test('a lease counts on the store’s own clock, and then has expired', async ()
   await runAll(lab, ['isolate s1', 'wait 900ms']);
   expect(lease()).toBe('lease | expired');
 });
+
+test('a link has a column for each direction', async () => {
+  const lab = await labOf(7);
+  await runAll(lab, ['link s2 s3 80ms jitter 5ms loss 1% duplicate 2% reorder 3%', 'cut s3 s2']);
+  expect(linesOf(lab.world, { type: 'link', from: 's2', to: 's3' }, 0).slice(3, 8)).toEqual([
+    expect.stringMatching(/^state \| connected \| cut since/),
+    'latency | 80 ms ± 5 ms | 30 ms ± 10 ms',
+    'loss | 1% | 0%',
+    'duplicate | 2% | 0%',
+    'reorder | 3% | 0%',
+  ]);
+});
+
+test('a split shows in the Region’s borders and epoch, and in PD’s counts', async () => {
+  const lab = await labOf(1, { settings: { 'schedule.leader-schedule-limit': 0 } });
+  await runAll(lab, ['wait 3s', 'split m', 'wait 3s']);
+  expect(linesOf(lab.world, { type: 'region', region: 1 }, 0)).toEqual(
+    expect.arrayContaining(['start_key | m', 'end_key | +∞', 'conf_ver | 1', 'version | 2']),
+  );
+  expect(ofNode(lab, 'pd1')).toContain('S2 | Up | 0 | 2');
+});

@@ -69,3 +69,20 @@ test('a lost transaction is named by its keys', async () => {
     'The recovery lost transaction records for ann and bob.',
   ]);
 });
+
+test('each Region has its own outcome, and the worst comes first if not all of them fit', async () => {
+  const lab = await labOf(2, { stores: 3, settings: QUIET_PD, broken: [] }, () => undefined);
+  const run = (lines: string) => runAll(lab, lines.split('; '));
+  await run('wait 3s; put c 1; split b; wait 1s; split c; wait 1s; split d; wait 1s; kill s2');
+  await run('wait 4s; put b 2; delete c; put d 3; put e 4; wait 4s');
+  await run('destroy s1; kill s3; restart s2; wait 5s');
+
+  const { columns, restartable } = recoveryModel(lab.world, lab.conductor.now, [1, 3]);
+  expect(restartable).toEqual(['s3']);
+  expect(columns.map(({ keys, outcome, isHarmed }) => [keys, outcome, isHarmed])).toEqual([
+    ['keys from d on', '2 writes are lost', true],
+    ['keys b to c', 'b disappears', true],
+    ['keys c to d', 'c goes back to 1', true],
+    ['keys before b', 'Nothing is lost', false],
+  ]);
+});

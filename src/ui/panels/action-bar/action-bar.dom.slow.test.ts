@@ -1,0 +1,36 @@
+// @ci
+import { expect, test } from 'vitest';
+import { openPage } from '../../../testing/dom/open-page.ts';
+
+test('a right-click opens a store’s menu, whose submenus follow clicks and arrows', async () => {
+  const page = await openPage('?seed=1&storage=memory');
+  const inMenu = { role: 'menuitem' };
+  await page.user.pointer({ keys: '[MouseRight]', target: page.css('[data-node=s2]') });
+  await page.settle();
+
+  await page.click('More…', inMenu);
+  await page.click('Disk…', inMenu);
+  await page.press('{ArrowLeft}');
+  expect(page.texts('.menu-item:focus')).toEqual(['Disk…']);
+
+  await page.press('{ArrowRight}');
+  await page.click('Stuck', inMenu);
+  expect(await page.newCommands()).toEqual(['disk s2 stuck']);
+  expect(page.texts('[role=menu]')).toEqual([]);
+});
+
+test('a finger’s first tap shows what a fault would cost, and its second tap acts', async () => {
+  const page = await openPage('?seed=1&storage=memory');
+  await page.run('wait 1s', 'pause s3');
+  await page.press('2');
+  const tap = { keys: '[TouchA]', target: page.find('Kill') };
+
+  await page.user.pointer(tap);
+  await page.settle();
+  expect(page.text(page.css('.action-note'))).toMatch(/majority.*Tap again/);
+  expect(await page.newCommands()).toEqual(['pause s3']);
+
+  await page.user.pointer(tap);
+  await page.settle();
+  expect(await page.newCommands()).toEqual(['kill s2']);
+});

@@ -1,0 +1,27 @@
+// @ci
+import { expect, test } from 'vitest';
+import { openPage } from '../../../testing/dom/open-page.ts';
+
+test('a broken rule fails a check, which opens its evidence, and the rule can be restored', async () => {
+  const page = await openPage('?seed=1&storage=memory');
+  await page.click(page.css('.invariants-chip'));
+  const count = page.texts('.invariant').length;
+  expect(page.texts('.invariants-chip')).toEqual([`All ${count} safety checks pass`]);
+
+  await page.click('Break a rule');
+  await page.click(/^M10/, { role: 'menuitemcheckbox' });
+  expect(await page.newCommands()).toEqual(['mutate M10 on']);
+  await page.click(page.css('.job-back button'));
+  expect(page.texts('.invariant')).toEqual([]);
+
+  await page.lab.run('wait 1s');
+  await page.settle();
+  expect(page.texts('.invariants-chip')).toEqual(['1 safety check failed']);
+  expect(page.text(page.css('.violation'))).toContain('Quorum durability (inv:R8)');
+  expect(page.texts('.invariant')).toHaveLength(count - 1);
+
+  await page.click('Restore the rule');
+  expect(await page.newCommands()).toEqual(['mutate M10 off']);
+  await page.click(page.css('.witness'));
+  expect(page.text(page.css('.job-title'))).toBe('Entry 6');
+});

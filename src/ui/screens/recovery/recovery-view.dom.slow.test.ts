@@ -1,0 +1,62 @@
+// @ci
+import { expect, test } from 'vitest';
+import { openPage } from '../../../testing/dom/open-page.ts';
+
+/** As in the manual, S1 misses ann = 60, and then is the only survivor. */
+async function openForecast() {
+  const page = await openPage('?seed=1&storage=memory');
+  await page.run('put ann 100', 'wait 2s', 'isolate s1', 'wait 3s', 'put ann 60', 'wait 4s');
+  await page.run('destroy s2', 'destroy s3', 'heal', 'wait 4s');
+  await page.newCommands();
+  await page.click(page.css('.try-next'));
+  const press = (name: string) => page.click(name, { within: page.css('.recovery') });
+  return { page, press };
+}
+
+test('the dialog says what will be lost, recovers, and replaces the lost stores', async () => {
+  const { page, press } = await openForecast();
+  expect(page.texts('.recovery-facts strong')).toEqual(['ann = 60 will be lost.']);
+  expect(page.texts('.recovery-outcome :is(h3, h4)')).toEqual([
+    'Region 1, all keys, 1 of 3 replicas',
+    'ann goes back to 100',
+  ]);
+  expect(page.text(page.css('.recovery-about'))).toMatch(/^S2 and S3 are gone.* S1 can carry on/);
+
+  await press('Recover and lose one write');
+  await page.run('wait 4s');
+  expect(page.text(page.css('.recovery'))).toContain(
+    'S1 is serving again. One confirmed write is lost.',
+  );
+
+  await press('Add two stores');
+  expect(await page.newCommands()).toEqual([
+    'unsafe remove-failed-stores s2,s3',
+    'join s4',
+    'join s5',
+  ]);
+});
+
+test('Not now changes nothing, and a lost write leads to its operation', async () => {
+  const { page, press } = await openForecast();
+
+  await press('Not now');
+  expect(page.texts('.recovery')).toEqual([]);
+
+  await page.click(page.css('.try-next'));
+  await press('Show when ann = 60 was confirmed');
+  expect(page.text(page.css('.job-title'))).toBe('Operation 2');
+  expect(await page.newCommands()).toEqual([]);
+});
+
+test('a recovery that waits for a survivor offers to heal the network, or to abort', async () => {
+  const { page, press } = await openForecast();
+  await page.run('isolate s1');
+  expect(page.text(page.css('.recovery-problem'))).toMatch(/^S1 cannot answer PD/);
+
+  await press('Recover and lose one write');
+  await page.run('wait 100ms');
+  await page.newCommands();
+  await press('Heal the network');
+  await press('Abort the recovery');
+  expect(await page.newCommands()).toEqual(['heal', 'unsafe remove-failed-stores abort']);
+});
