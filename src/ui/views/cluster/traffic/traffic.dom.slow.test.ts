@@ -1,0 +1,68 @@
+// @ci
+import { expect, test } from 'vitest';
+import { attributes, openView } from '../../../../testing/fixtures/view-pages.ts';
+
+test('each control of the traffic changes its own option, and keeps the others', async () => {
+  const page = await openView('regions', 'load traffic 20/s --reads 30%', 'wait 100ms');
+  expect(page.texts('.traffic-choices [aria-pressed=mixed]')).toEqual(['70% writes', '30% reads']);
+
+  for (const [button, line] of [
+    ['30% reads', 'traffic 20/s --reads 100%'],
+    ['all replicas', 'traffic 20/s --reads 100% --path any'],
+    ['one key', 'traffic 20/s --reads 100% --keys one --path any'],
+    ['leader', 'traffic 20/s --reads 100% --keys one'],
+    ['writes', 'traffic 20/s --keys one'],
+    ['all keys', 'traffic 20/s'],
+    ['growing keys', 'traffic 20/s --keys growing'],
+    ['Stop the traffic', 'stop'],
+    ['Start the traffic', 'traffic 20/s --keys growing'],
+  ] as const) {
+    await page.click(button, { within: page.css('.traffic-card') });
+    expect(await page.newCommands(), button).toEqual([`load ${line}`]);
+  }
+  expect(page.texts('.traffic-choices [aria-pressed=true]')).toEqual([
+    'writes',
+    'growing keys',
+    'leader',
+  ]);
+});
+
+test('a new rate applies once the keys rest, or the pointer lets go', async () => {
+  const page = await openView('regions', 'load traffic 20/s', 'wait 100ms');
+  const slider = page.find('Requests a second');
+  expect(slider.getAttribute('aria-valuemax')).toBe('200');
+
+  slider.focus();
+  await page.press('{ArrowRight>}');
+  expect(page.texts('.traffic-rate')).toEqual(['30 a second']);
+  expect(await page.newCommands()).toEqual([]);
+
+  await page.press('{/ArrowRight}');
+  expect(await page.newCommands()).toEqual(['load traffic 30/s']);
+
+  await page.drag(page.css('.traffic-rate .slider'), [500, 0], [0, 0]);
+  expect(await page.newCommands()).toEqual(['load traffic 10/s']);
+});
+
+test('an overloaded leader has the only queue, and its followers are half busy with copying', async () => {
+  const page = await openView(
+    'regions',
+    'config set cpu.request-time 100',
+    'load traffic 20/s',
+    'wait 3s',
+  );
+
+  expect(page.texts('.store-bar')).toEqual(['100%', '50%', '50%']);
+  expect(attributes(page, '.store-bar[data-of=s2] i', 'style')).toEqual([
+    'width: 0%;',
+    'width: 50%;',
+  ]);
+  expect(page.texts('.store-bar [data-full]')).toEqual(['100%']);
+  expect(page.texts('.store-queue')).toEqual([expect.stringMatching(/^\d+ wait/), '', '']);
+  // Jitter can move an answer into a neighboring second.
+  expect(page.texts('.replica-rate')).toEqual([
+    expect.stringMatching(/^serves (9|10|11) a second/),
+    'copies 10 a second',
+    'copies 10 a second',
+  ]);
+});

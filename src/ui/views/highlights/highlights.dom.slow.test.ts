@@ -1,0 +1,18 @@
+// @ci
+import { expect, test } from 'vitest';
+import { attributes, openStep } from '../../../testing/fixtures/view-pages.ts';
+
+test('a step’s action is done by its button in the picture, and a chip lights what it names', async () => {
+  const page = await openStep('two-stores', 4);
+  const chip = page.css('.mark-chip');
+  const { ref } = chip.dataset;
+  expect(page.css('[data-highlight]').dataset['highlight']).toContain(ref);
+
+  await page.hover(chip);
+  expect(attributes(page, '.mark-chip[data-lit]', 'data-ref')).toEqual([ref]);
+
+  await page.newCommands();
+  await page.click('Restart S2', { within: page.css('.step-target') });
+  expect(await page.newCommands()).toEqual(['restart s2']);
+  expect(page.texts('.mark-chip[data-lit]')).toEqual([]);
+});
