@@ -23,7 +23,6 @@ const PURE_FLOORS =
 const ISOLATED = [
   'manual/limits.slow.test.ts',
   'browser/*/{choose-traffic,cluster-histories,live-cluster,locks,untrusted-input,two-tabs,waits}.slow.test.ts',
-  'cli/serve.slow.test.ts',
   'cli/playground/*.slow.test.ts',
   'manual/examples.slow.test.ts',
   'ui/screens/{homework/open-task,workshop/dropped-hand-ins}.test.ts',

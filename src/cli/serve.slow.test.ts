@@ -1,12 +1,14 @@
+// @ci
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { afterAll, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import type * as Server from '../package/server.ts';
-import { serveFolder } from '../package/server.ts';
+import * as built from '../package/built-page.ts';
+import * as server from '../package/server.ts';
 import { readSceneLink } from '../scenes/scene-link.ts';
 import { examplesOf } from '../testing/manual.ts';
+import { writeScorm } from './course.ts';
 import { serve } from './serve.ts';
 import { copySite } from './site.ts';
 
@@ -14,17 +16,7 @@ const folder = mkdtempSync(join(tmpdir(), 'loom-serve-'));
 const page = join(folder, 'page');
 let out = '';
 
-vi.mock('../package/built-page.ts', () => ({ builtPage: () => page, isCheckout: () => false }));
-vi.mock('../package/server.ts', async (original) => {
-  const real = await original<typeof Server>();
-  return {
-    async serveFolder(...args: Parameters<typeof serveFolder>) {
-      const served = await real.serveFolder(...args);
-      onTestFinished(() => served.close());
-      return served;
-    },
-  };
-});
+const { serveFolder: reallyServe } = server;
 
 function write(path: string, text: string): void {
   mkdirSync(dirname(join(folder, path)), { recursive: true });
@@ -41,6 +33,13 @@ write('page/assets/a.js.map', '{}');
 beforeEach(() => {
   out = '';
   vi.spyOn(process.stdout, 'write').mockImplementation((text) => Boolean((out += String(text))));
+  vi.spyOn(built, 'builtPage').mockReturnValue(page);
+  vi.spyOn(built, 'isCheckout').mockReturnValue(false);
+  vi.spyOn(server, 'serveFolder').mockImplementation(async (...args) => {
+    const served = await reallyServe(...args);
+    onTestFinished(() => served.close());
+    return served;
+  });
   return () => void vi.restoreAllMocks();
 });
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -59,7 +58,7 @@ test('serve prints an address at which the page is, compressed', async () => {
 });
 
 test('a port that is taken is an error, unless the next one will do', async () => {
-  const { port } = await serveFolder(page);
+  const { port } = await server.serveFolder(page);
   const taken = ['--host', '127.0.0.1', '--port', `${port}`];
   await expect(serve(taken)).rejects.toThrow(`Port ${port} is in use. Choose another`);
   await expect(serve(['--or-next', ...taken, '--exact'])).rejects.toThrow('is in use');
@@ -119,4 +118,13 @@ test('site --single writes one file without solutions, and overwrites only itsel
   await expect(single('two.html', 'week.yaml', 'week.yaml')).rejects.toThrow('one assignment');
   await single('class.html', '--update');
   expect(read('class.html')).not.toContain('loom-opens');
+});
+
+test('scorm packs the page into the file that --out names', async () => {
+  write('page/files.json', '["assets/a.js"]');
+  const zip = join(folder, 'mine.zip');
+  await writeScorm(['raft-90', '--out', zip]);
+  expect(Object.keys(unzipSync(readFileSync(zip)))).toEqual(
+    expect.arrayContaining(['imsmanifest.xml', 'assets/a.js']),
+  );
 });
