@@ -1,4 +1,4 @@
-// What the trials of the manual's limits share. `manual/limits.slow.test.ts` runs them.
+// What the trials of the manual's limits share. `rows.ts` pairs them with its rows.
 
 import { startInMemory, type Lab } from '../../package/library.ts';
 

@@ -1,0 +1,15 @@
+// @ci
+// Tries the cheap rows of limits.md at their limits and one past them.
+
+import { expect, test } from 'vitest';
+import { AUTHORED } from '../testing/limits/authored.ts';
+import { CLUSTERS } from '../testing/limits/clusters.ts';
+import { FILES } from '../testing/limits/files.ts';
+import { casesOf } from '../testing/limits/rows.ts';
+
+const CASES = casesOf({ ...CLUSTERS, ...AUTHORED, ...FILES }).filter(({ isCostly }) => !isCostly);
+
+for (const { title, tryBoth, named } of CASES)
+  test(`${title}`, async () => {
+    expect(await tryBoth()).toEqual([null, expect.stringMatching(named)]);
+  });
