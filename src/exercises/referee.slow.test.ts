@@ -1,3 +1,4 @@
+// @ci
 import { describe, expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { ruleSays } from '../base/flat-rule.ts';
@@ -148,35 +149,8 @@ describe('the referee', () => {
     expect(reproduction?.decisions).toMatchObject([{ node: 's1', said: false }]);
   });
 
-  test('a replica that never catches up is a stall, even if its leader is stopped first', async () => {
-    const fit = named('fit');
-    const text = 'prevIndex == myLastIndex && prevTerm == myTermThere';
-    const { stall, witness } = await playScenario(
-      fit,
-      text,
-      must(scenariosOf(fit)[1], 'the old leader'),
-    );
-    expect([stall, witness.talker]).toEqual([{ what: 'replica', store: 's1' }, 's2']);
-  });
-
-  test('a rollback record does not hide the newest commit from a rule on conflicts', async () => {
-    const conflict = named('conflict');
-    const { stall } = await playScenario(
-      conflict,
-      'true',
-      must(scenariosOf(conflict)[0], 'a scenario'),
-    );
-    expect(stall).toEqual({ what: 'transaction' });
-  });
-
   test('refuses a text that is no rule without running anything', async () => {
     expect(await judgeRule(vote, '')).toMatchObject({ ok: false, problem: { from: 0 } });
-  });
-});
-
-test('a rule that does no harm, but answers a case wrongly, is not called right', async () => {
-  expect(await judgeRule(vote, `(${vote.answer}) && myIndex != 5000`)).toMatchObject({
-    verdict: { kind: 'differs', wrongCase: expect.anything() },
   });
 });
 

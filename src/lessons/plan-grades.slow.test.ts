@@ -1,3 +1,4 @@
+// @ci
 // Grades hand-ins of the plans: what guessing earns, what a wrong prediction costs, and piles of several revisions.
 
 import { describe, expect, test } from 'vitest';
@@ -16,6 +17,7 @@ import { cellWords, gradebookCsv, resultsCsv } from '../grading/tables.ts';
 import { writeWork, type TaskWork } from '../grading/work.ts';
 import { assignmentWith } from '../testing/fixtures/class.ts';
 import { entriesOf, graded, markerOf } from '../testing/fixtures/graded.ts';
+import { sampled } from '../testing/harness/whole-matrix.ts';
 import { answerKeysOf } from './answer-keys.ts';
 import { LIBRARY } from './library.ts';
 import { newerPlan, otherRevisions } from './plan-copies.ts';
@@ -63,7 +65,7 @@ function handIn(
   return writeWork({ ...emptySheet(assignment, by).work, tasks: Object.fromEntries(tasks) });
 }
 
-test.each(MEETINGS)(
+test.each(sampled(MEETINGS.slice(0, 1), [...MEETINGS]))(
   'in $id, luck earns at most 40%, and a wrong prediction costs nothing',
   async (meeting) => {
     const assignment = assignmentOf(meeting);

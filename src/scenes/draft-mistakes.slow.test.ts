@@ -1,6 +1,8 @@
+// @ci
 // A beginner's mistakes are each reported once, alone and among others.
 
 import { expect, test } from 'vitest';
+import { everyNth } from '../testing/harness/whole-matrix.ts';
 import { checkScene, failuresOf } from './check-scene.ts';
 import { examineDraft } from './draft-mistakes.ts';
 import { readSceneText } from './scene-text.ts';
@@ -121,7 +123,7 @@ async function reportsOn(text: string): Promise<string[]> {
   ];
 }
 
-test.each(DRAFTS.flat())('%s typed as %s is one mistake', async (...slip) => {
+test.each(everyNth(10, DRAFTS.flat()))('%s typed as %s is one mistake', async (...slip) => {
   expect(await reportsOn(draftWith([slip]))).toEqual([expect.stringMatching(slip[2])]);
 });
 
