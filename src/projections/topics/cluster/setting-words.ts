@@ -76,10 +76,10 @@ const DESCRIPTIONS: Readonly<Record<SettingName, () => string>> = {
   'raftstore.capacity': () =>
     t('The capacity that a store reports to PD. (In TiKV, 0 means the size of its disk.)'),
   'coprocessor.region-split-size': () => t('The size of each part when a Region is split by size.'),
-  'coprocessor.region-max-size': () => t('A Region with more data than this is split.'),
+  'coprocessor.region-max-size': () => t('A Region is split once it has this much data.'),
   'coprocessor.region-split-keys': () =>
     t('The number of keys in each part when a Region is split by keys.'),
-  'coprocessor.region-max-keys': () => t('A Region with more keys than this is split.'),
+  'coprocessor.region-max-keys': () => t('A Region is split once it has this many keys.'),
   'coprocessor.batch-split-limit': () => t('The most new Regions that one split check creates.'),
   'split.qps-threshold': () =>
     t(

@@ -9,6 +9,7 @@ import type { World } from '../../../projections/state/world.ts';
 import { valueIn } from '../../../projections/topics/clients/unseen.ts';
 import { commitOf, leaderOf, replicasOf } from '../../../projections/topics/cluster/questions.ts';
 import { mapped, mapRegions, regionAt } from '../../../projections/topics/cluster/region-map.ts';
+import { settingDescription } from '../../../projections/topics/cluster/setting-words.ts';
 import { progressWords } from '../../../projections/topics/pd/operator-words.ts';
 import { contentWords, entryStateWords } from '../../../projections/topics/raft/entry-words.ts';
 import { newestEntry } from '../../../projections/topics/raft/entry.ts';
@@ -84,7 +85,7 @@ function reportedFields({ pd, settings }: World, id: RegionId): Field[] {
     field(
       'region-split-size',
       commas(settings[splitSize]),
-      t('A Region larger than this many bytes is split.'),
+      settingDescription(splitSize),
       realOf(splitSize),
     ),
     field('written_bytes/s', commas(flow.writtenBytesRate)),
