@@ -1,0 +1,116 @@
+// @ci
+import { expect, test } from 'vitest';
+import { assignmentFragment } from '../../../grading/assignment-link.ts';
+import { writeAssignmentText } from '../../../grading/assignment-text.ts';
+import type { DomPage } from '../../../testing/dom/dom-page.ts';
+import { openPage } from '../../../testing/dom/open-page.ts';
+import { assignmentWith } from '../../../testing/fixtures/class.ts';
+import { OWN_EXPERIMENT } from '../../../testing/fixtures/own-experiment.ts';
+import {
+  addFiles,
+  desk,
+  OUTAGE,
+  packedBy,
+  QUIZ,
+  savedBy,
+} from '../../../testing/fixtures/teachers-desk.ts';
+
+const ADDRESS = '?teachers=assignments&storage=memory';
+const ONLY_QUIZ = assignmentWith([{ lesson: QUIZ }]);
+
+/** Names are slow to compute for the whole list of tasks, so these tests first shorten it. */
+async function openFiltered(options: ReturnType<typeof desk>, filter: string): Promise<DomPage> {
+  const page = await openPage(ADDRESS, options);
+  await page.fill(page.css('[type=search]'), filter);
+  return page;
+}
+
+test('every choice goes into the teacher’s file, the class file and the link', async () => {
+  const page = await openFiltered(desk([ONLY_QUIZ]), 'own tasks');
+  await page.fill('Title', ' Big test ');
+  await page.fill('Your words to the class', 'By Friday.');
+  await page.fill(/^A prediction/, 'made');
+  await page.click('Show and explain the answers');
+  await page.click(/^Outage/);
+  await page.click('A fixed seed for everybody');
+  for (const points of ['2.5', '0']) await page.fill('Points for “Outage”', points);
+  await addFiles(page, { 'votes.json': JSON.stringify(OWN_EXPERIMENT) }, 'Open a file');
+
+  expect(page.texts('[data-wrong]')).toEqual([]);
+  const expected = assignmentWith(
+    [
+      { lesson: QUIZ, answers: 'shown' },
+      { challenge: OUTAGE, seed: 'fixed', points: 2.5 },
+      { experiment: OWN_EXPERIMENT },
+    ],
+    { title: 'Big test', about: 'By Friday.', predictions: 'made' },
+  );
+  expect(await savedBy(page, 'Save your file')).toEqual({
+    name: 'big-test.yaml',
+    text: writeAssignmentText(expected),
+  });
+  await page.click('Copy the link for the class');
+  expect(new URL(await page.clipboard()).hash).toBe(assignmentFragment(expected));
+  expect((await packedBy(page, 'Save for my class')).text).toContain(assignmentFragment(expected));
+  expect((await packedBy(page, 'Save a SCORM package')).name).toBe('big-test.zip');
+  expect(page.text()).not.toContain('Students can look up');
+
+  await page.click('Open the gradebook');
+  expect(page.text('Students by tasks')).toContain('Outage 2.5 points');
+});
+
+test('tasks move within and between blocks, and an unchecked task returns to its block', async () => {
+  const tasks = [
+    { lesson: 'elect', block: 1 },
+    { lesson: 'two-stores' },
+    { lesson: QUIZ },
+    { rule: 'vote', block: 2 },
+  ];
+  const page = await openPage(ADDRESS, desk([assignmentWith(tasks)]));
+  const order = () =>
+    page
+      .texts('.task-order h2, .task-order li > span')
+      .map((text) => text.split(' ')[0])
+      .join(' ');
+  await page.click(page.css('.picker-bar [type=checkbox]'));
+  expect(page.texts('.picker code')).toEqual(['quiz', 'elect', 'vote', 'two-stores']);
+
+  await page.click('Move “Quiz” up');
+  expect(order()).toBe('Block How Quiz Why Block Who');
+  await page.click(/^Move “Why.* down/);
+  expect(order()).toBe('Block How Quiz Block Why Who');
+  await page.fill('Block of “Quiz”', 'New block');
+  expect(order()).toBe('Block How Block Why Who Block Quiz');
+
+  await page.fill('Filter the tasks', 'two-stores');
+  await page.click('Only checked tasks');
+  await page.click(/^Why are two/);
+  expect(order()).toBe('Block How Block Who Block Quiz');
+  await page.click(/^Why are two/);
+  expect(order()).toBe('Block How Block Who Why Block Quiz');
+});
+
+test('an opened file replaces its namesake and is checked, and removing it can be undone', async () => {
+  const page = await openFiltered(desk([ONLY_QUIZ]), 'own tasks');
+  const titles = () => page.texts('select[aria-label=Assignment] > option').slice(0, -1);
+  await addFiles(
+    page,
+    {
+      'outage.json': JSON.stringify({
+        ...OUTAGE,
+        challenge: { ...OUTAGE.challenge, solution: [['kill s3', 'kill s2']] },
+      }),
+      'week.yaml':
+        '{ format: loom-assignment/1, id: week-1, title: Harder, tasks: [{ challenge: own/outage.json, seed: fixed }] }',
+    },
+    'Open a file',
+  );
+  expect(page.text()).toContain('replaced your stored “Week 1”');
+  expect(page.text()).toContain('“Outage” is not ready');
+  expect(page.has('Save for my class')).toBe(false);
+
+  await page.click('Remove');
+  expect(titles()).toEqual([]);
+  await page.click('Undo');
+  expect(titles()).toEqual(['Harder']);
+});
