@@ -1,7 +1,7 @@
 // @ci
 import { expect, test } from 'vitest';
 import type { DomPage } from '../../testing/dom/dom-page.ts';
-import { openPage } from '../../testing/dom/open-page.ts';
+import { openPage, PHONE } from '../../testing/dom/open-page.ts';
 
 const parameter = (page: DomPage, name: string) =>
   new URLSearchParams(page.window.location.search).get(name);
@@ -118,6 +118,17 @@ test('the language button translates the page, stores the choice and updates the
 
   await page.click('English');
   expect(choice()).toEqual(['en', 'en', 'en']);
+});
+
+test('a phone’s menu switches the theme', async () => {
+  const page = await openPage('?course&seed=1&storage=memory', {
+    size: PHONE,
+    localStorage: { 'loom.look': '{"theme":"dark"}' },
+  });
+
+  await page.click('Menu');
+  await page.click('Light theme');
+  expect(page.document.documentElement.dataset['theme']).toBe('light');
 });
 
 test('a link to a local Loom comes with a warning, and takes the address that others use', async () => {

@@ -86,6 +86,18 @@ test('the list deletes, restores and opens the cluster of a row', async () => {
   expect(page.texts('.cluster-name, .cluster-rows')).toEqual(['Cluster 3']);
 });
 
+test('Start over keeps the cluster’s shape and seed, and can be undone', async () => {
+  const page = await openPage('?bench&seed=9&clients=2');
+  await page.run('kill s2');
+
+  await fromMenu(page, /^Start over/);
+  expect(cluster(page)).toMatchObject({ seed: 9, stores: 3, clients: 2 });
+  expect(page.text('Stores')).not.toContain('S2, down');
+
+  await page.click('Undo start over');
+  expect(page.text('Stores')).toContain('S2, down');
+});
+
 test('a reload is a power cut that keeps the histories, the pace, the view and the theme', async () => {
   const before = await openPage('?bench&seed=1');
   await before.run('wait 1s', 'back to 1500ms', 'kill s3');

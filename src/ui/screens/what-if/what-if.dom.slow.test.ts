@@ -82,6 +82,17 @@ test('the form moves a command or leaves it out, and the changed run can be kept
   expect(page.lab.status().histories).toHaveLength(2);
 });
 
+test('a store of the other history can be killed at the playhead', async () => {
+  const page = await openRun();
+  await page.press('i');
+
+  await page.fill('Playhead of both histories', '325');
+  await page.click(/^S2,/, { within: page.css('.what-if-pictures') });
+  await page.click('Keep it and kill S2 at 3.25 s');
+  expect(await page.newCommands()).toEqual(['put ann 1', 'kill s2']);
+  expect(await page.lab.now()).toBe(3250);
+});
+
 test('an address that switches a rule off compares five more seconds', async () => {
   const page = await openPage('?bench&what-if=raft/vote-log@500000&seed=1&storage=memory');
   const now = (await page.lab.now()) / 1000;
