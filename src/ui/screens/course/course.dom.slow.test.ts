@@ -1,0 +1,59 @@
+// @ci
+import { beforeEach, expect, test } from 'vitest';
+import { openPage } from '../../../testing/dom/open-page.ts';
+import { fillDomGaps, queryOf } from '../../../testing/harness/drivers/learner-page.ts';
+
+beforeEach(fillDomGaps);
+
+const DONE = { answered: [], done: true };
+const localStorage = {
+  'loom.progress': JSON.stringify({
+    lessons: { elect: DONE, 'lose-the-leader': DONE, 'power-cut': DONE },
+    missed: { elect: 0, 'lose-the-leader': 2 },
+    challenges: { 'no-winner': 3 },
+  }),
+  'loom.progress.solved.no-winner.2': '',
+  'loom.progress.solved.no-winner.4': '',
+  'loom.progress.missed.elect.1': '',
+  'loom.rule.vote-again': '{"tries":2}',
+};
+
+test('the course shows the best marks, and continues with the first unseen stop', async () => {
+  const page = await openPage('?course=leaders&storage=memory', { localStorage });
+  expect(page.texts('.road-tally')).toEqual(['3 seen, 1 with every answer right']);
+  expect(page.texts('.road-words small').slice(0, 5)).toEqual([
+    'Answered correctly',
+    'Seen, 2 answers missed',
+    'Next · 4 min',
+    'Seen',
+    '3 min',
+  ]);
+  expect(page.texts('.road-item-note', 'Challenges')).toEqual(['Solved in 2 actions']);
+  expect(page.texts('.road-item-note', 'Write the rule')).toEqual(['2 tries']);
+
+  await page.click('Go deeper 7 more', { within: 'Leaders' });
+  expect(queryOf(page)).toBe('course');
+
+  await page.click(/^Continue with stop 3 · 4 min/);
+  expect(queryOf(page)).toMatch(/^scene=write-done&/);
+});
+
+test('each row and door opens its own screen, which leads back to its list', async () => {
+  const page = await openPage('?course&seed=1&storage=memory');
+  for (const [name, query] of [
+    [/^Go deeper 15 more/, 'course=majorities'],
+    [/^Can the leader answer this read/, 'rule=read'],
+    ['Course', 'course=majorities'],
+    [/^For teachers/, 'teachers'],
+    ['Course', 'course'],
+    [/^What happens when the leader fails/, 'scene=lose-the-leader&step=1'],
+    ['Course', 'course'],
+    [/^For operators 9 drills/, 'operators'],
+    ['Loom', ''],
+    ['Course', 'course'],
+    ['Workbench', 'bench'],
+  ] as const) {
+    await page.click(name);
+    expect(queryOf(page), String(name)).toBe(query);
+  }
+});

@@ -1,0 +1,135 @@
+// @ci
+import { beforeEach, expect, test, vi } from 'vitest';
+import type { DomPage } from '../../../testing/dom/dom-page.ts';
+import * as windows from '../../../testing/dom/fake-window.ts';
+import { openPage } from '../../../testing/dom/open-page.ts';
+import { played } from '../../../testing/fixtures/odds-runs.ts';
+import { ownLessonLink } from '../../../testing/fixtures/own-lesson.ts';
+import { fillDomGaps, lastCommands } from '../../../testing/harness/drivers/learner-page.ts';
+
+beforeEach(fillDomGaps);
+
+/** Stands in for the script in index.html, which marks an embed, and for the page around the frame. */
+async function openEmbed(address: string) {
+  const heard: string[] = [];
+  const parent = { postMessage: ({ loom }: { loom: string }) => heard.push(loom) };
+  const watchers: ((entries: object[]) => void)[] = [];
+  const { fakeWindow } = windows;
+  const spy = vi.spyOn(windows, 'fakeWindow').mockImplementation((...given) => {
+    const fake = fakeWindow(...given);
+    fake.window.document.documentElement.dataset['embed'] = '';
+    function IntersectionObserver(watcher: (typeof watchers)[number]) {
+      watchers.push(watcher);
+      return { observe: vi.fn(), disconnect: vi.fn() };
+    }
+    Object.defineProperties(fake.window, {
+      parent: { value: parent },
+      IntersectionObserver: { value: IntersectionObserver },
+    });
+    return fake;
+  });
+  const page = await openPage(`?embed${address}`, { localStorage: {} }).finally(() =>
+    spy.mockRestore(),
+  );
+
+  async function tell(loom: string, source: object = parent): Promise<string | undefined> {
+    heard.length = 0;
+    page.window.dispatchEvent(
+      Object.assign(new page.window.Event('message'), { source, data: { loom } }),
+    );
+    await page.settle();
+    return heard.at(-1);
+  }
+  async function setInSight(isIntersecting: boolean): Promise<void> {
+    for (const watcher of watchers) watcher([{ isIntersecting }]);
+    await page.settle();
+  }
+  return { page, heard, tell, setInSight };
+}
+
+const placeOf = (page: DomPage): string | null =>
+  page.find('Playhead').getAttribute('aria-valuetext');
+
+test('an embedded lesson follows its player and the page keys, and stores nothing', async () => {
+  const { page } = await openEmbed(ownLessonLink());
+  await page.click('Play');
+  expect(page.texts('h1')).toEqual(['S3 is down.']);
+
+  await page.press('{PageDown}');
+  await page.click('Two');
+  expect(placeOf(page)).toBe('Step 3 of 4');
+  expect(page.find('Open in Loom').getAttribute('href')).toMatch(/^\/\?step=3&host=one#s=/);
+
+  await page.press('{PageUp}');
+  expect(page.texts('h1')).toEqual(['How many are up?']);
+
+  await page.fill('Playhead', '4');
+  expect(placeOf(page)).toBe('Step 4 of 4');
+
+  await page.click('Play');
+  expect(placeOf(page)).toBe('Step 1 of 4');
+  expect(Object.keys(page.window.localStorage)).toEqual([]);
+});
+
+test('a click kills or restarts a store, and time then runs only in sight', async () => {
+  const { page, setInSight } = await openEmbed(`&step=3${ownLessonLink()}`);
+  for (const store of [/^S3, /, /^S2, /]) await page.click(store, { role: 'button' });
+  expect(await lastCommands(page, 2)).toEqual(['restart s3', 'kill s2']);
+
+  for (const isInSight of [false, true]) {
+    await setInSight(isInSight);
+    expect(page.lab.status().playing).toBe(isInSight);
+  }
+  await page.click('Pause');
+  expect(page.lab.status().playing).toBe(false);
+
+  await page.click('Start over');
+  expect(placeOf(page)).toBe('Step 3 of 4');
+});
+
+test('a slide deck steps through a lesson, and gets its word back at either end', async () => {
+  const script = ['a', 'b', 'c', 'd'].map((id) => ({ id, say: 'Look.' }));
+  const { page, heard, tell } = await openEmbed(`&step=2${ownLessonLink({ script })}`);
+  expect(heard).toEqual(['ready']);
+  expect(await tell('last', {})).toBeUndefined();
+
+  for (const [word, answer, step] of [
+    ['last', 'taken', 4],
+    ['next', 'next', 4],
+    ['prev', 'taken', 3],
+    ['first', 'taken', 2],
+    ['prev', 'prev', 2],
+    ['next', 'taken', 3],
+  ] as const)
+    expect([await tell(word), placeOf(page)], word).toEqual([answer, `Step ${step} of 4`]);
+
+  await page.press('{ArrowRight}');
+  await page.press('{PageDown}');
+  expect(heard.at(-1)).toBe('next');
+});
+
+test('an embedded run replays its actions, and plays on once for a deck', async () => {
+  const made = (await played(['wait 3s', 'kill s2', 'wait 1s', 'restart s2', 'wait 1s'])).link();
+  if (!made.ok) throw new Error(made.reason);
+  const { page, tell } = await openEmbed(made.fragment);
+  expect(placeOf(page)).toBe('Now');
+
+  await page.fill('Playhead', '0.99');
+  expect(placeOf(page)).toMatch(/^Action 2 of 2/);
+
+  await page.click('Replay');
+  expect(placeOf(page)).toMatch(/^3\.00\ss$/);
+  expect(page.has('Pause')).toBe(true);
+
+  await tell('first');
+  expect([await tell('next'), page.lab.status().playing]).toEqual(['taken', true]);
+  expect([await tell('next'), page.lab.status().playing]).toEqual(['next', false]);
+});
+
+test('an embed that cannot open says why, and does not trap the deck', async () => {
+  const { page, tell } = await openEmbed('&scene=missing');
+  expect(page.text()).toContain('There is no scene missing');
+
+  await tell('first');
+  expect(await tell('next')).toBe('next');
+});

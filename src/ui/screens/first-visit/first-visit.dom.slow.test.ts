@@ -1,0 +1,62 @@
+// @ci
+import { beforeEach, expect, test } from 'vitest';
+import type { DomPage } from '../../../testing/dom/dom-page.ts';
+import { openPage } from '../../../testing/dom/open-page.ts';
+import {
+  fillDomGaps,
+  lastCommands,
+  queryOf,
+} from '../../../testing/harness/drivers/learner-page.ts';
+
+beforeEach(fillDomGaps);
+
+const openFirst = (): Promise<DomPage> => openPage('?seed=1&storage=memory', { localStorage: {} });
+const actOf = (page: DomPage): string => page.texts('.tour-acts [aria-current]').join();
+
+test('the big button leads through the four acts, and then to the course', async () => {
+  const page = await openFirst();
+  expect(page.has('Start over')).toBe(false);
+
+  for (const [button, wait, act] of [
+    [/^Kill the leader/, 'wait 4s', 'Elect'],
+    [/^Write /, 'wait 4s', 'Copy'],
+    [/^Split the data/, 'wait 12s', 'Split'],
+    [/^Move /, 'wait until {locks().length == 2}', 'Lock'],
+  ] as const) {
+    await page.click(button);
+    expect(page.lab.status().playing).toBe(true);
+    await page.lab.stop();
+    await page.run(wait);
+    expect(actOf(page)).toBe(act);
+  }
+  // The followers apply the locks a moment after their leaders.
+  await page.run('wait 140ms');
+  await page.click(/^Kill .*’s leader/);
+  await page.lab.stop();
+  await page.run('wait 8s');
+  expect(page.texts('.tour-links button')).toHaveLength(5);
+
+  await page.click(/^Take the course/);
+  expect(queryOf(page)).toBe('course');
+
+  await page.click('Loom');
+  await page.click('Play on by yourself');
+  expect(queryOf(page)).toBe('bench');
+});
+
+test('after K kills the leader, the links explain that act or start over', async () => {
+  const page = await openFirst();
+  const leader = page.text(/^S\d, leader/, { role: 'button' }).toLowerCase();
+  await page.press('k');
+  expect(await lastCommands(page)).toEqual([`kill ${leader}`]);
+
+  await page.click('Find out why');
+  expect(queryOf(page)).toBe('scene=lose-the-leader&step=1');
+
+  await page.click('Your cluster');
+  expect(actOf(page)).toBe('Elect');
+
+  await page.click('Start over');
+  expect(page.has(/^Kill the leader/)).toBe(true);
+  expect(page.lab.status().histories).toHaveLength(2);
+});
