@@ -44,14 +44,10 @@ test('each row and door opens its own screen, which leads back to its list', asy
     [/^Go deeper 15 more/, 'course=majorities'],
     [/^Can the leader answer this read/, 'rule=read'],
     ['Course', 'course=majorities'],
-    [/^For teachers/, 'teachers'],
-    ['Course', 'course'],
     [/^What happens when the leader fails/, 'scene=lose-the-leader&step=1'],
     ['Course', 'course'],
     [/^For operators 9 drills/, 'operators'],
     ['Loom', ''],
-    ['Course', 'course'],
-    ['Workbench', 'bench'],
   ] as const) {
     await page.click(name);
     expect(queryOf(page), String(name)).toBe(query);

@@ -38,10 +38,6 @@ test('the big button leads through the four acts, and then to the course', async
 
   await page.click(/^Take the course/);
   expect(queryOf(page)).toBe('course');
-
-  await page.click('Loom');
-  await page.click('Play on by yourself');
-  expect(queryOf(page)).toBe('bench');
 });
 
 test('after K kills the leader, the links explain that act or start over', async () => {

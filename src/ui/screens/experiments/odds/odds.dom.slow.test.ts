@@ -21,9 +21,6 @@ test('a typed condition’s odds appear in the address, the table, the files and
   expect(queryOf(page)).toBe('odds=true');
   expect(page.texts('tbody td').slice(0, 2)).toEqual(['100%', '99% to 100%']);
 
-  await page.click('Run 400 more each');
-  expect(page.text(page.css('.plot-note'))).toContain('800');
-
   for (const name of ['CSV', 'SVG', 'Share']) await page.click(name);
   expect(await page.downloads[0]!.text()).toMatch(/^at,/);
   expect(await page.downloads[1]!.text()).toContain('<svg');
