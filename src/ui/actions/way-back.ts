@@ -40,7 +40,10 @@ export async function wayBack(session: Session): Promise<WayBack> {
   };
 }
 
-/** Opens another cluster, and offers the way back if that ends one in memory to which the visitor gave a command. */
+/**
+ * Opens another cluster, and offers the way back if that ends one in memory to which the visitor gave a command.
+ * Report success inside `open`, because a later notice would hide that offer.
+ */
 export async function withWayBack(session: Session, open: () => Promise<Done>): Promise<Done> {
   if (session.state().phase.name !== 'running') return open();
   const { warning, recording } = await wayBack(session);

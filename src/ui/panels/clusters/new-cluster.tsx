@@ -49,26 +49,23 @@ export function NewClusterForm({ onClose }: { onClose: () => void }) {
     if (!/^\d+$/.test(seed) || number > SEED_MAX)
       return setProblem(t('The seed must be a whole number from 0 to {most}.', { most: SEED_MAX }));
     setBusy(true);
-    void withWayBack(session, () =>
-      session.clusters.create({
+    void withWayBack(session, async () => {
+      const done = await session.clusters.create({
         stores,
         clients: zones,
         seed: number,
         settings: withZones(withPds(PAGE_SETTINGS, pds), zones),
-      }),
-    ).then((done) => {
-      setBusy(false);
-      if (!done.ok) return setProblem(done.reason);
+      });
+      const words = t('{stores, plural, one {# store} other {# stores}}, seed {seed}.', {
+        stores,
+        seed: number,
+      });
       // Untranslated: it stands in for a console line.
-      say(
-        `new cluster`,
-        done,
-        t('{stores, plural, one {# store} other {# stores}}, seed {seed}.', {
-          stores,
-          seed: number,
-        }),
-      );
-      return onClose();
+      if (done.ok) say('new cluster', done, words);
+      return done;
+    }).then((done) => {
+      setBusy(false);
+      return done.ok ? onClose() : setProblem(done.reason);
     });
     return undefined;
   };

@@ -90,15 +90,15 @@ function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history
   };
   const replay = async () => {
     const read = await session.clusters.history(cluster.id, key);
+    const line = t('replay the original recording of {cluster}', {
+      cluster: clusterName(cluster.name),
+    });
     if (read.ok) onOpened();
-    const done = read.ok
-      ? await withWayBack(session, () => session.importRecording(read.text))
-      : read;
-    say(
-      t('replay the original recording of {cluster}', { cluster: clusterName(cluster.name) }),
-      done,
-      t('The recording runs in its own cluster.'),
-    );
+    await withWayBack(session, async () => {
+      const done = read.ok ? await session.importRecording(read.text) : read;
+      say(line, done, t('The recording runs in its own cluster.'));
+      return done;
+    });
   };
   const link = async () => {
     const made = await session.histories.link(number);
