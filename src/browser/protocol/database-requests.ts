@@ -2,13 +2,15 @@
 // an answer when it clears the storage. (architecture.md#losing-the-databases)
 
 import { deleteDB, openDB, unwrap, wrap, type IDBPDatabase, type OpenDBCallbacks } from 'idb';
-import { WHOLE_STORAGE } from './protocol.ts';
 
 /** The page hears of a wait after this many seconds. A large transaction may well take a few. */
 const SLOW_REQUEST = 3;
 const SLOW_TRANSACTION = 10;
 /** V8 collects garbage after an allocation of this size. The memory is never touched. */
 const COLLECTION_BYTES = 2 ** 27;
+
+/** The value of `waitingFor` when the wait is not for one database, but for the list of them or for a cluster's lock. */
+export const WHOLE_STORAGE = 'loom/*';
 
 const overdue = new Map<Promise<unknown>, string>();
 let onWaiting: ((name: string | null) => void) | null = null;

@@ -50,9 +50,6 @@ export type EngineState = Pick<
   | 'playground'
 >;
 
-/** The value of `waitingFor` when the wait is not for one database, but for the list of them or for a cluster's lock. */
-export const WHOLE_STORAGE = 'loom/*';
-
 export const STARTING: EngineState = {
   phase: { name: 'starting' },
   cluster: null,

@@ -1,6 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { reportWaiting } from '../protocol/database-requests.ts';
-import { WHOLE_STORAGE } from '../protocol/protocol.ts';
+import { reportWaiting, WHOLE_STORAGE } from '../protocol/database-requests.ts';
 import type { ClusterEntry } from '../storage/cluster-list.ts';
 import type { Locks } from '../storage/locks.ts';
 import { ClusterLocks } from './cluster-locks.ts';

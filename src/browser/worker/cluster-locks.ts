@@ -1,7 +1,6 @@
 // Takes the locks that keep a stored cluster to one tab, and goes on waiting for a lock whose holder does not answer.
 
-import { reportIfSlow } from '../protocol/database-requests.ts';
-import { WHOLE_STORAGE } from '../protocol/protocol.ts';
+import { reportIfSlow, WHOLE_STORAGE } from '../protocol/database-requests.ts';
 import { claim, type Claim, type Locks } from '../storage/locks.ts';
 import type { ClusterEntry } from '../storage/cluster-list.ts';
 

@@ -1,6 +1,6 @@
 // The sentences about a browser that refuses, loses or takes back its storage.
 
-import { WHOLE_STORAGE } from '../../../browser/protocol/protocol.ts';
+import { WHOLE_STORAGE } from '../../../browser/protocol/database-requests.ts';
 import type { Notice, SessionState } from '../../../browser/protocol/session-types.ts';
 import { roomAdvice } from '../../../browser/protocol/storage-advice.ts';
 import { paragraph, t } from '../../../language/translate.ts';
