@@ -21,6 +21,9 @@ const PATIENCE_MS = 50_000;
 /** The page takes a much longer frame for a pause, and moves no time for it. */
 const FRAME_MS = 100;
 
+const filesOf = (contents: Record<string, BlobPart>): File[] =>
+  Object.entries(contents).map(([name, content]) => new File([content], name));
+
 export class DomPage {
   readonly window: FakeWindow['window'];
   readonly document: Document;
@@ -138,9 +141,21 @@ export class DomPage {
   async chooseFiles(contents: Record<string, BlobPart>): Promise<void> {
     const input = this.#fake.choosers.pop();
     if (input === undefined) throw new Error('The page has not asked for a file.');
-    const files = Object.entries(contents).map(([name, content]) => new File([content], name));
-    Object.defineProperty(input, 'files', { value: files, configurable: true });
+    Object.defineProperty(input, 'files', { value: filesOf(contents), configurable: true });
     this.#send(input, 'change');
+    await this.settle();
+  }
+
+  /** Fails if the page leaves the files to the browser, which would show them in place of Loom. */
+  async dropFiles(
+    contents: Record<string, BlobPart>,
+    on: Target = this.document.body,
+  ): Promise<void> {
+    const files = filesOf(contents);
+    const items = files.map((file) => ({ webkitGetAsEntry: () => null, getAsFile: () => file }));
+    const event = new this.window.Event('drop', { bubbles: true, cancelable: true });
+    Object.assign(event, { dataTransfer: { types: ['Files'], files, items } });
+    if (this.find(on).dispatchEvent(event)) throw new Error('The page did not take the drop.');
     await this.settle();
   }
 

@@ -5,6 +5,7 @@ import * as databases from 'fake-indexeddb';
 import { GlobalWindow } from 'happy-dom';
 import type { Size } from '../../ui/components/use-size.ts';
 import { fakeLocks } from '../harness/fakes/fake-locks.ts';
+import { addMissingFeatures } from './missing-features.ts';
 
 /** What outlasts a reload. */
 export interface Profile {
@@ -24,9 +25,6 @@ export interface FakeWindow {
   readonly errors: unknown[];
   close(): Promise<void>;
 }
-
-/** Nothing is laid out, so every element claims this size. It is about the room that a picture has in the workbench. */
-const ELEMENT: Size = { width: 1000, height: 600 };
 
 /** Node's own classes can be streamed and sent to a port, and those of happy-dom cannot. */
 const FROM_NODE = { Blob, File, Response, URL, MessagePort, DOMException, structuredClone };
@@ -78,30 +76,10 @@ export function fakeWindow(url: string, size: Size, profile: Profile): FakeWindo
     for (const [key, text] of Object.entries(profile[storage])) window[storage].setItem(key, text);
   window.history.replaceState(profile.historyState ?? null, '');
   Object.defineProperty(window.navigator, 'locks', { value: fakeLocks() });
-  fakeLayout(window);
+  addMissingFeatures(window);
   catchFileDialogs(fake);
   window.document.body.innerHTML = '<div id="root"></div>';
   return fake;
-}
-
-function fakeLayout({
-  document,
-  Element,
-  HTMLElement,
-  DOMRect,
-  EventTarget,
-}: FakeWindow['window']): void {
-  for (const { prototype } of [Element, HTMLElement])
-    Object.defineProperties(prototype, {
-      clientWidth: { value: ELEMENT.width, configurable: true },
-      clientHeight: { value: ELEMENT.height, configurable: true },
-    });
-  Element.prototype.getBoundingClientRect = () => new DOMRect(0, 0, ELEMENT.width, ELEMENT.height);
-  Object.assign(document, {
-    fonts: Object.assign(new EventTarget(), { status: 'loaded', ready: Promise.resolve() }),
-    getAnimations: () => [],
-    elementsFromPoint: () => [],
-  });
 }
 
 /** The page saves and chooses files by clicking elements that may never join the document. */

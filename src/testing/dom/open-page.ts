@@ -14,6 +14,8 @@ export interface PageOptions {
   readonly size?: Size;
   /** By default, it is that of a visitor who has reached the workbench. A first visit has `{}`. */
   readonly localStorage?: Record<string, string>;
+  /** Changes the window before the page starts, as the script and the tags of index.html would. */
+  readonly prepare?: (window: FakeWindow['window']) => void;
 }
 
 const DESKTOP: Size = { width: 1440, height: 900 };
@@ -22,12 +24,17 @@ export const PHONE: Size = { width: 390, height: 760 };
 /** Opens an address such as `?seed=1` with time stopped. The page closes when the test ends. */
 export function openPage(
   address: string,
-  { size = DESKTOP, localStorage = { 'loom.tools': '{"all":true}' } }: PageOptions = {},
+  { size = DESKTOP, localStorage = { 'loom.tools': '{"all":true}' }, prepare }: PageOptions = {},
 ): Promise<DomPage> {
   const url = new URL(address, 'https://loom.example/');
   url.search += `${url.search === '' ? '' : '&'}host=one`;
   const sessionStorage = { 'loom.clock': '{"playing":false}' };
-  return load(url.href, size, { localStorage, sessionStorage, indexedDB: new IDBFactory() });
+  return load(
+    url.href,
+    size,
+    { localStorage, sessionStorage, indexedDB: new IDBFactory() },
+    prepare,
+  );
 }
 
 /** Closes the page, and opens its address again with all that it stored. */
@@ -46,8 +53,14 @@ export async function reload(page: DomPage): Promise<DomPage> {
   return load(href, { width: window.innerWidth, height: window.innerHeight }, profile);
 }
 
-async function load(url: string, size: Size, profile: Profile): Promise<DomPage> {
+async function load(
+  url: string,
+  size: Size,
+  profile: Profile,
+  prepare?: PageOptions['prepare'],
+): Promise<DomPage> {
   const fake = fakeWindow(url, size, profile);
+  prepare?.(fake.window);
   const entry = runScript(fake.window);
   const page = new DomPage(fake, entry);
   onTestFinished(() => page.close());

@@ -1,11 +1,13 @@
 // The entry of the DOM tests' bundle. It starts the real page, on a clock that only the test moves.
 
 import { unstable_IdlePriority, unstable_scheduleCallback } from 'scheduler';
+import { pendingWork } from '../../browser/protocol/pending-work.ts';
 import { manualClock, type ManualClock } from '../../ui/clock/manual-clock.ts';
 import { replaceClock, wallClock, type Cancel } from '../../ui/clock/wall-clock.ts';
+import { isAnythingPlaying } from '../../ui/state/cluster/frame-loop.ts';
+import { WorldSource } from '../../ui/state/cluster/world-source.ts';
 import { useViewer } from '../../ui/state/selection/viewer-store.ts';
-
-export { settled } from '../../ui/state/settled.ts';
+import { settled as pageSettled } from '../../ui/state/settled.ts';
 
 /** Frames here follow one another without a pause, so each has to wait for React, or React would never be idle. */
 function nextFrame(draw: (now: number) => void): Cancel {
@@ -21,7 +23,23 @@ export const clock: ManualClock = manualClock({ ...wallClock, nextFrame });
 /** The error that the page has caught and reports as a bug in Loom, if there is one. */
 export const failure = (): string | null => useViewer.getState().failure;
 
+/** The page does not wait for the time that a frame has asked for. Only at top speed would that wait never end here. */
+export async function settled(signal: AbortSignal): Promise<void> {
+  await pageSettled(signal);
+  if (!isAnythingPlaying()) return;
+  while (pendingWork().includes('pump') && window.lab.status().speed !== 'max') {
+    signal.throwIfAborted();
+    await pageSettled(signal);
+  }
+  // This draws the last answer.
+  await pageSettled(signal);
+}
+
 export async function boot(): Promise<void> {
   replaceClock(clock);
+  // While time runs, the panels wait for the clock before they redraw. This clock stands still, so they must not wait.
+  WorldSource.prototype.announceSome = function (this: WorldSource): void {
+    this.announce();
+  };
   await import('../../ui/app/boot.ts');
 }

@@ -141,7 +141,6 @@ test('a link to a local Loom comes with a warning, and takes the address that ot
   await page.fill('Address that others use', 'https://example.org/loom/');
   expect(page.text(page.css('.dialog'))).toContain('copy this again');
 
-  Object.assign(page.document, { execCommand: () => false });
   await page.click('Copy');
   expect(await page.clipboard()).toBe(`https://example.org/loom/${hash}`);
   expect(page.text(page.css('.dialog'))).toContain('It is copied.');

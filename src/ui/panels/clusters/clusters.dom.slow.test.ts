@@ -52,7 +52,6 @@ test('New cluster explains each choice, and creates what was chosen', async () =
     settings: { 'network.zones': 2, 'schedule.max-merge-region-keys': 3 },
   });
 
-  await page.click('2 notices');
   await page.click('Back to Cluster 1');
   expect(await page.newCommands()).toEqual(['kill s2']);
 });
@@ -116,21 +115,15 @@ test('a reload is a power cut that keeps the histories, the pace, the view and t
 
 test('one dropped script opens as a cluster, and two files are refused', async () => {
   const page = await openPage('?bench&seed=1&storage=memory');
-  const script = new File(['seed 5\nkill s3\nwait 100ms'], 'kill.loom');
-  const drop = async (...files: File[]): Promise<void> => {
-    const event = new page.window.Event('drop', { cancelable: true });
-    page.window.dispatchEvent(Object.assign(event, { dataTransfer: { types: ['Files'], files } }));
-    expect(event.defaultPrevented).toBe(true);
-    await page.settle();
-  };
+  const script = 'seed 5\nkill s3\nwait 100ms';
 
-  await drop(script, script);
+  await page.dropFiles({ 'a.loom': script, 'b.loom': script });
   expect(page.text('Notices')).toContain('one file at a time');
   expect(page.has('2 notices')).toBe(true);
   await page.click('Close this notice');
   expect(page.text('Notices')).toContain('only in memory');
 
-  await drop(script);
+  await page.dropFiles({ 'kill.loom': script });
   expect(cluster(page)?.seed).toBe(5);
   expect(await page.newCommands()).toEqual(['kill s3']);
 });

@@ -4,7 +4,7 @@ import { readLink } from '../../../lab/recording/moment-link.ts';
 import type { Recording } from '../../../sim/recording.ts';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage } from '../../../testing/dom/open-page.ts';
-import { lostLeader } from '../../../testing/fixtures/lost-leader.ts';
+import { lostLeader } from '../../../testing/dom/lost-leader.ts';
 
 async function openRun(): Promise<DomPage> {
   const page = await openPage('?bench&seed=1&storage=memory');

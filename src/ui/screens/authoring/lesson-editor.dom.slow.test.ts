@@ -3,7 +3,7 @@ import { EditorView } from '@codemirror/view';
 import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage, reload } from '../../../testing/dom/open-page.ts';
-import { parameter, savedBy, withoutFullScreen } from '../../../testing/fixtures/teachers-desk.ts';
+import { parameter, savedBy } from '../../../testing/dom/teachers-desk.ts';
 
 const LESSON = `format: loom/1
 id: mine
@@ -56,7 +56,6 @@ test('the step at the cursor is played and gets a question, and a talk returns t
 
   await page.click('Present', { within: page.css('.editor') });
   expect(page.texts('.present-words')).toEqual(['All is well.']);
-  withoutFullScreen(page);
   await page.press('{Escape}');
   expect(parameter(page, 'teachers')).toBe('write');
 });

@@ -1,17 +1,14 @@
 // @ci
-import { beforeEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage } from '../../../testing/dom/open-page.ts';
 import { FIRST_STEP, ownLessonLink } from '../../../testing/fixtures/own-lesson.ts';
 import {
-  fillDomGaps,
   headlineOf,
   lastCommands,
   queryOf,
   storedProgress,
-} from '../../../testing/harness/drivers/learner-page.ts';
-
-beforeEach(fillDomGaps);
+} from '../../../testing/dom/learner-page.ts';
 
 const CHALLENGE = {
   task: 'Stop S2 and S3.',

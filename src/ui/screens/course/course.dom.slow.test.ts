@@ -1,9 +1,7 @@
 // @ci
-import { beforeEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';
-import { fillDomGaps, queryOf } from '../../../testing/harness/drivers/learner-page.ts';
-
-beforeEach(fillDomGaps);
+import { queryOf } from '../../../testing/dom/learner-page.ts';
 
 const DONE = { answered: [], done: true };
 const localStorage = {
@@ -44,10 +42,14 @@ test('each row and door opens its own screen, which leads back to its list', asy
     [/^Go deeper 15 more/, 'course=majorities'],
     [/^Can the leader answer this read/, 'rule=read'],
     ['Course', 'course=majorities'],
+    [/^For teachers/, 'teachers'],
+    ['Course', 'course'],
     [/^What happens when the leader fails/, 'scene=lose-the-leader&step=1'],
     ['Course', 'course'],
     [/^For operators 9 drills/, 'operators'],
     ['Loom', ''],
+    ['Course', 'course'],
+    ['Workbench', 'bench'],
   ] as const) {
     await page.click(name);
     expect(queryOf(page), String(name)).toBe(query);

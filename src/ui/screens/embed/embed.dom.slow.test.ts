@@ -1,36 +1,30 @@
 // @ci
-import { beforeEach, expect, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
-import * as windows from '../../../testing/dom/fake-window.ts';
 import { openPage } from '../../../testing/dom/open-page.ts';
 import { played } from '../../../testing/fixtures/odds-runs.ts';
 import { ownLessonLink } from '../../../testing/fixtures/own-lesson.ts';
-import { fillDomGaps, lastCommands } from '../../../testing/harness/drivers/learner-page.ts';
-
-beforeEach(fillDomGaps);
+import { lastCommands } from '../../../testing/dom/learner-page.ts';
 
 /** Stands in for the script in index.html, which marks an embed, and for the page around the frame. */
 async function openEmbed(address: string) {
   const heard: string[] = [];
   const parent = { postMessage: ({ loom }: { loom: string }) => heard.push(loom) };
   const watchers: ((entries: object[]) => void)[] = [];
-  const { fakeWindow } = windows;
-  const spy = vi.spyOn(windows, 'fakeWindow').mockImplementation((...given) => {
-    const fake = fakeWindow(...given);
-    fake.window.document.documentElement.dataset['embed'] = '';
-    function IntersectionObserver(watcher: (typeof watchers)[number]) {
-      watchers.push(watcher);
-      return { observe: vi.fn(), disconnect: vi.fn() };
-    }
-    Object.defineProperties(fake.window, {
-      parent: { value: parent },
-      IntersectionObserver: { value: IntersectionObserver },
-    });
-    return fake;
+  function IntersectionObserver(watcher: (typeof watchers)[number]) {
+    watchers.push(watcher);
+    return { observe: vi.fn(), disconnect: vi.fn() };
+  }
+  const page = await openPage(`?embed${address}`, {
+    localStorage: {},
+    prepare(window) {
+      window.document.documentElement.dataset['embed'] = '';
+      Object.defineProperties(window, {
+        parent: { value: parent },
+        IntersectionObserver: { value: IntersectionObserver },
+      });
+    },
   });
-  const page = await openPage(`?embed${address}`, { localStorage: {} }).finally(() =>
-    spy.mockRestore(),
-  );
 
   async function tell(loom: string, source: object = parent): Promise<string | undefined> {
     heard.length = 0;

@@ -1,14 +1,8 @@
 // @ci
-import { beforeEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage, reload } from '../../../testing/dom/open-page.ts';
-import {
-  fillDomGaps,
-  lastCommands,
-  queryOf,
-} from '../../../testing/harness/drivers/learner-page.ts';
-
-beforeEach(fillDomGaps);
+import { lastCommands, queryOf } from '../../../testing/dom/learner-page.ts';
 
 const openRule = (name: string, answer: string, work: object = {}): Promise<DomPage> =>
   openPage(`?rule=${name}&answer=${encodeURIComponent(answer)}&storage=memory`, {
@@ -93,8 +87,6 @@ test('a draft and its hints survive a link’s rule and a reload', async () => {
 test('a wrong rule opens its reproduction at the wrong decision, and solves nothing', async () => {
   const page = await openRule('commit-key', 'true', { text: 'false', tries: 2 });
   const step = (): string => page.text(page.css('[aria-current=step] strong'));
-  // Unlike a browser, happy-dom sends this event while the editor is still setting the selection.
-  page.window.addEventListener('selectionchange', (event) => event.stopPropagation(), true);
   await page.click('Use it instead');
   page.css('.cm-content').focus();
   await page.press('{Control>}{Enter}{/Control}');

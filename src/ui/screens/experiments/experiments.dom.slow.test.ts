@@ -4,11 +4,7 @@ import { experimentFragment } from '../../../experiments/experiment-link.ts';
 import { readExperimentText } from '../../../experiments/experiment-text.ts';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage } from '../../../testing/dom/open-page.ts';
-import {
-  headlineOf,
-  lastCommands,
-  queryOf,
-} from '../../../testing/harness/drivers/learner-page.ts';
+import { headlineOf, lastCommands, queryOf } from '../../../testing/dom/learner-page.ts';
 
 /** The first two measures are arithmetic, so that the chart's numbers are known. */
 const SUMS = `

@@ -1,14 +1,8 @@
 // @ci
-import { beforeEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage } from '../../../testing/dom/open-page.ts';
-import {
-  fillDomGaps,
-  lastCommands,
-  queryOf,
-} from '../../../testing/harness/drivers/learner-page.ts';
-
-beforeEach(fillDomGaps);
+import { lastCommands, queryOf } from '../../../testing/dom/learner-page.ts';
 
 const openFirst = (): Promise<DomPage> => openPage('?seed=1&storage=memory', { localStorage: {} });
 const actOf = (page: DomPage): string => page.texts('.tour-acts [aria-current]').join();
@@ -38,6 +32,10 @@ test('the big button leads through the four acts, and then to the course', async
 
   await page.click(/^Take the course/);
   expect(queryOf(page)).toBe('course');
+
+  await page.click('Loom');
+  await page.click('Play on by yourself');
+  expect(queryOf(page)).toBe('bench');
 });
 
 test('after K kills the leader, the links explain that act or start over', async () => {

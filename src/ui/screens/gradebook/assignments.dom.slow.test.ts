@@ -13,7 +13,7 @@ import {
   packedBy,
   QUIZ,
   savedBy,
-} from '../../../testing/fixtures/teachers-desk.ts';
+} from '../../../testing/dom/teachers-desk.ts';
 
 const ADDRESS = '?teachers=assignments&storage=memory';
 const ONLY_QUIZ = assignmentWith([{ lesson: QUIZ }]);

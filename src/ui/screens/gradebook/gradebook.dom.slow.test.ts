@@ -15,7 +15,7 @@ import {
   quizWork,
   savedBy,
   WEEK,
-} from '../../../testing/fixtures/teachers-desk.ts';
+} from '../../../testing/dom/teachers-desk.ts';
 import { handInFile } from '../../../testing/fixtures/workshop-class.ts';
 
 const ADDRESS = '?teachers=gradebook&storage=memory';
@@ -44,8 +44,6 @@ test('the table groups the tasks by kind, and weights each score by their points
   expect(page.text(page.css('.marks-legend'))).toMatch(/^3 solved 3 attempted 6 missing Click/);
   expect(page.text()).toMatch(/Roster: 3 students.* checked 2 hand-ins. Cy hasn’t/);
 
-  // A table's body has no `rows` in happy-dom.
-  Object.assign(page.css('tbody'), { rows: page.css('tbody').children });
   page.find('Ann Lee').focus();
   for (const [key, row, column] of [
     ['ArrowRight', 1, 2],

@@ -5,7 +5,7 @@ import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage, reload } from '../../../testing/dom/open-page.ts';
 import { assignmentWith } from '../../../testing/fixtures/class.ts';
 import { OWN_EXPERIMENT } from '../../../testing/fixtures/own-experiment.ts';
-import { OUTAGE, QUIZ, quizWork, savedBy } from '../../../testing/fixtures/teachers-desk.ts';
+import { OUTAGE, QUIZ, quizWork, savedBy } from '../../../testing/dom/teachers-desk.ts';
 
 async function signedIn(...assignment: Parameters<typeof assignmentWith>): Promise<DomPage> {
   const page = await openPage(

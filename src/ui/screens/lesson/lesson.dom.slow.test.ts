@@ -1,17 +1,14 @@
 // @ci
-import { beforeEach, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage, reload } from '../../../testing/dom/open-page.ts';
 import { ownLessonLink } from '../../../testing/fixtures/own-lesson.ts';
 import {
-  fillDomGaps,
   headlineOf,
   lastCommands,
   queryOf,
   storedProgress,
-} from '../../../testing/harness/drivers/learner-page.ts';
-
-beforeEach(fillDomGaps);
+} from '../../../testing/dom/learner-page.ts';
 
 const openLesson = (place = ''): Promise<DomPage> =>
   openPage(`?storage=memory${place}${ownLessonLink()}`);
@@ -168,4 +165,33 @@ test('a chapter’s closing ends with both designs, and leads back to the openin
   await page.click('Course');
   expect(queryOf(page)).toBe('course');
   expect(page.has(/^Start with stop 1 /)).toBe(true);
+});
+
+test('a true story offers the detective’s tools once the harm is done', async () => {
+  const page = await openPage('?scene=story-witness&question=1&storage=memory');
+  await page.click('Ask c1 why');
+  expect(page.texts('.learn-events[data-why]')).toHaveLength(1);
+
+  await page.click('What happened');
+  expect(page.has('What happened', { role: 'region' })).toBe(true);
+
+  await page.click('What if', { within: 'Detective’s tools' });
+  expect(queryOf(page)).toContain('what-if=');
+});
+
+test('a changed lesson replaces the stored one with its id, unless the visitor keeps both', async () => {
+  const first = await openLesson();
+  const localStorage = Object.fromEntries(Object.entries<string>(first.window.localStorage));
+  const page = await openPage(`?storage=memory${ownLessonLink({ title: 'Who is up?' })}`, {
+    localStorage,
+  });
+  const titles = (): string[] =>
+    Object.entries<string>(page.window.localStorage)
+      .filter(([key]) => key.startsWith('loom.scene'))
+      .map(([, text]) => JSON.parse(text) as { id: string; title: string })
+      .map(({ id, title }) => `${id}: ${title}`);
+  expect(titles()).toEqual(['counting: Who is up?']);
+
+  await page.click('Keep both');
+  expect(titles().toSorted()).toEqual(['counting-older-1: Who is left?', 'counting: Who is up?']);
 });

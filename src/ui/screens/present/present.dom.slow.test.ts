@@ -1,7 +1,7 @@
 // @ci
 import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';
-import { desk, parameter } from '../../../testing/fixtures/teachers-desk.ts';
+import { desk, parameter } from '../../../testing/dom/teachers-desk.ts';
 
 test('any key ends a black screen without turning the slide, and the spotlight follows the pointer', async () => {
   const page = await openPage('?slides=raft-90&slide=break&present&storage=memory');

@@ -8,8 +8,7 @@ import {
   parameter,
   quizWork,
   WEEK,
-  withoutFullScreen,
-} from '../../../testing/fixtures/teachers-desk.ts';
+} from '../../../testing/dom/teachers-desk.ts';
 import { handInFile } from '../../../testing/fixtures/workshop-class.ts';
 
 test('a review counts the hand-ins, asks before it reveals, and outlasts a reload without names', async () => {
@@ -37,7 +36,6 @@ test('a review counts the hand-ins, asks before it reveals, and outlasts a reloa
   expect(page.texts('[data-right]')).toEqual(['No (right) 1']);
   expect(JSON.stringify(Object.entries(page.window.sessionStorage))).not.toMatch(/Lee|Kim|Diaz/);
 
-  withoutFullScreen(page);
   await page.press('{Escape}');
   await page.click('Gradebook');
   expect(parameter(page, 'teachers')).toBe('gradebook');
@@ -51,20 +49,7 @@ test('a replay shows the author’s solution until a student’s is dropped, and
     'Nothing restarts them.',
   ]);
 
-  const file = new File([(await handIns())['a.json']], 'a.json');
-  const dataTransfer = {
-    files: [file],
-    types: ['Files'],
-    items: [{ webkitGetAsEntry: () => null, getAsFile: () => file }],
-  };
-  page
-    .css('.slide')
-    .dispatchEvent(
-      Object.assign(new page.window.Event('drop', { bubbles: true, cancelable: true }), {
-        dataTransfer,
-      }),
-    );
-  await page.settle();
+  await page.dropFiles({ 'a.json': (await handIns())['a.json'] }, page.css('.slide'));
   expect(page.texts('h1')).toEqual(['1 person solved it this way']);
   expect(page.text('Actions')).toMatch(/^1 They killed S2.* 2 They killed S1/);
 

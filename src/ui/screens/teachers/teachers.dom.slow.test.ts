@@ -4,13 +4,7 @@ import { assignmentFragment } from '../../../grading/assignment-link.ts';
 import { plannedRevisions } from '../../../lessons/schedule.ts';
 import { openPage } from '../../../testing/dom/open-page.ts';
 import { assignmentWith } from '../../../testing/fixtures/class.ts';
-import {
-  addFiles,
-  desk,
-  packedBy,
-  QUIZ,
-  savedBy,
-} from '../../../testing/fixtures/teachers-desk.ts';
+import { addFiles, desk, packedBy, QUIZ, savedBy } from '../../../testing/dom/teachers-desk.ts';
 
 const ADDRESS = '?teachers&storage=memory';
 

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage } from '../../../testing/dom/open-page.ts';
-import { lostLeader } from '../../../testing/fixtures/lost-leader.ts';
+import { lostLeader } from '../../../testing/dom/lost-leader.ts';
 
 async function openRun(): Promise<DomPage> {
   const page = await openPage('?bench&seed=1&storage=memory');

@@ -4,7 +4,7 @@ import { assignmentFragment } from '../../../grading/assignment-link.ts';
 import { plannedRevisions } from '../../../lessons/schedule.ts';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage, reload } from '../../../testing/dom/open-page.ts';
-import { parameter, withoutFullScreen } from '../../../testing/fixtures/teachers-desk.ts';
+import { parameter } from '../../../testing/dom/teachers-desk.ts';
 
 const openSlide = (slide: string): Promise<DomPage> =>
   openPage(`?slides=raft-90&slide=${slide}&present&storage=memory`);
@@ -41,7 +41,6 @@ test('a countdown obeys its keys and buttons, never turns the slide, and is rese
   await page.wait(1000, 1000);
   expect(shown()).toBe('Time is up 0:00');
 
-  withoutFullScreen(page);
   await page.press('{Escape}');
   await page.click('For teachers');
   await page.click('Present this plan', { within: 'Raft in 90 minutes' });
@@ -72,7 +71,6 @@ test('keys and buttons turn the slides, and the outline keeps the place', async 
     expect(parameter(page, 'slide'), input).toBe(slide);
   }
 
-  withoutFullScreen(page);
   await page.click('End the talk');
   expect(page.text(page.css('[aria-current=true]'))).toMatch(/^11 Discussion Which rule/);
   await page.press('{F5}');

@@ -1,6 +1,6 @@
 // @ci
 import { expect, test } from 'vitest';
-import { clickInView, openView } from '../../../testing/fixtures/view-pages.ts';
+import { clickInView, openView } from '../../../testing/dom/view-pages.ts';
 
 function read(store: number, key: string): string[] {
   const peer = { id: 100 + store, storeId: store, role: 'Voter' };

@@ -8,7 +8,7 @@ import {
   letFinish,
   openView,
   THREE_REGIONS,
-} from '../../../testing/fixtures/view-pages.ts';
+} from '../../../testing/dom/view-pages.ts';
 import { nameOf } from '../../../testing/dom/controls.ts';
 
 test('a key range opens its Region, whose head leads to the others and back', async () => {

@@ -1,6 +1,6 @@
 // @ci
 import { expect, test } from 'vitest';
-import { ACCOUNTS, clickInView, openView } from '../../../testing/fixtures/view-pages.ts';
+import { ACCOUNTS, clickInView, openView } from '../../../testing/dom/view-pages.ts';
 
 test('a transfer is compared in three ways, with a client that lives or dies', async () => {
   const page = await openView('region', ...ACCOUNTS, 'move 20 ann bob', 'wait 1s');

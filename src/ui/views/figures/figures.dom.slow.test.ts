@@ -1,6 +1,6 @@
 // @ci
 import { expect, test } from 'vitest';
-import { afterKeys, openStep, openView } from '../../../testing/fixtures/view-pages.ts';
+import { afterKeys, openStep, openView } from '../../../testing/dom/view-pages.ts';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage } from '../../../testing/dom/open-page.ts';
 

@@ -1,6 +1,6 @@
 // @ci
 import { expect, test } from 'vitest';
-import { attributes, openStep } from '../../../testing/fixtures/view-pages.ts';
+import { attributes, openStep } from '../../../testing/dom/view-pages.ts';
 
 test('a step’s action is done by its button in the picture, and a chip lights what it names', async () => {
   const page = await openStep('two-stores', 4);

@@ -6,7 +6,7 @@ import {
   clickInView,
   openView,
   THREE_REGIONS,
-} from '../../../testing/fixtures/view-pages.ts';
+} from '../../../testing/dom/view-pages.ts';
 
 test('an entry leads to the rows that it wrote, and a row to its entry', async () => {
   const page = await openView('inside&replica=s2-r1', ...ACCOUNTS, 'put joe 3', 'wait 300ms');

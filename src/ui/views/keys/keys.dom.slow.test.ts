@@ -9,7 +9,7 @@ import {
   openView,
   THREE_REGIONS,
   TRANSFERS,
-} from '../../../testing/fixtures/view-pages.ts';
+} from '../../../testing/dom/view-pages.ts';
 
 test('Seek and Next walk the sorted keys across Regions, without a request', async () => {
   const page = await openView('keys', ...THREE_REGIONS);

@@ -1,6 +1,6 @@
 // @ci
 import { expect, test } from 'vitest';
-import { afterKeys, attributes, openView } from '../../../testing/fixtures/view-pages.ts';
+import { afterKeys, attributes, openView } from '../../../testing/dom/view-pages.ts';
 
 test('a click or a key selects an entry of the logs, and shows which disks have it', async () => {
   const page = await openView('region', 'put ann 1', 'wait 1s', 'kill s3', 'put bob 2', 'wait 1s');

@@ -1,6 +1,6 @@
 // @ci
 import { expect, test } from 'vitest';
-import { afterKeys, clickInView, openView } from '../../../testing/fixtures/view-pages.ts';
+import { afterKeys, clickInView, openView } from '../../../testing/dom/view-pages.ts';
 
 const WRITES = ['put ann 1', 'wait 1s', 'put bob 2', 'wait 1s'];
 

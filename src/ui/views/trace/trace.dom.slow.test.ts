@@ -1,11 +1,6 @@
 // @ci
 import { expect, test } from 'vitest';
-import {
-  afterKeys,
-  attributes,
-  openView,
-  TRANSFERS,
-} from '../../../testing/fixtures/view-pages.ts';
+import { afterKeys, attributes, openView, TRANSFERS } from '../../../testing/dom/view-pages.ts';
 
 test('keys walk and unfold the steps of a trace, and Enter moves the playhead to one', async () => {
   const page = await openView('trace&trace=txn-B', ...TRANSFERS);

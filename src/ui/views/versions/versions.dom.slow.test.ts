@@ -1,11 +1,6 @@
 // @ci
 import { expect, test } from 'vitest';
-import {
-  afterKeys,
-  clickInView,
-  openView,
-  TRANSFERS,
-} from '../../../testing/fixtures/view-pages.ts';
+import { afterKeys, clickInView, openView, TRANSFERS } from '../../../testing/dom/view-pages.ts';
 
 test('the read line follows keys and the pointer, and reads every key at its timestamp', async () => {
   const page = await openView('versions', ...TRANSFERS);

@@ -2,11 +2,11 @@
 import { expect, test } from 'vitest';
 import { openPage } from '../../../../testing/dom/open-page.ts';
 import { played } from '../../../../testing/fixtures/odds-runs.ts';
-import { headlineOf, queryOf } from '../../../../testing/harness/drivers/learner-page.ts';
+import { headlineOf, queryOf } from '../../../../testing/dom/learner-page.ts';
 
 test('a typed condition’s odds appear in the address, the table, the files and the link', async () => {
   // Each moment is continued 400 times, so the run is as short as it can be.
-  const made = (await played(['kill s1'], { stores: 1 })).link();
+  const made = (await played(['kill s1'])).link();
   if (!made.ok) throw new Error(made.reason);
   const page = await openPage(`?odds=split-vote&storage=memory${made.fragment}`);
   expect(headlineOf(page)).toBe('Loom cannot measure these odds.');

@@ -1,6 +1,6 @@
 // @ci
 import { expect, test } from 'vitest';
-import { attributes, openView } from '../../../../testing/fixtures/view-pages.ts';
+import { attributes, openView } from '../../../../testing/dom/view-pages.ts';
 
 test('each control of the traffic changes its own option, and keeps the others', async () => {
   const page = await openView('regions', 'load traffic 20/s --reads 30%', 'wait 100ms');

@@ -1,0 +1,44 @@
+// Gives happy-dom the parts of a browser's DOM that the page needs, and that it lacks or gets wrong.
+
+import { Animation, DOMRect, Element, HTMLElement, HTMLTableSectionElement } from 'happy-dom';
+import SVGGeometryElement from 'happy-dom/lib/nodes/svg-geometry-element/SVGGeometryElement.js';
+
+/** Nothing is laid out, so every element claims this size. It is about the room that a picture has in the workbench. */
+const WIDTH = 1000;
+const HEIGHT = 600;
+
+// All windows share these prototypes, so they are patched only once.
+for (const { prototype } of [Element, HTMLElement])
+  Object.defineProperties(prototype, {
+    clientWidth: { value: WIDTH, configurable: true },
+    clientHeight: { value: HEIGHT, configurable: true },
+  });
+Element.prototype.getBoundingClientRect = () => new DOMRect(0, 0, WIDTH, HEIGHT);
+
+const ORIGIN = { x: 0, y: 0, matrixTransform: (): object => ORIGIN };
+Object.assign(SVGGeometryElement.prototype, { getPointAtLength: () => ORIGIN });
+
+Object.defineProperty(HTMLTableSectionElement.prototype, 'rows', {
+  get(this: Element): object {
+    return this.children;
+  },
+});
+
+const cancel = Reflect.get(Animation.prototype, 'cancel');
+Animation.prototype.cancel = function (this: Animation): void {
+  // In a browser, a canceled animation's promise counts as handled.
+  this.finished.catch(() => undefined);
+  cancel.call(this);
+};
+
+export function addMissingFeatures(window: Window & typeof globalThis): void {
+  Object.assign(window.document, {
+    fonts: Object.assign(new window.EventTarget(), { status: 'loaded', ready: Promise.resolve() }),
+    fullscreenElement: null,
+    getAnimations: () => [],
+    elementsFromPoint: () => [],
+    execCommand: () => false,
+  });
+  // Unlike a browser, happy-dom sends this event while the text editor is still setting the selection.
+  window.addEventListener('selectionchange', (event) => event.stopPropagation(), true);
+}
