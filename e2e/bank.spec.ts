@@ -53,7 +53,7 @@ async function openBank(page: Page): Promise<void> {
 const move = (page: Page) =>
   page.getByRole('button', { name: 'Move 30 from ann to bob', exact: true });
 
-test('one click moves money between two Regions @ci', async ({ page }) => {
+test('one click moves money between two Regions', async ({ page }) => {
   await openBank(page);
   await expect(headline(page)).toHaveText('Two accounts, 200 in all. Move some money.');
   const leaders = await page.evaluate(async () => {

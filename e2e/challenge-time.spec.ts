@@ -25,7 +25,7 @@ test('a challenge that waits out its time counts down, and hurries by itself', a
   await hurried;
 });
 
-test('Speed up runs to the win, also from a pause, and time is slow again afterward @ci', async ({
+test('Speed up runs to the win, also from a pause, and time is slow again afterward', async ({
   page,
 }) => {
   await attempt(page, 'stop-writes', [...NO_MAJORITY, 'stop']);

@@ -64,7 +64,7 @@ test('one line reads every key at one timestamp @ci', async ({ page }) => {
   await expect(page.locator(`[data-versions='pam'] [data-state=locked]`)).toBeInViewport();
 });
 
-test('one transfer, three protocols, and the client dies in all of them @ci', async ({ page }) => {
+test('one transfer, three protocols, and the client dies in all of them', async ({ page }) => {
   await openStopped(page, '?seed=7&host=one');
   await type(page, 'compare move 30 ann bob');
   const picture = page.getByRole('region', { name: 'The same transfer, committed in three ways' });

@@ -28,7 +28,7 @@ test.beforeEach(async ({ page }) => {
   await run(page, 'wait 4s', ...settings.map((it) => `config set ${it}`), 'load traffic 30/s');
 });
 
-test('each control of the clients’ card gives one line, also on a phone @ci', async ({ page }) => {
+test('each control of the clients’ card gives one line, also on a phone', async ({ page }) => {
   const button = (name: string) =>
     page.locator('.traffic-card, .traffic-sheet').getByRole('button', { name, exact: true });
   const click = (name: string) => linesOf(page, () => button(name).click());

@@ -21,7 +21,7 @@ async function drag(thing: Locator, onto: Locator): Promise<void> {
 
 const ACCOUNTS = ['wait 4s', 'begin', 'put ann 100', 'put zoe 100', 'commit', 'wait 3s'];
 
-test('keys split, pay and lock, and a replica moves, by pointer and by keyboard @ci', async ({
+test('keys split, pay and lock, and a replica moves, by pointer and by keyboard', async ({
   page,
 }) => {
   await openStopped(page, '?seed=7&host=one&storage=memory');

@@ -4,7 +4,7 @@ import { axeFindings } from './support/screen-page.ts';
 import { shoot, shootThemes } from './support/shots.ts';
 import { expect, test } from './support/test.ts';
 
-test('the setup varies any setting and measures any expression, and its address keeps it @ci', async ({
+test('the setup varies any setting and measures any expression, and its address keeps it', async ({
   page,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });

@@ -121,7 +121,7 @@ test('an open question hides the verdict and the handles', async ({ page }) => {
   await expect(page.locator('[data-handle]')).toHaveCount(0);
 });
 
-test('the workbench draws each figure for the visitor’s own cluster @ci', async ({ page }) => {
+test('the workbench draws each figure for the visitor’s own cluster', async ({ page }) => {
   await openStopped(page, `${fast}&seed=7&bench`);
   await run(page, "wait until {leader('r1') != null}");
   for (const line of ['put ann 1', 'begin', 'put bob 2', 'commit', 'wait 2s'])

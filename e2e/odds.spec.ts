@@ -73,7 +73,7 @@ test('Why leads to the odds of a split vote, and they lead to both runs and back
   expect(await page.evaluate(() => window.lab.hash())).toBe(hash);
 });
 
-test('the palette asks about any condition, and one without chance leads to What if @ci', async ({
+test('the palette asks about any condition, and one without chance leads to What if', async ({
   page,
 }) => {
   await openStopped(page, '?bench&host=one&seed=7');

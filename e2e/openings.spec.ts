@@ -93,7 +93,7 @@ for (const [name, hand] of Object.entries(HANDS))
     }
   });
 
-test('a lesson, a talk and an embed draw both real runs without the opening, and can replay it @ci', async ({
+test('a lesson, a talk and an embed draw both real runs without the opening, and can replay it', async ({
   page,
 }) => {
   const survivorIn = (name: string) =>

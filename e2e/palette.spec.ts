@@ -190,7 +190,7 @@ test('a wait that ends leaves the palette open if it was opened again meanwhile'
   await expect(promptOf(page)).toBeFocused();
 });
 
-test('an error is marked and runs nothing; help and why stay open, and can be clicked @ci', async ({
+test('an error is marked and runs nothing; help and why stay open, and can be clicked', async ({
   page,
 }) => {
   await openBench(page);

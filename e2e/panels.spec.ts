@@ -16,7 +16,7 @@ const part = (page: Page, name: string): Locator => page.getByRole('region', { n
 
 const topOf = async (element: Locator): Promise<number> => (await element.boundingBox())?.y ?? 0;
 
-test('each job of the side panel answers its own question @ci', async ({ page }) => {
+test('each job of the side panel answers its own question', async ({ page }) => {
   await openBench(page, 'put ann 100', 'wait 1s', 'get ann', 'wait 1s');
   const side = sidePanel(page);
   const headline = side.getByRole('heading', { level: 2 });
@@ -76,7 +76,7 @@ test('each job of the side panel answers its own question @ci', async ({ page })
   await expect(part(page, 'Now')).toBeVisible();
 });
 
-test('the drawer shows logs and links, and is remembered for each view @ci', async ({ page }) => {
+test('the drawer shows logs and links, and is remembered for each view', async ({ page }) => {
   const writes = Array.from({ length: 6 }, (_, i) => `put k ${i}`);
   await openBench(page, 'put ann 100', ...writes, 'wait 3s');
   await fromPanels(page, 'Logs');

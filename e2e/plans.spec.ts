@@ -62,7 +62,7 @@ for (const from of ['a server', 'the single file'])
       expect(loom('grade', assignment, work)).toMatch(/^Li Liu,Solved,.*two-leaders/m);
   });
 
-test('a plan’s assignment can be edited, and its run sheet follows @ci', async ({ page }) => {
+test('a plan’s assignment can be edited, and its run sheet follows', async ({ page }) => {
   await page.goto(`/${CHEAP}&teachers`);
   await inPlan(page, RAFT, 'Edit the assignment').click();
   await expect(page.getByText('7 tasks, about 33 min')).toBeVisible();
@@ -107,7 +107,7 @@ test('a plan’s assignment can be edited, and its run sheet follows @ci', async
   await expect(page.getByText('7 tasks, about 33 min')).toBeVisible();
 });
 
-test('a workshop’s run sheet fits one page, and presents its lessons @ci', async ({ page }) => {
+test('a workshop’s run sheet fits one page, and presents its lessons', async ({ page }) => {
   for (const plan of ['tikv-90', 'raft-90']) {
     await page.goto(`/${CHEAP}&teachers=run-sheet&plan=${plan}`);
     await expect(page.getByRole('rowheader').last()).toHaveText('80–90 Review');

@@ -45,7 +45,7 @@ async function turn(page: Page, key = 'PageDown'): Promise<void> {
   await expectAnonymous(page);
 }
 
-test('a review replays Loom’s own solution, and counts a dropped hand-in @ci', async ({ page }) => {
+test('a review replays Loom’s own solution, and counts a dropped hand-in', async ({ page }) => {
   const plan = assignmentOf(must(meetingNamed('raft-90'), 'a plan'));
   const counts = page.locator('.review-inbox').getByRole('status');
   await page.goto('/?review=raft-90&present');

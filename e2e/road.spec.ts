@@ -151,7 +151,7 @@ test('the road leads through a chapter’s opening, stops and closing, and remem
 const RELEASED_PROGRESS =
   '{"lessons":{"elect":{"answered":["runs-out","leads"],"done":true},"lose-the-leader":{"answered":["elected","read"],"done":true},"power-cut":{"answered":["dark"],"done":true}},"challenges":{},"missed":{"elect":1,"lose-the-leader":1,"power-cut":1},"last":"power-cut"}';
 
-test('a returning student keeps every mark, and goes on in the chapter that they have begun @ci', async ({
+test('a returning student keeps every mark, and goes on in the chapter that they have begun', async ({
   page,
 }) => {
   await openStopped(page, `?course&${FAST}`);

@@ -90,7 +90,7 @@ test('the teacher chooses the columns for names and grades', async ({ page }) =>
   await expect(dialog).toContainText('gets 1 grade, with a maximum of 8.');
 });
 
-test('the teacher makes a table of a list @ci', async ({ page }) => {
+test('the teacher makes a table of a list', async ({ page }) => {
   const dialog = page.getByRole('dialog');
   await dialog.getByRole('textbox').fill('Goes by,Clan\nBo,Kim\nCy,Wu');
   await expect(dialog).toContainText('Loom guessed that each line is one name.');

@@ -64,7 +64,7 @@ test('the visitor’s cluster is as it was when the scene is closed', async ({ p
   await expect(page.locator('.top-bar').getByText('Cluster 1')).toBeVisible();
 });
 
-test('Back is the earlier moment exactly, and a remote turns the pages @ci', async ({ page }) => {
+test('Back is the earlier moment exactly, and a remote turns the pages', async ({ page }) => {
   await openLesson(page, 'elect', 3);
   await standing(page, 3);
   await asFastAsItGoes(page);

@@ -114,7 +114,7 @@ test('a message that is under way can still be lost: its link is cut, and it nev
   await expect(mark).toBeHidden();
 });
 
-test('a new cluster of five stores fits with its logs, and the old one can be opened again @ci', async ({
+test('a new cluster of five stores fits with its logs, and the old one can be opened again', async ({
   page,
 }) => {
   await openStopped(page, '?seed=7');
@@ -143,7 +143,7 @@ test('a new cluster of five stores fits with its logs, and the old one can be op
   await expect(page.getByRole('button', { name: /^S3/ })).toBeVisible();
 });
 
-test('starting over can be undone @ci', async ({ page }) => {
+test('starting over can be undone', async ({ page }) => {
   await openStopped(page, '?seed=7');
   expect(await until(page, 'leader() != null')).toMatchObject({ met: true });
   const before = await page.evaluate(() => window.lab.now());

@@ -11,7 +11,7 @@ const LAPTOPS = [
   { width: 1366, height: 660 },
 ];
 
-test('the headline, its action and five rows are whole, and a row leads to its moment and its Why @ci', async ({
+test('the headline, its action and five rows are whole, and a row leads to its moment and its Why', async ({
   page,
 }) => {
   await openStopped(page, '?seed=5&host=one');

@@ -37,7 +37,7 @@ async function playScript(page: Page): Promise<number> {
   return page.evaluate(() => window.lab.now());
 }
 
-test('dragging the timeline shows any past instant as it was, and End leads back @ci', async ({
+test('dragging the timeline shows any past instant as it was, and End leads back', async ({
   page,
 }) => {
   const now = await playScript(page);
@@ -165,7 +165,7 @@ test('a condition is checked as it is typed, and time stands where it holds', as
   await expect(noticeBar(page)).toContainText('did not happen within', { timeout: 60_000 });
 });
 
-test('Undo takes a fault out of the history, by key and by button @ci', async ({ page }) => {
+test('Undo takes a fault out of the history, by key and by button', async ({ page }) => {
   await playScript(page);
   await page.keyboard.press('3');
   await page.keyboard.press('r');

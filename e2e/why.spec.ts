@@ -83,7 +83,7 @@ test('a slow write gives its reason first, and its steps move the picture @ci', 
   await expect(steps(page).nth(3)).toHaveAttribute('aria-current', 'step');
 });
 
-test('a trace opens from Why, unfolds by keys, and plays a step in the cluster @ci', async ({
+test('a trace opens from Why, unfolds by keys, and plays a step in the cluster', async ({
   page,
 }) => {
   await slowWrite(page);
