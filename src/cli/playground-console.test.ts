@@ -28,6 +28,9 @@ test('the console pauses time, passes faults on, saves and quits', async () => {
   expect(await typed.run('kill s2')).toBeNull();
   expect(await typed.run('kill s2')).toMatch(/s2/i);
   expect(await typed.run('wait until {true}')).toBeNull();
+  expect(await typed.run('wait until {false} within 1ms')).toContain('did not become true');
+  expect(await typed.run('speed 2s')).toContain('wall clock');
+  expect(await typed.run('kil s1')).toContain('kill');
 
   expect(await typed.run('save')).toContain('Name a file');
   await typed.run('save my run.json ');

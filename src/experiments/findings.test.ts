@@ -106,3 +106,28 @@ test('quantiles are runs that happened, and a share has Wilson’s interval', ()
   expect(shareOf(0, 10)).toEqual({ value: 0, low: 0, high: expect.closeTo(0.2775, 4) });
   expect(shareOf(50, 100).low).toBeCloseTo(0.4038, 4);
 });
+
+test('a curve follows the order of its axis, and an axis of words has no slope', () => {
+  expect(said({ vary: { $n: [3, 1, 2] } }, [5, 50, 20])[0]).toContain('falls from 50 ms to 5 ms');
+  expect(said({ vary: { $n: ['a', 'b', 'c'] } }, [5, 20, 50])[0]).toContain('highest');
+});
+
+test.each([
+  ['linear', [40, 100, 900], 'N = 3'],
+  ['log', [40, 100, 900], 'N = 1'],
+  ['log', [40, 20, 900], 'N = 2'],
+  ['log', [10, 100, 1000], 'matches'],
+])('on a %s scale, the verdict on the guess %j has: %s', (scale, guess, words) => {
+  const lines = said({ measure: { time: { value: 'now', scale } } }, [10, 100, 1000], guess);
+  expect(lines.find((line) => line.startsWith('Your guess'))).toContain(words);
+});
+
+test('the first true conclusion is shown, and it can name a series and the theory', () => {
+  const say = "{{time(2)}}, {{time(1, 'b')}}, {{theory(2)}}, {{$way}}";
+  const fields = {
+    vary: { $n: [1, 2], $way: ['a', 'b'] },
+    theory: { name: 'Paper', points: [[2, 7]] },
+    conclusion: ['1 > 2', '2 > 1', '3 > 1'].map((when) => ({ when, title: when, say })),
+  };
+  expect(said(fields, [10, 20, 30, 40]).slice(0, 2)).toEqual(['2 > 1', '30 ms, 20 ms, 7 ms, a']);
+});

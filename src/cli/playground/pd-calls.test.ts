@@ -88,6 +88,8 @@ test.each([
   ['GET', 'operators?kind=merge', 200],
   ['GET', 'stores?state=3', 400],
   ['GET', 'store/9', 404],
+  ['GET', 'region/id/0', 400],
+  ['GET', 'region/id/999', 404],
   ['GET', 'nothing', 404],
   ['POST', 'stores', 405],
 ])('%s %s answers %i', async (method, path, status) => {
