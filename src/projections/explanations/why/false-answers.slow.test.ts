@@ -1,6 +1,7 @@
 // Shows that the oracle rejects false answers. Each case has a sentence that Why once gave, written down as the claims that it
 // made. The oracle must reject those, and accept what Why answers now.
 
+// @ci
 import { expect, test } from 'vitest';
 import type { Claim } from './answer/claims.ts';
 import type { WhySubject } from './answer/subject.ts';

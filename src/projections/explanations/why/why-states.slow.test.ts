@@ -1,5 +1,6 @@
 // Answers go by what a store was at the time, and not by the name of a request or an error. The oracle checks each one too.
 
+// @ci
 import { expect, test } from 'vitest';
 import { plainSpaces, whyOf } from '../../../testing/harness/drivers/why-of.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
