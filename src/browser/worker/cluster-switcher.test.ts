@@ -149,3 +149,33 @@ test('without storage, starting over keeps the old run as a history', async () =
   expect(commands()).toEqual(before);
   await room.end();
 });
+
+test('a cluster’s new name is trimmed and stored, whether or not the cluster is open', async () => {
+  const { room, desk, open, names } = newTab();
+  await open();
+  const closed = room.state.cluster?.id ?? '';
+  await desk.create({ ...first, name: 'Mine' });
+
+  await desk.rename(room.state.cluster?.id ?? '', ' Ours ');
+  await desk.rename(closed, 'x'.repeat(81));
+  expect(await desk.rename(closed, ' ')).toMatchObject({ ok: false });
+  expect(room.state.cluster?.name).toBe('Ours');
+  expect((await names()).toSorted()).toEqual(['Ours', 'x'.repeat(80)]);
+  await room.end();
+});
+
+test('deleting the open cluster opens a new one like it, and can be undone once', async () => {
+  const { room, desk, open } = newTab();
+  await open();
+  await desk.create({ ...first, clients: 2, seed: 6 });
+  const id = room.state.cluster?.id ?? '';
+
+  await desk.remove(id);
+  expect(room.state.cluster).toMatchObject({ stores: 1, clients: 2, seed: 6 });
+  expect(await desk.open(id)).toMatchObject({ ok: false });
+
+  await desk.undoRemove();
+  expect(room.state).toMatchObject({ cluster: { id }, deleted: null });
+  expect(await desk.undoRemove()).toMatchObject({ kind: 'no-cluster' });
+  await room.end();
+});

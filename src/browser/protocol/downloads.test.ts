@@ -1,0 +1,38 @@
+import { beforeEach, expect, test, vi } from 'vitest';
+import {
+  importPart,
+  isStalled,
+  NotLoaded,
+  retryDownloads,
+  settledOrStalled,
+  tryOnce,
+} from './downloads.ts';
+
+const server = vi.fn<typeof fetch>();
+const part = (file: string) => importPart(async () => 'module', [file], 'https://loom.example/');
+
+beforeEach(() => {
+  server.mockReset().mockImplementation(async () => new Response('code'));
+  vi.stubGlobal('fetch', server);
+});
+
+test('a failed import waits for Try again, which skips the cache, and then needs no network', async () => {
+  server.mockRejectedValueOnce(new TypeError('offline'));
+  const waiting = part('again.js');
+  await settledOrStalled(waiting);
+  expect(isStalled()).toBe(true);
+
+  retryDownloads();
+  expect(isStalled()).toBe(false);
+  expect([await waiting, await part('again.js')]).toEqual(['module', 'module']);
+  expect(server.mock.calls.map(([, init]) => init?.cache)).toEqual(['default', 'reload']);
+});
+
+test.each([{ status: 404 }, { headers: { 'content-type': 'text/html' } }])(
+  'an import that is tried once rejects an answer with %j',
+  async (init) => {
+    server.mockResolvedValueOnce(new Response('Not found', init));
+    await expect(tryOnce(() => part('once.js'))).rejects.toBeInstanceOf(NotLoaded);
+    expect(isStalled()).toBe(false);
+  },
+);
