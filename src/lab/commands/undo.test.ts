@@ -2,6 +2,7 @@ import { expect, test } from 'vitest';
 import { equalPlain } from '../../base/plain.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import { replay } from '../../sim/replay.ts';
+import { runAll } from '../../testing/harness/drivers/lab-of.ts';
 import type { Lab } from '../lab.ts';
 import { printCommand } from './print-command.ts';
 import { startInMemory } from '../in-memory.ts';
@@ -94,4 +95,27 @@ test('undo does not reach past an unsafe recovery, unless PD refused it', async 
     kind: 'cannot-undo',
     reason: expect.stringContaining('`unsafe remove-failed-stores s2,s3` has no opposite'),
   });
+});
+
+test.each([
+  ['kill c1 at before-locks; kill c1 at before-answer', 'kill c1 at before-locks'],
+  ['disk s2 slow 200ms; disk s2 stuck', 'disk s2 slow 200ms'],
+  ['skew s3 250ms drift 7; skew s3 1s', 'skew s3 250ms drift 7'],
+  ['store label c1 zone=a; store label c1 zone=b', 'store label c1 zone=a'],
+  ['cut s1 s2; partition s1|s2,s3 --oneway', 'mend s1 s3'],
+  ['cut s1 s2; cut s2 s3; cut s3 s1; heal s2', 'cut s1 s2; cut s2 s3'],
+  [
+    'link s1 s2 9ms jitter 1ms loss 2% duplicate 3% reorder 4%; link s1 s2 1s',
+    'link s1 s2 9ms jitter 1ms loss 2% duplicate 3% reorder 4%',
+  ],
+  ['rule vote {true}; rule vote {false}', 'rule vote {true}'],
+  ['load traffic 10/s', 'load stop'],
+  ['load traffic 10/s; load traffic 20/s', 'load traffic 10/s'],
+  ['pause s2; put ann 1; reseed 4; join s4', 'resume s2'],
+])('after %s, undo gives %s', async (lines, back) => {
+  const lab = await startInMemory();
+  const before = lines.split('; ');
+  await runAll(lab, ['wait 200ms', ...before, 'undo']);
+  const given = lab.conductor.recording().commands.slice(before.length);
+  expect(given.map(({ command }) => printCommand(command)).join('; ')).toBe(back);
 });
