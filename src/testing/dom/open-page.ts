@@ -5,6 +5,7 @@ import { setImmediate } from 'node:timers/promises';
 import { compileFunction } from 'node:vm';
 import { IDBFactory } from 'fake-indexeddb';
 import { onTestFinished } from 'vitest';
+import { below, newRng, type Rng } from '../../base/rng.ts';
 import type { Size } from '../../ui/components/use-size.ts';
 import { PAGE_SCRIPT } from './bundle-page.ts';
 import { DomPage, type PageEntry } from './dom-page.ts';
@@ -60,6 +61,7 @@ async function load(
   prepare?: PageOptions['prepare'],
 ): Promise<DomPage> {
   const fake = fakeWindow(url, size, profile);
+  seedCrypto(fake.window);
   prepare?.(fake.window);
   const entry = runScript(fake.window);
   const page = new DomPage(fake, entry);
@@ -68,6 +70,17 @@ async function load(
   await setImmediate();
   await page.settle();
   return page;
+}
+
+let rng: Rng | undefined;
+
+/** A cluster without `seed` gets a random one, and no test may depend on luck. A test's pages share a stream, so that their ids differ. */
+function seedCrypto(window: FakeWindow['window']): void {
+  const stream = (rng ??= newRng(1, 'page'));
+  onTestFinished(() => (rng = undefined));
+  const getRandomValues = (words: Uint32Array): Uint32Array =>
+    words.map(() => below(stream, 2 ** 32));
+  Object.assign(window, { crypto: { getRandomValues } });
 }
 
 let script: { names: string[]; run: ReturnType<typeof compileFunction> } | undefined;

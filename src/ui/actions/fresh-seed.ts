@@ -1,3 +1,4 @@
 // A random seed that is short enough to read out and type.
 
-export const freshSeed = (): number => Math.floor(Math.random() * 10_000);
+export const freshSeed = (): number =>
+  (crypto.getRandomValues(new Uint32Array(1))[0] ?? 0) % 10_000;
