@@ -27,6 +27,7 @@ const ISOLATED = [
   'manual/examples.slow.test.ts',
   'ui/screens/{homework/open-task,workshop/dropped-hand-ins}.test.ts',
   'ui/two-tabs.slow.test.ts',
+  'ui/state/library/library.test.ts',
 ];
 
 const DOM_TESTS = '**/*.dom.slow.test.ts';
