@@ -3,7 +3,7 @@ import { EditorView } from '@codemirror/view';
 import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage, reload } from '../../../testing/dom/open-page.ts';
-import { parameter, savedBy } from '../../../testing/dom/teachers-desk.ts';
+import { parameter, QUIZ, savedBy } from '../../../testing/dom/teachers-desk.ts';
 
 const LESSON = `format: loom/1
 id: mine
@@ -58,4 +58,30 @@ test('the step at the cursor is played and gets a question, and a talk returns t
   expect(page.texts('.present-words')).toEqual(['All is well.']);
   await page.press('{Escape}');
   expect(parameter(page, 'teachers')).toBe('write');
+});
+
+test('copying a built-in lesson again opens the earlier copy', async () => {
+  const page = await openPage('?teachers&storage=memory', {
+    localStorage: { 'loom.scene.1': JSON.stringify({ ...QUIZ, id: 'my-two-stores' }) },
+  });
+  await page.click(/^Copy a built-in lesson/);
+  expect(page.has('Edit a copy')).toBe(true);
+
+  await page.fill('Lesson or challenge', 'two-stores');
+  await page.click('Edit your copy');
+  expect(viewOf(page).state.doc.toString()).toContain('id: my-two-stores\ntitle: Quiz');
+});
+
+test('a run that is saved as a lesson opens in the editor, under a free id', async () => {
+  const page = await openPage('?bench&seed=1&storage=memory', {
+    localStorage: {
+      'loom.tools': '{"all":true}',
+      'loom.scene.1': JSON.stringify({ ...QUIZ, id: 'my-run-1' }),
+    },
+  });
+  await page.run('put joe 7', 'wait 1s');
+  await page.click('Share');
+  await page.click(/^Save as a lesson/);
+  expect(viewOf(page).state.doc.toString()).toMatch(/id: my-run-2\n.*put joe 7/s);
+  expect(page.text()).not.toContain('Making a lesson');
 });

@@ -21,6 +21,11 @@ const CHALLENGE = {
   solution: [['kill s2', 'kill s3']],
 };
 
+const RULES = [
+  { rule: 'raft/vote-log', text: 'Compare logs' },
+  { rule: 'raft/vote-once', text: 'Vote once' },
+];
+
 function openChallenge(fields: object, cluster: object = {}): Promise<DomPage> {
   const challenge = { ...CHALLENGE, ...fields };
   const link = ownLessonLink({
@@ -52,6 +57,7 @@ test('a win counts its actions and hints, and leads to the next challenge', asyn
   await page.run('kill s1', 'kill s2', 'kill s3');
   await page.click('Write bob');
   expect(await lastCommands(page)).toEqual(['put bob 30']);
+  expect(page.texts('.budget [data-done=true]')).toHaveLength(4);
 
   await page.click('Pause');
   await page.run('wait 2050ms');
@@ -114,12 +120,8 @@ test('a hand-in carries the name, hints and commands to another browser', async 
 });
 
 test('each client’s buttons send its own requests, and only one rule is off at a time', async () => {
-  const rules = [
-    { rule: 'raft/vote-log', text: 'Compare logs' },
-    { rule: 'raft/vote-once', text: 'Vote once' },
-  ];
   const page = await openChallenge(
-    { allow: ['kill', 'put', 'get', 'read'], rules },
+    { allow: ['kill', 'put', 'get', 'read'], rules: RULES },
     { clients: 2 },
   );
   await page.fill('Key', ' joe ');
@@ -177,4 +179,58 @@ test('busy stores get buttons for more capacity in place of a command line', asy
   await page.click(/S1 → S3/);
   await page.click('Add a store');
   expect(await lastCommands(page, 2)).toEqual(['transfer-leader r1 s3 at s1', 'join s4']);
+});
+
+test('a drill offers each allowed command for the right stores, and shows PD’s refusal', async () => {
+  const page = await openChallenge({ allow: ['kill', 'store', 'scheduler', 'unsafe'] });
+  const offered = (word: string) => page.texts('option').filter((line) => line.includes(word));
+  expect(offered('unsafe')).toEqual(['unsafe remove-failed-stores show']);
+  expect(offered('config')).toEqual([]);
+
+  await page.run('kill s2');
+  expect(offered('s2')).toEqual([
+    'scheduler add evict-leader-scheduler s2',
+    'scheduler remove evict-leader-scheduler s2',
+    'store delete s2',
+    'store cancel-delete s2',
+    'unsafe remove-failed-stores s2 --dry-run',
+    'unsafe remove-failed-stores s2',
+  ]);
+
+  await page.fill('Pick a command', 'store delete s3');
+  await page.click('Send');
+  expect(page.text('What you may do')).toContain('S3 cannot be removed');
+  expect(page.find('Command')).toHaveProperty('value', 'store delete s3');
+});
+
+test('a win stops time, names the rule that was off, and can be tried again', async () => {
+  const page = await openChallenge({ rules: RULES });
+  await page.click('Vote once');
+  await page.run('kill s2', 'kill s3', 'wait 10ms');
+  expect(page.texts('.challenge-because')).toEqual(['Rule off: Vote once']);
+  expect(page.lab.status().playing).toBe(false);
+
+  await page.run('wait 1s');
+  await page.click('Show the winning moment');
+  expect(page.has('Show the winning moment')).toBe(false);
+
+  await page.click('Try it with another rule');
+  expect(page.texts('.goals li')).toEqual(['S2, not yet', 'S3, not yet']);
+});
+
+test('two clients of a built-in challenge meet at one key', async () => {
+  const page = await openPage('?scene=read-old&storage=memory');
+  for (const name of ['c2: Write ann = 200', 'c1: Read ann']) await page.click(name);
+  expect(await lastCommands(page, 2)).toEqual(['c2: put ann 200', 'get ann']);
+  expect(page.has('c1: Write ann = 300')).toBe(true);
+});
+
+test('a transfer occupies only its own client', async () => {
+  const page = await openPage('?scene=leave-a-lock&step=99&storage=memory');
+  await page.click(/^c2: Move/);
+  expect((await lastCommands(page))[0]).toMatch(/^c2: move /);
+  expect(page.all(/^c\d: Move/).map((each) => each.hasAttribute('disabled'))).toEqual([
+    false,
+    true,
+  ]);
 });

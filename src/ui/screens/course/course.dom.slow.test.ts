@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';
 import { queryOf } from '../../../testing/dom/learner-page.ts';
+import { ownLessonLink } from '../../../testing/fixtures/own-lesson.ts';
 
 const DONE = { answered: [], done: true };
 const localStorage = {
@@ -54,4 +55,18 @@ test('each row and door opens its own screen, which leads back to its list', asy
     await page.click(name);
     expect(queryOf(page), String(name)).toBe(query);
   }
+});
+
+test('a class file offers the teacher’s lessons, but not the teachers’ pages', async () => {
+  const links = ['One', 'Two'].map((title) => ownLessonLink({ title }));
+  const page = await openPage('?course&storage=memory', {
+    prepare({ document }) {
+      const lessons = links.map((link) => `<meta name="loom-lesson" content="${link}">`);
+      document.head.innerHTML = `<meta name="loom-opens" content="?course">${lessons.join('')}`;
+    },
+  });
+  expect(page.has(/^For teachers/)).toBe(false);
+
+  await page.click('Two', { within: 'From your teacher' });
+  expect(page.window.location.hash).toBe(links[1]);
 });

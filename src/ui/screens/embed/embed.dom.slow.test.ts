@@ -76,6 +76,8 @@ test('a click kills or restarts a store, and time then runs only in sight', asyn
   }
   await page.click('Pause');
   expect(page.lab.status().playing).toBe(false);
+  await page.click('Play');
+  expect(page.lab.status().playing).toBe(true);
 
   await page.click('Start over');
   expect(placeOf(page)).toBe('Step 3 of 4');
@@ -113,6 +115,13 @@ test('an embedded run replays its actions, and plays on once for a deck', async 
 
   await page.click('Replay');
   expect(placeOf(page)).toMatch(/^3\.00\ss$/);
+  expect(page.has('Pause')).toBe(true);
+
+  await page.click('Pause');
+  expect(page.has('Pause')).toBe(false);
+  await page.fill('Playhead', '0.99');
+  await page.click('Play');
+  expect(placeOf(page)).toMatch(/^Action 2 of 2/);
   expect(page.has('Pause')).toBe(true);
 
   await tell('first');

@@ -1,7 +1,7 @@
 // @ci
 import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
-import { openPage, reload } from '../../../testing/dom/open-page.ts';
+import { openPage, PHONE, reload } from '../../../testing/dom/open-page.ts';
 import { lastCommands, queryOf } from '../../../testing/dom/learner-page.ts';
 
 const openRule = (name: string, answer: string, work: object = {}): Promise<DomPage> =>
@@ -115,4 +115,13 @@ test('a wrong rule opens its reproduction at the wrong decision, and solves noth
   await page.click('Open it in a cluster, and ask why');
   expect(queryOf(page)).toMatch(/^bench/);
   expect(await lastCommands(page, Infinity)).toContain('rule commit-key {true}');
+});
+
+test('a phone writes a rule and moves the ends of the logs with buttons', async () => {
+  const page = await openPage('?rule=vote&storage=memory', { size: PHONE });
+  for (const word of ['index', '>=', 'myIndex']) await page.click(`Insert ${word}`);
+  expect(ruleOf(page)).toBe('index >= myIndex');
+
+  for (const name of ['Decrease index', 'Increase myIndex']) await page.click(name);
+  expect(factsOf(page)).toMatch(/^index = 4, .*myIndex = 5/);
 });

@@ -22,6 +22,7 @@ measure:
   total: { value: $a + $b, label: Sum, range: [0, 100] }
   product: { value: $a * $b, label: Product }
   luck: { value: $luck, label: Luck }
+theory: [{ name: Triple, value: 3 * $a, source: A book }]
 conclusion: { when: "true", title: It adds up., say: So it does. }
 ask:
   question: Does it grow?
@@ -69,6 +70,9 @@ test('a guess needs every column, and then stands beside the results', async () 
   expect(headlineOf(page)).toBe('It adds up.');
   expect(column(page, 'Your guess')).toEqual(['100', '10', '98']);
   expect(column(page, 'Median')).toEqual(['11', '21', '31']);
+  expect(column(page, 'Triple')).toEqual(['30', '60', '90']);
+  expect(column(page, 'Runs')).toEqual(['3', '3', '3']);
+  expect(page.texts('span.trial-source')).toEqual(['Source: A book']);
 
   await page.click('It is flat');
   await page.click('It grows');
@@ -119,6 +123,12 @@ test('the keys and the table choose runs by their rank, and Enter opens one', as
   await page.click('Show as a table');
   const seeds = ['Lowest', 'Median', 'Highest'].map((name) => page.all(name)[0]?.title.slice(0, 6));
   expect(seeds).toEqual([low, middle, high]);
+  const [from, to] = column(page, '80% of runs')[0]!.split(' to ').map(Number);
+  expect(from).toBeLessThan(to!);
+
+  await page.click(page.all('Highest')[2]!);
+  expect(await lastCommands(page)).toEqual(['put ann 30']);
+  expect(page.text()).toContain(high);
 });
 
 test('failed runs are counted, and the first two are named', async () => {
@@ -129,6 +139,10 @@ test('failed runs are counted, and the first two are named', async () => {
     'Watch seed 1',
     'Watch seed 2',
   ]);
+
+  await page.click('Watch seed 2');
+  expect(await lastCommands(page)).toEqual(['put ann 20']);
+  expect(page.text()).toContain('Seed 2');
 });
 
 test('each field of the setup reaches the file and the new experiment', async () => {
@@ -175,4 +189,38 @@ test('each field of the setup reaches the file and the new experiment', async ()
   await page.click('Use this setup');
   expect(page.window.location.hash).toMatch(/^#e=/);
   expect(page.text()).toContain('in 28 runs');
+});
+
+test('a value in the steps and a typed measure reach the script, without the old measure’s unit', async () => {
+  const page = await openPage('?experiment=new&storage=memory');
+  for (const [name, value] of [
+    [
+      'Along the x axis',
+      page.texts('option').find((text) => text.startsWith('A value in the steps'))!,
+    ],
+    ['Name of the value', 'Deposit'],
+    ['Unit of the value', 'coins'],
+    [/^Steps:/, '- do: put ann {{$x}}'],
+    [/^Expression/, '2 * $x'],
+  ] as const)
+    await page.fill(name, value);
+  await page.click('Script');
+  await page.click('Save as a file');
+  const text = await page.downloads[0]!.text();
+  expect(text).toContain('put ann {{$x}}');
+  expect(readExperimentText(text)).toMatchObject({
+    experiment: {
+      x: { label: 'Deposit', unit: 'coins' },
+      measures: [{ value: '2 * $x', unit: '' }],
+    },
+  });
+});
+
+test('the script of a built-in experiment does not give its answer away', async () => {
+  const page = await openPage('?experiment=replicas&storage=memory');
+  await page.click('Change the setup');
+  expect(page.texts('[role=tab][aria-selected=true]')).toEqual(['Form']);
+
+  for (const name of ['Script', 'Save as a file']) await page.click(name);
+  expect(await page.downloads[0]!.text()).not.toMatch(/^(conclusion|note|ask):/m);
 });

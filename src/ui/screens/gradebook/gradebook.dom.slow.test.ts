@@ -119,6 +119,13 @@ test('a doubtful name counts for nobody until its student is picked, and the pic
   await page.click('Ann Lee (2)');
   await page.click('Undo my pick');
   expect(scores(page)).toEqual([0, 0, 0]);
+
+  await page.click(page.css('.looks button'));
+  await page.press('{Enter}');
+  expect(scores(page)).toEqual([90, 0, 0]);
+  await page.click('Change the roster');
+  await page.click('Undo', { within: page.css('.book-dialog') });
+  expect(scores(page)).toEqual([0, 0, 0]);
 });
 
 test('equal runs both earn credit, and are flagged', async () => {
@@ -128,6 +135,9 @@ test('equal runs both earn credit, and are flagged', async () => {
   });
   expect(scores(page)).toEqual([90, 10, 90]);
   expect(page.texts('td [data-state=flagged]')).toEqual(['1 same run as Cy', '1 same run as Ann']);
+
+  expect(page.text(page.css('.marks-legend'))).toContain('2 same run as someone else');
+  expect(page.has('Open Ann and Cy’s run')).toBe(true);
 
   await page.click(page.css('.looks button'));
   await page.click('Open the run');
@@ -150,6 +160,12 @@ test('a roster takes the parts of a name in the order in which their columns are
   const reloaded = await reload(page);
   await addFiles(reloaded, { 'a.json': FILES['a.json'] });
   expect(reloaded.texts('.marks-list summary')).toEqual(['Ann Lee 3 of 4 · 90%']);
+
+  await reloaded.click('Change the roster');
+  await reloaded.click(reloaded.css('.roster-columns input'));
+  expect(reloaded.texts('.roster-names li')).toEqual(['Ann']);
+  await reloaded.fill(/^One name on each line/, ROSTER);
+  expect(reloaded.texts('.roster-names li')).toEqual(ROSTER.split('\n'));
 });
 
 test('a platform’s table gets scaled grades in the chosen column, and keeps other grades unless told', async () => {
@@ -193,4 +209,32 @@ test('the gradebook points to hand-ins for another assignment or a single challe
 
   await page.click('Show 2 hand-ins for “Week 1”');
   expect(scores(page)).toEqual([10, 0, 50]);
+
+  await page.fill('Assignment', 'Single challenges');
+  await page.click('Di Wu');
+  expect(page.text(/^Handed in:/)).toMatch(/^Di Wu Solved/);
+});
+
+test('each revision gets its own table, and is graded by its own tasks', async () => {
+  const revised = assignmentWith([{ lesson: QUIZ }], { revision: 2 });
+  const page = await openPage(ADDRESS, desk([WEEK, revised]));
+  const work = quizWork({ kill: 'no' });
+  await page.dropFiles({
+    'a.json': handInFile(WEEK, 'Ann Lee', work),
+    'b.json': handInFile(revised, 'Bo Kim', work),
+  });
+  expect(page.text('Revision 1')).toMatch(/your copy.*Ann Lee.* 10% /);
+  expect(page.text('Revision 2')).toMatch(/your copy.*Bo Kim.* 50% /);
+});
+
+test('more than four doubtful hand-ins are listed on request, and each opens its own work', async () => {
+  const names = ['Di', 'Ed', 'Flo', 'Gus', 'Hal'];
+  const files = names.map((name) => [`${name}.json`, handInFile(WEEK, name, {})] as const);
+  const page = await graded(ROSTER, Object.fromEntries(files));
+  expect(page.texts('.looks li')).toHaveLength(4);
+  await page.click('Show all 5');
+  expect(page.texts('.looks li')).toHaveLength(5);
+
+  await page.click('Open', { within: page.css('#look-2') });
+  expect(page.text(page.css('.book-dialog'))).toContain('From Ed.json');
 });

@@ -1,6 +1,6 @@
 // @ci
-import { expect, test } from 'vitest';
-import { assignmentFragment } from '../../../grading/assignment-link.ts';
+import { expect, test, vi } from 'vitest';
+import { assignmentBody, assignmentFragment } from '../../../grading/assignment-link.ts';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage, reload } from '../../../testing/dom/open-page.ts';
 import { assignmentWith } from '../../../testing/fixtures/class.ts';
@@ -75,6 +75,10 @@ test('a lesson’s first answer is handed in, also under a corrected name', asyn
   expect(marks(page)).toEqual(['0 of 1 right']);
   await page.click('Copy the link to hand in');
   expect(await page.clipboard()).toContain('?by=Li#w=');
+
+  await page.click('Course');
+  await page.click('Week 1');
+  expect(marks(page)).toEqual(['0 of 1 right']);
 });
 
 test('an experiment keeps its guess and answer, gives nothing away, and leads to the next task', async () => {
@@ -95,4 +99,46 @@ test('an experiment keeps its guess and answer, gives nothing away, and leads to
   expect(await handedIn(page)).toMatchObject({
     tasks: { 'experiment:voters': { answer: 'two', guess: { length: 2 } } },
   });
+});
+
+test('a package hands in the right rule or else the last tested one, and reports until Finish', async () => {
+  const values = new Map([['cmi.core.student_name', 'Ann Lee']]);
+  const API = {
+    LMSInitialize: () => 'true',
+    LMSCommit: () => 'true',
+    LMSFinish: vi.fn(),
+    LMSGetValue: (name: string) => values.get(name) ?? '',
+    LMSSetValue: (name: string, value: string) => String(values.set(name, value).has(name)),
+  };
+  const reported = () =>
+    ['score.raw', 'score.max', 'lesson_status', 'exit'].map((name) =>
+      values.get(`cmi.core.${name}`),
+    );
+  const week = assignmentWith([{ rule: 'accept', points: 3 }, { rule: 'vote' }], { pass: 80 });
+  const work = { text: 'false', tries: 2, tested: { text: 'true', verdict: 'unsafe' } };
+  const solved = 'senderTerm >= myTerm';
+  const page = await openPage('?storage=memory', {
+    localStorage: {
+      'loom.rule.accept': JSON.stringify({ ...work, solved }),
+      'loom.rule.vote': JSON.stringify(work),
+    },
+    prepare(window) {
+      Object.assign(window, { API });
+      window.document.head.innerHTML = `<meta name="loom-assignment" content="${assignmentBody(week)}">`;
+    },
+  });
+  for (const name of [/^Whose entries/, 'Assignment', /^Who gets/, 'Assignment'])
+    await page.click(name);
+  expect(marks(page)).toEqual(['Solved', 'Not solved yet']);
+  expect(reported()).toEqual(['75', '100', 'incomplete', 'suspend']);
+  expect(page.text()).toContain('Your score is 75%');
+  expect(page.has(/^(Course|Change the name|Copy the link)/)).toBe(false);
+  expect(await handedIn(page)).toMatchObject({
+    tasks: { 'rule:accept': { text: solved }, 'rule:vote': { text: 'true', tries: 2 } },
+  });
+
+  await page.click('Finish');
+  expect(reported()).toEqual(['75', '100', 'failed', '']);
+  expect(API.LMSFinish).toHaveBeenCalledOnce();
+  expect(page.css('.tasks button')).toHaveProperty('disabled', true);
 });

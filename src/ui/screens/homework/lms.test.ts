@@ -60,3 +60,17 @@ test('a replaced package counts predictions again, and another revision never lo
     '50',
   ]);
 });
+
+test.each([
+  ['solving everything', 'incomplete', 2],
+  ['reviewing a finished assignment', 'completed', 1],
+])('%s is completed without Finish', (_, status, reached) => {
+  const week = assignmentWith([{ challenge: 'no-winner' }]);
+  const sheet: Sheet = {
+    ...emptySheet(week, 'Ann'),
+    standings: { 'challenge:no-winner': [reached, 2] },
+  };
+  const values = new Map([['cmi.core.lesson_status', status]]);
+  platformWith(values).report(week, sheet);
+  expect(values.get('cmi.core.lesson_status')).toBe('completed');
+});

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { DomPage } from '../../../testing/dom/dom-page.ts';
 import { openPage, reload } from '../../../testing/dom/open-page.ts';
-import { ownLessonLink } from '../../../testing/fixtures/own-lesson.ts';
+import { FIRST_STEP, ownLessonLink } from '../../../testing/fixtures/own-lesson.ts';
 import {
   headlineOf,
   lastCommands,
@@ -194,4 +194,14 @@ test('a changed lesson replaces the stored one with its id, unless the visitor k
 
   await page.click('Keep both');
   expect(titles().toSorted()).toEqual(['counting-older-1: Who is left?', 'counting: Who is up?']);
+});
+
+test('a step that fails names its expectation, and leads back to the step before it', async () => {
+  const wrong = { id: 'wrong', expect: "leader('r1') == 's2'", say: 'S2 leads.' };
+  const page = await openPage(`?storage=memory${ownLessonLink({ script: [FIRST_STEP, wrong] })}`);
+  await page.press('{PageDown}');
+  expect(wordsOf(page)).toMatch(/Step wrong failed.*== 's2'.*leader\('r1'\) is .?s1/i);
+
+  await page.click('Back', { within: page.css('.lesson-words') });
+  expect(headlineOf(page)).toBe('S1 leads.');
 });

@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { openPage } from '../../../testing/dom/open-page.ts';
 import { desk, parameter } from '../../../testing/dom/teachers-desk.ts';
+import { ownLessonLink } from '../../../testing/fixtures/own-lesson.ts';
 
 test('any key ends a black screen without turning the slide, and the spotlight follows the pointer', async () => {
   const page = await openPage('?slides=raft-90&slide=break&present&storage=memory');
@@ -63,4 +64,24 @@ test('a presented workbench takes faults and the suggested step from the keyboar
 
   await page.press(' ');
   expect(page.texts('.present-foot')).toEqual(['']);
+
+  await page.press('?');
+  expect(parameter(page, 'help')).toMatch(/^teaching.*presenting$/);
+});
+
+test('a talk shows a step’s words before its question, and returns from exploring', async () => {
+  const page = await openPage(`?present&storage=memory${ownLessonLink()}`);
+  for (const [keys, words] of [
+    [' ', 'S3 is down.'],
+    ['{ArrowRight}', 'How many are up?'],
+    ['{ArrowLeft}', 'S3 is down.'],
+    ['{Alt>}{ArrowRight}{/Alt}', 'S3 is down.'],
+    ['{PageDown}', 'How many are up?'],
+    ['1{PageDown}', 'You forgot S2.'],
+    ['r', 'You are exploring.'],
+    ['{PageDown}', 'Two are up.'],
+  ] as const) {
+    await page.press(keys);
+    expect(page.text(page.css('.present-words')), keys).toContain(words);
+  }
 });

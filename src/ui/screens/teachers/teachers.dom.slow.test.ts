@@ -2,9 +2,11 @@
 import { expect, test } from 'vitest';
 import { assignmentFragment } from '../../../grading/assignment-link.ts';
 import { plannedRevisions } from '../../../lessons/schedule.ts';
+import { readSceneLink } from '../../../scenes/scene-link.ts';
 import { openPage } from '../../../testing/dom/open-page.ts';
 import { assignmentWith } from '../../../testing/fixtures/class.ts';
 import { addFiles, desk, packedBy, QUIZ, savedBy } from '../../../testing/dom/teachers-desk.ts';
+import { EXERCISE } from '../../../testing/release/authored.ts';
 
 const ADDRESS = '?teachers&storage=memory';
 
@@ -73,6 +75,9 @@ test('a class link has the lesson, the question and the teacher’s sentence', a
     'https://loom.example/?scene=two-stores&question=1&say=Discuss',
   );
 
+  await page.click('Copy embed code');
+  expect(await page.clipboard()).toContain('?embed&amp;scene=two-stores&amp;question=1');
+
   await page.fill('Lesson or challenge', 'quiz');
   expect(page.find('Begins')).toHaveProperty('value', '0');
   expect(page.text()).not.toContain('Copied.');
@@ -98,4 +103,48 @@ test('a handout has answers and page breaks only on request', async () => {
   await page.click('With answers');
   expect(page.texts('[data-right]')).toEqual(['No, right', 'Yes, right']);
   expect(page.text('Quiz')).toMatch(/^Quiz Answers.*S3 is down. Stores can fail/);
+});
+
+test('the link to an own challenge has no solution, and trying it keeps the author’s', async () => {
+  const page = await openPage(ADDRESS, desk());
+  await page.click('Copy a link to Outage');
+  const link = await page.clipboard();
+  expect(readSceneLink(new URL(link).hash)).toMatchObject({ scene: { id: 'outage' } });
+  expect(JSON.stringify(readSceneLink(new URL(link).hash))).not.toContain('kill s1');
+
+  const tried = await openPage(link, desk());
+  expect(tried.text()).toContain('Stop S1 and S2.');
+  expect(tried.window.localStorage.getItem('loom.scene.1')).toContain('kill s1');
+});
+
+test('an own exercise is restored after its removal, and its link opens with facts that can occur', async () => {
+  const page = await openPage(ADDRESS, { localStorage: { 'loom.exercise.own-term': EXERCISE } });
+  await page.click(/^Remove Which entries/);
+  expect(page.texts('.own-lessons .road-item')).toEqual([]);
+  await page.click('Undo');
+  await page.click(/^Copy a link to Which entries/);
+
+  const student = await openPage(await page.clipboard());
+  for (let i = 0; i < 3; i++) await student.click('Increase entryTerm');
+  await student.click('Decrease term');
+  expect(student.texts('.rule-picture .rule-tag')).toEqual(['entryTerm = 2', 'term = 2']);
+});
+
+test('unreadable data can be saved as it is, and removing it keeps what is readable', async () => {
+  const progress = '{"challenges":{"good":2,"bad":"x"}}';
+  const page = await openPage(ADDRESS, {
+    localStorage: { 'loom.progress': progress, 'loom.rule.vote': '[' },
+  });
+  const { localStorage } = page.window;
+  expect(await savedBy(page, 'Save Your rule for vote as a file')).toEqual({
+    name: 'unreadable-rule.json',
+    text: '[',
+  });
+  await page.click('Remove Your rule for vote');
+  expect(localStorage.getItem('loom.rule.vote')).toBeNull();
+
+  await page.click('Remove Progress');
+  expect(localStorage.getItem('loom.progress')).toContain('"challenges":{"good":2}');
+  await page.click('Undo');
+  expect(localStorage.getItem('loom.progress')).toBe(progress);
 });

@@ -26,6 +26,9 @@ test('a typed condition’s odds appear in the address, the table, the files and
   expect(await page.downloads[1]!.text()).toContain('<svg');
   expect(await page.clipboard()).toBe(`https://loom.example/?odds=true${made.fragment}`);
 
+  await page.click('Run 400 more each');
+  expect(page.text()).toMatch(/How Loom knows.* 800 /);
+
   await page.click('Ask “What if”');
   expect(queryOf(page)).toMatch(/watch.*what-if=1/);
 });
