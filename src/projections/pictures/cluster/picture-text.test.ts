@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { openRowsOf } from './cards.ts';
 import { overviewOf } from './overview.ts';
-import { actorLines, linkLines, storeLines } from './picture-text.ts';
+import { actorLines, linkLines, logLines, storeLines } from './picture-text.ts';
 
 test('a listener hears each store, what a client did, a cut link and a partition', async () => {
   const lab = await labOf();
@@ -20,4 +21,24 @@ test('a listener hears each store, what a client did, a cut link and a partition
     'S2, follower, term 6, log to 7, commit 7',
     'S3, leader, term 6, log to 7, commit 7',
   ]);
+});
+
+test('a log in words has only its own entries, and tells which are not committed', async () => {
+  const lab = await labOf();
+  const { world } = lab;
+  await runAll(lab, [
+    'wait 4s',
+    'put ann 1',
+    'wait 1s',
+    'cut s3 s1',
+    'cut s3 s2',
+    'delete ann',
+    'wait 200ms',
+  ]);
+  const options = { open: [''], tiles: 0, cells: 2, chosen: [], inUse: [] };
+  const { cards } = openRowsOf(world, world.at, { ...options, detail: 'usual' });
+
+  const put = { words: '#7 term 6: ann = 1', isOpen: false };
+  const open = { words: '#8 term 6: delete ann', isOpen: true };
+  expect(cards.map((card) => logLines(world, card))).toEqual([[put], [put], [put, open]]);
 });

@@ -60,6 +60,8 @@ test.for([0, 400])(
     const of = (phase: string) => events.filter(({ ph }) => ph === phase);
     const slices = new Map(of('X').map((slice) => [`${slice.pid} ${slice.ts}`, slice]));
     expect(slices.size).toBe(of('X').length);
+    const last = records.at(-1)!;
+    expect(of('X').at(-1)).toMatchObject({ dur: 1, args: { n: last.n, at: last.at } });
     const receives = of('X').filter(({ name }) => name.startsWith('receive '));
     const starts = new Map(of('s').map((start) => [start.id, start]));
     expect([starts.size, of('f').length]).toEqual([receives.length, receives.length]);
@@ -91,4 +93,12 @@ test('Mermaid: exactly 240 items are kept, answers are dashed, and messages in f
   expect(mermaidOf(diagram, { from: put.at - 1, to: put.at + 1 })).toMatch(
     /c1-\)\w+: .*\(in flight\)/,
   );
+});
+
+test('Mermaid: a label is cut after 60 characters', async () => {
+  const [whole, cut] = ['a'.repeat(56), 'b'.repeat(57)];
+  const journal = await recorded(7, {}, [4, `put ${whole} 1`, `put ${cut} 1`, 5]);
+  const text = mermaidOf(new Diagram(() => true).take(journal), { from: 4e6, to: 5e6 });
+  expect(text).toContain(`: put ${whole}\n`);
+  expect(text).toContain(`: put ${cut.slice(0, 55)}…\n`);
 });

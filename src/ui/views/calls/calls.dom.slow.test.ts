@@ -2,13 +2,13 @@
 import { expect, test } from 'vitest';
 import { clickInView, openView } from '../../../testing/dom/view-pages.ts';
 
-function read(store: number, key: string): string[] {
+function read(store: number, key: string, version = key.charCodeAt(0)): string[] {
   const peer = { id: 100 + store, storeId: store, role: 'Voter' };
   const context = { regionId: 1, regionEpoch: { confVer: 1, version: 1 }, peer, term: 0 };
   const request = {
     type: 'batch-get',
     keys: [key],
-    version: key.charCodeAt(0),
+    version,
     isolation: 'SI',
     resolvedLocks: [],
     committedLocks: [],
@@ -46,4 +46,25 @@ test('filters narrow a program’s calls, and a row goes to the moment of its an
   await clickInView(page, 'Slow');
   expect(page.texts('.calls-filters [aria-pressed=true]')).toEqual(['Slow', 'Errors']);
   expect(rows()).toEqual([]);
+
+  await clickInView(page, 'Errors');
+  await clickInView(page, 'Slow');
+  expect(rows()).toEqual([expect.stringContaining('zoe'), expect.stringContaining('bob')]);
+});
+
+test('a long list has pages of 80 calls, with none lost between them', async () => {
+  const calls = Array.from({ length: 83 }, (_, i) => read(1, `k${i + 1}`, i + 1)[0]!);
+  const page = await openView('calls', ...calls, 'wait 4s');
+  await page.wait(300, 300);
+
+  for (const [button, first, last, ...disabled] of [
+    ['Earlier', 'k1', 'k3', 'Earlier'],
+    ['Later', 'k4', 'k83', 'Later'],
+    ['Newest', 'k4', 'k83', 'Later', 'Newest'],
+  ] as const) {
+    await page.click(button, { within: page.css('.calls-foot') });
+    const keys = page.text(page.css('.calls-rows')).match(/k\d+/g)!;
+    expect([keys[0], keys.at(-1)], button).toEqual([first, last]);
+    expect(page.texts('.calls-foot :disabled'), button).toEqual(disabled);
+  }
 });

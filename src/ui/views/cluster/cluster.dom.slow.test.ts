@@ -6,6 +6,7 @@ import {
   attributes,
   clickInView,
   letFinish,
+  openStep,
   openView,
   THREE_REGIONS,
 } from '../../../testing/dom/view-pages.ts';
@@ -28,6 +29,9 @@ test('a key range opens its Region, whose head leads to the others and back', as
   await clickInView(page, 'Go to another Region');
   await page.click(/^Region 1001/, { role: 'menuitem' });
   expect(head()).toContain('Region 1001 keys before f');
+
+  await page.click(page.css('.region-crumb'));
+  expect(attributes(page, '.region-crumb', 'aria-pressed')).toEqual(['true']);
 
   await page.click(page.css('.cluster-crumb'));
   await page.click(page.css('[data-cell="s2 1005"]'));
@@ -55,6 +59,9 @@ test('keys reach rows, replicas and tiles from a store’s name, and Enter selec
     'from t on',
     'f until t',
   ]);
+
+  await page.press('{Control>}{ArrowDown}{/Control}');
+  expect(focused()).toBe('f until t');
 
   await page.press('{End}{ArrowLeft}{Enter}');
   expect(attributes(page, '.replica-card[aria-selected=true]', 'data-cell')).toEqual(['s3 1005']);
@@ -124,6 +131,10 @@ test('the bank follows a transfer between the pinned accounts, and totals them',
   await fromAccounts(/^bob 50/);
   expect(page.texts('.totals div')).toEqual(['Total 100 + 50 = 150']);
 
+  await clickInView(page, 'Kill c1 at a step');
+  expect(page.has('Kill c1 at a step', { role: 'region' })).toBe(true);
+  await page.press('{Escape}');
+
   await clickInView(page, /^c1.*Move 30$/);
   expect(await page.newCommands()).toEqual(['move 30 ann bob as B']);
 
@@ -145,4 +156,62 @@ test('the bank follows a transfer between the pinned accounts, and totals them',
 
   await fromAccounts(/^Leave/);
   expect(page.texts('.accounts-menu')).toEqual([]);
+});
+
+test('with time stopped, arrows choose a message and Enter selects it', async () => {
+  const page = await openView('region', 'hold MsgAppend from s1', 'put ann 1', 'wait 200ms');
+  const focused = () => page.document.activeElement?.getAttribute('data-message');
+  const [first, second] = attributes(page, '[data-message]', 'data-message');
+  expect(attributes(page, '[data-message]', 'aria-label')).toContain('entry 7, s1 to s2, held');
+
+  page.css('[data-message][tabindex="0"]').focus();
+  expect(await afterKeys(page, 'ArrowDown ArrowUp ArrowDown', focused)).toEqual([
+    second,
+    first,
+    second,
+  ]);
+
+  await page.press('{Enter}');
+  expect(attributes(page, '[data-message][aria-pressed=true]', 'data-message')).toEqual([second]);
+});
+
+test('buttons zoom into many Regions, and move by half of the rows in sight', async () => {
+  const keys = Array.from({ length: 55 }, (_, i) => `k${i + 10}`);
+  const page = await openView(
+    'regions&stores=1',
+    `split-at-leader r1 ${keys.join(' ')}`,
+    'wait 500ms',
+  );
+  const head = page.css('.picture-head');
+
+  for (const [button, rows] of [
+    ['Zoom in', '15 to 42'],
+    ['Earlier keys', '1 to 28'],
+    ['Later keys', '15 to 42'],
+    ['Zoom out', undefined],
+  ] as const) {
+    await page.click(button, { within: head });
+    expect(/Rows (\d+ to \d+)/.exec(page.text(head))?.[1], button).toBe(rows);
+  }
+});
+
+test('each member of PD shows its own state, and can be selected', async () => {
+  const page = await openView('regions&pds=5', 'kill pd2');
+  expect(page.texts('[data-node^=pd]').slice(0, 3)).toEqual([
+    'PD1 leader',
+    'PD2 down',
+    'PD3 follower',
+  ]);
+
+  await page.click(page.css('button[data-node=pd4]'));
+  expect(attributes(page, '.stage [aria-pressed=true]', 'data-node')).toEqual(['pd4']);
+});
+
+test.for([
+  ['first-split', 5, /Region 1001 new 16 keys limit 24.*Region 1 14 keys limit 24/],
+  ['txn-timestamps', 4, /^c1 writes ann and bob.*ann 70 Commit record start_ts 4 → commit_ts 6/],
+] as const)('the lesson %s draws the numbers of its topic', async ([scene, step, numbers]) => {
+  const page = await openStep(scene, step);
+
+  expect(page.texts('.picture-head, .cluster-picture').join(' ')).toMatch(numbers);
 });

@@ -81,6 +81,13 @@ test('Majority counts the failures to spare, and a card’s button switches its 
 
   await page.click('Restart S2');
   expect(cards()).toEqual(['S1 leader', 'S2 follower', 'S3 follower']);
+
+  await page.click(page.document.querySelectorAll('.majority-stop')[1]!);
+  expect(verdict(page)).toMatch(/^Both are up/);
+
+  page.css('[data-handle="$replicas"]').focus();
+  await page.press('{ArrowRight}');
+  expect(verdict(page)).toMatch(/^All three are up/);
 });
 
 test('Race shows the loser starting over', async () => {
@@ -124,6 +131,9 @@ test('Freshness shows that a replica answers alone only for a moment that is old
 
   await pressOn(page, 'Link works', '{Enter}');
   expect(page.texts('[data-handle]')).toEqual(['Read 0 s ago', 'Link cut']);
+
+  await page.click('Link cut', { role: 'slider' });
+  expect(page.texts('[data-handle]')).toEqual(['Read 0 s ago', 'Link works']);
 });
 
 test('Merge draws the Regions of the visitor’s own merge', async () => {
@@ -146,4 +156,49 @@ test('an open question hides the verdict and the handles', async () => {
 
   expect(verdict(page)).toBe('');
   expect(page.texts('[data-handle]')).toEqual([]);
+});
+
+test('Merge draws a rollback, and the merge goes through once the split is dragged far enough', async () => {
+  const page = await openStep('merge-fails', 6);
+  expect(
+    missing(
+      page,
+      'ann bob eve joe kim pam tom',
+      'Writes bob = 71, and tries again',
+      'frozen old epoch accepted',
+      'Frozen for 340 ms',
+      'epoch 3, not 2',
+    ),
+  ).toEqual([]);
+
+  await page.drag(page.css('[data-handle]'), [100, 0], [900, 0]);
+  expect(page.css('[data-handle]').getAttribute('aria-valuenow')).toBe('8');
+  expect(verdict(page)).toContain('went through');
+});
+
+test('Race compares wasted work with a wait', async () => {
+  const page = await openStep('txn-lock-first', 5);
+
+  expect(page.texts('[data-round]')).toEqual([
+    expect.stringMatching(/optimistic.*Throws away 0\.70 s.*done at 1\.44 s/),
+    expect.stringMatching(/pessimistic.*c1 has the lock on ann.*Waits 0\.38 s/),
+  ]);
+});
+
+test('Majority shows that a removed store keeps its replica while it is cut off', async () => {
+  const page = await openStep('removed', 5);
+  expect(missing(page, 'on every list', 'S3 tombstone')).toEqual([]);
+
+  await page.click('Cut off S3');
+  expect(missing(page, 'according to S1, S2 and S4', 'according to S3', 'cut off')).toEqual([]);
+  expect(page.has('Reconnect S3')).toBe(true);
+});
+
+test('Freshness times a leader read and a follower read across an 80 ms link', async () => {
+  const page = await openStep('read-nearby', 2);
+
+  expect(
+    missing(page, 'Leader read Follower read 162 ms: c2 → S1 and back 162 ms: c2 → S3 → leader'),
+  ).toEqual([]);
+  expect(page.text(page.css('.stage'))).toContain('S3 asks S1');
 });

@@ -47,6 +47,12 @@ test('the head chooses the replica, keeps it in the address, and switches its st
   await clickInView(page, 'Restart S3');
   expect(await page.newCommands()).toEqual(['kill s3', 'restart s3']);
 
-  await page.click('Region 1005', { within: page.css('.picture-head') });
-  expect(page.texts('.region-crumb')).toEqual(['Region 1005']);
+  page.css('.inside-head [role=combobox]').focus();
+  await page.press('{Enter}');
+  await page.click(/^Region 1001/, { role: 'option' });
+  await page.wait(100);
+  expect(page.window.location.search).toContain('replica=s3-r1001');
+
+  await page.click('Region 1001', { within: page.css('.picture-head') });
+  expect(page.texts('.region-crumb')).toEqual(['Region 1001']);
 });

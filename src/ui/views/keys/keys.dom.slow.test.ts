@@ -124,3 +124,14 @@ test('ranges keep a scan together and pile up growing keys, and a hash spreads b
   ]);
   expect(page.texts('.keys-verdict strong')[0]).toBe('2 Regions');
 });
+
+test('in a lesson, Seek and Next are the step’s handles', async () => {
+  const page = await openStep('one-map', 6);
+
+  page.css('.keys-field').focus();
+  await page.press('{ArrowUp}');
+  expect(page.css('.keys-field')).toHaveProperty('value', 'eve');
+
+  await clickInView(page, 'Call Next');
+  expect(page.text(page.css('.stage'))).toContain('Next has reached gus = 20');
+});

@@ -24,4 +24,14 @@ test('a click or a key selects an entry of the logs, and shows which disks have 
     '8',
     '7',
   ]);
+
+  await page.run(
+    ...['cal', 'dan', 'eve', 'fay', 'gus', 'hal', 'ivy'].map((key) => `put ${key} 1`),
+    'wait 1s',
+  );
+  const shown = () => attributes(page, '[data-log=s1] [data-index]', 'data-index');
+  expect(shown().at(-1)).toBe('15');
+
+  await page.press('{Home}');
+  expect([shown()[0], page.text(page.css('.logs-window > span'))]).toEqual(['6', '‹ 1 older']);
 });

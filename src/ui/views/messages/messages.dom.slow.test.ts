@@ -30,6 +30,17 @@ test('fields, buttons and keys change the range of time, until it follows the pl
     [3.1, 3.5],
   ]);
 
+  await page.press('{Control>}+{/Control}{Meta>}+{/Meta}{Alt>}+{/Alt}');
+  expect(range()).toEqual([3.1, 3.5]);
+
+  // An end that reaches the other one takes it along.
+  await page.fill('From, in seconds', '3.5', { role: 'textbox' });
+  await page.press('{Enter}');
+  expect(range()).toEqual([3.5, 3.9]);
+  await page.fill('To, in seconds', '3.5', { role: 'textbox' });
+  await page.press('{Enter}');
+  expect(range()).toEqual([3.1, 3.5]);
+
   await page.drag(page.css('.st-picture'), [700, 100], [400, 100]);
   expect(range()[0]).toBeGreaterThan(3.1);
   expect(range()[1]).toBeLessThan(3.5);
@@ -37,6 +48,9 @@ test('fields, buttons and keys change the range of time, until it follows the pl
 
   await page.click(page.css('.st-follow'));
   expect([follows(), range()]).toEqual(['true', newest]);
+
+  await page.click(page.css('.st-follow'));
+  expect([follows(), range()]).toEqual(['false', newest]);
 });
 
 test('keys select an event of one operation, and only what came before it stays solid', async () => {
@@ -58,6 +72,16 @@ test('keys select an event of one operation, and only what came before it stays 
 
   await page.press('{End}');
   expect(page.texts('.st-figure:not([data-faint])')).toContain('S1: 8 committed');
+  expect(page.css('.st-follow').getAttribute('aria-pressed')).toBe('false');
+
+  await page.drag(page.css('.st-picture'), [0, 0]);
+  expect([selected(), page.css('.st-follow').getAttribute('aria-pressed')]).toEqual(['', 'true']);
+
+  await page.fill(page.css('.st-focus'), 'Everything');
+  page.css('.st-picture').focus();
+  await page.press('{End}');
+  await page.click('Operation 2 only', { within: page.css('.st-panel') });
+  expect(page.css('.st-focus')).toHaveProperty('value', '{"type":"operation","op":2}');
 });
 
 test('Heartbeats draws the routine messages, and hides them again', async () => {

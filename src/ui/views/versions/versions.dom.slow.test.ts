@@ -1,6 +1,13 @@
 // @ci
 import { expect, test } from 'vitest';
-import { afterKeys, clickInView, openView, TRANSFERS } from '../../../testing/dom/view-pages.ts';
+import {
+  afterKeys,
+  attributes,
+  clickInView,
+  letFinish,
+  openView,
+  TRANSFERS,
+} from '../../../testing/dom/view-pages.ts';
 
 test('the read line follows keys and the pointer, and reads every key at its timestamp', async () => {
   const page = await openView('versions', ...TRANSFERS);
@@ -12,6 +19,12 @@ test('the read line follows keys and the pointer, and reads every key at its tim
     '3 100 50',
     '4 100 50',
     '7 65 85',
+  ]);
+  expect(await afterKeys(page, 'PageDown ArrowUp PageUp ArrowDown', () => read()[0])).toEqual([
+    '3',
+    '4',
+    '7',
+    '6',
   ]);
 
   await page.drag(page.css('.keys-axis'), [400, 0]);
@@ -34,14 +47,15 @@ test('the read line follows keys and the pointer, and reads every key at its tim
 
 test('Versions narrows to a range of timestamps, and hides the row of a selected key', async () => {
   const page = await openView('versions', ...TRANSFERS);
-  for (const [button, numbers] of [
-    ['Zoom in', '4 5 6 7'],
-    ['Earlier', '3 4 5 6'],
-    ['Later', '4 5 6 7'],
+  for (const [button, numbers, ...disabled] of [
+    ['Zoom in', '4 5 6 7', 'Later'],
+    ['Earlier', '3 4 5 6', 'Earlier'],
+    ['Later', '4 5 6 7', 'Later'],
     ['Zoom out', '3 4 5 6 7'],
   ] as const) {
     await clickInView(page, button);
     expect(page.texts('.keys-axis'), button).toEqual([numbers]);
+    expect(attributes(page, '.chronicle-zoom :disabled', 'aria-label'), button).toEqual(disabled);
   }
 
   await clickInView(page, 'ann: 65');
@@ -52,4 +66,18 @@ test('Versions narrows to a range of timestamps, and hides the row of a selected
   await clickInView(page, 'Show 1 hidden');
   await page.click(page.css('.keys-bar'));
   expect(page.texts('.keys-bar[aria-pressed=true]')).toEqual(['ann @3 100', 'bob @3 50']);
+
+  await page.click(page.document.querySelectorAll('.chronicle-name')[1]!);
+  expect(page.texts('.keys-bar[aria-pressed=true]')).toEqual(['ann @5 70', 'bob @5 80']);
+
+  await page.drag(page.css('.keys-axis'), [550, 0], [30, 0]);
+  expect(page.texts('.keys-axis')).toEqual(['3 4 5 6']);
+});
+
+test('without versions, the view offers a transfer that makes some', async () => {
+  const page = await openView('versions');
+
+  await page.click('Move money', { within: page.css('.stage') });
+  await letFinish(page);
+  expect(page.texts('.chronicle-key')).toHaveLength(2);
 });

@@ -8,6 +8,7 @@ import { outlinesOf } from './majority-outlines.ts';
 import { newWorld } from '../../../state/world.ts';
 import type { SceneSource } from '../../../../scenes/scene-format.ts';
 import { atEachStep, playTry, sceneOf } from '../../../../testing/harness/drivers/figure-runs.ts';
+import { labOf, runAll } from '../../../../testing/harness/drivers/lab-of.ts';
 import { fourStores } from '../../../../lessons/scenes/four-stores.ts';
 import { storeDies } from '../../../../lessons/scenes/store-dies.ts';
 import { twoStores } from '../../../../lessons/scenes/two-stores.ts';
@@ -137,4 +138,31 @@ test('the survivors’ cards show their missing link, and later their different 
     false,
     undefined,
   ]);
+});
+
+test('the figure follows the zones, a replica’s move, and the Region that is most at risk', async () => {
+  const lab = await labOf();
+  const after = async (show: string[], ...lines: string[]): Promise<string> => {
+    await runAll(lab, lines);
+    const run = { world: lab.world, records: [], now: lab.world.at };
+    const facts = MAJORITY.facts(run, { ...ASK, show });
+    return [verdictOf(facts), ...MAJORITY.text(facts, false)].join(' ');
+  };
+  const labels = ['s1 zone=a', 's2 zone=b', 's3 zone=b'].map((each) => `store label ${each}`);
+  await runAll(lab, [
+    'config set region-schedule-limit 0',
+    'config set replica-schedule-limit 0',
+    'join s4',
+    'wait 4s',
+  ]);
+
+  expect(await after(['zones'], ...labels, 'wait 100ms')).toMatch(/^Zone b holds two of three/);
+  expect(await after(['zones'], 'store label s3 zone=c', 'wait 100ms')).toContain(
+    'Any one zone may fail',
+  );
+  expect(
+    await after(['pd'], 'split m', 'wait 2s', 'operator add transfer-peer r1 s2 s4', 'wait 20ms'),
+  ).toContain('from S2 to S4');
+  expect(await after(['at-risk'], 'wait 5s', 'kill s2')).toContain('shows Region 1001.');
+  expect(await after(['at-risk'], 'restart s2', 'wait 1s', 'kill s4')).toContain('shows Region 1.');
 });

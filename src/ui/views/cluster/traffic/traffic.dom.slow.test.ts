@@ -1,5 +1,6 @@
 // @ci
 import { expect, test } from 'vitest';
+import { openPage, PHONE } from '../../../../testing/dom/open-page.ts';
 import { attributes, openView } from '../../../../testing/dom/view-pages.ts';
 
 test('each control of the traffic changes its own option, and keeps the others', async () => {
@@ -65,4 +66,30 @@ test('an overloaded leader has the only queue, and its followers are half busy w
     'copies 10 a second',
     'copies 10 a second',
   ]);
+
+  await page.click(/open this Region/, { within: page.css('.stage') });
+  expect(page.texts('.region-crumb, .replica-rate')).toEqual(['Region 1']);
+});
+
+/** The picture measures its own element, and not the window. */
+function narrowElements({ document }: Window): void {
+  const create = document.createElement.bind(document);
+  document.createElement = (tag: string) =>
+    Object.defineProperty(create(tag), 'clientWidth', { value: PHONE.width });
+}
+
+test('on a phone, a sheet changes the traffic of the client that sends it', async () => {
+  const page = await openPage('?seed=1&storage=memory&bench=regions&clients=2', {
+    size: PHONE,
+    prepare: narrowElements,
+  });
+  await page.run('wait 2s', 'c2: load traffic 20/s', 'wait 100ms');
+  await page.newCommands();
+
+  await page.click('Change the traffic');
+  const within = page.css('.traffic-sheet');
+  for (const button of ['writes', 'one key', 'Stop the traffic', 'Close'])
+    await page.click(button, { within });
+  expect(await page.newCommands()).toEqual(['c2: load traffic 20/s --keys one', 'c2: load stop']);
+  expect(page.texts('.traffic-sheet')).toEqual([]);
 });
