@@ -1,11 +1,13 @@
 // Two tabs share localStorage as browsers with several processes do: each reads its own copy, and writes travel with a delay.
 
+// @ci
 import fc from 'fast-check';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import type { Scene } from '../scenes/scene-format.ts';
 import { mainText } from '../language/authored.ts';
 import type { Progress } from './state/library/progress.ts';
 import { sceneOf } from '../testing/harness/drivers/figure-runs.ts';
+import { sampled } from '../testing/harness/whole-matrix.ts';
 
 type Write = { readonly from: Tab; readonly key: string; readonly text: string | null };
 
@@ -209,7 +211,7 @@ test('200 interleavings of two tabs with stale reads lose no lesson and no progr
       expect(new Map(Object.entries(progress.missed ?? {}))).toEqual(fewest);
     }
   });
-  fc.assert(property, { seed: 29, numRuns: 200, endOnFailure: true });
+  fc.assert(property, { seed: 29, numRuns: sampled(20, 200), endOnFailure: true });
 });
 
 test('a tab that opens later finds what two tabs wrote just before they closed, and the first release’s theme', async () => {
