@@ -145,3 +145,68 @@ test('a link to a local Loom comes with a warning, and takes the address that ot
   expect(await page.clipboard()).toBe(`https://example.org/loom/${hash}`);
   expect(page.text(page.css('.dialog'))).toContain('It is copied.');
 });
+
+test('in the past, the console answers about that moment, and only a command starts a history', async () => {
+  const page = await openPage('?bench&seed=1&storage=memory');
+  await page.run('wait 1s', 'put ann 1', 'wait 2s');
+  const enter = async (line: string): Promise<void> => {
+    await page.fill(page.css('.palette input'), line);
+    await page.press('{Shift>}{Enter}{/Shift}');
+  };
+  await page.press('{Shift>}{ArrowLeft}{/Shift}');
+  await page.click('Search or type a command');
+
+  await enter('link');
+  expect(page.text(page.css('.palette-link'))).toContain('at 3.031 s');
+  await page.click('Copy the link');
+  expect(await page.clipboard()).toBe(page.text(page.css('.palette-link code')));
+  await page.click('Copy embed code', { within: page.css('.palette-link') });
+  expect(await page.clipboard()).toMatch(/^<iframe/);
+  await page.click(/^(Close|Done)$/, { within: page.css('.dialog') });
+
+  await enter('why op 1');
+  expect(page.text(page.css('.palette'))).toContain('You asked c1 to write ann = 1');
+  await enter('restart s2');
+  expect(page.lab.status().histories).toHaveLength(1);
+
+  await enter('kill s2');
+  expect(page.lab.status().histories).toHaveLength(2);
+  expect(await page.lab.now()).toBeCloseTo(3031, -1);
+});
+
+test('the console opens the picture that an answer is about, and asks before a recovery', async () => {
+  const page = await openPage('?bench&seed=1&storage=memory');
+  await page.run('wait 1s', 'put ann 1', 'wait 1s', 'destroy s2', 'kill s3', 'wait 4s');
+  await page.newCommands();
+  const enter = async (line: string): Promise<void> => {
+    if (page.texts('.palette').length === 0) await page.press('/');
+    await page.fill(page.css('.palette input'), line);
+    await page.press('{Enter}');
+  };
+
+  for (const [line, address] of [
+    ['figure majority', '?bench=majority&'],
+    ['inside s1 r1', '?bench=inside&replica=s1-r1&'],
+    ['trace op 1', '?bench=trace&trace=op-1&'],
+  ] as const) {
+    await enter(line);
+    expect(page.window.location.search).toContain(address);
+  }
+
+  await enter('unsafe remove-failed-stores s2,s3');
+  await page.click('Restart S3', { within: page.css('.recovery') });
+  expect(await page.newCommands()).toEqual(['restart s3']);
+});
+
+test('a tab stores again what it had loaded if the browser clears the storage', async () => {
+  const page = await openPage('?course&seed=1&storage=memory');
+  const { window } = page;
+  await page.click('Dark theme');
+
+  window.localStorage.clear();
+  window.dispatchEvent(Object.assign(new window.Event('storage'), { key: null }));
+  await page.settle();
+  expect(window.localStorage.getItem('loom.look')).toContain('dark');
+  expect(window.localStorage.getItem('loom.tools')).toBe('{"all":true}');
+  expect(page.text()).toContain('Loom stored again');
+});

@@ -174,6 +174,20 @@ test('a key’s actions treat it as the kind that it is', async () => {
   expect(useVersions.getState()).toMatchObject({ hidden: ['cat'], sought: { key: 'bob' } });
 });
 
+test('a transaction leads to its snapshot and its trace, and a version to its writer', async () => {
+  const live = await after(`${ACCOUNTS}; move 5 ann bob; wait 1s; read ann; wait 1s`);
+  const { startTs } = must(live.source.world.transactions.list[1], 'the transfer');
+  const transfer = { type: 'transaction', startTs } as const;
+
+  expect(choose(live, 'Show its snapshot in Versions', transfer).view).toBe('chronicle');
+  expect(useVersions.getState().sought).toEqual({ timestamp: startTs });
+  expect(choose(live, 'Select B, which wrote this version', key('bob')).selection).toEqual(
+    transfer,
+  );
+  expect(choose(live, 'Open the trace', transfer).view).toBe('trace');
+  expect(useNavigation.getState().route.trace).toEqual({ ...transfer, name: 'B' });
+});
+
 test('only an open transaction can be rolled back', async () => {
   const live = await after(`${ACCOUNTS}; c2: begin; wait 1s`);
   const { list } = live.source.world.transactions;
@@ -256,6 +270,7 @@ test('an action opens the dialog, panel, tool or screen that it names', async ()
       { opened: { text: 'kill c2 at ' } },
       node('c2'),
     ],
+    ['Help', useNavigation, { route: { help: '' } }],
     ['For operators', useNavigation, { route: { screen: 'operators' } }],
     ['Handouts', useNavigation, teachers('handouts')],
     ['Class links', useNavigation, teachers('links')],

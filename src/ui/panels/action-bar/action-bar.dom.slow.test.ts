@@ -34,3 +34,24 @@ test('a finger’s first tap shows what a fault would cost, and its second tap a
   await page.settle();
   expect(await page.newCommands()).toEqual(['kill s2']);
 });
+
+test('a long press opens a store’s menu, unless the finger moves', async () => {
+  const page = await openPage('?seed=1&storage=memory');
+  const target = page.css('[data-node=s2]');
+  const hold = async (clientX: number) => {
+    await page.user.pointer([
+      { keys: '[TouchA>]', target, coords: { clientX: 100, clientY: 50 } },
+      { pointerName: 'TouchA', target, coords: { clientX, clientY: 50 } },
+    ]);
+    await page.wait(500, 500);
+    await page.user.pointer('[/TouchA]');
+    await page.settle();
+  };
+
+  await hold(120);
+  expect(page.texts('[role=menu]')).toEqual([]);
+
+  await hold(102);
+  await page.click(/^Pause/, { role: 'menuitem' });
+  expect(await page.newCommands()).toEqual(['pause s2']);
+});

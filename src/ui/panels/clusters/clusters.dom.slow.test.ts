@@ -95,6 +95,10 @@ test('Start over keeps the cluster’s shape and seed, and can be undone', async
 
   await page.click('Undo start over');
   expect(page.text('Stores')).toContain('S2, down');
+
+  await fromMenu(page, /^Start over/);
+  await page.press('{Control>}z{/Control}');
+  expect(page.text('Stores')).toContain('S2, down');
 });
 
 test('a reload is a power cut that keeps the histories, the pace, the view and the theme', async () => {

@@ -49,3 +49,28 @@ test('the columns filter by text and node, and the arrows follow causes and effe
   await page.press('{Enter}');
   expect(page.text(page.css('[data-testid=clock]'))).toBe('1.37 s');
 });
+
+test('the columns filter by Region and kind, and a click goes to a row’s moment', async () => {
+  const page = await openPage('?seed=1&storage=memory');
+  await page.run('wait 1s', 'split m', 'wait 1s');
+  await page.press('l');
+  const regions = () =>
+    page
+      .texts('.log-row')
+      .join()
+      .match(/(?<=leads Region )\d+/g);
+
+  await page.fill(page.css('.log-search'), 'leads Region');
+  await page.fill(page.css('.log-region'), '1001');
+  expect(regions()).toEqual(['1001']);
+  await page.fill(page.css('.log-region'), 'All Regions');
+  expect(new Set(regions())).toEqual(new Set(['1', '1001']));
+
+  await page.fill(page.css('.log-search'), '');
+  await page.click('All kinds');
+  await page.click('Elections', { role: 'menuitemcheckbox' });
+  await page.press('{Escape}');
+  expect(page.text(page.css('.log-row'))).toMatch(/^1.181 S1 .*pre-vote/);
+  await page.click(page.css('.log-row'));
+  expect(page.text(page.css('[data-testid=clock]'))).toBe('1.18 s');
+});

@@ -25,3 +25,32 @@ test('a broken rule fails a check, which opens its evidence, and the rule can be
   await page.click(page.css('.witness'));
   expect(page.text(page.css('.job-title'))).toBe('Entry 6');
 });
+
+test('a rule that you wrote is listed with its text, and can be restored', async () => {
+  const page = await openPage('?seed=1&storage=memory');
+  await page.run('rule raft/commit-current-term {entryTerm <= term}');
+  await page.click(page.css('.invariants-chip'));
+  expect(page.texts('.changed-rule code')).toEqual(['entryTerm <= term']);
+
+  await page.click(/^Restore .*rule$/, { within: page.css('.changed-rule') });
+  expect(page.texts('.changed-rule')).toEqual([]);
+  expect(page.texts('.invariant')).not.toEqual([]);
+});
+
+test('Find the harm reproduces the chosen bug, and shares or opens that run', async () => {
+  const page = await openPage('?seed=1&storage=memory');
+  await page.click(page.css('.invariants-chip'));
+  await page.click(/^Find the harm/);
+
+  // This bug shows in the first commit, so the search is short.
+  await page.fill(page.css('.harm select'), 'mut:M10');
+  await page.click('Find a reproduction');
+  expect(page.text(page.css('.harm-status'))).toContain('without a single command');
+  await page.click('Copy embed code');
+  expect(await page.clipboard()).toMatch(/^<iframe/);
+  await page.click('Copy link');
+  expect(await page.clipboard()).toMatch(/^https:\/\/loom.example\/#m=/);
+
+  await page.click('Open');
+  expect(page.texts('.harm, .invariants-chip')).toEqual(['1 safety check failed']);
+});

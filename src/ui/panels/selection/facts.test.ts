@@ -147,3 +147,45 @@ test('a split shows in the Region’s borders and epoch, and in PD’s counts', 
   );
   expect(ofNode(lab, 'pd1')).toContain('S2 | Up | 0 | 2');
 });
+
+test('a PD member has the group’s roles, and counts down a scheduler’s pause', async () => {
+  const lab = await labOf(1, { pds: 3 });
+  await runAll(lab, ['wait 6s', 'scheduler pause balance-leader-scheduler 5s', 'wait 2s']);
+  const lines = ofNode(lab, 'pd2');
+  expect(lines).toContain('balance-leader-scheduler | paused for 3.0 s');
+  const roles = lines.filter((line) => /^PD ?\d \|/.test(line)).map((line) => line.split(' | ')[1]);
+  expect(roles.toSorted()).toEqual(['follower', 'follower', 'leader']);
+
+  await runAll(lab, ['wait 4s']);
+  expect(ofNode(lab, 'pd2').join()).not.toContain('paused');
+});
+
+test('a locked key names its transaction and primary, and its raw namesake does not', async () => {
+  const lab = await labOf(1);
+  await runAll(lab, ['wait 3s', 'put bob 5', 'wait 1s', 'begin', 'put ann 1', 'put bob 2']);
+  await runAll(lab, ['kill c1 at before-primary-commit', 'commit', 'wait 1s']);
+  const home = ['Region | Region 1', 'leader | S1'];
+  expect(linesOf(lab.world, { type: 'key', key: 'bob' }, 0).slice(3)).toEqual([
+    'lock | Transaction A',
+    'primary | ann',
+    ...home,
+  ]);
+  expect(linesOf(lab.world, { type: 'key', key: 'bob', space: 'raw' }, 0).slice(1)).toEqual([
+    'bob = 5',
+    '',
+    ...home,
+  ]);
+});
+
+test('a message says when it was held, and then when it was lost', async () => {
+  const lab = await labOf(1);
+  await runAll(lab, ['wait 3s', 'hold MsgAppend to s3', 'put ann 1', 'wait 500ms']);
+  const { id } = lab.world.flights.find(({ heldAt }) => heldAt !== null)!;
+  const lines = () => linesOf(lab.world, { type: 'message', id }, lab.conductor.now);
+  expect(lines()[1]).toMatch(/^Held since 3\.[0-4]/);
+  expect(lines()).toEqual(expect.arrayContaining(['Log | Entry 7', 'entries | 7 (term 6)']));
+
+  await runAll(lab, [`drop ${id}`, 'wait 1ms']);
+  expect(lines()[1]).toBe('Lost at 3.500.');
+  expect(linesOf(lab.world, { type: 'link', from: 's1', to: 's3' }, 0)).toContain('lost | 1 | 0');
+});

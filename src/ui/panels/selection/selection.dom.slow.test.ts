@@ -50,3 +50,13 @@ test('a transaction shows its writes, and offers to kill its client at each step
   await page.click(/^Kill c1 before ann/);
   expect((await page.newCommands()).at(-1)).toBe('kill c1 at before-primary-commit');
 });
+
+test('Tab goes from a selected store to its actions, and Shift Tab goes back', async () => {
+  const page = await openPage('?seed=1&storage=memory');
+  await page.press('2');
+
+  await page.press('{Tab}');
+  expect(page.text(page.document.activeElement!)).toBe('Kill');
+  await page.press('{Shift>}{Tab}{/Shift}');
+  expect(page.document.activeElement?.closest('[data-node]')?.getAttribute('data-node')).toBe('s2');
+});

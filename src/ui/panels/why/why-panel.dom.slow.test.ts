@@ -30,8 +30,12 @@ test('Why blames the command, and its steps and reasons move the picture until i
   expect(clock()).toBe('6.03 s');
 });
 
-test('an answer leads to the rule that decided, and to the trace', async () => {
-  const { page } = await askAboutSlowWrite();
+test('an answer leads to What if, to the rule that decided, and to the trace', async () => {
+  const { page, clock } = await askAboutSlowWrite();
+
+  await page.click(page.css('.why-what-if'));
+  expect(page.texts('.what-if .dialog-title')).toEqual(['What if you had not killed S1?']);
+  await page.click('Back to your run');
 
   await page.click(page.css('.why-rule button'));
   expect(page.texts('.rule-expression')).toEqual(['votes 2 > voters 3 / 2 → true']);
@@ -44,4 +48,61 @@ test('an answer leads to the rule that decided, and to the trace', async () => {
   await page.click(page.css('.trace-button'));
   expect(page.window.location.search).toContain('trace=op-2');
   expect(page.text(page.css('.trace-panel'))).toContain('You killed S1');
+
+  await page.click(page.css('[role=treeitem]'));
+  await page.click('Watch the selected step');
+  expect(page.window.location.search).toMatch(/^\?bench&trace=op-2/);
+  expect(parseFloat(clock())).toBeLessThan(6);
+  await page.click('Back to the trace');
+  expect(page.window.location.search).toMatch(/^\?bench=trace&trace=op-2/);
+
+  await page.click('Close the trace');
+  expect(page.window.location.search).not.toContain('trace');
+  expect(clock()).toBe('6.03 s');
+});
+
+test('a split vote leads to the figure of that election', async () => {
+  const page = await openPage('?seed=1&storage=memory');
+  // A heartbeat that is still in flight would end a campaign.
+  await page.run('wait 1s', 'kill s1', 'wait 100ms');
+  await page.run('campaign s2 r1', 'campaign s3 r1', 'put ann 1', 'wait 4s');
+  await page.click('Why so slow?');
+
+  await page.click('See the votes');
+  expect(page.window.location.search).toMatch(/^\?bench=election&seed/);
+  expect(page.text(page.css('main'))).toContain('Term 7: nobody wins');
+});
+
+test('Why needs a subject, and stops time until Esc or a command closes it', async () => {
+  const page = await openPage('?bench&why=op-9&seed=1&storage=memory');
+  const state = () => [page.texts('.why-panel').length, page.lab.status().playing];
+  expect(page.text('Notices')).toContain('no operation 9');
+  expect(page.window.location.search).not.toContain('why');
+  await page.run('wait 1s', 'run');
+
+  for (const closing of ['{Escape}', 'h']) {
+    await page.press('2');
+    await page.press('y');
+    expect(state()).toEqual([1, false]);
+    expect(page.text(page.css('.why-top'))).toContain('S2');
+    await page.press(closing);
+    expect(state(), closing).toEqual([0, true]);
+  }
+});
+
+test('the rule that committed a write can be switched off before it, or written by hand', async () => {
+  const page = await openPage('?seed=1&storage=memory');
+  await page.run('wait 1s', 'put ann 1', 'wait 1s');
+  await page.click('Why?', { within: page.css('.headline-links') });
+  await page.click(page.css('.why-rule button'));
+
+  await page.click('What if this rule were off?');
+  const [rule, at] = new URLSearchParams(page.window.location.search).get('what-if')!.split('@');
+  const [write] = (await page.lab.state()).timeline.writes;
+  expect(rule).toMatch(/^raft\/commit/);
+  expect(Number(at)).toBeLessThan(write!.endedAt!);
+  await page.click('Close What if');
+
+  await page.click('Write it yourself');
+  expect(page.window.location.search).toMatch(/^\?rule=commit&/);
 });

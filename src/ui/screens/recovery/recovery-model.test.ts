@@ -86,3 +86,19 @@ test('each Region has its own outcome, and the worst comes first if not all of t
     ['keys before b', 'Nothing is lost', false],
   ]);
 });
+
+test.each([
+  ['commit', 'ann loses its newest value'],
+  ['kill c1 at before-primary-commit; commit', 'Transaction A is affected'],
+])('a survivor that missed “%s” has the outcome “%s”', async (ending, outcome) => {
+  const lab = await labOf(2, { stores: 3, settings: QUIET_PD, broken: [] }, () => undefined);
+  const run = (lines: string) => runAll(lab, lines.split('; '));
+  const column = (...failed: number[]) =>
+    recoveryModel(lab.world, lab.conductor.now, failed).columns[0];
+  await run(`wait 3s; kill s2; wait 4s; begin; put ann 1; ${ending}; wait 4s`);
+  await run('destroy s1; destroy s3; restart s2; wait 5s');
+  expect(column(1, 3)).toMatchObject({ outcome, isHarmed: true });
+
+  await run('destroy s2; wait 5s');
+  expect(column(1, 2, 3)).toMatchObject({ outcome: 'These keys start empty', isHarmed: true });
+});

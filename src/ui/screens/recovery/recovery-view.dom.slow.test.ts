@@ -60,3 +60,22 @@ test('a recovery that waits for a survivor offers to heal the network, or to abo
   await press('Abort the recovery');
   expect(await page.newCommands()).toEqual(['heal', 'unsafe remove-failed-stores abort']);
 });
+
+test('a recovery from the console shows its stages, can be aborted, and names what it lost', async () => {
+  const { page, press } = await openForecast();
+  const recover = 'unsafe remove-failed-stores s2,s3';
+  await press('Not now');
+  await page.run(recover, 'wait 1ms');
+
+  await page.click('Show the recovery', { within: 'Notices' });
+  const shown = page.css('.recovery-shown');
+  expect(page.text(shown)).toMatch(/^PD is recovering.*CollectReport/);
+  await page.click('Abort the recovery');
+  expect(await page.newCommands()).toEqual([recover, 'unsafe remove-failed-stores abort']);
+
+  await page.run('wait 2s', recover, 'wait 4s');
+  expect(page.text(shown)).toMatch(/^The last.*lost ann = 60.*ForceLeader.*DemoteFailedVoter/);
+  expect(page.has('Abort the recovery')).toBe(false);
+  await page.click('Close', { within: shown });
+  expect(page.texts('.recovery-shown')).toEqual([]);
+});

@@ -70,3 +70,46 @@ test('a phone has the story behind the headline, and the menus behind one button
   for (const entry of ['Back', 'Cluster 1', 'Add a client']) await page.click(entry, inMenu);
   expect(await page.newCommands()).toEqual(['join c2']);
 });
+
+test('the drawer filters its logs by store, and closes one part at a time', async () => {
+  const page = await openPage('?seed=1&storage=memory');
+  await page.run('wait 1s');
+  await page.press('1');
+  await page.click('Links');
+  await page.click('Region 1', { within: page.css('.selection') });
+  await page.click('Logs and Raft numbers');
+
+  await page.click('Filter');
+  for (const [store, left] of [
+    ['S2', 'S1,S3'],
+    ['S1', 'S3'],
+    ['S3', 'S3'],
+    ['S2', 'S2,S3'],
+  ] as const) {
+    await page.click(store, { role: 'menuitemcheckbox' });
+    expect(
+      page
+        .texts('.logs .store-card')
+        .map((card) => card.slice(0, 2))
+        .join(),
+    ).toBe(left);
+  }
+  await page.press('{Escape}');
+  expect(page.has('2 of 3')).toBe(true);
+
+  await page.click('Close the logs');
+  expect(page.texts('.drawer-head h2')).toEqual(['Links']);
+});
+
+test('the top bar opens Help, which Back closes, and a presentation', async () => {
+  const page = await openPage('?bench&seed=1&storage=memory');
+
+  await page.click('Help');
+  expect(page.texts('.help-contents [aria-current]').join()).toMatch(/workbench/i);
+  page.window.history.back();
+  await page.settle();
+  expect(page.texts('.help')).toEqual([]);
+
+  await page.click('Present');
+  expect(page.window.location.search).toMatch(/^\?bench&present&/);
+});
