@@ -1,6 +1,6 @@
-// @ci
 // The flags and exit codes of the subcommands, each with the smallest input that shows them.
 
+// @ci
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { namesIn } from '../scripts/listing.mjs';

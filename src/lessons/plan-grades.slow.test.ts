@@ -1,6 +1,6 @@
-// @ci
 // Grades hand-ins of the plans: what guessing earns, what a wrong prediction costs, and piles of several revisions.
 
+// @ci
 import { describe, expect, test } from 'vitest';
 import { keyOf, type Assignment, type Task } from '../grading/assignment.ts';
 import { concernNote } from '../grading/concern.ts';

@@ -1,6 +1,6 @@
-// @ci
 // Tries the cheap rows of limits.md at their limits and one past them.
 
+// @ci
 import { expect, test } from 'vitest';
 import { AUTHORED } from '../testing/limits/authored.ts';
 import { CLUSTERS } from '../testing/limits/clusters.ts';

@@ -1,6 +1,6 @@
-// @ci
 // A beginner's mistakes are each reported once, alone and among others.
 
+// @ci
 import { expect, test } from 'vitest';
 import { everyNth } from '../testing/harness/whole-matrix.ts';
 import { checkScene, failuresOf } from './check-scene.ts';

@@ -1,4 +1,5 @@
 // Unsafe recovery as an operator meets it: on the console, and under the judges. Ids name upstream behaviors.
+// @ci
 import { expect, test } from 'vitest';
 import { valueIn } from '../../projections/topics/clients/unseen.ts';
 import { endedWords } from '../../projections/topics/clients/outcome-words.ts';

@@ -1,5 +1,6 @@
 // Transactions through the lab, on real nodes in memory. A commit is visible at once and everywhere, uncommitted writes
 // never are, and a client that dies midway leaves nothing that a reader cannot resolve.
+// @ci
 import { describe, expect, test } from 'vitest';
 import { below, between, newRng, type Rng } from '../../base/rng.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';

@@ -1,3 +1,4 @@
+// @ci
 import { expect, test } from 'vitest';
 import { readExperiment } from '../../experiments/experiment-file.ts';
 import { THIS_THREAD as threads } from '../../experiments/jobs.ts';

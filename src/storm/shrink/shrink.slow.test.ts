@@ -1,3 +1,4 @@
+// @ci
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { printCommand } from '../../lab/commands/print-command.ts';

@@ -1,5 +1,6 @@
 // The narrator over a first visit's cluster. The oracle checks every moment that a test listens to.
 
+// @ci
 import { expect, test } from 'vitest';
 import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import {

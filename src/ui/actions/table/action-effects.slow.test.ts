@@ -1,6 +1,6 @@
-// @ci
 // What each entry of a thing's bar and menus does, found by the label that a visitor reads.
 
+// @ci
 import { expect, test, vi } from 'vitest';
 import { must } from '../../../base/assert.ts';
 import { printCommand } from '../../../lab/commands/print-command.ts';

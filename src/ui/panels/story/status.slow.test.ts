@@ -1,6 +1,7 @@
 // Stops storms at random moments. Every reader must then word the status that `regionStatus` gives, and an oracle that looks
 // at the engine must find the same one. LOOM_STATUS_STORMS sets how many storms run, and LOOM_SEED is the first seed.
 
+// @ci
 import { afterEach, expect, test, vi } from 'vitest';
 import { below, newRng } from '../../../base/rng.ts';
 import { LONGEST_HEADLINE } from '../../../projections/explanations/narrator/news.ts';

@@ -1,3 +1,4 @@
+// @ci
 import { expect, test } from 'vitest';
 import { setLanguage } from '../../../../language/translate.ts';
 import { STEPS_MAX } from './chain.ts';

@@ -1,5 +1,6 @@
 // The figure Freshness agrees with the journal in every position of its handles, and fits other lessons too.
 
+// @ci
 import { expect, test } from 'vitest';
 import { must } from '../../../../base/assert.ts';
 import { readNearby } from '../../../../lessons/scenes/read-nearby.ts';

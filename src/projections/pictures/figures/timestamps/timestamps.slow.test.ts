@@ -1,5 +1,6 @@
 // In every position of every handle, the figure Timestamps agrees with an oracle that reads only the journal.
 
+// @ci
 import { expect, test } from 'vitest';
 import type { FigureAsk } from '../kit/figure.ts';
 import { isDrawnFrom, type FigureRun } from '../kit/run.ts';
