@@ -214,4 +214,5 @@ test.for([
   const page = await openStep(scene, step);
 
   expect(page.texts('.picture-head, .cluster-picture').join(' ')).toMatch(numbers);
+  expect(page.all(/(Region \d+), \1\b/)).toHaveLength(0);
 });

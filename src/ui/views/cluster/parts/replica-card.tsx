@@ -49,12 +49,15 @@ export function cellOf(
 ): ComponentProps<typeof StoreCard> & Record<`data-${string}`, unknown> {
   const { store, region, status, role, notes, parts, isFrozen } = props.card;
   const name = t('{store}, Region {region}', { store: longName(store), region });
+  // A picture about sizes heads each card with its Region in place of its role.
+  const words = new Set([role, ...notes]);
+  words.delete(t('Region {region}', { region }));
   return {
     look: status,
     className: 'replica-card',
     role: 'gridcell',
     tabIndex: -1,
-    'aria-label': series([name, role, ...notes].concat(amount || [])),
+    'aria-label': series([name, ...words].concat(amount || [])),
     'aria-colindex': props.column,
     'aria-rowspan': parts.length,
     'aria-selected': props.isSelected,
