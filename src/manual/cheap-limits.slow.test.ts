@@ -9,7 +9,6 @@ import { casesOf } from '../testing/limits/rows.ts';
 
 const CASES = casesOf({ ...CLUSTERS, ...AUTHORED, ...FILES }).filter(({ isCostly }) => !isCostly);
 
-for (const { title, tryBoth, named } of CASES)
-  test(`${title}`, async () => {
-    expect(await tryBoth()).toEqual([null, expect.stringMatching(named)]);
-  });
+test.each(CASES.map((each) => [each.title, each] as const))('%s', async (_, { tryBoth, named }) => {
+  expect(await tryBoth()).toEqual([null, expect.stringMatching(named)]);
+});

@@ -18,7 +18,6 @@ test('every row has a trial, or the reason why it has none', () => {
   expect(Object.keys(trials).toSorted()).toEqual(ROW_NAMES.toSorted());
 });
 
-for (const { title, tryBoth, named } of CASES)
-  test(`${title}`, async () => {
-    expect(await tryBoth()).toEqual([null, expect.stringMatching(named)]);
-  });
+test.each(CASES.map((each) => [each.title, each] as const))('%s', async (_, { tryBoth, named }) => {
+  expect(await tryBoth()).toEqual([null, expect.stringMatching(named)]);
+});

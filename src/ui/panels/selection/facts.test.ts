@@ -149,11 +149,13 @@ test('a split shows in the Region’s borders and epoch, and in PD’s counts', 
 });
 
 test('a PD member has the group’s roles, and counts down a scheduler’s pause', async () => {
-  const lab = await labOf(1, { pds: 3 });
+  const lab = await labOf(1, { settings: { 'pd.members': 3 } });
   await runAll(lab, ['wait 6s', 'scheduler pause balance-leader-scheduler 5s', 'wait 2s']);
   const lines = ofNode(lab, 'pd2');
   expect(lines).toContain('balance-leader-scheduler | paused for 3.0 s');
-  const roles = lines.filter((line) => /^PD ?\d \|/.test(line)).map((line) => line.split(' | ')[1]);
+  const roles = lines
+    .filter((line) => /^PD ?\d \|/.test(line))
+    .map((line) => line.split(' | ')[1]!);
   expect(roles.toSorted()).toEqual(['follower', 'follower', 'leader']);
 
   await runAll(lab, ['wait 4s']);
