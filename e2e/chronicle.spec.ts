@@ -14,7 +14,7 @@ import { shootThemes } from './support/shots.ts';
 import { fromMore, sidePanel, thingBar } from './support/bench.ts';
 import { type } from './support/gestures.ts';
 
-test('one line reads every key at one timestamp @ci', async ({ page }) => {
+test('one line reads every key at one timestamp', async ({ page }) => {
   const records = await recorded(CHRONICLE_SEED, CHRONICLE_CLUSTER, CHRONICLE_FIXTURE);
   await showStaticPage(page, { records, at: records.at(-1)?.at ?? 0 });
   await page.keyboard.press('Alt+3');

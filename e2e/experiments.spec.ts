@@ -44,7 +44,7 @@ async function faultsOfChart(page: Page): Promise<string[]> {
   return [...found, ...(await axeFindings(page))];
 }
 
-test('an experiment of the road is guessed by keyboard, fits every size, and earns its mark @ci', async ({
+test('an experiment of the road is guessed by keyboard, fits every size, and earns its mark', async ({
   page,
 }) => {
   const { title, ask } = must(builtInExperiment('commit-paths'), 'the experiment');

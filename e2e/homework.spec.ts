@@ -16,7 +16,7 @@ import { addFiles, fileOf } from './support/live-page.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
 
-test('a student’s work outlasts a reload, and counts in the gradebook under that name only @ci', async ({
+test('a student’s work outlasts a reload, and counts in the gradebook under that name only', async ({
   page,
 }) => {
   const week = assignmentWith([{ challenge: 'two-leaders' }, { lesson: 'case-lost-write' }]);

@@ -30,7 +30,7 @@ script:
     until: quiet()
     say: The others go on.`;
 
-test('the footer waits for the lesson to play, and a question is added and undone by keyboard @ci', async ({
+test('the footer waits for the lesson to play, and a question is added and undone by keyboard', async ({
   page,
 }) => {
   const text = textOf(page);

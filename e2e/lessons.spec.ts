@@ -89,10 +89,7 @@ test('cards show the answers to a question, and the vote that was refused', asyn
   await expect(page.locator('[data-cell="s3 1"]')).toHaveAttribute('data-mark', 'leader');
 });
 
-test('a challenge has a referee, a budget, and a result to hand in @ci', async ({
-  page,
-  context,
-}) => {
+test('a challenge has a referee, a budget, and a result to hand in', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto(`/${fast}&scene=two-leaders`);
   await expect(page.getByText('Referee: no promise is broken')).toBeVisible();

@@ -61,7 +61,7 @@ const callRow = (page: Page, words: string) => page.locator(CALL, { hasText: wor
 /** No compression makes this fit into a link. */
 const noise = (characters: number): string => randomBytes(characters / 2).toString('hex');
 
-test('a program runs while tabs kill its leader, hide, look back, and save the run @ci', async ({
+test('a program runs while tabs kill its leader, hide, look back, and save the run', async ({
   page,
   browser,
 }) => {

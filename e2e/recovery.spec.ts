@@ -9,7 +9,7 @@ import { shoot, shootThemes } from './support/shots.ts';
 const BEHIND =
   'wait 3s; split f; wait 2s; split p; wait 3s; put ann 100; put joe 30; put zoe 5; wait 1s; isolate s1; wait 4s; put ann 60; wait 1s; put kim 40; wait 2s; kill s2; kill s3; heal; wait 1s';
 
-test('the page asks before it loses writes @ci', async ({ page }) => {
+test('the page asks before it loses writes', async ({ page }) => {
   await openStopped(page, '?seed=2&host=one&storage=memory');
   await run(page, 'config set schedule.max-merge-region-keys 0');
   for (const line of BEHIND.split('; ')) await run(page, line);

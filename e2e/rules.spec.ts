@@ -6,7 +6,7 @@ import { openLoom, openStopped, reload, run } from './support/live-page.ts';
 import { fromPanels, menuEntry, sidePanel } from './support/bench.ts';
 import { axeFindings } from './support/screen-page.ts';
 
-test('a broken rule turns the chip red, stops time, shows its witnesses, and can be mended @ci', async ({
+test('a broken rule turns the chip red, stops time, shows its witnesses, and can be mended', async ({
   page,
 }) => {
   await openLoom(page, '?bench');

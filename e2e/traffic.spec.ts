@@ -41,7 +41,7 @@ async function expectCluster(
 const REAL = { speed: 1_000_000, autoPace: false };
 const OWN = { speed: 40_000, autoPace: true, playing: false };
 
-test('Traffic and your own cluster each keep their state and speed, on every way between them @ci', async ({
+test('Traffic and your own cluster each keep their state and speed, on every way between them', async ({
   page,
 }) => {
   const recording = () => page.evaluate(() => window.lab.export());

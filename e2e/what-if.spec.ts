@@ -19,7 +19,7 @@ const KILL = [
   'wait 3s',
 ];
 
-test('a kill is left out, moved, compared and kept @ci', async ({ page }) => {
+test('a kill is left out, moved, compared and kept', async ({ page }) => {
   await openStopped(page, '?seed=2&host=one&storage=memory');
   const start = await page.evaluate(() => window.lab.now());
   for (const line of KILL) await run(page, line);

@@ -121,7 +121,7 @@ for (const plan of ['raft-90', 'tikv-90'])
     await expect(page.getByRole('heading', { name: 'For teachers' })).toBeVisible();
   });
 
-test('Esc and a reload keep the step and the countdown @ci', async ({ page }) => {
+test('Esc and a reload keep the step and the countdown', async ({ page }) => {
   await page.goto(`/${CHEAP}&slides=raft-90&slide=lesson-elect&question=1&present`);
   const words = page.locator('.present[data-phase="standing"] .present-words');
   const question = (await words.textContent())!;

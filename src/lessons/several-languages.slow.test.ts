@@ -1,6 +1,5 @@
 // An author's texts keep all their languages, the reader's is chosen last, and nothing that is stored depends on it.
 
-// @ci
 import { describe, expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { exerciseIn } from '../exercises/exercise-file.ts';

@@ -1,6 +1,5 @@
 // Visits to Traffic neither pile up clusters nor lose one, with or without storage.
 
-// @ci
 import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { fakePage, type FakePage } from '../../testing/harness/fakes/fake-page.ts';
 import { fakeBrowser } from '../../testing/harness/fakes/fake-tabs.ts';

@@ -23,7 +23,9 @@ const idAt = async (regionKey: string): Promise<number> =>
   (await client.pd('GetRegion', { regionKey })).region.id;
 
 test('a Region is found by its key, its id or its successor', async () => {
-  const [first, middle, last] = [await idAt('e'), await idAt('f'), await idAt('m')];
+  const first = await idAt('e');
+  const middle = await idAt('f');
+  const last = await idAt('m');
 
   expect(rangeOf(await client.pd('GetRegion', { regionKey: 'x' }, 'GetPrevRegion'))).toBe('f-m');
   const found = await client.pd('QueryRegion', {

@@ -31,7 +31,8 @@ test('an operator names its stores and Regions in the right order, in both notat
 
 test('rules, labels, limits and pauses are shown until they are removed', async () => {
   const lab = await labAfter([], []);
-  const [rules, labels] = ['config placement-rules', 'config region-label'];
+  const rules = 'config placement-rules';
+  const labels = 'config region-label';
   const paused = 'scheduler show --status paused';
   for (const [lines, text] of [
     [`${rules} set eu voter=2 --from a --to m; ${rules} show`, /^eu: voter=2, .*a\W* up to \W*m/],

@@ -1,4 +1,3 @@
-// @ci
 import { expect, test } from 'vitest';
 import { readExperiment } from '../../experiments/experiment-file.ts';
 import { THIS_THREAD as threads } from '../../experiments/jobs.ts';

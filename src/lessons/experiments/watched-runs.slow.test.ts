@@ -1,6 +1,5 @@
 // What Loom says about single runs of the built-in experiments, when a learner opens them.
 
-// @ci
 import { expect, test } from 'vitest';
 import { THIS_THREAD as threads } from '../../experiments/jobs.ts';
 import { answerOf, methodWords } from '../../experiments/odds/answer.ts';

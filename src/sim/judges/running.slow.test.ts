@@ -1,7 +1,6 @@
 // Judges over real nodes: correct nodes never cause a violation, and each broken rule does. The faults aim at
 // elections: the cluster is partitioned, a store on each side campaigns, and clients reach every store.
 
-// @ci
 import { describe, expect, test } from 'vitest';
 import { below, between, luck, newRng, pick, type Rng } from '../../base/rng.ts';
 import { QUIET_PD } from '../../storm/run/quiet-pd.ts';

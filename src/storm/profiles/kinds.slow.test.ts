@@ -1,4 +1,3 @@
-// @ci
 import { expect, test } from 'vitest';
 import { runStorm } from './kinds.ts';
 

@@ -1,4 +1,3 @@
-// @ci
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
 import { printCommand } from '../../lab/commands/print-command.ts';

@@ -96,7 +96,8 @@ test('Mermaid: exactly 240 items are kept, answers are dashed, and messages in f
 });
 
 test('Mermaid: a label is cut after 60 characters', async () => {
-  const [whole, cut] = ['a'.repeat(56), 'b'.repeat(57)];
+  const whole = 'a'.repeat(56);
+  const cut = 'b'.repeat(57);
   const journal = await recorded(7, {}, [4, `put ${whole} 1`, `put ${cut} 1`, 5]);
   const text = mermaidOf(new Diagram(() => true).take(journal), { from: 4e6, to: 5e6 });
   expect(text).toContain(`: put ${whole}\n`);

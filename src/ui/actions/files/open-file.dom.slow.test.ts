@@ -31,7 +31,8 @@ measure:
 test('a dropped file opens as what its text says, whatever its name', async () => {
   const page = await openPage('?bench&seed=1&storage=memory');
   await page.run('kill s2', 'wait 100ms');
-  const [recording, hash] = [await page.lab.export(), await page.lab.hash()];
+  const recording = await page.lab.export();
+  const hash = await page.lab.hash();
   await page.run('kill s3');
 
   await page.dropFiles({ 'a.txt': 'format: loom-assignment/1' });

@@ -59,7 +59,8 @@ test('keys select an event of one operation, and only what came before it stays 
   await page.fill(page.css('.st-focus'), 'Operation 2: write bob = 2');
   page.css('.st-picture').focus();
 
-  const [asked, sent] = ['c1: write bob = 2', 'c1 to S1: put bob'];
+  const asked = 'c1: write bob = 2';
+  const sent = 'c1 to S1: put bob';
   expect(await afterKeys(page, 'Home ArrowDown ArrowLeft ArrowUp ArrowRight', selected)).toEqual([
     asked,
     sent,

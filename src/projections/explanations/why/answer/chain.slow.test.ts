@@ -1,4 +1,3 @@
-// @ci
 import { expect, test } from 'vitest';
 import { setLanguage } from '../../../../language/translate.ts';
 import { STEPS_MAX } from './chain.ts';

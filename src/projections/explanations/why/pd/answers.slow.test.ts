@@ -1,6 +1,5 @@
 // What `why pd` claims, checked by letting random clusters with labels, rules, schedulers and faults run on.
 
-// @ci
 import { expect, test } from 'vitest';
 import { below, between, newRng, pick, type Rng } from '../../../../base/rng.ts';
 import type { Claim } from '../answer/claims.ts';

@@ -1,5 +1,4 @@
 // Why tells apart what holds a safe-ts back, and gives a stale read that missed it the same reason.
-// @ci
 import { expect, test } from 'vitest';
 import { why, whyText } from '../why.ts';
 import { labAfter, type Lab } from '../../../../testing/harness/drivers/lab-after.ts';
@@ -7,7 +6,6 @@ import { runAll } from '../../../../testing/harness/drivers/lab-of.ts';
 import { plainSpaces, whyOf } from '../../../../testing/harness/drivers/why-of.ts';
 import { Truth } from '../../../../testing/harness/oracles/why-oracle-truth.ts';
 import { flawsOfClaim } from '../../../../testing/harness/oracles/why-oracle.ts';
-import { sampled } from '../../../../testing/harness/whole-matrix.ts';
 import { completions } from '../../../../lab/console/completions.ts';
 import { askedOf } from '../../../../lab/why-asked.ts';
 
@@ -176,9 +174,8 @@ test.each([
   'transfer-leader r1 s2',
 ])('every moment after %s has a reason', async (line) => {
   const lab = await after(line);
-  const moments = sampled(4, 100);
-  for (let i = 0; i < moments; i++) {
-    await lab.pass(5_000_000 / moments);
+  for (let i = 0; i < 100; i++) {
+    await lab.pass(50_000);
     for (const store of ['s1', 's2', 's3'])
       expect((await whyOf(lab, `why safe-ts ${store}`)).text).toMatch(/^You |^.*even a healthy/);
   }

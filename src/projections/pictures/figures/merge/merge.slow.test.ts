@@ -1,7 +1,6 @@
 // In every position of every handle, the figure Merge agrees with an oracle that reads only the journal. In storms, no key
 // is ever in two boxes at once.
 
-// @ci
 import { expect, test } from 'vitest';
 import { isDrawnFrom } from '../kit/run.ts';
 import type { MergeFacts } from './merge-facts.ts';
