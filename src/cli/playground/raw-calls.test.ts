@@ -46,6 +46,11 @@ test('reads tell an empty value from a missing key', async () => {
   expect((await client.store(route, 'RawGet', { key: 'x' })).notFound).toBe(true);
   const { pairs } = await client.store(route, 'RawBatchGet', { keys: ['b', 'd', 'x'] });
   expect(listed(pairs)).toBe('b d4');
+  const swap = { key: 'b', value: '2', previousValue: '' };
+  expect(await client.store(route, 'RawCAS', swap, 'RawCompareAndSwap')).toMatchObject({
+    succeed: true,
+    previousNotExist: false,
+  });
 });
 
 test('each delete removes only the raw keys that it names', async () => {

@@ -58,6 +58,15 @@ test('reads follow their version, bounds, limit and direction', async () => {
   expect(await scan('a', { startKey: 'a3', endKey: 'a1', reverse: true })).toBe('a2=A2 a1=A1');
 });
 
+test('a read tells an empty value from a missing key', async () => {
+  const key = 'z-empty';
+  const { startVersion } = await prewrite([key], { mutations: [{ key, value: '' }] });
+  const version = await client.timestamp();
+  await client.store(route, 'Commit', { keys: [key], startVersion, commitVersion: version });
+
+  expect((await client.store(route, 'Get', { key, version })).notFound).toBe(false);
+});
+
 test('a read reports a lock, unless its context says how to pass it', async () => {
   const { startVersion } = await prewrite(['b1', 'b2'], { txnSize: 7 });
   const version = await client.timestamp();

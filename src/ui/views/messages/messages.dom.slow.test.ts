@@ -46,6 +46,14 @@ test('fields, buttons and keys change the range of time, until it follows the pl
   expect(range()[1]).toBeLessThan(3.5);
   expect(follows()).toBe('false');
 
+  const draggedLeftward = range();
+  for (const [end, seconds] of Object.entries({ From: '3.1', To: '3.5' })) {
+    await page.fill(`${end}, in seconds`, seconds, { role: 'textbox' });
+    await page.press('{Enter}');
+  }
+  await page.drag(page.css('.st-picture'), [400, 100], [700, 100]);
+  expect(range()).toEqual(draggedLeftward);
+
   await page.click(page.css('.st-follow'));
   expect([follows(), range()]).toEqual(['true', newest]);
 
