@@ -109,6 +109,17 @@ test('TxnKV: pessimistic transactions lock before they write', async () => {
   await got(second.commit());
 });
 
+test('TxnKV: without `wait`, lockKeys waits for the lock’s holder', async () => {
+  const holder = await got(client.begin({ pessimistic: true }));
+  const waiter = await got(client.begin({ pessimistic: true }));
+  await got(holder.lockKeys(['held']));
+  await got(holder.set('held', 'new'));
+
+  const [locked] = await Promise.all([got(waiter.lockKeys(['held'])), got(holder.commit())]);
+  expect(locked).toEqual([['held', 'new']]);
+  await got(waiter.rollback());
+});
+
 test('TxnKV: an async commit, and a conflict that begins again', async () => {
   const add = async (txn: Awaited<ReturnType<typeof begin>>) => {
     const count = Number((await got(txn.get('count'))) ?? 0);

@@ -208,6 +208,13 @@ test('two zones can be cut apart, reconnected, or given another latency', async 
   expect(cut && effectOf(cut)).toBe('partition s2,c2|s3');
 });
 
+test('reconnecting two zones leaves other cuts as they are', async () => {
+  const live = await after('partition west|east; cut s2 s3', { 'network.zones': 3 });
+  const lines = byLabel(distanceActions(live.source.world, 'west', 'east'))['Reconnect'];
+  expect(lines).toContain('mend s1 s3');
+  expect(lines).not.toMatch(/heal|s2/);
+});
+
 test('eviction and stale reads can be switched on and off', async () => {
   const on = {
     'Evict slow stores': 'scheduler add evict-slow-store-scheduler',

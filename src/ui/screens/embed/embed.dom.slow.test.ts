@@ -107,7 +107,7 @@ test('a slide deck steps through a lesson, and gets its word back at either end'
 test('an embedded run replays its actions, and plays on once for a deck', async () => {
   const made = (await played(['wait 3s', 'kill s2', 'wait 1s', 'restart s2', 'wait 1s'])).link();
   if (!made.ok) throw new Error(made.reason);
-  const { page, tell } = await openEmbed(made.fragment);
+  const { page, tell, setInSight } = await openEmbed(made.fragment);
   expect(placeOf(page)).toBe('Now');
 
   await page.fill('Playhead', '0.99');
@@ -116,6 +116,12 @@ test('an embedded run replays its actions, and plays on once for a deck', async 
   await page.click('Replay');
   expect(placeOf(page)).toMatch(/^3\.00\ss$/);
   expect(page.has('Pause')).toBe(true);
+
+  // The replay pauses and resumes, and the cluster's own time stays stopped.
+  for (const isInSight of [false, true]) {
+    await setInSight(isInSight);
+    expect([page.has('Pause'), page.lab.status().playing]).toEqual([isInSight, false]);
+  }
 
   await page.click('Pause');
   expect(page.has('Pause')).toBe(false);
