@@ -115,7 +115,12 @@ test('TxnKV: without `wait`, lockKeys waits for the lock’s holder', async () =
   await got(holder.lockKeys(['held']));
   await got(holder.set('held', 'new'));
 
-  const [locked] = await Promise.all([got(waiter.lockKeys(['held'])), got(holder.commit())]);
+  // These round trips let the waiter's request meet the lock before the commit begins.
+  const commitLater = async () => {
+    for (const key of ['k1', 'k2', 'k3']) await got(holder.get(key));
+    await got(holder.commit());
+  };
+  const [locked] = await Promise.all([got(waiter.lockKeys(['held'])), commitLater()]);
   expect(locked).toEqual([['held', 'new']]);
   await got(waiter.rollback());
 });
