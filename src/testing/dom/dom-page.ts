@@ -3,6 +3,7 @@
 import { userEvent, type UserEvent } from '@testing-library/user-event';
 import type { BrowserLab } from '../../browser/protocol/browser-lab.ts';
 import { printCommand } from '../../lab/commands/print-command.ts';
+import type { JournalRecord } from '../../sim/record.ts';
 import { allNamed, outlineOf, textOf, type Name } from './controls.ts';
 import type { FakeWindow } from './fake-window.ts';
 import type * as pageEntry from './page-entry.ts';
@@ -23,6 +24,11 @@ const FRAME_MS = 100;
 
 const filesOf = (contents: Record<string, BlobPart>): File[] =>
   Object.entries(contents).map(([name, content]) => new File([content], name));
+
+export const commandsIn = (records: readonly JournalRecord[]): string[] =>
+  records.flatMap(({ event }) =>
+    event.type === 'command/given' ? [printCommand(event.command)] : [],
+  );
 
 export class DomPage {
   readonly window: FakeWindow['window'];
@@ -87,9 +93,7 @@ export class DomPage {
   async newCommands(): Promise<string[]> {
     const { records, next } = await this.lab.events(this.#nextRecord);
     this.#nextRecord = next;
-    return records.flatMap(({ event }) =>
-      event.type === 'command/given' ? [printCommand(event.command)] : [],
-    );
+    return commandsIn(records);
   }
 
   clipboard(): Promise<string> {

@@ -1,7 +1,6 @@
 // What the DOM tests of the learner's screens share.
 
-import { printCommand } from '../../lab/commands/print-command.ts';
-import type { DomPage } from './dom-page.ts';
+import { commandsIn, type DomPage } from './dom-page.ts';
 
 /** Returns the address's query, without the parameters that only set up the test. */
 export const queryOf = (page: DomPage): string =>
@@ -12,9 +11,7 @@ export const headlineOf = (page: DomPage): string => page.text(page.css('.lesson
 /** A lesson goes back by starting its journal again, so `newCommands` would lose its place. */
 export async function lastCommands(page: DomPage, count = 1): Promise<string[]> {
   const { records } = await page.lab.events(0);
-  return records
-    .flatMap(({ event }) => (event.type === 'command/given' ? [printCommand(event.command)] : []))
-    .slice(-count);
+  return commandsIn(records).slice(-count);
 }
 
 export const storedProgress = (page: DomPage): unknown =>
