@@ -7,12 +7,43 @@
  */
 export const ROLES = ['sample', 'convert', 'setup'] as const;
 
+/** How a transaction that is given step by step reads and writes. (transactions.md#modes) */
+export const MODES = ['none', 'read-committed', 'optimistic', 'pessimistic', 'lock-reads'] as const;
+
+export type Mode = (typeof MODES)[number];
+
+export const STEP_KINDS = [
+  'read',
+  'write',
+  'lock',
+  'delete',
+  'insert',
+  'scan',
+  'commit',
+  'rollback',
+] as const;
+
+export type StepKind = (typeof STEP_KINDS)[number];
+
+/** A step may take several requests, such as `begin`, `lock` and `put`. The requests alone do not show what it meant. */
+export interface StepMark {
+  readonly does: StepKind;
+  readonly mode: Mode;
+  /** The transaction's name. In the mode `none`, every step is a transaction of its own, and all have this name. */
+  readonly group: string;
+  /** How a written value was computed, such as `+10`. */
+  readonly expression?: string;
+  /** The request is not the first of its step. */
+  readonly follows?: true;
+}
+
 export interface Mark {
   /** The command belongs to the action of the one before it. */
   readonly continues?: true;
   readonly role?: (typeof ROLES)[number];
   /** The command filled a new cluster or the bank before the visitor saw it, so Undo leaves it. */
   readonly isOpening?: true;
+  readonly step?: StepMark;
 }
 
 export interface Marked {
