@@ -1,0 +1,52 @@
+// What a write conflict ran into. The error gives only timestamps, so the key's records have to tell the rest.
+
+import { t } from '../../../language/translate.ts';
+import { shown } from '../../state/format.ts';
+import { isVersion } from '../../state/mvcc.ts';
+import type { World } from '../../state/world.ts';
+import { conflictKind, type PlainConflict } from './conflict-kind.ts';
+import { versionsOfKey } from './key-home.ts';
+import { txnOf } from './transaction.ts';
+import { tsWord, txnName } from './txn-words.ts';
+
+export type ConflictCause =
+  | 'written'
+  /** The other transaction committed a lock on the key, and left its value alone. */
+  | 'only-locked'
+  /** It is one of those two, but the record is no longer known. */
+  | 'committed'
+  | 'rolled-back'
+  /** The other transaction had locked the key, and had not committed it. */
+  | 'locked'
+  /** The transaction ran into a record of its own. */
+  | 'own-rollback'
+  | 'own-commit';
+
+export function conflictCause(world: World, error: PlainConflict): ConflictCause {
+  const { key, conflictStartTs } = error;
+  const kind = conflictKind(error);
+  if (kind === 'own-rollback' || kind === 'own-commit') return kind;
+  if (kind === 'release' || kind === 'later-lock') return 'locked';
+  if (kind === 'rollback') return 'rolled-back';
+  const record = versionsOfKey(world, key)?.writes.find((row) => row.startTs === conflictStartTs);
+  if (record !== undefined) return isVersion(record) ? 'written' : 'only-locked';
+  const isBuffered = txnOf(world, conflictStartTs)?.buffer.some(([each]) => each === key);
+  return isBuffered ? 'written' : 'committed';
+}
+
+/** `T2 started at 5, and T1 changed ann at 6`. Null if no other transaction was in the way. */
+export function conflictClause(world: World, error: PlainConflict): string | null {
+  const cause = conflictCause(world, error);
+  if (cause === 'own-rollback' || cause === 'own-commit') return null;
+  return t(
+    '{txn} started at {startTs}, and {cause, select, written {{other} changed {key} at {ts}} unchanged {{other} committed a lock on {key} at {ts}, without changing it} undone {{other} left a rollback record on {key} at {ts}} locked {{other}, which started at {ts}, had locked {key}} other {{other} committed {key} at {ts}}}',
+    {
+      txn: txnName(world, error.startTs),
+      startTs: tsWord(world, error.startTs),
+      cause: cause === 'only-locked' ? 'unchanged' : cause === 'rolled-back' ? 'undone' : cause,
+      other: txnName(world, error.conflictStartTs),
+      key: shown(error.key),
+      ts: tsWord(world, error.conflictCommitTs || error.conflictStartTs),
+    },
+  );
+}
