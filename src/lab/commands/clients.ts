@@ -67,13 +67,12 @@ const written = entry(
   ({ type, key, value }) => `${type} ${wordOf(key)} ${wordOf(value)}`,
 );
 const ofKey = entry({ key: bytes }, ({ type, key }) => `${type} ${wordOf(key)}`);
-const ended = entry({ name }, (request) =>
-  request.name === null ? request.type : `${request.type} ${request.name}`,
-);
+const printEnd = (asked: { type: string; name: string | null }): string =>
+  asked.name === null ? asked.type : `${asked.type} ${asked.name}`;
 const yes = v.exactOptional(v.literal(true));
 const modes = { pessimistic: yes, asyncCommit: yes, onePc: yes };
-const printModes = (asked: Pick<TxnMode, keyof typeof modes>): string[] => [
-  ...(asked.pessimistic ? ['pessimistic'] : []),
+const printModes = (asked: TxnMode): string[] => [
+  ...(asked.readCommitted ? ['read-committed'] : asked.pessimistic ? ['pessimistic'] : []),
   ...(asked.asyncCommit ? ['async'] : []),
   ...(asked.onePc ? ['1pc'] : []),
 ];
@@ -117,13 +116,19 @@ const request = describe<ClientRequest>(
       const previous = asked.previous === null ? '--absent' : wordOf(asked.previous);
       return `cas ${wordOf(asked.key)} ${previous} ${wordOf(asked.value)}`;
     }),
-    begin: entry({ name, ...modes, at: v.exactOptional(timestamp) }, (asked) => {
-      const at = asked.at === undefined ? [] : ['at', asked.at];
-      const as = asked.name === null ? [] : ['as', asked.name];
-      return ['begin', ...printModes(asked), ...at, ...as].join(' ');
-    }),
-    commit: ended,
-    rollback: ended,
+    begin: entry(
+      { name, ...modes, readCommitted: yes, at: v.exactOptional(timestamp) },
+      (asked) => {
+        const at = asked.at === undefined ? [] : ['at', asked.at];
+        const as = asked.name === null ? [] : ['as', asked.name];
+        return ['begin', ...printModes(asked), ...at, ...as].join(' ');
+      },
+    ),
+    commit: entry(
+      { name, stepwise: yes },
+      (asked) => `${printEnd(asked)}${asked.stepwise ? ' --step' : ''}`,
+    ),
+    rollback: entry({ name }, printEnd),
     'txn-put': written,
     'txn-get': entry(
       { key: bytes, read },
@@ -217,6 +222,10 @@ export const clients: Table<Command, Exclude<ClientsCommand['type'], 'outside'>>
   request: entry(
     { client: node, request: request.schema },
     (command) => `${by(command.client)}${printRequest(command.request)}`,
+  ),
+  'continue-commit': entry(
+    { client: node, toEnd: v.boolean() },
+    (command) => `${by(command.client)}continue${command.toEnd ? ' --all' : ''}`,
   ),
   load: entry({ client: node, load }, (command) => {
     const { kind, rate, duration, space, round, except, reads, keys, path } = command.load;

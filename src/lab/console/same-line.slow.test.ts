@@ -102,6 +102,7 @@ test('every command that people can give has a row', async () => {
     join: true,
     load: true,
     'load-stop': true,
+    'continue-commit': true,
     'set-timer': true,
     mutate: true,
     'config-set': true,

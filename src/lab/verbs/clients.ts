@@ -1,7 +1,7 @@
 // The console's verbs for reads, writes and transactions.
 
 import type { Bytes } from '../../base/bytes.ts';
-import { t } from '../../language/translate.ts';
+import { paragraph, t } from '../../language/translate.ts';
 import type { ClientRequest, ReadPath, TxnMode } from '../../tikv/client/request.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { durationOf } from '../syntax/read-duration.ts';
@@ -97,8 +97,9 @@ export const DATA_VERBS: readonly Verb[] = [
 ];
 
 /** How a transaction is to be committed. */
-const modeOf = (args: Args): Omit<TxnMode, 'at'> => ({
+const modeOf = (args: Args, verb: 'begin' | 'move'): Omit<TxnMode, 'at'> => ({
   ...(args.has('pessimistic') && { pessimistic: true }),
+  ...(verb === 'begin' && args.has('read-committed') && { pessimistic: true, readCommitted: true }),
   ...(args.has('async') && { asyncCommit: true }),
   ...(args.has('1pc') && { onePc: true }),
 });
@@ -139,19 +140,22 @@ export const TXN_VERBS: readonly Verb[] = [
       amount: args.count('amount', AMOUNT_MAX),
       from: key(args, 'payer'),
       to: key(args, 'payee'),
-      ...modeOf(args),
+      ...modeOf(args, 'move'),
       ...named(args),
     })),
   },
   {
-    usage: 'begin [pessimistic] [async] [1pc] [at TIMESTAMP] [as NAME]',
+    usage: 'begin [pessimistic] [read-committed] [async] [1pc] [at TIMESTAMP] [as NAME]',
     what: () =>
-      t(
-        'Begins a transaction. Until commit or rollback, this client’s put, get, delete and scan belong to it. There, too, get and scan take --path and --store; if that store cannot answer, the leader does.',
-      ),
+      paragraph([
+        t(
+          'Begins a transaction. Until commit or rollback, this client’s put, get, delete and scan belong to it. There, too, get and scan take --path and --store; if that store cannot answer, the leader does.',
+        ),
+        t('With read-committed, it is pessimistic, and each read gets a fresh timestamp.'),
+      ]),
     example: 'begin as t1',
     read: asks((args) => {
-      const mode = { ...modeOf(args), ...(args.has('at') && { at: args.timestamp() }) };
+      const mode = { ...modeOf(args, 'begin'), ...(args.has('at') && { at: args.timestamp() }) };
       return { type: 'begin', name: null, ...mode, ...named(args) };
     }),
   },
@@ -222,14 +226,27 @@ export const TXN_VERBS: readonly Verb[] = [
     read: asks((args) => ({ type: 'gc', safePoint: args.has('to') ? args.timestamp() : null })),
   },
   {
-    usage: 'commit [NAME]',
+    usage: 'commit [NAME] [--step]',
     what: () =>
       t(
-        'Commits the open transaction: in two phases, prewrite and commit, unless it began with async or 1pc.',
+        'Commits the open transaction: in two phases, prewrite and commit, unless it began with async or 1pc. With --step, it stops at each step and waits for continue.',
       ),
     example: 'commit t1',
     before: ['begin as t1'],
-    read: asks((args) => ({ type: 'commit', name: nameOf(args) })),
+    read: asks((args) => {
+      const stepwise = args.flag('step') && { stepwise: true as const };
+      return { type: 'commit', name: nameOf(args), ...stepwise };
+    }),
+  },
+  {
+    usage: 'continue [--all]',
+    what: () =>
+      t(
+        'Runs a held commit to its next step, or with --all to its end. To hold a commit, use commit --step.',
+      ),
+    example: 'continue',
+    before: ['begin as t1', 'put ann 43', 'commit --step', 'wait 1s'],
+    read: (args, client) => does({ type: 'continue-commit', client, toEnd: args.flag('all') }),
   },
   {
     usage: 'rollback [NAME]',

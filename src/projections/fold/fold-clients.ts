@@ -82,6 +82,7 @@ export function foldClient(world: World, at: Micros, node: NodeId, event: Client
       return goOn(world, client, at, event);
     case 'client/backed-off':
       return goOn(world, client, at, event);
+    case 'client/read-ts-chosen':
     case 'client/stale-ts-chosen': {
       const operation = ownOperation(world, client, (each) => each.op === event.op);
       // A read that chooses again starts over.

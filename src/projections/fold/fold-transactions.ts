@@ -102,6 +102,7 @@ function begin(world: World, at: Micros, client: NodeId, event: Begun): void {
     primary: null,
     keys: [],
     pessimistic: mode.pessimistic === true,
+    ...(mode.readCommitted && { readCommitted: true }),
     path: mode.onePc ? '1pc' : mode.asyncCommit ? 'async' : '2pc',
     waits: null,
     waited: [],
@@ -117,7 +118,10 @@ function begin(world: World, at: Micros, client: NodeId, event: Begun): void {
     committedAt: null,
     endedAt: null,
   });
-  if (list.length > TRANSACTIONS_KEPT) list.shift();
+  if (list.length <= TRANSACTIONS_KEPT) return;
+  // A held commit stays, however old it is, because it still has to be continued.
+  const oldest = list.findIndex(({ heldAt }) => !heldAt);
+  list.splice(oldest, 1);
 }
 
 function goOn(txn: Own<Transaction>, at: Micros, event: ClientEvent): void {
@@ -135,6 +139,16 @@ function goOn(txn: Own<Transaction>, at: Micros, event: ClientEvent): void {
     case 'client/txn-prewriting':
       ask(txn, at, event.keys);
       Object.assign(txn, { phase: 'prewriting', primary: event.primary, path: event.path });
+      return;
+    case 'client/read-ts-chosen':
+      txn.readTs = event.readTs;
+      return;
+    case 'client/commit-held':
+      endWait(txn, at);
+      txn.heldAt = event.step;
+      return;
+    case 'client/commit-continued':
+      txn.heldAt = null;
       return;
     case 'client/trap-met':
       txn.killedAt = event.step;
@@ -154,6 +168,7 @@ function goOn(txn: Own<Transaction>, at: Micros, event: ClientEvent): void {
       return;
     case 'client/txn-ended': {
       endWait(txn, at);
+      if (txn.heldAt) txn.heldAt = null;
       Object.assign(txn, { phase: event.status, endedAt: at });
       if (event.status !== 'undetermined') txn.commitTs = event.commitTs;
       if (event.status === 'committed' && event.commitTs !== null) txn.committedAt ??= at;
@@ -256,7 +271,10 @@ export function foldTxnKeys(world: World, at: Micros, store: NodeId, event: Regi
       return;
     }
     case 'mvcc/key-read': {
-      const txn = ownTxn(world, event.readTs);
+      const place = world.transactions.list.findLastIndex(
+        (each) => (each.readTs ?? each.startTs) === event.readTs,
+      );
+      const txn = place < 0 ? undefined : ownEntry(world, ownList(world), place);
       if (txn === undefined) return;
       const read = { key: event.key, at, commitTs: event.commitTs };
       txn.reads = [...txn.reads, read].slice(-READS_KEPT);
@@ -442,13 +460,15 @@ function put(world: World, txn: Own<Transaction> | undefined, row: TxnKey): void
 
 /** A client's memory is gone with its transactions. */
 export function foldAbandoned(world: World, at: Micros, node: NodeId): void {
-  const isLeft = (txn: Transaction) => txn.client === node && txn.endedAt === null;
+  const isLeft = (txn: Transaction) =>
+    txn.client === node && (txn.endedAt === null || Boolean(txn.heldAt));
   const { list } = world.transactions;
   if (!list.some(isLeft)) return;
   list.forEach((each, place) => {
     const txn = isLeft(each) ? ownEntry(world, ownList(world), place) : undefined;
     if (txn === undefined) return;
     endWait(txn, at);
-    Object.assign(txn, { phase: 'abandoned', endedAt: at });
+    if (txn.heldAt) txn.heldAt = null;
+    if (txn.endedAt === null) Object.assign(txn, { phase: 'abandoned', endedAt: at });
   });
 }

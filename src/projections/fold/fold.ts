@@ -379,6 +379,12 @@ const FOLDS: {
     foldTrapMet(world, node);
     markFault(world, at, { type: 'kill', node });
   },
+  'client/read-ts-chosen': (world, at, { node }, event) => {
+    foldClient(world, at, node, event);
+    foldTransactions(world, at, node, event);
+  },
+  'client/commit-held': inTransaction,
+  'client/commit-continued': inTransaction,
   'client/txn-begun': inTransaction,
   'client/txn-buffered': inTransaction,
   'client/txn-locking': inTransaction,

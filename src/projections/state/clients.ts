@@ -146,7 +146,7 @@ export interface Operation {
   readonly calling: boolean;
   /** Of a read that a store has answered: which store, and how it knew that it may. Of several calls, the last. */
   readonly served: { store: NodeId; path: ServedPath } | null;
-  /** The timestamp that a stale read has chosen. */
+  /** The timestamp that a stale read or a read-committed statement has chosen. */
   readonly readTs?: number;
   readonly reads?: readonly ReadCall[];
   /** Of a read that has succeeded: the calls whose answers it used. */

@@ -103,6 +103,12 @@ export interface Transaction {
   readonly path: CommitPath;
   /** It locks keys before it writes them. */
   readonly pessimistic: boolean;
+  /** Each of its statements reads at a fresh timestamp. */
+  readonly readCommitted?: true;
+  /** Under read committed, the timestamp of its newest reading statement. */
+  readonly readTs?: number;
+  /** The step at which its commit waits for `continue`. It can wait before its secondaries after it has ended. */
+  readonly heldAt?: CommitStep | null;
   /** The lock of another transaction that it has to wait for; null: none. */
   readonly waits: TxnWait | null;
   /** Waits that are over, oldest first. */

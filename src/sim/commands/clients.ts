@@ -5,17 +5,26 @@ import type { OutsideRequest } from '../../tikv/client/outside.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 import { parseNodeId, storeNode, type NodeId } from '../../tikv/ids.ts';
 import { tellNode } from '../ask-node.ts';
+import type { Refusal } from './refusal.ts';
 import { actorProblem } from './refusing.ts';
 import type { CommandTable } from './table.ts';
 
 export type ClientsCommand =
   /** A client begins an operation. */
   | { readonly type: 'request'; readonly client: NodeId; readonly request: ClientRequest }
+  /** A client lets its held commit run to the next step, or to the end. */
+  | { readonly type: 'continue-commit'; readonly client: NodeId; readonly toEnd: boolean }
   /** A client passes on one request from a program outside Loom. */
   | ({ readonly type: 'outside'; readonly client: NodeId } & OutsideRequest)
   /** A client works on its own until it is stopped, or its time is over. One at a time. */
   | { readonly type: 'load'; readonly client: NodeId; readonly load: Load }
   | { readonly type: 'load-stop'; readonly client: NodeId };
+
+function contradictionIn(request: ClientRequest): Refusal | null {
+  if (request.type === 'move' && request.from === request.to) return { kind: 'same-account' };
+  if (request.type !== 'begin' || request.readCommitted !== true) return null;
+  return request.pessimistic && request.at === undefined ? null : { kind: 'bad-read-committed' };
+}
 
 export const clients: CommandTable<ClientsCommand> = {
   request: {
@@ -24,15 +33,22 @@ export const clients: CommandTable<ClientsCommand> = {
         ? [client, storeNode(request.read.store)]
         : [client],
     refusal: ({ client, request }, world) =>
-      request.type === 'move' && request.from === request.to
-        ? { kind: 'same-account' }
-        : actorProblem(client, world, 'client', 'request'),
+      contradictionIn(request) ?? actorProblem(client, world, 'client', 'request'),
     async carryOut(sim, command) {
       const { client: node, request } = command;
       const op = sim.ops + 1;
       await tellNode(sim, command, { node, op, input: { type: 'request', op, request } });
       sim.ops = op;
       return op;
+    },
+  },
+  'continue-commit': {
+    nodes: ({ client }) => [client],
+    refusal: ({ client }, world) => actorProblem(client, world, 'client', 'continue-commit'),
+    async carryOut(sim, command) {
+      const { type, client: node, toEnd } = command;
+      await tellNode(sim, command, { node, input: { type, toEnd } });
+      return null;
     },
   },
   outside: {

@@ -12,6 +12,7 @@ export type Task =
   | 'pass-on'
   | 'start-load'
   | 'stop-load'
+  | 'continue-commit'
   | 'campaign'
   | 'admin'
   | 'set-timer'
@@ -37,6 +38,7 @@ type Plain =
   | 'no-timer'
   | 'bad-timer'
   | 'same-account'
+  | 'bad-read-committed'
   | 'load-too-short';
 
 /** The kinds whose only fact is a node. */

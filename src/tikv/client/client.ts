@@ -42,7 +42,7 @@ import { RunningOperation, type SavedOperation } from './running.ts';
 import { Session, type SavedSession } from './session.ts';
 import { HEALTH_TIMER, StoreHealth, type HealthCheck } from './store-health.ts';
 import type { OpenTxn } from './transaction.ts';
-import { type Answer, type Fate, type StoreRequest, type Wait } from './wait.ts';
+import { type Answer, type Fate, type Reach, type StoreRequest, type Wait } from './wait.ts';
 
 /** The maximum number of concurrent operations. Any more fail immediately. */
 const OPERATIONS_MAX = 1024;
@@ -344,6 +344,7 @@ export class Client {
   #report(running: RunningOperation, outcome: ClientOutcome): void {
     const { op, request } = running;
     running.isReported = true;
+    running.heldAt = null;
     const { sink } = this.#options;
     const changed = this.#session.end(op, outcome, sink.now);
     if (changed !== null) sink.emit(changed);
@@ -492,33 +493,60 @@ export class Client {
     return this.#cache.locate(key)?.region ?? null;
   }
 
-  // ---- traps and checkpoints ------------------------------------------------------------------------------
+  // ---- traps, held commits and checkpoints ----------------------------------------------------------------
 
   setTrap(step: CommitStep | null): void {
     this.#trap = step;
     this.#emit({ type: 'client/trap-set', step });
     for (const running of this.#running.values()) {
-      const held = [...running.held.keys()];
-      running.held.clear();
-      for (const part of held) this.#resume({ running, part }, { type: 'done' });
+      const trapped = [...running.held].filter(([, wait]) => !running.stopsAt(wait));
+      for (const [part] of trapped) running.held.delete(part);
+      for (const [part] of trapped) this.#resume({ running, part }, { type: 'done' });
     }
   }
 
+  /** Lets the held commit run to its next step, or to its end. It does nothing if no commit is held. */
+  continueCommit(toEnd: boolean): void {
+    const running = [...this.#running.values()].find(({ heldAt }) => heldAt !== null);
+    if (running === undefined || running.heldAt === null) return;
+    const { step, startTs } = running.heldAt;
+    running.heldAt = null;
+    running.stops = toEnd ? [] : running.stops.slice(running.stops.indexOf(step) + 1);
+    // A trap that was set during the hold strikes before the commit leaves this step.
+    if (this.#trap === step) return this.#die(running.op, startTs, step);
+    this.#emit({ type: 'client/commit-continued', op: running.op, startTs });
+    const parts = [...running.held].filter(([, wait]) => wait.step === step);
+    for (const [part] of parts)
+      if (running.held.delete(part)) this.#resume({ running, part }, { type: 'done' });
+  }
+
   /**
-   * Called when a commit reaches a step at which the user can have the client killed. Without a trap at this step, the
-   * commit continues. With one, the client loses power, unless it has yet to lock the primary or report the outcome. In
-   * that case, this part of the commit is paused.
+   * Called when a part of a commit reaches a step. With a trap at this step the client loses power, and otherwise a
+   * step-by-step commit is held. If the client has yet to lock the primary or report the outcome, only this part pauses.
    */
-  #reach({ running, part }: Asker, wait: Extract<Wait, { type: 'reach' }>): Answer | null {
+  #reach({ running, part }: Asker, wait: Reach): Answer | null {
     const { step, startTs, follows = false } = wait;
-    if (this.#trap !== step) return { type: 'done' };
+    if (this.#trap !== step && !running.stopsAt(wait)) return { type: 'done' };
     const isEarly = follows || (step === 'before-secondary-commit' && !running.isReported);
-    if (isEarly) running.held.set(part, wait);
+    if (!isEarly && this.#trap === step) this.#die(running.op, startTs, step);
     else {
-      this.#emit({ type: 'client/trap-met', op: running.op, startTs, step });
-      this.#options.sink.cutPower();
+      running.held.set(part, wait);
+      if (!isEarly && running.heldAt === null) this.#hold(running, wait);
     }
     return null;
+  }
+
+  #hold(running: RunningOperation, wait: Reach): void {
+    // An earlier commit may still be held before its secondaries. It finishes now, so that `continue` is never ambiguous.
+    this.continueCommit(true);
+    running.heldAt = wait;
+    const { step, startTs } = wait;
+    this.#emit({ type: 'client/commit-held', op: running.op, startTs, step });
+  }
+
+  #die(op: number, startTs: number, step: CommitStep): void {
+    this.#emit({ type: 'client/trap-met', op, startTs, step });
+    this.#options.sink.cutPower();
   }
 
   save(): Plain {

@@ -1,4 +1,5 @@
-// The steps of a commit at which a client can be killed. (client-go has failpoints there: txnkv/transaction/2pc.go)
+// The steps of a commit at which it can be held, or its client killed.
+// (client-go has failpoints there: txnkv/transaction/2pc.go)
 
 /** In their order. A transaction that lies in one Region has nothing between its locks, and no secondary commit. */
 export const COMMIT_STEPS = [

@@ -14,6 +14,12 @@ import type { ClientOutcome, ClientRequest, CommitPath, TxnMode } from './reques
 export type ClientTxnEvent =
   /** A client chose the timestamp of a stale read. */
   | { readonly type: 'client/stale-ts-chosen'; readonly readTs: number }
+  /** A statement of a read-committed transaction got the timestamp at which it reads. */
+  | { readonly type: 'client/read-ts-chosen'; readonly startTs: number; readonly readTs: number }
+  /** A step-by-step commit stopped at a step, and waits for `continue`. */
+  | { readonly type: 'client/commit-held'; readonly startTs: number; readonly step: CommitStep }
+  /** A held commit continued. */
+  | { readonly type: 'client/commit-continued'; readonly startTs: number }
   /** A client began to prewrite a transaction’s keys. */
   | {
       readonly type: 'client/txn-prewriting';

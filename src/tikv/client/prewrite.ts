@@ -90,7 +90,8 @@ function* prewriteBatch(
   calls.decides = () => txn.path !== '2pc';
   if (!batch.isPrimary && !goesFirst(calls, txn, batch)) {
     const reached = { type: 'reach', step: 'between-locks', startTs: txn.startTs } as const;
-    yield txn.isPrimaryLocked ? reached : { ...reached, follows: true };
+    const isCheck = isAgain && onlyChecks(batch);
+    yield txn.isPrimaryLocked ? reached : { ...reached, follows: true, isCheck };
   }
   try {
     yield* prewriteUntilLocked(calls, txn, batch, isAgain);
@@ -233,13 +234,16 @@ function* fallBack(txn: Committing, to: CommitPath, why: 'several-requests' | 's
   yield { type: 'tell', event: { type: 'client/txn-fell-back', startTs, from, to, why } };
 }
 
+const onlyChecks = ({ items }: Batch<KeyMutation>): boolean =>
+  items.every(({ op }) => op === 'CheckNotExists');
+
 /**
  * Returns whether this batch must succeed before the others are sent. An async commit takes effect as soon as all its
  * locks are written. A batch of uniqueness checks writes no locks, so if it ran in parallel, it could fail after the
  * transaction had already committed.
  */
-function goesFirst(calls: Calls, txn: Committing, { items }: Batch<KeyMutation>): boolean {
-  const hasPendingCheck = txn.path === 'async' && items.every(({ op }) => op === 'CheckNotExists');
+function goesFirst(calls: Calls, txn: Committing, batch: Batch<KeyMutation>): boolean {
+  const hasPendingCheck = txn.path === 'async' && onlyChecks(batch);
   return !holds(certainOutcome, { hasPendingCheck }, calls.broken);
 }
 

@@ -43,6 +43,8 @@ export type RawClientRequest =
 export interface TxnMode {
   /** Keys are locked before they are written. */
   readonly pessimistic?: true;
+  /** Each statement reads at a fresh timestamp. Only a pessimistic transaction can ask for this. */
+  readonly readCommitted?: true;
   /** Committed as soon as every key is locked, if it is small enough. */
   readonly asyncCommit?: true;
   /** Committed by its only request, if one is enough. */
@@ -62,8 +64,8 @@ export type CommitPath = '2pc' | 'async' | '1pc';
 export type TxnClientRequest =
   /** Null: the client finds a name. */
   | ({ readonly type: 'begin'; readonly name: string | null } & TxnMode)
-  /** A name that is not the open transaction's is refused; null is any. */
-  | { readonly type: 'commit'; readonly name: string | null }
+  /** A name that is not the open transaction's is refused; null is any. A `stepwise` commit is held at each step. */
+  | { readonly type: 'commit'; readonly name: string | null; readonly stepwise?: true }
   | { readonly type: 'rollback'; readonly name: string | null }
   | { readonly type: 'txn-put'; readonly key: Bytes; readonly value: Bytes }
   | { readonly type: 'txn-get'; readonly key: Bytes; readonly read?: ReadPath }
@@ -125,7 +127,7 @@ export type MoveRequest = {
   readonly to: Bytes;
   /** The transaction's name. Without one, the client chooses a name. Retries after a conflict get a number appended. */
   readonly name?: string;
-} & Omit<TxnMode, 'at'>;
+} & Omit<TxnMode, 'at' | 'readCommitted'>;
 
 export type ClientRequest = RawClientRequest | TxnClientRequest | SnapshotRequest | MoveRequest;
 

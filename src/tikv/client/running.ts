@@ -3,11 +3,12 @@
 
 import type { Plain } from '../../base/plain.ts';
 import type { Broken } from '../rules/rule.ts';
+import { COMMIT_STEPS, type CommitStep } from './commit-step.ts';
 import { Fibers, type Asked } from './fibers.ts';
 import { operation } from './operation.ts';
 import type { ClientOutcome, ClientRequest } from './request.ts';
 import type { OpenTxn } from './transaction.ts';
-import type { Answer, Wait } from './wait.ts';
+import type { Answer, Reach } from './wait.ts';
 
 interface OperationStart {
   readonly op: number;
@@ -19,7 +20,6 @@ interface OperationStart {
   readonly broken: Broken;
 }
 
-type Reach = Extract<Wait, { type: 'reach' }>;
 type ByPart<T> = readonly (readonly [part: number, T])[];
 
 export interface SavedOperation extends OperationStart {
@@ -27,6 +27,8 @@ export interface SavedOperation extends OperationStart {
   readonly calls: ByPart<number>;
   readonly sleeps: ByPart<number>;
   readonly held: ByPart<Reach>;
+  readonly stops: readonly CommitStep[];
+  readonly heldAt: Reach | null;
   readonly isReported: boolean;
 }
 
@@ -39,10 +41,14 @@ export class RunningOperation {
   /** Maps each sleeping part to the length of its sleep in milliseconds. */
   readonly sleeps: Map<number, number>;
   /**
-   * The parts that reached a trap too early. They are paused until the rest of the commit arrives at the step where the
-   * client is to be killed.
+   * The parts that are paused at a step of the commit. They wait for `continue`, or for the rest of the commit to arrive
+   * at the step where the client is to be killed.
    */
   readonly held: Map<number, Reach>;
+  /** The steps that a step-by-step commit has not passed yet. Other operations have none. */
+  stops: readonly CommitStep[];
+  /** Where the commit waits for `continue`, or null if it does not. */
+  heldAt: Reach | null;
   /** True once the caller has been given the outcome. Any remaining work is cleanup in the background. */
   isReported = false;
 
@@ -53,6 +59,8 @@ export class RunningOperation {
     this.calls = new Map(saved?.calls);
     this.sleeps = new Map(saved?.sleeps);
     this.held = new Map(saved?.held);
+    this.stops = saved?.stops ?? ('stepwise' in start.request ? COMMIT_STEPS : []);
+    this.heldAt = saved?.heldAt ?? null;
     if (saved === undefined) return;
     this.isReported = saved.isReported;
     // The replay yields requests that were already carried out before the checkpoint, so they are discarded.
@@ -76,6 +84,13 @@ export class RunningOperation {
     return this.#parts.isOver;
   }
 
+  /** Returns whether a part that reaches this step has to wait for `continue`. */
+  stopsAt({ step, isCheck = false }: Reach): boolean {
+    // With `primaryFirst` switched off, the secondaries go before the primary. Holding them would hide that mistake.
+    const isAhead = step === 'before-secondary-commit' && this.stops.includes('before-answer');
+    return this.stops.includes(step) && !isCheck && !isAhead;
+  }
+
   feed(part: number, answer: Answer): void {
     this.#answers.push([part, answer]);
     this.#parts.feed(part, answer);
@@ -96,6 +111,8 @@ export class RunningOperation {
       calls: [...this.calls],
       sleeps: [...this.sleeps],
       held: [...this.held],
+      stops: this.stops,
+      heldAt: this.heldAt,
       isReported: this.isReported,
     };
     return saved as SavedOperation & Plain;

@@ -10,7 +10,13 @@ import { batchesOf, sendBatch, type Batch } from './batches.ts';
 import { LOCKED, resolveLocks, type MetLock } from './lock-resolver.ts';
 import { safePointGoodFor } from './pd-cache.ts';
 import type { Answered, Calls } from './region-request.ts';
-import { withRows, type HeldLock, type OpenTxn, type Snapshot } from './transaction.ts';
+import {
+  newSnapshot,
+  withRows,
+  type HeldLock,
+  type OpenTxn,
+  type Snapshot,
+} from './transaction.ts';
 import { clock, failed, recall, together, type Part, type StoreResponse } from './wait.ts';
 
 /** Each request of a scan asks for at most this many pairs. (client-go: defaultScanBatchSize) */
@@ -33,8 +39,11 @@ export class Reader {
   #values: readonly HeldLock[];
   /** A time at which the snapshot was known to be safe from garbage collection, or null if none is known. */
   readonly #visibleAt: Micros | null;
+  /** The start timestamp by which events name the reader. Under read committed, it is older than the snapshot. */
+  readonly #startTs: number;
 
-  constructor(calls: Calls, snapshot: Snapshot, visibleAt: Micros | null) {
+  constructor(calls: Calls, snapshot: Snapshot, visibleAt: Micros | null, startTs?: number) {
+    this.#startTs = startTs ?? (snapshot.version === 'max' ? 0 : snapshot.version);
     this.#calls = calls;
     this.#version = snapshot.version;
     this.#passed = new Set(snapshot.passed);
@@ -174,8 +183,7 @@ export class Reader {
   }
 
   *#resolve(calls: Calls, locks: readonly MetLock[]): Part<void> {
-    const version = this.#version;
-    const by = { startTs: version === 'max' ? 0 : version, callerStartTs: version, forRead: true };
+    const by = { startTs: this.#startTs, callerStartTs: this.#version, forRead: true };
     const resolution = yield* resolveLocks(calls, locks, by);
     for (const startTs of resolution.passed) this.#passed.add(startTs);
     for (const startTs of resolution.committed) this.#committed.add(startTs);
@@ -205,9 +213,9 @@ export class Reader {
 
 /** Reads a key in a transaction, which sees its own buffered writes. Returns null if the key does not exist. */
 export function* txnGet(calls: Calls, txn: OpenTxn, key: Bytes): Part<Bytes | null> {
+  const reader = yield* readerOf(calls, txn);
   const own = txn.writes.find((write) => write.key === key);
   if (own !== undefined) return own.value;
-  const reader = readerOf(calls, txn);
   const value = yield* reader.get(key);
   yield* remember(txn, reader);
   return value;
@@ -219,7 +227,7 @@ export function* txnGetAll(
   keys: readonly Bytes[],
 ): Part<(readonly [Bytes, Bytes])[]> {
   const own = txn.writes.filter(({ key }) => keys.includes(key));
-  const reader = readerOf(calls, txn);
+  const reader = yield* readerOf(calls, txn);
   const others = keys.filter((key) => !own.some((write) => write.key === key));
   const found = new Map(yield* reader.getAll(others));
   yield* remember(txn, reader);
@@ -234,15 +242,24 @@ export function* txnScan(
 ): Part<(readonly [Bytes, Bytes])[]> {
   const { from, to, limit } = range;
   const own = txn.writes.filter(({ key }) => key >= from && (to === '' || key < to));
-  const reader = readerOf(calls, txn);
+  const reader = yield* readerOf(calls, txn);
   // Each buffered write could delete one of the pairs, so the scan asks for that many more.
   const found = yield* reader.scan({ from, to, limit: limit + own.length });
   yield* remember(txn, reader);
   return overlaid(found, own).slice(0, limit);
 }
 
-const readerOf = (calls: Calls, txn: OpenTxn): Reader =>
-  new Reader(calls, txn.snapshot, txn.visibleAt);
+/**
+ * Returns the reader for one statement. Under read committed it has a fresh snapshot, and so it knows none of the values
+ * and locks that earlier statements found. (TiDB: pkg/sessiontxn/isolation/readcommitted.go getStmtTS)
+ */
+function* readerOf(calls: Calls, { mode, snapshot, startTs, visibleAt }: OpenTxn): Part<Reader> {
+  if (mode.readCommitted !== true) return new Reader(calls, snapshot, visibleAt);
+  const askedAt = yield* clock();
+  const readTs = yield* calls.timestamp();
+  yield { type: 'tell', event: { type: 'client/read-ts-chosen', startTs, readTs } };
+  return new Reader(calls, newSnapshot(readTs), askedAt, startTs);
+}
 
 function* remember({ startTs }: OpenTxn, { snapshot }: Reader): Part<void> {
   yield { type: 'note', startTs, change: { snapshot } };

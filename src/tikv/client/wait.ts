@@ -78,14 +78,16 @@ export type Wait =
   /** Changes the open transaction. It has no effect if the transaction has ended. */
   | { readonly type: 'note'; readonly startTs: number; readonly change: TxnChange }
   /**
-   * A commit reaches a step at which its client may be killed. With `follows`, another part of the commit gets there
-   * first, and if the client is to be killed, this part waits for that.
+   * A commit reaches a step at which it may be held, or its client killed. With `follows`, another part of the commit
+   * gets there first, and if the commit is to stop, this part waits for that.
    */
   | {
       readonly type: 'reach';
       readonly step: CommitStep;
       readonly startTs: number;
       readonly follows?: true;
+      /** This part locks nothing, and the primary's prewrite may be waiting for it, so it is never held. */
+      readonly isCheck?: boolean;
     }
   /** An operation that is a whole transaction has ended one of its steps. The session takes it as a request of its own. */
   | { readonly type: 'did'; readonly request: ClientRequest; readonly outcome: ClientOutcome }
@@ -97,6 +99,8 @@ export type Wait =
   /** What has this client heard from PD, where does it live, and which stores does it avoid? */
   | { readonly type: 'recall' }
   | { readonly type: 'learn-safe-point'; readonly safePoint: number; readonly heardAt: Micros };
+
+export type Reach = Extract<Wait, { type: 'reach' }>;
 
 export type TxnChange = Partial<Omit<OpenTxn, 'name' | 'startTs' | 'begunAt'>>;
 

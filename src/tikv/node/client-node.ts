@@ -109,6 +109,7 @@ export class ClientNode implements Node {
     if (command.type === 'load') this.#load.start(command.load);
     if (command.type === 'load-stop') this.#load.stop('stopped');
     if (command.type === 'kill-at') this.#client.setTrap(command.step);
+    if (command.type === 'continue-commit') this.#client.continueCommit(command.toEnd);
     if (command.type === 'break-rules') this.#broken.rules = command.rules;
     if (command.type === 'set-labels') this.#client.labels = command.labels;
     if (command.type !== 'configure') return;

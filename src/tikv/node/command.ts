@@ -29,6 +29,8 @@ export type NodeCommand =
   | { readonly type: 'load-stop' }
   /** A client loses its power at this step of its next commit. Null: at none. */
   | { readonly type: 'kill-at'; readonly step: CommitStep | null }
+  /** A client lets its held commit run to the next step, or to the end. */
+  | { readonly type: 'continue-commit'; readonly toEnd: boolean }
   /** A client moves: it now prefers the replicas on stores with these labels. */
   | { readonly type: 'set-labels'; readonly labels: readonly StoreLabel[] }
   /** The disk of a store lacks room, or has it again. */

@@ -276,6 +276,7 @@ export class StoreNode implements Node {
       case 'load-stop':
       case 'outside':
       case 'kill-at':
+      case 'continue-commit':
       case 'set-labels':
         return;
     }

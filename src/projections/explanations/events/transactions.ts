@@ -5,6 +5,7 @@ import { rich, t, type Part } from '../../../language/translate.ts';
 import type { LoomEvent } from '../../../sim/record.ts';
 import type { PlainTs } from '../../../tikv/mvcc/timestamp.ts';
 import { keyRangeWords } from '../../topics/clients/request-words.ts';
+import { commitMoment } from '../../topics/transactions/commit-step-words.ts';
 import { asksPrimary } from '../../topics/transactions/read-at.ts';
 import { txnOf } from '../../topics/transactions/transaction.ts';
 import type { World } from '../../state/world.ts';
@@ -26,6 +27,23 @@ export const transactions = {
         ts: tsWord(site.world, startTs),
       }),
     ),
+  'client/read-ts-chosen': ({ op, startTs, readTs }, site) => {
+    const facts = { txn: txnName(site.world, startTs), ts: tsWord(site.world, readTs) };
+    return ofOperation(
+      site,
+      op,
+      'client',
+      rich('{txn} got the fresh timestamp {ts} for this read', facts),
+    );
+  },
+  'client/commit-held': ({ op, step }, site) => {
+    const facts = { client: site.name, moment: commitMoment(step) };
+    return ofOperation(site, op, 'client', rich('{client} paused {moment}', facts));
+  },
+  'client/commit-continued': ({ op, startTs }, site) => {
+    const txn = txnName(site.world, startTs);
+    return ofOperation(site, op, 'client', rich('{txn} continued its commit', { txn }));
+  },
   'client/txn-prewriting': (event, site) => {
     const txn = txnName(site.world, event.startTs);
     const keys = keysWord(event.keys);

@@ -8,8 +8,9 @@ import { loadName, loadWords } from '../clients/request-words.ts';
 import { asks, type WordsTable } from './table.ts';
 
 export const clients: WordsTable<ClientsCommand['type']> = {
-  // The client's own events tell these two.
+  // The client's own events tell these three.
   request: { line: null, mark: ({ request }) => asks(request.type) },
+  'continue-commit': { line: null, mark: () => asks('continue') },
   outside: { line: null, mark: ({ rpc }) => asks(rpc) },
   load: {
     line: ({ client, load }, { actor }) =>

@@ -80,6 +80,7 @@ const INVERSES: {
   pd: ({ request }) => (request.type === 'remove-failed-stores' ? movedOn() : null),
 
   request: notTakenBack,
+  'continue-commit': notTakenBack,
   outside: notTakenBack,
   load: ({ client, load }, world) =>
     earlierTraffic(world, client) ??

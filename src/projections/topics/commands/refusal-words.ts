@@ -23,6 +23,7 @@ const TASKS: Readonly<Record<Task, () => string>> = {
   request: () => t('ask for anything'),
   'pass-on': () => t('pass on a request'),
   'start-load': () => t('run a load'),
+  'continue-commit': () => t('continue a commit'),
   'stop-load': () => t('stop a load'),
   campaign: () => t('start an election'),
   admin: () => t('take such a request'),
@@ -206,6 +207,9 @@ const WORDS: Table = {
     ]),
   ],
 
+  'bad-read-committed': () => [
+    t('A read-committed transaction is always pessimistic, and cannot read at a fixed timestamp.'),
+  ],
   'same-account': () => [t('Money moves between two different accounts.')],
   'wrong-receiver': ({ request, to, isForPd }) => [
     t('A {request} goes to {isForPd, select, true {PD} other {a store}}, not to {to}.', {

@@ -12,7 +12,7 @@ import type { StableWorld } from '../../state/world.ts';
 import { missingVoters } from './outage-words.ts';
 
 /** Commands that cannot delay a store's heartbeats, or restart PD's count. */
-const HARMLESS: readonly string[] = ['load', 'load-stop', 'join', 'pd'];
+const HARMLESS: readonly string[] = ['load', 'load-stop', 'continue-commit', 'join', 'pd'];
 
 /** PD works, but every store that it can use already has a replica of each of these Regions. */
 function lacksSpareStore(world: StableWorld, regions: readonly Availability[]): boolean {
