@@ -13,7 +13,8 @@ export type Wait<Answer> = { answer(isCanceled: boolean): Answer } &
   /** A `part` is one of several requests for one batch. */
   (
     | { readonly type: 'condition' | 'request' | 'part'; readonly goal: Goal }
-    | { readonly type: 'duration'; readonly micros: Micros }
+    /** The duration starts over for as long as `repeats` answers true at its end. */
+    | { readonly type: 'duration'; readonly micros: Micros; repeats?(): boolean }
     /** `take` moves time no further than the next input. */
     | { readonly type: 'step'; take(): Promise<void> }
   );
@@ -123,7 +124,7 @@ export class Waits {
     for (const pending of this.#pending) {
       const { wait } = pending;
       const mayEnd = wait.type !== 'part' || this.#lastParts.includes(pending);
-      if (mayEnd && this.#isOver(pending)) pending.isCanceled = false;
+      if (mayEnd && this.#isOver(pending) && !this.#repeat(pending)) pending.isCanceled = false;
       else if (!pending.isCanceled) continue;
       else if ('goal' in wait) wait.goal.end('canceled', t('You stopped waiting.'));
       this.#pending.delete(pending);
@@ -135,6 +136,13 @@ export class Waits {
   cancel(): void {
     for (const pending of this.#pending) pending.isCanceled = true;
     this.sweep();
+  }
+
+  #repeat(pending: Pending): boolean {
+    const { wait } = pending;
+    if (wait.type !== 'duration' || wait.repeats?.() !== true) return false;
+    pending.limit = Math.min(this.#lab.conductor.now + wait.micros, TIME_MAX);
+    return true;
   }
 
   #startDurations(): void {

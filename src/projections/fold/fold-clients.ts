@@ -94,7 +94,7 @@ export function foldClient(world: World, at: Micros, node: NodeId, event: Client
   }
 }
 
-const routedAt = ({ routed }: ClientState, at: Micros): readonly number[] =>
+export const routedAt = ({ routed }: ClientState, at: Micros): readonly number[] =>
   routed?.at === at ? routed.ops : [];
 
 function goOn(

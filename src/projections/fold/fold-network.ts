@@ -19,6 +19,7 @@ import { LOSSES_KEPT, type Flight } from '../state/messages.ts';
 import { own, ownNode, ownReplica, owns, type Own } from '../state/copy-on-write.ts';
 import { isAlive } from '../topics/cluster/questions.ts';
 import { linkKey, newLink, type World } from '../state/world.ts';
+import { foldPendingAnswer, foldPendingLoss } from './fold-pending.ts';
 import { foldTxnAnswer, foldTxnRequest } from './fold-transactions.ts';
 import { sameTiming, type Geography } from '../../sim/geography.ts';
 
@@ -214,6 +215,7 @@ function deliver(world: World, at: Micros, sent: RecordId): void {
 /** The receiver takes the message in. */
 export function hear(world: World, at: Micros, flight: Flight): void {
   const { message } = flight;
+  foldPendingAnswer(world, at, flight);
   if (message.type === 'txn-response') return foldTxnAnswer(world, flight.to, message);
   if (message.type !== 'raft') return;
   const { msgType, term, from } = message.message;
@@ -234,6 +236,7 @@ function lose(world: World, at: Micros, sent: RecordId, reason: LossReason): voi
   const flight = takeFlight(world, at, sent);
   if (flight === null) return;
   linkOf(world, flight.from, flight.to).lost += 1;
+  foldPendingLoss(world, at, flight);
   if (isHeartbeat(flight.kind)) own(world, world, 'heartbeats').lost += 1;
   const doomed = flight.doomed ?? { reason, since: at };
   const losses = own(world, world, 'losses');

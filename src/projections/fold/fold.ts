@@ -43,6 +43,7 @@ import {
 import { foldMemberLost, foldPdGroup } from './fold-pd-group.ts';
 import { isPdGroup } from '../topics/cluster/pd-group.ts';
 import { foldDisk, foldNode, foldStarted } from './fold-nodes.ts';
+import { foldLockQueued, foldPending, foldPendingCall } from './fold-pending.ts';
 import { foldProgram, foldProgramCut } from './fold-program.ts';
 import { foldRaft, foldRaftstore } from './fold-raft.ts';
 import { foldForced, foldLoss, foldOutdated } from './fold-recovery.ts';
@@ -215,6 +216,7 @@ const FOLDS: {
 
   'network/sent': (world, at, id, event) => {
     foldNetwork(world, at, id, event);
+    foldPendingCall(world, at, event);
     foldCall(world, at, event);
     countAnswer(world, event);
   },
@@ -364,7 +366,11 @@ const FOLDS: {
   },
   'client/stale-ts-chosen': inClient,
   'client/routed': inClient,
-  'client/backed-off': inClient,
+  'client/backed-off': (world, at, { node }, event) => {
+    foldClient(world, at, node, event);
+    foldPending(world, at, node, event);
+  },
+  'client/txn-cleaning': (world, at, { node }, event) => foldPending(world, at, node, event),
   'client/op-ended': (world, at, { node }, event) => {
     foldClient(world, at, node, event);
     foldTransactions(world, at, node, event);
@@ -395,6 +401,7 @@ const FOLDS: {
   'client/lock-met': inTransaction,
   'client/lock-settled': (world, at, { node }, event) => {
     foldTransactions(world, at, node, event);
+    foldPending(world, at, node, event);
     noteSettled(world, at, node, event);
   },
 
@@ -413,7 +420,10 @@ const FOLDS: {
   'mvcc/key-read': inKeys,
   'txn/status-checked': inKeys,
   'txn/secondaries-checked': inKeys,
-  'txn/lock-wait-started': inKeys,
+  'txn/lock-wait-started': (world, at, id, event) => {
+    inKeys(world, at, id, event);
+    foldLockQueued(world, at, event);
+  },
   'txn/lock-wait-ended': inKeys,
   'txn/deadlock-found': inKeys,
   'txn/prewrite-rejected': (world, at, id, event) => {

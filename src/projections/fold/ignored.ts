@@ -2,7 +2,6 @@
 
 export type IgnoredEvent =
   | 'client/store-avoided'
-  | 'client/txn-cleaning'
   | 'mvcc/read-blocked'
   | 'pd/campaign-yielded'
   | 'pd/heartbeat-refused'

@@ -10,6 +10,7 @@ import type { ClientOutcome, ClientRequest } from '../../tikv/client/request.ts'
 import type { StoreRequest } from '../../tikv/client/wait.ts';
 import type { RegionError } from '../../tikv/raftstore/message.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
+import type { TxnRequest } from '../../tikv/txn/request.ts';
 import type { ReplicaState } from './raft.ts';
 
 export interface ClientState {
@@ -28,6 +29,39 @@ export interface ClientState {
   readonly trap: CommitStep | null;
   /** The operations that have chosen a store at this instant. Their calls go out in this order. */
   readonly routed?: { readonly at: Micros; readonly ops: readonly number[] };
+  readonly pending?: Pending;
+}
+
+/** What a client's transactions wait for, even after their operations have ended. Loads and heartbeats are left out. */
+export interface Pending {
+  readonly calls: readonly PendingCall[];
+  /** When each of its backoffs ends, except those at a lock. */
+  readonly backoffs: readonly { readonly op: number; readonly until: Micros }[];
+  readonly locks: readonly LockInWay[];
+  /** The operation that took the last step, and when. A Region lookup names no operation, so only its instant shows whose it is. */
+  readonly active: { readonly op: number; readonly at: Micros } | null;
+}
+
+export interface PendingCall {
+  readonly call: number;
+  readonly to: NodeId;
+  readonly op: number;
+  /** It is null for a Region lookup. */
+  readonly request: TxnRequest | null;
+  readonly sentAt: Micros;
+  readonly timesOutAt: Micros;
+}
+
+/** Another transaction's lock that an open operation has met. */
+export interface LockInWay {
+  readonly key: Bytes;
+  readonly lockTs: number;
+  /** The newest call that met it. */
+  readonly by: PendingCall;
+  /** Why the operation waits. It is null until the client has checked the lock's primary or a store has queued the call. */
+  readonly found: 'alive' | 'no-primary' | null;
+  /** When a store last queued the request for a pessimistic lock. */
+  readonly queuedAt: Micros | null;
 }
 
 export interface CachedRegion {

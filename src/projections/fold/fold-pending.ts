@@ -1,0 +1,170 @@
+// Follows the calls, backoffs and lock waits of clients' transactions. No event says that a client has finished its work
+// in the background, so this is derived from its messages.
+
+import type { SimEvent } from '../../sim/event.ts';
+import type { ClientEvent } from '../../tikv/client/event.ts';
+import { isLoadOp } from '../../tikv/client/load-runner.ts';
+import { leastTimeout } from '../../tikv/client/pessimistic.ts';
+import { microsOf } from '../../tikv/config.ts';
+import type { Micros, NodeId } from '../../tikv/ids.ts';
+import type { PlainTxnError } from '../../tikv/txn/error.ts';
+import type { RegionTxnEvent, TxnAnswer } from '../../tikv/txn/message.ts';
+import type { LockInWay, Pending, PendingCall } from '../state/clients.ts';
+import { own, ownEntry, type Own } from '../state/copy-on-write.ts';
+import type { Flight } from '../state/messages.ts';
+import type { World } from '../state/world.ts';
+import { asksFor, pendingOf } from '../topics/clients/pending.ts';
+import { isAlive } from '../topics/cluster/questions.ts';
+import { txnOf } from '../topics/transactions/transaction.ts';
+import { routedAt } from './fold-clients.ts';
+
+/** Applies the change, and forgets whatever is over. */
+function update(world: Own<World>, at: Micros, node: NodeId, change: Partial<Pending>): void {
+  const client = ownEntry(world, own(world, world, 'clients'), node);
+  if (client === undefined) return;
+  const { calls, backoffs, locks, active } = { ...pendingOf(world, node), ...change };
+  client.pending = {
+    calls: calls.filter(({ timesOutAt }) => timesOutAt >= at),
+    backoffs: backoffs.filter(({ until }) => until >= at),
+    locks: locks.filter(({ by }) => client.open.some(({ op }) => op === by.op)),
+    active,
+  };
+  world.changes += 1;
+}
+
+/** Call this before `foldCall`, which uses up the route that names the call's operation. */
+export function foldPendingCall(
+  world: World,
+  at: Micros,
+  { from, to, message }: Extract<SimEvent, { type: 'network/sent' }>,
+): void {
+  if (message.type !== 'txn-request' && message.type !== 'pd-request') return;
+  const client = world.clients[from];
+  if (client === undefined) return;
+  const { calls, backoffs, active } = pendingOf(world, from);
+  const add = (op: number, request: PendingCall['request']): void => {
+    const least = request === null ? 0 : leastTimeout(request, world.broken);
+    const timesOutAt = at + Math.max(least, microsOf(world.settings['client.rpc-timeout']));
+    const call = { call: message.id, to, op, request, sentAt: at, timesOutAt };
+    // A lookup keeps its number when it goes on to another member of PD.
+    update(world, at, from, { calls: [...calls.filter((each) => each.call !== message.id), call] });
+  };
+  if (message.type === 'pd-request') {
+    const asker = active?.at === at ? active : backoffs.find(({ until }) => until === at);
+    if (message.call.type === 'get-region' && asker !== undefined) add(asker.op, null);
+    return;
+  }
+  const [op] = routedAt(client, at);
+  if (op !== undefined && !isLoadOp(op) && message.request.type !== 'txn-heart-beat')
+    add(op, message.request);
+}
+
+function errorsIn(answer: TxnAnswer): readonly PlainTxnError[] {
+  if (answer.type === 'refused') return answer.errors;
+  const hasPairs = answer.type === 'batch-get' || answer.type === 'scan';
+  return hasPairs ? answer.pairs.flatMap(({ error }) => error ?? []) : [];
+}
+
+/** An answer replaces what its operation knew about the locks on the keys that it asked for. */
+function locksAfter(
+  known: readonly LockInWay[],
+  by: PendingCall,
+  errors: readonly PlainTxnError[],
+): LockInWay[] {
+  const met = errors.flatMap((error): LockInWay[] => {
+    if (error.kind !== 'KeyIsLocked') return [];
+    const { key } = error;
+    const lockTs = Number(error.lockVersion);
+    const before = known.find(
+      (each) => each.by.op === by.op && each.key === key && each.lockTs === lockTs,
+    );
+    return [{ key, lockTs, found: null, queuedAt: null, ...before, by }];
+  });
+  return [...known.filter((lock) => !asksFor(by, lock)), ...met];
+}
+
+export function foldPendingAnswer(world: World, at: Micros, { to, message }: Flight): void {
+  if (message.type !== 'txn-response' && message.type !== 'pd-response') return;
+  const { calls, locks } = pendingOf(world, to);
+  const answered = calls.find(({ call }) => call === message.id);
+  if (answered === undefined) return;
+  const errors =
+    message.type === 'txn-response' && message.result.ok ? errorsIn(message.result.response) : [];
+  update(world, at, to, {
+    calls: calls.filter(({ call }) => call !== message.id),
+    locks: locksAfter(locks, answered, errors),
+    active: { op: answered.op, at },
+  });
+}
+
+/** A dead client's call may still change a key, so it is followed until it or its answer is lost. */
+export function foldPendingLoss(world: World, at: Micros, { from, to, message }: Flight): void {
+  const client = world.clients[from] === undefined ? to : from;
+  if (!('id' in message) || isAlive(world, client)) return;
+  const { calls } = pendingOf(world, client);
+  if (calls.length > 0)
+    update(world, at, client, { calls: calls.filter(({ call }) => call !== message.id) });
+}
+
+export function foldLockQueued(
+  world: World,
+  at: Micros,
+  { startTs, key, lockTs }: Extract<RegionTxnEvent, { type: 'txn/lock-wait-started' }>,
+): void {
+  const client = txnOf(world, startTs)?.client;
+  if (client === undefined) return;
+  const { calls, locks } = pendingOf(world, client);
+  const by = calls.findLast(
+    ({ request }) =>
+      request?.type === 'acquire-pessimistic-lock' &&
+      request.startTs === startTs &&
+      request.keys.some((each) => each.key === key),
+  );
+  if (by === undefined) return;
+  const queued: LockInWay = { key, lockTs: Number(lockTs), by, found: 'alive', queuedAt: at };
+  update(world, at, client, { locks: [...locksAfter(locks, by, []), queued] });
+}
+
+type Step = Extract<
+  ClientEvent,
+  { type: 'client/txn-cleaning' | 'client/lock-settled' | 'client/backed-off' }
+>;
+
+export function foldPending(world: World, at: Micros, node: NodeId, event: Step): void {
+  if (isLoadOp(event.op)) return;
+  const active = { op: event.op, at };
+  if (event.type === 'client/txn-cleaning') return update(world, at, node, { active });
+  if (event.type === 'client/backed-off') return backOff(world, at, node, event);
+  const locks = pendingOf(world, node).locks.flatMap((lock): LockInWay[] => {
+    if (lock.by.op !== event.op || lock.key !== event.key) return [lock];
+    return event.status === 'alive' ? [{ ...lock, found: 'alive' }] : [];
+  });
+  update(world, at, node, { locks, active });
+}
+
+function backOff(
+  world: World,
+  at: Micros,
+  node: NodeId,
+  { op, kind, error, waitMs }: Step & { type: 'client/backed-off' },
+): void {
+  if (kind === 'txnLock' || kind === 'txnLockFast') return;
+  const { calls, backoffs, locks, active } = pendingOf(world, node);
+  // After any other error, the operation waits for the cluster and no longer for a lock.
+  const found = kind === 'txnNotFound' ? 'no-primary' : null;
+  if (locks.some(({ by }) => by.op === op))
+    update(world, at, node, {
+      locks: locks.map((lock) => (lock.by.op === op ? { ...lock, found } : lock)),
+    });
+  if (found !== null) return;
+  const failed = calls.find(
+    (call) =>
+      'node' in error &&
+      call.op === op && (kind === 'pdRPC' ? call.request === null : call.to === error.node),
+  );
+  if (failed === undefined && active?.at !== at) return;
+  update(world, at, node, {
+    calls: calls.filter((call) => call !== failed),
+    backoffs: [...backoffs, { op, until: at + microsOf(waitMs) }],
+  });
+}

@@ -1,0 +1,51 @@
+// Finds a good moment for the next step while pessimistic transactions wait. A store sends a waiter away after a while,
+// and the deadlock detector forgets it until it is back. If a step closed a circle then, that waiter would be the victim.
+
+import type { Micros } from '../../../tikv/ids.ts';
+import { WAIT_FOR_LOCK_TIMEOUT } from '../../../tikv/txn/storage.ts';
+import type { LockInWay } from '../../state/clients.ts';
+import type { Flight } from '../../state/messages.ts';
+import { defaultTiming, type World } from '../../state/world.ts';
+
+/** About this many one-way trips take a new request into a queue, or a waiter back into it. */
+const TRIPS_TO_QUEUE = 10;
+
+/** Whether every waiter is queued, is known to the detector, and stays long enough for another step to get there. */
+export function areQueuesSteady(world: World, locks: readonly LockInWay[]): boolean {
+  const ages = locks.flatMap(({ queuedAt }) => (queuedAt === null ? [] : world.at - queuedAt));
+  if (ages.length === 0) return true;
+  if (world.flights.some((flight) => isDetecting(world, flight)) || hasCircle(locks)) return false;
+  const oldest = Math.max(...ages);
+  if (oldest <= WAIT_FOR_LOCK_TIMEOUT / 2) return true;
+  // Waiters that are out of step are never all fresh. The best moment is then just after one of them has come back.
+  const trip = slowestTrip(world, locks);
+  const round = WAIT_FOR_LOCK_TIMEOUT + TRIPS_TO_QUEUE * trip;
+  const newest = Math.min(...ages);
+  return newest <= trip + JUST_AFTER && oldest - newest <= round - round / ages.length;
+}
+
+const JUST_AFTER: Micros = 60_000;
+
+function slowestTrip(world: World, locks: readonly LockInWay[]): Micros {
+  const links = Object.values(world.links).filter(({ to }) => locks.some(({ by }) => by.to === to));
+  return Math.max(defaultTiming(world).latency, ...links.map(({ latency }) => latency));
+}
+
+/** A store looks up a Region only to find the detector. */
+function isDetecting({ clients }: World, { message, from, to, arrivesAt }: Flight): boolean {
+  if (arrivesAt === null || from in clients || to in clients) return false;
+  if (message.type === 'pd-request') return message.call.type === 'get-region';
+  if (message.type === 'pd-response') return message.answer.type === 'get-region';
+  return message.type === 'deadlock-request' || message.type === 'deadlock-response';
+}
+
+/** A detector that has missed a wait finds the circle at a later attempt. */
+function hasCircle(locks: readonly LockInWay[]): boolean {
+  const behindWaiters = locks.filter(({ lockTs }) =>
+    locks.some(
+      ({ by: { request } }) =>
+        request?.type === 'acquire-pessimistic-lock' && request.startTs === lockTs,
+    ),
+  );
+  return behindWaiters.length < locks.length ? hasCircle(behindWaiters) : locks.length > 0;
+}
