@@ -164,7 +164,7 @@ test('transactions are selected by pointer and by keyboard, and Race is one key 
   await expect(page.getByText('A’s commit point')).toBeVisible();
 
   await transactions.last().click({ button: 'right' });
-  for (const entry of ['Kill c3', 'Roll back', 'Show its snapshot in Versions'])
+  for (const entry of ['Kill c3', 'Roll back', 'Show its snapshot'])
     await expect(menuEntry(page, entry)).toBeVisible();
   await page.keyboard.press('Escape');
 

@@ -38,7 +38,7 @@ test('a film shows what it waits for, and says what it cannot show', async ({ pa
   await expect(demo.sentence).toContainText('joe is on its way to the leader.');
 
   await demo.view('chronicle');
-  await expect(demo.loom.locator('.chronicle')).toBeVisible();
+  await expect(demo.loom.locator('.keys[data-view=versions]')).toBeVisible();
   await demo.view('keys', 'bob');
   await expect(onLeader.locator('[data-space=txn][data-key=bob] b')).toHaveText('130');
   await expect(demo.view('keys')).rejects.toThrow('needs 1 to 4 keys');

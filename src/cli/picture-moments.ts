@@ -90,7 +90,6 @@ export const MOMENTS: Readonly<Record<ViewName | 'bank' | 'traffic' | 'rule', Mo
   versions: inLesson('versions-seek', 4),
   'range-or-hash': inLesson('range-or-hash', 5),
   'client-map': inLesson('client-map', 6),
-  chronicle: onBench('versions', [...ACCOUNTS, TRANSFER, SETTLE, 'move 20 bob joe', SETTLE]),
   spacetime: async (demo) => {
     const stage = await onBench('messages', [...RAW_KEYS, 'put zoe 100', 'wait 200ms'])(demo);
     // The menu's first option shows everything, and the second shows the newest operation.

@@ -60,11 +60,11 @@ const PARTS = {
   lessons:
     /\/ui\/(?:screens\/(?:lesson|challenge|bars)|views\/cards|actions\/lesson\/(?:open|scene)|state\/library)|scene-(?:session|run)\.ts$/,
   kit: /\/ui\/views\/figures\/(?:kit\/.*|figure-view)\.tsx$/,
-  versions: /\/ui\/views\/(?:versions|commit-paths)\/.*\.tsx$/,
+  compare: /\/ui\/views\/commit-paths\/.*\.tsx$/,
 };
 
 /** The chunks that are split further by `EMBED_NEEDS`, because an embedded page needs only some of their modules. */
-const DIVIDED = new Set(['soon', 'reports', 'explain', 'second', 'tools', 'lessons', 'versions']);
+const DIVIDED = new Set(['soon', 'reports', 'explain', 'second', 'tools', 'lessons', 'compare']);
 
 /**
  * Returns the needs that each piece of a part serves. Small files compress badly, so the first screen has one piece for

@@ -93,3 +93,14 @@ test('`rules` finds rules and their mutations by words', async () => {
     to: 18,
   });
 });
+
+test('`read at` without keys lists what every key held at that timestamp', async () => {
+  const lines = [1, 2].flatMap((n) => ['begin', `put ann ${n}`, `put bob ${n}`, 'commit']);
+  const lab = await labOf();
+  await runAll(lab, ['wait 2s', ...lines, 'wait 2s']);
+  expect(await lab.run('read at 4')).toMatchObject({
+    text: 'A read at 4 finds 2 keys:\nann = 1\nbob = 1',
+    look: { type: 'snapshot' },
+  });
+  expect(await lab.run('read at 999')).toMatchObject({ ok: false, from: 8 });
+});

@@ -9,7 +9,7 @@ import { asSentence } from '../../projections/topics/wording/line.ts';
 import { clock, shortClock } from '../../projections/state/format.ts';
 import { isCaseOpen, useScene } from '../state/lesson/scene-store.ts';
 import { secondWords } from '../state/selection/speed-words.ts';
-import { showSnapshot } from '../state/selection/versions-store.ts';
+import { showRead } from './show-read.ts';
 import { showComparison } from '../state/selection/compare-store.ts';
 import { openTrace } from './open-trace.ts';
 import { lookAtRows, lookInside } from './open-inside.ts';
@@ -75,7 +75,7 @@ function showLook(look: Look): void {
   if (look.type === 'inside') lookInside({ store: look.store, region: look.region });
   if (look.type === 'figure' && isOnBench(routeNow()))
     setViewer({ view: look.name, ...(look.region !== null && { region: look.region }) });
-  if (look.type === 'snapshot') showSnapshot(look.timestamp);
+  if (look.type === 'snapshot') showRead({ timestamp: look.timestamp });
   if (look.type === 'trace' && isOnBench(routeNow())) openTrace(look.subject);
   if (look.type === 'comparison') showComparison(look.comparison);
 }

@@ -80,10 +80,6 @@ export const VIEW_PARTS: Readonly<Record<ViewName, ViewParts>> = {
     ClientMapText,
     later(() => import('./keys/client-map-view.tsx'), 'ClientMapView'),
   ),
-  chronicle: plain(
-    later(() => import('./versions/versions-view.tsx'), 'VersionsView'),
-    { Panel: later(() => import('./versions/versions-panel.tsx'), 'VersionsPanel') },
-  ),
   spacetime: plain(
     later(() => import('./messages/messages-view.tsx'), 'MessagesView'),
     { EventPanel: later(() => import('./messages/messages-panel.tsx'), 'MessagesPanel') },

@@ -81,4 +81,4 @@ export const viewAt = (address: string | null = null): ViewName | null =>
   VIEW_NAMES.find((view) => addressOfView(view) === address) ?? null;
 
 /** The view whose tab and stored panels this one uses. */
-export const tabOf = (view: ViewName): ViewName => viewAt(addressOfView(view)) ?? view;
+export const tabOf = (view: ViewName): ViewName => (familyOf(view) === 'keys' ? 'map' : view);

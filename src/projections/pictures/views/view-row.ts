@@ -25,8 +25,8 @@ export type TopicName = 'answers' | 'sizes' | 'locks' | 'zones' | 'stores' | 'lo
 
 /** An alias asks for its view with these options. */
 export interface Alias extends Name {
-  /** A demo shows it in Present, and not on the workbench. */
-  readonly isLarge?: true;
+  /** Whether a demo shows it in Present, and not on the workbench. */
+  readonly isLarge?: boolean;
   /** The cards have no logs and no Raft numbers. */
   readonly isPlain?: true;
   /** A lesson has no single message to follow, so its steps play fast. */
@@ -46,7 +46,7 @@ export interface Alias extends Name {
 export interface ViewRow extends Name {
   /** The views of a family share a frame. Those of the cluster are the depths of one tab. */
   readonly family?: 'cluster' | 'keys' | 'figure';
-  /** The value of `?bench=`. Views that share one also share the first one's tab and stored panels. */
+  /** The value of `?bench=`. If several views share one, it opens the first. */
   readonly address?: string;
   /** Help opens at this place. */
   readonly manual: string;

@@ -203,7 +203,11 @@ export const VIEWS = {
   },
   versions: {
     ...OF_KEYS,
+    address: 'versions',
     about: () => t('each key’s versions as rows on disk'),
+    aliases: {
+      chronicle: { namedIn: 'demos', about: () => t('the same as `versions`'), isLarge: false },
+    },
     marks: {
       found: () => t('the version that answers the read'),
       removed: () => t('the versions that garbage collection has removed'),
@@ -232,14 +236,6 @@ export const VIEWS = {
       request: () => t('the newest request'),
       rejection: () => t('a store’s rejection'),
     },
-  },
-  chronicle: {
-    namedIn: 'demos',
-    address: 'versions',
-    manual: 'views.md#versions',
-    entry: () => ({ label: t('Versions'), title: t('Versions: what each key held, and when') }),
-    // Untranslated: only the English page had the former name.
-    tab: { icon: 'versions', digit: 3, formerName: 'Chronicle' },
   },
   spacetime: {
     namedIn: 'demos',

@@ -13,7 +13,6 @@ import { useDialog } from '../../state/selection/dialogs.ts';
 import { usePalette } from '../../state/selection/palette-store.ts';
 import { usePanels } from '../../state/selection/panels.ts';
 import { useFormWanted } from '../../state/selection/things.ts';
-import { useVersions } from '../../state/selection/versions-store.ts';
 import { useViewer, type Target } from '../../state/selection/viewer-store.ts';
 import { perform, type Action } from './action.ts';
 import { actionByShortcut, actionsOn, generalActions } from './table.ts';
@@ -169,21 +168,21 @@ test('a key’s actions treat it as the kind that it is', async () => {
   expect(choose(live, 'Move money', key('cat')).draft).toMatchObject({ from: 'cat', to: 'ann' });
   expect(choose(live, 'Pin it in the picture', key('bob')).pinned).toEqual(['bob']);
   expect(choose(live, 'Unpin', key('bob')).pinned).toEqual([]);
-  expect(choose(live, 'Versions', key('bob')).view).toBe('chronicle');
-  choose(live, 'Hide this row', key('cat'));
-  expect(useVersions.getState()).toMatchObject({ hidden: ['cat'], sought: { key: 'bob' } });
+  expect(choose(live, 'Versions', key('bob'))).toMatchObject({
+    view: 'versions',
+    read: { key: 'bob' },
+  });
 });
 
-test('a transaction leads to its snapshot and its trace, and a version to its writer', async () => {
+test('a transaction leads to its snapshot and its trace', async () => {
   const live = await after(`${ACCOUNTS}; move 5 ann bob; wait 1s; read ann; wait 1s`);
   const { startTs } = must(live.source.world.transactions.list[1], 'the transfer');
   const transfer = { type: 'transaction', startTs } as const;
 
-  expect(choose(live, 'Show its snapshot in Versions', transfer).view).toBe('chronicle');
-  expect(useVersions.getState().sought).toEqual({ timestamp: startTs });
-  expect(choose(live, 'Select B, which wrote this version', key('bob')).selection).toEqual(
-    transfer,
-  );
+  expect(choose(live, 'Show its snapshot', transfer).read).toEqual({
+    key: 'ann',
+    timestamp: startTs,
+  });
   expect(choose(live, 'Open the trace', transfer).view).toBe('trace');
   expect(useNavigation.getState().route.trace).toEqual({ ...transfer, name: 'B' });
 });
@@ -244,7 +243,7 @@ test('the keys that need no target do what the manual lists', async () => {
   expect(setSpeed.mock.calls.map(([to]) => Math.sign(Number(to) - Number(speed)))).toEqual([1, -1]);
   expect(hurry.mock.calls).toEqual([[!autoPace]]);
 
-  for (const [i, view] of ['ring', 'weave', 'chronicle', 'map', 'spacetime'].entries()) {
+  for (const [i, view] of ['ring', 'weave', 'versions', 'map', 'spacetime'].entries()) {
     press(`Alt ${i + 1}`);
     expect(useViewer.getState().view).toBe(view);
   }

@@ -7,7 +7,7 @@ import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { txnOf } from '../../../projections/topics/transactions/transaction.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
-import { showSnapshot } from '../../state/selection/versions-store.ts';
+import { showRead } from '../show-read.ts';
 import { openPalette } from '../../state/selection/palette-store.ts';
 import { tellersOf } from '../move-money.ts';
 import { pinsNow } from '../../state/view/use-view.ts';
@@ -92,10 +92,10 @@ export function transactionActions(world: World, startTs: number): Action[] {
         run: () => openTrace({ type: 'transaction', name, startTs }),
       },
       versions: {
-        label: t('Show its snapshot in Versions'),
-        title: t('Show the snapshot of {name} in Versions', { name }),
+        label: t('Show its snapshot'),
+        title: t('Show the snapshot of {name} in Rows on disk', { name }),
         icon: 'versions',
-        run: () => showSnapshot(startTs),
+        run: () => showRead({ key: txn.reads[0]?.key, timestamp: startTs }),
       },
     }),
   ];

@@ -12,7 +12,7 @@ import { versionsOfKey } from '../../../projections/topics/transactions/key-home
 import type { Command } from '../../../sim/command.ts';
 import type { ClientRequest } from '../../../tikv/client/request.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
-import { setVersions } from '../../state/selection/versions-store.ts';
+import { showRead } from '../show-read.ts';
 import { setViewer, useViewer, type KeyThing } from '../../state/selection/viewer-store.ts';
 import { PINS_MAX, withoutPin, withPins } from '../../state/view/pins.ts';
 import {
@@ -60,14 +60,7 @@ export function keyActions(world: World, thing: KeyThing): Action[] {
           space === 'raw'
             ? t('{name} is a raw key, so it has no versions.', { name })
             : ifUnwritten,
-        run: ({ source }) => {
-          const at = source.world.transactions.given.at(-1)?.n ?? 0;
-          setVersions(({ hidden }) => ({
-            hidden: hidden.filter((each) => each !== key),
-            sought: { at, key },
-          }));
-          setViewer({ view: 'chronicle', selection: null });
-        },
+        run: () => showRead({ key }),
       },
       inside: {
         label: t('Look inside'),

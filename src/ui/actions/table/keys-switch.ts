@@ -18,7 +18,12 @@ export function keysSwitch(open: ViewName): Action[] {
   });
   return [
     choice('map', t('Sorted keys'), t('Show the sorted keys, with Seek and Next')),
-    choice('versions', t('Rows on disk'), t('Show the rows on disk, one for each version')),
+    {
+      ...choice('versions', t('Rows on disk'), t('Show the rows on disk, one for each version')),
+      shortcut: 'Alt 3',
+      // Untranslated: only the English page had the former name.
+      keywords: [t('Versions'), 'Chronicle'],
+    },
     choice('client-map', t('A client’s cache'), t('Show a client’s cache of Regions')),
   ];
 }

@@ -3,24 +3,20 @@
 import { t } from '../../../language/translate.ts';
 import type { TransferToCompare } from '../../../lab/compare/compare.ts';
 import { wordOf } from '../../../projections/topics/wording/line-word.ts';
-import { shown } from '../../../projections/state/format.ts';
 import type { IconName } from '../../components/icon.tsx';
-import { setVersions, useVersions, type Zoom } from '../../state/selection/versions-store.ts';
 import { closeComparison, playAgain, useCompare } from '../../state/selection/compare-store.ts';
-import { useMessagesView, type MessagesRequest } from '../../state/selection/messages-store.ts';
-import { select, setViewer, useViewer } from '../../state/selection/viewer-store.ts';
+import {
+  useMessagesView,
+  type MessagesRequest,
+  type Zoom,
+} from '../../state/selection/messages-store.ts';
+import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { viewNow } from '../../state/view/use-view.ts';
 import { runLine } from '../tools.ts';
-import { inMore, type Action } from './action.ts';
+import type { Action } from './action.ts';
 import { keysSwitch } from './keys-switch.ts';
 import { raceSwitch } from './view-actions.ts';
-import type { Bytes } from '../../../base/bytes.ts';
-import { timestampAt } from '../../../projections/state/mvcc.ts';
-import type { World } from '../../../projections/state/world.ts';
-import { versionsOfKey } from '../../../projections/topics/transactions/key-home.ts';
-import { settledRead } from '../../../projections/topics/transactions/read-at.ts';
-import { txnName } from '../../../projections/topics/transactions/txn-words.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import type { ViewName } from '../../../projections/pictures/views/names.ts';
 
@@ -46,9 +42,12 @@ const ZOOM_ICONS: Readonly<Record<Zoom, IconName>> = {
   in: 'zoom-in',
 };
 
-function zoomActions(view: string, name: string, run: (zoom: Zoom) => void): Record<Zoom, Action> {
+const ask = (request: MessagesRequest): void => useMessagesView.setState({ request });
+
+export function messagesZoom(): Record<Zoom, Action> {
+  const name = t('Messages');
   const action = (zoom: Zoom, label: string, title: string): Action =>
-    own({ id: `${view}-${zoom}`, label, title, icon: ZOOM_ICONS[zoom], run: () => run(zoom) });
+    own({ id: `messages-${zoom}`, label, title, icon: ZOOM_ICONS[zoom], run: () => ask(zoom) });
   return {
     earlier: action('earlier', t('Earlier'), t('Look earlier in {name}', { name })),
     later: action('later', t('Later'), t('Look later in {name}', { name })),
@@ -56,61 +55,6 @@ function zoomActions(view: string, name: string, run: (zoom: Zoom) => void): Rec
     in: action('in', t('Zoom in'), t('Zoom in on {name}', { name })),
   };
 }
-
-export const versionsZoom = (): Record<Zoom, Action> =>
-  zoomActions('versions', t('Versions'), (zoom) => setVersions({ zoom }));
-
-export const hiddenRowsAction = (count: number): Action =>
-  own({
-    id: 'versions-show-hidden',
-    label: t('Show {count} hidden', { count }),
-    title: t('Show the hidden rows of Versions'),
-    icon: 'eye',
-    run: () => setVersions({ hidden: [] }),
-  });
-
-/** The transaction whose version the read line finds in this key. */
-function writerOf(world: World, key: Bytes): number | null {
-  const { transactions } = world;
-  const versions = versionsOfKey(world, key);
-  const place = useVersions.getState().read ?? transactions.given.at(-1)?.n ?? 0;
-  if (versions === null) return null;
-  const { commitTs } = settledRead(world, versions, timestampAt(transactions, place) ?? 0);
-  const write = versions.writes.find((each) => each.commitTs === commitTs);
-  return write === undefined ? null : Number(write.startTs);
-}
-
-/** What a key has under More only in Versions. */
-export function rowActions(live: Live, key: Bytes): Action[] {
-  if (viewNow(live) !== 'chronicle') return [];
-  const { world } = live.source;
-  const row = { ...inMore(t('Show')), thing: { type: 'key', key } } as const;
-  const hide: Action = {
-    ...row,
-    id: `key/${key}/hide-row`,
-    label: t('Hide this row'),
-    title: t('Hide the row of {key}', { key: shown(key) }),
-    icon: 'close',
-    run: () => {
-      setVersions(({ hidden }) => ({ hidden: [...hidden, key] }));
-      select(null);
-    },
-  };
-  const startTs = writerOf(world, key);
-  if (startTs === null) return [hide];
-  const writer: Action = {
-    ...row,
-    id: `key/${key}/writer`,
-    label: t('Select {txn}, which wrote this version', { txn: txnName(world, startTs) }),
-    icon: 'check',
-    run: () => select({ type: 'transaction', startTs }),
-  };
-  return [writer, hide];
-}
-
-const ask = (request: MessagesRequest): void => useMessagesView.setState({ request });
-
-export const messagesZoom = (): Record<Zoom, Action> => zoomActions('messages', t('Messages'), ask);
 
 export const followAction = (): Action =>
   own({
@@ -181,15 +125,9 @@ export const leaveBankAction = (): Action =>
   });
 
 function actionsOfView(view: ViewName): Action[] {
-  const { hidden } = useVersions.getState();
   const { comparison } = useCompare.getState();
   const { region } = useViewer.getState();
   if (view === 'weave') return region === null ? [] : [unfocusAction(region)];
-  if (view === 'chronicle')
-    return [
-      ...Object.values(versionsZoom()),
-      ...(hidden.length > 0 ? [hiddenRowsAction(hidden.length)] : []),
-    ];
   if (view === 'spacetime')
     return [
       subjectAction(),

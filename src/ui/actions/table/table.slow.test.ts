@@ -317,7 +317,7 @@ test('the manual lists exactly the shortcuts of the table', () => {
 const FORMER_CONTROLS: Readonly<Record<string, string>> = {
   'All tools and Fewer tools': 'workbench first-screen',
   'Lessons and Operations': 'course operators',
-  'The views': 'view-cluster view-ring view-weave view-map view-chronicle view-spacetime',
+  'The views': 'view-cluster view-ring view-weave view-map view-spacetime',
   'The three parts of the map': 'keys-map keys-versions keys-client-map',
   'Sharing, presenting and saving': 'share present export save-recording',
   'Making and changing a cluster': 'new-cluster start-over undo-start-over settings',

@@ -6,7 +6,6 @@ import type { World } from '../../../projections/state/world.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { routeNow, useNavigation } from '../../navigation/navigate.ts';
 import { kindOf } from '../../navigation/route.ts';
-import { useVersions } from '../../state/selection/versions-store.ts';
 import { useMessagesView } from '../../state/selection/messages-store.ts';
 import { usePanels } from '../../state/selection/panels.ts';
 import { isSameThing, thingId, thingOf, thingWithBar } from '../../state/selection/things.ts';
@@ -27,7 +26,7 @@ import { linkActions, messageActions } from './network-actions.ts';
 import { nodeActions } from './node-actions.ts';
 import { courseAction, pageActions } from './page-actions.ts';
 import { panelActions } from './panel-actions.ts';
-import { pictureActions, rowActions } from './picture-actions.ts';
+import { pictureActions } from './picture-actions.ts';
 import { regionActions } from './region-actions.ts';
 import { ruleActions } from './rule-actions.ts';
 import { evictionAction } from './scheduler-actions.ts';
@@ -80,7 +79,6 @@ export function watchActions({ session, source }: Live, changed: () => void): ()
     session.subscribe(changed),
     useViewer.subscribe(changed),
     usePanels.subscribe(changed),
-    useVersions.subscribe(changed),
     useMessagesView.subscribe(changed),
     useRunOn.subscribe(changed),
     useScene.subscribe(changed),
@@ -109,10 +107,7 @@ function everyActionOn(live: Live, thing: Target): Action[] {
     case 'region':
       return regionActions(world, thing.region);
     case 'key':
-      return [
-        ...keyActions(world, thing),
-        ...(thing.space === 'raw' ? [] : rowActions(live, thing.key)),
-      ];
+      return keyActions(world, thing);
     case 'transaction':
       return transactionActions(world, thing.startTs);
   }

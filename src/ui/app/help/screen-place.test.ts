@@ -24,7 +24,7 @@ test('each screen has a place of its own, and the manual has that place', () => 
     on(BENCH),
     on(BENCH, { isWhyOpen: true }),
     on({ ...BENCH, whatIf: 1 }),
-    ...(['weave', 'map', 'chronicle', 'spacetime', 'compare'] as const).map((view) =>
+    ...(['weave', 'map', 'versions', 'spacetime', 'compare'] as const).map((view) =>
       on(BENCH, { view }),
     ),
     ...(['lesson', 'challenge', 'story', 'drill'] as const).map((scene) => on(SCENE, { scene })),

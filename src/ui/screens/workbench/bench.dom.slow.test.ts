@@ -27,8 +27,8 @@ test('each view keeps its own panels and the drawer’s height, even across a re
   page.css('.drawer-edge').focus();
   await page.press('{ArrowUp}');
 
-  await page.click('Versions', { within: page.css('.view-tabs') });
-  expect(open()).toEqual(['Versions']);
+  await page.click('Keys', { within: page.css('.view-tabs') });
+  expect(open()).toEqual(['Keys']);
 
   page = await reload(page);
   await page.click('Cluster', { within: page.css('.view-tabs') });

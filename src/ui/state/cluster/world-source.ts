@@ -12,7 +12,6 @@ import { newWorld, type World } from '../../../projections/state/world.ts';
 import type { Line } from '../../../projections/topics/wording/line.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
-import { resetVersions } from '../selection/versions-store.ts';
 import { soonModule } from '../../components/soon.ts';
 import { LookBack, type Looking } from './look-back.ts';
 import { reportFailure, setViewer, useViewer } from '../selection/viewer-store.ts';
@@ -80,7 +79,6 @@ export class WorldSource {
         this.lookBack.reset(begin);
         // What was chosen belonged to the history before.
         setViewer({ selection: null, tool: null, opened: null, region: null, view: null });
-        resetVersions();
         this.version++;
         this.liveVersion++;
       },
@@ -103,7 +101,6 @@ export class WorldSource {
       useViewer.getState().selection?.type ?? '',
     );
     setViewer({ opened: null, said: null, ...(!isSame && { selection: null }) });
-    resetVersions();
     this.version++;
     this.liveVersion++;
   }

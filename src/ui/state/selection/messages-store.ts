@@ -1,7 +1,8 @@
 // What the viewer of Messages asks for from outside its picture.
 
 import { create } from 'zustand';
-import type { Zoom } from './versions-store.ts';
+
+export type Zoom = 'in' | 'out' | 'earlier' | 'later';
 
 /** `follow` switches between keeping up with the playhead and holding still. `subject` opens the list of subjects. */
 export type MessagesRequest = Zoom | 'follow' | 'subject';

@@ -81,6 +81,12 @@ export interface InsideWanted {
   readonly key?: Bytes | undefined;
 }
 
+/** The read that Rows on disk should show. By default it keeps its key, and reads at the newest timestamp. */
+export interface ReadWanted {
+  readonly key?: Bytes | undefined;
+  readonly timestamp?: number;
+}
+
 /** The last console line, and what came of it. */
 export interface SaidLine {
   readonly line: string;
@@ -98,6 +104,8 @@ export interface ViewerState {
   /** With null, the stage shows a program's calls, the only Region, or else the whole cluster. */
   readonly view: ViewName | null;
   readonly inside: InsideWanted | null;
+  /** Rows on disk clears this once its read line is there. */
+  readonly read: ReadWanted | null;
   /** The name by which a demo asked for the view. It counts until another view is chosen. */
   readonly demoView: DemoView | null;
   /** Transactional keys that stay in the picture, and are added up as accounts. */
@@ -143,6 +151,7 @@ const viewerStore = create<ViewerState>()(() => ({
   region: null,
   view: null,
   inside: null,
+  read: null,
   demoView: null,
   pinned: [],
   draft: null,

@@ -77,8 +77,8 @@ export function keepView(session: Session): void {
   });
 }
 
-/** The address names the view, but calls all of these `keys`. */
-const KEPT_VIEWS = ['map', 'versions', 'client-map'] as const;
+/** The address names the view, but calls both of these `keys`. */
+const KEPT_VIEWS = ['map', 'client-map'] as const;
 
 function read(cluster: string): Partial<ViewerState> {
   const kept = recall('sessionStorage', 'view');

@@ -72,6 +72,25 @@ test('a read lands on the newest row at or before its timestamp, down to the saf
   expect(page.texts('.keys-plate')).toEqual(['rejected']);
 });
 
+test('the read line follows the pointer and the console, in the tab Keys', async () => {
+  const page = await openView('versions', ...TRANSFERS);
+  const read = () => page.texts('.keys-read, .keys-plate').join(': ');
+  expect(page.texts('.view-tab[aria-current]')).toEqual(['Keys']);
+  expect(read()).toBe('Read at 7: 65');
+
+  Object.defineProperty(page.css('.keys'), 'offsetWidth', { value: 1000 });
+  await page.drag(page.css('.keys-read'), [500, 0], [400, 0]);
+  expect(read()).toBe('Read at 5: 70');
+
+  await page.click(page.css('.keys-axis'));
+  expect(read()).toBe('Read at 6: 70');
+
+  await clickInView(page, 'Sorted keys');
+  await page.press('{Control>}k{/Control}');
+  await page.press('read at 4{Enter}');
+  expect(read()).toBe('Read at 4: 100');
+});
+
 test('a client’s cache is compared with the true map, and its tools use the chosen client and key', async () => {
   const page = await openView('keys&clients=2', ...THREE_REGIONS);
   await clickInView(page, 'A client’s cache');

@@ -21,6 +21,7 @@ import { runTrial, type Trial } from '../../../scenes/range-or-hash.ts';
 import { layOutMap, neighborOf, newestScan, walkOf, type Cursor } from './map-model.ts';
 import {
   landingOf,
+  lockWords,
   newestRead,
   stayWords,
   rowsOnDiskModel,
@@ -138,6 +139,27 @@ describe('versions', () => {
     await run(lab, 'begin', 'put ann 2', 'commit');
     const reading = must(newestRead(lab.world), 'a read');
     expect(landingOf(lab.world, reading).sentence).toMatch(/returns 1\.$/);
+  });
+
+  test.each([
+    [['begin pessimistic', 'lock bob'], 5, 'found', 'B’s lock holds no new value'],
+    [
+      ['kill c1 at before-primary-commit', 'move 1 ann bob'],
+      4,
+      'found',
+      'B cannot commit at or before 4',
+    ],
+    [['kill c1 at before-primary-commit', 'move 1 ann bob'], 9, 'locked', 'B has not committed'],
+    [['kill c1 at before-answer', 'move 1 ann bob'], 9, 'locked', 'so the read sees'],
+  ])('a read explains the lock that %j leaves', async (given, at, outcome, words) => {
+    const lab = await startInMemory();
+    await run(lab, 'begin', 'put ann 5', 'put bob 5', 'commit');
+    await run(lab, 'split bob --txn', 'wait 2s');
+    await run(lab, ...given);
+    const reading = { key: 'bob', at };
+    expect(lines(lab)).toContain('bob=locked by B');
+    expect(landingOf(lab.world, reading).outcome).toBe(outcome);
+    expect(lockWords(lab.world, reading)).toContain(words);
   });
 
   test('a delete goes with all that it hides, and a long value is remembered', async () => {

@@ -109,11 +109,10 @@ export function useDrag(move: (pull: Pull) => void, value = 0): DOMAttributes<El
   return {
     onPointerDown: (event: PointerEvent) => {
       if (event.button !== 0) return;
-      const pressed = (event.target as Element).closest('input, .key-tile');
-      const isField = pressed instanceof HTMLInputElement;
+      const isField = event.target instanceof HTMLInputElement;
       grip.current = { x: event.clientX, y: event.clientY, held: value, isField, moves: false };
-      // A press that does not move must still place a field's caret, or click a tile.
-      if (pressed === null) event.currentTarget.setPointerCapture(event.pointerId);
+      // A press that does not move must still place a field's caret.
+      if (!isField) event.currentTarget.setPointerCapture(event.pointerId);
     },
     onPointerMove: ({ clientX, clientY, currentTarget, pointerId, buttons }: PointerEvent) => {
       const from = grip.current;

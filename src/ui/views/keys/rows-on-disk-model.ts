@@ -3,9 +3,13 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
-import { versionsNow } from '../../../projections/topics/transactions/key-home.ts';
+import { versionsNow, versionsOfKey } from '../../../projections/topics/transactions/key-home.ts';
 import { endedOperations, versionsGap } from '../../../projections/topics/pd/ordered-map.ts';
-import { readAt } from '../../../projections/topics/transactions/read-at.ts';
+import {
+  commitOfLock,
+  readAt,
+  settledRead,
+} from '../../../projections/topics/transactions/read-at.ts';
 import { shown } from '../../../projections/state/format.ts';
 import {
   isVersion,
@@ -15,7 +19,7 @@ import {
   type KeyVersions,
 } from '../../../projections/state/mvcc.ts';
 import type { World } from '../../../projections/state/world.ts';
-import { tsWord } from '../../../projections/topics/transactions/txn-words.ts';
+import { tsWord, txnName } from '../../../projections/topics/transactions/txn-words.ts';
 import type { PlainTs } from '../../../tikv/mvcc/timestamp.ts';
 
 export interface VersionRow {
@@ -30,9 +34,6 @@ export interface VersionRow {
   readonly from: number;
   readonly to: number | null;
   readonly removed: boolean;
-  /** Of the transaction that wrote it. */
-  readonly startTs: number;
-  readonly commitTs: number;
 }
 
 /** A read of a key, at a position among PD's timestamps. */
@@ -66,26 +67,22 @@ export function rowsOnDiskModel(world: World): RowsOnDiskModel {
 const rowId = (kind: VersionRow['kind'], ts: PlainTs | null, key: Bytes): string =>
   `${kind} ${ts} ${key}`;
 
-type Stamps = Readonly<Record<'startTs' | 'commitTs', PlainTs>>;
-
 /** The caller gives the row its place among the timestamps. */
-function newRow(kind: VersionRow['kind'], key: Bytes, stamps: Stamps, value: string): VersionRow {
-  const startTs = Number(stamps.startTs);
-  const commitTs = Number(stamps.commitTs);
-  const id = rowId(kind, stamps.commitTs, key);
-  return { id, key, kind, value, startTs, commitTs, suffix: '', from: 0, to: null, removed: false };
+function newRow(kind: VersionRow['kind'], key: Bytes, ts: PlainTs, value: string): VersionRow {
+  const id = rowId(kind, ts, key);
+  return { id, key, kind, value, suffix: '', from: 0, to: null, removed: false };
 }
 
 /** The rows of one key: its lock, and then its records, newest first. */
-export function rowsOf(world: World, versions: KeyVersions): VersionRow[] {
+function rowsOf(world: World, versions: KeyVersions): VersionRow[] {
   const { key, lock, writes, collected, dropped } = versions;
-  const row = (kind: VersionRow['kind'], stamps: Stamps, value: string): VersionRow => ({
-    ...newRow(kind, key, stamps, value),
-    suffix: kind === 'lock' ? '' : ` @${tsWord(world, stamps.commitTs)}`,
-    from: positionOf(world, stamps.commitTs),
+  const row = (kind: VersionRow['kind'], ts: PlainTs, value: string): VersionRow => ({
+    ...newRow(kind, key, ts, value),
+    suffix: kind === 'lock' ? '' : ` @${tsWord(world, ts)}`,
+    from: positionOf(world, ts),
   });
-  const version = (stamps: Stamps, value: Bytes | null) =>
-    value === null ? row('deleted', stamps, t('deleted')) : row('value', stamps, shown(value));
+  const version = (ts: PlainTs, value: Bytes | null) =>
+    value === null ? row('deleted', ts, t('deleted')) : row('value', ts, shown(value));
   // Untranslated: this is TiKV’s identifier.
   const put = 'Put';
   // Untranslated: so is this.
@@ -93,17 +90,21 @@ export function rowsOf(world: World, versions: KeyVersions): VersionRow[] {
   const rows = [
     ...writes.map((write) =>
       isVersion(write)
-        ? version(write, write.writeType === put ? valueOf(versions, write) : null)
-        : row('marker', write, write.writeType === rollback ? t('rollback') : t('no change')),
+        ? version(write.commitTs, write.writeType === put ? valueOf(versions, write) : null)
+        : row(
+            'marker',
+            write.commitTs,
+            write.writeType === rollback ? t('rollback') : t('no change'),
+          ),
     ),
-    ...collected.map((gone) => ({ ...version(gone, gone.value), removed: true })),
+    ...collected.map((gone) => ({ ...version(gone.commitTs, gone.value), removed: true })),
   ].toSorted((a, b) => b.from - a.from);
   return [
-    ...(lock === null ? [] : [row('lock', { ...lock, commitTs: lock.startTs }, t('locked'))]),
-    ...rows.map((each, i) => ({ ...each, to: rows.slice(0, i).findLast(hasBar)?.from ?? null })),
-    ...(dropped === 0
+    ...(lock === null
       ? []
-      : [newRow('more', key, { startTs: 0, commitTs: 0 }, t('older: not shown'))]),
+      : [row('lock', lock.startTs, t('locked by {txn}', { txn: txnName(world, lock.startTs) }))]),
+    ...rows.map((each, i) => ({ ...each, to: rows.slice(0, i).findLast(hasBar)?.from ?? null })),
+    ...(dropped === 0 ? [] : [newRow('more', key, 0, t('older: not shown'))]),
   ];
 }
 
@@ -180,6 +181,34 @@ export function landingOf(world: World, { key, at }: Reading): Landing {
   return { outcome: 'found', label, sentence, row: rowId('value', result.commitTs, key) };
 }
 
+/** Says what the key's lock means for this read, or returns null if the read meets none. */
+export function lockWords(world: World, { key, at }: Reading): string | null {
+  const ts = timestampNear(world.transactions, at);
+  const versions = versionsOfKey(world, key);
+  if (!versions?.lock || ts < world.pd.safePoint) return null;
+  const { lock } = versions;
+  const name = txnName(world, lock.startTs);
+  if (readAt(versions, Number.MAX_SAFE_INTEGER, {}).result.type !== 'locked')
+    return t('{name}’s lock holds no new value, so it does not block this read.', { name });
+  if (readAt(versions, ts, {}).result.type !== 'locked')
+    return t('It ignores the lock, because {name} cannot commit at or before {at}.', { name, at });
+
+  const { asked } = settledRead(world, versions, ts);
+  if (asked === null)
+    return t('A rule is off, so it does not ask whether {name} committed.', { name });
+  const primary = shown(asked);
+  const commitTs = commitOfLock(world, lock);
+  if (commitTs === null)
+    return t('It asks the primary, {primary}, and learns that {name} has not committed.', {
+      primary,
+      name,
+    });
+  return t(
+    'It asks the primary, {primary}. {name} committed at {commit}, so the read {sees, select, true {sees} other {skips}} its change.',
+    { primary, name, commit: tsWord(world, commitTs), sees: String(commitTs <= ts) },
+  );
+}
+
 /** The rows with the read's own among them, and its place. Where a version has just that timestamp, it is that row. */
 export function withSought(
   rows: readonly VersionRow[],
@@ -191,7 +220,7 @@ export function withSought(
   const place = after < 0 ? rows.length : after;
   const there = rows[place];
   if (there?.key === key && there.from === at && !there.removed) return { rows, place };
-  const sought = newRow('sought', key, { startTs: 0, commitTs: 0 }, t('not stored'));
+  const sought = newRow('sought', key, 0, t('not stored'));
   return { rows: rows.toSpliced(place, 0, { ...sought, suffix: ` @${at}`, from: at }), place };
 }
 

@@ -1,9 +1,9 @@
 // Shows MVCC versions as they are sorted on disk: one row per version, by key and then newest first. It marks where a
 // read's Seek lands, which reads see each row, and what garbage collection has removed.
 
-import { useMemo, type KeyboardEvent, type ReactNode } from 'react';
+import { useEffect, useMemo, type KeyboardEvent, type ReactNode } from 'react';
 import { printable } from '../../../base/printable.ts';
-import { t } from '../../../language/translate.ts';
+import { paragraph, t } from '../../../language/translate.ts';
 import { freeNames, kindOfKey } from '../../../projections/explanations/actions/key-kinds.ts';
 
 import { shortKey } from '../../../projections/pictures/cluster/rows.ts';
@@ -12,7 +12,7 @@ import type { World } from '../../../projections/state/world.ts';
 
 import { KeyTile } from '../../drawing/key-tile.tsx';
 import { EmptyPicture } from '../controls/empty-picture.tsx';
-import { useModel } from '../../state/cluster/live.ts';
+import { useLive, useModel } from '../../state/cluster/live.ts';
 import { useIsAhead } from '../../state/lesson/scene-store.ts';
 import { RunButton, ScrollingList, useSight, type PictureProps } from './picture-parts.tsx';
 import { Heading, RowsFrame, rowType, SeekArrows, useSeek } from './sorted-rows.tsx';
@@ -20,7 +20,9 @@ import {
   hasBar,
   versionsVerdict,
   landingOf,
+  lockWords,
   newestRead,
+  positionOf,
   spanOf,
   stayWords,
   rowsOnDiskModel,
@@ -40,6 +42,7 @@ import {
   versionState,
   type ReadProps,
 } from './time-axis.tsx';
+import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { useSaying } from '../../state/selection/view-words.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 
@@ -99,9 +102,14 @@ export function RowsOnDiskView(props: PictureProps) {
   const read = useModel(newestRead);
   const [reading, choose] = useSeek<Reading>(props, first && read, first);
   const key = reading?.key ?? null;
+  useWantedRead(key, choose);
   const position = reading?.at ?? 0;
   const landing = useModel(
-    (world) => (key === null ? null : landingOf(world, { key, at: position })),
+    (world) => {
+      if (key === null) return null;
+      const sought = { key, at: position };
+      return { ...landingOf(world, sought), atLock: lockWords(world, sought) };
+    },
     [key, position],
   );
   const span = useMemo(() => spanOf(model, key), [model, key]);
@@ -136,9 +144,10 @@ export function RowsOnDiskView(props: PictureProps) {
   };
   // End the line that marks the read's timestamp at the last row, or it would seem to point at the safe point's label.
   const lineEnd = (tops.at(-1) ?? 0) + at.rowHeight / 2;
+  const account = landing ? paragraph([landing.sentence, landing.atLock]) : undefined;
   useSaying({
     what: t('Each version of a key is a row on disk.'),
-    then: landing?.sentence ?? t('Only transactions write versions. A raw key has just one value.'),
+    then: account ?? t('Only transactions write versions. A raw key has just one value.'),
   });
   const collectTo = Math.min(position, newest);
   // Untranslated: this is a console line.
@@ -168,7 +177,7 @@ export function RowsOnDiskView(props: PictureProps) {
           <ReadHandle
             {...line}
             aria-description={t('Up and Down pick another key.')}
-            aria-valuetext={landing?.sentence}
+            aria-valuetext={account}
             onKeyDown={changeKey}
           />
         )}
@@ -200,6 +209,11 @@ export function RowsOnDiskView(props: PictureProps) {
             <Plate axis={axis} plate={{ at: position, word: t('rejected') }} tone="fault" />
           </div>
         )}
+        {bars && landing?.outcome === 'locked' && (
+          <div className="keys-line" style={{ top, pointerEvents: 'none' }} aria-hidden="true">
+            <Plate axis={axis} plate={{ at: position, word: t('locked') }} tone="lock" />
+          </div>
+        )}
         {landing !== null && (
           <SeekMarks rows={rows} tops={tops} place={place} landing={landing} at={at} />
         )}
@@ -215,6 +229,18 @@ export function RowsOnDiskView(props: PictureProps) {
       <PictureVerdict verdict={landing?.sentence ?? versionsVerdict(model)} />
     </RowsFrame>
   );
+}
+
+/** Moves the read line to where a menu or the console has asked for it. */
+function useWantedRead(shownKey: Reading['key'] | null, choose: (reading: Reading) => void): void {
+  const { source } = useLive();
+  const wanted = useViewer((viewer) => viewer.read);
+  useEffect(() => {
+    if (wanted === null) return;
+    setViewer({ read: null });
+    const { key = shownKey, timestamp = Infinity } = wanted;
+    if (key !== null) choose({ key, at: Math.floor(positionOf(source.world, timestamp)) });
+  }, [wanted, shownKey, choose, source]);
 }
 
 /** Returns the top of each row, with a small extra gap between the rows of different keys. */
@@ -293,13 +319,7 @@ function VersionItem({
             className="keys-leader-line"
             style={{ left: axis.left - 18, width: Math.max(0, axis.x(row.from) - axis.left + 14) }}
           />
-          <VersionBar
-            axis={axis}
-            span={row}
-            plate={plate}
-            state={state}
-            value={plate ? '' : row.value}
-          />
+          <VersionBar axis={axis} span={row} state={state} value={plate ? '' : row.value} />
           {plate !== null && <Plate axis={axis} plate={plate} tone="commit" />}
         </div>
       )}

@@ -1,65 +1,36 @@
-// What Rows on disk and Versions draw along their timestamps: the ruler, the read line, the safe point, and versions as bars.
+// What Rows on disk draws along its timestamps: the ruler, the read line, the safe point, and versions as bars.
 
-import { useState, type ComponentProps, type PointerEvent, type ReactNode } from 'react';
-import { lengthInLetters, textWidth } from '../../../language/text-width.ts';
+import { type ComponentProps, type MouseEvent, type ReactNode } from 'react';
+import { textWidth } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
 import type { KeyState } from '../../../projections/pictures/cluster/parts.ts';
 import { KeyTile } from '../../drawing/key-tile.tsx';
-import type { Range } from '../../state/selection/versions-store.ts';
 import type { VersionRow } from './rows-on-disk-model.ts';
 import { Grip, useDrag } from './picture-parts.tsx';
-import {
-  clampedX,
-  nearest,
-  numbersOf,
-  zoomed,
-  type ReadLimits,
-  type TimeAxis,
-} from './time-scale.ts';
-
-/** A shorter pull across the ruler is a click. */
-const LEAST_PULL = 8;
+import { clampedX, nearest, numbersOf, type ReadLimits, type TimeAxis } from './time-scale.ts';
 
 interface RulerProps {
   readonly axis: TimeAxis;
   readonly marked: readonly (number | null)[];
-  /** PD has issued no timestamp after this one. */
-  readonly last?: number;
   readonly onRead: ((at: number) => void) | undefined;
-  readonly onZoom?: (range: Range) => void;
 }
 
-export function Ruler({ axis, marked, last = Infinity, onRead, onZoom }: RulerProps): ReactNode {
+export function Ruler({ axis, marked, onRead }: RulerProps): ReactNode {
   const { left, right, x } = axis;
-  const [pulled, setPulled] = useState<readonly [number, number] | null>(null);
-  const placeOf = ({ clientX, currentTarget }: PointerEvent): number => {
+  const placeOf = ({ clientX, currentTarget }: MouseEvent): number => {
     const box = currentTarget.getBoundingClientRect();
     return left + ((clientX - box.left) / box.width) * (right - left);
   };
-  const isZoom = onZoom && pulled !== null && Math.abs(pulled[1] - pulled[0]) >= LEAST_PULL;
   return (
     <div
       className="keys-axis"
       data-names="mark:bars"
       aria-hidden="true"
-      title={onZoom && t('Click to read there, drag to zoom in')}
       style={{ left, width: right - left }}
-      onPointerDown={(event) => {
-        event.currentTarget.setPointerCapture(event.pointerId);
-        setPulled([placeOf(event), placeOf(event)]);
-      }}
-      onPointerMove={(event) => pulled !== null && setPulled([pulled[0], placeOf(event)])}
-      onPointerUp={() => {
-        if (isZoom) onZoom(zoomed(axis, ...pulled));
-        else if (pulled !== null) onRead?.(nearest(axis, pulled[1]));
-      }}
-      onLostPointerCapture={() => setPulled(null)}
+      onClick={(event) => onRead?.(nearest(axis, placeOf(event)))}
     >
-      {isZoom && (
-        <i style={{ left: Math.min(...pulled) - left, right: right - Math.max(...pulled) }} />
-      )}
       {numbersOf(axis)
-        .filter((n) => n <= last && x(n) >= left && x(n) <= right - 4)
+        .filter((n) => x(n) >= left && x(n) <= right - 4)
         .map((n) => (
           <span key={n} data-marked={marked.includes(n) || undefined} style={{ left: x(n) - left }}>
             {n}
@@ -79,7 +50,7 @@ export interface ReadProps {
 const useReadDrag = ({ axis, reading, onRead }: ReadProps): ReturnType<typeof useDrag> =>
   useDrag(({ dx, held }) => onRead(Math.round(held + dx / axis.pitch)), reading.read);
 
-const ARROWS = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1 };
+const ARROWS = { ArrowLeft: -1, ArrowRight: 1 };
 
 /** The handle stands above the ruler, and has the keys of a slider unless `onKeyDown` takes them first. */
 export function ReadHandle(props: ReadProps & ComponentProps<'div'>): ReactNode {
@@ -158,13 +129,13 @@ const valueWidth = ({ type }: TimeAxis, word: string): number => textWidth(word,
 const plateWidth = (axis: TimeAxis, { word }: Found): number =>
   Math.min(112, Math.max(42, valueWidth(axis, word) + 16));
 
-interface PlateProps extends ComponentProps<'b'> {
+interface PlateProps {
   readonly axis: TimeAxis;
   readonly plate: Found;
-  readonly tone: 'commit' | 'lock' | 'cloth' | 'fault';
+  readonly tone: 'commit' | 'lock' | 'fault';
 }
 
-export function Plate({ axis, plate, tone, ...rest }: PlateProps): ReactNode {
+export function Plate({ axis, plate, tone }: PlateProps): ReactNode {
   if (!isInSight(axis, plate.at)) return null;
   const style = {
     left: axis.x(plate.at),
@@ -173,7 +144,7 @@ export function Plate({ axis, plate, tone, ...rest }: PlateProps): ReactNode {
     fontSize: axis.type * 1.15,
   };
   return (
-    <b className="keys-plate ellipsis" data-tone={tone} style={style} {...rest}>
+    <b className="keys-plate ellipsis" data-tone={tone} style={style}>
       {plate.word}
     </b>
   );
@@ -185,51 +156,29 @@ export function versionState({ kind, removed }: VersionRow, isFound: boolean): K
   return kind === 'value' ? 'applied' : kind === 'lock' ? 'locked' : 'absent';
 }
 
-interface BarProps extends ComponentProps<typeof KeyTile> {
+interface BarProps {
   readonly axis: TimeAxis;
   /** The newest version has no end. */
   readonly span: { readonly from: number; readonly to: number | null };
+  readonly state: KeyState;
   readonly value: string;
-  readonly plate: Found | null;
-  /** From this timestamp on, something else lies over the bar. */
-  readonly until?: number;
 }
 
-/** A version's row, stretched from its commit to the next one. It has as many of its words as fit beside the plate. */
-export function VersionBar({
-  axis,
-  span,
-  name,
-  value,
-  plate,
-  until = Infinity,
-  ...tile
-}: BarProps): ReactNode {
+/** A version's row, stretched from its commit to the next one. It shows the value if that fits. */
+export function VersionBar({ axis, span, state, value }: BarProps): ReactNode {
   const left = clampedX(axis, span.from);
-  const right = Math.max(left + 2, clampedX(axis, span.to ?? Infinity) - 3);
-  const end = Math.min(right, axis.x(until));
-  const [middle, half] = plate ? [axis.x(plate.at), plateWidth(axis, plate) / 2] : [Infinity, 0];
-  const short = valueWidth(axis, value) + 16;
-  const whole = short + (lengthInLetters(name ?? '') * 0.6 + 1) * axis.type;
-  const before = Math.min(end, middle - half);
-  const after = Math.max(left, middle + half);
-  // Right after the plate, a value without its name would only repeat the plate.
-  const isAfter = before - left < Math.min(short, 72);
-  const [from, to] = isAfter ? [after, end] : [left, before];
-  const fits = to - from >= (from > left ? whole : Math.min(short, 72));
-  const hasName = name !== undefined && to - from >= whole;
+  const width = Math.max(2, clampedX(axis, span.to ?? Infinity) - 3 - left);
+  const needed = valueWidth(axis, value) + 16;
+  const fits = width >= Math.min(needed, 72);
   // Untranslated: this is CSS.
-  const paddingInline = fits
-    ? `${from - left + 7}px ${right - Math.min(to, from + whole) + 5}px`
-    : 0;
+  const paddingInline = fits ? `7px ${Math.max(0, width - needed - axis.type) + 5}px` : 0;
   return (
     <KeyTile
       isRow
       className="keys-bar"
-      {...(hasName && { name })}
+      state={state}
       value={fits ? value : undefined}
-      style={{ left, width: right - left, height: axis.bar, fontSize: axis.type, paddingInline }}
-      {...tile}
+      style={{ left, width, height: axis.bar, fontSize: axis.type, paddingInline }}
     />
   );
 }

@@ -1,10 +1,9 @@
-// An axis of timestamps, for Rows on disk and for Versions. A timestamp is given by its place: the n-th that PD has issued.
+// The axis of timestamps in Rows on disk. A timestamp is given by its place: the n-th that PD has issued.
 
 import { range as steps, tickStep } from 'd3';
-import type { Range } from '../../state/selection/versions-store.ts';
 
 export interface TimeAxis {
-  readonly range: Range;
+  readonly range: { readonly from: number; readonly to: number };
   /** Bars begin and end between these two. */
   readonly left: number;
   readonly right: number;
@@ -30,14 +29,8 @@ export const clampedX = ({ left, right, x }: TimeAxis, at: number): number =>
 export const nearest = ({ pitch, x }: TimeAxis, place: number): number =>
   Math.round((place - x(0)) / pitch);
 
-/** The timestamps between two places of the axis, at least three of them. */
-export function zoomed(axis: TimeAxis, one: number, other: number): Range {
-  const from = nearest(axis, Math.min(one, other));
-  return { from, to: Math.max(nearest(axis, Math.max(one, other)), from + 3) };
-}
-
 /** Which timestamps have their number written: every one, every second, every fifth … */
-export function numbersOf({ range, pitch }: TimeAxis): number[] {
+export function numbersOf({ range, pitch }: Pick<TimeAxis, 'range' | 'pitch'>): number[] {
   const room = `${Math.max(1, Math.round(range.to))}`.length * 8 + 8;
   const closest = tickStep(0, Math.max(1, room / pitch), 1);
   // D3 may round the step down, and the numbers would then touch.
