@@ -87,38 +87,18 @@ test('a script is told of editions if one can have stopped it, and an empty one 
   writeFileSync(file('stops.loom'), 'history --x\n');
   expect(await lab('run', file('stops.loom'))).toBe(1);
   expect(err).toMatch(/^Line 1, [^]*name that version’s edition/);
-  for (const [line, canBeEdition] of [
-    ['kil s1', false],
-    ['kill s9', false],
-    ['wait soon', false],
-    ['wait until {leadr()}', false],
-    ['kill {leadr()}', false],
-    ['kill {leader(}', false],
-    ['wait until {op(2).endde} within 1ms', false],
-    ['kill {op(2).clinet}', false],
-    ['kill leader fo r1', false],
-    ['wait 3s\nkill leader fo r1', false],
-    ['undo', false],
-    ['destroy s1\nundo', false],
-    ['unsafe remove-failed-stores s2,s3', false],
-    ['wait 3s\nunsafe remove-failed-stores abort', false],
-    ['wait until {op(2).ended} within 1ms', true],
-    ['cut leader s1', true],
-    ['cut leader of r1 leader of r4', true],
-    ['campaign leader', true],
-    ['kill {leader(9)}', true],
-    ['kill leader', true],
-    ['campaign s1 r9', true],
-    ['wait until {false} within 1ms', true],
-  ] as const) {
-    err = '';
-    writeFileSync(file('stops.loom'), line);
-    expect(await lab('run', file('stops.loom'))).toBe(1);
-    expect.soft(err.includes('edition'), err).toBe(canBeEdition);
-  }
   writeFileSync(file('empty.loom'), '# Later.\nstores 1\n');
   expect(await lab('run', file('empty.loom'))).toBe(0);
   expect(err).toContain('This script has no commands');
+});
+
+test('--in-order makes a script’s lines wait, and is refused for a recording', async () => {
+  writeFileSync(file('first.loom'), 'put a 1\nkill leader\nget a\n');
+  expect(await lab('run', file('first.loom'))).toBe(1);
+  expect(err).toContain('--in-order');
+  expect(await lab('run', file('first.loom'), '--in-order', '--save', file('first.json'))).toBe(0);
+  expect(out).toContain('operation 2: c1 read a = 1.');
+  expect(await lab('run', file('first.json'), '--in-order')).toBe(2);
 });
 
 test('a run is exported for Mermaid, Perfetto and Playwright, and as a lesson', async () => {

@@ -19,9 +19,10 @@ import { playQuietly } from './run.ts';
 import { jobCount, withThreads } from './threads.ts';
 import { ensureWritable, writeOut } from './write-file.ts';
 
-export const ODDS_USAGE = `loom odds FILE|LINK --outcome EXPR [--runs N] [--csv FILE] [--svg FILE] [--jobs N]
+export const ODDS_USAGE = `loom odds FILE|LINK --outcome EXPR [--runs N] [--csv FILE] [--svg FILE] [--jobs N] [--in-order]
 
   FILE|LINK    a recording, a script or a link, as for loom run
+  --in-order   lets each line of a script take effect before the next
   --outcome E  a condition that counts if it holds at the run’s end, such as "leader('r1') == 's2'",
                or one of split-vote, elected, failed-op and broken-rule
   --runs N     continues each moment N times (${USUAL_RUNS}, or fewer if the run is long)
@@ -37,6 +38,7 @@ const OPTIONS = {
   svg: { type: 'string' },
   save: { type: 'string' },
   jobs: { type: 'string' },
+  'in-order': { type: 'boolean' },
 } as const;
 
 function checkedRuns(runs: number, survey?: Survey): number {
@@ -45,8 +47,8 @@ function checkedRuns(runs: number, survey?: Survey): number {
   return runs;
 }
 
-async function surveyFile(name: string, outcome: string): Promise<Survey> {
-  const lab = await playQuietly(name);
+async function surveyFile(name: string, outcome: string, isInOrder?: boolean): Promise<Survey> {
+  const lab = await playQuietly(name, isInOrder);
   const surveyed = await surveyRun({ recording: lab.conductor.recording(), outcome });
   if (!surveyed.ok) throw new ExitError(2, `${name}, --outcome ${outcome}: ${surveyed.reason}`);
   return surveyed.survey;
@@ -96,7 +98,7 @@ export async function oddsCommand(args: string[]): Promise<void> {
   const asked = given.runs === undefined ? null : checkedRuns(wholeNumber('runs', given.runs, 1));
   const jobs = jobCount(given.jobs);
   for (const file of [csv, svg, save]) if (file !== undefined) ensureWritable(file);
-  const survey = await surveyFile(name, outcome);
+  const survey = await surveyFile(name, outcome, given['in-order']);
   const odds = await searchWithProgress(
     survey,
     checkedRuns(asked ?? usualRuns(survey), survey),

@@ -5,8 +5,12 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { isTrue } from '../base/expression-interpreter.ts';
 import { WITHIN } from '../lab/conditions/goal.ts';
 import { readLine } from '../lab/console/console.ts';
+import { InOrder } from '../lab/recording/in-order.ts';
 import type { Names } from '../lab/syntax/line-args.ts';
 import type { Action } from '../lab/verbs/verb.ts';
+import { notSettledWords } from '../projections/explanations/narrator/unsettled.ts';
+import { isSettled } from '../projections/topics/clients/standing.ts';
+import type { Micros } from '../tikv/ids.ts';
 import { operation } from '../projections/topics/cluster/questions.ts';
 import { clock } from '../projections/state/format.ts';
 import { lineOf } from './operations.ts';
@@ -27,6 +31,7 @@ async function until(isMet: () => boolean): Promise<void> {
 export class PlaygroundConsole {
   readonly #playground: Playground;
   readonly #actions: ConsoleActions;
+  readonly #order = new InOrder((isDone) => this.#waitFor(isDone, WITHIN));
 
   constructor(playground: Playground, actions: ConsoleActions) {
     this.#playground = playground;
@@ -38,7 +43,7 @@ export class PlaygroundConsole {
   }
 
   /** Carries out one line, and prints what came of it. Returns why it was refused, or null. */
-  async run(line: string): Promise<string | null> {
+  async run(line: string, isInOrder = false): Promise<string | null> {
     const [, word, rest = ''] =
       /^\s*(quit|exit|save)(?:\s+(.*?))?\s*$/.exec(line.slice(0, 4096)) ?? [];
     if (word === 'save' && rest === '') return 'Name a file: save run.json';
@@ -58,7 +63,8 @@ export class PlaygroundConsole {
     }
     if (action.type === 'step' && !live.isPaused) return 'Pause time first, with: stop';
     if (action.type === 'until') return this.#waitUntil(action);
-    if (action.type !== 'wait') return this.#pass(line);
+    if (action.type === 'settle') return this.#settle(action.within ?? WITHIN);
+    if (action.type !== 'wait') return isInOrder ? this.#passInOrder(line) : this.#pass(line);
     await sleep(action.for / 1000, null, { ref: false });
     return null;
   }
@@ -74,7 +80,33 @@ export class PlaygroundConsole {
     }
   }
 
-  async #pass(line: string): Promise<string | null> {
+  /** Waiting ends early if time is paused, or if the playground goes on in a new segment. */
+  async #waitFor(isDone: () => boolean, within: Micros): Promise<boolean> {
+    const playground = this.#playground;
+    const { lab } = playground;
+    const end = performance.now() + within / 1000;
+    const isOver = (): boolean => isDone() || playground.live.isPaused || lab !== playground.lab;
+    await until(() => isOver() || performance.now() > end);
+    return isOver();
+  }
+
+  async #settle(within: Micros): Promise<string | null> {
+    const { lab, live } = this.#playground;
+    if (live.isPaused) return 'Let time run first, with: run';
+    const hasSettled = await this.#waitFor(() => isSettled(lab.world), within);
+    return hasSettled ? null : notSettledWords(lab.world, within);
+  }
+
+  async #passInOrder(line: string): Promise<string | null> {
+    const awaitEffect = this.#order.follow(this.#playground.lab, line);
+    // A request that waits for a lock gets its answer only after a later line.
+    const refusal = await this.#pass(line, false);
+    const warning = refusal === null ? await awaitEffect() : null;
+    if (warning !== null) say(warning);
+    return refusal;
+  }
+
+  async #pass(line: string, awaitsAnswer = true): Promise<string | null> {
     const playground = this.#playground;
     const answer = await playground.run(line);
     if (!answer.ok) return answer.reason;
@@ -86,7 +118,7 @@ export class PlaygroundConsole {
     if (answer.note !== undefined) say(answer.note);
     if (answer.op === null) return null;
     const reported = this.#report(answer.op);
-    if (answer.background !== true && !playground.live.isPaused) await reported;
+    if (awaitsAnswer && answer.background !== true && !playground.live.isPaused) await reported;
     return null;
   }
 

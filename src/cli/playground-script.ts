@@ -1,6 +1,7 @@
 // Runs `--script` beside a playground's programs. A playground can end at any time, so it says how far the script got.
 
-import { stopWords, type Script, type ScriptLine } from '../lab/recording/script.ts';
+import { syntaxRemedies } from '../lab/recording/script-advice.ts';
+import type { Script, ScriptLine } from '../lab/recording/script.ts';
 import type { PlaygroundConsole } from './playground-console.ts';
 
 export class PlaygroundScript {
@@ -18,12 +19,12 @@ export class PlaygroundScript {
   async run(console: Pick<PlaygroundConsole, 'run' | 'names'>): Promise<void> {
     for (const line of this.#script.lines) {
       this.#line = line;
-      const refusal = await console.run(line.text);
+      const refusal = await console.run(line.text, this.#script.isInOrder);
       this.#line = null;
       if (refusal === null) continue;
       this.#hasFailed = true;
       const reason = `The script stopped at line ${line.number}: ${refusal}`;
-      this.#say(stopWords(this.#script, reason, { line: line.text, names: console.names() }));
+      this.#say([reason, ...syntaxRemedies(this.#script, line, console.names())].join('\n'));
       return;
     }
     if (this.#script.lines.length > 0) this.#say('The script has ended.');

@@ -28,6 +28,7 @@ const OPTIONS = {
   host: { type: 'string', default: '127.0.0.1' },
   'gc-life-time': { type: 'string', default: `${GC_LIFE_TIME_MS}ms` },
   'no-page': { type: 'boolean' },
+  'in-order': { type: 'boolean' },
   stores: text,
   pds: text,
   seed: text,
@@ -60,6 +61,8 @@ function readPlan(args: string[]) {
   const gcLifeTime = durationOf(given['gc-life-time']) ?? 0;
   if (gcLifeTime < 1_000_000)
     throw wrong('--gc-life-time must be a time of at least 1s, such as 30s or 10m.');
+  if (given['in-order'] === true && given.script === undefined)
+    throw wrong('--in-order is for scripts. Add --script FILE.');
   const script = readScriptFile(given.script);
   const settings = { ...PLAYGROUND_SETTINGS, ...script.cluster.settings };
   for (const setting of given.set ?? []) {
@@ -89,7 +92,7 @@ function readPlan(args: string[]) {
     gcLifeTime,
     save,
     ...(script.edition !== null && { edition: script.edition }),
-    script,
+    script: { ...script, isInOrder: script.isInOrder || given['in-order'] === true },
     hasPage: !given['no-page'],
   };
 }

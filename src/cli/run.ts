@@ -39,10 +39,10 @@ import { Progress } from './progress.ts';
 import {
   readScript,
   setSetting,
-  stopWords,
-  warningsOf,
   type Script,
 } from '../lab/recording/script.ts';
+import { orderAdvice, stopRemedies } from '../lab/recording/script-advice.ts';
+import { runLines, type RanLine } from '../lab/recording/script-run.ts';
 import { ExitError, readOptions } from './exit-error.ts';
 import { readLimited } from './read-file.ts';
 import { ensureWritable, openForWriting, writeOut } from './write-file.ts';
@@ -50,12 +50,14 @@ import { ensureWritable, openForWriting, writeOut } from './write-file.ts';
 export const RUN_USAGE = `loom run FILE|LINK [--expect EXPR] [--break RULE[,RULE]] [--history FILE] [--trace FILE]
                    [--seed N] [--set name=value] [--without N] [--commands] [--save FILE] [--quiet]
                    [--edition N] [--perfetto FILE] [--mermaid FILE [--range A..B]] [--demo FILE]
-                   [--lesson FILE]
+                   [--lesson FILE] [--in-order]
 
   FILE          a recording (JSON, as the page saves it) or a script: console lines, after
-                edition N, stores N, clients N, pds N, seed N and set NAME VALUE.
+                in-order, edition N, stores N, clients N, pds N, seed N and set NAME VALUE.
                 With - the file comes from standard input.
   LINK          a link to a moment, as Share copies it, in quotes
+  --in-order    waits until the cluster is ready, and lets each line of a script take effect before
+                the next, unless it ends in &
   --expect E    what must be true in the end, such as "leaders('r1').length == 1"; else the exit code is 1.
                 May be given more than once.
   --break RULES breaks rules on every node from the start, such as M03,raft/vote-log
@@ -91,6 +93,7 @@ const OPTIONS = {
   perfetto: text,
   demo: text,
   lesson: text,
+  'in-order': { type: 'boolean' },
   quiet: { type: 'boolean' },
   commands: { type: 'boolean' },
 } as const;
@@ -200,19 +203,20 @@ async function runScript(script: Script, plan: Plan, running: RunReaders): Promi
   const { edition } = lab;
   lab.attach(await Conductor.start({ edition, seed, cluster, hosts: memoryHosts(), onRecords }));
   warn(script.warnings);
-  for (const { number, text } of script.lines) {
-    line = number;
-    const at = lab.conductor.now;
-    const answer = await lab.run(text);
+  const changed = { ...script, seed, cluster };
+  const ran: RanLine[] = [];
+  for await (const each of runLines(lab, changed, ({ number }) => (line = number))) {
+    ran.push(each);
+    const { number, text, at, answer, warnings } = each;
     if (!answer.ok) {
       const place =
         answer.from === null
           ? ''
           : `\n${text}\n${' '.repeat(answer.from)}${'^'.repeat(Math.max(1, (answer.to ?? 0) - answer.from))}`;
       const reason = `Line ${number}, at ${clock(lab.conductor.now)}: ${answer.reason}${place}`;
-      throw new ExitError(1, stopWords(script, reason, { line: text, names: lab.names(), answer }));
+      throw new ExitError(1, [reason, ...(await stopRemedies(lab, changed, each))].join('\n'));
     }
-    warn(warningsOf({ number, text }, answer));
+    warn(warnings);
     const { telling } = running;
     if (telling === null || answer.kind === 'nothing') continue;
     if (answer.kind === 'text' && ['why', 'trace', 'traffic'].includes(answer.look?.type ?? '')) {
@@ -231,6 +235,7 @@ async function runScript(script: Script, plan: Plan, running: RunReaders): Promi
     if (answer.kind === 'command') telling.follow(answer);
     for (const news of telling.news(lab)) say(news);
   }
+  warn(await orderAdvice(lab, changed, ran));
 }
 
 /** Returns what there is to say about how the recording fitted. */
@@ -314,7 +319,14 @@ const SUBCOMMAND_FOR: ReadonlyMap<string, string> = new Map([
   ['loom-rule', 'check'],
 ]);
 
-function readSource({ name, edition }: Plan): Source {
+function readSource(plan: Plan): Source {
+  const source = readNamed(plan);
+  if (plan['in-order'] !== true) return source;
+  if ('script' in source) return { script: { ...source.script, isInOrder: true } };
+  throw new ExitError(2, '--in-order is for scripts. A recording already has a time for each command.');
+}
+
+function readNamed({ name, edition }: Plan): Source {
   const link = linkOf(name);
   if (link !== null) return link;
   const text = readText(name);
@@ -418,8 +430,8 @@ export async function runFile(args: readonly string[]): Promise<void> {
 }
 
 /** Plays a script, a recording or a link in silence, for another subcommand. */
-export async function playQuietly(name: string): Promise<Lab> {
-  const plan = readPlan(['--quiet', '--', name]);
+export async function playQuietly(name: string, isInOrder = false): Promise<Lab> {
+  const plan = { ...readPlan(['--quiet', '--', name]), 'in-order': isInOrder };
   const source = readSource(plan);
   const running = new RunReaders(labFor(source), { trace: null, quiet: true });
   for (const notice of await runSource(source, plan, running)) say(notice);

@@ -15,9 +15,10 @@ import { Progress } from './progress.ts';
 import { playQuietly, warnOfTypos } from './run.ts';
 import { ensureWritable, writeOut } from './write-file.ts';
 
-export const SHRINK_USAGE = `loom shrink FILE|LINK [--expect EXPR] [--save FILE] [--runs N]
+export const SHRINK_USAGE = `loom shrink FILE|LINK [--expect EXPR] [--save FILE] [--runs N] [--in-order]
 
   FILE|LINK    a recording, a script or a link, as for loom run
+  --in-order   lets each line of a script take effect before the next
   --expect E   what must stay true at the end, such as "term('r1') >= 3". May be given more than once.
                Without it, the first safety check that the run fails must still fail.
   --save FILE  writes the short recording to FILE
@@ -27,6 +28,7 @@ const OPTIONS = {
   expect: { type: 'string', multiple: true },
   save: { type: 'string' },
   runs: { type: 'string' },
+  'in-order': { type: 'boolean' },
 } as const;
 
 function checkTrue(lab: Lab, text: string): void {
@@ -49,7 +51,7 @@ export async function shrinkFile(args: string[]): Promise<void> {
   const { name, expect = [], save, runs } = given;
   const limit = runs === undefined ? {} : { runs: wholeNumber('runs', runs), records: Infinity };
   if (save !== undefined) ensureWritable(save);
-  const lab = await playQuietly(name);
+  const lab = await playQuietly(name, given['in-order']);
   for (const text of expect) checkTrue(lab, text);
   const whole = lab.conductor.recording();
   const target = expect.length === 0 ? null : conditions(expect);

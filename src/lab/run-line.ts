@@ -15,6 +15,9 @@ import { lineRefused } from './verbs/refusals.ts';
 import type { Action } from './verbs/verb.ts';
 import type { LabCore } from './lab-core.ts';
 import { linkToNow, linkToPast } from './links.ts';
+import { beginSettle } from './settle.ts';
+import { WITHIN } from './conditions/goal.ts';
+import type { Micros } from '../tikv/ids.ts';
 import { answered, type Begun } from './waits.ts';
 import type { Allowance } from './commands/allowance.ts';
 import { whyStartForbidden } from './console/forbidden.ts';
@@ -61,11 +64,12 @@ export function beginLine(
   const { action } = read;
   if (action.type === 'wait') return beginWait(lab, action);
   if (action.type === 'until') return lab.beginUntilLine(action);
+  if (action.type === 'settle') return beginSettleLine(lab, action.within ?? WITHIN);
   if (action.type === 'step') return beginStep(lab, action);
   return actWithNotes(lab, action, read, allowance).then(answered);
 }
 
-type ActionNow = Exclude<Action, { type: 'wait' | 'until' | 'step' }>;
+type ActionNow = Exclude<Action, { type: 'wait' | 'until' | 'settle' | 'step' }>;
 
 async function actWithNotes(
   lab: LabCore,
@@ -152,6 +156,15 @@ function beginWait(lab: LabCore, { for: micros }: Action & { type: 'wait' }): Be
     return { type: 'duration', micros, answer: (isCanceled) => timeAnswer(lab, isCanceled) };
   const reason = t('A cluster can run for 300 days of virtual time. Continue in a new cluster.');
   return answered(lab.refuse('time-limit', reason));
+}
+
+async function beginSettleLine(lab: LabCore, within: Micros): Promise<Begun<RunAnswer>> {
+  const { notSettledWords } = await import('../projections/explanations/narrator/unsettled.ts');
+  return beginSettle(lab, { within }, (end) =>
+    end === 'timed-out'
+      ? lab.refuse(end, notSettledWords(lab.world, within))
+      : timeAnswer(lab, end === 'canceled'),
+  );
 }
 
 async function beginStep(

@@ -10,9 +10,9 @@ import { answered, type Begun } from './waits.ts';
 /** This is one window at the default latency, so looking costs the workers no extra round. Scripts' hashes depend on it. */
 const LOOK_EVERY: Micros = 20_000;
 
-export type SettleEnd = 'done' | 'timed-out' | 'canceled';
+type SettleEnd = 'done' | 'timed-out' | 'canceled';
 
-export interface Settling {
+interface Settling {
   readonly within?: Micros;
   readonly isDone?: () => boolean;
 }

@@ -16,6 +16,7 @@ import { isTrue } from '../base/expression-interpreter.ts';
 import { runLoom, SUBCOMMANDS } from '../cli/subcommands.ts';
 import { startInMemory } from '../lab/in-memory.ts';
 import type { Lab } from '../lab/lab.ts';
+import { runLines } from '../lab/recording/script-run.ts';
 import { readScript } from '../lab/recording/script.ts';
 import { examplesOf, type Example } from '../testing/manual.ts';
 
@@ -60,8 +61,7 @@ class PageRun {
     const read = readScript(code);
     if (!read.ok) throw new Error(read.reason);
     this.#lab = await startInMemory(read.script);
-    for (const { text } of read.script.lines) {
-      const answer = await this.#lab.run(text);
+    for await (const { text, answer } of runLines(this.#lab, read.script)) {
       if (!answer.ok) throw new Error(`${text}: ${answer.reason}`);
       if (answer.kind === 'text') this.#printed += `${answer.text}\n`;
     }

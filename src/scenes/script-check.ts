@@ -26,7 +26,7 @@ export const joining = (line: string): string[] => {
   return name === undefined ? [] : [name.toLowerCase()];
 };
 
-const WAITS: readonly string[] = ['wait', 'until', 'step'];
+const WAITS: readonly string[] = ['wait', 'until', 'settle', 'step'];
 
 export class Check {
   readonly nodes: readonly string[];

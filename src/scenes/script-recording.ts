@@ -2,7 +2,9 @@
 
 import { startInMemory } from '../lab/in-memory.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
-import { readScript, stopWords, warningsOf } from '../lab/recording/script.ts';
+import { orderAdvice, stopRemedies } from '../lab/recording/script-advice.ts';
+import { runLines, type RanLine } from '../lab/recording/script-run.ts';
+import { readScript } from '../lab/recording/script.ts';
 import { t } from '../language/translate.ts';
 
 /** Virtual time. Nothing shows while a script runs in the page, so a long one belongs on the command line. */
@@ -28,19 +30,23 @@ export async function recordingOfScript(
       if (isLong) throw new RangeError(t('the script runs too long'));
     },
   });
-  const notes = [...warnings];
-  for (const line of lines) {
-    const answer = await lab.run(line.text).catch((error: Error) => refuse(error.message));
-    if (isLong) return refuse(tooLongWords());
-    if (!answer.ok) {
-      const stop = t('Line {line} of the script: {reason}', {
-        line: line.number,
-        reason: answer.reason,
-      });
-      return refuse(stopWords(read.script, stop, { line: line.text, names: lab.names(), answer }));
-    }
-    notes.push(...warningsOf(line, answer));
+  const ran: RanLine[] = [];
+  let number = 1;
+  const stopped = (reason: string): string =>
+    t('Line {line} of the script: {reason}', { line: number, reason });
+  try {
+    for await (const line of runLines(lab, read.script, (next) => (number = next.number)))
+      ran.push(line);
+  } catch (error) {
+    return refuse(isLong ? tooLongWords() : stopped((error as Error).message));
   }
+  const last = ran.at(-1);
+  if (last?.answer.ok === false) {
+    const remedies = await stopRemedies(lab, read.script, last);
+    return refuse([stopped(last.answer.reason), ...remedies].join('\n'));
+  }
+  const advice = await orderAdvice(lab, read.script, ran);
+  const notes = [...warnings, ...ran.flatMap((line) => line.warnings), ...advice];
   return { ok: true, recording: lab.export(), notes };
 }
 

@@ -61,7 +61,7 @@ interface Keeping {
 type Rehearsed = Draft & { readonly lab: LabCore };
 
 /** These lines run after the new history is shown, so that the page can follow them and you can cancel them. */
-const MOVES_TIME: ReadonlySet<string> = new Set(['wait', 'until', 'step']);
+const MOVES_TIME: ReadonlySet<string> = new Set(['wait', 'until', 'settle', 'step']);
 
 export class ClusterHistories extends Histories<Rehearsed> {
   readonly #cluster: Cluster;

@@ -110,6 +110,10 @@ export function unknownWord(word: string): string {
     return t(
       'A running cluster cannot change its edition. Put this line into the header of a script, before its first command.',
     );
+  if (word.toLowerCase() === 'in-order')
+    return t(
+      'In a script’s header, in-order makes each line take effect before the next. To wait for the clients in the console, use `settle`.',
+    );
   if (word.toLowerCase() === 'cluster')
     return t(
       'Loom has no `cluster` command. Its counterparts of TiUP’s scale-out, scale-in, stop and start are `join`, `store delete`, `kill` and `restart`.',
@@ -166,7 +170,7 @@ function overview(): string {
 /** What holds for every line. */
 export const lineAdvice = (): string[] => [
   t(
-    'Start a line with c2: to send it through client c2. End it with & to go on without waiting for the answer.',
+    'Start a line with c2: to send it through client c2. A script’s lines wait for their effect only if its header says in-order. A line that ends in & never waits.',
   ),
   t(
     'You can write leader, or leader of r2, instead of a store. Text after # is a comment. Type help WORD for more.',

@@ -8,23 +8,11 @@
 //   wait until {leader('r1')}
 //   put ann 43
 
-import { parseExpression } from '../../base/expression-parser.ts';
 import { t } from '../../language/translate.ts';
-import { listed } from '../../projections/state/format.ts';
-import { newWorld } from '../../projections/state/world.ts';
 import { withPds, type ClusterConfig } from '../../sim/cluster-config.ts';
 import { SETTINGS, type SettingName } from '../../tikv/config.ts';
-import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
-import { parseNodeId } from '../../tikv/ids.ts';
-import { JournalTail } from '../conditions/journal-tail.ts';
-import { unknownFields } from '../conditions/unknown-fields.ts';
-import { vocabularyOf } from '../conditions/vocabulary.ts';
-import { readLine } from '../console/console.ts';
-import { quotesNote } from '../syntax/curly-quotes.ts';
-import type { Names } from '../syntax/line-args.ts';
+import { FIRST_EDITION } from '../../tikv/editions.ts';
 import { durationOf } from '../syntax/read-duration.ts';
-import type { RunAnswer } from '../verbs/answers.ts';
-import type { Refused } from '../verbs/refusals.ts';
 import {
   clusterProblem,
   readEdition,
@@ -39,6 +27,8 @@ export interface Script {
   readonly edition: number | null;
   readonly seed: number;
   readonly cluster: ClusterConfig;
+  /** The cluster is ready before the first line, and each line takes effect before the next. */
+  readonly isInOrder: boolean;
   readonly lines: readonly ScriptLine[];
   /** What its author should know before it runs. */
   readonly warnings: readonly string[];
@@ -71,6 +61,7 @@ export function readScript(
   const lines: ScriptLine[] = [];
   const warnings: string[] = [];
   let named: number | null = null;
+  let isInOrder = false;
   const all = text.split(/\r\n?|\n/);
   // A line end finishes its line, and begins no other.
   if (all.at(-1) === '') all.pop();
@@ -89,6 +80,12 @@ export function readScript(
       const read = readEditionLine(words, { isInHead: lines.length === 0, named });
       if (!read.ok) return refuse(inLine(number, read.reason));
       named = read.edition;
+      continue;
+    }
+    if (/^in-order:?$/i.test(words[0] ?? '')) {
+      if (lines.length > 0 || words.length > 1)
+        return refuse(inLine(number, t('Write in-order alone on a line, before the first command.')));
+      isInOrder = true;
       continue;
     }
     const isOldCommand =
@@ -116,87 +113,11 @@ export function readScript(
         'This script has no commands, so nothing happens. Add console lines after its header, such as: wait 3s',
       ),
     );
-  return { ok: true, script: { edition: given ?? named, seed, cluster, lines, warnings } };
+  return { ok: true, script: { edition: given ?? named, seed, cluster, isInOrder, lines, warnings } };
 }
 
-const inLine = (number: number, problem: string): string =>
+export const inLine = (number: number, problem: string): string =>
   t('Line {number}: {problem}', { number, problem });
-
-// Untranslated: These are lines of a script.
-const EARLIER_EDITIONS = Array.from(
-  { length: NEWEST_EDITION - FIRST_EDITION },
-  (_, i) => `edition ${FIRST_EDITION + i}`,
-);
-
-interface Stop {
-  readonly line: string;
-  readonly names: Names;
-  readonly answer?: Pick<Refused, 'kind' | 'detail'>;
-}
-
-/** Whether the expression cannot be parsed, or names a field or event that does not exist. */
-function hasTypo(text: string): boolean {
-  const known = vocabularyOf({ world: newWorld(), journal: new JournalTail(), now: () => 0 });
-  const parsed = parseExpression(text, known);
-  return !parsed.ok || unknownFields(parsed.expression, text, new Map()).problems.length > 0;
-}
-
-/** Regions, leaders and timestamps come from the run, so another edition may have the one that the line names. */
-function isReadableInAnotherRun({ line, names }: Stop): boolean {
-  const stores = names.nodes.filter((node) => parseNodeId(node)?.kind === 'store');
-  let dependsOnRun = false;
-  const isReadable = stores.some((_, first) => {
-    let next = first;
-    const anyRun: Names = {
-      ...names,
-      regions: [...new Set([1, ...(line.match(/\d+/g) ?? []).map(Number)])],
-      timestamp: () => {
-        dependsOnRun = true;
-        return null;
-      },
-      value: (expression) => {
-        // The stores stand in for leaders in turn, so that a typo in the rest of the line is still found.
-        if (/^leader\('r\d+'\)$/.test(expression))
-          return { text: stores[next++ % stores.length] ?? '' };
-        dependsOnRun ||= !hasTypo(expression);
-        return { problem: '' };
-      },
-    };
-    return readLine(line, anyRun, FIRST_EDITION).ok;
-  });
-  return isReadable || dependsOnRun;
-}
-
-function mayPassInAnotherEdition(stop: Stop): boolean {
-  // Edition 1 reads whatever a later one does.
-  const read = readLine(stop.line, stop.names, FIRST_EDITION);
-  if (!read.ok) return isReadableInAnotherRun(stop);
-  if (read.warning !== undefined) return true;
-  const { action } = read;
-  if (action.type === 'until') return !hasTypo(action.expression);
-  // The script's own faults decide whether an undo or a recovery is possible. Only a recovery's duration may differ.
-  const isRecovery =
-    action.type === 'command' &&
-    action.command.type === 'pd' &&
-    ['remove-failed-stores', 'abort-recovery'].includes(action.command.request.type);
-  return isRecovery ? stop.answer?.detail === 'recovery-already-runs' : action.type !== 'undo';
-}
-
-/** The reason for which a script stopped at a line, and the remedy if another edition may get past it. */
-export function stopWords({ edition }: Script, reason: string, stop: Stop): string {
-  if (edition !== null || !mayPassInAnotherEdition(stop)) return reason;
-  const remedy = t(
-    'If this script worked in an earlier version of Loom, name that version’s edition in its first line: {lines}',
-    { lines: listed(EARLIER_EDITIONS, 'or') },
-  );
-  return `${reason}\n${remedy}`;
-}
-
-/** The ways in which a line that ran may not mean what it seems to. */
-export const warningsOf = ({ number, text }: ScriptLine, answer: RunAnswer): string[] =>
-  [quotesNote(text), 'warning' in answer ? answer.warning : null].flatMap((warning) =>
-    warning ? [inLine(number, warning)] : [],
-  );
 
 const wordsOf = (line: string): string[] =>
   line

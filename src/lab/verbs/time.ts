@@ -21,6 +21,17 @@ export const TIME_VERBS: readonly Verb[] = [
     read: wait,
   },
   {
+    usage: 'settle [within DURATION]',
+    isFree: true,
+    what: () =>
+      t(
+        'Lets time pass until every client is idle, held in a commit, or blocked by a lock. Without within, it waits at most 30s.',
+      ),
+    example: 'settle',
+    before: ['put ann 43'],
+    read: (args) => ({ type: 'settle', within: args.has('within') ? passing(args) : null }),
+  },
+  {
     usage: 'step [--before]',
     isFree: true,
     what: () => t('Processes exactly one event. With --before, it only moves the clock there.'),

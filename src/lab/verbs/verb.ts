@@ -101,6 +101,7 @@ export type Action =
       readonly from: number;
       readonly within: Micros | null;
     }
+  | { readonly type: 'settle'; readonly within: Micros | null }
   | { readonly type: 'step'; readonly stopsBefore?: true }
   /** Issues the commands that reverse the most recent fault. */
   | { readonly type: 'undo' }

@@ -15,7 +15,7 @@ import {
   type Line,
 } from '../../../projections/topics/wording/line.ts';
 import { historyOf, updateEntry, type LogEntry } from '../../actions/command-log.ts';
-import { outcomeOf } from './operation-words.ts';
+import { outcomeOf } from '../../../projections/topics/clients/operation-words.ts';
 import { WhyAnswerView } from '../../panels/why/why-answer.tsx';
 import { copyMoment, embedMoment } from '../../actions/lesson/share.ts';
 import { Button } from '../../components/button.tsx';

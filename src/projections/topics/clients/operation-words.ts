@@ -2,12 +2,12 @@
 
 import { assertNever } from '../../../base/assert.ts';
 import { t } from '../../../language/translate.ts';
-import { operationStatus } from '../../../projections/topics/clients/operation-status.ts';
-import { operation } from '../../../projections/topics/cluster/questions.ts';
-import { callErrorWords } from '../../../projections/topics/clients/failure-words.ts';
-import { endedSentence } from '../../../projections/topics/clients/outcome-words.ts';
-import { nodeName } from '../../../projections/state/format.ts';
-import type { World } from '../../../projections/state/world.ts';
+import { operationStatus } from './operation-status.ts';
+import { operation } from '../cluster/questions.ts';
+import { callErrorWords } from './failure-words.ts';
+import { endedSentence } from './outcome-words.ts';
+import { nodeName } from '../../state/format.ts';
+import type { World } from '../../state/world.ts';
 
 /** Null where there is no such operation, or it is too old to be kept. */
 export function outcomeOf(world: World, op: number | null): string | null {

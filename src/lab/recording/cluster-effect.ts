@@ -1,0 +1,119 @@
+// Decides when the stores and PD have finished reacting to a command. It never waits for what a fault rules out, such as
+// an election without a majority, or for PD's own repairs and balancing.
+
+import { equalPlain } from '../../base/plain.ts';
+import type { MessageKind } from '../../projections/state/messages.ts';
+import type { Replica } from '../../projections/state/raft.ts';
+import { isRecovering } from '../../projections/state/recovery.ts';
+import type { World } from '../../projections/state/world.ts';
+import { pdLeader, pdMembers } from '../../projections/topics/cluster/pd-group.ts';
+import { replicasOf, storesOf } from '../../projections/topics/cluster/questions.ts';
+import { canTalk } from '../../projections/topics/cluster/reach.ts';
+import { mapRegions, type MappedRegion } from '../../projections/topics/cluster/region-map.ts';
+import { canServe } from '../../projections/topics/cluster/store-status.ts';
+import { regionStatus } from '../../projections/topics/status/region-status.ts';
+import type { Command } from '../../sim/command.ts';
+import type { Micros, NodeId } from '../../tikv/ids.ts';
+
+/** While one of these travels, a Region that looks steady may be about to change its leader. */
+const HANDOVERS: readonly MessageKind[] = ['transfer', 'timeout-now', 'pre-vote', 'pre-vote-answer', 'vote'];
+
+export class ClusterEffect {
+  readonly #world: World;
+  readonly #commands: readonly Command[];
+  readonly #since: Micros;
+  /** Where each leader's log ended when it was first seen. Under a load, followers never reach its present end. */
+  readonly #logEnds = new Map<string, number>();
+
+  /** The commands were given from `since` on. Without any, the effect is the cluster's start. */
+  constructor(world: World, commands: readonly Command[], since: Micros) {
+    this.#world = world;
+    this.#commands = commands;
+    this.#since = since;
+  }
+
+  isOver(): boolean {
+    const world = this.#world;
+    const regions = mapRegions(world);
+    return (
+      regions.length > 0 &&
+      regions.every((region) => this.#isSteady(region)) &&
+      storesOf(world).every((store) => hasStarted(world, store)) &&
+      !isPdElecting(world) &&
+      !(this.#has('pd') && this.#isPdAtWork()) &&
+      !(this.#has('admin', 'campaign', 'pd') && isHandingOver(world))
+    );
+  }
+
+  #has(...types: readonly Command['type'][]): boolean {
+    return this.#commands.some(({ type }) => types.includes(type));
+  }
+
+  #isPdAtWork(): boolean {
+    const { pd, recovery } = this.#world;
+    const hasOperator = Object.values(pd.operators).some(
+      ({ plan, createdAt }) => plan.reason.type === 'asked' && createdAt >= this.#since,
+    );
+    return hasOperator || pd.unsynced.length > 0 || isRecovering(recovery);
+  }
+
+  #isSteady(region: MappedRegion): boolean {
+    const world = this.#world;
+    const status = regionStatus(world, region.id);
+    if (status.kind === 'no-majority' || status.kind === 'forced') return true;
+    if (status.kind === 'impaired' && status.impairment.startsWith('disk')) return true;
+    if (status.kind !== 'led' && status.kind !== 'rivals') return isAsleep(world, region);
+    const { leader } = status;
+    const asked = this.#has('admin') ? world.regions[region.id]?.splitAsked : undefined;
+    const isSplitting = asked?.version === region.region.epoch.version && asked.term === leader.term;
+    if (isSplitting || leader.isTransferring === true) return false;
+    // Held messages may keep the news from spreading for as long as the script likes.
+    if (world.holds.length > 0) return true;
+    return this.#hasSpread(region, leader) && isKnownToPd(world, region, leader);
+  }
+
+  #hasSpread({ id, stores }: MappedRegion, leader: Replica): boolean {
+    const world = this.#world;
+    const tenure = `${id}/${leader.term}`;
+    const end = this.#logEnds.get(tenure) ?? leader.log.lastIndex;
+    this.#logEnds.set(tenure, end);
+    return stores
+      .filter((store) => canServe(world, store) && canTalk(world, leader.store, store))
+      .every((store) => (world.replicas[store]?.[id]?.applied ?? 0) >= end);
+  }
+}
+
+/** Hibernating followers do not miss their leader until a request wakes them. */
+function isAsleep(world: World, { id }: MappedRegion): boolean {
+  const running = replicasOf(world, id).filter(({ store }) => canServe(world, store));
+  return running.length > 0 && running.every(({ sleep }) => sleep.asleep);
+}
+
+const isHandingOver = ({ flights }: World): boolean =>
+  flights.some(({ kind, doomed, heldAt }) => HANDOVERS.includes(kind) && !doomed && !heldAt);
+
+function reachesPd(world: World, store: NodeId): boolean {
+  const pd = pdLeader(world);
+  return pd !== null && canTalk(world, store, pd);
+}
+
+function isKnownToPd(world: World, { id, region }: MappedRegion, leader: Replica): boolean {
+  if (!reachesPd(world, leader.store)) return true;
+  const known = world.pd.regions[id];
+  return known?.leader.id === leader.peer && equalPlain(known.region.epoch, region.epoch);
+}
+
+function hasStarted(world: World, store: NodeId): boolean {
+  if (!canServe(world, store) || !reachesPd(world, store)) return true;
+  const known = Object.values(world.pd.stores).find(({ node }) => node === store);
+  return known !== undefined && (known.state === 'Tombstone' || !world.nodes[store]?.isStarting);
+}
+
+function isPdElecting(world: World): boolean {
+  const members = pdMembers(world);
+  const up = members.filter((member) => world.nodes[member]?.status === 'up');
+  const electable = up.filter(
+    (member) => up.filter((other) => canTalk(world, member, other)).length > members.length / 2,
+  );
+  return electable.length > 0 && !electable.includes(pdLeader(world) ?? '');
+}

@@ -1,0 +1,80 @@
+// What the lines of an `in-order` script wait for, and which other scripts are advised to use it.
+import { expect, test } from 'vitest';
+import { recordingOfScript } from '../../scenes/script-recording.ts';
+import { startInMemory } from '../in-memory.ts';
+import { runLines } from './script-run.ts';
+import { readScript } from './script.ts';
+
+const textOf = (lines: string): string => lines.replaceAll('; ', '\n');
+
+const LOCKED = 'clients 2; begin pessimistic; lock a; c2: begin pessimistic; c2: lock a';
+
+test.each([
+  ['put a 1; kill leader; get a', "op(2).value == '1'"],
+  ['stores 1; put a 1; kill s1; restart s1; get a', "op(2).value == '1'"],
+  ['kill leader; kill leader', "leader('r1') == null"],
+  ['kill leader; kill leader; undo', "leader('r1') != null"],
+  ['isolate leader; put a 1; heal; pause leader; get a', "op(2).value == '1'"],
+  ['kill s3; put a 1; restart s3; kill s1; get a', "op(2).value == '1'"],
+  ['split m; split t', 'regions.length == 3'],
+  ['split m; merge r1 r1001', 'regions.length == 1'],
+  ['split-at-leader r1 m', 'regions.length == 2'],
+  ['kill s2; restart s2; transfer-leader s2', "leader('r1') == 's2'"],
+  ['kill s2; restart s2; operator add transfer-leader r1 s2', "leader('r1') == 's2'"],
+  ['join s4; operator add transfer-peer r1 s1 s4', "region('r1').stores.includes('s4')"],
+  ['kill pd1; kill leader; restart pd1; split m', 'regions.length == 2'],
+  ['pds 3; kill pd1; split m; restart pd1; member leader resign; split t', 'regions.length == 3'],
+  ['kill s2; kill s3; unsafe remove-failed-stores s2,s3', "leader('r1') == 's1'"],
+  ['disk s2 full; put a 1; disk s2 ok; disk s3 stuck; disk s3 ok; cut s1 s2; get a', "op(2).value == '1'"],
+  ['try move 10 ann bob', "key('bob').value == '110'"],
+  ['load write; kill leader; put a 1', 'op(1).ended && now < 12000'],
+  ['kill s1; kill s2; get a &; lag s3 50ms', '!op(1).ended && now < 12000'],
+  [LOCKED, '!op(4).ended'],
+  [`${LOCKED}; commit`, 'op(4).ended'],
+])('in order, `%s` ends with %s', async (lines, condition) => {
+  for (const seed of [1, 2, 3]) {
+    const read = readScript(textOf(`in-order; seed ${seed}; ${lines}`));
+    if (!read.ok) throw new Error(read.reason);
+    const lab = await startInMemory(read.script);
+    for await (const { answer, warnings } of runLines(lab, read.script))
+      expect(answer.ok ? warnings : answer.reason).toEqual([]);
+    const found = lab.evaluate(condition);
+    expect(found.ok && found.value, JSON.stringify(found)).toBe(true);
+  }
+});
+
+const SCHEDULE = 'clients 2; wait 3s; begin; put x 6; commit; c2: begin; c2: get x; wait 3s';
+
+async function saidAbout(lines: string): Promise<string> {
+  const made = await recordingOfScript(textOf(lines));
+  return made.ok ? made.notes.join('\n') : made.reason;
+}
+
+test.each([
+  ['put a 1; kill leader; get a', ['in-order']],
+  ['put a 1; get a', ['in-order']],
+  ['split m', ['in-order']],
+  [SCHEDULE, ['in-order']],
+  [`in-order; ${SCHEDULE}`, []],
+  [SCHEDULE.replace('get x', 'get y'), []],
+  [SCHEDULE.replace('get x', 'get x &'), []],
+  ['begin; put a 1; get a; commit; wait 5s', []],
+  ['wait 3s; kill s1; kill s2; get a', []],
+  ['kil s1', []],
+  ['campaign s1 r9', []],
+  ['wait until {false} within 1ms', []],
+  ['history --x', ['edition 1']],
+  ['edition 2; history --x', []],
+])('`%s` is advised of %j', async (lines, remedies) => {
+  expect([...new Set((await saidAbout(lines)).match(/in-order|edition \d/g))]).toEqual(remedies);
+});
+
+test('a line that cannot take effect says why, and holds up no later line', async () => {
+  expect(await saidAbout('in-order; pause pd1; begin; kill s1')).toMatch(
+    /^Line 3: This line did not take effect within 30.s.*PD.*&\.$/,
+  );
+});
+
+test.each(['put a 1; in-order', 'in-order false; put a 1'])('`%s` is refused', async (lines) => {
+  expect(await saidAbout(lines)).toContain('Write in-order alone on a line');
+});

@@ -1,0 +1,68 @@
+// Says what each line of an `in-order` script waits for. The caller moves time, or lets the wall clock do it.
+
+import { paragraph, t } from '../../language/translate.ts';
+import { unsettledWords } from '../../projections/explanations/narrator/unsettled.ts';
+import { duration } from '../../projections/state/format.ts';
+import type { World } from '../../projections/state/world.ts';
+import { isSettled } from '../../projections/topics/clients/standing.ts';
+import { openOperations } from '../../projections/topics/cluster/questions.ts';
+import type { Command } from '../../sim/command.ts';
+import { WITHIN } from '../conditions/goal.ts';
+import { readLine } from '../console/console.ts';
+import type { LabCore } from '../lab-core.ts';
+import { ClusterEffect } from './cluster-effect.ts';
+
+/** Lets time pass until `isDone` holds, and answers false if `WITHIN` came first. */
+type WaitFor = (isDone: () => boolean) => Promise<boolean>;
+
+const FOR_CLIENTS: readonly Command['type'][] = ['request', 'continue-commit', 'kill-at', 'outside'];
+
+const openOps = (world: World): number[] => openOperations(world).map(({ op }) => op);
+
+export class InOrder {
+  readonly #waitFor: WaitFor;
+  /** No later line waits for the operations of a line that ended in `&` or ran out of time. */
+  readonly #background = new Set<number>();
+
+  constructor(waitFor: WaitFor) {
+    this.#waitFor = waitFor;
+  }
+
+  /** If the cluster cannot start, the first line that needs it says so. */
+  async ready({ world }: LabCore): Promise<void> {
+    const start = new ClusterEffect(world, [], 0);
+    await this.#waitFor(() => start.isOver());
+  }
+
+  /** Call this before a line runs, and its result afterward. That waits for the effect, and returns a warning if none came. */
+  follow(lab: LabCore, line: string): () => Promise<string | null> {
+    const { world, conductor } = lab;
+    const read = readLine(line, lab.names(), lab.edition);
+    const since = conductor.now;
+    const count = conductor.commands.length;
+    const earlier = new Set(openOps(world));
+    return async () => {
+      // Another history numbers its operations differently.
+      if (lab.conductor !== conductor) this.#background.clear();
+      if (!read.ok || !['command', 'try', 'undo'].includes(read.action.type)) return null;
+      if (read.background) {
+        for (const op of openOps(world)) if (!earlier.has(op)) this.#background.add(op);
+        return null;
+      }
+      const commands = conductor.commands.slice(count).map(({ command }) => command);
+      return this.#await(world, commands, new ClusterEffect(world, commands, since));
+    };
+  }
+
+  async #await(world: World, commands: readonly Command[], effect: ClusterEffect): Promise<string | null> {
+    const isForClients = commands.every(({ type }) => FOR_CLIENTS.includes(type));
+    const isDone = (): boolean => (isForClients || effect.isOver()) && isSettled(world, this.#background);
+    if (await this.#waitFor(isDone)) return null;
+    for (const op of openOps(world)) this.#background.add(op);
+    return paragraph([
+      t('This line did not take effect within {time}, so the script went on.', { time: duration(WITHIN) }),
+      unsettledWords(world),
+      t('To go on at once, end the line with &.'),
+    ]);
+  }
+}

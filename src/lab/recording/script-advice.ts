@@ -1,0 +1,130 @@
+// Advises `in-order` or an earlier edition. Each remedy is first tried on a cluster of its own, so it is known to help.
+
+import { equalPlain } from '../../base/plain.ts';
+import { paragraph, t } from '../../language/translate.ts';
+import type { Operation } from '../../projections/state/clients.ts';
+import { listed } from '../../projections/state/format.ts';
+import { operation } from '../../projections/topics/cluster/questions.ts';
+import { isRaw } from '../../tikv/client/request.ts';
+import { FIRST_EDITION, NEWEST_EDITION } from '../../tikv/editions.ts';
+import { readLine } from '../console/console.ts';
+import { startInMemory } from '../in-memory.ts';
+import type { Lab } from '../lab.ts';
+import type { Names } from '../syntax/line-args.ts';
+import { runLines, type RanLine } from './script-run.ts';
+import { inLine, type Script, type ScriptLine } from './script.ts';
+
+/** Advice is not worth a long wait, so a trial gives up after this many records. */
+const TRIAL_RECORDS_MAX = 100_000;
+
+class TrialTooLong extends Error {}
+
+/** Runs the script up to a line, and returns each line's operation. Null means that it did not get past that line. */
+async function trial(script: Script, last: number): Promise<Map<number, Operation | null> | null> {
+  const lab = await startInMemory({
+    ...script,
+    isHashed: false,
+    onRecords: ([first]) => {
+      if ((first?.n ?? 0) > TRIAL_RECORDS_MAX) throw new TrialTooLong();
+    },
+  });
+  const operations = new Map<number, Operation | null>();
+  try {
+    for await (const ran of runLines(lab, script)) {
+      if (!ran.answer.ok) return null;
+      operations.set(ran.number, operationOf(lab, ran));
+      if (ran.number === last) break;
+    }
+    return operations;
+  } catch (error) {
+    if (error instanceof TrialTooLong) return null;
+    throw error;
+  }
+}
+
+const operationOf = ({ world }: Lab, { answer }: RanLine): Operation | null =>
+  answer.kind === 'command' && answer.op !== null ? operation(world, answer.op) : null;
+
+const orderRemedy = (): string =>
+  t(
+    'A script’s lines do not wait for the cluster or for each other. To make them wait, add the line in-order at the top, or run it with --in-order.',
+  );
+
+function editionRemedy(editions: readonly number[]): string[] {
+  if (editions.length === 0) return [];
+  // Untranslated: These are lines of a script.
+  const lines = editions.map((edition) => `edition ${edition}`);
+  return [
+    t(
+      'If this script worked in an earlier version of Loom, name that version’s edition in its first line: {lines}',
+      { lines: listed(lines, 'or') },
+    ),
+  ];
+}
+
+/** The remedy that needs no trial, for a refused line that only edition 1 can read. */
+export function syntaxRemedies({ edition }: Script, { text }: ScriptLine, names: Names): string[] {
+  const read = readLine(text, names, FIRST_EDITION);
+  return editionRemedy(edition === null && read.ok && read.warning ? [FIRST_EDITION] : []);
+}
+
+/** The remedies that get the script past the line at which it has stopped in `lab`. */
+export async function stopRemedies(lab: Lab, script: Script, line: ScriptLine): Promise<string[]> {
+  if (lab.world.records > TRIAL_RECORDS_MAX) return syntaxRemedies(script, line, lab.names());
+  const helps = async (change: Partial<Script>): Promise<boolean> =>
+    (await trial({ ...script, ...change }, line.number)) !== null;
+  const editions: number[] = [];
+  if (script.edition === null)
+    for (let edition = FIRST_EDITION; edition < NEWEST_EDITION; edition++)
+      if (await helps({ edition })) editions.push(edition);
+  const needsOrder = !script.isInOrder && (await helps({ isInOrder: true }));
+  return [...(needsOrder ? [orderRemedy()] : []), ...editionRemedy(editions)];
+}
+
+/** What an operation got, without the timestamps, which differ in every other run. */
+function gist({ outcome }: Operation): unknown {
+  if (outcome?.status !== 'ok') return null;
+  return Object.entries(outcome.result).filter(([name]) => ['value', 'pairs', 'swapped'].includes(name));
+}
+
+/** Whether commands that were given at one instant can get in each other's way. A client runs its transactions in order. */
+function mayRace(lab: Lab, lines: readonly RanLine[]): boolean {
+  const operations = lines.map((line) => operationOf(lab, line));
+  const first = operations.findIndex((each) => each !== null);
+  const racing = first < 0 ? [] : operations.slice(first);
+  const isOneSession = racing.every(
+    (each) => each !== null && each.client === racing[0]?.client && !isRaw(each.request),
+  );
+  return racing.length > 1 && !isOneSession && !racing.every((each) => each?.request.type === 'put');
+}
+
+/** The commands that had no time before the next one or the script's end. An `&` says that this is intended. */
+function hurriedLines(lab: Lab, ran: readonly RanLine[]): RanLine[] {
+  const byInstant = new Map<number, RanLine[]>();
+  for (const line of ran) {
+    const { answer } = line;
+    if (answer.kind !== 'command' || answer.background === true) continue;
+    const together = byInstant.get(answer.at) ?? [];
+    together.push(line);
+    byInstant.set(answer.at, together);
+  }
+  return [...byInstant].flatMap(([at, lines]) => (at === lab.now() || mayRace(lab, lines) ? lines : []));
+}
+
+/** For a script that has run to its end: advice if a hurried request would succeed with another answer in order. */
+export async function orderAdvice(lab: Lab, script: Script, ran: readonly RanLine[]): Promise<string[]> {
+  if (script.isInOrder || lab.world.records > TRIAL_RECORDS_MAX) return [];
+  const hurried = hurriedLines(lab, ran).filter((line) => operationOf(lab, line) !== null);
+  const last = hurried.at(-1);
+  const ordered = last && (await trial({ ...script, isInOrder: true }, last.number));
+  for (const line of hurried) {
+    const [got, other] = [operationOf(lab, line), ordered?.get(line.number)];
+    if (!got || other?.outcome?.status !== 'ok' || equalPlain(gist(got), gist(other))) continue;
+    const problem =
+      got.endedAt === null
+        ? t('The script ended before this line got its answer.')
+        : t('This line overlapped with others, and would get a different answer in order.');
+    return [inLine(line.number, paragraph([problem, orderRemedy()]))];
+  }
+  return [];
+}

@@ -1,0 +1,41 @@
+// Runs a script's lines on a lab whose time is virtual.
+
+import type { Micros } from '../../tikv/ids.ts';
+import type { Lab } from '../lab.ts';
+import { beginSettle } from '../settle.ts';
+import { quotesNote } from '../syntax/curly-quotes.ts';
+import type { RunAnswer } from '../verbs/answers.ts';
+import { InOrder } from './in-order.ts';
+import { inLine, type Script, type ScriptLine } from './script.ts';
+
+export interface RanLine extends ScriptLine {
+  /** When the line began. */
+  readonly at: Micros;
+  readonly answer: RunAnswer;
+  /** The ways in which the line may not mean what it seems to. */
+  readonly warnings: readonly string[];
+}
+
+/** Yields each line when the next one may begin. A refused line is the last. */
+export async function* runLines(
+  lab: Lab,
+  { lines, isInOrder }: Script,
+  onBegin?: (line: ScriptLine) => void,
+): AsyncGenerator<RanLine> {
+  const waitFor = (isDone: () => boolean): Promise<boolean> =>
+    lab.waits.finish(() => beginSettle(lab, { isDone }, (end) => end === 'done'));
+  const order = isInOrder ? new InOrder(waitFor) : null;
+  await order?.ready(lab);
+  for (const line of lines) {
+    onBegin?.(line);
+    const at = lab.conductor.now;
+    const awaitEffect = order?.follow(lab, line.text);
+    const answer = await lab.run(line.text);
+    const notes = answer.ok
+      ? [quotesNote(line.text), 'warning' in answer && answer.warning, await awaitEffect?.()]
+      : [];
+    const warnings = notes.flatMap((note) => (note ? inLine(line.number, note) : []));
+    yield { ...line, at, answer, warnings };
+    if (!answer.ok) return;
+  }
+}

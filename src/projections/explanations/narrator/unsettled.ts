@@ -1,0 +1,33 @@
+// Says what the clients still wait for, and which fault is in their way.
+
+import { paragraph, t } from '../../../language/translate.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import { duration } from '../../state/format.ts';
+import type { World } from '../../state/world.ts';
+import { outcomeOf } from '../../topics/clients/operation-words.ts';
+import { requestWords } from '../../topics/clients/request-words.ts';
+import { busyOperations, hasWorkPending } from '../../topics/clients/standing.ts';
+import { clientBlocked, pdCutOff } from './obstacles.ts';
+import { forced, pdOut, stopped } from './troubles.ts';
+
+function clientWords(world: World, client: NodeId): string[] {
+  const [first] = busyOperations(world, client);
+  if (first === undefined)
+    return hasWorkPending(world, client)
+      ? [t('{client} is still removing locks in the background.', { client })]
+      : [];
+  const obstacle = clientBlocked(world, client, [first.region]) ?? pdCutOff(world, client);
+  return [
+    t('{client} asked to {operation}.', { client, operation: requestWords(first.request) }),
+    obstacle?.what ?? outcomeOf(world, first.op) ?? '',
+  ];
+}
+
+export const unsettledWords = (world: World): string =>
+  paragraph([
+    ...Object.keys(world.clients).flatMap((client) => clientWords(world, client)),
+    ...[stopped(world) ?? forced(world), pdOut(world)].flatMap((told) => told?.what ?? []),
+  ]);
+
+export const notSettledWords = (world: World, within: Micros): string =>
+  paragraph([t('The clients did not settle within {time}.', { time: duration(within) }), unsettledWords(world)]);
