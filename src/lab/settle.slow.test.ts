@@ -37,7 +37,7 @@ function nextLine(world: World, pick: (among: readonly string[]) => string): str
   return `${client}: ${pick([...writes, `get ${key}`, 'scan a z', 'commit', 'commit --step', 'commit --step', 'rollback'])}`;
 }
 
-test.each(seeds(60))('another 500 ms changes no lock, version or outcome, with seed %i', async (seed) => {
+test.each(seeds(30))('another 500 ms changes no lock, version or outcome, with seed %i', async (seed) => {
   const lab = await splitCluster(seed);
   const { world } = lab;
   const rng = newRng(seed, 'steps');

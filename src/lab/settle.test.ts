@@ -13,7 +13,7 @@ async function after(...lines: string[]): Promise<Lab> {
 }
 
 test('the line and the function stop at the same instant, after the background commits', async () => {
-  const lines = ['c2: load write', 'begin async', 'put a 1', 'commit'];
+  const lines = ['c2: load uniform', 'begin async', 'put a 1', 'commit'];
   const [typed, served] = [await after(...lines, 'settle'), await after(...lines)];
   expect(await served.serve(() => settleInTurn(served))).toBe(true);
   expect(heldLocks(served.world)).toEqual([]);

@@ -29,6 +29,7 @@ const RESULTS: Readonly<Record<string, () => string>> = {
   pdLeader: () => t('the member that leads PD, or null'),
   traffic: () => t('what raw loads wanted and got in the last 1 to 60 whole seconds, 5 by default'),
   cpu: () => t('a store’s processor and queue in the last 1 to 60 whole seconds, 5 by default'),
+  settled: () => t('every client is idle, held in a commit, or blocked by a lock'),
   quiet: () => t('nothing happens except heartbeats'),
   seen: () => t('whether it has happened'),
   count: () => t('how often it has happened'),

@@ -35,6 +35,7 @@ import {
 } from '../../projections/topics/cluster/questions.ts';
 import type { Flight } from '../../projections/state/messages.ts';
 import type { Replica } from '../../projections/state/raft.ts';
+import { isSettled } from '../../projections/topics/clients/standing.ts';
 import type { World } from '../../projections/state/world.ts';
 import { whyWords } from '../../projections/topics/clients/failure-words.ts';
 import type { OperatorState } from '../../projections/state/pd.ts';
@@ -131,6 +132,7 @@ function stateFunctions(seen: Seen): Record<string, VocabularyFunction> {
     pdLeader: fn('pdLeader()', () => pdLeader(world)),
     traffic: fn('traffic([seconds])', ([seconds]) => trafficView(world, seconds)),
     cpu: fn('cpu(store, [seconds])', ([at, seconds]) => cpuView(world, store(at), seconds)),
+    settled: fn('settled()', () => isSettled(world)),
     quiet: fn('quiet()', () => isQuiet(world)),
   };
 }

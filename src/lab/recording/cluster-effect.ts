@@ -13,7 +13,7 @@ import { mapRegions, type MappedRegion } from '../../projections/topics/cluster/
 import { canServe } from '../../projections/topics/cluster/store-status.ts';
 import { regionStatus } from '../../projections/topics/status/region-status.ts';
 import type { Command } from '../../sim/command.ts';
-import type { Micros, NodeId } from '../../tikv/ids.ts';
+import { storeNode, type Micros, type NodeId } from '../../tikv/ids.ts';
 
 /** While one of these travels, a Region that looks steady may be about to change its leader. */
 const HANDOVERS: readonly MessageKind[] = ['transfer', 'timeout-now', 'pre-vote', 'pre-vote-answer', 'vote'];
@@ -78,10 +78,13 @@ export class ClusterEffect {
     const end = this.#logEnds.get(tenure) ?? leader.log.lastIndex;
     this.#logEnds.set(tenure, end);
     return stores
-      .filter((store) => canServe(world, store) && canTalk(world, leader.store, store))
+      .filter((store) => canFollow(world, leader, store))
       .every((store) => (world.replicas[store]?.[id]?.applied ?? 0) >= end);
   }
 }
+
+const canFollow = (world: World, leader: Replica, store: NodeId): boolean =>
+  canServe(world, store) && canTalk(world, leader.store, store);
 
 /** Hibernating followers do not miss their leader until a request wakes them. */
 function isAsleep(world: World, { id }: MappedRegion): boolean {
@@ -99,6 +102,9 @@ function reachesPd(world: World, store: NodeId): boolean {
 
 function isKnownToPd(world: World, { id, region }: MappedRegion, leader: Replica): boolean {
   if (!reachesPd(world, leader.store)) return true;
+  // PD refuses to move leadership to a replica that it believes to be behind.
+  const { pending = [], down = [] } = world.pd.flow[id] ?? {};
+  if ([...pending, ...down].some((store) => canFollow(world, leader, storeNode(store)))) return false;
   const known = world.pd.regions[id];
   return known?.leader.id === leader.peer && equalPlain(known.region.epoch, region.epoch);
 }
@@ -106,7 +112,8 @@ function isKnownToPd(world: World, { id, region }: MappedRegion, leader: Replica
 function hasStarted(world: World, store: NodeId): boolean {
   if (!canServe(world, store) || !reachesPd(world, store)) return true;
   const known = Object.values(world.pd.stores).find(({ node }) => node === store);
-  return known !== undefined && (known.state === 'Tombstone' || !world.nodes[store]?.isStarting);
+  if (known === undefined || ['Disconnected', 'Down'].includes(known.state)) return false;
+  return known.state === 'Tombstone' || world.nodes[store]?.isStarting !== true;
 }
 
 function isPdElecting(world: World): boolean {

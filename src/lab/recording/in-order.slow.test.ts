@@ -16,20 +16,20 @@ test.each([
   ['kill leader; kill leader; undo', "leader('r1') != null"],
   ['isolate leader; put a 1; heal; pause leader; get a', "op(2).value == '1'"],
   ['kill s3; put a 1; restart s3; kill s1; get a', "op(2).value == '1'"],
-  ['split m; split t', 'regions.length == 3'],
-  ['split m; merge r1 r1001', 'regions.length == 1'],
-  ['split-at-leader r1 m', 'regions.length == 2'],
+  ['split m; split t', 'regions().length == 3'],
+  ['split m; merge r1 r1001', 'regions().length == 1'],
+  ['split-at-leader r1 m', 'regions().length == 2'],
   ['kill s2; restart s2; transfer-leader s2', "leader('r1') == 's2'"],
   ['kill s2; restart s2; operator add transfer-leader r1 s2', "leader('r1') == 's2'"],
   ['join s4; operator add transfer-peer r1 s1 s4', "region('r1').stores.includes('s4')"],
-  ['kill pd1; kill leader; restart pd1; split m', 'regions.length == 2'],
-  ['pds 3; kill pd1; split m; restart pd1; member leader resign; split t', 'regions.length == 3'],
-  ['kill s2; kill s3; unsafe remove-failed-stores s2,s3', "leader('r1') == 's1'"],
+  ['kill pd1; kill leader; restart pd1; split m', 'regions().length == 2'],
+  ['pds 3; kill pd1; split m; restart pd1; member leader resign; split t', 'regions().length == 3'],
+  ['kill s2; kill s3; wait 10s; unsafe remove-failed-stores s2,s3', "leader('r1') == 's1'"],
   ['disk s2 full; put a 1; disk s2 ok; disk s3 stuck; disk s3 ok; cut s1 s2; get a', "op(2).value == '1'"],
   ['try move 10 ann bob', "key('bob').value == '110'"],
-  ['load write; kill leader; put a 1', 'op(1).ended && now < 12000'],
+  ['load uniform; kill leader; put a 1', 'op(1).ended && now < 12000'],
   ['kill s1; kill s2; get a &; lag s3 50ms', '!op(1).ended && now < 12000'],
-  [LOCKED, '!op(4).ended'],
+  [LOCKED, '!op(4).ended && settled()'],
   [`${LOCKED}; commit`, 'op(4).ended'],
 ])('in order, `%s` ends with %s', async (lines, condition) => {
   for (const seed of [1, 2, 3]) {
@@ -71,7 +71,7 @@ test.each([
 
 test('a line that cannot take effect says why, and holds up no later line', async () => {
   expect(await saidAbout('in-order; pause pd1; begin; kill s1')).toMatch(
-    /^Line 3: This line did not take effect within 30.s.*PD.*&\.$/,
+    /^Line 3: This line did not take effect within 30\.0.s.*PD.*&\.$/,
   );
 });
 

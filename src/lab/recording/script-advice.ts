@@ -84,7 +84,7 @@ export async function stopRemedies(lab: Lab, script: Script, line: ScriptLine): 
 /** What an operation got, without the timestamps, which differ in every other run. */
 function gist({ outcome }: Operation): unknown {
   if (outcome?.status !== 'ok') return null;
-  return Object.entries(outcome.result).filter(([name]) => ['value', 'pairs', 'swapped'].includes(name));
+  return Object.entries(outcome.result).filter(([name]) => !name.endsWith('Ts'));
 }
 
 /** Whether commands that were given at one instant can get in each other's way. A client runs its transactions in order. */

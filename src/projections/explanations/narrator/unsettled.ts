@@ -26,7 +26,7 @@ function clientWords(world: World, client: NodeId): string[] {
 export const unsettledWords = (world: World): string =>
   paragraph([
     ...Object.keys(world.clients).flatMap((client) => clientWords(world, client)),
-    ...[stopped(world) ?? forced(world), pdOut(world)].flatMap((told) => told?.what ?? []),
+    ...[stopped(world) ?? forced(world), pdOut(world)].flatMap((told) => [told?.what ?? [], told?.then ?? []].flat()),
   ]);
 
 export const notSettledWords = (world: World, within: Micros): string =>
