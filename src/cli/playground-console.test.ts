@@ -27,7 +27,10 @@ test('the console pauses time, passes faults on, saves and quits', async () => {
 
   expect(await typed.run('wait until {true}')).toBeNull();
   expect(await typed.run('wait until {false} within 1ms')).toContain('did not become true');
-  expect([await typed.run('put a 1', true), await typed.run('get a &', true)]).toEqual([null, null]);
+  expect([await typed.run('put a 1', true), await typed.run('get a &', true)]).toEqual([
+    null,
+    null,
+  ]);
   expect(await typed.run('settle')).toBeNull();
   expect(playground.lab.evaluate("client('c1').last.value")).toMatchObject({ value: '1' });
   expect(await typed.run('kill s2')).toBeNull();

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { isTrue } from '../base/expression-interpreter.ts';
 import { WITHIN } from '../lab/conditions/goal.ts';
 import { readLine } from '../lab/console/console.ts';
-import { InOrder } from '../lab/recording/in-order.ts';
+import { InOrder } from '../lab/script-runs/in-order.ts';
 import type { Names } from '../lab/syntax/line-args.ts';
 import type { Action } from '../lab/verbs/verb.ts';
 import { notSettledWords } from '../projections/explanations/narrator/unsettled.ts';

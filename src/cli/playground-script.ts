@@ -1,6 +1,6 @@
 // Runs `--script` beside a playground's programs. A playground can end at any time, so it says how far the script got.
 
-import { syntaxRemedies } from '../lab/recording/script-advice.ts';
+import { syntaxRemedies } from '../lab/script-runs/script-advice.ts';
 import type { Script, ScriptLine } from '../lab/recording/script.ts';
 import type { PlaygroundConsole } from './playground-console.ts';
 

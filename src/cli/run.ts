@@ -36,13 +36,9 @@ import { RunReaders } from './run-readers.ts';
 import { summaryOf } from './summary.ts';
 import { historiesInMemory } from '../lab/histories-in-memory.ts';
 import { Progress } from './progress.ts';
-import {
-  readScript,
-  setSetting,
-  type Script,
-} from '../lab/recording/script.ts';
-import { orderAdvice, stopRemedies } from '../lab/recording/script-advice.ts';
-import { runLines, type RanLine } from '../lab/recording/script-run.ts';
+import { readScript, setSetting, type Script } from '../lab/recording/script.ts';
+import { orderAdvice, stopRemedies } from '../lab/script-runs/script-advice.ts';
+import { runLines, type RanLine } from '../lab/script-runs/script-run.ts';
 import { ExitError, readOptions } from './exit-error.ts';
 import { readLimited } from './read-file.ts';
 import { ensureWritable, openForWriting, writeOut } from './write-file.ts';
@@ -323,7 +319,10 @@ function readSource(plan: Plan): Source {
   const source = readNamed(plan);
   if (plan['in-order'] !== true) return source;
   if ('script' in source) return { script: { ...source.script, isInOrder: true } };
-  throw new ExitError(2, '--in-order is for scripts. A recording already has a time for each command.');
+  throw new ExitError(
+    2,
+    '--in-order is for scripts. A recording already has a time for each command.',
+  );
 }
 
 function readNamed({ name, edition }: Plan): Source {

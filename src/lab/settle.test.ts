@@ -14,7 +14,8 @@ async function after(...lines: string[]): Promise<Lab> {
 
 test('the line and the function stop at the same instant, after the background commits', async () => {
   const lines = ['c2: load uniform', 'begin async', 'put a 1', 'commit'];
-  const [typed, served] = [await after(...lines, 'settle'), await after(...lines)];
+  const typed = await after(...lines, 'settle');
+  const served = await after(...lines);
   expect(await served.serve(() => settleInTurn(served))).toBe(true);
   expect(heldLocks(served.world)).toEqual([]);
   expect(served.now()).toBeLessThan(3700);

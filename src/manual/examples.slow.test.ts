@@ -16,7 +16,7 @@ import { isTrue } from '../base/expression-interpreter.ts';
 import { runLoom, SUBCOMMANDS } from '../cli/subcommands.ts';
 import { startInMemory } from '../lab/in-memory.ts';
 import type { Lab } from '../lab/lab.ts';
-import { runLines } from '../lab/recording/script-run.ts';
+import { runLines } from '../lab/script-runs/script-run.ts';
 import { readScript } from '../lab/recording/script.ts';
 import { examplesOf, type Example } from '../testing/manual.ts';
 

@@ -2,8 +2,8 @@
 
 import { startInMemory } from '../lab/in-memory.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
-import { orderAdvice, stopRemedies } from '../lab/recording/script-advice.ts';
-import { runLines, type RanLine } from '../lab/recording/script-run.ts';
+import { orderAdvice, stopRemedies } from '../lab/script-runs/script-advice.ts';
+import { runLines, type RanLine } from '../lab/script-runs/script-run.ts';
 import { readScript } from '../lab/recording/script.ts';
 import { t } from '../language/translate.ts';
 

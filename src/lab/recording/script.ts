@@ -84,7 +84,9 @@ export function readScript(
     }
     if (/^in-order:?$/i.test(words[0] ?? '')) {
       if (lines.length > 0 || words.length > 1)
-        return refuse(inLine(number, t('Write in-order alone on a line, before the first command.')));
+        return refuse(
+          inLine(number, t('Write in-order alone on a line, before the first command.')),
+        );
       isInOrder = true;
       continue;
     }
@@ -113,7 +115,10 @@ export function readScript(
         'This script has no commands, so nothing happens. Add console lines after its header, such as: wait 3s',
       ),
     );
-  return { ok: true, script: { edition: given ?? named, seed, cluster, isInOrder, lines, warnings } };
+  return {
+    ok: true,
+    script: { edition: given ?? named, seed, cluster, isInOrder, lines, warnings },
+  };
 }
 
 export const inLine = (number: number, problem: string): string =>

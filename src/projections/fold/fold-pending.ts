@@ -160,7 +160,8 @@ function backOff(
   const failed = calls.find(
     (call) =>
       'node' in error &&
-      call.op === op && (kind === 'pdRPC' ? call.request === null : call.to === error.node),
+      call.op === op &&
+      (kind === 'pdRPC' ? call.request === null : call.to === error.node),
   );
   if (failed === undefined && active?.at !== at) return;
   update(world, at, node, {

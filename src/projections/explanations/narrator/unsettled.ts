@@ -26,8 +26,13 @@ function clientWords(world: World, client: NodeId): string[] {
 export const unsettledWords = (world: World): string =>
   paragraph([
     ...Object.keys(world.clients).flatMap((client) => clientWords(world, client)),
-    ...[stopped(world) ?? forced(world), pdOut(world)].flatMap((told) => [told?.what ?? [], told?.then ?? []].flat()),
+    ...[stopped(world) ?? forced(world), pdOut(world)].flatMap((told) =>
+      [told?.what ?? [], told?.then ?? []].flat(),
+    ),
   ]);
 
 export const notSettledWords = (world: World, within: Micros): string =>
-  paragraph([t('The clients did not settle within {time}.', { time: duration(within) }), unsettledWords(world)]);
+  paragraph([
+    t('The clients did not settle within {time}.', { time: duration(within) }),
+    unsettledWords(world),
+  ]);

@@ -12,7 +12,7 @@ import { startInMemory } from '../in-memory.ts';
 import type { Lab } from '../lab.ts';
 import type { Names } from '../syntax/line-args.ts';
 import { runLines, type RanLine } from './script-run.ts';
-import { inLine, type Script, type ScriptLine } from './script.ts';
+import { inLine, type Script, type ScriptLine } from '../recording/script.ts';
 
 /** Advice is not worth a long wait, so a trial gives up after this many records. */
 const TRIAL_RECORDS_MAX = 100_000;
@@ -95,7 +95,9 @@ function mayRace(lab: Lab, lines: readonly RanLine[]): boolean {
   const isOneSession = racing.every(
     (each) => each !== null && each.client === racing[0]?.client && !isRaw(each.request),
   );
-  return racing.length > 1 && !isOneSession && !racing.every((each) => each?.request.type === 'put');
+  return (
+    racing.length > 1 && !isOneSession && !racing.every((each) => each?.request.type === 'put')
+  );
 }
 
 /** The commands that had no time before the next one or the script's end. An `&` says that this is intended. */
@@ -108,17 +110,24 @@ function hurriedLines(lab: Lab, ran: readonly RanLine[]): RanLine[] {
     together.push(line);
     byInstant.set(answer.at, together);
   }
-  return [...byInstant].flatMap(([at, lines]) => (at === lab.now() || mayRace(lab, lines) ? lines : []));
+  return [...byInstant].flatMap(([at, lines]) =>
+    at === lab.now() || mayRace(lab, lines) ? lines : [],
+  );
 }
 
 /** For a script that has run to its end: advice if a hurried request would succeed with another answer in order. */
-export async function orderAdvice(lab: Lab, script: Script, ran: readonly RanLine[]): Promise<string[]> {
+export async function orderAdvice(
+  lab: Lab,
+  script: Script,
+  ran: readonly RanLine[],
+): Promise<string[]> {
   if (script.isInOrder || lab.world.records > TRIAL_RECORDS_MAX) return [];
   const hurried = hurriedLines(lab, ran).filter((line) => operationOf(lab, line) !== null);
   const last = hurried.at(-1);
   const ordered = last && (await trial({ ...script, isInOrder: true }, last.number));
   for (const line of hurried) {
-    const [got, other] = [operationOf(lab, line), ordered?.get(line.number)];
+    const got = operationOf(lab, line);
+    const other = ordered?.get(line.number);
     if (!got || other?.outcome?.status !== 'ok' || equalPlain(gist(got), gist(other))) continue;
     const problem =
       got.endedAt === null

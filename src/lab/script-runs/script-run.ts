@@ -6,7 +6,7 @@ import { beginSettle } from '../settle.ts';
 import { quotesNote } from '../syntax/curly-quotes.ts';
 import type { RunAnswer } from '../verbs/answers.ts';
 import { InOrder } from './in-order.ts';
-import { inLine, type Script, type ScriptLine } from './script.ts';
+import { inLine, type Script, type ScriptLine } from '../recording/script.ts';
 
 export interface RanLine extends ScriptLine {
   /** When the line began. */

@@ -1,9 +1,9 @@
 // What the lines of an `in-order` script wait for, and which other scripts are advised to use it.
 import { expect, test } from 'vitest';
-import { recordingOfScript } from '../../scenes/script-recording.ts';
-import { startInMemory } from '../in-memory.ts';
-import { runLines } from './script-run.ts';
-import { readScript } from './script.ts';
+import { recordingOfScript } from './script-recording.ts';
+import { startInMemory } from '../lab/in-memory.ts';
+import { runLines } from '../lab/script-runs/script-run.ts';
+import { readScript } from '../lab/recording/script.ts';
 
 const textOf = (lines: string): string => lines.replaceAll('; ', '\n');
 
@@ -25,7 +25,10 @@ test.each([
   ['kill pd1; kill leader; restart pd1; split m', 'regions().length == 2'],
   ['pds 3; kill pd1; split m; restart pd1; member leader resign; split t', 'regions().length == 3'],
   ['kill s2; kill s3; wait 10s; unsafe remove-failed-stores s2,s3', "leader('r1') == 's1'"],
-  ['disk s2 full; put a 1; disk s2 ok; disk s3 stuck; disk s3 ok; cut s1 s2; get a', "op(2).value == '1'"],
+  [
+    'disk s2 full; put a 1; disk s2 ok; disk s3 stuck; disk s3 ok; cut s1 s2; get a',
+    "op(2).value == '1'",
+  ],
   ['try move 10 ann bob', "key('bob').value == '110'"],
   ['load uniform; kill leader; put a 1', 'op(1).ended && now < 12000'],
   ['kill s1; kill s2; get a &; lag s3 50ms', '!op(1).ended && now < 12000'],

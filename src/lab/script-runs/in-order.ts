@@ -15,7 +15,12 @@ import { ClusterEffect } from './cluster-effect.ts';
 /** Lets time pass until `isDone` holds, and answers false if `WITHIN` came first. */
 type WaitFor = (isDone: () => boolean) => Promise<boolean>;
 
-const FOR_CLIENTS: readonly Command['type'][] = ['request', 'continue-commit', 'kill-at', 'outside'];
+const FOR_CLIENTS: readonly Command['type'][] = [
+  'request',
+  'continue-commit',
+  'kill-at',
+  'outside',
+];
 
 const openOps = (world: World): number[] => openOperations(world).map(({ op }) => op);
 
@@ -54,13 +59,20 @@ export class InOrder {
     };
   }
 
-  async #await(world: World, commands: readonly Command[], effect: ClusterEffect): Promise<string | null> {
+  async #await(
+    world: World,
+    commands: readonly Command[],
+    effect: ClusterEffect,
+  ): Promise<string | null> {
     const isForClients = commands.every(({ type }) => FOR_CLIENTS.includes(type));
-    const isDone = (): boolean => (isForClients || effect.isOver()) && isSettled(world, this.#background);
+    const isDone = (): boolean =>
+      (isForClients || effect.isOver()) && isSettled(world, this.#background);
     if (await this.#waitFor(isDone)) return null;
     for (const op of openOps(world)) this.#background.add(op);
     return paragraph([
-      t('This line did not take effect within {time}, so the script went on.', { time: duration(WITHIN) }),
+      t('This line did not take effect within {time}, so the script went on.', {
+        time: duration(WITHIN),
+      }),
       unsettledWords(world),
       t('To go on at once, end the line with &.'),
     ]);

@@ -16,7 +16,13 @@ import type { Command } from '../../sim/command.ts';
 import { storeNode, type Micros, type NodeId } from '../../tikv/ids.ts';
 
 /** While one of these travels, a Region that looks steady may be about to change its leader. */
-const HANDOVERS: readonly MessageKind[] = ['transfer', 'timeout-now', 'pre-vote', 'pre-vote-answer', 'vote'];
+const HANDOVERS: readonly MessageKind[] = [
+  'transfer',
+  'timeout-now',
+  'pre-vote',
+  'pre-vote-answer',
+  'vote',
+];
 
 export class ClusterEffect {
   readonly #world: World;
@@ -65,7 +71,8 @@ export class ClusterEffect {
     if (status.kind !== 'led' && status.kind !== 'rivals') return isAsleep(world, region);
     const { leader } = status;
     const asked = this.#has('admin') ? world.regions[region.id]?.splitAsked : undefined;
-    const isSplitting = asked?.version === region.region.epoch.version && asked.term === leader.term;
+    const isSplitting =
+      asked?.version === region.region.epoch.version && asked.term === leader.term;
     if (isSplitting || leader.isTransferring === true) return false;
     // Held messages may keep the news from spreading for as long as the script likes.
     if (world.holds.length > 0) return true;
@@ -104,7 +111,8 @@ function isKnownToPd(world: World, { id, region }: MappedRegion, leader: Replica
   if (!reachesPd(world, leader.store)) return true;
   // PD refuses to move leadership to a replica that it believes to be behind.
   const { pending = [], down = [] } = world.pd.flow[id] ?? {};
-  if ([...pending, ...down].some((store) => canFollow(world, leader, storeNode(store)))) return false;
+  if ([...pending, ...down].some((store) => canFollow(world, leader, storeNode(store))))
+    return false;
   const known = world.pd.regions[id];
   return known?.leader.id === leader.peer && equalPlain(known.region.epoch, region.epoch);
 }
