@@ -22,7 +22,7 @@ export const txnClientDies = defineScene({
       within: '10s',
       highlight: ['lock:ann', 'lock:bob'],
       title: 'c1 dies, and its locks stay.',
-      say: 'To move 30, c1 had locked [ann](lock:ann) and [bob](lock:bob). Nobody renews these locks, so after three seconds they have expired.',
+      say: 'To move 30, c1’s transaction A had locked [ann](lock:ann) and [bob](lock:bob). Nobody renews these locks, so after three seconds they have expired.',
     },
     {
       id: 'undone',
@@ -64,7 +64,7 @@ export const txnClientDies = defineScene({
       expect: ["versions('ann').at(0).value == '70'", "lock('bob') != null"],
       highlight: ['key:ann', 'lock:bob'],
       title: 'This time c1 dies a moment later.',
-      say: 'c1 came back and tried again. When it died, [ann](key:ann) was committed, and [bob was still locked](lock:bob).',
+      say: 'c1 came back and tried again, in transaction C. When it died, [ann](key:ann) was committed, and [bob was still locked](lock:bob).',
     },
     {
       id: 'finished',

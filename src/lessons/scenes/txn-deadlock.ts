@@ -30,7 +30,7 @@ export const txnDeadlock = defineScene({
       expect: ["lock('ann').txn == 'A'", "lock('bob').txn == 'B'"],
       highlight: ['lock:ann', 'lock:bob'],
       title: 'Each gets one lock.',
-      say: 'They lock in opposite orders. c1 [locks ann](lock:ann) first, and c2 [locks bob](lock:bob) first.',
+      say: 'They lock in opposite orders. c1’s transaction A [locks ann](lock:ann) first, and c2’s transaction B [locks bob](lock:bob) first.',
     },
     {
       id: 'waits',
@@ -39,7 +39,7 @@ export const txnDeadlock = defineScene({
       within: '5s',
       highlight: ['lock:bob', 'mark:wait'],
       title: 'c1 waits for c2.',
-      say: 'Now c1 wants bob, too. c2 holds that [pessimistic lock](lock:bob), so c1 waits.',
+      say: 'Now c1 wants bob, too. c2’s transaction B holds that [pessimistic lock](lock:bob), so c1 waits.',
     },
     {
       id: 'circle',

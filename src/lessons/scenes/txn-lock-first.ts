@@ -54,7 +54,7 @@ export const txnLockFirst = defineScene({
       within: '15s',
       highlight: ['key:ann'],
       title: 'Two clients want ann.',
-      say: 'Each takes 30 from the account [ann](key:ann), which has 100. c1 has just begun, and c2 starts 0.1 s later.',
+      say: 'Each takes 30 from the account [ann](key:ann), which has 100. c1 has just begun transaction A, and c2 starts 0.1 s later.',
     },
     {
       id: 'checks',

@@ -21,7 +21,7 @@ export const txnReader = defineScene({
       expect: ["lock('ann') != null && lock('bob') != null"],
       highlight: ['lock:ann', 'lock:bob'],
       title: 'A transfer has locked both accounts.',
-      say: 'c1 moves 30 from [ann](lock:ann) to [bob](lock:bob). Its commit is on the way, but we hold it up.',
+      say: 'c1 moves 30 from [ann](lock:ann) to [bob](lock:bob) in transaction A. Its commit is on the way, but we hold it up.',
     },
     {
       id: 'reads',

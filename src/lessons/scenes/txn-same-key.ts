@@ -36,7 +36,7 @@ export const txnSameKey = defineScene({
       within: '5s',
       highlight: ['key:ann'],
       title: 'c1 commits first.',
-      say: 'c1 is faster. It locks [ann](key:ann) and commits, so the account has 70.',
+      say: 'c1 is faster. Its transaction, A, locks [ann](key:ann) and commits, so the account has 70.',
     },
     {
       id: 'second',

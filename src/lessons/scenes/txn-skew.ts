@@ -41,7 +41,7 @@ export const txnSkew = defineScene({
       expect: ["op(7).value == 'on' && op(9).value == 'on'"],
       highlight: ['mark:reads'],
       title: 'Each sees the other on duty.',
-      say: 'Both want to go home. Amy uses c1, and Ben uses c2. After these [reads](mark:reads), it seems fine to leave.',
+      say: 'Both want to go home. Amy runs transaction A on c1, and Ben runs B on c2. After these [reads](mark:reads), it seems fine to leave.',
     },
     {
       id: 'nobody',
@@ -66,9 +66,9 @@ export const txnSkew = defineScene({
       within: '10s',
       highlight: ['key:amy', 'key:ben'],
       title: 'Nobody.',
-      say: 'One wrote [amy](key:amy) and the other [ben](key:ben), so no check failed. Each transaction was correct on its own. This is called write skew, and TiKV’s isolation allows it.',
+      say: 'One wrote [amy](key:amy) and the other [ben](key:ben), so no check failed. Each transaction was correct on its own. This is called write skew. TiKV allows it, because it does not check keys that were only read.',
       try: {
-        say: 'This time Ben only looks. Drag c2’s start until he sees that Amy has left.',
+        say: 'Drag c2’s start to replay this with Ben only looking. When does he see that Amy has left?',
         from: 'both-look',
         handles: [startOfC2(0)],
         do: [
@@ -118,12 +118,12 @@ export const txnSkew = defineScene({
       until: ALL_DONE,
       within: '10s',
       expect: [
-        "txn('C').phase == 'failed' || txn('D').phase == 'failed'",
+        "txn('C').phase == 'failed'",
         "['amy', 'ben'].filter(k => versions(k).at(0).value == 'on').length == 1",
       ],
       highlight: ['mark:refused'],
       title: 'One of them.',
-      say: 'Now both transactions touch both keys, so they conflict. One [check fails](mark:refused), and that doctor stays on duty.',
+      say: 'Ben’s transaction, D, locks both keys first. It does not change amy, but its lock counts as a write. So Amy’s [check fails](mark:refused), and she stays on duty.',
     },
   ],
 });

@@ -32,7 +32,7 @@ export const txnUnknown = defineScene({
       bind: { $home: 'region($left).leader' },
       highlight: ['lock:ann', 'mark:commit'],
       title: 'Only the commit is missing.',
-      say: 'c1 moves 30 from ann to bob, and has locked both. It asks a store to commit the [primary, ann](lock:ann). Next, the link from that store back to c1 will fail.',
+      say: 'c1 moves 30 from ann to bob in transaction A, which has locked both. It asks a store to commit the [primary, ann](lock:ann). Next, the link from that store back to c1 will fail.',
     },
     {
       id: 'silence',

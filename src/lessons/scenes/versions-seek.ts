@@ -42,7 +42,7 @@ export const versionsSeek = defineScene({
       },
       expect: ["versions('ann').length == 5", '$seen < 8 && $newer > 10'],
       highlight: ['key:ann'],
-      title: 'A write never overwrites.',
+      title: 'A transaction never overwrites.',
       say: 'Each withdrawal writes a new row, called a version. [ann](key:ann) now has five, and bob two. A read has a timestamp too.',
     },
     {

@@ -38,7 +38,7 @@ export const failedTransfer: TrueStory = {
         until: "txn('B').phase == 'locking'",
         highlight: ['client:c1'],
         title: 'c1 starts a transfer.',
-        say: '[c1](client:c1) moves 30 from ann to bob, with async commit. It has read both accounts, and sends the prewrite that locks them.',
+        say: '[c1](client:c1) moves 30 from ann to bob in transaction B, with async commit. It has read both accounts, and sends the prewrite that locks them.',
       },
       {
         id: 'locked',

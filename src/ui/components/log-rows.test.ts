@@ -1,5 +1,9 @@
 import { describe, expect, test } from 'vitest';
-import type { Line } from '../../projections/topics/wording/line.ts';
+import { listRecord, newEventList } from '../../projections/explanations/events/event-list.ts';
+import { foldRecord } from '../../projections/fold/fold.ts';
+import { newWorld } from '../../projections/state/world.ts';
+import { lineText, type Line } from '../../projections/topics/wording/line.ts';
+import { recorded } from '../../testing/harness/drivers/lab-of.ts';
 import { columnsOf, EVERYTHING, filtered, marksOf, regionBefore, rowsInView } from './log-rows.ts';
 
 const line = (n: number, rest: Partial<Line> = {}): Line => ({
@@ -69,4 +73,22 @@ describe('the event log', () => {
     expect(rowsInView({ top: Number.MAX_SAFE_INTEGER, height: 400 }, 28, 300).to).toBe(300);
     expect(rowsInView({ top: 1e9, height: 260 }, 26, 5)).toEqual({ from: 0, to: 5 });
   });
+});
+
+test('a Region’s lines include what clients asked of it, and their answers', async () => {
+  const raw = [3, 'split m', 5, 'put ann 1', 'put zoe 2', 7];
+  const world = newWorld();
+  const list = newEventList();
+  for (const record of await recorded(7, {}, [...raw, 'begin', 'put x 3', 'commit', 9])) {
+    listRecord(list, world, record);
+    foldRecord(world, record);
+  }
+  const told = (region: number) =>
+    filtered(list.lines, { ...EVERYTHING, region })
+      .filter(({ nodes }) => nodes[0] === 'c1')
+      .map(lineText)
+      .join('; ');
+  expect(told(1001)).toMatch(/asked to .* ann.*wrote ann/);
+  expect(told(1001)).not.toContain('zoe');
+  expect(told(1)).toMatch(/wrote zoe.*asked to commit.*committed/);
 });

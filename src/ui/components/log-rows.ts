@@ -18,15 +18,23 @@ export const EVERYTHING: LogFilter = { families: null, node: null, region: null,
 const isEverything = ({ families, node, region, text }: LogFilter): boolean =>
   families === null && node === null && region === null && text.trim() === '';
 
+/** A client's line belongs to no single Region, so it passes for each one that its operation needs. */
+function regionTest(lines: readonly Line[], region: RegionId | null): (line: Line) => boolean {
+  if (region === null) return () => true;
+  const ops = new Set(lines.filter((line) => line.opRegions?.includes(region)).map(({ op }) => op));
+  return (line) => (line.region === null ? ops.has(line.op) : line.region === region);
+}
+
 /** The same lines where the filter lets all of them through. */
 export function filtered(lines: readonly Line[], filter: LogFilter): readonly Line[] {
   if (isEverything(filter)) return lines;
+  const isOfRegion = regionTest(lines, filter.region);
   const wanted = filter.text.trim().toLowerCase();
   return lines.filter(
     (line) =>
       (filter.families === null || filter.families.includes(line.family)) &&
       (filter.node === null || line.nodes.includes(filter.node)) &&
-      (filter.region === null || line.region === filter.region) &&
+      isOfRegion(line) &&
       (wanted === '' || lineText(line).toLowerCase().includes(wanted)),
   );
 }

@@ -40,6 +40,8 @@ export function nextStep(world: World, { kind, pace, claims }: Told): Step | nul
   const urgent = staged('reader') ?? (isTie ? staged('snapshot') : null) ?? firstRepair(world);
   if (urgent !== null || hasLoad(world)) return urgent;
   if (kind === 'joined') return replicaMove(world);
+  // A staged fault would distract from a transaction that is still open.
+  if (world.transactions.list.some(({ phase }) => phase === 'open')) return null;
   const hasTied = !isNew('tie') && list.some(({ command }) => command.type === 'campaign');
   if (kind === 'calm' || kind === 'back' || kind === 'discarded')
     return hasTied ? null : staged('tie');

@@ -2,9 +2,13 @@
 // that one step sent to several stores are one line.
 
 import { rich, t, type Part } from '../../../language/translate.ts';
-import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
-import { heartbeatDue, storesOf } from '../../topics/cluster/questions.ts';
+import { heartbeatDue, operation, storesOf } from '../../topics/cluster/questions.ts';
+import { isRaw } from '../../../tikv/client/request.ts';
+import { boundOf } from '../../../tikv/raftstore/key-space.ts';
+import { mapRegions, regionAt } from '../../topics/cluster/region-map.ts';
+import { keysNamed } from '../../topics/transactions/stages.ts';
 import { linkKey, newLink, type World } from '../../state/world.ts';
 import type { EventLine, Sending } from '../../topics/wording/event-line.ts';
 import { explain } from './all.ts';
@@ -51,7 +55,16 @@ export function listRecord(list: EventList, world: World, record: JournalRecord)
   if (record.at > world.at) listOverdue(list, world, record);
   if (isBeat(record)) return listBeat(list, world, record);
   const told = explain(world, record);
-  if (told !== null) add(list, record, told);
+  if (told !== null) add(list, world, record, told);
+}
+
+/** These are the Regions that the operation has called. Before its first call, its keys tell them. */
+function regionsOfOp(world: World, { event }: JournalRecord, op: number): RegionId[] {
+  if (event.type !== 'client/op-started')
+    return operation(world, op)?.tries?.map(({ region }) => region) ?? [];
+  const space = isRaw(event.request) ? 'raw' : 'txn';
+  const map = mapRegions(world);
+  return keysNamed(event.request).flatMap((key) => regionAt(map, boundOf(space, key)) ?? []);
 }
 
 /**
@@ -105,13 +118,16 @@ function lineOf(record: JournalRecord, told: EventLine): Line {
   };
 }
 
-function add(list: EventList, record: JournalRecord, told: EventLine): void {
+function add(list: EventList, world: World, record: JournalRecord, told: EventLine): void {
   list.beats = null;
-  const { sending } = told;
+  const { sending, op } = told;
   const key = sending === undefined ? null : sendingKey(record, sending);
   const last = list.lines.at(-1);
   if (sending === undefined || last === undefined || key !== list.sending)
-    push(list, lineOf(record, told));
+    push(list, {
+      ...lineOf(record, told),
+      ...(op !== undefined && { opRegions: regionsOfOp(world, record, op) }),
+    });
   else {
     const nodes = [...last.nodes, ...told.nodes.slice(1)];
     const parts = sendingParts(sending, nodes.slice(1));

@@ -72,6 +72,8 @@ export interface Card extends Bounds {
   readonly region: RegionId;
   readonly status: ReplicaStatus;
   readonly role: string;
+  /** The card is headed by its Region, so `role` holds that name. */
+  readonly namesRegion?: true;
   /** Short notes on the replica's current state, the most important first. */
   readonly notes: readonly string[];
   readonly isFrozen: boolean;

@@ -172,11 +172,7 @@ function requestWork(world: World, operation: Operation): Work {
   const lock = isRaw(request) ? undefined : lockWaits(world).find((wait) => wait.client === client);
   if (lock !== undefined) {
     const steps = [
-      stepOf(
-        t('waits for {client}’s lock', { client: lock.holder.client }),
-        'blocked',
-        t('waiting'),
-      ),
+      stepOf(t('waits for {txn}’s lock', { txn: lock.holder.name }), 'blocked', t('waiting')),
     ];
     return {
       ...work,

@@ -26,6 +26,14 @@ test('a store’s head names the gravest of its troubles', async () => {
   expect(storeRemark(lab.world, 's1')).toBeNull();
 });
 
+test('a stuck disk does not hide that its store is retiring or cut off', async () => {
+  const lab = await labOf();
+  await runAll(lab, ['join s4', 'wait 4s', 'disk s2 stuck', 'store delete s2', 'wait 100ms']);
+  expect(storeRemark(lab.world, 's2')?.words).toBe('retiring, disk stuck');
+  await runAll(lab, ['isolate s2']);
+  expect(storeRemark(lab.world, 's2')?.words).toBe('cut off, disk stuck');
+});
+
 test.for([
   ['operator add transfer-peer r1 s2 s4', 'moves Region 1 from S2 to S4', 'moving to S4'],
   ['operator add add-peer r1 s4', 'copies Region 1 to S4', 'copying to S4'],

@@ -3,11 +3,11 @@
 import { t } from '../../../language/translate.ts';
 import { storeNode, type Micros, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import type { OperatorPlan } from '../../../tikv/pd/operator-types.ts';
-import { storeStatus } from '../../topics/cluster/store-status.ts';
+import { statusInCluster, storeStatus } from '../../topics/cluster/store-status.ts';
 import { evictedStores } from '../../topics/pd/evicted-stores.ts';
 import { culpritOf } from '../../topics/rules/written-words.ts';
 import type { NodeState } from '../../state/cluster.ts';
-import { duration, nodeName } from '../../state/format.ts';
+import { duration, nodeName, series } from '../../state/format.ts';
 import { operatorOn } from '../../state/pd.ts';
 import type { Replica } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
@@ -200,12 +200,21 @@ export function storeRemark(world: World, store: NodeId): StoreRemark | null {
     return remark(kind, t('stopped by {culprit}', { culprit: culpritOf(world) }), 'fault');
   if (kind === 'down') return remark(kind, t('down'), 'fault');
   if (kind === 'paused') return remark(kind, t('paused'), 'lock');
-  if (kind === 'cut-off') return remark(kind, t('cut off'), 'fault');
-  if (kind === 'retiring') return remark(kind, t('retiring'), 'lock');
-  if (kind === 'retired') return remark('retiring', t('retired'), 'plain');
-  if (node.diskFault.type !== 'none') return DISKS[node.diskFault.type]();
+  const apart = apartRemark(world, store);
+  const disk = node.diskFault.type === 'none' ? null : DISKS[node.diskFault.type]();
+  // Repairing only one of these would not bring the store back, so neither hides the other.
+  if (kind === 'disk-trouble' && apart && disk)
+    return remark(apart.kind, series([apart.words, disk.words]), 'fault');
+  if (apart || disk) return apart ?? disk;
   if (evictedStores(world).has(node.number)) return remark('evicted', t('evicted'), 'lock');
   return clockRemark(node) ?? spaceRemark(world, node);
+}
+
+function apartRemark(world: World, store: NodeId): StoreRemark | null {
+  const { kind } = statusInCluster(world, store);
+  if (kind === 'cut-off') return remark(kind, t('cut off'), 'fault');
+  if (kind === 'retiring') return remark(kind, t('retiring'), 'lock');
+  return kind === 'retired' ? remark('retiring', t('retired'), 'plain') : null;
 }
 
 const DISKS: Readonly<Record<Exclude<NodeState['diskFault']['type'], 'none'>, () => StoreRemark>> =

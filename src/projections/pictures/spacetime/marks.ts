@@ -2,6 +2,7 @@
 
 import { t } from '../../../language/translate.ts';
 import type { LoomEvent } from '../../../sim/record.ts';
+import type { ClientResult } from '../../../tikv/client/request.ts';
 import { duration, shown } from '../../state/format.ts';
 import { requestWords } from '../../topics/clients/request-words.ts';
 
@@ -34,6 +35,17 @@ const KILLED = {
 };
 
 const noSign = (): null => null;
+
+/** The legend calls the green check “committed”, so only a write that is final gets one. */
+function resultSign(result: ClientResult): Sign {
+  if (result.type === 'buffered') return ['step', t('buffered')];
+  const isCommitted =
+    result.type === 'put' ||
+    result.type === 'delete' ||
+    (result.type === 'cas' && result.succeeded) ||
+    ('commitTs' in result && result.commitTs !== null);
+  return [isCommitted ? 'commit' : 'step', t('done')];
+}
 
 const SIGNS: Signs = {
   'node/killed': ({ why }) => ['fault', KILLED[why]()],
@@ -73,9 +85,9 @@ const SIGNS: Signs = {
     t('backs off {wait}', { wait: duration(waitMs * 1000) }),
   ],
   'client/lock-met': ({ key }) => ['wait', t('{key} is locked', { key: shown(key) })],
-  'client/op-ended': ({ outcome: { status } }) => {
-    if (status === 'ok') return ['commit', t('done')];
-    return ['fault', status === 'failed' ? t('failed') : t('undetermined')];
+  'client/op-ended': ({ outcome }) => {
+    if (outcome.status === 'ok') return resultSign(outcome.result);
+    return ['fault', outcome.status === 'failed' ? t('failed') : t('undetermined')];
   },
 };
 

@@ -142,3 +142,11 @@ test('one transaction among many busy Regions has only its own messages', async 
   const region = regionsOf(items)[0]!;
   expect(regionsOf(diagramOf(records, { type: 'region', region }).items)).toEqual([region]);
 });
+
+test('only an answer that reports a committed write has the sign for “committed”', async () => {
+  const lines = ['begin', 'put a 1', 'get b', 'commit', 'begin', 'rollback', 'put c 1'];
+  const answers = diagramOf(await recorded(7, {}, [3, ...lines, 5])).items.flatMap((item) =>
+    item.type === 'mark' && /^(done|buffered)/.test(item.label) ? item.shape : [],
+  );
+  expect(answers.join(' ')).toBe('step step step commit step step commit');
+});

@@ -22,9 +22,11 @@ export type StoreStatus =
   | { readonly kind: 'retired' }
   | { readonly kind: 'running' };
 
-export function storeStatus(world: StableWorld, store: NodeId): StoreStatus {
-  const failure = failureOf(world, store);
-  if (failure !== null) return failure;
+export const storeStatus = (world: StableWorld, store: NodeId): StoreStatus =>
+  failureOf(world, store) ?? statusInCluster(world, store);
+
+/** What the network and PD do to the store, whatever is wrong with the store itself. */
+export function statusInCluster(world: StableWorld, store: NodeId): StoreStatus {
   const others = storesOf(world).filter((other) => other !== store);
   if (others.length > 0 && !others.some((other) => canTalk(world, store, other)))
     return { kind: 'cut-off' };

@@ -52,6 +52,8 @@ export interface Line {
   /** The log entry that it is about. */
   readonly index: number | null;
   readonly op: number | null;
+  /** The Regions that this operation is known to need so far. */
+  readonly opRegions?: readonly RegionId[];
   /** What somebody did, so that the page can say the line again in a lesson's voice. */
   readonly act: Act | null;
 }

@@ -143,8 +143,12 @@ export const TERMS: Readonly<Record<string, () => Term>> = {
   }),
   'snapshot isolation': () => ({
     forms: t('snapshot isolation'),
-    is: t('A transaction reads all data as it was at its start timestamp.'),
-    why: t('What it reads always fits together, even while others write.'),
+    is: t(
+      'A transaction’s plain reads see the data as it was at its start timestamp, plus its own writes.',
+    ),
+    why: t(
+      'These reads fit together, even while others write. But write skew is possible, so it is not serializable.',
+    ),
   }),
   lease: () => ({
     forms: t('lease|leases'),
@@ -267,7 +271,7 @@ export const TERMS: Readonly<Record<string, () => Term>> = {
   }),
   'start timestamp': () => ({
     forms: t('start timestamp|start timestamps|start_ts'),
-    is: t('The moment that a transaction reads at.'),
+    is: t('The moment that a transaction’s plain reads see, unless it uses read committed.'),
     why: t('It sees the data as it was then, however long it runs.'),
   }),
   'commit timestamp': () => ({
@@ -303,7 +307,53 @@ export const TERMS: Readonly<Record<string, () => Term>> = {
   'lost update': () => ({
     forms: t('lost update|lost updates'),
     is: t('A transaction overwrites a change that it never saw.'),
-    why: t('TiKV prevents this by checking for a write conflict before it locks a key.'),
+    why: t(
+      'TiKV prevents it in optimistic transactions. A pessimistic one must lock the key as it reads, because a plain read is not checked.',
+    ),
+  }),
+  'dirty read': () => ({
+    forms: t('dirty read|dirty reads'),
+    is: t('A transaction sees a value that another has not committed, and may still roll back.'),
+    why: t('TiKV prevents it: others see a new value only once its transaction has committed.'),
+  }),
+  'read skew': () => ({
+    forms: t('read skew'),
+    is: t(
+      'A transaction reads one key before another’s commit and a second key after it, so the values do not fit together.',
+    ),
+    why: t('Reading both keys at one timestamp prevents it. Read committed allows it.'),
+  }),
+  'write skew': () => ({
+    forms: t('write skew'),
+    is: t(
+      'Each of two transactions changes a key that the other only read, and neither sees the other’s change.',
+    ),
+    why: t(
+      'Snapshot isolation allows it, because they write different keys. Locking keys as they are read prevents it.',
+    ),
+  }),
+  phantom: () => ({
+    forms: t('phantom|phantoms|phantom read|phantom reads'),
+    is: t('A key that another transaction inserts into a range that this one has scanned.'),
+    why: t(
+      'A second scan of the same snapshot does not see it. But TiKV cannot lock a range, so the insert can still cause write skew.',
+    ),
+  }),
+  'read committed': () => ({
+    forms: t('read committed'),
+    is: t(
+      'An isolation level in which each read gets a fresh timestamp, and sees everything committed by then.',
+    ),
+    why: t('Reads are more recent, but two reads in one transaction can disagree.'),
+  }),
+  serializable: () => ({
+    forms: t('serializable|serializability'),
+    is: t(
+      'Transactions read and leave the same values as if they had run one at a time, in some order.',
+    ),
+    why: t(
+      'Then transactions that are correct alone are also correct together. TiKV does not promise this.',
+    ),
   }),
   prewrite: () => ({
     forms: t('prewrite|prewrites'),
@@ -335,8 +385,8 @@ export const TERMS: Readonly<Record<string, () => Term>> = {
   }),
   'write conflict': () => ({
     forms: t('write conflict|write conflicts'),
-    is: t('Another transaction has changed the key since this one began.'),
-    why: t('Committing would overwrite a change that it never saw, so it has to start over.'),
+    is: t('Another transaction has written or locked the key since this one began.'),
+    why: t('Committing could overwrite a change that it never saw, so it has to start over.'),
   }),
   optimistic: () => ({
     forms: t('optimistic'),
@@ -346,9 +396,11 @@ export const TERMS: Readonly<Record<string, () => Term>> = {
   pessimistic: () => ({
     forms: t('pessimistic'),
     is: t(
-      'A transaction that locks a key before it reads or changes it, and waits if it is taken.',
+      'A transaction that can lock a key before its commit, and waits if the lock is taken. A plain read locks nothing.',
     ),
-    why: t('Nobody can change the key before the commit, so no conflict wastes its work.'),
+    why: t(
+      'Nobody else can change a key once it is locked, so that key causes no conflict at the commit.',
+    ),
   }),
   deadlock: () => ({
     forms: t('deadlock|deadlocks'),

@@ -11,11 +11,11 @@ import { Button } from '../../components/button.tsx';
 import { RowActions } from '../../components/row-actions.tsx';
 import { noteDone } from '../../actions/history-note.ts';
 import { useSession, useSessionState } from '../../state/cluster/live.ts';
-import { offerFile, saveHistory, say } from '../../actions/say-done.ts';
+import { offerFile, saveHistory } from '../../actions/say-done.ts';
 import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
 import { clusterName } from '../../state/selection/cluster-name.ts';
 import { copyMoment } from '../../actions/lesson/share.ts';
-import { withWayBack } from '../../actions/way-back.ts';
+import { replayOriginal } from '../../actions/replay-original.ts';
 
 interface Props {
   readonly cluster: { readonly id: string; readonly name: string };
@@ -88,18 +88,7 @@ function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history
       opened?.ok === false ? opened : await session.histories.open(number),
     );
   };
-  const replay = async () => {
-    const read = await session.clusters.history(cluster.id, key);
-    const line = t('replay the original recording of {cluster}', {
-      cluster: clusterName(cluster.name),
-    });
-    if (read.ok) onOpened();
-    await withWayBack(session, async () => {
-      const done = read.ok ? await session.importRecording(read.text) : read;
-      say(line, done, t('The recording runs in its own cluster.'));
-      return done;
-    });
-  };
+  const replay = () => replayOriginal(session, cluster, onOpened);
   const link = async () => {
     const made = await session.histories.link(number);
     report(made);

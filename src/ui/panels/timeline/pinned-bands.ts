@@ -3,7 +3,6 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Transaction } from '../../../projections/state/mvcc.ts';
-import { letterOf } from '../../../projections/topics/bank/account-words.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { locksIn } from '../../../projections/topics/transactions/transaction.ts';
@@ -95,7 +94,7 @@ function locksOf(list: readonly Transaction[], key: Bytes, row: number, now: Mic
     // Untranslated: this is an id.
     const name = `${row} lock ${txn.startTs} ${lockedAt}`;
     const band = { row, key: name, kind: 'locked', from: lockedAt, to: endedAt } as const;
-    const text = t('locked by {txn}', { txn: letterOf(txn) });
+    const text = t('locked by {txn}', { txn: txn.name });
     if (expiresAt === null || expiresAt >= lasts) return [{ ...band, text }];
     const over = { ...band, key: `${name}:over`, kind: 'expired' as const, from: expiresAt };
     return [

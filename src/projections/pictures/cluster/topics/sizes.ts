@@ -49,6 +49,7 @@ function named(card: Card): Card {
   return {
     ...card,
     role: t('Region {region}', { region }),
+    namesRegion: true,
     notes: asksForVotes(status) ? [t('no leader yet')] : [...notes, role],
   };
 }

@@ -47,11 +47,9 @@ export function cellOf(
   props: CardProps,
   amount?: string,
 ): ComponentProps<typeof StoreCard> & Record<`data-${string}`, unknown> {
-  const { store, region, status, role, notes, parts, isFrozen } = props.card;
+  const { store, region, status, role, notes, parts, isFrozen, namesRegion } = props.card;
   const name = t('{store}, Region {region}', { store: longName(store), region });
-  // A picture about sizes heads each card with its Region in place of its role.
-  const words = new Set([role, ...notes]);
-  words.delete(t('Region {region}', { region }));
+  const words = new Set(namesRegion ? notes : [role, ...notes]);
   return {
     look: status,
     className: 'replica-card',
