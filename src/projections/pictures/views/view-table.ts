@@ -204,6 +204,7 @@ export const VIEWS = {
   versions: {
     ...OF_KEYS,
     address: 'versions',
+    manual: 'views.md#versions',
     about: () => t('each key’s versions as rows on disk'),
     aliases: {
       chronicle: { namedIn: 'demos', about: () => t('the same as `versions`'), isLarge: false },

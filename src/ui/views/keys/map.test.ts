@@ -157,7 +157,7 @@ describe('versions', () => {
     await run(lab, 'split bob --txn', 'wait 2s');
     await run(lab, ...given);
     const reading = { key: 'bob', at };
-    expect(lines(lab)).toContain('bob=locked by B');
+    expect(lines(lab)).toContain('bob=B’s lock');
     expect(landingOf(lab.world, reading).outcome).toBe(outcome);
     expect(lockWords(lab.world, reading)).toContain(words);
   });

@@ -102,7 +102,7 @@ function rowsOf(world: World, versions: KeyVersions): VersionRow[] {
   return [
     ...(lock === null
       ? []
-      : [row('lock', lock.startTs, t('locked by {txn}', { txn: txnName(world, lock.startTs) }))]),
+      : [row('lock', lock.startTs, t('{txn}’s lock', { txn: txnName(world, lock.startTs) }))]),
     ...rows.map((each, i) => ({ ...each, to: rows.slice(0, i).findLast(hasBar)?.from ?? null })),
     ...(dropped === 0 ? [] : [newRow('more', key, 0, t('older: not shown'))]),
   ];
