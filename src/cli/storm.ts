@@ -33,6 +33,7 @@ export const STORM_USAGE = `loom storm [--seeds N] [--from S] [--seconds V] [--s
   --profile P    swarm, the default: each storm draws its own mix of features, faults and settings
                  ${PROFILES.join(', ')}
                  each (those in turn), ${BANKS.join(', ')}, generic, splits
+                 held: a bank whose commits stop at each step, with some transactions at read committed
                  readers: transactions stay open through long outages, while garbage is collected
                  traffic: a mixed storm on busy stores, which must recover when the load ends
                  lost-majority: a majority dies at the worst moment, and one recovery must do as its forecast says

@@ -319,8 +319,23 @@ export class LabCore {
     const forbidden =
       this.#supervisor?.hasBegun === true ? this.#supervisor.refusal(command) : null;
     if (forbidden !== null) return refuse(forbidden, 'challenge-forbids');
-    const problem = this.#gate.problem(command, this.conductor.commands);
+    const problem =
+      this.#gate.problem(command, this.conductor.commands) ?? this.#nothingHeld(command);
     return problem ?? (this.edition === FIRST_EDITION ? null : this.#beyondLimit(command));
+  }
+
+  /** The simulation cannot look into a client, so it would record a `continue` that does nothing. */
+  #nothingHeld(command: Command): Refused | null {
+    if (command.type !== 'continue-commit') return null;
+    const { client } = command;
+    const { clients, nodes, transactions } = this.world;
+    if (clients[client] === undefined || nodes[client]?.status !== 'up') return null;
+    if (transactions.list.some((txn) => txn.client === client && txn.heldAt)) return null;
+    const reason = t(
+      '{client} has no held commit. Use commit --step, and wait until it stops at a step.',
+      { client },
+    );
+    return refuse(reason, 'no-held-commit');
   }
 
   #beyondLimit(command: Command): Refused | null {

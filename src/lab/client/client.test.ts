@@ -92,6 +92,17 @@ test('TxnKV: set, get, scan, delete, each in a transaction of its own', async ()
   expect(await got(now.batchGet(['key1', 'key2']))).toEqual([]);
 });
 
+test('read committed sees later commits, and is always pessimistic', async () => {
+  const reader = await got(client.begin({ readCommitted: true }));
+  expect(await got(reader.get('fresh'))).toBeNull();
+  const writer = await got(client.begin());
+  await got(writer.set('fresh', '1'));
+  await got(writer.commit());
+  expect(await got(reader.get('fresh'))).toBe('1');
+  await got(reader.rollback());
+  expect(await errorOf(client.begin({ readCommitted: true, pessimistic: false }))).toBe('misuse');
+});
+
 test('TxnKV: pessimistic transactions lock before they write', async () => {
   const first = await got(client.begin({ pessimistic: true }));
   await got(first.lockKeys(['k1']));

@@ -20,6 +20,8 @@ export type Ask = (
 export interface BeginOptions {
   /** Locks keys before it writes them. */
   readonly pessimistic?: boolean;
+  /** Each read gets a fresh timestamp, and so sees the newest commits. This implies `pessimistic`. */
+  readonly readCommitted?: boolean;
   /** Counts as committed once every key is locked, if the transaction is small enough. */
   readonly asyncCommit?: boolean;
   /** Commits with a single request, if all keys are in one Region. */
@@ -28,6 +30,7 @@ export interface BeginOptions {
 
 const BEGIN_OPTIONS = {
   pessimistic: 'boolean',
+  readCommitted: 'boolean',
   asyncCommit: 'boolean',
   onePc: 'boolean',
   at: 'number',
@@ -49,7 +52,8 @@ export class Client {
     if (problem !== null) return problem;
     // A request names only the modes that are on.
     const given = Object.entries(options ?? {}).filter(([, value]) => (value ?? false) !== false);
-    return this.#begin(Object.fromEntries(given));
+    const implied = options?.readCommitted && options.pessimistic !== false;
+    return this.#begin({ ...(implied && { pessimistic: true }), ...Object.fromEntries(given) });
   }
 
   async #begin(mode: TxnMode): Promise<Answer<Transaction>> {

@@ -37,7 +37,7 @@ export class Transaction {
   readonly #client: (request: ClientRequest) => Promise<Asked>;
   /** Its client may have begun another one since. */
   #isOver = false;
-  /** PD's own number. Everything is read as of this moment. */
+  /** PD's own number. Everything is read as of this moment, except under read committed. */
   readonly startTs: number;
 
   /** `client`: asks the client on which the transaction is open. */

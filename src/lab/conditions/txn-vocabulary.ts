@@ -38,6 +38,7 @@ function viewOf(world: World, txn: Transaction): Value {
     client,
     phase: txnState(txn),
     committed: txn.committedAt !== null,
+    held: txn.heldAt ?? null,
     ended: txn.endedAt !== null,
     primary: primary === null ? null : textOf(primary),
     keys: buffer.map(([key]) => textOf(key)),

@@ -8,6 +8,8 @@ export type RefusalKind =
   | Refusal['kind']
   /** PD received the command and refused it. `detail` says why. */
   | 'pd-refused'
+  /** The client has no commit that waits for `continue`. */
+  | 'no-held-commit'
   // The input cannot be read.
   | 'bad-line'
   | 'bad-command'

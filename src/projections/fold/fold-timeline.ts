@@ -90,7 +90,7 @@ export function endWrite(
 }
 
 export function markFault(world: World, at: Micros, command: Command, mark?: Mark): void {
-  if (command.type === 'request' || isSetup({ mark })) return;
+  if (command.type === 'request' || command.type === 'continue-commit' || isSetup({ mark })) return;
   const continues = mark?.continues && world.timeline.faults.at(-1)?.at === at;
   addMark(marksOf(world, 'faults'), { at, command, ...(continues && { continues }) });
 }

@@ -2,10 +2,17 @@
 
 import { phrase } from '../../base/phrase.ts';
 import { printable } from '../../base/printable.ts';
+import type { NodeId } from '../../tikv/ids.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
 import type { RecordId } from '../record-id.ts';
 import type { RaftPast } from './raft-past.ts';
-import { judgeOf, type Judge } from './judge.ts';
+import { judgeOf, type Finding, type Judge } from './judge.ts';
+import {
+  isReadingStatement,
+  READER_EVENTS,
+  wrongTimestamp,
+  type ReadingClient,
+} from './read-timestamps.ts';
 import { isData, visibleAt, type LockPast, type Told } from './txn-past.ts';
 import { judgeOfWrites, txnWords } from './txns.ts';
 
@@ -91,43 +98,52 @@ function lockedVersion(past: RaftPast, lock: LockPast | null, read: Told<'mvcc/k
   return isRead || ts <= readTs ? { startTs, type, by, ts: Math.min(ts, readTs) } : null;
 }
 
-export const snapshotRead = (): Judge =>
-  judgeOf({
+export function snapshotRead(): Judge {
+  const clients = new Map<NodeId, ReadingClient>();
+  return judgeOf({
     id: 'inv:M9',
     name: 'snapshot-read',
-    reads: ['mvcc/key-read'],
-    find({ event }, past) {
-      const { key, readTs, found } = event;
-      const known = past.txns.keys.get(key);
-      if (known === undefined || readTs === 'max' || past.txns.madeUp.has(readTs)) return null;
-      // What it misses may be collected. Its client asks for the safe point and returns nothing.
-      if (readTs < past.txns.safePoint) return null;
-      const visible = lockedVersion(past, known.lock, event) ?? visibleAt(known, readTs);
-      if (visible === null) return null;
-      const startTs = event.startTs === null ? null : tsOf(event.startTs);
-      if (startTs === (visible.type === 'Put' ? visible.startTs : null)) return null;
-
-      return {
-        says: found
-          ? phrase(
-              'A read of {key} at {readTs} returns what {txn} wrote, and misses what {otherTxn} committed at {ts}.',
-              {
-                key: printable(key),
-                readTs,
-                txn: txnWords(past, startTs ?? 0),
-                otherTxn: txnWords(past, visible.startTs),
-                ts: visible.ts,
-              },
-            )
-          : phrase(
-              'A read of {key} at {readTs} finds no version, and misses what {txn} committed at {ts}.',
-              { key: printable(key), readTs, txn: txnWords(past, visible.startTs), ts: visible.ts },
-            ),
-        facts: { key, readTs, returned: startTs, visible: visible.startTs, commitTs: visible.ts },
-        witnesses: [visible.by],
-      };
-    },
+    reads: ['mvcc/key-read', ...READER_EVENTS],
+    skipsReplication: true,
+    memory: { clients },
+    find: (record, past) =>
+      record.event.type === 'mvcc/key-read'
+        ? wrongVersion(record.event, past)
+        : wrongTimestamp(clients, record, past),
   });
+}
+
+function wrongVersion(event: Told<'mvcc/key-read'>, past: RaftPast): Finding | null {
+  const { key, readTs, found } = event;
+  const known = past.txns.keys.get(key);
+  if (known === undefined || readTs === 'max' || past.txns.madeUp.has(readTs)) return null;
+  // What it misses may be collected. Its client asks for the safe point and returns nothing.
+  if (readTs < past.txns.safePoint) return null;
+  const visible = lockedVersion(past, known.lock, event) ?? visibleAt(known, readTs);
+  if (visible === null) return null;
+  const startTs = event.startTs === null ? null : tsOf(event.startTs);
+  if (startTs === (visible.type === 'Put' ? visible.startTs : null)) return null;
+
+  return {
+    says: found
+      ? phrase(
+          'A read of {key} at {readTs} returns what {txn} wrote, and misses what {otherTxn} committed at {ts}.',
+          {
+            key: printable(key),
+            readTs,
+            txn: txnWords(past, startTs ?? 0),
+            otherTxn: txnWords(past, visible.startTs),
+            ts: visible.ts,
+          },
+        )
+      : phrase(
+          'A read of {key} at {readTs} finds no version, and misses what {txn} committed at {ts}.',
+          { key: printable(key), readTs, txn: txnWords(past, visible.startTs), ts: visible.ts },
+        ),
+    facts: { key, readTs, returned: startTs, visible: visible.startTs, commitTs: visible.ts },
+    witnesses: [visible.by],
+  };
+}
 
 export const commitAfterReads = (): Judge =>
   judgeOfWrites({
@@ -174,17 +190,37 @@ function beginsNow(event: Told<'client/op-started' | 'client/outside-sent'>): bo
   if (event.type === 'client/outside-sent')
     return event.message.type === 'pd-request' && event.message.call.type === 'tso';
   const { request } = event;
+  if (isReadingStatement(request)) return true;
   return request.type === 'move' || (request.type === 'begin' && !('at' in request));
 }
 
-function startIn(event: Told<'client/txn-begun' | 'client/outside-answered'>): Ts | null {
+function startIn(
+  event: Told<
+    'client/txn-begun' | 'client/read-ts-chosen' | 'client/op-ended' | 'client/outside-answered'
+  >,
+): Ts | null {
+  if (event.type === 'client/op-ended') return null;
+  if (event.type === 'client/read-ts-chosen') return event.readTs;
   if (event.type === 'client/txn-begun') return event.startTs;
   const { answer } = event;
   if (answer.type !== 'pd-response' || answer.answer.type !== 'tso') return null;
   return answer.answer.timestamp - answer.answer.count + 1;
 }
 
-/** Real time: who begins after an answer sees what was answered. */
+const staleStatement = (
+  { startTs, readTs }: Told<'client/read-ts-chosen'>,
+  { ts, by }: Acknowledged,
+  past: RaftPast,
+): Finding => ({
+  says: phrase(
+    '{txn} reads at {readTs}, before the commit at {ts} that was already acknowledged.',
+    { txn: txnWords(past, startTs), readTs, ts },
+  ),
+  facts: { startTs, readTs, acknowledged: ts },
+  witnesses: [by],
+});
+
+/** A transaction sees every commit that was acknowledged before it began, and so does a read-committed statement. */
 export function seesAcknowledged(): Judge {
   const begins = new Map<string, Acknowledged>();
   const memory = { begins, newest: null as Acknowledged | null };
@@ -196,13 +232,16 @@ export function seesAcknowledged(): Judge {
     name: 'sees-acknowledged',
     reads: [
       'client/op-started',
+      'client/op-ended',
+      'client/read-ts-chosen',
       'client/txn-begun',
       'client/txn-ended',
       'client/outside-sent',
       'client/outside-answered',
     ],
     memory,
-    find({ event, id }, { txns: { issued, madeUp } }) {
+    find({ event, id }, past) {
+      const { issued, madeUp } = past.txns;
       if (event.type === 'client/txn-ended') {
         const ts = event.commitTs ?? 0;
         // A store computes a commit_ts above every read, even one at a timestamp that a program made up.
@@ -223,6 +262,7 @@ export function seesAcknowledged(): Judge {
       const startTs = startIn(event);
       begins.delete(begin);
       if (before === undefined || startTs === null || before.ts <= startTs) return null;
+      if (event.type === 'client/read-ts-chosen') return staleStatement(event, before, past);
 
       return {
         says:

@@ -43,6 +43,8 @@ export interface Habits {
   readonly replicas?: number;
   /** A pessimistic payment also writes `NOTE`, which it does not lock. */
   readonly notes?: boolean;
+  /** Payments commit step by step, and half of the sums and of the pessimistic payments run at read committed. */
+  readonly byHand?: boolean;
 }
 
 export interface Bank {
@@ -70,7 +72,7 @@ export function* counter(bank: Bank): Counter {
   for (;;) {
     let drawn = below(rng, 100);
     if ((drawn -= collects) < 0) yield { type: 'gc', safePoint: null };
-    else if ((drawn -= adds) < 0) yield* addUp(bank, {});
+    else if ((drawn -= adds) < 0) yield* addUp(bank, drawLevel(bank));
     else if ((drawn -= looksBack) < 0) {
       const at = bank.past();
       if (luck(rng, 500_000)) yield* addUp(bank, { at });
@@ -78,13 +80,18 @@ export function* counter(bank: Bank): Counter {
         const outcome = yield { type: 'read', keys: accounts, at };
         if (outcome.status === 'ok') report(bank, outcome);
       }
-    } else if (luck(rng, 500_000)) yield* pay(bank, pick(rng, modes));
+    } else if (luck(rng, bank.habits.byHand ? 850_000 : 500_000))
+      yield* pay(bank, pick(rng, modes));
     else {
       const [from, to] = twoOf(bank);
       yield { type: 'move', amount: between(rng, 1, 20), from, to, ...pick(rng, modes) };
     }
   }
 }
+
+/** A sum is right at either level, because a single statement reads a single snapshot. */
+const drawLevel = ({ rng, habits }: Bank): TxnMode =>
+  habits.byHand && luck(rng, 500_000) ? { pessimistic: true, readCommitted: true } : {};
 
 function* addUp(bank: Bank, mode: TxnMode): Asking<void> {
   if ((yield { ...mode, type: 'begin', name: null }).status !== 'ok') return;
@@ -118,9 +125,12 @@ export function totalProblem(
 
 function* pay(bank: Bank, mode: TxnMode): Asking<void> {
   const { rng } = bank;
-  if ((yield { ...mode, type: 'begin', name: null }).status !== 'ok') return;
+  const level = mode.pessimistic ? drawLevel(bank) : {};
+  if ((yield { ...mode, ...level, type: 'begin', name: null }).status !== 'ok') return;
   const keys = twoOf(bank);
-  const held = yield* mode.pessimistic === true ? lockAll(rng, keys) : readAll(bank, keys);
+  let held = yield* mode.pessimistic === true ? lockAll(rng, keys) : readAll(bank, keys);
+  // A plain read of a locked key is safe only under read committed. If it got an old value, the total would change.
+  if (held !== null && level.readCommitted) held = yield* readAll(bank, keys);
   if (held === null) {
     yield ROLLBACK;
     return;
@@ -133,7 +143,7 @@ function* pay(bank: Bank, mode: TxnMode): Asking<void> {
   yield { type: 'txn-put', key: to, value: String(gets + paid) };
   if (bank.habits.notes === true && mode.pessimistic === true)
     yield { type: 'txn-put', key: NOTE, value: from };
-  yield COMMIT;
+  yield bank.habits.byHand ? { type: 'commit', name: null, stepwise: true } : COMMIT;
 }
 
 type Read = Extract<ClientRequest, { readonly type: 'get' | 'scan' }>;

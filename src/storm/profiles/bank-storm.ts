@@ -11,6 +11,7 @@ import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
 import { PD_NODE, type Micros, type NodeId } from '../../tikv/ids.ts';
 import { storesOf } from '../../projections/topics/cluster/questions.ts';
 import { Tellers } from './bank-tellers.ts';
+import { HeldCommits } from './held-commits.ts';
 import { aimOf, type Profile } from './profiles.ts';
 import type { Breach, Storm, StormKind } from '../run/storm-run.ts';
 import { Strikes } from '../run/strikes.ts';
@@ -41,6 +42,17 @@ export const TXN_STEPS = [
   'raftstore/region-split',
 ] as const;
 
+/** Where commits are held, the strikes aim at the holds, and at what other clients do meanwhile. */
+const HELD_STEPS = [
+  'client/commit-held',
+  'client/commit-continued',
+  'client/read-ts-chosen',
+  'txn/ttl-extended',
+  'txn/secondaries-checked',
+  'txn/locks-resolved',
+  'raftstore/region-split',
+] as const;
+
 /** Calls that may come too late when they are held. */
 export const HELD_CALLS = [
   'kv-prewrite',
@@ -62,6 +74,7 @@ export class BankStorm implements StormKind {
   readonly #nemesis: Nemesis;
   readonly #rng: Rng;
   readonly #tellers: Tellers;
+  readonly #held: HeldCommits;
   readonly #strikes = new Strikes();
 
   /** Only every fourth is replayed. */
@@ -72,6 +85,7 @@ export class BankStorm implements StormKind {
     this.isRunOnce = of.seed % 4 !== 0;
     this.#nemesis = newNemesis(of.seed, of.profile);
     this.#rng = newRng(of.seed, `${of.profile} storm`);
+    this.#held = new HeldCommits(of.seed);
     const accounts = this.#nemesis.keys;
     this.cluster = { ...cluster, accounts };
     const habits = must(aimOf(of.profile).habits, 'what clients do');
@@ -82,6 +96,7 @@ export class BankStorm implements StormKind {
     for (const record of records) {
       this.#strikes.note(record);
       this.#tellers.note(record);
+      this.#held.note(record);
     }
   };
 
@@ -96,10 +111,12 @@ export class BankStorm implements StormKind {
     const strikes = this.#strikes;
     if (tellers.clients.length === 0) await tellers.open(storm);
     await tellers.work(storm);
+    await this.#held.continueDue(storm, false);
     const reached = await strikes.advance(conductor, conductor.now + between(rng, 1, 40_000));
     if (reached !== null) await this.#strike(storm, reached.id.node);
     // The wanted step changes often, because some steps are not taken for a long time.
-    if (luck(rng, 60_000)) strikes.wanted = [pick(rng, TXN_STEPS)];
+    if (luck(rng, 60_000))
+      strikes.wanted = [pick(rng, this.#of.profile === 'held' ? HELD_STEPS : TXN_STEPS)];
     if (below(rng, 100) < aimOf(this.#of.profile).faults)
       await conductor.give(fault(this.#nemesis, world));
     for (const { id, status } of Object.values(world.nodes))
@@ -109,7 +126,10 @@ export class BankStorm implements StormKind {
     storm.breaches.push(...tellers.wrong.splice(0));
   }
 
-  readonly finish = (storm: Storm): Promise<void> => this.#tellers.finish(storm);
+  readonly finish = async (storm: Storm): Promise<void> => {
+    await this.#tellers.finish(storm);
+    await this.#held.continueDue(storm, true);
+  };
 
   afterwards(storm: Storm): Promise<readonly Breach[]> {
     return this.#tellers.afterwards(storm);

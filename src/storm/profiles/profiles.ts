@@ -189,6 +189,14 @@ const AIMS = {
     keys: LETTERS,
     habits: { collects: 10, adds: 1, looksBack: 20, thinks: 60, shops: 0 },
   },
+  // Commits stop at each step while Regions split and leaders change, and some transactions run at read committed.
+  held: {
+    faults: 3,
+    kinds: { cut: 2, heal: 10, disk: 1, message: 4, campaign: 2, drift: 1, admin: 10 },
+    settings: BANK,
+    keys: 'abcdefgh',
+    habits: { collects: 2, adds: 20, looksBack: 3, thinks: 3, shops: 0, replicas: 3, byHand: true },
+  },
 } satisfies Record<string, Aim>;
 
 export type Profile = keyof typeof AIMS;
@@ -196,7 +204,7 @@ export type Profile = keyof typeof AIMS;
 export const aimOf = (profile: Profile): Aim => AIMS[profile];
 
 /** Where transactions move money. */
-export const BANKS = ['bank', 'late', 'garbage'] as const;
+export const BANKS = ['bank', 'late', 'garbage', 'held'] as const;
 
 export const isBank = (profile: Profile): boolean => BANKS.some((bank) => bank === profile);
 

@@ -59,6 +59,7 @@ export function requestWords(request: ClientRequest): string {
         to: shown(request.to),
       });
     case 'commit':
+      if (request.stepwise) return t('commit its transaction step by step');
       return request.name === null
         ? t('commit its transaction')
         : t('commit transaction {txn}', { txn: request.name });

@@ -52,6 +52,7 @@ export const INTERESTS: readonly InterestInfo[] = [
       'client/txn-prewriting',
       'txn/prewritten',
       'client/txn-committing',
+      'client/commit-held',
       'txn/committed',
       'txn/rolled-back',
       'client/txn-ended',

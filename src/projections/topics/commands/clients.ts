@@ -8,10 +8,23 @@ import { loadName, loadWords } from '../clients/request-words.ts';
 import { asks, type WordsTable } from './table.ts';
 
 export const clients: WordsTable<ClientsCommand['type']> = {
-  // The client's own events tell these three.
+  // The client's own events tell these two.
   request: { line: null, mark: ({ request }) => asks(request.type) },
-  'continue-commit': { line: null, mark: () => asks('continue') },
   outside: { line: null, mark: ({ rpc }) => asks(rpc) },
+  'continue-commit': {
+    line: ({ client, toEnd }, { actor }) =>
+      mending(
+        'start',
+        [client],
+        toEnd
+          ? rich('<strong>{actor} let {client} finish its commit</strong>', { actor, client })
+          : rich('<strong>{actor} let {client} take the next step of its commit</strong>', {
+              actor,
+              client,
+            }),
+      ),
+    mark: () => asks(t('continue a commit')),
+  },
   load: {
     line: ({ client, load }, { actor }) =>
       mending(

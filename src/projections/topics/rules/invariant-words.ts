@@ -100,7 +100,9 @@ const STATEMENTS: Readonly<Record<string, () => string>> = {
   'only-garbage': () =>
     t('Garbage collection removes nothing that a reader or a lock still needs.'),
   'sees-acknowledged': () =>
-    t('A transaction sees every commit that was acknowledged before it began.'),
+    t(
+      'A transaction sees every commit that was acknowledged before it began. Under read committed, so does each read.',
+    ),
   'true-failure': () =>
     t('A transaction that its client reports as failed has no version, and never gets one.'),
   'safe-ts': () =>

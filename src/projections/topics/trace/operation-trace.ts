@@ -167,6 +167,8 @@ function named(asked: Asked, op: number, span: TraceSpan, { end }: Leg): TraceSp
   if (span.kind !== 'timestamp') return span;
   if (recordsIn(end, 'client/txn-begun').length > 0)
     return { ...span, label: t('Get a start timestamp') };
+  if (recordsIn(end, 'client/read-ts-chosen').length > 0)
+    return { ...span, label: t('Get a read timestamp') };
   // Once a stale read has chosen its timestamp, it asks PD for another for only two reasons: to validate the chosen
   // one, or to check a lock that it has run into.
   const hasHad = (type: 'client/stale-ts-chosen' | 'client/lock-met'): boolean =>

@@ -1,0 +1,126 @@
+// The client's half of invariant M9: a transaction reads at the timestamp that its isolation level prescribes. That is
+// its start timestamp, or under read committed the one that the statement got.
+
+import { phrase } from '../../base/phrase.ts';
+import { isLoadOp } from '../../tikv/client/load-runner.ts';
+import type { ClientRequest } from '../../tikv/client/request.ts';
+import type { NodeId } from '../../tikv/ids.ts';
+import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
+import type { JournalRecord } from '../record.ts';
+import type { RecordId } from '../record-id.ts';
+import type { Finding } from './judge.ts';
+import type { RaftPast } from './raft-past.ts';
+import type { Told } from './txn-past.ts';
+import { txnWords } from './txns.ts';
+
+export const READER_EVENTS = [
+  'client/op-started',
+  'client/op-ended',
+  'client/txn-begun',
+  'client/txn-ended',
+  'client/read-ts-chosen',
+  'client/routed',
+  'network/sent',
+  'node/booted',
+] as const;
+
+/** The timestamp at which a read has to be made. It is null if a read-committed statement has not asked for one. */
+interface Due {
+  readonly startTs: Ts;
+  readonly readTs: Ts | null;
+  readonly by: RecordId;
+}
+
+export interface ReadingClient {
+  txn: { readonly begun: Told<'client/txn-begun'>; readonly by: RecordId } | null;
+  /** Its unfinished reading statements by operation, each with the timestamp that it got, if any. */
+  readonly statements: Map<number, Ts | null>;
+  /** A request does not name its operation, but requests are sent in the order in which they were routed. */
+  readonly routed: (Due | null)[];
+}
+
+/** Such a request reads for its client's transaction, if one is open. */
+export const isReadingStatement = (request: ClientRequest): boolean =>
+  request.type === 'read'
+    ? request.at === null && request.read?.type !== 'stale'
+    : request.type === 'txn-get' || request.type === 'txn-scan';
+
+/** Takes in a record, and objects if it shows a transaction reading at a wrong timestamp. */
+export function wrongTimestamp(
+  clients: Map<NodeId, ReadingClient>,
+  { event, id }: JournalRecord,
+  past: RaftPast,
+): Finding | null {
+  if (event.type === 'node/booted') clients.delete(event.node);
+  if (event.type === 'client/op-started' && !clients.has(id.node))
+    clients.set(id.node, { txn: null, statements: new Map(), routed: [] });
+  const client = clients.get(event.type === 'network/sent' ? event.from : id.node);
+  if (client === undefined) return null;
+  switch (event.type) {
+    case 'client/op-started':
+      if (isReadingStatement(event.request) && !isLoadOp(event.op))
+        client.statements.set(event.op, null);
+      return null;
+    case 'client/txn-begun':
+      client.txn = { begun: event, by: id };
+      return null;
+    case 'client/txn-ended':
+      client.txn = null;
+      return null;
+    case 'client/read-ts-chosen':
+      client.statements.set(event.op, event.readTs);
+      return null;
+    case 'client/routed':
+      client.routed.push(dueFor(client, event.op));
+      return null;
+    case 'network/sent':
+      return wrongRequest(client, event, past);
+    case 'client/op-ended': {
+      const due = client.statements.has(event.op) ? dueFor(client, event.op) : null;
+      client.statements.delete(event.op);
+      // An answer from the cache sends no request, so only its end gives it away.
+      return due?.readTs === null && event.outcome.status === 'ok' ? notFresh(due, past) : null;
+    }
+    default:
+      return null;
+  }
+}
+
+/** Returns null if the operation does not read for the open transaction. A transfer reads in the one that began it. */
+function dueFor({ txn, statements }: ReadingClient, op: number): Due | null {
+  if (txn === null) return null;
+  const { op: first, startTs, mode } = txn.begun;
+  if (op !== first && !(op > first && statements.has(op))) return null;
+  const readTs = mode.readCommitted ? (statements.get(op) ?? null) : startTs;
+  return { startTs, readTs, by: txn.by };
+}
+
+function wrongRequest(
+  { routed }: ReadingClient,
+  { message }: Told<'network/sent'>,
+  past: RaftPast,
+): Finding | null {
+  if (message.type !== 'txn-request' && message.type !== 'kv-request') return null;
+  const due = routed.shift() ?? null;
+  if (due === null || !('version' in message.request)) return null;
+  if (due.readTs === null) return notFresh(due, past);
+  const readTs = tsOf(message.request.version);
+  if (readTs === due.readTs) return null;
+  return {
+    says: phrase('{txn} reads at {readTs}, but its isolation level requires {ts}.', {
+      txn: txnWords(past, due.startTs),
+      readTs,
+      ts: due.readTs,
+    }),
+    facts: { startTs: due.startTs, readTs: message.request.version, required: due.readTs },
+    witnesses: [due.by],
+  };
+}
+
+const notFresh = ({ startTs, by }: Due, past: RaftPast): Finding => ({
+  says: phrase('{txn} reads without the fresh timestamp that read committed requires.', {
+    txn: txnWords(past, startTs),
+  }),
+  facts: { startTs },
+  witnesses: [by],
+});
