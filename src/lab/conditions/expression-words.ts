@@ -40,7 +40,7 @@ const RESULTS: Readonly<Record<string, () => string>> = {
   key: () => t('the value of a key: applied, or committed by a transaction'),
   txn: () =>
     t(
-      'a transaction. Its phase is open, locking, locked, waiting, deadlocked, committing, committed, done, failed, rolled-back, undetermined or abandoned',
+      'a transaction. Its phase is open, locking, locked, waiting, deadlocked, committing, committed, done, failed, rolled-back, undetermined or abandoned. While its commit waits for continue, held names the step',
     ),
   txns: () => t('every transaction, the newest last'),
   lock: () => t('the lock on a key, or null'),
@@ -84,6 +84,7 @@ const EVENTS: Readonly<Record<string, () => string>> = {
   'client/backed-off': () => t('a client waits before it tries again'),
   'client/lock-met': () => t('a client runs into a lock'),
   'client/txn-ended': () => t('a transaction ends'),
+  'client/commit-held': () => t('a commit stops at a step'),
   'client/trap-met': () => t('a client dies at a step of its commit'),
   'mvcc/lock-written': () => t('a key is locked'),
   'mvcc/write-written': () => t('a version of a key is committed'),

@@ -15,10 +15,23 @@ test('money moves under faults, and none appears or is lost', async () => {
   expect(counts.ok).toBeGreaterThan(10);
 }, 300_000);
 
+test('held commits and read committed keep every safety check', async () => {
+  const { breaches, recording } = await runStorm({
+    ...plan,
+    profile: 'held',
+    seed: 4,
+    seconds: 30,
+  });
+  expect(breaches).toEqual([]);
+  const commands = JSON.stringify(recording.commands);
+  for (const word of ['continue-commit', 'readCommitted']) expect(commands).toContain(word);
+}, 300_000);
+
 test.each([
   { rule: 'mut:M19', judge: 'inv:M8', profile: 'bank', seed: 1 },
   { rule: 'mut:M20', judge: 'inv:M9', profile: 'bank', seed: 1 },
   { rule: 'mut:M21', judge: 'inv:M4', profile: 'bank', seed: 1 },
+  { rule: 'mut:M21', judge: 'inv:M4', profile: 'held', seed: 1 },
   { rule: 'mut:M22', judge: 'inv:M10', profile: 'bank', seed: 4 },
   { rule: 'mut:M23', judge: 'inv:M5', profile: 'bank', seed: 12 },
   { rule: 'mut:M24', judge: 'inv:M14', profile: 'garbage', seed: 2 },

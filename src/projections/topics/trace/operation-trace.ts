@@ -86,6 +86,9 @@ function rowsOf(asked: Asked, course: Course, leg: Leg, others: Set<Call>): Row[
   const { op, client } = course;
   const [first] = leg.start;
   const to = leg.end?.[0].at ?? course.to;
+  const name = nodeName(client);
+  if (leg.type === 'held')
+    return [{ span: waitSpan(first, to, { wait: 'held', nodes: [client], name }) }];
   const isOpen = leg.end === null && course.death === null;
   const pause = pauseAt(asked, client, to);
   const due = dueOf(asked, leg, to);
@@ -95,7 +98,6 @@ function rowsOf(asked: Asked, course: Course, leg: Leg, others: Set<Call>): Row[
   const resting = pause === null ? to : Math.max(first.at, pause.at, due?.at ?? 0);
   const heard = leg.type === 'call' && error === undefined ? due : null;
   const end = heard?.at ?? resting;
-  const name = nodeName(client);
   const rest = (since: Moment, until: Micros): TraceSpan =>
     waitSpan(since, until, { wait: 'backoff', nodes: [client], name });
   const tails = [

@@ -32,6 +32,8 @@ export type Leg = { readonly start: Input; readonly end: Input | null } & (
   | { readonly type: 'backoff'; readonly backoff: BackedOff }
   /** The client sleeps on a timer for which it has recorded no backoff. */
   | { readonly type: 'rest' }
+  /** A step-by-step commit waits for `continue`. */
+  | { readonly type: 'held' }
 );
 
 export interface Course {
@@ -87,7 +89,7 @@ export function pathOf(asked: Asked, course: Course): Path {
     isTagged(each, op),
   );
   const final = ended ?? trap;
-  const open = final === null ? openLeg(walk, course) : null;
+  const open = final === null ? (heldLeg(walk, null) ?? openLeg(walk, course)) : null;
   const input = open?.start ?? (final && inputOf(asked, final));
   const legs = [...legsTo(walk, input), ...(open === null ? [] : [open])];
   const others = own.filter(
@@ -180,9 +182,22 @@ function hasSlept({ asked }: Walk, leg: Leg): boolean {
   return isHeard(asked, leg.call, at - 1) && pauseAt(asked, id.node, at) === null;
 }
 
+/** Returns the hold in which the commit waited until `end`, or still waits if `end` is null. */
+function heldLeg({ asked, op }: Walk, end: Input | null): Leg | null {
+  const limit = end?.[0] ?? asked.world.at;
+  const isOurs = (each: JournalRecord): boolean =>
+    isTagged(each, op) && each.n < (end?.[0].n ?? Infinity);
+  const held = last(asked, 'client/commit-held', limit, isOurs);
+  if (held === null) return null;
+  const continued = last(asked, 'client/commit-continued', limit, isOurs);
+  return held.n > (continued?.n ?? -1) ? { type: 'held', start: inputOf(asked, held), end } : null;
+}
+
 /** Returns the call or sleep that the client was waiting for until `end`, or null if it cannot be determined. */
 function legBefore(walk: Walk, end: Input): Leg | null {
   const { asked, op, begun, calls, own } = walk;
+  const held = heldLeg(walk, end);
+  if (held !== null) return held;
   const trigger = triggerOf(asked, end, begun);
   if (trigger === null) return null;
   const callLeg = (call: Call): Leg => ({

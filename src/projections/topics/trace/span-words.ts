@@ -179,6 +179,7 @@ const AWAITED: Readonly<Record<Wait, () => string>> = {
   full: () => t('disk space'),
   merge: () => t('a merge'),
   recovery: () => t('an unsafe recovery'),
+  held: () => t('the next step'),
   backoff: () => t('a pause to end'),
   unknown: () => t('something that is no longer on record'),
 };
@@ -195,6 +196,7 @@ const COSTS: Readonly<Partial<Record<Cost, () => string>>> = {
   idle: () => t('idle'),
   route: () => t('finding the right store'),
   conflict: () => t('discarded attempts'),
+  held: () => t('held at a step'),
   backoff: () => t('backing off'),
   unknown: () => t('not on record'),
 };

@@ -48,6 +48,8 @@ export type Wait =
   | 'recovery'
   /** The client's protocol has a pause here. */
   | 'backoff'
+  /** A step-by-step commit waited for `continue`. */
+  | 'held'
   /** The records do not tell, or are no longer kept. */
   | 'unknown';
 

@@ -365,6 +365,7 @@ function delayed(asked: Asked, journey: Journey): Finding | null {
 const SELF_EVIDENT: readonly Delay['cost'][] = [
   'backoff',
   'busy',
+  'held',
   'latch',
   'lock',
   'queue',

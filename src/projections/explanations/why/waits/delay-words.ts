@@ -52,6 +52,12 @@ export function delayEffect({ world }: Asked, stretch: Stretch, time: string): s
     return t('{client} did nothing for {time}', { client, time });
   if (cost === 'backoff')
     return t('{client} paused for {time}, as its protocol requires', { client, time });
+  if (cost === 'held')
+    return t('{client} {isOpen, select, true {has held} other {held}} its commit for {time}', {
+      client,
+      isOpen,
+      time,
+    });
   if (cost === 'conflict') {
     const { error = '' } = facts;
     return t('{client} lost {time} by having to start over ({error})', { client, time, error });

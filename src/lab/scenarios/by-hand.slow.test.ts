@@ -1,0 +1,141 @@
+// Read committed and held commits in a whole cluster: the console, the world, checkpoints, Why and the judges.
+import { beforeAll, describe, expect, test } from 'vitest';
+import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
+import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
+import { replayProblem, withSaves } from '../../storm/run/replays.ts';
+import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
+import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
+import type { Lab } from '../lab.ts';
+
+/** Runs the lines, and gives each the time to take effect. */
+const play = (lab: Lab, ...lines: string[]) =>
+  runAll(
+    lab,
+    lines.flatMap((line) => [line, 'wait 600ms']),
+  );
+
+/** Transaction A has written to two Regions, and is still open. Its commit will be operation 4. */
+async function writing(mode = '', records: JournalRecord[] = []): Promise<Lab> {
+  const lab = await labOf(3, { clients: 3 }, (more) => void records.push(...more));
+  await runAll(lab, ["wait until {leader('r1')}", 'wait 1s', 'split bob --txn', 'wait 2s']);
+  await play(lab, `begin ${mode} as A`, 'put ann 1', 'put bob 1');
+  return lab;
+}
+
+const txn = (lab: Lab, name: string) =>
+  lab.world.transactions.list.find((each) => each.name === name);
+const lastOf = (lab: Lab, client: string) => lab.world.clients[client]?.ended.at(-1);
+const textOf = async (lab: Lab, line: string) => {
+  const answer = await lab.run(line);
+  return 'text' in answer ? answer.text : '';
+};
+
+test('a held commit survives checkpoints and new leaders at every step', async () => {
+  const lab = await writing('read-committed');
+  await play(lab, 'lock ann bob', 'commit --step');
+  for (const [i, step] of COMMIT_STEPS.entries()) {
+    const store = `s${(i % 3) + 1}`;
+    await runAll(lab, [`wait until {txn('A').held == '${step}'}`, `kill ${store}`, 'wait 3s']);
+    await runAll(lab, [`restart ${store}`, 'wait 1s', 'continue']);
+    expect(txn(lab, 'A')?.heldAt).toBeNull();
+  }
+  await runAll(lab, ["wait until {txn('A').phase == 'done'}"]);
+  const recording = lab.conductor.recording();
+  expect(await withSaves(recording, 1)).toBe(lab.hash());
+  expect(await replayProblem(recording, lab.hash())).toBeNull();
+});
+
+test('a client that dies before its secondaries holds nothing, and has committed', async () => {
+  const lab = await writing();
+  expect(await lab.run('continue')).toMatchObject({ kind: 'no-held-commit' });
+  await play(lab, 'commit --step', 'continue', 'continue', 'continue', 'continue', 'kill c1');
+  expect(txn(lab, 'A')).toMatchObject({ phase: 'committed', heldAt: null });
+  expect(await lab.run('continue')).toMatchObject({ kind: 'node-down' });
+  await play(lab, 'restart c1');
+  expect(await lab.run('continue --all')).toMatchObject({ kind: 'no-held-commit' });
+});
+
+test('the trace and Why count a hold as a hold', async () => {
+  const lab = await writing();
+  for (const line of ['commit --step', 'continue', 'continue', 'continue --all']) {
+    await play(lab, line);
+    for (const question of ['trace op 4', 'why op 4']) {
+      const text = await textOf(lab, question);
+      expect(text).toMatch(/held its commit/);
+      expect(text).not.toMatch(/on record|protocol requires|cannot tell/);
+    }
+  }
+});
+
+test('read committed waits at a lock under its own name, and sees its own writes', async () => {
+  const lab = await writing('async');
+  expect(await lab.run('c2: begin read-committed at 1')).toMatchObject({
+    kind: 'bad-read-committed',
+  });
+  await play(lab, 'c2: begin read-committed as B', 'commit --step', 'continue', 'c2: get ann');
+  expect(txn(lab, 'B')?.waits).toMatchObject({ key: 'ann', lockTs: txn(lab, 'A')?.startTs });
+  await play(lab, 'continue --all', 'wait 1s', 'c2: lock bob', 'c2: put bob 2');
+  for (const line of ['c2: scan a z', 'c2: read ann bob']) {
+    await play(lab, line);
+    expect(lastOf(lab, 'c2')).toMatchObject({
+      readTs: txn(lab, 'B')?.readTs,
+      outcome: { result: { pairs: Object.entries({ ann: '1', bob: '2' }) } },
+    });
+  }
+});
+
+describe('a key is read before and after a commit, at both levels', () => {
+  const records: JournalRecord[] = [];
+  let lab: Lab;
+  beforeAll(async () => {
+    lab = await writing('', records);
+    await play(lab, 'c2: begin read-committed as B', 'c3: begin pessimistic as C');
+    await play(lab, 'commit --step', 'continue', 'continue', 'c2: get bob', 'wait 1s');
+    await play(lab, 'continue', 'continue', 'c2: get bob', 'c3: get bob', 'wait 1s');
+  });
+  const objections = (forge: (event: LoomEvent) => LoomEvent): string[] =>
+    new InvariantMonitor()
+      .observe(records.map((record) => ({ ...record, event: forge(record.event) })))
+      .map(({ judge, text }) => `${judge} ${text}`);
+  const readingAt =
+    (client: string, version = 0) =>
+    (event: LoomEvent): LoomEvent => {
+      if (event.type !== 'network/sent' || event.from !== client) return event;
+      const { message } = event;
+      if (message.type !== 'txn-request' || message.request.type !== 'get') return event;
+      return { ...event, message: { ...message, request: { ...message.request, version } } };
+    };
+
+  test('only read committed sees it, through a lock that it had passed before', () => {
+    expect(lastOf(lab, 'c2')?.outcome).toMatchObject({ result: { value: '1' } });
+    expect(lastOf(lab, 'c3')?.outcome).toMatchObject({ result: { value: null } });
+    expect(txn(lab, 'B')?.reads).toHaveLength(2);
+    expect(objections((event) => event)).toEqual([]);
+  });
+
+  test('the judges object if either reads at the timestamp of the other level', () => {
+    const { startTs, readTs } = txn(lab, 'B') ?? {};
+    expect(objections(readingAt('c2', startTs))[0]).toMatch(/M9 .* B reads at .* requires/);
+    expect(objections(readingAt('c3', readTs))[0]).toMatch(/M9 .* C reads at .* requires/);
+  });
+
+  test('they object to a statement whose timestamp is old or missing', () => {
+    const old = objections((event) =>
+      event.type === 'client/read-ts-chosen' ? { ...event, readTs: event.startTs } : event,
+    );
+    expect(old.join('\n')).toMatch(/M15 .* B reads at .* already acknowledged/);
+    const missing = objections((event) =>
+      event.type === 'client/read-ts-chosen' ? { ...event, op: 0 } : event,
+    );
+    expect(missing[0]).toMatch(/M9 .* B reads without the fresh timestamp/);
+  });
+
+  test('they object if a store gives either one the version of the other', () => {
+    const giving = (startTs: number | null) =>
+      objections((event) =>
+        event.type === 'mvcc/key-read' ? { ...event, startTs, found: startTs !== null } : event,
+      );
+    expect(giving(null)[0]).toMatch(/M9 .* finds no version/);
+    expect(giving(txn(lab, 'A')?.startTs ?? 0)[0]).toMatch(/M9/);
+  });
+});
