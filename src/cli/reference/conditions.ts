@@ -125,6 +125,7 @@ export const RECORDS: Readonly<Record<string, RecordKind>> = {
       'name client': 'its name, such as `A`, and its client',
       phase: 'one of the phases listed for `txn`',
       'committed ended': 'whether it is committed, and whether it has ended',
+      held: 'the step at which its commit waits for `continue`, or null',
       primary: 'its primary key, or null',
       'keys locked': 'the keys that it writes, and those that it has locked',
       'waits conflict':

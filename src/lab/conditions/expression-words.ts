@@ -40,7 +40,7 @@ const RESULTS: Readonly<Record<string, () => string>> = {
   key: () => t('the value of a key: applied, or committed by a transaction'),
   txn: () =>
     t(
-      'a transaction. Its phase is open, locking, locked, waiting, deadlocked, committing, committed, done, failed, rolled-back, undetermined or abandoned. While its commit waits for continue, held names the step',
+      'a transaction. Its phase is open, locking, locked, waiting, deadlocked, committing, committed, done, failed, rolled-back, undetermined or abandoned',
     ),
   txns: () => t('every transaction, the newest last'),
   lock: () => t('the lock on a key, or null'),

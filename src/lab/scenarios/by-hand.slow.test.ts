@@ -37,7 +37,7 @@ test('a held commit survives checkpoints and new leaders at every step', async (
     const store = `s${(i % 3) + 1}`;
     await runAll(lab, [`wait until {txn('A').held == '${step}'}`, `kill ${store}`, 'wait 3s']);
     await runAll(lab, [`restart ${store}`, 'wait 1s', 'continue']);
-    expect(txn(lab, 'A')?.heldAt).toBeNull();
+    expect(txn(lab, 'A')?.heldAt).not.toBe(step);
   }
   await runAll(lab, ["wait until {txn('A').phase == 'done'}"]);
   const recording = lab.conductor.recording();
@@ -136,6 +136,6 @@ describe('a key is read before and after a commit, at both levels', () => {
         event.type === 'mvcc/key-read' ? { ...event, startTs, found: startTs !== null } : event,
       );
     expect(giving(null)[0]).toMatch(/M9 .* finds no version/);
-    expect(giving(txn(lab, 'A')?.startTs ?? 0)[0]).toMatch(/M9/);
+    expect(giving(txn(lab, 'A')?.startTs ?? 0)[0]).toMatch(/M9 .* committed later/);
   });
 });

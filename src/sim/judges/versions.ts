@@ -120,7 +120,7 @@ function wrongVersion(event: Told<'mvcc/key-read'>, past: RaftPast): Finding | n
   // What it misses may be collected. Its client asks for the safe point and returns nothing.
   if (readTs < past.txns.safePoint) return null;
   const visible = lockedVersion(past, known.lock, event) ?? visibleAt(known, readTs);
-  if (visible === null) return null;
+  if (visible === null) return fromTheFuture(event, past);
   const startTs = event.startTs === null ? null : tsOf(event.startTs);
   if (startTs === (visible.type === 'Put' ? visible.startTs : null)) return null;
 
@@ -142,6 +142,26 @@ function wrongVersion(event: Told<'mvcc/key-read'>, past: RaftPast): Finding | n
         ),
     facts: { key, readTs, returned: startTs, visible: visible.startTs, commitTs: visible.ts },
     witnesses: [visible.by],
+  };
+}
+
+/** Even where no older version is remembered, a read must not return one that was committed after its timestamp. */
+function fromTheFuture(read: Told<'mvcc/key-read'>, past: RaftPast): Finding | null {
+  const { key, readTs } = read;
+  if (read.startTs === null) return null;
+  const startTs = tsOf(read.startTs);
+  const commit = past.txns.txns.get(startTs)?.commit;
+  const ts = tsOf(read.commitTs ?? commit?.ts ?? 0);
+  if (ts <= tsOf(readTs)) return null;
+  return {
+    says: phrase('A read of {key} at {readTs} returns what {txn} committed later, at {ts}.', {
+      key: printable(key),
+      readTs,
+      txn: txnWords(past, startTs),
+      ts,
+    }),
+    facts: { key, readTs, returned: startTs, commitTs: ts },
+    witnesses: [commit?.by],
   };
 }
 

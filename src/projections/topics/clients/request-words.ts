@@ -71,7 +71,13 @@ export function requestWords(request: ClientRequest): string {
   return assertNever(request);
 }
 
-function beginWords({ name, pessimistic }: Extract<ClientRequest, { type: 'begin' }>): string {
+function beginWords({
+  name,
+  pessimistic,
+  readCommitted,
+}: Extract<ClientRequest, { type: 'begin' }>): string {
+  if (readCommitted && name !== null)
+    return t('begin read-committed transaction {txn}', { txn: name });
   if (name === null)
     return pessimistic ? t('begin its pessimistic transaction') : t('begin its transaction');
   return pessimistic

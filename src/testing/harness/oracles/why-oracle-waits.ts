@@ -239,6 +239,11 @@ const WAITS: Readonly<Record<Wait, (waited: Waited, truth: Truth) => Checks>> = 
     'it did not back off':
       waited.op.backoffs.some((each) => overlap(each, waited)) || callsIn(waited).length === 0,
   }),
+  held: ({ op, from }, truth) => ({
+    'its commit was not held': truth
+      .all('client/commit-held')
+      .some(({ at, event }) => event.op === op.op && at <= from),
+  }),
   unknown: () => ({}),
 };
 

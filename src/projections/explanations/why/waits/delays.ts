@@ -227,6 +227,8 @@ function reasonsFor(
       // A slow hop between two stores matters only because no other follower was quicker.
       return [...own, ...noMajority(asked, { store, region }, span, need)];
     }
+    case 'held':
+      return [];
     case 'paused':
       return outages(asked, first, span);
     case 'queue':
