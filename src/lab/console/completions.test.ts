@@ -80,7 +80,9 @@ describe('in context', () => {
     expect(completions('get a', 5, world).options).toEqual([{ text: 'ann', means: '= 43' }]);
     expect(offered('get ann --path |')).toEqual(['lease', 'read-index', 'replica']);
     expect(offered('get ann --path replica --store |')).toEqual(['s1', 's2', 's3']);
-    expect(offered('commit |')).toEqual(['t1']);
+    expect(offered('commit |')).toEqual(['--step', 't1']);
+    expect(offered('continue |')).toEqual(['--all']);
+    expect(offered('begin r|')).toContain('read-committed');
   });
 
   test('Regions, messages, kinds, rules, settings, durations', () => {

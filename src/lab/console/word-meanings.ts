@@ -37,5 +37,8 @@ export const WORD_MEANINGS: Readonly<Record<string, () => string>> = {
   '--path': () => t('how the read is answered'),
   '--store': () => t('the replica on this store'),
   '--absent': () => t('only if the key does not exist'),
+  'read-committed': () => t('each read gets a fresh timestamp'),
+  '--step': () => t('stop at each step of the commit'),
+  '--all': () => t('run the commit to its end'),
   '--oneway': () => t('cut only what the first side sends'),
 };
