@@ -1,0 +1,185 @@
+// Chooses the records for the log of transactions. It sees each record before the other folds do.
+
+import type { Bytes } from '../../base/bytes.ts';
+import { equalPlain } from '../../base/plain.ts';
+import type { Command } from '../../sim/command.ts';
+import { isUnseen, type Mark } from '../../sim/mark.ts';
+import type { LoomEvent } from '../../sim/record.ts';
+import { isRaw, type ClientRequest } from '../../tikv/client/request.ts';
+import type { NodeId, RegionId } from '../../tikv/ids.ts';
+import type { PlainTs } from '../../tikv/mvcc/timestamp.ts';
+import { own } from '../state/copy-on-write.ts';
+import type { KeyVersions } from '../state/mvcc.ts';
+import { LOGGED_KEPT, type LoggedEvent } from '../state/txn-log.ts';
+import type { World } from '../state/world.ts';
+import { givenIn } from '../topics/commands/given.ts';
+import { isStaleRead } from '../topics/transactions/staleness.ts';
+import { overAt, txnOf } from '../topics/transactions/transaction.ts';
+import { appliesFirst } from './fold-transactions.ts';
+import { rowOf } from './keyed-rows.ts';
+
+type Of<Type> = Extract<LoomEvent, { readonly type: Type }>;
+export type Logger<Event> = (world: World, node: NodeId, event: Event) => void;
+
+/** Old entries go in batches, because removing one moves all the others. */
+const SLACK = 100;
+
+export function log(world: World, node: NodeId, event: LoggedEvent): void {
+  const entries = own(world, own(world, world, 'transactions'), 'log');
+  entries.push({ n: world.records - 1, at: world.at, node, event });
+  if (entries.length > LOGGED_KEPT + SLACK) entries.splice(0, SLACK);
+}
+
+const POLLING: ReadonlySet<LoggedEvent['type']> = new Set([
+  'client/lock-met',
+  'client/lock-settled',
+  'client/backed-off',
+  'txn/lock-wait-started',
+]);
+
+/** A client that waits asks again and again, which must not push its earlier steps out of the log. */
+function logOnce(world: World, node: NodeId, event: LoggedEvent): void {
+  const last = world.transactions.log.findLast(
+    (each) => !POLLING.has(each.event.type) || equalPlain(each.event, event),
+  );
+  if (last?.event.type !== event.type) log(world, node, event);
+}
+
+const isTransactional = (request: ClientRequest): boolean =>
+  !isRaw(request) && !isStaleRead(request);
+
+const logOperation: Logger<Of<'client/op-started' | 'client/op-ended'>> = (world, node, event) => {
+  if (isTransactional(event.request)) log(world, node, event);
+};
+
+const logDeath: Logger<{ readonly node: NodeId }> = (world, _by, { node }) => {
+  if (node in world.clients && world.transactions.log.length > 0)
+    log(world, node, { type: 'client-died' });
+};
+
+function logRegion(world: World, node: NodeId, type: 'elected' | 'split', id: RegionId): void {
+  const region = world.regions[id]?.region;
+  const isRunning = world.transactions.list.some((txn) => overAt(txn) === null);
+  if (region !== undefined && isRunning) log(world, node, { type, region });
+}
+
+const rowsOn = (world: World, node: NodeId, key: Bytes): KeyVersions | undefined =>
+  rowOf(world.transactions.versions[node] ?? [], key);
+
+/** A long value is in a row of its own, which the store may report after the lock. */
+function valueIn(
+  world: World,
+  node: NodeId,
+  event: Of<'mvcc/lock-written' | 'mvcc/write-written'>,
+): { readonly value?: Bytes | null } {
+  const { key, startTs, shortValue } = event;
+  const type = 'lockType' in event ? event.lockType : event.writeType;
+  if (type !== 'Put') return type === 'Delete' ? { value: null } : {};
+  const value =
+    shortValue ??
+    rowsOn(world, node, key)?.values.find((each) => each.startTs === startTs)?.value ??
+    txnOf(world, startTs)?.buffer.find(([each]) => each === key)?.[1];
+  return { value: value ?? '' };
+}
+
+function logResolving(world: World, node: NodeId, key: Bytes, lockTs?: PlainTs): void {
+  const startTs = rowsOn(world, node, key)?.lock?.startTs;
+  if (startTs !== undefined && startTs === (lockTs ?? startTs))
+    log(world, node, { type: 'key/resolving', key, startTs: Number(startTs) });
+}
+
+export const LOGGERS: { readonly [Type in LoomEvent['type']]?: Logger<Of<Type>> } = {
+  'client/op-started': logOperation,
+  'client/op-ended': logOperation,
+  'client/txn-begun': log,
+  'client/read-ts-chosen': log,
+  'client/txn-buffered': log,
+  'client/txn-locking': log,
+  'client/txn-prewriting': log,
+  'client/txn-fell-back': log,
+  'client/txn-committing': log,
+  'client/txn-ended': log,
+  'client/lock-met': logOnce,
+  'client/lock-settled': logOnce,
+  'client/backed-off': (world, node, event) => {
+    const { op, kind, error } = event;
+    if (kind !== 'txnRestart' && error.type !== 'timed-out' && error.type !== 'unreachable') return;
+    const request = world.clients[node]?.open.find((each) => each.op === op)?.request;
+    if (request && isTransactional(request)) logOnce(world, node, { ...event, waitMs: 0 });
+  },
+  'txn/lock-wait-started': (world, node, event) => logOnce(world, node, { ...event, token: 0 }),
+  'txn/lock-wait-ended': (world, node, event) => {
+    // After a timeout the client asks again at once, so its wait goes on.
+    if (event.reason !== 'timeout') log(world, node, event);
+  },
+  'txn/deadlock-found': log,
+  'txn/locks-resolved': (world, node, { keys }) => {
+    for (const key of keys) logResolving(world, node, key);
+  },
+  'txn/status-checked': (world, node, { action, primary, startTs }) => {
+    if (action.startsWith('TTLExpire')) logResolving(world, node, primary, startTs);
+  },
+  'mvcc/lock-written': (world, node, event) => {
+    const { key, primary, lockType, region } = event;
+    if (!appliesFirst(world, node, region)) return;
+    const before = rowsOn(world, node, key)?.lock;
+    // A heartbeat or a reader rewrites a lock only to change its timestamps.
+    if (before?.startTs === event.startTs && before.lockType === lockType) return;
+    log(world, node, {
+      type: 'key/locked',
+      key,
+      startTs: Number(event.startTs),
+      primary,
+      isPrewrite: lockType !== 'Pessimistic',
+      ...valueIn(world, node, event),
+    });
+  },
+  'mvcc/write-written': (world, node, event) => {
+    const { key, writeType, region, overlappedRollback } = event;
+    if (writeType === 'Rollback' || !appliesFirst(world, node, region)) return;
+    const commitTs = Number(event.commitTs);
+    const isRewritten =
+      overlappedRollback && rowsOn(world, node, key)?.writes.some((row) => row.commitTs === commitTs);
+    if (isRewritten) return;
+    const startTs = Number(event.startTs);
+    log(world, node, { type: 'key/committed', key, startTs, commitTs, ...valueIn(world, node, event) });
+  },
+  'mvcc/lock-removed': (world, node, { key, region }) => {
+    const lock = appliesFirst(world, node, region) ? rowsOn(world, node, key)?.lock : null;
+    if (lock) log(world, node, { type: 'key/unlocked', key, startTs: Number(lock.startTs) });
+  },
+  'node/killed': logDeath,
+  'node/destroyed': logDeath,
+  'node/panicked': logDeath,
+  'raft/became-leader': (world, node, { region }) => logRegion(world, node, 'elected', region),
+  'raftstore/region-split': (world, node, { region, from }) => {
+    const isFirst = world.regions[region]?.region.epoch.version === from.epoch.version;
+    if (isFirst) logRegion(world, node, 'split', region);
+  },
+};
+
+const FAULTS: ReadonlySet<Command['type']> = new Set([
+  'kill',
+  'restart',
+  'pause',
+  'resume',
+  'destroy',
+  'disk',
+  'power-cut',
+  'partition',
+  'isolate',
+  'cut',
+  'mend',
+  'heal',
+]);
+
+export function logCommand(world: World, { command, op }: Of<'command/given'>, mark?: Mark): void {
+  const isHidden = isUnseen({ mark });
+  if (command.type === 'request' && op !== null) {
+    if ((mark?.step || isHidden) && isTransactional(command.request))
+      log(world, command.client, { type: 'marked', op, step: mark?.step ?? null });
+  } else if (FAULTS.has(command.type) && !isHidden && world.transactions.log.length > 0) {
+    const node = 'node' in command ? command.node : null;
+    log(world, node ?? '', { type: 'fault', given: givenIn(world, command) });
+  }
+}

@@ -1,0 +1,58 @@
+// What transactions did lately, in the journal's order. The page loses its journal at a reload, so the world keeps this
+// excerpt, from which `topics/attempts` derives Race and the table of steps.
+
+import type { Bytes } from '../../base/bytes.ts';
+import type { StepMark } from '../../sim/mark.ts';
+import type { ClientEvent } from '../../tikv/client/event.ts';
+import type { Micros, NodeId } from '../../tikv/ids.ts';
+import type { Region } from '../../tikv/raftstore/region.ts';
+import type { TxnEvent } from '../../tikv/txn/event.ts';
+import type { GivenCommand } from './acts.ts';
+
+/** A null value means that the key is missing, or deleted. */
+export type Pair = readonly [key: Bytes, value: Bytes | null];
+
+export type WaitEvent = Extract<
+  TxnEvent,
+  { type: 'txn/lock-wait-started' | 'txn/lock-wait-ended' | 'txn/deadlock-found' }
+>;
+
+/** Each change is logged once, when the first replica applies it. `value` is absent if the key's value stays. */
+export type KeyEvent = Readonly<
+  { key: Bytes; startTs: number } & (
+    | { type: 'key/locked'; primary: Bytes; isPrewrite: boolean; value?: Bytes | null }
+    | { type: 'key/committed'; commitTs: number; value?: Bytes | null }
+    | { type: 'key/unlocked' }
+    /** Another client has asked the store to end the lock. */
+    | { type: 'key/resolving' }
+  )
+>;
+
+/** Something that happened to the cluster while transactions ran. */
+export type Incident = Readonly<
+  | { type: 'fault'; given: GivenCommand }
+  | { type: 'client-died' }
+  | { type: 'elected' | 'split'; region: Region }
+>;
+
+export type LoggedEvent =
+  | ClientEvent
+  | WaitEvent
+  | KeyEvent
+  | Incident
+  /** The operation belongs to this step. Without one, it is Loom's setup. */
+  | { readonly type: 'marked'; readonly op: number; readonly step: StepMark | null }
+  /** An outside program has no operations, and may run many transactions at once. */
+  | { readonly type: 'program'; readonly event: ClientEvent }
+  | { readonly type: 'program-read'; readonly startTs: number; readonly values: readonly Pair[] };
+
+export interface Logged<Event = LoggedEvent> {
+  /** The number of its journal record. */
+  readonly n: number;
+  readonly at: Micros;
+  readonly node: NodeId;
+  readonly event: Event;
+}
+
+/** The newest entries kept, which is enough for about 80 transfers. */
+export const LOGGED_KEPT = 1200;

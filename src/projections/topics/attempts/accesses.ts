@@ -1,0 +1,55 @@
+// What a unit read and wrote, key by key, in the form that the search for a serial order needs.
+
+import { isInRange, type Bytes } from '../../../base/bytes.ts';
+import type { Pair } from '../../state/txn-log.ts';
+import type { World } from '../../state/world.ts';
+import type { Attempt, Step } from './attempt.ts';
+import { commitTsOf, type Unit } from './units.ts';
+
+export interface Access {
+  readonly type: 'read' | 'write';
+  readonly unit: Unit;
+  readonly step: Step;
+  readonly key: Bytes;
+  readonly value: Bytes | null;
+  /** A write's commit timestamp, or the timestamp as of which a read saw the key. Null for a read of its own write. */
+  readonly ts: number | null;
+}
+
+/** A scan has also seen that the other keys in its range are missing, as far as its limit let it go. */
+export function seenBy({ values, range }: Step, keys: readonly Bytes[]): Pair[] {
+  if (values === null) return [];
+  if (range === undefined) return values.filter(([key]) => keys.includes(key));
+  const found = new Map(values);
+  const last = values.length >= range.limit ? values.at(-1)?.[0] : undefined;
+  return keys
+    .filter((key) => isInRange(key, range) && key <= (last ?? key))
+    .map((key) => [key, found.get(key) ?? null]);
+}
+
+/** Whether the step locks what it reads, and so gets the newest value. */
+export const locksToRead = ({ mode, mark }: Attempt, { does }: Step): boolean =>
+  mode.pessimistic === true && (does === 'lock' || (does === 'read' && mark?.mode === 'lock-reads'));
+
+/** The timestamp as of which a step read a key. It is null for the transaction's own write, and infinite for a lone read. */
+export function readTsOf(attempt: Attempt, step: Step, key: Bytes): number | null {
+  const earlier = attempt.steps.filter(({ n, keys }) => n < step.n && keys.includes(key));
+  if (earlier.some(({ isBuffered }) => isBuffered)) return null;
+  // A key that is locked already is not asked for again.
+  const held = locksToRead(attempt, step) ? earlier.findLast(({ readTs }) => readTs)?.readTs : undefined;
+  return step.readTs ?? held ?? attempt.startTs ?? Infinity;
+}
+
+/** A write that never took effect is left out. */
+export function accessesOf(world: World, unit: Unit, keys: readonly Bytes[]): Access[] {
+  return unit.attempts.flatMap((attempt) => {
+    const commitTs = commitTsOf(world, attempt);
+    return attempt.steps.flatMap((step): Access[] => {
+      const [written] = step.keys;
+      if (!step.isBuffered || written === undefined)
+        return seenBy(step, keys).map(([key, value]) => ({ type: 'read', unit, step, key, value, ts: readTsOf(attempt, step, key) }));
+      if (commitTs === null) return [];
+      return [{ type: 'write', unit, step, key: written, value: step.value ?? null, ts: commitTs }];
+    });
+  });
+}

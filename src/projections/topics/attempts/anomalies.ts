@@ -1,0 +1,128 @@
+// Says why no serial order exists. Each pair of steps on one key forces an order on their transactions, and a circle of
+// such pairs rules every order out. (Adya, Liskov and O'Neil: Generalized Isolation Level Definitions)
+
+import type { Bytes } from '../../../base/bytes.ts';
+import type { Access } from './accesses.ts';
+
+export interface Anomaly {
+  readonly kind:
+    | 'lost-update'
+    | 'dirty-read'
+    /** An aborted unit's write has stayed. */
+    | 'not-undone'
+    | 'non-repeatable-read'
+    /** The same, and the reader then wrote the key, from a value that only its program knows. */
+    | 'changed-before-write'
+    | 'read-skew'
+    | 'phantom'
+    | 'write-skew'
+    | 'insert-skew'
+    | 'circle';
+  /** The reader comes first. In a circle, each has to come before the next. */
+  readonly names: readonly string[];
+  readonly keys: readonly Bytes[];
+  /** The steps that prove it, by `Step.n`. */
+  readonly steps: readonly number[];
+}
+
+/** The first one's unit has to come before the second one's. */
+type Edge = readonly [Access, Access];
+
+function anomaly(kind: Anomaly['kind'], edges: readonly (readonly Access[])[]): Anomaly {
+  const all = edges.flat();
+  return {
+    kind,
+    names: [...new Set(all.map(({ unit }) => unit))].map(({ name }) => name),
+    keys: [...new Set(all.map(({ key }) => key))],
+    steps: [...new Set(all.map(({ step }) => step.n))],
+  };
+}
+
+export function anomalyOf(accesses: readonly Access[]): Anomaly {
+  // Only a transaction's last write of a key becomes a version.
+  const writes = accesses
+    .filter(({ type }) => type === 'write')
+    .filter((write, _i, all) => write === all.findLast(({ key, ts }) => key === write.key && ts === write.ts))
+    .toSorted((a, b) => Number(a.ts) - Number(b.ts));
+  const reads = accesses.filter(({ type, ts }) => type === 'read' && ts !== null).filter(isCommitted);
+  const sources = reads.flatMap((read): Edge[] => {
+    const write = writes.findLast(({ key, ts }) => key === read.key && Number(ts) <= Number(read.ts));
+    return write && write.unit !== read.unit ? [[write, read]] : [];
+  });
+  const dirty = sources.find(([write]) => !isCommitted(write));
+  if (dirty !== undefined) return anomaly('dirty-read', [dirty.toReversed()]);
+  const kept = writes.filter(isCommitted);
+  const overtaken = [...reads, ...kept].flatMap((first) =>
+    kept
+      .filter(({ key, unit, ts }) => key === first.key && unit !== first.unit && Number(ts) > Number(first.ts))
+      .filter(({ value }) => first.type === 'write' || value !== first.value)
+      .map((write): Edge => [first, write]),
+  );
+  const circles = shortestCircles([...overtaken, ...sources]).map((edges) => anomaly(kindOf(edges, accesses), edges));
+  const named = RANKING.flatMap((kind) => circles.filter((circle) => circle.kind === kind))[0];
+  const left = writes.findLast((write) => !isCommitted(write));
+  return named ?? (left ? anomaly('not-undone', [[left]]) : anomaly('circle', []));
+}
+
+const isCommitted = ({ unit }: Access): boolean => unit.fate === 'committed';
+
+const RANKING: readonly Anomaly['kind'][] = [
+  'lost-update',
+  'changed-before-write',
+  'write-skew',
+  'insert-skew',
+  'phantom',
+  'read-skew',
+  'non-repeatable-read',
+  'dirty-read',
+  'circle',
+];
+
+/** Each circle is listed once for every edge with which it can begin. */
+function shortestCircles(edges: readonly Edge[]): Edge[][] {
+  // Only a circle of two has a name, so a longer one needs just one edge for each pair of units.
+  const few = edges.filter(
+    (edge) => edge === edges.find(([from, to]) => from.unit === edge[0].unit && to.unit === edge[1].unit),
+  );
+  const longer = (paths: readonly Edge[][], by: readonly Edge[]): Edge[][] =>
+    paths.flatMap((path) =>
+      by
+        .filter(([from, to]) => from.unit === path.at(-1)?.[1].unit && path.every(([, seen]) => seen.unit !== to.unit))
+        .map((edge) => [...path, edge]),
+    );
+  const isClosed = (path: readonly Edge[]): boolean => path[0]?.[0].unit === path.at(-1)?.[1].unit;
+  let circles = longer(edges.map((edge) => [edge]), edges).filter(isClosed);
+  for (let paths = few.map((edge) => [edge]); circles.length === 0 && paths.length > 0; ) {
+    paths = longer(paths, few);
+    circles = paths.filter(isClosed);
+  }
+  return circles;
+}
+
+/** A scan missed a key that the other unit inserted. */
+const isMissed = ([read]: Edge): boolean => read.step.does === 'scan' && read.value === null;
+
+function kindOf([out, back, third]: readonly Edge[], accesses: readonly Access[]): Anomaly['kind'] {
+  if (out === undefined || back === undefined || third || out[0].type !== 'read') return 'circle';
+  const [read, change] = out;
+  const [theirs, own] = back;
+  const onKey = accesses.filter(({ unit, key }) => unit === read.unit && key === read.key);
+  const writesKey = onKey.some(({ type }) => type === 'write');
+  if (theirs.type === 'read') {
+    const isShared = accesses.some(({ type, unit, key }) => type === 'write' && unit === theirs.unit && key === own.key);
+    if (writesKey || isShared) return 'circle';
+    return isMissed(out) || isMissed(back) ? 'insert-skew' : 'write-skew';
+  }
+  if (own.type === 'write') {
+    if (theirs !== change || own.step.n < read.step.n) return 'circle';
+    const hasSeen = onKey.some(
+      ({ type, step, ts }) => type === 'read' && step.n < own.step.n && Number(ts) >= Number(change.ts),
+    );
+    return hasSeen ? 'changed-before-write' : 'lost-update';
+  }
+  if (own === read) return 'dirty-read';
+  if (own.key !== read.key) return 'read-skew';
+  if (own.value === read.value) return 'circle';
+  const areScans = read.step.does === 'scan' && own.step.does === 'scan';
+  return areScans && (read.value === null || own.value === null) ? 'phantom' : 'non-repeatable-read';
+}

@@ -1,0 +1,216 @@
+// Reads the log of transactions once, and follows each client's session through it.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import type { ClientEvent } from '../../../tikv/client/event.ts';
+import type { MoveRequest } from '../../../tikv/client/request.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import type { Incident, Logged, Pair } from '../../state/txn-log.ts';
+import type { World } from '../../state/world.ts';
+import { newAttempt, type Attempt, type Of } from './attempt.ts';
+import { followKey, type KeyHistory } from './key-histories.ts';
+import { closeStage, followStage, followWait, openStage, startStage } from './stages.ts';
+import { addStep, answerStep, describeStep, followStep, implyStep, startStep, valuesIn, type Asked, type Moment } from './steps.ts';
+
+export interface Account {
+  /** In the order in which they began. One that began before the log is missing. */
+  readonly attempts: Attempt[];
+  readonly keys: Map<Bytes, KeyHistory>;
+  readonly incidents: Logged<Incident>[];
+}
+
+interface Session {
+  readonly client: NodeId;
+  /** A client runs its operations one after the other, so the first of these is under way. */
+  queue: Asked[];
+  /** The mark of the operation that is about to start. */
+  marked: Of<'marked'> | null;
+  /** Its newest attempt, which may have ended. */
+  last: Attempt | null;
+  hasDied: boolean;
+  readonly attempts: Attempt[];
+}
+
+/** Few records add to the log, so the last account serves most frames. */
+const known = new WeakMap<World, { readonly newest: Logged | undefined; readonly account: Account }>();
+
+/** Callers share the result, and must not change it. */
+export function accountOf(world: World): Account {
+  const { log } = world.transactions;
+  const newest = log.at(-1);
+  const kept = known.get(world);
+  if (kept !== undefined && kept.newest === newest) return kept.account;
+  const account: Account = { attempts: [], keys: new Map(), incidents: [] };
+  const sessions = new Map<NodeId, Session>();
+  for (const entry of log) {
+    const { node: client } = entry;
+    const { attempts } = account;
+    const session = sessions.get(client) ?? { client, queue: [], marked: null, last: null, hasDied: false, attempts };
+    sessions.set(client, session);
+    take(account, session, entry);
+  }
+  known.set(world, { newest, account });
+  return account;
+}
+
+function take({ attempts, keys, incidents }: Account, session: Session, entry: Logged): void {
+  const { event } = entry;
+  switch (event.type) {
+    case 'key/locked':
+    case 'key/committed':
+    case 'key/unlocked':
+    case 'key/resolving': {
+      const history = keys.get(event.key) ?? { versions: [], locks: [] };
+      keys.set(event.key, history);
+      return followKey(history, attempts, { ...entry, event });
+    }
+    case 'txn/lock-wait-started':
+    case 'txn/lock-wait-ended':
+    case 'txn/deadlock-found': {
+      const waiter = attempts.findLast(({ startTs }) => startTs === event.startTs);
+      if (waiter === undefined) return;
+      followWait(waiter, entry.at, event);
+      return followStep(waiter, entry, event);
+    }
+    case 'client-died':
+      for (const attempt of attempts)
+        if (attempt.client === entry.node && attempt.end === null) finish(attempt, entry, 'died');
+      Object.assign(session, { queue: [], hasDied: session.last !== null });
+      return void incidents.push({ ...entry, event });
+    case 'fault':
+    case 'elected':
+    case 'split':
+      return void incidents.push({ ...entry, event });
+    case 'marked':
+      session.marked = event;
+      return;
+    case 'program':
+    case 'program-read':
+      return followProgram(session, entry, event);
+    default:
+      return follow(session, entry, event);
+  }
+}
+
+const running = ({ last }: Session): Attempt | null => (last?.end === null ? last : null);
+
+function finish(attempt: Attempt, { n, at }: Moment, end: Attempt['end']): void {
+  closeStage(attempt, at);
+  Object.assign(attempt, { to: at, endN: n, end });
+}
+
+/** The first operation of the queue gets its turn. */
+function start(session: Session, moment: Moment): void {
+  const [asked] = session.queue;
+  if (asked === undefined) return;
+  const { request, mark } = asked;
+  const begins = request.type === 'begin' || request.type === 'move';
+  let attempt = running(session);
+  // The client refuses these two cases.
+  if (attempt === null ? !begins && request.type !== 'read' : begins) return;
+  if (attempt === null) {
+    attempt = newAttempt({
+      client: session.client,
+      from: moment.at,
+      n: moment.n,
+      isAfterRestart: session.hasDied,
+      ...(begins && { name: request.name ?? '', mode: request }),
+      ...(mark === null && { origin: 'setup' }),
+    });
+    session.attempts.push(attempt);
+    Object.assign(session, { last: attempt, hasDied: false });
+  }
+  startStage(attempt, moment.at, request);
+  startStep(attempt, moment, asked);
+}
+
+function follow(session: Session, moment: Moment, event: ClientEvent): void {
+  const attempt = running(session);
+  const [first] = session.queue;
+  if (event.type === 'client/op-started') {
+    const { marked, queue } = session;
+    const asked = { ...event, mark: marked?.op === event.op ? marked.step : undefined };
+    if (queue.push(asked) === 1) start(session, moment);
+    else if (attempt && queue.slice(1).every(({ mark }) => mark?.follows)) describeStep(attempt, asked);
+  } else if (event.type === 'client/op-ended') {
+    session.queue = session.queue.filter(({ op }) => op !== event.op);
+    if (first?.op !== event.op) return;
+    if (session.last !== null) answerStep(session.last, moment.n, event);
+    if (attempt !== null) answer(attempt, moment, event);
+    start(session, moment);
+  } else if ('op' in event && event.op === first?.op) {
+    const { request } = first;
+    if (attempt === null) {
+      if (event.type === 'client/backed-off' && event.kind === 'txnRestart') start(session, moment);
+      return;
+    }
+    if (request.type === 'move') {
+      if (event.type === 'client/txn-buffered') readForMove(attempt, request, event);
+      implyStep(attempt, moment, event);
+    }
+    followStage(attempt, moment.at, event);
+    goOn(attempt, moment, event);
+  }
+}
+
+function answer(attempt: Attempt, moment: Moment, { request, outcome }: Of<'client/op-ended'>): void {
+  const stage = openStage(attempt);
+  if (stage !== undefined && outcome.status === 'ok')
+    Object.assign(stage, { values: valuesIn(request, outcome.result) ?? [], trouble: null });
+  else if (stage !== undefined) stage.trouble ??= 'refused';
+  closeStage(attempt, moment.at);
+  // No transaction is open after a lone read, or after a `begin` that failed.
+  if (attempt.startTs === null) finish(attempt, moment, outcome.status === 'ok' ? 'read' : 'failed');
+}
+
+function goOn(attempt: Attempt, moment: Moment, event: ClientEvent): void {
+  followStep(attempt, moment, event);
+  if (event.type === 'client/txn-begun') {
+    const { name, startTs, mode } = event;
+    Object.assign(attempt, { name, startTs, mode, end: null, endN: null });
+  } else if (event.type === 'client/txn-buffered') {
+    const { key, value } = event;
+    attempt.writes = [...attempt.writes.filter(([each]) => each !== key), [key, value]];
+  } else if (event.type === 'client/txn-ended') {
+    const { status, commitTs } = event;
+    attempt.commitTs = commitTs;
+    finish(attempt, moment, status === 'committed' && commitTs === null ? 'read' : status);
+  }
+}
+
+/** A transfer does not report its reads, but each balance that it writes is the one it read, changed by the amount. */
+function readForMove(
+  attempt: Attempt,
+  { from, amount }: MoveRequest,
+  { key, value }: Of<'client/txn-buffered'>,
+): void {
+  const read: Pair = [key, `${Number(value) + (key === from ? amount : -amount)}`];
+  const stage = openStage(attempt);
+  if (stage !== undefined) Object.assign(stage, { values: [...stage.values, read], trouble: null });
+  const [step] = attempt.steps;
+  if (step !== undefined) step.values = [...(step.values ?? []), read];
+}
+
+/** A program never says that a reader has ended, so an attempt counts as open only from its first lock on. */
+function followProgram(
+  { client, attempts }: Session,
+  moment: Moment,
+  logged: Of<'program' | 'program-read'>,
+): void {
+  const { n, at } = moment;
+  const event = logged.type === 'program' ? logged.event : logged;
+  if (!('startTs' in event)) return;
+  const { startTs } = event;
+  let attempt = attempts.findLast((each) => each.startTs === startTs);
+  if (attempt === undefined) {
+    if (event.type !== 'program-read' && event.type !== 'client/txn-begun') return;
+    attempt = newAttempt({ client, from: at, n, startTs, origin: 'program', end: 'read', endN: n });
+    attempts.push(attempt);
+  }
+  if (event.type === 'program-read') {
+    const { values } = event;
+    const keys = values.map(([key]) => key);
+    return addStep(attempt, moment, { does: 'read', op: -1, keys, values, endN: n });
+  }
+  implyStep(attempt, moment, event);
+  goOn(attempt, moment, event);
+}

@@ -1,0 +1,102 @@
+// The versions and locks of each key in the log, and the step that made or ended each of them.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { isVersion, valueOf } from '../../state/mvcc.ts';
+import type { KeyEvent, Logged } from '../../state/txn-log.ts';
+import type { World } from '../../state/world.ts';
+import { versionsOfKey } from '../transactions/key-home.ts';
+import type { Attempt, Step, StepPart } from './attempt.ts';
+
+export interface Version {
+  /** It is −1 if the version is older than the log. */
+  readonly n: number;
+  readonly startTs: number;
+  readonly commitTs: number;
+  readonly value: Bytes | null;
+}
+
+export interface Lock {
+  readonly n: number;
+  endN: number | null;
+  readonly startTs: number;
+  primary: Bytes;
+  isPrewritten: boolean;
+  value?: Bytes | null | undefined;
+  /** Another client has asked for its end. */
+  isResolved?: true;
+}
+
+export interface KeyHistory {
+  readonly versions: Version[];
+  readonly locks: Lock[];
+}
+
+export function followKey(
+  { versions, locks }: KeyHistory,
+  attempts: readonly Attempt[],
+  { n, at, event }: Logged<KeyEvent>,
+): void {
+  const { key, startTs } = event;
+  const held = locks.findLast((lock) => lock.startTs === startTs && lock.endN === null);
+  const owner = attempts.findLast((each) => each.startTs === startTs);
+  const part = { n, at, key, lockTs: startTs };
+  if (event.type === 'key/resolving') {
+    if (held) held.isResolved = true;
+  } else if (event.type === 'key/locked') {
+    const { primary, value, isPrewrite: isPrewritten } = event;
+    if (held) Object.assign(held, { primary, value, isPrewritten });
+    else locks.push({ n, endN: null, startTs, primary, value, isPrewritten });
+    const step = owner?.steps.findLast(({ keys }) => isPrewritten || keys.includes(key));
+    step?.parts.push({ ...part, type: isPrewritten ? 'prewritten' : 'locked' });
+  } else if (event.type === 'key/committed') {
+    const { commitTs, value } = event;
+    if (value !== undefined) versions.push({ n, startTs, commitTs, value });
+    endLock(held, owner, attempts, { ...part, type: 'committed', commitTs });
+  } else if (held) endLock(held, owner, attempts, { ...part, type: 'unlocked' });
+}
+
+function endLock(
+  lock: Lock | undefined,
+  owner: Attempt | undefined,
+  attempts: readonly Attempt[],
+  part: StepPart,
+): void {
+  if (lock) lock.endN = part.n;
+  const own = owner?.steps.at(-1);
+  const hasMet = ({ parts }: Step): boolean =>
+    parts.some(({ type, lockTs }) => type === 'met' && lockTs === part.lockTs);
+  // Anyone can release a pessimistic lock with the same request, so only the holder's last step tells who did.
+  const isOwn =
+    lock?.isPrewritten !== false ||
+    own?.does === 'rollback' ||
+    (owner?.end !== 'died' && (own?.does === 'commit' || own?.keys.includes(part.key)));
+  const step =
+    isOwn && !lock?.isResolved
+      ? own
+      : attempts
+          .flatMap(({ steps }) => steps.filter(hasMet))
+          .toSorted((a, b) => a.n - b.n)
+          .at(-1);
+  step?.parts.push(part);
+}
+
+/** Adds what the key's leader has from before the log. */
+export function wholeHistory(world: World, key: Bytes, logged: KeyHistory | undefined): KeyHistory {
+  const { versions = [], locks = [] } = logged ?? {};
+  const rows = versionsOfKey(world, key);
+  if (rows === null) return { versions, locks };
+  const stored = rows.writes.filter(isVersion).map((write) => ({
+    ...write,
+    value: write.writeType === 'Put' ? valueOf(rows, write) : null,
+  }));
+  const older = [...stored, ...rows.collected]
+    .map(({ startTs, commitTs, value }) => ({ n: -1, startTs: Number(startTs), commitTs: Number(commitTs), value }))
+    .filter(({ commitTs }) => commitTs < (versions[0]?.commitTs ?? Infinity))
+    .toSorted((a, b) => a.commitTs - b.commitTs);
+  const { lock } = rows;
+  const oldLock: Lock[] =
+    lock === null || logged !== undefined
+      ? []
+      : [{ n: -1, endN: null, startTs: Number(lock.startTs), primary: lock.primary, isPrewritten: lock.lockType !== 'Pessimistic', value: lock.shortValue ?? undefined }];
+  return { versions: [...older, ...versions], locks: [...oldLock, ...locks] };
+}

@@ -1,0 +1,137 @@
+// Divides an attempt into steps: what was asked, which locks were in the way, and what the answer was.
+
+import type { StepKind, StepMark } from '../../../sim/mark.ts';
+import type { ClientEvent } from '../../../tikv/client/event.ts';
+import type { ClientRequest, ClientResult } from '../../../tikv/client/request.ts';
+import type { Logged, Pair, WaitEvent } from '../../state/txn-log.ts';
+import { keysNamed } from '../transactions/stages.ts';
+import type { Attempt, Of, Step, StepPart } from './attempt.ts';
+
+export type Moment = Pick<Logged, 'n' | 'at'>;
+
+export interface Asked extends Pick<Of<'client/op-started'>, 'op' | 'request'> {
+  /** Null for Loom's setup, and undefined for a plain request. */
+  readonly mark: StepMark | null | undefined;
+}
+
+const KINDS: Partial<Record<ClientRequest['type'], StepKind>> = {
+  read: 'read',
+  'txn-get': 'read',
+  'txn-scan': 'scan',
+  lock: 'lock',
+  'txn-put': 'write',
+  'txn-delete': 'delete',
+  insert: 'insert',
+  commit: 'commit',
+  rollback: 'rollback',
+};
+
+export const isReading = ({ does }: Step): boolean =>
+  does === 'read' || does === 'lock' || does === 'scan';
+
+export function addStep(
+  attempt: Attempt,
+  { n, at }: Moment,
+  known: Pick<Step, 'does' | 'op'> & Partial<Step>,
+): void {
+  const blank = { keys: [], isBuffered: false, values: null, parts: [], endN: null, failure: null };
+  attempt.steps.push({ ...blank, n, at, ops: [known.op], ...known });
+}
+
+/** A request gets its turn. */
+export function startStep(attempt: Attempt, moment: Moment, asked: Asked): void {
+  const { op, request, mark } = asked;
+  const ofMove = attempt.mode.pessimistic ? 'lock' : 'read';
+  const does = mark?.does ?? (request.type === 'move' ? ofMove : KINDS[request.type]);
+  if (does === undefined) return;
+  attempt.mark = mark ?? attempt.mark;
+  const last = attempt.steps.at(-1);
+  if (mark?.follows && last?.does === does) {
+    last.ops.push(op);
+    last.endN = null;
+    if (last.failure === null && last.values === null) last.op = op;
+  } else addStep(attempt, moment, { does, op });
+  describeStep(attempt, asked);
+}
+
+/** Notes what a request says about the newest step, even while that request is still queued. */
+export function describeStep({ steps }: Attempt, { request, mark }: Asked): void {
+  const step = steps.at(-1);
+  if (step === undefined) return;
+  if (step.keys.length === 0) step.keys = [...new Set(keysNamed(request))];
+  if (request.type === 'txn-scan') step.range = request;
+  if (request.type === 'txn-delete') step.value = null;
+  if (request.type === 'read' && request.at !== null) step.readTs = request.at;
+  if ('value' in request) Object.assign(step, { value: request.value, expression: mark?.expression });
+}
+
+export function valuesIn(request: ClientRequest, result: ClientResult): readonly Pair[] | null {
+  if (result.type === 'get' && 'key' in request) return [[request.key, result.value]];
+  if (result.type === 'scan') return result.pairs;
+  if (result.type === 'lock') return result.values.length > 0 ? result.values : null;
+  if (result.type !== 'read') return null;
+  const found = new Map(result.pairs);
+  return [...new Set(keysNamed(request))].toSorted().map((key) => [key, found.get(key) ?? null]);
+}
+
+export function answerStep({ steps }: Attempt, n: number, event: Of<'client/op-ended'>): void {
+  const { op, request, outcome } = event;
+  const step = steps.at(-1);
+  if (!step?.ops.includes(op)) return;
+  step.endN = n;
+  if (outcome.status !== 'ok') step.failure ??= outcome;
+  else if (isReading(step)) step.values ??= valuesIn(request, outcome.result);
+}
+
+/** A transfer or an outside program asks for no statements, so its steps follow from what its client reports. */
+export function implyStep(attempt: Attempt, moment: Moment, event: ClientEvent): void {
+  const last = attempt.steps.at(-1);
+  const next: typeof addStep = (...args) => {
+    if (last !== undefined) last.endN ??= moment.n;
+    addStep(...args);
+  };
+  if (event.type === 'client/txn-buffered' && last?.does !== 'commit') {
+    const { op, key, value } = event;
+    const does = value === null ? 'delete' : 'write';
+    next(attempt, moment, { does, op, keys: [key], value, endN: moment.n });
+  } else if (event.type === 'client/txn-locking') {
+    const isRetry = last?.does === 'lock' && event.keys.every((key) => last.keys.includes(key));
+    if (!isRetry) next(attempt, moment, { does: 'lock', op: event.op, keys: event.keys });
+  } else if (event.type === 'client/txn-prewriting' && last?.does !== 'commit')
+    next(attempt, moment, { does: 'commit', op: event.op });
+  else if (event.type === 'client/txn-ended' && last?.does !== 'commit')
+    next(attempt, moment, { does: 'rollback', op: event.op });
+}
+
+export function followStep({ steps }: Attempt, { n, at }: Moment, event: ClientEvent | WaitEvent): void {
+  const step = steps.at(-1);
+  if (step === undefined) return;
+  if (event.type === 'client/txn-buffered') step.isBuffered = step.value !== undefined;
+  else if (event.type === 'client/txn-ended') step.endN = n;
+  else if (event.type === 'client/read-ts-chosen') step.readTs = event.readTs;
+  else if (event.type === 'client/txn-locking') step.readTs = event.forUpdateTs;
+  else if ('lockTs' in event && step.endN === null)
+    meet(step, { n, at, key: event.key, lockTs: Number(event.lockTs) }, event);
+}
+
+/** A step that waits meets the same lock again and again. Only the first meeting and each new answer are parts. */
+function meet(
+  { parts }: Step,
+  lock: Pick<StepPart, 'n' | 'at' | 'key' | 'lockTs'>,
+  event: ClientEvent | WaitEvent,
+): void {
+  const same = parts.filter(({ lockTs }) => lockTs === lock.lockTs);
+  const met = same.findLast(({ type, key }) => type === 'met' && key === lock.key);
+  if (event.type === 'txn/deadlock-found')
+    parts.push({ ...lock, type: 'deadlock', circle: event.waitChain });
+  else if (event.type === 'client/lock-settled') {
+    const { status, commitTs } = event;
+    if (same.some((part) => part.type === 'asked' && part.status === status)) return;
+    const key = (met?.type === 'met' ? met.primary : undefined) ?? lock.key;
+    parts.push({ ...lock, key, type: 'asked', status, commitTs });
+  } else {
+    const named = 'primary' in event && { primary: event.primary };
+    if (met === undefined) parts.push({ ...lock, type: 'met', ...named });
+    else Object.assign(met, named);
+  }
+}

@@ -1,0 +1,95 @@
+// Groups attempts into units of work, and those into sets that ran at the same time. A unit is one transaction, except in
+// the mode `none`, where it is all the steps up to a commit or a rollback.
+
+import type { Mode } from '../../../sim/mark.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import type { World } from '../../state/world.ts';
+import { keysEnded, lockedKeys, txnOf } from '../transactions/transaction.ts';
+import { hasSetupName, type Attempt } from './attempt.ts';
+import { accountOf } from './attempts.ts';
+
+export interface Unit {
+  /** It is empty for a read outside any transaction. */
+  readonly name: string;
+  readonly client: NodeId;
+  readonly mode: Mode;
+  readonly isSetup: boolean;
+  readonly attempts: Attempt[];
+  readonly n: number;
+  /** It is infinite while the unit is open. */
+  endN: number;
+  fate: 'open' | 'committed' | 'aborted' | 'unknown';
+}
+
+function modeOf({ mark, mode }: Attempt): Mode {
+  if (mark !== null) return mark.mode;
+  if (mode.readCommitted) return 'read-committed';
+  return mode.pessimistic ? 'pessimistic' : 'optimistic';
+}
+
+/** The stores decide this, so a transaction can have committed although its client never heard of it. */
+export function commitTsOf(world: World, { commitTs, startTs }: Attempt): number | null {
+  const txn = commitTs === null && startTs !== null ? txnOf(world, startTs) : null;
+  if (txn === null || txn.committedAt === null) return commitTs;
+  // An async commit takes the largest timestamp that one of its locks demands.
+  return txn.commitTs ?? Math.max(...txn.keys.map(({ minCommitTs = 0 }) => Number(minCommitTs)));
+}
+
+function fateOf(world: World, attempt: Attempt): Unit['fate'] {
+  const { end, startTs } = attempt;
+  if (end === null) return 'open';
+  if (end === 'read' || commitTsOf(world, attempt) !== null) return 'committed';
+  const txn = txnOf(world, startTs ?? -1);
+  if (txn === null || keysEnded(txn, 'rolled-back').length > 0) return 'aborted';
+  const maySucceed = txn.path === '2pc' ? txn.committingAt !== null : lockedKeys(txn).length > 0 && txn.calls.length > 0;
+  return end === 'undetermined' || (end === 'died' && maySucceed) ? 'unknown' : 'aborted';
+}
+
+/** In the order in which they began. */
+export function unitsOf(world: World): Unit[] {
+  const { attempts, incidents } = accountOf(world);
+  const units: Unit[] = [];
+  const newest = new Map<NodeId, Unit>();
+  for (const attempt of attempts) {
+    const { client, name, n, mark } = attempt;
+    const mode = modeOf(attempt);
+    const isSetup = attempt.origin === 'setup' || hasSetupName(attempt);
+    const before = newest.get(client);
+    const isLoose = before?.mode === 'none' && before.fate === 'open';
+    const goesOn = isLoose && mode === 'none' && before.name === name;
+    const unit: Unit = goesOn ? before : { name, client, mode, isSetup, attempts: [], n, endN: Infinity, fate: 'open' };
+    if (!goesOn) units.push(unit);
+    if (!isSetup && name !== '') {
+      if (isLoose && !goesOn) Object.assign(before, { fate: 'committed', endN: n - 1 });
+      newest.set(client, unit);
+    }
+    unit.attempts.push(attempt);
+    if (mode !== 'none' || mark?.does === 'commit' || mark?.does === 'rollback')
+      Object.assign(unit, { fate: fateOf(world, attempt), endN: attempt.endN ?? Infinity });
+  }
+  // Between two of its steps, a unit without a transaction has no attempt that its client's death would end.
+  for (const unit of units.filter(({ mode }) => mode === 'none')) {
+    const death = incidents.find(
+      ({ n, node, event }) => event.type === 'client-died' && node === unit.client && n > unit.n && n <= unit.endN,
+    );
+    if (death !== undefined) Object.assign(unit, { fate: 'aborted', endN: death.n });
+  }
+  return units;
+}
+
+/** The unit to which the client's next step belongs, if one is open. */
+export const openUnit = (units: readonly Unit[], client: NodeId): Unit | undefined =>
+  units.findLast((unit) => unit.client === client && unit.fate === 'open' && unit.name !== '');
+
+/** The newest transactions that overlap each other, directly or through a third. Lone and historical reads take no part. */
+export function newestOverlap(units: readonly Unit[]): Unit[] {
+  let set: Unit[] = [];
+  let endN = -1;
+  for (const unit of units) {
+    if (unit.name === '' || unit.attempts[0]?.mode.at !== undefined) continue;
+    if (unit.n > endN) set = [];
+    set.push(unit);
+    endN = Math.max(endN, unit.endN);
+  }
+  return set;
+}

@@ -1,0 +1,97 @@
+// Judges overlapping transactions by their values: could the committed ones have run one after the other, with the same
+// reads and the same result? An anomaly that a mode allows is not a failed safety check. (transactions.md#the-verdict)
+
+import type { Bytes } from '../../../base/bytes.ts';
+import type { World } from '../../state/world.ts';
+import { accessesOf, type Access } from './accesses.ts';
+import { anomalyOf, type Anomaly } from './anomalies.ts';
+import { accountOf } from './attempts.ts';
+import { wholeHistory } from './key-histories.ts';
+import { commitTsOf, newestOverlap, unitsOf, type Unit } from './units.ts';
+
+/** Six transactions have 720 orders. */
+export const JUDGED_MAX = 6;
+
+export type Verdict = Readonly<
+  { /** The record with which the last of them ended. */ n: number } & (
+    | { type: 'serial'; order: readonly string[]; aborted: readonly string[] }
+    | { type: 'wrong'; anomaly: Anomaly }
+    | { type: 'unjudged'; why: 'many' | 'unknown' | 'unseen' }
+  )
+>;
+
+type Values = ReadonlyMap<Bytes, Bytes | null>;
+
+/** Null unless the newest transactions overlapped, and have all ended. */
+export function verdictOf(world: World, all: readonly Unit[] = unitsOf(world)): Verdict | null {
+  const units = newestOverlap(all);
+  const n = Math.max(...units.map(({ endN }) => endN));
+  if (units.filter(({ isSetup }) => !isSetup).length < 2 || n === Infinity) return null;
+  if (units.length > JUDGED_MAX) return { n, type: 'unjudged', why: 'many' };
+  if (units.some(({ fate }) => fate === 'unknown')) return { n, type: 'unjudged', why: 'unknown' };
+  if (!isFullyKnown(world, units)) return { n, type: 'unjudged', why: 'unseen' };
+  const attempts = units.flatMap((unit) => unit.attempts);
+  const keys = [...new Set(attempts.flatMap(({ writes }) => writes.map(([key]) => key)))];
+  const firstTs = Math.min(...attempts.map(({ startTs }) => startTs ?? Infinity));
+  const start = new Map(keys.map((key) => [key, valueAt(world, key, firstTs)]));
+  const end = new Map(keys.map((key) => [key, valueAt(world, key, Infinity)]));
+  const accesses = units.flatMap((unit) => accessesOf(world, unit, keys));
+  const committed = units.filter(({ fate }) => fate === 'committed').toSorted((a, b) => a.endN - b.endN);
+  const order = serialOrder(committed, accesses, start, end);
+  if (order === null) return { n, type: 'wrong', anomaly: anomalyOf(accesses) };
+  const aborted = units.filter(({ fate }) => fate === 'aborted');
+  return { n, type: 'serial', order: order.map(({ name }) => name), aborted: aborted.map(({ name }) => name) };
+}
+
+/** A program's library hides some of its steps, and the log lacks a transaction that began too long ago. */
+function isFullyKnown(world: World, units: readonly Unit[]): boolean {
+  const { attempts } = accountOf(world);
+  const own = units.flatMap((unit) => unit.attempts);
+  const from = own[0]?.from ?? 0;
+  return (
+    own.every(({ origin }) => origin !== 'program') &&
+    world.transactions.list.every(
+      (txn) => (txn.endedAt ?? Infinity) <= from || attempts.some(({ startTs }) => startTs === txn.startTs),
+    )
+  );
+}
+
+/** A committed value counts even while it is still in its lock. */
+function valueAt(world: World, key: Bytes, ts: number): Bytes | null {
+  const { attempts, keys } = accountOf(world);
+  const written = attempts.flatMap((attempt) => {
+    const write = attempt.writes.find(([each]) => each === key);
+    const commitTs = write && commitTsOf(world, attempt);
+    return commitTs ? [{ commitTs, value: write[1] }] : [];
+  });
+  const visible = [...wholeHistory(world, key, keys.get(key)).versions, ...written].filter(
+    ({ commitTs }) => commitTs <= ts,
+  );
+  return visible.toSorted((a, b) => a.commitTs - b.commitTs).at(-1)?.value ?? null;
+}
+
+function serialOrder(
+  left: readonly Unit[],
+  accesses: readonly Access[],
+  values: Values,
+  end: Values,
+): Unit[] | null {
+  if (left.length === 0) return [...end].every(([key, value]) => values.get(key) === value) ? [] : null;
+  for (const first of left) {
+    const after = runAlone(accesses.filter(({ unit }) => unit === first), values);
+    const rest = after && serialOrder(left.filter((unit) => unit !== first), accesses, after, end);
+    if (rest !== null) return [first, ...rest];
+  }
+  return null;
+}
+
+/** The values afterward, or null if a read would get another value or an insert would fail. */
+function runAlone(accesses: readonly Access[], before: Values): Values | null {
+  const values = new Map(before);
+  for (const { type, step, key, value } of accesses) {
+    if (type === 'read' && values.get(key) !== value) return null;
+    if (step.does === 'insert' && values.get(key) !== null) return null;
+    values.set(key, value);
+  }
+  return values;
+}
