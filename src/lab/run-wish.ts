@@ -17,10 +17,11 @@ import { duration } from '../projections/state/format.ts';
 import { SETUP_TXN } from '../projections/state/samples.ts';
 import { heldLocks } from '../projections/topics/transactions/transaction.ts';
 import type { Command } from '../sim/command.ts';
-import type { Mark } from '../sim/mark.ts';
+import type { Mark, StepMark } from '../sim/mark.ts';
 import type { ClientRequest, ClientResult } from '../tikv/client/request.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
 import type { LabCore } from './lab-core.ts';
+import { runStep, spreadKeys, type Give } from './run-step.ts';
 import type { RunAnswer } from './verbs/answers.ts';
 import type { LineRefused } from './verbs/refusals.ts';
 import {
@@ -74,7 +75,17 @@ async function carryOut(lab: LabCore, wish: Wish, allowance?: Allowance): Promis
   const tried = copy && (await new ActionRun(copy, allowance).run(offer));
   if (tried?.ok === false)
     return lab.refuse(tried.kind, paragraph([tried.reason, t('Nothing has changed.')]));
-  return new ActionRun(lab, allowance).run(offer);
+  const answer = await new ActionRun(lab, allowance).run(offer);
+  if (!offer.isReadFirst || !answer.ok) return answer;
+  const write = offerOf(lab.world, wish);
+  if (write.ok && !write.isReadFirst) return carryOut(lab, wish, allowance);
+  return lab.refuse(
+    'cannot-try',
+    paragraph([
+      t('The write had to read the key first, and went no further.'),
+      write.ok ? null : write.reason,
+    ]),
+  );
 }
 
 class ActionRefused extends Error {
@@ -103,6 +114,7 @@ class ActionRun {
     const { hint, clients, setup, commands, waits } = plan;
     try {
       await (setup === null ? this.#start(clients) : this.#prepare(setup, clients));
+      if (plan.step !== undefined) return await this.#takeStep(plan, plan.step);
       let answer: RunAnswer = { ok: true, kind: 'text', text: hint, at: this.#lab.now() };
       for (const command of commands) {
         if (command.type === 'request' && isStaleRead(command.request))
@@ -118,6 +130,14 @@ class ActionRun {
       if (error instanceof ActionRefused) return error.answer;
       throw error;
     }
+  }
+
+  async #takeStep(plan: ActionPlan, step: StepMark): Promise<RunAnswer> {
+    const give: Give = (command, mark) => this.#give(command, mark.role, mark.step);
+    // A challenge and a playground keep their Regions as they are.
+    if (plan.border && this.#allowance === undefined && this.#lab.upstream === null)
+      await spreadKeys(this.#lab, plan.border, give);
+    return runStep(this.#lab, plan, step, give);
   }
 
   async #prepare(
@@ -218,11 +238,16 @@ class ActionRun {
     });
   }
 
-  async #give(command: Command, role: Mark['role']): Promise<RunAnswer & { ok: true }> {
+  async #give(
+    command: Command,
+    role: Mark['role'],
+    step?: StepMark,
+  ): Promise<RunAnswer & { ok: true }> {
     const lab = this.#lab;
     const mark: Mark = {
       ...(this.#given.length > 0 && { continues: true }),
       ...(role && { role }),
+      ...(step && { step }),
     };
     const options = Object.keys(mark).length > 0 ? { mark } : {};
     const answer =

@@ -32,8 +32,12 @@ export function beginSettle<Answer>(
 }
 
 /** Settles for a caller that is being served, or whose lab follows a playground. Returns false if the limit came first. */
-export async function settleInTurn(lab: LabCore, within: Micros = WITHIN): Promise<boolean> {
-  const begun = beginSettle(lab, { within }, (end) => end === 'done');
+export async function settleInTurn(
+  lab: LabCore,
+  within: Micros = WITHIN,
+  isDone = (): boolean => isSettled(lab.world),
+): Promise<boolean> {
+  const begun = beginSettle(lab, { within, isDone }, (end) => end === 'done');
   if (begun.type !== 'duration' || lab.upstream !== null) return lab.waits.finish(() => begun);
   do await lab.conductor.advance(lab.conductor.now + begun.micros);
   while (begun.repeats?.() === true);

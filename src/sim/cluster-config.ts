@@ -12,6 +12,10 @@ export const STORES_AT_START = 7;
 export const STORES_AT_ONCE = 9;
 export const STORE_NUMBER_MAX = 99;
 export const CLIENTS_MAX = 4;
+export const ALL_CLIENTS: readonly string[] = Array.from(
+  { length: CLIENTS_MAX },
+  (_, place) => `c${place + 1}`,
+);
 
 /** `pds 3` is short for the setting `pd.members`. One member is the default, which is never written out. */
 export const withPds = <Settings extends SettingChanges>(

@@ -1,11 +1,29 @@
 // A wish as its console line.
 // Untranslated file: it writes console lines.
 
-import type { Wish } from '../../projections/explanations/actions/offer.ts';
+import type { HandStep, StepWish, Wish } from '../../projections/explanations/actions/offer.ts';
 import { by, printRequest } from './clients.ts';
 import { wordOf } from '../../projections/topics/wording/line-word.ts';
 
+function stepWords(step: HandStep): string[] {
+  if (step.does === 'commit') return step.stepwise ? ['--step'] : [];
+  if (step.does === 'rollback') return [];
+  if (step.does === 'scan') return [step.from, step.to].map(wordOf);
+  if ('by' in step) return [wordOf(step.key), step.by < 0 ? `${step.by}` : `+${step.by}`];
+  return ('value' in step ? [step.key, step.value] : [step.key]).map(wordOf);
+}
+
+const printStep = ({ client, step, way }: StepWish): string =>
+  [
+    `${by(client)}try step ${step.does}`,
+    ...stepWords(step),
+    ...(way.mode ? ['--mode', way.mode] : []),
+    ...(way.asyncCommit ? ['--async'] : []),
+    ...(way.onePc ? ['--one-phase'] : []),
+  ].join(' ');
+
 export function printWish(wish: Wish): string {
+  if (wish.type === 'step') return printStep(wish);
   if (wish.type === 'request') return `${by(wish.client)}try ${printRequest(wish.request)}`;
   if (wish.type === 'zone') return `try zone ${wish.node} ${wish.zone}`;
   if (wish.type === 'write' && wish.restartsStores) return 'try write --restart';

@@ -2,6 +2,7 @@
 //
 //   line = [ client ":" ] word { argument } [ "&" ] [ "#" remark ]
 
+import { ALL_CLIENTS } from '../../sim/cluster-config.ts';
 import { bytesOf } from '../../base/bytes.ts';
 import { narrowed } from '../../base/full-width.ts';
 import { paragraph, t } from '../../language/translate.ts';
@@ -159,5 +160,7 @@ export function takeClient(words: Token[], names: Names): NodeId {
   words.shift();
   const rest = parts[2] as string;
   if (rest !== '') words.unshift({ ...first, text: rest, from: name.to + 1 });
-  return nodeOf(name, ['client'], names);
+  // A step starts its client if that is missing.
+  const isStep = words[0]?.text === 'try' && words[1]?.text === 'step';
+  return nodeOf(name, ['client'], isStep ? { ...names, nodes: ALL_CLIENTS } : names);
 }

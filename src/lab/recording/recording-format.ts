@@ -1,7 +1,7 @@
 // Reads and writes recordings. Input from a file, link or paste is accepted whole, or refused with the place and a
 // remedy. Output is canonical, so equal recordings are equal texts.
 
-import { type Mark, ROLES } from '../../sim/mark.ts';
+import { type Mark, MODES, ROLES, STEP_KINDS, type StepMark } from '../../sim/mark.ts';
 import * as v from 'valibot';
 import { isPlain, type Plain } from '../../base/plain.ts';
 import { t } from '../../language/translate.ts';
@@ -228,6 +228,15 @@ const mark = v.strictObject({
   continues: v.exactOptional(v.literal(true)),
   role: v.exactOptional(v.picklist(ROLES)),
   isOpening: v.exactOptional(v.literal(true)),
+  step: v.exactOptional(
+    v.strictObject({
+      does: v.picklist(STEP_KINDS),
+      mode: v.picklist(MODES),
+      group: v.string(),
+      expression: v.exactOptional(v.string()),
+      follows: v.exactOptional(v.literal(true)),
+    } satisfies FieldsOf<StepMark>),
+  ),
 } satisfies FieldsOf<Mark>);
 
 export const HASH = /^[0-9a-f]{16}$/;

@@ -1,6 +1,6 @@
 // The console line for the page's one-click actions. The recording gets the ordinary commands that it chooses.
 
-import { t } from '../../language/translate.ts';
+import { paragraph, t } from '../../language/translate.ts';
 import { STAGED, type Wish } from '../../projections/explanations/actions/offer.ts';
 import { FITTED } from '../../projections/explanations/actions/request-offer.ts';
 import type { NodeId } from '../../tikv/ids.ts';
@@ -10,6 +10,7 @@ import { DATA_VERBS, TXN_VERBS } from './clients.ts';
 import { anyNode, key, type Verb } from './verb.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import { labelValue } from './pd.ts';
+import { readStepWish } from './try-step.ts';
 
 type Fitted = (typeof FITTED)[number];
 
@@ -39,12 +40,14 @@ function readWish(args: Args, client: NodeId): Wish {
       'divide',
       'scatter',
       'grow',
+      'step',
       ...STAGED,
       ...FITTED,
     ],
     'action',
   );
   if (isFitted(type)) return readRequest(type, args, client);
+  if (type === 'step') return readStepWish(args, client);
   if (type === 'zone') return { type, node: anyNode(args), zone: labelValue(args, 'zone') };
   if (type === 'write') return { type, restartsStores: args.flag('restart') };
   if (type === 'split' && !args.done)
@@ -56,11 +59,16 @@ function readWish(args: Args, client: NodeId): Wish {
 
 export const TRY: Verb = {
   usage:
-    'try write [--restart] | try split [KEY] | try split REGION | try move [AMOUNT FROM TO] | try conflict | try kill | try store | try prepare | try load | try zone NODE ZONE | try tie|cut|abandon|reader|snapshot|divide|scatter|grow | try put|get|read|delete|scan|cas|begin|lock …',
+    'try write [--restart] | try split [KEY] | try split REGION | try move [AMOUNT FROM TO] | try conflict | try kill | try store | try prepare | try load | try zone NODE ZONE | try tie|cut|abandon|reader|snapshot|divide|scatter|grow | try put|get|read|delete|scan|cas|begin|lock … | try step read|lock|delete KEY [--mode MODE] [--async] [--one-phase] | try step write|insert KEY VALUE | try step scan [FROM [TO]] | try step commit [--step] | try step rollback',
   what: () =>
-    t(
-      'Does what one of the workbench’s first six buttons does: it chooses the arguments, and first sets up the keys and clients that it needs. With --restart, stores that are down come back first. prepare only makes the page’s sample keys transactional, and load is Write many keys. tie, cut, abandon, reader and snapshot are the steps that the headline offers. Under traffic it also offers divide, which splits the raw keys into six Regions, scatter, which also sends the traffic to all keys, and grow, which adds three stores. Before put, get or another request, try does what a client’s form does: it treats each key as the kind that it is. A stale read first switches resolved-ts on. zone puts a node in a zone, and gives a new zone its latencies.',
-    ),
+    paragraph([
+      t(
+        'Does what one of the workbench’s first six buttons does: it chooses the arguments, and first sets up the keys and clients that it needs. With --restart, stores that are down come back first. prepare only makes the page’s sample keys transactional, and load is Write many keys. tie, cut, abandon, reader and snapshot are the steps that the headline offers. Under traffic it also offers divide, which splits the raw keys into six Regions, scatter, which also sends the traffic to all keys, and grow, which adds three stores. Before put, get or another request, try does what a client’s form does: it treats each key as the kind that it is. A stale read first switches resolved-ts on. zone puts a node in a zone, and gives a new zone its latencies.',
+      ),
+      t(
+        'step does what a button in Transactions does, and then settles. The first step begins a transaction in the mode none, read-committed, optimistic, pessimistic or lock-reads. write also takes +10 or -10.',
+      ),
+    ]),
   example: 'try write',
   read: (args, client) => ({ type: 'try', wish: readWish(args, client) }),
 };

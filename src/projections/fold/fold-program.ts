@@ -20,8 +20,10 @@ import {
 import { own, type Own } from '../state/copy-on-write.ts';
 import type { Transaction } from '../state/mvcc.ts';
 import type { Exchange, ProgramState } from '../state/program.ts';
+import type { Pair } from '../state/txn-log.ts';
 import type { World } from '../state/world.ts';
 import { foldTransactions } from './fold-transactions.ts';
+import { log } from './fold-txn-log.ts';
 
 /** The views show this many of a transaction's writes. */
 const BUFFER_KEPT = 64;
@@ -47,7 +49,7 @@ export function foldProgram(
     const program = Object.assign(ownProgram(world), { client: node, newest });
     own(world, program, 'open').push(newest);
     begin(world, at, node, newest);
-    for (const step of stepsAsked(world, newest)) foldTransactions(world, at, node, step);
+    for (const step of stepsAsked(world, newest)) report(world, at, node, step);
     return;
   }
   const place = world.program?.open.findIndex(({ op }) => op === event.op) ?? -1;
@@ -57,7 +59,27 @@ export function foldProgram(
   if (asked === undefined) return;
   const ended = endedBy(asked, event, at);
   if (program.newest.op === ended.op) program.newest = ended;
-  for (const step of stepsAnswered(world, ended)) foldTransactions(world, at, node, step);
+  for (const step of stepsAnswered(world, ended)) report(world, at, node, step);
+  logRead(world, node, ended);
+}
+
+function report(world: World, at: Micros, node: NodeId, event: ClientEvent): void {
+  log(world, node, { type: 'program', event });
+  foldTransactions(world, at, node, event);
+}
+
+function logRead(world: World, node: NodeId, exchange: Exchange): void {
+  const startTs = startTsAsked(exchange.message);
+  const answer = txnAnswerIn(exchange);
+  let values: Pair[] = [];
+  if (answer?.type === 'get')
+    values = keysAsked(exchange.message).map((key) => [key, answer.value]);
+  else if (answer?.type === 'batch-get' || answer?.type === 'scan')
+    values = answer.pairs
+      .slice(0, BUFFER_KEPT)
+      .flatMap(({ key, value, error }): Pair[] => (error === null ? [[key, value]] : []));
+  if (startTs !== null && values.length > 0)
+    log(world, node, { type: 'program-read', startTs, values });
 }
 
 /** The relay has lost its memory, so no answer will come. */
@@ -77,7 +99,7 @@ function begin(world: World, at: Micros, node: NodeId, { op, message }: Exchange
   const name = `p${++ownProgram(world).transactions}`;
   const mode = forUpdateTs === 0 ? {} : ({ pessimistic: true } as const);
   const begunAt = Math.min(at, physicalOf(startTs) * 1000);
-  foldTransactions(world, begunAt, node, { type: 'client/txn-begun', op, name, startTs, mode });
+  report(world, begunAt, node, { type: 'client/txn-begun', op, name, startTs, mode });
 }
 
 /** What Loom's own client would have reported when it sent this request. */

@@ -312,7 +312,7 @@ export function foldTxnKeys(world: World, at: Micros, store: NodeId, event: Regi
 }
 
 /** Whether the entry whose rows a store is reporting has been applied nowhere yet. */
-const appliesFirst = (world: World, store: NodeId, region: RegionId): boolean =>
+export const appliesFirst = (world: World, store: NodeId, region: RegionId): boolean =>
   (world.replicas[store]?.[region]?.applied ?? 0) >= (world.regions[region]?.applied ?? Infinity);
 
 function noteChecked(txn: Own<Transaction> | undefined, keys: readonly Bytes[]): void {

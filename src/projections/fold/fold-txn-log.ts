@@ -139,10 +139,17 @@ export const LOGGERS: { readonly [Type in LoomEvent['type']]?: Logger<Of<Type>> 
     if (writeType === 'Rollback' || !appliesFirst(world, node, region)) return;
     const commitTs = Number(event.commitTs);
     const isRewritten =
-      overlappedRollback && rowsOn(world, node, key)?.writes.some((row) => row.commitTs === commitTs);
+      overlappedRollback &&
+      rowsOn(world, node, key)?.writes.some((row) => row.commitTs === commitTs);
     if (isRewritten) return;
     const startTs = Number(event.startTs);
-    log(world, node, { type: 'key/committed', key, startTs, commitTs, ...valueIn(world, node, event) });
+    log(world, node, {
+      type: 'key/committed',
+      key,
+      startTs,
+      commitTs,
+      ...valueIn(world, node, event),
+    });
   },
   'mvcc/lock-removed': (world, node, { key, region }) => {
     const lock = appliesFirst(world, node, region) ? rowsOn(world, node, key)?.lock : null;

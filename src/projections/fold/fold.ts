@@ -49,6 +49,7 @@ import { foldRaft, foldRaftstore } from './fold-raft.ts';
 import { foldForced, foldLoss, foldOutdated } from './fold-recovery.ts';
 import { foldSafeTs } from './fold-safe-ts.ts';
 import { foldGenerated, foldInstalled, foldRecovered } from './fold-stored.ts';
+import { logCommand, LOGGERS, type Logger } from './fold-txn-log.ts';
 import type { IgnoredEvent } from './ignored.ts';
 import { markFault } from './fold-timeline.ts';
 import {
@@ -98,8 +99,10 @@ export function foldRecord(world: Own<World>, record: JournalRecord): void {
 function foldCommand(
   world: Own<World>,
   { n, at, mark }: JournalRecord,
-  { command, op }: EventOf<'command/given'>,
+  event: EventOf<'command/given'>,
 ): void {
+  const { command, op } = event;
+  logCommand(world, event, mark);
   foldDeed(world, { at, record: n, command, op }, mark);
   if (mark?.isOpening || isSetup({ mark })) noteSetup(world, at, command, mark);
   else noteCommand(world, at, command);
@@ -419,6 +422,7 @@ const FOLDS: {
     foldRangeDestroyed(world, at, node, event),
   'mvcc/key-read': inKeys,
   'txn/status-checked': inKeys,
+  'txn/locks-resolved': inKeys,
   'txn/secondaries-checked': inKeys,
   'txn/lock-wait-started': (world, at, id, event) => {
     inKeys(world, at, id, event);
@@ -462,10 +466,18 @@ const FOLDS: {
 };
 
 /**
- * `FOLDS` as a map. The cast is needed because the compiler cannot tell that a handler looked up by an event's type
+ * `FOLDS` as a map, with `LOGGERS` added. The cast is needed because the compiler cannot tell that a handler looked up by an event's type
  * accepts that event.
  */
-const BY_TYPE = new Map(Object.entries(FOLDS)) as ReadonlyMap<string, Fold<LoomEvent>>;
+const BY_TYPE = new Map(Object.entries(FOLDS)) as Map<string, Fold<LoomEvent>>;
+
+for (const [type, log] of Object.entries(LOGGERS) as [string, Logger<LoomEvent>][]) {
+  const fold = BY_TYPE.get(type);
+  BY_TYPE.set(type, (world, at, id, event) => {
+    log(world, id.node, event);
+    fold?.(world, at, id, event);
+  });
+}
 
 /** Applies a command that changes a setting, switches a rule off or on, or replaces a rule with a student's version. */
 function foldRules(world: Own<World>, command: Command): void {

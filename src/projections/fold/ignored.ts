@@ -45,7 +45,6 @@ export type IgnoredEvent =
   | 'txn/keys-unlocked'
   | 'txn/latch-awaited'
   | 'txn/lock-rejected'
-  | 'txn/locks-resolved'
   | 'txn/max-ts-raised'
   | 'txn/prewritten'
   | 'txn/read-rejected'

@@ -10,6 +10,7 @@ import type { CommitStep } from '../../tikv/client/commit-step.ts';
 import type { CommitPath, MoveRequest } from '../../tikv/client/request.ts';
 import type { PlainTs } from '../../tikv/mvcc/timestamp.ts';
 import type { RegionTxnEvent } from '../../tikv/txn/message.ts';
+import type { Logged } from './txn-log.ts';
 
 type Written<Type extends RegionTxnEvent['type']> = Omit<
   Extract<RegionTxnEvent, { type: Type }>,
@@ -263,6 +264,8 @@ export interface Transactions {
   readonly list: readonly Transaction[];
   /** Ascending. */
   readonly given: readonly GivenTimestamp[];
+  /** Oldest first. */
+  readonly log: readonly Logged[];
 }
 
 export const newTransactions = (): Transactions => ({
@@ -270,6 +273,7 @@ export const newTransactions = (): Transactions => ({
   destroyed: [],
   list: [],
   given: [],
+  log: [],
 });
 
 /** What a store has applied of a key; null where that is nothing. */

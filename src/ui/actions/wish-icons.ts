@@ -14,6 +14,7 @@ export const WISH_ICONS: Readonly<Record<Wish['type'], IconName>> = {
   divide: 'cut',
   scatter: 'send',
   request: 'send',
+  step: 'step',
   zone: 'flag',
   load: 'send',
   prepare: 'check',

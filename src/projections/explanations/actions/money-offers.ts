@@ -28,7 +28,7 @@ import { type ActionPlan, cannot, type Offer, type Payment } from './offer.ts';
 /** A button moves this much. */
 export const AMOUNT = 30;
 /** The second of two transfers has another amount, so that the balances show which one has happened. */
-const OTHER_AMOUNT = 20;
+export const OTHER_AMOUNT = 20;
 
 interface Accounts {
   readonly from: Bytes;

@@ -3,7 +3,7 @@
 import type { Bytes } from '../../../base/bytes.ts';
 import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { paragraph, t } from '../../../language/translate.ts';
-import { CLIENTS_MAX } from '../../../sim/cluster-config.ts';
+import { ALL_CLIENTS } from '../../../sim/cluster-config.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { KeySpace } from '../../../tikv/raftstore/key-space.ts';
 import { pdLeader } from '../../topics/cluster/pd-group.ts';
@@ -30,9 +30,8 @@ export function isInTransaction(world: World, client: NodeId): boolean {
 
 /** Idle clients come first, then busy ones, then those that have to be restarted or added. */
 export function freeClients(world: World): NodeId[] {
-  const all = Array.from({ length: CLIENTS_MAX }, (_, place) => `c${place + 1}`);
   const are = (status?: string): NodeId[] =>
-    all.filter((client) => world.nodes[client]?.status === status);
+    ALL_CLIENTS.filter((client) => world.nodes[client]?.status === status);
   const running = are('up').filter(
     (client) => !isInTransaction(world, client) && world.clients[client]?.load === null,
   );

@@ -2,7 +2,8 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Command } from '../../../sim/command.ts';
-import type { ClientRequest } from '../../../tikv/client/request.ts';
+import type { Mode, StepMark } from '../../../sim/mark.ts';
+import type { ClientRequest, TxnMode } from '../../../tikv/client/request.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { KeySpace } from '../../../tikv/raftstore/key-space.ts';
 import type { World } from '../../state/world.ts';
@@ -15,6 +16,26 @@ export interface Payment {
 
 /** These bring about a turning point that would otherwise take quick fingers. */
 export const STAGED = ['tie', 'cut', 'abandon', 'reader', 'snapshot'] as const;
+
+/** A written value of this form is added to the one that the transaction last saw. */
+export const CHANGE = /^[+-]\d{1,12}$/;
+
+export type HandStep = Readonly<
+  | { does: 'read' | 'lock' | 'delete'; key: Bytes }
+  | { does: 'write' | 'insert'; key: Bytes; value: Bytes }
+  | { does: 'write'; key: Bytes; by: number }
+  | { does: 'scan'; from: Bytes; to: Bytes }
+  | { does: 'commit'; stepwise: boolean }
+  | { does: 'rollback' }
+>;
+
+export interface StepWish {
+  readonly type: 'step';
+  readonly client: NodeId;
+  readonly step: HandStep;
+  /** It counts only if the step begins a transaction. */
+  readonly way: { readonly mode?: Mode } & Pick<TxnMode, 'asyncCommit' | 'onePc'>;
+}
 
 /** Loom chooses whatever a wish leaves out. `prepare` only converts the sample keys. */
 export type Wish =
@@ -31,6 +52,7 @@ export type Wish =
         | (typeof STAGED)[number];
     }
   | { readonly type: 'request'; readonly client: NodeId; readonly request: ClientRequest }
+  | StepWish
   | { readonly type: 'zone'; readonly node: NodeId; readonly zone: string }
   | { readonly type: 'write'; readonly restartsStores?: boolean }
   | { readonly type: 'split'; readonly key?: Bytes; readonly region?: RegionId }
@@ -73,6 +95,12 @@ export interface ActionPlan {
   readonly isSample?: boolean;
   /** Its transaction exists only so that a read has a timestamp, so `begin` and `commit` count as setup. */
   readonly hidesTransaction?: boolean;
+  /** The commands are one step of a transaction, after which the clients settle. */
+  readonly step?: StepMark;
+  /** The step only reads the value from which the wanted write is computed. */
+  readonly isReadFirst?: true;
+  /** The setup also splits the Region between these two keys. */
+  readonly border?: readonly [Bytes, Bytes] | undefined;
 }
 
 /** With `isBrief`, the reason goes away by itself. */

@@ -27,6 +27,7 @@ import { requestOffer } from './request-offer.ts';
 import { divideOffer, scatterOffer, splitOffer } from './split-offer.ts';
 import { zoneNames, zoneOf } from '../../topics/cluster/zone.ts';
 import { abandonOffer, cutOffer, readerOffer, snapshotOffer, tieOffer } from './staged-offers.ts';
+import { stepOffer } from './step-offer.ts';
 import { zoneOffer } from './zone-offer.ts';
 
 export function offerOf(world: World, wish: Wish): Offer {
@@ -65,6 +66,8 @@ export function offerOf(world: World, wish: Wish): Offer {
       return snapshotOffer(world);
     case 'request':
       return requestOffer(world, wish.client, wish.request);
+    case 'step':
+      return stepOffer(world, wish);
     case 'prepare':
       return withSetup(world, {
         hint: t('The sample keys are transactional.'),

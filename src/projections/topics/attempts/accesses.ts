@@ -29,14 +29,19 @@ export function seenBy({ values, range }: Step, keys: readonly Bytes[]): Pair[] 
 
 /** Whether the step locks what it reads, and so gets the newest value. */
 export const locksToRead = ({ mode, mark }: Attempt, { does }: Step): boolean =>
-  mode.pessimistic === true && (does === 'lock' || (does === 'read' && mark?.mode === 'lock-reads'));
+  mode.pessimistic === true && (does === 'lock' || mark?.mode === 'lock-reads');
 
 /** The timestamp as of which a step read a key. It is null for the transaction's own write, and infinite for a lone read. */
 export function readTsOf(attempt: Attempt, step: Step, key: Bytes): number | null {
   const earlier = attempt.steps.filter(({ n, keys }) => n < step.n && keys.includes(key));
   if (earlier.some(({ isBuffered }) => isBuffered)) return null;
   // A key that is locked already is not asked for again.
-  const held = locksToRead(attempt, step) ? earlier.findLast(({ readTs }) => readTs)?.readTs : undefined;
+  const held = locksToRead(attempt, step)
+    ? earlier.findLast(({ readTs }) => readTs)?.readTs
+    : undefined;
+  // A scan that locks what it has found still misses the keys that its snapshot lacks.
+  if (step.does === 'scan' && attempt.mark?.mode === 'lock-reads' && !step.keys.includes(key))
+    return attempt.startTs;
   return step.readTs ?? held ?? attempt.startTs ?? Infinity;
 }
 
@@ -47,9 +52,27 @@ export function accessesOf(world: World, unit: Unit, keys: readonly Bytes[]): Ac
     return attempt.steps.flatMap((step): Access[] => {
       const [written] = step.keys;
       if (!step.isBuffered || written === undefined)
-        return seenBy(step, keys).map(([key, value]) => ({ type: 'read', unit, step, key, value, ts: readTsOf(attempt, step, key) }));
+        return seenBy(step, keys).map(([key, value]) => ({
+          type: 'read',
+          unit,
+          step,
+          key,
+          value,
+          ts: readTsOf(attempt, step, key),
+        }));
       if (commitTs === null) return [];
       return [{ type: 'write', unit, step, key: written, value: step.value ?? null, ts: commitTs }];
     });
   });
 }
+
+/** The value that the unit last read or wrote for a key. It is undefined if it has done neither. */
+export const lastSeen = ({ attempts }: Unit, key: Bytes): Bytes | null | undefined =>
+  attempts
+    .flatMap(({ steps }) => steps)
+    .flatMap((step) =>
+      step.isBuffered && step.failure === null && step.keys.includes(key)
+        ? [step.value ?? null]
+        : seenBy(step, [key]).map(([, value]) => value),
+    )
+    .at(-1);

@@ -42,11 +42,18 @@ export function anomalyOf(accesses: readonly Access[]): Anomaly {
   // Only a transaction's last write of a key becomes a version.
   const writes = accesses
     .filter(({ type }) => type === 'write')
-    .filter((write, _i, all) => write === all.findLast(({ key, ts }) => key === write.key && ts === write.ts))
+    .filter(
+      (write, _i, all) =>
+        write === all.findLast(({ key, ts }) => key === write.key && ts === write.ts),
+    )
     .toSorted((a, b) => Number(a.ts) - Number(b.ts));
-  const reads = accesses.filter(({ type, ts }) => type === 'read' && ts !== null).filter(isCommitted);
+  const reads = accesses
+    .filter(({ type, ts }) => type === 'read' && ts !== null)
+    .filter(isCommitted);
   const sources = reads.flatMap((read): Edge[] => {
-    const write = writes.findLast(({ key, ts }) => key === read.key && Number(ts) <= Number(read.ts));
+    const write = writes.findLast(
+      ({ key, ts }) => key === read.key && Number(ts) <= Number(read.ts),
+    );
     return write && write.unit !== read.unit ? [[write, read]] : [];
   });
   const dirty = sources.find(([write]) => !isCommitted(write));
@@ -54,11 +61,16 @@ export function anomalyOf(accesses: readonly Access[]): Anomaly {
   const kept = writes.filter(isCommitted);
   const overtaken = [...reads, ...kept].flatMap((first) =>
     kept
-      .filter(({ key, unit, ts }) => key === first.key && unit !== first.unit && Number(ts) > Number(first.ts))
+      .filter(
+        ({ key, unit, ts }) =>
+          key === first.key && unit !== first.unit && Number(ts) > Number(first.ts),
+      )
       .filter(({ value }) => first.type === 'write' || value !== first.value)
       .map((write): Edge => [first, write]),
   );
-  const circles = shortestCircles([...overtaken, ...sources]).map((edges) => anomaly(kindOf(edges, accesses), edges));
+  const circles = shortestCircles([...overtaken, ...sources]).map((edges) =>
+    anomaly(kindOf(edges, accesses), edges),
+  );
   const named = RANKING.flatMap((kind) => circles.filter((circle) => circle.kind === kind))[0];
   const left = writes.findLast((write) => !isCommitted(write));
   return named ?? (left ? anomaly('not-undone', [[left]]) : anomaly('circle', []));
@@ -82,17 +94,24 @@ const RANKING: readonly Anomaly['kind'][] = [
 function shortestCircles(edges: readonly Edge[]): Edge[][] {
   // Only a circle of two has a name, so a longer one needs just one edge for each pair of units.
   const few = edges.filter(
-    (edge) => edge === edges.find(([from, to]) => from.unit === edge[0].unit && to.unit === edge[1].unit),
+    (edge) =>
+      edge === edges.find(([from, to]) => from.unit === edge[0].unit && to.unit === edge[1].unit),
   );
   const longer = (paths: readonly Edge[][], by: readonly Edge[]): Edge[][] =>
     paths.flatMap((path) =>
       by
-        .filter(([from, to]) => from.unit === path.at(-1)?.[1].unit && path.every(([, seen]) => seen.unit !== to.unit))
+        .filter(
+          ([from, to]) =>
+            from.unit === path.at(-1)?.[1].unit && path.every(([, seen]) => seen.unit !== to.unit),
+        )
         .map((edge) => [...path, edge]),
     );
   const isClosed = (path: readonly Edge[]): boolean => path[0]?.[0].unit === path.at(-1)?.[1].unit;
-  let circles = longer(edges.map((edge) => [edge]), edges).filter(isClosed);
-  for (let paths = few.map((edge) => [edge]); circles.length === 0 && paths.length > 0; ) {
+  let circles = longer(
+    edges.map((edge) => [edge]),
+    edges,
+  ).filter(isClosed);
+  for (let paths = few.map((edge) => [edge]); circles.length === 0 && paths.length > 0;) {
     paths = longer(paths, few);
     circles = paths.filter(isClosed);
   }
@@ -109,14 +128,17 @@ function kindOf([out, back, third]: readonly Edge[], accesses: readonly Access[]
   const onKey = accesses.filter(({ unit, key }) => unit === read.unit && key === read.key);
   const writesKey = onKey.some(({ type }) => type === 'write');
   if (theirs.type === 'read') {
-    const isShared = accesses.some(({ type, unit, key }) => type === 'write' && unit === theirs.unit && key === own.key);
+    const isShared = accesses.some(
+      ({ type, unit, key }) => type === 'write' && unit === theirs.unit && key === own.key,
+    );
     if (writesKey || isShared) return 'circle';
     return isMissed(out) || isMissed(back) ? 'insert-skew' : 'write-skew';
   }
   if (own.type === 'write') {
     if (theirs !== change || own.step.n < read.step.n) return 'circle';
     const hasSeen = onKey.some(
-      ({ type, step, ts }) => type === 'read' && step.n < own.step.n && Number(ts) >= Number(change.ts),
+      ({ type, step, ts }) =>
+        type === 'read' && step.n < own.step.n && Number(ts) >= Number(change.ts),
     );
     return hasSeen ? 'changed-before-write' : 'lost-update';
   }
@@ -124,5 +146,7 @@ function kindOf([out, back, third]: readonly Edge[], accesses: readonly Access[]
   if (own.key !== read.key) return 'read-skew';
   if (own.value === read.value) return 'circle';
   const areScans = read.step.does === 'scan' && own.step.does === 'scan';
-  return areScans && (read.value === null || own.value === null) ? 'phantom' : 'non-repeatable-read';
+  return areScans && (read.value === null || own.value === null)
+    ? 'phantom'
+    : 'non-repeatable-read';
 }

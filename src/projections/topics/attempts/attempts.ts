@@ -9,7 +9,17 @@ import type { World } from '../../state/world.ts';
 import { newAttempt, type Attempt, type Of } from './attempt.ts';
 import { followKey, type KeyHistory } from './key-histories.ts';
 import { closeStage, followStage, followWait, openStage, startStage } from './stages.ts';
-import { addStep, answerStep, describeStep, followStep, implyStep, startStep, valuesIn, type Asked, type Moment } from './steps.ts';
+import {
+  addStep,
+  answerStep,
+  describeStep,
+  followStep,
+  implyStep,
+  startStep,
+  valuesIn,
+  type Asked,
+  type Moment,
+} from './steps.ts';
 
 export interface Account {
   /** In the order in which they began. One that began before the log is missing. */
@@ -31,7 +41,10 @@ interface Session {
 }
 
 /** Few records add to the log, so the last account serves most frames. */
-const known = new WeakMap<World, { readonly newest: Logged | undefined; readonly account: Account }>();
+const known = new WeakMap<
+  World,
+  { readonly newest: Logged | undefined; readonly account: Account }
+>();
 
 /** Callers share the result, and must not change it. */
 export function accountOf(world: World): Account {
@@ -44,7 +57,14 @@ export function accountOf(world: World): Account {
   for (const entry of log) {
     const { node: client } = entry;
     const { attempts } = account;
-    const session = sessions.get(client) ?? { client, queue: [], marked: null, last: null, hasDied: false, attempts };
+    const session = sessions.get(client) ?? {
+      client,
+      queue: [],
+      marked: null,
+      last: null,
+      hasDied: false,
+      attempts,
+    };
     sessions.set(client, session);
     take(account, session, entry);
   }
@@ -130,7 +150,8 @@ function follow(session: Session, moment: Moment, event: ClientEvent): void {
     const { marked, queue } = session;
     const asked = { ...event, mark: marked?.op === event.op ? marked.step : undefined };
     if (queue.push(asked) === 1) start(session, moment);
-    else if (attempt && queue.slice(1).every(({ mark }) => mark?.follows)) describeStep(attempt, asked);
+    else if (attempt && queue.slice(1).every(({ mark }) => mark?.follows))
+      describeStep(attempt, asked);
   } else if (event.type === 'client/op-ended') {
     session.queue = session.queue.filter(({ op }) => op !== event.op);
     if (first?.op !== event.op) return;
@@ -152,14 +173,19 @@ function follow(session: Session, moment: Moment, event: ClientEvent): void {
   }
 }
 
-function answer(attempt: Attempt, moment: Moment, { request, outcome }: Of<'client/op-ended'>): void {
+function answer(
+  attempt: Attempt,
+  moment: Moment,
+  { request, outcome }: Of<'client/op-ended'>,
+): void {
   const stage = openStage(attempt);
   if (stage !== undefined && outcome.status === 'ok')
     Object.assign(stage, { values: valuesIn(request, outcome.result) ?? [], trouble: null });
   else if (stage !== undefined) stage.trouble ??= 'refused';
   closeStage(attempt, moment.at);
   // No transaction is open after a lone read, or after a `begin` that failed.
-  if (attempt.startTs === null) finish(attempt, moment, outcome.status === 'ok' ? 'read' : 'failed');
+  if (attempt.startTs === null)
+    finish(attempt, moment, outcome.status === 'ok' ? 'read' : 'failed');
 }
 
 function goOn(attempt: Attempt, moment: Moment, event: ClientEvent): void {

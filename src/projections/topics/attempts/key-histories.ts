@@ -90,13 +90,27 @@ export function wholeHistory(world: World, key: Bytes, logged: KeyHistory | unde
     value: write.writeType === 'Put' ? valueOf(rows, write) : null,
   }));
   const older = [...stored, ...rows.collected]
-    .map(({ startTs, commitTs, value }) => ({ n: -1, startTs: Number(startTs), commitTs: Number(commitTs), value }))
+    .map(({ startTs, commitTs, value }) => ({
+      n: -1,
+      startTs: Number(startTs),
+      commitTs: Number(commitTs),
+      value,
+    }))
     .filter(({ commitTs }) => commitTs < (versions[0]?.commitTs ?? Infinity))
     .toSorted((a, b) => a.commitTs - b.commitTs);
   const { lock } = rows;
   const oldLock: Lock[] =
     lock === null || logged !== undefined
       ? []
-      : [{ n: -1, endN: null, startTs: Number(lock.startTs), primary: lock.primary, isPrewritten: lock.lockType !== 'Pessimistic', value: lock.shortValue ?? undefined }];
+      : [
+          {
+            n: -1,
+            endN: null,
+            startTs: Number(lock.startTs),
+            primary: lock.primary,
+            isPrewritten: lock.lockType !== 'Pessimistic',
+            value: lock.shortValue ?? undefined,
+          },
+        ];
   return { versions: [...older, ...versions], locks: [...oldLock, ...locks] };
 }

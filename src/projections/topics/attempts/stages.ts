@@ -67,11 +67,7 @@ export function followStage(attempt: Attempt, at: Micros, event: ClientEvent): v
   }
 }
 
-export function followWait(
-  attempt: Attempt,
-  at: Micros,
-  event: WaitEvent,
-): void {
+export function followWait(attempt: Attempt, at: Micros, event: WaitEvent): void {
   const stage = openStage(attempt);
   if (stage === undefined) return;
   if (event.type === 'txn/lock-wait-started') {

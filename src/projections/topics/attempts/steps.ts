@@ -4,6 +4,9 @@ import type { StepKind, StepMark } from '../../../sim/mark.ts';
 import type { ClientEvent } from '../../../tikv/client/event.ts';
 import type { ClientRequest, ClientResult } from '../../../tikv/client/request.ts';
 import type { Logged, Pair, WaitEvent } from '../../state/txn-log.ts';
+import type { World } from '../../state/world.ts';
+import type { PlainConflict } from '../transactions/conflict-kind.ts';
+import { txnOf } from '../transactions/transaction.ts';
 import { keysNamed } from '../transactions/stages.ts';
 import type { Attempt, Of, Step, StepPart } from './attempt.ts';
 
@@ -62,7 +65,8 @@ export function describeStep({ steps }: Attempt, { request, mark }: Asked): void
   if (request.type === 'txn-scan') step.range = request;
   if (request.type === 'txn-delete') step.value = null;
   if (request.type === 'read' && request.at !== null) step.readTs = request.at;
-  if ('value' in request) Object.assign(step, { value: request.value, expression: mark?.expression });
+  if ('value' in request)
+    Object.assign(step, { value: request.value, expression: mark?.expression });
 }
 
 export function valuesIn(request: ClientRequest, result: ClientResult): readonly Pair[] | null {
@@ -80,7 +84,7 @@ export function answerStep({ steps }: Attempt, n: number, event: Of<'client/op-e
   if (!step?.ops.includes(op)) return;
   step.endN = n;
   if (outcome.status !== 'ok') step.failure ??= outcome;
-  else if (isReading(step)) step.values ??= valuesIn(request, outcome.result);
+  else if (isReading(step)) step.values = valuesIn(request, outcome.result) ?? step.values;
 }
 
 /** A transfer or an outside program asks for no statements, so its steps follow from what its client reports. */
@@ -103,7 +107,11 @@ export function implyStep(attempt: Attempt, moment: Moment, event: ClientEvent):
     next(attempt, moment, { does: 'rollback', op: event.op });
 }
 
-export function followStep({ steps }: Attempt, { n, at }: Moment, event: ClientEvent | WaitEvent): void {
+export function followStep(
+  { steps }: Attempt,
+  { n, at }: Moment,
+  event: ClientEvent | WaitEvent,
+): void {
   const step = steps.at(-1);
   if (step === undefined) return;
   if (event.type === 'client/txn-buffered') step.isBuffered = step.value !== undefined;
@@ -134,4 +142,26 @@ function meet(
     if (met === undefined) parts.push({ ...lock, type: 'met', ...named });
     else Object.assign(met, named);
   }
+}
+
+/** The write conflict on which an attempt failed. A transfer that starts over reports none, but the store's refusal is known. */
+export function conflictOf(
+  world: World,
+  { steps, startTs, end }: Readonly<Attempt>,
+): PlainConflict | null {
+  const why = steps.at(-1)?.failure?.why;
+  if (why !== undefined)
+    return why.type === 'txn-refused' && why.error.kind === 'WriteConflict' ? why.error : null;
+  const txn = end === 'failed' ? txnOf(world, startTs ?? -1) : null;
+  if (!txn?.conflict) return null;
+  const { key, startTs: conflictStartTs, commitTs } = txn.conflict;
+  return {
+    kind: 'WriteConflict',
+    reason: 'Optimistic',
+    key,
+    primary: txn.primary ?? key,
+    startTs: txn.startTs,
+    conflictStartTs,
+    conflictCommitTs: commitTs ?? 0,
+  };
 }

@@ -41,7 +41,10 @@ function fateOf(world: World, attempt: Attempt): Unit['fate'] {
   if (end === 'read' || commitTsOf(world, attempt) !== null) return 'committed';
   const txn = txnOf(world, startTs ?? -1);
   if (txn === null || keysEnded(txn, 'rolled-back').length > 0) return 'aborted';
-  const maySucceed = txn.path === '2pc' ? txn.committingAt !== null : lockedKeys(txn).length > 0 && txn.calls.length > 0;
+  const maySucceed =
+    txn.path === '2pc'
+      ? txn.committingAt !== null
+      : lockedKeys(txn).length > 0 && txn.calls.length > 0;
   return end === 'undetermined' || (end === 'died' && maySucceed) ? 'unknown' : 'aborted';
 }
 
@@ -57,7 +60,9 @@ export function unitsOf(world: World): Unit[] {
     const before = newest.get(client);
     const isLoose = before?.mode === 'none' && before.fate === 'open';
     const goesOn = isLoose && mode === 'none' && before.name === name;
-    const unit: Unit = goesOn ? before : { name, client, mode, isSetup, attempts: [], n, endN: Infinity, fate: 'open' };
+    const unit: Unit = goesOn
+      ? before
+      : { name, client, mode, isSetup, attempts: [], n, endN: Infinity, fate: 'open' };
     if (!goesOn) units.push(unit);
     if (!isSetup && name !== '') {
       if (isLoose && !goesOn) Object.assign(before, { fate: 'committed', endN: n - 1 });
@@ -70,7 +75,8 @@ export function unitsOf(world: World): Unit[] {
   // Between two of its steps, a unit without a transaction has no attempt that its client's death would end.
   for (const unit of units.filter(({ mode }) => mode === 'none')) {
     const death = incidents.find(
-      ({ n, node, event }) => event.type === 'client-died' && node === unit.client && n > unit.n && n <= unit.endN,
+      ({ n, node, event }) =>
+        event.type === 'client-died' && node === unit.client && n > unit.n && n <= unit.endN,
     );
     if (death !== undefined) Object.assign(unit, { fate: 'aborted', endN: death.n });
   }

@@ -22,11 +22,14 @@ export function verdictWords(verdict: Verdict): Words {
     ];
   const [first, ...rest] = verdict.order;
   if (first === undefined) return [t('No transaction committed, so nothing has changed.'), ''];
-  if (rest.length === 0) return [t('The result is as if {name} had run alone.', { name: first }), ''];
+  if (rest.length === 0)
+    return [t('The result is as if {name} had run alone.', { name: first }), ''];
   const order = rest.reduce((before, next) => t('{before}, then {next}', { before, next }), first);
   return [
     t('Same result as {order}.', { order }),
-    t('They overlapped, but one after the other they would read and leave the same values. Such a run is serializable.'),
+    t(
+      'They overlapped, but one after the other they would read and leave the same values. Such a run is serializable.',
+    ),
   ];
 }
 
@@ -37,12 +40,18 @@ export function anomalyWords({ kind, names, keys }: Anomaly): Words {
     case 'lost-update':
       return [
         t('Lost update: {name} overwrote {other}’s change.', { name, other }),
-        t('{other} changed {key}, but {name} read the older value, and then wrote {key} without reading the new one.', { name, other, key }),
+        t(
+          '{other} changed {key}, but {name} read the older value, and then wrote {key} without reading the new one.',
+          { name, other, key },
+        ),
       ];
     case 'changed-before-write':
       return [
         t('{key} changed after {name}’s first read.', { name, key }),
-        t('If {name} computed its write from that read, {other}’s update is lost.', { name, other }),
+        t('If {name} computed its write from that read, {other}’s update is lost.', {
+          name,
+          other,
+        }),
       ];
     case 'dirty-read':
       return [
@@ -62,29 +71,46 @@ export function anomalyWords({ kind, names, keys }: Anomaly): Words {
     case 'read-skew':
       return [
         t('Read skew: {name} saw half of {other}.', { name, other }),
-        t('{name} read {second} with {other}’s change, but {key} without it.', { name, other, key, second }),
+        t('{name} read {second} with {other}’s change, but {key} without it.', {
+          name,
+          other,
+          key,
+          second,
+        }),
       ];
     case 'phantom':
       return [
         t('Phantom: {name}’s scans found different keys.', { name }),
-        t('{other} added or removed {key} between them. A snapshot’s repeated scan would see no phantom.', { other, key }),
+        t(
+          '{other} added or removed {key} between them. A snapshot’s repeated scan would see no phantom.',
+          { other, key },
+        ),
       ];
     case 'write-skew':
       return [
         t('Write skew: each missed the other’s change.'),
-        t('{name} read the old {key}, and {other} the old {second}. They wrote different keys, so nothing conflicted.', { name, other, key, second }),
+        t(
+          '{name} read the old {key}, and {other} the old {second}. They wrote different keys, so nothing conflicted.',
+          { name, other, key, second },
+        ),
       ];
     case 'insert-skew':
       return [
         t('Write skew through an inserted key.'),
-        t('{name} missed {other}’s {key}, and {other} missed {name}’s {second}. No mode prevents this, because TiKV has no gap locks.', { name, other, key, second }),
+        t(
+          '{name} missed {other}’s {key}, and {other} missed {name}’s {second}. No mode prevents this, because TiKV has no gap locks.',
+          { name, other, key, second },
+        ),
       ];
     case 'circle':
       return [
         t('The transactions got in each other’s way.'),
         names.length === 0
           ? ''
-          : t('Their steps on {keys} need {names} in contradictory orders.', { keys: listed(keys.map(shown)), names: listed(names) }),
+          : t('Their steps on {keys} need {names} in contradictory orders.', {
+              keys: listed(keys.map(shown)),
+              names: listed(names),
+            }),
       ];
   }
 }

@@ -36,11 +36,18 @@ export function verdictOf(world: World, all: readonly Unit[] = unitsOf(world)): 
   const start = new Map(keys.map((key) => [key, valueAt(world, key, firstTs)]));
   const end = new Map(keys.map((key) => [key, valueAt(world, key, Infinity)]));
   const accesses = units.flatMap((unit) => accessesOf(world, unit, keys));
-  const committed = units.filter(({ fate }) => fate === 'committed').toSorted((a, b) => a.endN - b.endN);
+  const committed = units
+    .filter(({ fate }) => fate === 'committed')
+    .toSorted((a, b) => a.endN - b.endN);
   const order = serialOrder(committed, accesses, start, end);
   if (order === null) return { n, type: 'wrong', anomaly: anomalyOf(accesses) };
   const aborted = units.filter(({ fate }) => fate === 'aborted');
-  return { n, type: 'serial', order: order.map(({ name }) => name), aborted: aborted.map(({ name }) => name) };
+  return {
+    n,
+    type: 'serial',
+    order: order.map(({ name }) => name),
+    aborted: aborted.map(({ name }) => name),
+  };
 }
 
 /** A program's library hides some of its steps, and the log lacks a transaction that began too long ago. */
@@ -51,7 +58,9 @@ function isFullyKnown(world: World, units: readonly Unit[]): boolean {
   return (
     own.every(({ origin }) => origin !== 'program') &&
     world.transactions.list.every(
-      (txn) => (txn.endedAt ?? Infinity) <= from || attempts.some(({ startTs }) => startTs === txn.startTs),
+      (txn) =>
+        (txn.endedAt ?? Infinity) <= from ||
+        attempts.some(({ startTs }) => startTs === txn.startTs),
     )
   );
 }
@@ -76,10 +85,21 @@ function serialOrder(
   values: Values,
   end: Values,
 ): Unit[] | null {
-  if (left.length === 0) return [...end].every(([key, value]) => values.get(key) === value) ? [] : null;
+  if (left.length === 0)
+    return [...end].every(([key, value]) => values.get(key) === value) ? [] : null;
   for (const first of left) {
-    const after = runAlone(accesses.filter(({ unit }) => unit === first), values);
-    const rest = after && serialOrder(left.filter((unit) => unit !== first), accesses, after, end);
+    const after = runAlone(
+      accesses.filter(({ unit }) => unit === first),
+      values,
+    );
+    const rest =
+      after &&
+      serialOrder(
+        left.filter((unit) => unit !== first),
+        accesses,
+        after,
+        end,
+      );
     if (rest !== null) return [first, ...rest];
   }
   return null;

@@ -6,7 +6,11 @@ import type { World } from '../../../state/world.ts';
 import { keysEnded, lockedKeys, txnOf } from '../../../topics/transactions/transaction.ts';
 import type { FigureAsk } from '../kit/figure.ts';
 import type { FigureRun } from '../kit/run.ts';
-import type { Pair, Stage } from './attempts.ts';
+import type { Pair } from '../../../state/txn-log.ts';
+import type { Anomaly } from '../../../topics/attempts/anomalies.ts';
+import { unitsOf } from '../../../topics/attempts/units.ts';
+import { verdictOf } from '../../../topics/attempts/verdict.ts';
+import type { Stage } from '../../../topics/attempts/attempt.ts';
 import { isDeadlocked, roundsOf, type RaceAttempt, type Round } from './rounds.ts';
 
 /** What has become of a transaction whose client does not know. `committed` means that some keys are still locked. */
@@ -26,6 +30,7 @@ export type Outcome =
   | { readonly kind: 'died' | 'unknown'; readonly client: NodeId; readonly fate: Fate }
   | { readonly kind: 'wasted' | 'waited'; readonly client: NodeId; readonly time: Micros }
   | { readonly kind: 'read'; readonly clients: readonly NodeId[]; readonly values: readonly Pair[] }
+  | { readonly kind: 'anomaly'; readonly anomaly: Anomaly }
   | { readonly kind: 'holding'; readonly keys: readonly Bytes[] }
   | { readonly kind: 'committed'; readonly clients: readonly NodeId[] };
 
@@ -46,15 +51,28 @@ export interface RaceFacts {
 export function raceFacts(run: FigureRun, ask: FigureAsk): RaceFacts {
   const rounds = roundsOf(run, ask).map((round) => ({
     ...round,
-    outcome: troubleOf(run.world, round) ?? costOf(round) ?? resultOf(round),
+    outcome:
+      troubleOf(run.world, round) ??
+      anomalyIn(run.world, round) ??
+      costOf(round) ??
+      resultOf(round),
     way: wayOf(round),
     last: lastOf(round),
   }));
   return { rounds, isTimed: ask.show.includes('way') || ask.show.includes('compare') };
 }
 
+function anomalyIn(world: World, { attempts }: Round): Outcome | null {
+  const units = unitsOf(world);
+  // The verdict goes by the keys' present values, so only the newest round has one.
+  if (units.some(({ n }) => n > (attempts.at(-1)?.n ?? -1))) return null;
+  const verdict = verdictOf(world, units);
+  const isOwn = verdict?.type === 'wrong' && verdict.n > (attempts[0]?.n ?? Infinity);
+  return isOwn ? { kind: 'anomaly', anomaly: verdict.anomaly } : null;
+}
+
 function wayOf({ attempts }: Round): RaceRound['way'] {
-  const ways = new Set(attempts.map(({ isPessimistic }) => isPessimistic));
+  const ways = new Set(attempts.map(({ mode }) => mode.pessimistic === true));
   if (ways.size !== 1) return null;
   return ways.has(true) ? 'pessimistic' : 'optimistic';
 }

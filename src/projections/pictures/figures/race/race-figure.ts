@@ -23,6 +23,7 @@ export const RACE: Figure<RaceFacts> = {
       about: () => t('Every read of a transaction that has written nothing'),
     },
     ask: { hue: 'lock', about: () => t('A reader’s question to the primary of a lock') },
+    buffered: { hue: 'ink', about: () => t('The writes that a client has not sent') },
     prewrite: { hue: 'ink', about: () => t('The newest prewrite') },
     commit: { hue: 'commit', about: () => t('The newest commit') },
     wasted: { hue: 'fault', about: () => t('An attempt that failed') },

@@ -5,7 +5,7 @@ import type { Micros } from '../../../../tikv/ids.ts';
 import { seconds, shown } from '../../../state/format.ts';
 import type { RaceFacts, RaceRound } from './race-facts.ts';
 import type { ClientLane, KeyLane, RaceAttempt } from './rounds.ts';
-import { stageWords, stampWords, valueWords, wayWords } from './stage-words.ts';
+import { bufferWords, stageWords, stampWords, valueWords, wayWords } from './stage-words.ts';
 
 type Clock = (at: Micros) => string;
 
@@ -25,15 +25,23 @@ export const raceText = ({ rounds, isTimed }: RaceFacts, isSecret: boolean): str
   });
 
 function attemptText(attempt: RaceAttempt, round: RaceRound, clock: Clock): string {
-  const { client, from, to, end, stages } = attempt;
+  const { client, from, to, end, stages, steps } = attempt;
+  const bars = stages.map((stage) => ({
+    at: stage.from,
+    stage: stageWords(stage, attempt, round)[0] ?? '',
+  }));
+  const writes = steps
+    .filter(({ isBuffered }) => isBuffered)
+    .map(({ at, keys: [key = ''], value = null }) => ({
+      at,
+      stage: bufferWords([[key, value]])[0],
+    }));
   return paragraph([
     t('{client} begins at {time}.', { client, time: clock(from) }),
-    ...stages.map((stage) =>
-      t('From {time}: {stage}.', {
-        time: clock(stage.from),
-        stage: stageWords(stage, attempt, round)[0] ?? '',
-      }),
-    ),
+    attempt.name === '' ? null : t('Its transaction is {name}.', { name: attempt.name }),
+    ...[...writes, ...bars]
+      .toSorted((a, b) => a.at - b.at)
+      .map(({ at, stage }) => t('From {time}: {stage}.', { time: clock(at), stage })),
     ...attempt.stamps.map((stamp) =>
       t('From {time}: {stage}.', { time: clock(stamp.stage.from), stage: stampWords(stamp)[0] }),
     ),
@@ -63,13 +71,13 @@ function clientText({ client, diedAt, losses, cleanups }: ClientLane, clock: Clo
 
 function keyText(lane: KeyLane, clock: Clock): string {
   const key = shown(lane.key);
-  const locks = lane.locks.map(({ client, from, to }) => ({
+  const locks = lane.locks.map(({ holder, from, to }) => ({
     at: from,
     text:
       to === null
-        ? t('{client} has had its lock on {key} since {from}.', { client, key, from: clock(from) })
-        : t('{client} locks {key} from {from} to {to}.', {
-            client,
+        ? t('{holder} has had its lock on {key} since {from}.', { holder, key, from: clock(from) })
+        : t('{holder} locks {key} from {from} to {to}.', {
+            holder,
             key,
             from: clock(from),
             to: clock(to),

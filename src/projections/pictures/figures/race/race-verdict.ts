@@ -4,6 +4,7 @@
 import { rich, t, type Part } from '../../../../language/translate.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
 import { listed, seconds, shown } from '../../../state/format.ts';
+import { anomalyWords } from '../../../topics/attempts/verdict-words.ts';
 import type { Hue, FigureVerdict } from '../kit/figure.ts';
 import {
   finalValues,
@@ -118,6 +119,14 @@ function roundVerdict(round: RaceRound): FigureVerdict {
         rich('{client} reports <strong>a failure</strong>. {now}', { client: outcome.client, now }),
         'fault',
       );
+    case 'anomaly':
+      return said(
+        rich('<strong>{what}</strong> No serial order gives this result. {now}', {
+          what: anomalyWords(outcome.anomaly)[0],
+          now,
+        }),
+        'fault',
+      );
     case 'deadlock':
       return afterDeadlock(outcome);
     case 'waiting':
@@ -155,7 +164,7 @@ function roundVerdict(round: RaceRound): FigureVerdict {
           'lock',
         );
       return said(
-        rich('{client} <strong>waits {time}</strong>, and no work is lost. {now}', {
+        rich('{client} <strong>waits {time}</strong>, and need not start over. {now}', {
           client: outcome.client,
           time: seconds(outcome.time),
           now,

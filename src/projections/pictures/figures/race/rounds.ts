@@ -2,6 +2,7 @@
 
 import type { Bytes } from '../../../../base/bytes.ts';
 import { bytesOf } from '../../../../base/bytes.ts';
+import { countWhile } from '../../../../base/sorted.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
 import { ordinalOf, type Transaction, type TxnKey } from '../../../state/mvcc.ts';
@@ -9,12 +10,20 @@ import type { World } from '../../../state/world.ts';
 import { heldLocks, locksIn, txnOf } from '../../../topics/transactions/transaction.ts';
 import type { FigureAsk } from '../kit/figure.ts';
 import { isRoutineLoss, type FigureRun } from '../kit/run.ts';
-import { attemptsIn, recentRecords, type Attempt, type Stage } from './attempts.ts';
+import {
+  hasSetupName as isSetup,
+  type Attempt,
+  type Stage,
+} from '../../../topics/attempts/attempt.ts';
+import { seenBy } from '../../../topics/attempts/accesses.ts';
+import { accountOf } from '../../../topics/attempts/attempts.ts';
+import { conflictCause, type ConflictCause } from '../../../topics/transactions/conflict-words.ts';
+import { conflictOf } from '../../../topics/attempts/steps.ts';
 import { idText } from '../../spacetime/happens-before.ts';
 
 export interface RaceAttempt extends Readonly<Attempt> {
-  /** The key on which it failed. `hasChanged` is false if the other transaction had only locked that key. */
-  readonly conflict: { readonly key: Bytes; readonly hasChanged: boolean } | null;
+  /** The key on which it failed, and what the other transaction had done to it. */
+  readonly conflict: { readonly key: Bytes; readonly cause: ConflictCause } | null;
   /** A store has applied the commit that its client sent, or its client knows that it is committed. */
   readonly isCommitted: boolean;
   /** It lost to another transaction, by a conflict or a deadlock. */
@@ -25,6 +34,8 @@ export interface RaceAttempt extends Readonly<Attempt> {
 
 export interface ClientLane {
   readonly client: NodeId;
+  /** The name of its newest transaction in the round. */
+  readonly txn: string | null;
   /** Null while it runs. */
   readonly diedAt: Micros | null;
   readonly losses: readonly { readonly at: Micros; readonly what: 'request' | 'answer' }[];
@@ -34,6 +45,7 @@ export interface ClientLane {
 
 export interface HeldLock {
   readonly client: NodeId;
+  readonly holder: string;
   readonly startTs: number;
   readonly from: Micros;
   readonly to: Micros | null;
@@ -71,10 +83,6 @@ const ATTEMPTS_SHOWN = 8;
 const KEYS_SHOWN = 3;
 const CLIENTS_SHOWN = { least: 2, most: 4 } as const;
 
-/** Such a transaction only prepares the keys. It is not drawn, and a new round follows it. */
-const isSetup = ({ name }: { readonly name: string }): boolean =>
-  name.startsWith('setup') || name.startsWith('reset');
-
 interface Group {
   readonly setup: Attempt | null;
   readonly attempts: Attempt[];
@@ -82,6 +90,7 @@ interface Group {
   limit: Micros;
 }
 
+/** A setup is not drawn, and a new round follows it. */
 function groupsOf(attempts: readonly Attempt[]): Group[] {
   let group: Group = { setup: null, attempts: [], limit: Infinity };
   const groups = [group];
@@ -98,12 +107,14 @@ function groupsOf(attempts: readonly Attempt[]): Group[] {
 
 /** The newest round, or with `compare` the newest two in which anything happened. */
 export function roundsOf(run: FigureRun, ask: FigureAsk): Round[] {
-  const recent = { ...run, records: recentRecords(run.records) };
-  const groups = groupsOf(attemptsIn(recent.records));
+  // A program's transactions overlap, so they do not fit into one lane.
+  const groups = groupsOf(
+    accountOf(run.world).attempts.filter(({ origin }) => origin !== 'program'),
+  );
   const played = groups.filter(({ attempts }) => attempts.length > 0);
   const shown =
     ask.show.includes('compare') && played.length > 0 ? played.slice(-2) : groups.slice(-1);
-  return shown.map((group) => roundOf(recent, ask, group));
+  return shown.map((group) => roundOf(run, ask, group));
 }
 
 function roundOf({ world, records, now }: FigureRun, ask: FigureAsk, group: Group): Round {
@@ -111,8 +122,14 @@ function roundOf({ world, records, now }: FigureRun, ask: FigureAsk, group: Grou
   const from = attempts[0]?.from ?? now;
   const span = { from, limit: group.limit, now, ask };
   const keys = keysShown(world, attempts, group.setup, ask).map((key) => keyLane(world, key, span));
-  const during = records.filter(({ at }) => at >= from && at < group.limit);
-  const clients = clientsShown(world, attempts).map((client) => clientLane(client, during, keys));
+  const during = records.slice(
+    countWhile(records, ({ at }) => at < from),
+    countWhile(records, ({ at }) => at < group.limit),
+  );
+  const clients = clientsShown(world, attempts).map((client) => ({
+    ...clientLane(client, during, keys),
+    txn: attempts.findLast((each) => each.client === client && each.name !== '')?.name ?? null,
+  }));
   const ends = [
     ...attempts.flatMap(({ stages, to }) => [to ?? from, ...stages.map((stage) => stage.to)]),
     ...keys.flatMap(({ locks }) => locks.map(({ to }) => to)),
@@ -124,8 +141,8 @@ function roundOf({ world, records, now }: FigureRun, ask: FigureAsk, group: Grou
 function judged(world: World, attempt: Attempt, { show }: FigureAsk): RaceAttempt {
   const txn = attempt.startTs === null ? null : txnOf(world, attempt.startTs);
   const isLost = attempt.end === 'failed' || attempt.end === 'rolled-back';
-  const found = attempt.stages.at(-1)?.trouble === 'refused' ? (txn?.conflict ?? null) : null;
-  const conflict = found && { key: found.key, hasChanged: found.commitTs !== null };
+  const error = txn?.conflict ? conflictOf(world, attempt) : null;
+  const conflict = error && { key: error.key, cause: conflictCause(world, error) };
   const isDecided =
     ['commit', 'one-phase'].includes(attempt.stages.at(-1)?.does ?? '') &&
     (txn?.committedAt ?? null) !== null;
@@ -161,8 +178,17 @@ function keysShown(
   const known = touched.length === 0 && setup !== null ? touchedBy(setup) : touched;
   const named = highlight.flatMap((ref) => /^(?:key|lock):(.+)$/.exec(ref)?.[1] ?? []).map(bytesOf);
   const usersOf = (key: Bytes): Set<NodeId> =>
-    new Set(attempts.filter((each) => touchedBy(each).includes(key)).map(({ client }) => client));
-  const contested = [...new Set(touched)].filter((key) => usersOf(key).size > 1);
+    new Set(
+      attempts
+        .filter(
+          (each) =>
+            touchedBy(each).includes(key) ||
+            each.steps.some((step) => seenBy(step, [key]).length > 0),
+        )
+        .map(({ client }) => client),
+    );
+  const written = attempts.flatMap(({ writes }) => writes.map(([key]) => key));
+  const contested = [...new Set([...written, ...touched])].filter((key) => usersOf(key).size > 1);
   const prepared = setup === null ? [] : touchedBy(setup);
   const others = show.includes('keys') ? [...known, ...prepared] : [];
   const locked = heldLocks(world).flatMap(({ key }) => (touched.includes(key) ? key : []));
@@ -182,7 +208,7 @@ function clientLane(
   client: NodeId,
   records: readonly JournalRecord[],
   keys: readonly KeyLane[],
-): ClientLane {
+): Omit<ClientLane, 'txn'> {
   let diedAt: Micros | null = null;
   const losses: ClientLane['losses'][number][] = [];
   const cleanups: ClientLane['cleanups'][number][] = [];
@@ -220,9 +246,17 @@ function keyLane(world: World, key: Bytes, { from, limit, now, ask }: Span): Key
     if (isSetup(txn) || lockedAt >= limit || (endedAt ?? Infinity) <= from) return [];
     const isExpired =
       ask.show.includes('expiry') && expiresAt !== null && expiresAt <= (endedAt ?? now);
-    const { client, startTs, primary } = txn;
+    const { client, name: holder, startTs, primary } = txn;
     return [
-      { client, startTs, from: lockedAt, to: endedAt, isPrimary: primary === key, isExpired },
+      {
+        client,
+        holder,
+        startTs,
+        from: lockedAt,
+        to: endedAt,
+        isPrimary: primary === key,
+        isExpired,
+      },
     ];
   });
   let values: KeyValue[] = [];

@@ -4,7 +4,8 @@ import type { Bytes } from '../../../../base/bytes.ts';
 import { t } from '../../../../language/translate.ts';
 import { listed, series, shown } from '../../../state/format.ts';
 import { stageNames } from '../../../topics/transactions/stages.ts';
-import type { Pair, Stage } from './attempts.ts';
+import type { Pair } from '../../../state/txn-log.ts';
+import type { Stage } from '../../../topics/attempts/attempt.ts';
 import type { RaceAttempt, Round } from './rounds.ts';
 
 export const valueWords = (value: Bytes | null): string =>
@@ -30,14 +31,15 @@ export function stageWords(stage: Stage, attempt: RaceAttempt, round: Round): st
   const trouble = troubleWords(stage, attempt, keys);
   if (trouble !== null) return trouble;
   const { does } = stage;
+  const isPessimistic = attempt.mode.pessimistic === true;
   if (does === 'begin') return [t('Begin')];
   if (does === 'meet') return [t('Read finds a lock'), t('Finds a lock'), t('Locked')];
   if (does === 'ask') return askWords(stage);
   if (does === 'wait') return waitWords(stage, round);
   if (does === 'request')
     return [...named(t('Ask for {keys}', { keys })), t('Ask for lock'), t('Ask')];
-  const [long, verb] = stageNames(does, attempt.isPessimistic, keys);
-  const of = (what: string): string => stageNames(does, attempt.isPessimistic, what)[0];
+  const [long, verb] = stageNames(does, isPessimistic, keys);
+  const of = (what: string): string => stageNames(does, isPessimistic, what)[0];
   switch (does) {
     case 'read':
       if (values === '') return [...named(long), verb];
@@ -53,9 +55,7 @@ export function stageWords(stage: Stage, attempt: RaceAttempt, round: Round): st
       return [t('Lock, read {values}', { values }), t('Read {what}', { what: values }), values];
     case 'prewrite':
       // This figure is about conflicts, which an optimistic transaction finds only here.
-      return attempt.isPessimistic
-        ? [verb, t('Write')]
-        : [t('Check and lock'), t('Check\nand lock'), verb];
+      return isPessimistic ? [verb, t('Write')] : [t('Check and lock'), t('Check\nand lock'), verb];
     case 'commit':
       if (stage.to === null && !attempt.isCommitted)
         return [t('Commit: in progress'), t('Commit\nin progress'), verb];
@@ -104,13 +104,16 @@ function troubleWords(stage: Stage, { conflict }: RaceAttempt, keys: string): st
     case 'refused': {
       if (conflict === null) return [t('Fails')];
       const key = shown(conflict.key);
-      const reasons = conflict.hasChanged
-        ? [
-            t('Check fails: {key} has changed', { key }),
-            t('Check fails\n{key} has changed', { key }),
-          ]
-        : [t('Check fails: {key} is locked', { key }), t('Check fails\n{key} is locked', { key })];
-      return [...reasons, t('Check fails'), t('Fails')];
+      const reason = t(
+        '{cause, select, written {{key} has changed} locked {{key} is locked} unchanged {{key} was locked} committed {{key} was committed} other {{key} was rolled back}}',
+        { key, cause: conflict.cause === 'only-locked' ? 'unchanged' : conflict.cause },
+      );
+      return [
+        t('Check fails: {reason}', { reason }),
+        [t('Check fails'), reason].join('\n'),
+        t('Check fails'),
+        t('Fails'),
+      ];
     }
   }
 }
@@ -133,14 +136,19 @@ function askWords({ keys: [primary = ''], answer }: Stage): string[] {
 }
 
 function waitWords({ keys: [key = ''], lockTs }: Stage, { attempts }: Round): string[] {
-  const client = attempts.find(({ startTs }) => startTs === lockTs)?.client;
-  if (client === undefined) return [t('Wait')];
+  const holder = attempts.find(({ startTs }) => startTs === lockTs)?.name;
+  if (holder === undefined) return [t('Wait')];
   return [
-    t('{client} has the lock on {key}', { client, key: shown(key) }),
-    t('{client} has the lock', { client }),
+    t('{holder} has the lock on {key}', { holder, key: shown(key) }),
+    t('{holder} has the lock', { holder }),
     t('Wait'),
   ];
 }
+
+export const bufferWords = (writes: readonly Pair[]): [string, string] => [
+  t('buffers {pairs}', { pairs: pairsWords(writes) }),
+  t('buffers a write'),
+];
 
 export const stampWords = ({ stage, ts }: RaceAttempt['stamps'][number]): [string, string] => [
   stage.does === 'commit' ? t('commit timestamp {ts}', { ts }) : t('start timestamp {ts}', { ts }),

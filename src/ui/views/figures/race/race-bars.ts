@@ -3,7 +3,7 @@
 import { textOf } from '../../../../base/bytes.ts';
 import { t } from '../../../../language/translate.ts';
 import type { Hue } from '../../../../projections/pictures/figures/kit/figure.ts';
-import type { Stage } from '../../../../projections/pictures/figures/race/attempts.ts';
+import type { Stage } from '../../../../projections/topics/attempts/attempt.ts';
 import {
   lengthOf,
   type RaceRound,
@@ -14,6 +14,7 @@ import type {
   RaceAttempt,
 } from '../../../../projections/pictures/figures/race/rounds.ts';
 import {
+  bufferWords,
   stageWords,
   stampWords,
   valueWords,
@@ -174,7 +175,7 @@ export function keyBars(
       isMarked: part.to === Infinity && isMarked(`key:${textOf(key)}`),
     }));
   });
-  const lockBars = locks.map(({ client, startTs, from, to, isPrimary, isExpired }, i): Bar => ({
+  const lockBars = locks.map(({ holder, startTs, from, to, isPrimary, isExpired }, i): Bar => ({
     key: `${startTs}/${from}`,
     from,
     to: to ?? Infinity,
@@ -183,12 +184,12 @@ export function keyBars(
     isPrimary,
     labels: [
       ...(isPrimary && to === null && !isExpired && namesPrimary
-        ? [t('primary, locked by {client}', { client })]
+        ? [t('primary, locked by {holder}', { holder })]
         : []),
       ...(isExpired
-        ? [t('locked by {client}, expired', { client }), t('expired')]
-        : [t('locked by {client}', { client }), t('{client}’s lock', { client })]),
-      client,
+        ? [t('locked by {holder}, expired', { holder }), t('expired')]
+        : [t('locked by {holder}', { holder }), t('{holder}’s lock', { holder })]),
+      holder,
     ],
     refs: [lockRef],
     isMarked: i === locks.length - 1 && isMarked(lockRef),
@@ -200,7 +201,7 @@ export function keyBars(
 function waitLabels(stage: Stage, round: RaceRound): string[] {
   const length = lengthOf(stage, round);
   if (length >= HUNDREDTH) return [t('Waits {time}', { time: seconds(length) }), seconds(length)];
-  const holder = round.attempts.find(({ startTs }) => startTs === stage.lockTs)?.client;
+  const holder = round.attempts.find(({ startTs }) => startTs === stage.lockTs)?.name;
   return holder === undefined ? [t('Waits')] : [t('Waits for {holder}', { holder }), t('Waits')];
 }
 
@@ -244,6 +245,18 @@ export function captionsOf(
       labels: stampWords(stamp),
       ref: 'mark:timestamps',
     }));
+  // A commit's bar shows what it writes. Until then, a write takes no time, and so has no bar.
+  for (const { steps, stages, writes } of attempts) {
+    const at = steps.find(({ isBuffered }) => isBuffered)?.at;
+    if (at !== undefined && !stages.some(({ does }) => does === 'prewrite' || does === 'one-phase'))
+      plain.push({
+        from: at,
+        to: at,
+        hue: 'ink',
+        labels: bufferWords(writes),
+        ref: 'mark:buffered',
+      });
+  }
   const { last, outcome } = round;
   if (isTimed && last?.client === client) {
     const label =

@@ -176,14 +176,14 @@ function laneOf(row: Row, round: DrawnRound, { props, heights }: Placing): Omit<
       bars: keyBars(row.key, round, isMarked),
     };
   }
-  const { client, diedAt } = row.client;
+  const { client, txn, diedAt } = row.client;
   const ref = `client:${client}`;
   const isDead = diedAt !== null;
   return {
     key: ref,
     named: {
       name: client,
-      status: isDead ? t('dead') : t('client'),
+      status: isDead ? t('dead') : txn ? t('runs {txn}', { txn }) : t('client'),
       look: isDead ? 'down' : 'client',
       refs: [ref],
     },

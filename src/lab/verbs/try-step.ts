@@ -1,0 +1,45 @@
+// Reads the words after `try step`, which do what the buttons of the Transactions tab do.
+
+import { t } from '../../language/translate.ts';
+import {
+  CHANGE,
+  type HandStep,
+  type StepWish,
+} from '../../projections/explanations/actions/offer.ts';
+import { listed } from '../../projections/state/format.ts';
+import { MODES, STEP_KINDS } from '../../sim/mark.ts';
+import type { NodeId } from '../../tikv/ids.ts';
+import type { Args } from '../syntax/line-args.ts';
+import { LineProblem } from '../syntax/line-tokens.ts';
+import { key } from './verb.ts';
+
+export function readStepWish(args: Args, client: NodeId): StepWish {
+  const named = args.option('mode', { type: 'words', words: MODES });
+  const mode = MODES.find((each) => each === named?.text);
+  if (named !== null && mode === undefined)
+    throw new LineProblem(
+      t('`{word}` is not a mode. Use {modes}.', { word: named.text, modes: listed(MODES, 'or') }),
+      named,
+    );
+  const way: StepWish['way'] = {
+    ...(mode && { mode }),
+    ...(args.flag('async') && { asyncCommit: true }),
+    ...(args.flag('one-phase') && { onePc: true }),
+  };
+  return { type: 'step', client, step: readStep(args), way };
+}
+
+function readStep(args: Args): HandStep {
+  const does = args.oneOf(STEP_KINDS, 'action');
+  if (does === 'commit') return { does, stepwise: args.flag('step') };
+  if (does === 'rollback') return { does };
+  if (does === 'scan') {
+    const from = args.done ? '' : args.optionalKey('first-key').bytes;
+    return { does, from, to: args.done ? '' : args.optionalKey('last-key').bytes };
+  }
+  const name = key(args);
+  if (does !== 'write' && does !== 'insert') return { does, key: name };
+  if (does === 'write' && CHANGE.test(args.peek() ?? ''))
+    return { does, key: name, by: Number(args.take('value').text) };
+  return { does, key: name, value: args.bytes('value') };
+}

@@ -1,0 +1,165 @@
+// What a client's column in the table of steps offers now, and the one action that helps when a client cannot go on.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
+import type { Command } from '../../../sim/command.ts';
+import type { Mode } from '../../../sim/mark.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import { lockExpiry } from '../../pictures/steps/key-stacks.ts';
+import { shown } from '../../state/format.ts';
+import { isBalance } from '../../state/mvcc.ts';
+import type { World } from '../../state/world.ts';
+import { lastSeen } from '../../topics/attempts/accesses.ts';
+import { openUnit, unitsOf } from '../../topics/attempts/units.ts';
+import { clientStanding } from '../../topics/clients/standing.ts';
+import { isLeft } from '../../topics/transactions/left-behind.ts';
+import { heldLocks, isDeadlocked } from '../../topics/transactions/transaction.ts';
+import { txnName } from '../../topics/transactions/txn-words.ts';
+import { keysAfterConversion } from './key-kinds.ts';
+import { AMOUNT, OTHER_AMOUNT } from './money-offers.ts';
+import { isIdle, writeObstacle } from './obstacles.ts';
+import { BALANCE, type StepWish } from './offer.ts';
+import { firstRepair } from './repair.ts';
+import { missingAccounts, openWork } from './step-offer.ts';
+import { keysNamed } from '../../topics/transactions/stages.ts';
+
+/** The clients settle after each of these. */
+export type Help = { readonly label: string } & (
+  | { readonly command: Command }
+  | { readonly wish: StepWish }
+  | { readonly until: Micros }
+);
+
+export interface Column {
+  readonly client: NodeId;
+  /** The name of its newest transaction. */
+  readonly name: string | null;
+  readonly mode: Mode;
+  readonly isOpen: boolean;
+  readonly isRunning: boolean;
+  /** A client that is `stuck` takes no step now, and `reason` says why. */
+  readonly state: 'ready' | 'held' | 'stuck' | 'down';
+  readonly reason: string | null;
+  readonly help: Help | null;
+}
+
+export function columnOf(world: World, client: NodeId): Column {
+  const units = unitsOf(world).filter(({ isSetup, name }) => !isSetup && name !== '');
+  const open = openWork(world, units, client);
+  const newest = open ?? units.findLast((unit) => unit.client === client);
+  return {
+    client,
+    name: newest?.name ?? null,
+    mode: newest?.mode ?? 'optimistic',
+    isOpen: open !== undefined,
+    isRunning: world.nodes[client]?.status === 'up',
+    reason: null,
+    help: null,
+    ...stateOf(world, client),
+  };
+}
+
+function stateOf(world: World, client: NodeId): Pick<Column, 'state'> & Partial<Column> {
+  const status = world.nodes[client]?.status;
+  if (status === undefined) return { state: 'ready' };
+  if (status === 'paused')
+    return {
+      state: 'stuck',
+      reason: t('{name} is paused.', { name: client }),
+      help: {
+        label: t('Resume {name}', { name: client }),
+        command: { type: 'resume', node: client },
+      },
+    };
+  if (status !== 'up') {
+    const restart: Help = {
+      label: t('Restart {name}', { name: client }),
+      command: { type: 'restart', node: client },
+    };
+    return { state: 'down', help: status === 'down' ? restart : null };
+  }
+  if (world.clients[client]?.load)
+    return {
+      state: 'stuck',
+      reason: t('{client} is running a load.', { client }),
+      help: { label: t('Stop the load'), command: { type: 'load-stop', client } },
+    };
+  const standing = clientStanding(world, client);
+  if (standing.type === 'held') return { state: 'held' };
+  if (standing.type === 'blocked') {
+    const { key, lockTs } = standing;
+    const holder = txnName(world, lockTs);
+    const until = lockExpiry(world, key);
+    return {
+      state: 'stuck',
+      reason: t('Waits for {holder}’s lock on {key}.', { holder, key: shown(key) }),
+      help: until === null ? null : { label: t('Let {holder}’s lock expire', { holder }), until },
+    };
+  }
+  if (isIdle(world, client)) return { state: 'ready' };
+  const txn = world.transactions.list.findLast(
+    (each) => each.client === client && each.endedAt === null,
+  );
+  const named = world.clients[client]?.open.flatMap(({ request }) => keysNamed(request)) ?? [];
+  const keys = named.length > 0 ? named : (txn?.asked.at(-1)?.keys ?? ['']);
+  const obstacle = writeObstacle(world, client, 'txn', keys);
+  const repair = obstacle === null ? null : firstRepair(world);
+  return {
+    state: 'stuck',
+    reason: obstacle ?? t('Waits for the cluster.'),
+    help: repair ?? letTimePass(),
+  };
+}
+
+const letTimePass = (): Help => ({ label: t('Let time pass'), until: 0 });
+
+/** The step that the headline offers beside the table. It is null while the columns' own buttons are the way on. */
+export function nextHelp(world: World): Help | null {
+  const columns = [...new Set(['c1', 'c2', ...Object.keys(world.clients)])].map((client) =>
+    columnOf(world, client),
+  );
+  const ready = columns.filter(({ state }) => state === 'ready').map(({ client }) => client);
+  const victim = world.transactions.list.findLast(
+    (txn) => isDeadlocked(txn) && ready.includes(txn.client),
+  );
+  if (victim !== undefined)
+    return {
+      label: t('Roll back {name}', { name: victim.name }),
+      wish: { type: 'step', client: victim.client, step: { does: 'rollback' }, way: {} },
+    };
+  if (columns.some(({ state }) => state === 'stuck')) return null;
+  if (ready.some((client) => clientStanding(world, client).type === 'busy'))
+    return firstRepair(world) ?? letTimePass();
+  const left = heldLocks(world).findLast(
+    ({ txn, lock }) => txn !== null && isLeft(world, txn) && lock.lockType !== 'Pessimistic',
+  );
+  if (left === undefined) return firstRepair(world);
+  const { key, lock } = left;
+  const until = lockExpiry(world, key);
+  if (until !== null && until > world.at)
+    return {
+      label: t('Let {holder}’s lock expire', { holder: txnName(world, lock.startTs) }),
+      until,
+    };
+  // An open transaction may have the key in its cache, or a snapshot from before the lock.
+  const client = columns.find(({ state, isOpen }) => state === 'ready' && !isOpen)?.client;
+  if (client === undefined) return firstRepair(world);
+  return {
+    label: t('Have {client} read {key}', { client, key: shown(key) }),
+    wish: { type: 'step', client, step: { does: 'read', key }, way: {} },
+  };
+}
+
+/** A transaction's first write takes money out, and its next one pays that in. Two clients differ in the amount. */
+export function proposedValue(world: World, client: NodeId, key: Bytes): Bytes {
+  const unit = openUnit(unitsOf(world), client);
+  const stored = keysAfterConversion(world).findLast((each) => each.key === key)?.value;
+  const value =
+    (unit && lastSeen(unit, key)) ??
+    stored ??
+    (missingAccounts(world).includes(key) ? BALANCE : null);
+  if (value === null || !isBalance(value)) return value ?? BALANCE;
+  const amount = client === 'c1' ? AMOUNT : OTHER_AMOUNT;
+  const pays = Number(value) >= amount && !unit?.attempts.some(({ writes }) => writes.length > 0);
+  return `${Number(value) + (pays ? -amount : amount)}`;
+}

@@ -1,0 +1,195 @@
+// One step of a transaction that is given by hand, as the requests that its mode needs. (transactions.md#modes)
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import type { Mode } from '../../../sim/mark.ts';
+import type { ClientRequest, TxnMode } from '../../../tikv/client/request.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import { shown } from '../../state/format.ts';
+import { isBalance } from '../../state/mvcc.ts';
+import type { World } from '../../state/world.ts';
+import { lastSeen } from '../../topics/attempts/accesses.ts';
+import { openUnit, unitsOf, type Unit } from '../../topics/attempts/units.ts';
+import { nextTransaction } from '../../topics/cluster/questions.ts';
+import { regionOfKey, versionsNow } from '../../topics/transactions/key-home.ts';
+import { advice } from '../../topics/wording/advice.ts';
+import { freeNames, keysAfterConversion, kindOfKey } from './key-kinds.ts';
+import { isIdle, isInTransaction, withSetup } from './obstacles.ts';
+import { cannot, type HandStep, type Offer, type StepWish } from './offer.ts';
+
+const SCAN_LIMIT = 100;
+
+const BEGINS: Readonly<Record<Mode, TxnMode>> = {
+  none: {},
+  'read-committed': { pessimistic: true, readCommitted: true },
+  optimistic: {},
+  pessimistic: { pessimistic: true },
+  'lock-reads': { pessimistic: true },
+};
+
+/** A cluster without transactional keys or samples gets these two accounts at the first step. */
+export function missingAccounts(world: World): Bytes[] {
+  const hasKeys = versionsNow(world).length + world.samples.raw.length > 0;
+  if (hasKeys || world.transactions.list.length > 0) return [];
+  const names = freeNames(world);
+  return [names.next().value, names.next().value];
+}
+
+export function stepOffer(world: World, wish: StepWish): Offer {
+  const { client, step } = wish;
+  const units = unitsOf(world);
+  const unit = openUnit(units, client);
+  const obstacle = clientObstacle(world, client) ?? stepObstacle(world, wish, unit);
+  if (obstacle !== null) return cannot(obstacle);
+  if (!('by' in step)) return planOf(world, { ...wish, step }, units);
+  const { key, by } = step;
+  const seen = unit && lastSeen(unit, key);
+  if (seen === undefined) {
+    const read = planOf(world, { ...wish, step: { does: 'read', key } }, units);
+    return read.ok ? { ...read, isReadFirst: true } : read;
+  }
+  if (seen !== null && !isBalance(seen))
+    return cannot(
+      t(
+        '{key} = {value} is not a whole number, so nothing can be added to it. Write a value instead.',
+        {
+          key: shown(key),
+          value: shown(seen),
+        },
+      ),
+    );
+  const value = `${Number(seen) + by}`;
+  return planOf(
+    world,
+    { ...wish, step: { does: 'write', key, value } },
+    units,
+    by < 0 ? `${by}` : `+${by}`,
+  );
+}
+
+function clientObstacle(world: World, client: NodeId): string | null {
+  if (world.clients[client]?.load)
+    return paragraph([
+      t('{client} is running a load.', { client }),
+      advice('load', t('Stop the load first.')),
+    ]);
+  if (world.nodes[client]?.status === 'paused') return t('{name} is paused.', { name: client });
+  return isIdle(world, client) ? null : t('{client} has not finished its last step.', { client });
+}
+
+function stepObstacle(
+  world: World,
+  { client, step }: StepWish,
+  unit: Unit | undefined,
+): string | null {
+  if ('key' in step)
+    return kindOfKey(world, step.key) === 'raw' && !world.samples.raw.includes(step.key)
+      ? t('{name} is a raw key, which transactions do not see. Choose another key.', {
+          name: shown(step.key),
+        })
+      : null;
+  if (step.does === 'scan') return null;
+  if (unit === undefined && !isInTransaction(world, client))
+    return t('{client} has no open transaction. Read or write first.', { client });
+  // A pessimistic commit does not check a key that it has not locked, so such a write could erase another.
+  const unlocked = unit?.attempts
+    .at(-1)
+    ?.steps.find(({ isBuffered, failure }) => isBuffered && failure);
+  return step.does === 'commit' && unit?.mode !== 'none' && unlocked !== undefined
+    ? t('{client} could not lock {key} for its write. Roll back.', {
+        client,
+        key: shown(unlocked.keys[0] ?? ''),
+      })
+    : null;
+}
+
+type PlainStep = Exclude<HandStep, { by: number }>;
+
+function planOf(
+  world: World,
+  { client, step, way }: StepWish & { readonly step: PlainStep },
+  units: readonly Unit[],
+  expression?: string,
+): Offer {
+  const { mode: wanted = 'optimistic', ...path } = way;
+  const { name = nextTransaction(world), mode = wanted } = openWork(world, units, client) ?? {};
+  const begin: ClientRequest = { type: 'begin', name, ...BEGINS[mode], ...path };
+  const commitsAtOnce = mode === 'none' && step.does !== 'commit' && step.does !== 'rollback';
+  const requests: ClientRequest[] = [
+    ...(isInTransaction(world, client) ? [] : [begin]),
+    ...requestsOf(step, mode),
+    ...(commitsAtOnce ? [{ type: 'commit', name: null } as const] : []),
+  ];
+  const create = missingAccounts(world);
+  const offer = withSetup(
+    world,
+    {
+      hint: t('{client} takes a step.', { client }),
+      clients: [client],
+      commands: requests.map((request) => ({ type: 'request', client, request })),
+    },
+    { create },
+  );
+  if (!offer.ok) return offer;
+  const isFirst = units.every(
+    ({ fate, attempts }) => fate !== 'open' && attempts[0]?.mark === null,
+  );
+  return {
+    ...offer,
+    step: { does: step.does, mode, group: name, ...(expression && { expression }) },
+    border: isFirst ? missingBorder(world, create) : undefined,
+  };
+}
+
+/** The name and mode of the client's open transaction, even if it began before the log. */
+export function openWork(
+  world: World,
+  units: readonly Unit[],
+  client: NodeId,
+): Pick<Unit, 'name' | 'mode'> | undefined {
+  const unit = openUnit(units, client);
+  const txn = world.transactions.list.findLast((each) => each.client === client);
+  if (unit !== undefined || txn?.endedAt !== null) return unit;
+  return {
+    name: txn.name,
+    mode: txn.readCommitted ? 'read-committed' : txn.pessimistic ? 'pessimistic' : 'optimistic',
+  };
+}
+
+function requestsOf(step: PlainStep, mode: Mode): ClientRequest[] {
+  if (step.does === 'commit')
+    return [{ type: 'commit', name: null, ...(step.stepwise && { stepwise: true }) }];
+  if (step.does === 'rollback') return [{ type: 'rollback', name: null }];
+  if (step.does === 'scan')
+    return [{ type: 'txn-scan', from: step.from, to: step.to, limit: SCAN_LIMIT }];
+  const { key } = step;
+  const lock: ClientRequest = { type: 'lock', keys: [key], wait: null };
+  const get: ClientRequest = { type: 'txn-get', key };
+  const locksFirst = BEGINS[mode].pessimistic ? [lock] : [];
+  switch (step.does) {
+    case 'read':
+      return [mode === 'lock-reads' ? lock : get];
+    case 'lock':
+      // An optimistic lock only adds the key to the commit's check, and returns no value.
+      return locksFirst.length > 0 ? [lock] : [lock, get];
+    case 'write':
+      return [...locksFirst, { type: 'txn-put', key, value: step.value }];
+    case 'delete':
+      return [...locksFirst, { type: 'txn-delete', key }];
+    case 'insert':
+      return [{ type: 'insert', key, value: step.value }];
+  }
+}
+
+/** A commit can be half finished only if it spans two Regions, so the first two accounts must not share one. */
+function missingBorder(
+  world: World,
+  create: readonly Bytes[],
+): readonly [Bytes, Bytes] | undefined {
+  const known = keysAfterConversion(world).flatMap(({ space, key }) =>
+    space === 'txn' ? key : [],
+  );
+  const [left, right] = [...known, ...create].toSorted();
+  if (left === undefined || right === undefined) return undefined;
+  return regionOfKey(world, left) === regionOfKey(world, right) ? [left, right] : undefined;
+}

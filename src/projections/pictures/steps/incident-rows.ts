@@ -1,0 +1,72 @@
+// The rows for the faults, elections and splits that happened while the table's transactions ran.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
+import { encodeKey } from '../../../tikv/mvcc/key.ts';
+import { regionHolds } from '../../../tikv/raftstore/region.ts';
+import { listed, nodeName, shown } from '../../state/format.ts';
+import type { World } from '../../state/world.ts';
+import { accountOf } from '../../topics/attempts/attempts.ts';
+import type { Unit } from '../../topics/attempts/units.ts';
+import { commandClause } from '../../topics/commands/all.ts';
+import { giverOf } from '../../topics/commands/given.ts';
+import { OWN_VOICE, type Voice } from '../../topics/wording/voice.ts';
+import { newRow, type Row } from './row.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import type { Command } from '../../../sim/command.ts';
+
+/** Says who gave a command, which only the page knows. */
+export type VoiceAt = (at: Micros, command: Command) => Voice;
+
+export function incidentRows(
+  world: World,
+  units: readonly Unit[],
+  keys: readonly Bytes[],
+  voiceAt: VoiceAt = () => OWN_VOICE,
+): Row[] {
+  const { incidents, keys: histories } = accountOf(world);
+  const locks = keys.flatMap((key) => histories.get(key)?.locks ?? []);
+  const spans = units.map(({ n, endN, client, attempts }) => {
+    const own = locks.filter(({ startTs }) => attempts.some((each) => each.startTs === startTs));
+    return { client, from: n, to: Math.max(endN, ...own.map((lock) => lock.endN ?? Infinity)) };
+  });
+  return incidents.flatMap(({ n, at, node, event }, place): Row | [] => {
+    const client = node in world.clients ? node : null;
+    if (
+      !spans.some(
+        (span) => span.from < n && n <= span.to && span.client === (client ?? span.client),
+      )
+    )
+      return [];
+    const row = (known: Partial<Row>): Row => newRow({ type: 'incident', n, client, ...known });
+    if (event.type === 'fault') {
+      const { command } = event.given;
+      const label = commandClause(
+        { ...event.given, standing: null },
+        giverOf(event.given, voiceAt(at, command)),
+      );
+      const isRepair = ['restart', 'resume', 'heal', 'mend'].includes(command.type);
+      const isNewest = world.deeds.list.at(-1)?.record === n && command.type !== 'power-cut';
+      return row({
+        label,
+        tone: isRepair ? 'plain' : 'fault',
+        ...(isNewest && { undo: { at, command } }),
+      });
+    }
+    if (event.type === 'client-died') {
+      const before = incidents[place - 1];
+      const isTold = before?.event.type === 'fault' && before.node === node && before.at === at;
+      return isTold
+        ? []
+        : row({ label: t('{client} lost power', { client: node }), tone: 'fault' });
+    }
+    const held = keys.filter((key) => regionHolds(event.region, encodeKey(key))).map(shown);
+    if (held.length === 0) return [];
+    return event.type === 'split'
+      ? row({ label: t('The Region of {keys} split', { keys: listed(held) }) })
+      : row({
+          label: t('{store} now leads {keys}', { store: nodeName(node), keys: listed(held) }),
+          tone: 'election',
+        });
+  });
+}

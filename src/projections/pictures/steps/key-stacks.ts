@@ -1,0 +1,145 @@
+// Each key of the table as a stack of its versions, with its locks lying on it. Their places are numbers of rows.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import { duration, shown } from '../../state/format.ts';
+import type { World } from '../../state/world.ts';
+import type { KeyHistory, Lock, Version } from '../../topics/attempts/key-histories.ts';
+import { valueIn } from '../../topics/clients/unseen.ts';
+import { leaderOfKey, versionsOfKey } from '../../topics/transactions/key-home.ts';
+import { expiryOf, txnOf } from '../../topics/transactions/transaction.ts';
+import { tsWord, txnName } from '../../topics/transactions/txn-words.ts';
+import { newRow, type Row } from './row.ts';
+
+export interface StackedVersion {
+  /** It is 0 for the time before the key's first version. */
+  readonly commitTs: number;
+  readonly value: Bytes | null;
+  readonly stamp: string;
+  /** It reaches down to the next version's row. */
+  readonly from: number;
+  /** One of the table's rows wrote it. */
+  readonly isNew: boolean;
+}
+
+export interface StackedLock {
+  readonly startTs: number;
+  readonly from: number;
+  /** The row that removed it, or null while it is held. */
+  readonly to: number | null;
+  readonly holder: string;
+  readonly label: string;
+  /** How long it has left, if no heartbeat renews it. */
+  readonly life: string | null;
+}
+
+export interface KeyStack {
+  readonly key: Bytes;
+  readonly leader: NodeId | null;
+  readonly versions: readonly StackedVersion[];
+  readonly locks: readonly StackedLock[];
+}
+
+const NO_VERSION: Version = { n: -1, startTs: 0, commitTs: 0, value: null };
+
+/** The row that made a change, or else the first one after it. */
+function rowAt(rows: readonly Row[], n: number): number {
+  const own = rows.findIndex(({ changes }) => changes.includes(n));
+  const next = own >= 0 ? own : rows.findIndex((row) => row.n > n);
+  return next < 0 ? rows.length : next;
+}
+
+/** Returns the rows too, because a version that none of them wrote needs a gap between them. */
+export function stackKeys(
+  world: World,
+  now: Micros,
+  histories: ReadonlyMap<Bytes, KeyHistory>,
+  steps: readonly Row[],
+): { readonly rows: Row[]; readonly stacks: KeyStack[] } {
+  const gaps: Row[][] = Array.from({ length: steps.length + 1 }, () => []);
+  const placed = [...histories].map(([key, { versions, locks }]) => {
+    const all = [NO_VERSION, ...versions].map((version) => {
+      const place = rowAt(steps, version.n);
+      return { ...version, place, isNew: steps[place]?.changes.includes(version.n) === true };
+    });
+    const read = steps.flatMap(({ links }) => links.filter((link) => link.key === key));
+    // Of several such versions in a row, only the last one and those that were read matter.
+    const kept = all.filter(({ place, isNew, commitTs }, i) => {
+      const next = all[i + 1];
+      return (
+        isNew ||
+        next?.place !== place ||
+        next.isNew ||
+        read.some((link) => link.commitTs === commitTs)
+      );
+    });
+    const rowOf = ({ place, isNew }: (typeof kept)[number], i: number): Row | undefined => {
+      const gap = gaps[place];
+      if (isNew || gap === undefined) return steps[place];
+      const depth = i - kept.findIndex((each) => each.place === place);
+      return (gap[depth] ??= newRow({
+        id: `gap/${place}/${depth}`,
+        type: 'gap',
+        n: (steps[place]?.n ?? Number.MAX_SAFE_INTEGER) - 0.5,
+      }));
+    };
+    return {
+      key,
+      locks,
+      versions: kept.map((version, i) => ({ ...version, row: rowOf(version, i) })),
+    };
+  });
+  const rows = gaps.flatMap((gap, place) => [...gap, ...steps.slice(place, place + 1)]);
+  const stacks = placed.map(({ key, versions, locks }) => ({
+    key,
+    leader: leaderOfKey(world, key),
+    versions: versions.map(({ commitTs, value, isNew, row }) => ({
+      commitTs,
+      // A sample key becomes transactional at the first step.
+      value: commitTs === 0 && world.samples.raw.includes(key) ? valueIn(world, 'raw', key) : value,
+      stamp: commitTs === 0 ? '' : `@${tsWord(world, commitTs)}`,
+      from: rows.findIndex((each) => each === row),
+      isNew,
+    })),
+    locks: locks.flatMap((lock): StackedLock | [] => {
+      const from = rowAt(rows, lock.n);
+      const to = lock.endN === null ? null : rowAt(rows, lock.endN);
+      if (from === to) return [];
+      const holder = txnName(world, lock.startTs);
+      const life = to === null ? lifeOf(world, now, key, lock) : null;
+      return { startTs: lock.startTs, from, to, holder, label: lockLabel(key, lock, holder), life };
+    }),
+  }));
+  return { rows, stacks };
+}
+
+function lockLabel(key: Bytes, { value, primary, isPrewritten }: Lock, holder: string): string {
+  if (!isPrewritten) return t('{holder}’s lock', { holder });
+  const role = primary === key ? t('primary') : t('ask {key}', { key: shown(primary) });
+  return value === undefined ? role : `${value === null ? t('deleted') : shown(value)} · ${role}`;
+}
+
+/** When others may roll the lock back, which its primary decides. Null if it is committed, or if heartbeats renew it. */
+export function lockExpiry(world: World, key: Bytes): Micros | null {
+  const lock = versionsOfKey(world, key)?.lock;
+  if (!lock) return null;
+  const txn = txnOf(world, lock.startTs);
+  if (txn?.pessimistic && txn.endedAt === null) return null;
+  const primary = versionsOfKey(world, lock.primary);
+  if (primary?.lock?.startTs === lock.startTs) return expiryOf(world, primary.lock);
+  return primary?.writes.some(({ startTs }) => startTs === lock.startTs)
+    ? null
+    : expiryOf(world, lock);
+}
+
+const TENTH: Micros = 100_000;
+
+function lifeOf(world: World, now: Micros, key: Bytes, { startTs }: Lock): string | null {
+  const txn = txnOf(world, startTs);
+  const expiry = txn?.endedAt === null && !txn.heldAt ? null : lockExpiry(world, key);
+  if (expiry === null) return null;
+  return expiry <= now
+    ? t('expired')
+    : t('{time} left', { time: duration(Math.ceil((expiry - now) / TENTH) * TENTH) });
+}

@@ -1,0 +1,165 @@
+// The rows into which a step unfolds: each lock that it took, met or ended, and what its commit has yet to send.
+
+import { t } from '../../../language/translate.ts';
+import { shown } from '../../state/format.ts';
+import type { StepPart } from '../../topics/attempts/attempt.ts';
+import { accountOf } from '../../topics/attempts/attempts.ts';
+import { stageNames, txnStages } from '../../topics/transactions/stages.ts';
+import { txnOf } from '../../topics/transactions/transaction.ts';
+import { tsWord, txnName } from '../../topics/transactions/txn-words.ts';
+import type { StepAsk } from './read-rows.ts';
+import { newRow, type Link, type Row } from './row.ts';
+import { few } from './step-words.ts';
+
+type Group = readonly [StepPart, ...StepPart[]];
+
+/** The keys of one request change at the same instant, and share a row. */
+export function partRows(ask: StepAsk): Row[] {
+  const groups: [StepPart, ...StepPart[]][] = [];
+  for (const part of ask.step.parts) {
+    // A wait that never began and an answer that changes nothing need no rows.
+    const isRefused = ask.step.parts.some(
+      ({ type, key, at }) => type === 'deadlock' && key === part.key && at === part.at,
+    );
+    if (part.type === 'met' ? isRefused : part.type === 'asked' && part.status === 'alive')
+      continue;
+    const last = groups.at(-1);
+    if (last?.[0].type === part.type && last[0].at === part.at && last[0].lockTs === part.lockTs)
+      last.push(part);
+    else groups.push([part]);
+  }
+  return groups.map((group) =>
+    newRow({
+      type: group[0].type,
+      n: group[0].n,
+      isPart: true,
+      changes: group.map(({ n }) => n),
+      ...partWords(ask, group),
+    }),
+  );
+}
+
+function partWords(ask: StepAsk, group: Group): Partial<Row> {
+  const { world, attempt, step } = ask;
+  const [part] = group;
+  const { lockTs } = part;
+  const keys = few(group.map(({ key }) => shown(key)));
+  const holder = txnName(world, lockTs);
+  const isOwn = lockTs === attempt.startTs;
+  const links = (type: Link['type']): Link[] => group.map(({ key }) => ({ key, type, lockTs }));
+  const decides =
+    isOwn && txnOf(world, lockTs)?.committedAt === part.at
+      ? t('{name} is committed', { name: holder })
+      : undefined;
+  const isPessimistic = attempt.mode.pessimistic === true;
+  switch (part.type) {
+    case 'locked':
+      return { label: stageNames('lock', true, keys)[0], tone: 'lock', links: links('lock') };
+    case 'prewritten':
+      return {
+        label: stageNames('prewrite', isPessimistic, keys)[0],
+        note: decides ?? (isPessimistic ? undefined : t('prewrite')),
+        tone: decides ? 'commit' : 'lock',
+        links: links('lock'),
+      };
+    case 'committed':
+      return {
+        label: isOwn
+          ? t('Commit {keys} at {ts}', { keys, ts: tsWord(world, part.commitTs) })
+          : t('Commit {keys} for {holder}', { keys, holder }),
+        note: decides,
+        tone: 'commit',
+        links: links('commit'),
+      };
+    case 'unlocked':
+      return {
+        label: isOwn
+          ? t('Unlock {keys}', { keys })
+          : t('Roll back {keys} for {holder}', { keys, holder }),
+        links: links('unlock'),
+      };
+    case 'met': {
+      const answer = step.parts.find((each) => each.type === 'asked' && each.lockTs === lockTs);
+      const waits = answer?.type !== 'asked' || answer.status === 'alive';
+      const isReader = step.does !== 'commit' && step.value === undefined;
+      const isWaiting = step.endN === null && attempt.end === null;
+      return {
+        label: isReader ? t('Read {name}', { name: keys }) : stageNames('lock', true, keys)[0],
+        note: waits
+          ? t('{isWaiting, select, true {waits} other {waited}} for {holder}', {
+              isWaiting,
+              holder,
+            })
+          : t('meets {holder}’s lock', { holder }),
+        tone: 'lock',
+        links: links(waits ? 'wait' : 'met'),
+      };
+    }
+    case 'asked':
+      return {
+        label: t('Ask {key}', { key: keys }),
+        note: answerWords(ask, part),
+        links: links('ask'),
+      };
+    case 'deadlock':
+      return {
+        label: stageNames('lock', true, keys)[0],
+        note: t('deadlock'),
+        why: few(
+          part.circle.map(({ txn, waitForTxn }) =>
+            t('{name} waits for {holder}', {
+              name: txnName(world, txn),
+              holder: txnName(world, waitForTxn),
+            }),
+          ),
+        ),
+        tone: 'fault',
+        links: links('refused'),
+        circle: part.circle.map(({ txn, key }) => ({ startTs: txn, key })),
+      };
+  }
+}
+
+function answerWords(
+  { world }: StepAsk,
+  { status, commitTs }: StepPart & { type: 'asked' },
+): string {
+  if (commitTs !== null) return t('committed at {ts}', { ts: tsWord(world, commitTs) });
+  if (status === 'rolled-back') return t('rolled back');
+  return status === 'unlocked' ? t('no longer locked') : t('not committed yet');
+}
+
+/** What a commit that is held, or whose client has died, has not done. */
+export function plannedRows({ world, attempt, step }: StepAsk): Row[] {
+  const txn =
+    step.does === 'commit' && attempt.end !== 'failed' ? txnOf(world, attempt.startTs ?? -1) : null;
+  if (txn === null) return [];
+  const { incidents, keys: histories } = accountOf(world);
+  const death = incidents.find(
+    ({ n, node, event }) => event.type === 'client-died' && node === attempt.client && n > step.n,
+  );
+  if (death === undefined && !txn.heldAt) return [];
+  const n = death?.n ?? world.transactions.log.at(-1)?.n ?? 0;
+  return txnStages(world, txn).flatMap(({ kind, keys }) => {
+    if (kind === 'read' || kind === 'lock') return [];
+    const does = kind === 'prewrite' || kind === 'one-phase' ? 'prewrite' : 'commit';
+    const isOver = (key: string): boolean =>
+      txn.calls.some((call) => call.does === does && call.keys.includes(key)) ||
+      (txn.committedAt !== null &&
+        !histories
+          .get(key)
+          ?.locks.some((lock) => lock.startTs === txn.startTs && (lock.endN ?? Infinity) > n));
+    const left = keys.filter((key) => !isOver(key));
+    if (left.length === 0) return [];
+    const [label] = stageNames(kind, txn.pessimistic, few(left.map(shown)));
+    const note = death === undefined ? t('not sent yet') : t('never sent');
+    return newRow({
+      id: `${step.n}/${kind}`,
+      type: 'planned',
+      n: n + 0.5,
+      label,
+      note,
+      isPart: true,
+    });
+  });
+}

@@ -1,0 +1,95 @@
+// The answer on a read's row: its value, the version that it came from, and why that was not the newest.
+
+import { isInRange, type Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
+import { shown } from '../../state/format.ts';
+import type { Pair } from '../../state/txn-log.ts';
+import type { World } from '../../state/world.ts';
+import { readTsOf, seenBy } from '../../topics/attempts/accesses.ts';
+import type { Attempt, Step } from '../../topics/attempts/attempt.ts';
+import type { KeyHistory } from '../../topics/attempts/key-histories.ts';
+import { tsWord, txnName } from '../../topics/transactions/txn-words.ts';
+import type { Link, Row } from './row.ts';
+import { few, valueWord } from './step-words.ts';
+
+export interface StepAsk {
+  readonly world: World;
+  /** The keys that the table shows. */
+  readonly histories: ReadonlyMap<Bytes, KeyHistory>;
+  readonly attempt: Attempt;
+  readonly step: Step;
+}
+
+interface Source {
+  readonly link?: Link;
+  readonly note?: string;
+  readonly why?: string;
+}
+
+function sourceOf({ world, histories, attempt, step }: StepAsk, [key, value]: Pair): Source {
+  const readTs = readTsOf(attempt, step, key);
+  if (readTs === null) return { note: t('its own write') };
+  const endN = step.endN ?? Infinity;
+  const versions = histories.get(key)?.versions.filter(({ n }) => n < endN) ?? [];
+  const isDecided = (lockTs: number): boolean =>
+    attempt.steps.some(({ parts }) =>
+      parts.some(
+        (part) =>
+          part.type === 'asked' &&
+          part.n < endN &&
+          part.lockTs === lockTs &&
+          part.commitTs !== null &&
+          part.commitTs <= readTs,
+      ),
+    );
+  const lock = histories
+    .get(key)
+    ?.locks.find((each) => each.n < endN && (each.endN ?? Infinity) > endN);
+  if (lock !== undefined && lock.value === value && isDecided(lock.startTs))
+    return {
+      link: { key, type: 'read', lockTs: lock.startTs },
+      note: t('from {holder}’s lock', { holder: txnName(world, lock.startTs) }),
+    };
+  const all = [{ commitTs: 0, value: null }, ...versions];
+  // With one of TiKV's rules switched off, a read can return a version that its timestamp does not select.
+  const alike = all.filter((each) => each.value === value);
+  const source = alike.findLast(({ commitTs }) => commitTs <= readTs) ?? alike[0];
+  if (source === undefined) return {};
+  const link: Link = { key, type: 'read', commitTs: source.commitTs };
+  const newer = versions.find(({ commitTs }) => commitTs > Math.max(readTs, source.commitTs));
+  if (newer === undefined) return { link };
+  const why = t(
+    '{key} @{commitTs} came after {isStart, select, true {its start} other {its read}} at {readTs}',
+    {
+      key: shown(key),
+      commitTs: tsWord(world, newer.commitTs),
+      isStart: readTs === attempt.startTs,
+      readTs: tsWord(world, readTs),
+    },
+  );
+  return { link, why };
+}
+
+export function readAnswer(ask: StepAsk, values: readonly Pair[]): Partial<Row> {
+  const { range } = ask.step;
+  const keys = [...ask.histories.keys()];
+  const sources = seenBy(ask.step, keys).map((pair) => sourceOf(ask, pair));
+  const why = sources.find((source) => source.why)?.why;
+  const found = values.flatMap(([key, value]) =>
+    value === null ? [] : `${shown(key)} ${shown(value)}`,
+  );
+  return {
+    links: sources.flatMap(({ link }) => link ?? []),
+    why,
+    ...(why && { tone: 'replication' }),
+    ...(range === undefined
+      ? {
+          value: few(values.map(([, value]) => valueWord(value))),
+          ...(values.length === 1 && sources[0]?.note && { note: sources[0].note }),
+        }
+      : {
+          note: found.length === 0 ? t('no keys') : few(found),
+          bracket: keys.filter((key) => isInRange(key, range)),
+        }),
+  };
+}

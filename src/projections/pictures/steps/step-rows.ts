@@ -1,0 +1,167 @@
+// A step as one row, and as the rows into which it unfolds.
+
+import { t } from '../../../language/translate.ts';
+import { shown } from '../../state/format.ts';
+import { conflictOf, isReading } from '../../topics/attempts/steps.ts';
+import { commitTsOf } from '../../topics/attempts/units.ts';
+import { conflictCause, type ConflictCause } from '../../topics/transactions/conflict-words.ts';
+import { tsWord } from '../../topics/transactions/txn-words.ts';
+import { partRows, plannedRows } from './part-rows.ts';
+import { readAnswer, type StepAsk } from './read-rows.ts';
+import { newRow, type Row } from './row.ts';
+import { few, stepLabel } from './step-words.ts';
+
+export interface StepRows {
+  /** Null if the step has more to show than one row can. */
+  readonly folded: Row | null;
+  readonly unfolded: readonly Row[];
+  /** Its parts say nothing that its one row does not, unless another client's row comes between them. */
+  readonly isSimple: boolean;
+}
+
+export function stepRows(ask: StepAsk): StepRows {
+  const { attempt, step } = ask;
+  const { client, name: txn, startTs } = attempt;
+  const owned = (row: Row): Row => ({
+    ...row,
+    client,
+    txn,
+    startTs,
+    step: step.n,
+    ...(attempt.origin !== 'program' && { op: step.op }),
+  });
+  const parts = partRows(ask);
+  const planned = plannedRows(ask);
+  const isOver = step.endN !== null;
+  const result = newRow({
+    id: `${step.n}/${step.keys[0] ?? ''}`,
+    type: step.does,
+    n: step.endN ?? step.n,
+    label: labelOf(ask),
+    ...resultOf(ask),
+  });
+  const hasMet = parts.some(({ type }) => type === 'met');
+  const deadlock = parts.findLast(({ type }) => type === 'deadlock');
+  const links = parts.flatMap((part) => part.links);
+  // A lock that the same step removed again is not drawn, so no line may end at it.
+  const lasting = links.filter(
+    (link) =>
+      link === links.findLast(({ key }) => key === link.key) &&
+      (link.type === 'lock' || link.type === 'commit' || step.does === 'rollback'),
+  );
+  const folded: Row = {
+    ...result,
+    ...(deadlock && step.failure && { ...deadlock, label: result.label, isPart: false }),
+    n: parts.at(-1)?.n ?? result.n,
+    links: [...lasting, ...result.links, ...(deadlock?.links ?? [])],
+    changes: parts.flatMap(({ changes }) => changes),
+  };
+  const canFold = planned.length === 0 && (isOver || parts.length === 0);
+  return {
+    folded: canFold ? owned(folded) : null,
+    unfolded: [...unfold(ask, result, parts, planned.length > 0), ...planned].map(owned),
+    isSimple:
+      parts.length === 0 ||
+      (step.does !== 'commit' && (!hasMet || (deadlock !== undefined && step.failure !== null))),
+  };
+}
+
+function labelOf({ attempt, step }: StepAsk): string {
+  const onlyLists = step.does === 'lock' && !attempt.mode.pessimistic && step.ops.length === 1;
+  return onlyLists ? t('Lock {keys}', { keys: few(step.keys.map(shown)) }) : stepLabel(step);
+}
+
+function unfold({ step }: StepAsk, result: Row, parts: readonly Row[], isPlanned: boolean): Row[] {
+  const [first, ...rest] = parts;
+  if (first === undefined) return isPlanned ? [] : [result];
+  const hasFailed = result.tone === 'fault' && !parts.some(({ type }) => type === 'deadlock');
+  if (step.does === 'commit') return hasFailed ? [...parts, result] : [...parts];
+  const head: Row = { ...first, label: result.label, isPart: false };
+  if (step.values === null && !hasFailed) return [head, ...rest];
+  const keys = few(step.keys.map(shown));
+  const isAgain = step.does === 'read' && !parts.some(({ type }) => type === 'locked');
+  const last = rest.at(-1);
+  // The answer that brings a lock also brings its value.
+  if (last?.type === 'locked' && !hasFailed)
+    return [
+      head,
+      ...rest.slice(0, -1),
+      {
+        ...result,
+        n: last.n,
+        isPart: true,
+        changes: last.changes,
+        links: [...last.links, ...result.links],
+      },
+    ];
+  const again: Partial<Row> = { label: t('Read {keys} again', { keys }), tone: 'replication' };
+  return [head, ...rest, { ...result, isPart: true, ...(isAgain && !hasFailed && again) }];
+}
+
+function resultOf(ask: StepAsk): Partial<Row> {
+  const { world, attempt, step } = ask;
+  const isLast = step === attempt.steps.at(-1);
+  if (step.failure !== null || (isLast && attempt.end === 'failed'))
+    return { tone: 'fault', ...failureOf(ask) };
+  if (step.endN === null)
+    return { note: attempt.end === 'died' ? t('no answer') : t('no answer yet') };
+  const hasLocked = step.parts.some(({ type }) => type === 'locked');
+  const locking = hasLocked && ({ tone: 'lock', note: t('locked') } as const);
+  if (step.values !== null) return { ...locking, ...readAnswer(ask, step.values) };
+  if (isReading(step))
+    return {
+      ...(step.does === 'lock' && !attempt.mode.pessimistic && { note: t('at the commit') }),
+      ...locking,
+    };
+  const isAlone = attempt.mark?.mode === 'none';
+  if (step.does === 'rollback') return isAlone ? { note: t('undoes nothing') } : {};
+  if (step.does !== 'commit' && !isAlone) return { note: t('not sent yet'), ...locking };
+  const commitTs = commitTsOf(world, attempt);
+  return {
+    tone: 'commit',
+    note: commitTs === null ? t('nothing to write') : t('at {ts}', { ts: tsWord(world, commitTs) }),
+  };
+}
+
+/** The choices in the message below cannot have hyphens. */
+const CAUSES: Partial<Record<ConflictCause, string>> = {
+  'only-locked': 'unchanged',
+  'rolled-back': 'undone',
+};
+
+/** The headline and Why have the whole reason. */
+function failureOf({ world, attempt, step }: StepAsk): Partial<Row> {
+  if (step.failure?.status === 'undetermined') return { note: t('outcome unknown') };
+  const conflict = step === attempt.steps.at(-1) ? conflictOf(world, attempt) : null;
+  if (conflict !== null) {
+    const { key, conflictCommitTs, conflictStartTs, startTs } = conflict;
+    const cause = conflictCause(world, conflict);
+    const links = [{ key, type: 'refused' } as const];
+    if (cause === 'own-rollback' || cause === 'own-commit') return { note: t('refused'), links };
+    const why = t(
+      '{key} was {cause, select, written {written} unchanged {only locked} undone {rolled back} locked {locked} other {committed}} at {ts}, after its start at {startTs}',
+      {
+        key: shown(key),
+        cause: CAUSES[cause] ?? cause,
+        ts: tsWord(world, conflictCommitTs || conflictStartTs),
+        startTs: tsWord(world, startTs),
+      },
+    );
+    return { note: t('write conflict'), why, links };
+  }
+  const why = step.failure?.why;
+  if (why?.type !== 'txn-refused')
+    return { note: why?.type === 'gave-up' ? t('gave up') : t('failed') };
+  if (!('key' in why.error)) return { note: t('refused') };
+  const { kind, key } = why.error;
+  const links = [{ key, type: 'refused' } as const];
+  if (kind === 'AlreadyExist')
+    return { note: t('{key} exists already', { key: shown(key) }), links };
+  return {
+    note:
+      kind === 'TxnLockNotFound'
+        ? t('its lock on {key} is gone', { key: shown(key) })
+        : t('refused'),
+    links,
+  };
+}

@@ -1,0 +1,74 @@
+// The few words on a step's row, and the names of the modes.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
+import type { Mode } from '../../../sim/mark.ts';
+import { series, shown } from '../../state/format.ts';
+import { isBalance } from '../../state/mvcc.ts';
+import type { Step } from '../../topics/attempts/attempt.ts';
+
+const NAMED_MAX = 4;
+
+export function few(words: readonly string[]): string {
+  const more = words.length - NAMED_MAX;
+  return series([
+    ...words.slice(0, NAMED_MAX),
+    ...(more > 0 ? [t('and {more} more', { more })] : []),
+  ]);
+}
+
+export const valueWord = (value: Bytes | null): string =>
+  value === null ? t('not found') : shown(value);
+
+/** `100 − 30` for a value of 70 that came from `-30`. */
+function writtenWords({ value, expression = '' }: Step): string {
+  const by = /^[+-]\d+$/.test(expression) && isBalance(value ?? null) ? Number(expression) : null;
+  return by === null
+    ? shown(value ?? '')
+    : `${Number(value) - by} ${by < 0 ? '−' : '+'} ${Math.abs(by)}`;
+}
+
+export function stepLabel(step: Step): string {
+  const key = few(step.keys.map(shown));
+  switch (step.does) {
+    case 'read':
+      return t('Read {name}', { name: key });
+    case 'lock':
+      return t('Lock and read {key}', { key });
+    case 'write':
+      return step.value === undefined
+        ? t('Write {key}', { key })
+        : t('Write {key} = {value}', { key, value: writtenWords(step) });
+    case 'insert':
+      return t('Insert {key} = {value}', { key, value: writtenWords(step) });
+    case 'delete':
+      return t('Delete {key}', { key });
+    case 'scan': {
+      const { from = '', to = '' } = step.range ?? {};
+      return from === '' && to === ''
+        ? t('Scan all keys')
+        : t('Scan {range}', { range: `${from && shown(from)}…${to && shown(to)}` });
+    }
+    case 'commit':
+      return t('Commit');
+    case 'rollback':
+      return t('Roll back');
+  }
+}
+
+export const MODE_WORDS: Readonly<Record<Mode, () => readonly [name: string, meaning: string]>> = {
+  none: () => [t('no transaction'), t('Each write commits at once. A rollback undoes nothing.')],
+  'read-committed': () => [
+    t('read committed'),
+    t('Each read gets the newest value. A write locks first.'),
+  ],
+  optimistic: () => [t('optimistic'), t('Reads see a snapshot. Writes are checked at the commit.')],
+  pessimistic: () => [
+    t('pessimistic'),
+    t('Reads see a snapshot. A write locks first. TiDB’s default.'),
+  ],
+  'lock-reads': () => [
+    t('lock reads too'),
+    t('Reads also take exclusive locks, like SELECT … FOR UPDATE.'),
+  ],
+};

@@ -1,0 +1,157 @@
+// The table of steps: which transactions and keys it shows, and its rows in the journal's order. (transactions.md#the-table)
+
+import type { Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
+import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import { isBare } from '../../state/mvcc.ts';
+import type { World } from '../../state/world.ts';
+import type { Step } from '../../topics/attempts/attempt.ts';
+import { accountOf } from '../../topics/attempts/attempts.ts';
+import { operation } from '../../topics/cluster/questions.ts';
+import { wholeHistory, type KeyHistory } from '../../topics/attempts/key-histories.ts';
+import { unitsOf, type Unit } from '../../topics/attempts/units.ts';
+import { JUDGED_MAX, verdictOf, type Verdict } from '../../topics/attempts/verdict.ts';
+import { versionsNow } from '../../topics/transactions/key-home.ts';
+import { tsWord } from '../../topics/transactions/txn-words.ts';
+import { incidentRows, type VoiceAt } from './incident-rows.ts';
+import { stackKeys, type KeyStack } from './key-stacks.ts';
+import { newRow, type Row } from './row.ts';
+import { stepRows } from './step-rows.ts';
+
+export interface TableAsk {
+  /** These keys are shown even if nobody uses them. The last has the highest priority. */
+  readonly keys?: readonly Bytes[];
+  /** How many older transactions are shown besides the newest. */
+  readonly older?: number;
+  /** Whether a step is unfolded, by `Step.n`. Only the newest read that met a lock is unfolded by default. */
+  readonly folds?: Readonly<Record<number, boolean>>;
+  /** Only the transaction with this start timestamp is shown, unfolded. */
+  readonly only?: number;
+  readonly voiceAt?: VoiceAt;
+}
+
+export interface StepsTable {
+  readonly clients: readonly NodeId[];
+  readonly rows: readonly Row[];
+  readonly stacks: readonly KeyStack[];
+  readonly hiddenKeys: number;
+  readonly hiddenTransactions: number;
+  readonly verdict: Verdict | null;
+}
+
+const KEYS_SHOWN = 4;
+/** A transaction with more steps shows only its newest. */
+const STEPS_SHOWN = 60;
+
+export function stepsTable(world: World, now: Micros, ask: TableAsk = {}): StepsTable {
+  const { only, older = 0 } = ask;
+  const all = unitsOf(world);
+  const own = all.filter(({ isSetup, attempts }) => !isSetup || attempts.some(isAsked));
+  const units =
+    only === undefined
+      ? own.filter(({ fate }, place) => fate === 'open' || place >= own.length - JUDGED_MAX - older)
+      : all.filter(({ attempts }) => attempts.some(({ startTs }) => startTs === only));
+  const ranked = rankedKeys(world, units, ask.keys ?? []);
+  const keys = ranked.slice(0, KEYS_SHOWN).toSorted();
+  const logged = accountOf(world).keys;
+  const histories = new Map(keys.map((key) => [key, wholeHistory(world, key, logged.get(key))]));
+  const verdict = verdictOf(world, all);
+  const marked = verdict?.type === 'wrong' ? verdict.anomaly.steps : [];
+  const rows = rowsOf(world, units, histories, ask).map((row) =>
+    marked.includes(row.step ?? -1) && !row.isPart ? { ...row, isMarked: true } : row,
+  );
+  return {
+    clients: [...new Set(['c1', 'c2', ...Object.keys(world.clients)])].toSorted(),
+    ...stackKeys(world, now, histories, rows),
+    hiddenKeys: ranked.length - keys.length,
+    hiddenTransactions: own.length - units.length,
+    verdict,
+  };
+}
+
+/** A client's form scans in a transaction of Loom's, which gives the scan its timestamp. */
+const isAsked = ({ steps }: Unit['attempts'][number]): boolean => steps[0]?.does === 'scan';
+
+/** The newest step's keys come first, then the contested ones, and then those that were used last. */
+function rankedKeys(world: World, units: readonly Unit[], wanted: readonly Bytes[]): Bytes[] {
+  const uses = units
+    .flatMap((unit) =>
+      unit.attempts.flatMap(({ steps }) => steps.map(({ n, keys }) => ({ n, keys, unit }))),
+    )
+    .toSorted((a, b) => b.n - a.n);
+  const users = new Map<Bytes, Set<Unit>>();
+  for (const { keys, unit } of uses)
+    for (const key of keys) users.set(key, (users.get(key) ?? new Set<Unit>()).add(unit));
+  const contested = [...users].flatMap(([key, each]) => (each.size > 1 ? key : []));
+  const stored = versionsNow(world).flatMap((rows) => (isBare(rows) ? [] : rows.key));
+  const newest = uses.find(({ keys }) => keys.length > 0)?.keys.slice(0, 2) ?? [];
+  return [
+    ...new Set([
+      ...newest,
+      ...wanted.slice(-1),
+      ...contested,
+      ...users.keys(),
+      ...wanted.toReversed(),
+      ...stored,
+      ...world.samples.raw,
+    ]),
+  ];
+}
+
+function rowsOf(
+  world: World,
+  units: readonly Unit[],
+  histories: ReadonlyMap<Bytes, KeyHistory>,
+  ask: TableAsk,
+): Row[] {
+  const steps = units.flatMap(({ attempts }) =>
+    attempts
+      .flatMap((attempt) => attempt.steps.map((step) => ({ attempt, step })))
+      .slice(-STEPS_SHOWN)
+      .map(({ attempt, step }) => ({ step, ...stepRows({ world, histories, attempt, step }) })),
+  );
+  const others = [
+    ...units.flatMap((unit) => startRow(world, unit)),
+    ...incidentRows(world, units, [...histories.keys()], ask.voiceAt),
+  ];
+  const everything = inOrder([...others, ...steps.flatMap(({ unfolded }) => unfolded)]);
+  const newest = Math.max(...steps.map(({ step }) => step.n));
+  const chosen = steps.flatMap(({ step, folded, unfolded, isSimple }): readonly Row[] => {
+    const first = everything.findIndex((row) => row.step === step.n);
+    const together = everything.slice(first, first + unfolded.length);
+    // One row could not show that something else happened in the middle of the step.
+    if (folded === null || together.some((row) => row.step !== step.n)) return unfolded;
+    if (isSimple) return [folded];
+    const isOpen =
+      ask.folds?.[step.n] ??
+      (ask.only !== undefined || (step.n === newest && isWorthUnfolding(world, step)));
+    return isOpen
+      ? together.map((row, i) => (i === 0 ? { ...row, fold: 'open' } : row))
+      : [{ ...folded, fold: 'closed' }];
+  });
+  return inOrder([...others, ...chosen]);
+}
+
+/** A commit that was given step by step must not fold up at its last step. */
+function isWorthUnfolding(world: World, { op, parts }: Step): boolean {
+  const request = operation(world, op)?.request;
+  return (
+    parts.some(({ type }) => type === 'met') ||
+    (request?.type === 'commit' && request.stepwise === true)
+  );
+}
+
+const inOrder = (rows: readonly Row[]): Row[] => rows.toSorted((a, b) => a.n - b.n);
+
+function startRow(world: World, { name, client, n, mode, attempts }: Unit): Row[] {
+  const startTs = attempts[0]?.startTs ?? null;
+  if (name === '' || startTs === null) return [];
+  const label =
+    mode === 'none'
+      ? t('{name} uses no transaction', { name })
+      : t('{name} starts at {ts}', { name, ts: tsWord(world, startTs) });
+  const more = attempts.flatMap(({ steps }) => steps).length - STEPS_SHOWN;
+  const note =
+    more > 0 ? t('{more, plural, one {# step} other {# steps}} left out', { more }) : undefined;
+  return [newRow({ type: 'start', n, client, txn: name, startTs, label, note })];
+}

@@ -1,0 +1,36 @@
+// The table of steps in words, for the console, handouts and screen readers.
+
+import { paragraph, t } from '../../../language/translate.ts';
+import { series, shown } from '../../state/format.ts';
+import { verdictWords } from '../../topics/attempts/verdict-words.ts';
+import type { KeyStack } from './key-stacks.ts';
+import type { Row } from './row.ts';
+import { valueWord } from './step-words.ts';
+import type { StepsTable } from './steps-table.ts';
+
+export function rowText({ type, txn, client, label, value, note, why }: Row): string {
+  const who = type === 'start' || type === 'incident' ? '' : `${txn || client}: `;
+  const remarks = series([note ?? [], why ?? []].flat());
+  return `${who}${label}${value === undefined ? '' : ` → ${value}`}${remarks && ` (${remarks})`}`;
+}
+
+export function stackText({ key, versions, locks }: KeyStack): string {
+  const held = locks.flatMap(({ to, holder, life }) =>
+    to === null ? [t('locked by {holder}', { holder }), life ?? []].flat() : [],
+  );
+  const values = versions.map(({ value, stamp }) => `${valueWord(value)} ${stamp}`.trim());
+  return `${shown(key)}: ${series([...values, ...held])}`;
+}
+
+export const rowLines = ({ rows }: StepsTable): string[] =>
+  rows.filter(({ type }) => type !== 'gap').map(rowText);
+
+export function stepsText(table: StepsTable): string {
+  const { stacks, verdict } = table;
+  const lines = rowLines(table);
+  return [
+    ...(lines.length === 0 ? [t('No transaction has begun yet.')] : lines),
+    ...stacks.map(stackText),
+    ...(verdict === null ? [] : [paragraph(verdictWords(verdict).map((words) => words || null))]),
+  ].join('\n');
+}
