@@ -80,6 +80,8 @@ import './panels/settings/settings.css';
 import './panels/rules/reproduction-dialog.css';
 import './screens/workbench/bench-phone.css';
 import './components/controls.css';
+import './views/steps/steps.css';
+import './views/steps/step-parts.css';
 import './screens/first-visit/early/early.css';
 import './app/page-overlays.css';
 import './screens/exercises/rules.css';

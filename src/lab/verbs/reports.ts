@@ -1,6 +1,8 @@
 // The code that writes the answers to console queries. It is loaded with the first query, because a lesson or an embed
 // only gives commands.
 
+export { stepsTable } from '../../projections/pictures/steps/steps-table.ts';
+export { stepsText } from '../../projections/pictures/steps/steps-text.ts';
 export {
   locksText,
   mvccText,

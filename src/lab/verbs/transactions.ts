@@ -17,6 +17,16 @@ export const LOOK_VERBS: readonly Verb[] = [
     },
   },
   {
+    usage: 'steps',
+    isFree: true,
+    what: () =>
+      t(
+        'Shows the table of the Transactions tab: the newest steps, the keys’ versions and locks, and the verdict.',
+      ),
+    example: 'steps',
+    read: () => looks((world, reports) => reports.stepsText(reports.stepsTable(world, world.at))),
+  },
+  {
     usage: 'mvcc KEY',
     isFree: true,
     what: () => t('Shows a key’s LOCK, WRITE and DEFAULT records on the leader.'),

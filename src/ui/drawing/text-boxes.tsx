@@ -3,7 +3,7 @@
 import { t } from '../../language/translate.ts';
 
 /** A box shows this many lines, and counts the rest. */
-const LINES_MAX = 12;
+export const LINES_MAX = 12;
 
 export function TextLines({ lines }: { lines: readonly string[] }) {
   const more = lines.length - LINES_MAX;

@@ -64,6 +64,10 @@ export const VIEW_PARTS: Readonly<Record<ViewName, ViewParts>> = {
     later(() => import('./inside/inside-view.tsx'), 'InsideView'),
     { Text: InsideText },
   ),
+  steps: plain(
+    later(() => import('./steps/steps-view.tsx'), 'StepsView'),
+    { Text: later(() => import('./steps/steps-text.tsx'), 'StepsText') },
+  ),
   map: ofKeys(
     MapText,
     later(() => import('./keys/map-view.tsx'), 'MapView'),

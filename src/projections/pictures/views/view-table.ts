@@ -188,6 +188,17 @@ export const VIEWS = {
       primary: () => t('the words that name a lock’s primary'),
     },
   },
+  steps: {
+    namedIn: 'lessons',
+    address: 'transactions',
+    manual: 'transactions.md',
+    about: () => t('each transaction’s steps, with the keys’ versions and locks'),
+    entry: () => ({
+      label: t('Transactions'),
+      title: t('Transactions: send your own, step by step'),
+    }),
+    tab: { icon: 'lock', digit: 7 },
+  },
   map: {
     ...OF_KEYS,
     about: () => t('all keys in order'),

@@ -1,5 +1,6 @@
 // The actions that work with one click in any cluster.
 
+import type { Session } from '../../../browser/protocol/session-types.ts';
 import { printWish } from '../../../lab/commands/print-wish.ts';
 import { t } from '../../../language/translate.ts';
 import { offerOf } from '../../../projections/explanations/actions/offers.ts';
@@ -7,6 +8,7 @@ import type { World } from '../../../projections/state/world.ts';
 import type { Wish } from '../../../projections/explanations/actions/offer.ts';
 import { routeNow } from '../../navigation/navigate.ts';
 import { isOnBench } from '../../navigation/route.ts';
+import { openTransactions } from '../open-transactions.ts';
 import { runLine } from '../tools.ts';
 import { WISH_ICONS } from '../wish-icons.ts';
 import type { Action } from './action.ts';
@@ -38,6 +40,12 @@ export const TRY_LABELS: Readonly<Record<Try, () => string>> = {
   store: () => t('Add a store'),
 };
 
+/** Two transfers at once are easiest to follow in the table of steps. */
+export async function runTry(session: Session, type: Try): Promise<void> {
+  const { answer } = await runLine(session, printWish({ type }));
+  if (answer.ok && type === 'conflict' && routeNow().screen === 'bench') openTransactions();
+}
+
 /** An offer looks at every key, and the table is listed many times a second. So an offer is made only when it is shown. */
 export const tryActions = (world: World): Action[] =>
   TRIES.map((type) => {
@@ -64,6 +72,6 @@ export const tryActions = (world: World): Action[] =>
       get unavailable() {
         return tryEntry(world, { type }).unavailable;
       },
-      run: ({ session }) => void runLine(session, line),
+      run: ({ session }) => void runTry(session, type),
     };
   });

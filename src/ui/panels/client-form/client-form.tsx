@@ -16,7 +16,7 @@ import { useLive, useModel, useSessionState } from '../../state/cluster/live.ts'
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { operations } from './operations.ts';
 import { PathSelect, useStores, USUAL } from './path-select.tsx';
-import { fieldText, fittedLine, NEAREST, requestLine, type Verb } from './request-line.ts';
+import { fieldText, NEAREST, requestLine, type Verb } from './request-line.ts';
 import { openForm } from '../../actions/touch.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { inNextTask } from '../../clock/timers.ts';
@@ -94,16 +94,15 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
     if (verb === 'put') fill({ words: { ...words, value: nextValue(words['value'] ?? '') } });
     useFormWanted.setState({ pair: undefined });
     // An open transaction needs further requests, so the form stays until it ends.
-    const keepsSelection =
-      verb.startsWith('begin') ||
-      (isInTransaction(source.world, client) && verb !== 'commit' && verb !== 'rollback');
+    const keepsSelection = isInTransaction(source.world, client);
     // Of two twins, `try` means the transactional one.
     const meansRawKey =
       verb === 'put' &&
       pair?.isRaw === true &&
       words['key'] === fieldText(pair.key) &&
       valueIn(source.world, 'raw', pair.key) !== null;
-    return void runLine(session, by(client) + (meansRawKey ? line : fittedLine(verb, line)), {
+    // Untranslated: it is a console line.
+    return void runLine(session, by(client) + (meansRawKey ? line : `try ${line}`), {
       keepsSelection,
     });
   };

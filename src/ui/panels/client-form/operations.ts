@@ -23,8 +23,6 @@ export const operations = perLanguage((): readonly Operation[] => {
     { name: 'key', label: t('from key') },
     { name: 'to', label: t('before key') },
   ];
-  // Untranslated: the example has names of keys.
-  const keys = { name: 'keys', label: t('keys'), example: 'ann bob' };
   const aged = [key, { name: 'age', label: t('age'), example: '3s' }];
   const swap = [
     key,
@@ -47,12 +45,6 @@ export const operations = perLanguage((): readonly Operation[] => {
       means: t('move money in a transaction'),
       fields: [{ name: 'amount', label: t('amount') }, ...transfer],
     },
-    { verb: 'begin', means: t('start a transaction for the next requests'), fields: [] },
-    // Untranslated: a verb is a word of the console.
-    { verb: 'begin pessimistic', means: t('start one that locks keys at once'), fields: [] },
-    { verb: 'lock', means: t('lock keys for the open transaction'), fields: [keys] },
-    { verb: 'commit', means: t('commit the open transaction'), fields: [] },
-    { verb: 'rollback', means: t('discard the open transaction'), fields: [] },
     { verb: 'cas', means: t('compare and swap'), fields: swap },
     // Untranslated: a verb is a word of the console.
     {

@@ -5,7 +5,7 @@ import { bytesOf, hexOf, type Bytes } from '../../../base/bytes.ts';
 import { bytesOfPrintable, printable } from '../../../base/printable.ts';
 import { wordOf } from '../../../projections/topics/wording/line-word.ts';
 
-/** What the form offers: commands on keys, a transfer between two accounts, and the steps of a transaction. */
+/** What the form offers: commands on keys, and a transfer between two accounts. */
 export type Verb =
   | 'put'
   | 'get'
@@ -14,12 +14,7 @@ export type Verb =
   | 'delete'
   | 'scan'
   | 'cas'
-  | 'move'
-  | 'begin'
-  | 'begin pessimistic'
-  | 'lock'
-  | 'commit'
-  | 'rollback';
+  | 'move';
 
 export const NEAREST = 'nearest';
 
@@ -33,11 +28,6 @@ const NEEDED: Readonly<Record<Verb, readonly string[]>> = {
   scan: [],
   cas: ['key'],
   move: ['amount', 'payer', 'payee'],
-  begin: [],
-  'begin pessimistic': [],
-  lock: ['keys'],
-  commit: [],
-  rollback: [],
 };
 
 /** Bytes as the text of a field. Fields are trimmed, so a space at either end is escaped too. */
@@ -52,15 +42,8 @@ export function requestLine(
 ): string | null {
   const given = (name: string) => (words[name] ?? '').trim();
   const word = (name: string) => wordOf(bytesOfPrintable(given(name)));
-  const list = (name: string) =>
-    given(name).split(/\s+/).map(bytesOfPrintable).map(wordOf).join(' ');
   if (NEEDED[verb].some((name) => given(name) === '')) return null;
   switch (verb) {
-    case 'begin':
-    case 'begin pessimistic':
-    case 'commit':
-    case 'rollback':
-      return verb;
     case 'put':
       return `${verb} ${word('key')} ${word('value')}`;
     case 'get':
@@ -72,15 +55,9 @@ export function requestLine(
       return `delete ${word('key')}`;
     case 'scan':
       return `scan ${word('key')} ${word('to')} limit 20${path}`;
-    case 'lock':
-      return `lock ${list('keys')}`;
     case 'move':
       return `move ${given('amount')} ${word('payer')} ${word('payee')}`;
     case 'cas':
       return `cas ${word('key')} ${given('previous') === '' ? '--absent' : word('previous')} ${word('value')}`;
   }
 }
-
-/** `try` fits a request to the kind of its keys. The end of a transaction names none. */
-export const fittedLine = (verb: Verb, line: string): string =>
-  verb === 'commit' || verb === 'rollback' ? line : `try ${line}`;

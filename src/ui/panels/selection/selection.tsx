@@ -18,6 +18,7 @@ import { ClientForm } from '../client-form/client-form.tsx';
 import { JobHead } from '../job-frame/job-frame.tsx';
 import { TraceButton } from '../why/trace-button.tsx';
 import { WhyButton } from '../why/why-button.tsx';
+import { ClientSteps } from './client-steps.tsx';
 import { DyingPanel } from './dying.tsx';
 import { FactParts } from './fact-parts.tsx';
 import { factsOf } from './facts-of.ts';
@@ -113,6 +114,7 @@ function Actions({ selection, isPlain }: Required<Props>): ReactNode {
       {hasForm && !isFormLast && <ClientForm client={node} />}
       <ThingButtons thing={thing} hasWhy={!asksInWords} />
       {hasForm && isFormLast && <ClientForm client={node} />}
+      {hasForm && !isLesson && <ClientSteps client={node} />}
       {asksInWords && <WhyThisRole node={node} />}
     </>
   );

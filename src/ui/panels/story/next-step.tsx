@@ -10,7 +10,7 @@ import { type Action, perform } from '../../actions/table/action.ts';
 import { useActions } from '../action-bar/use-actions.ts';
 import { Button } from '../../components/button.tsx';
 import { type Live, useLive, useModel } from '../../state/cluster/live.ts';
-import { openedByClusterTab, regionNow } from '../../state/view/use-view.ts';
+import { openedByClusterTab, regionNow, useView } from '../../state/view/use-view.ts';
 import { useBankStep } from './bank-step.ts';
 import { tryNext } from './try-next.ts';
 import { narration, useSpeaker } from '../../state/view/narration.ts';
@@ -18,6 +18,11 @@ import { headlineLinks } from '../../../projections/explanations/actions/headlin
 import { askWhy } from '../../actions/open-why.ts';
 import { setViewer } from '../../state/selection/viewer-store.ts';
 import { useBrokenInvariants } from '../../state/view/use-violations.ts';
+import { later } from '../../components/later.ts';
+import { Loading } from '../../components/loading.tsx';
+
+const HelpButton = later(() => import('./steps-next.tsx'), 'HelpButton');
+const RuleLink = later(() => import('./steps-next.tsx'), 'RuleLink');
 
 function whyNothing(world: World, _now: Micros, region: RegionId): string | null {
   if (replicasOf(world, region).length > 0) return null;
@@ -67,6 +72,7 @@ function Links({ isFigure }: Props): ReactNode {
     (world, now) => headlineLinks(world, narration(world, now, broken)),
     [broken, speaker],
   );
+  const isSteps = useView() === 'steps';
   const hasLedBack = useRef(false);
   // One button leads there and back, so that it keeps the focus.
   const toggle = (): void => {
@@ -83,7 +89,12 @@ function Links({ isFigure }: Props): ReactNode {
           {t('Why?')}
         </Button>
       )}
-      {(isFigure || figure !== null) && (
+      {isSteps && why?.type === 'operation' && (
+        <Loading isSmall>
+          <RuleLink about={why} />
+        </Loading>
+      )}
+      {!isSteps && (isFigure || figure !== null) && (
         <Button look="text" onClick={toggle}>
           {isFigure ? t('Back to the cluster') : figure?.label}
         </Button>
@@ -92,7 +103,17 @@ function Links({ isFigure }: Props): ReactNode {
   );
 }
 
-export function StepButton({ isFigure }: Props): ReactNode {
+export function StepButton(props: Props): ReactNode {
+  return useView() === 'steps' ? (
+    <Loading isSmall>
+      <HelpButton />
+    </Loading>
+  ) : (
+    <SuggestionButton {...props} />
+  );
+}
+
+function SuggestionButton({ isFigure }: Props): ReactNode {
   const live = useLive();
   const action = useSuggestion();
   const why = useModel(whyNothing);

@@ -9,6 +9,7 @@ import { useRunOn } from '../../actions/run-on.ts';
 import { transportActions } from '../../actions/table/time-actions.ts';
 import { Button } from '../../components/button.tsx';
 import { useFrameAndLayout, useLive, useSessionState } from '../../state/cluster/live.ts';
+import { useView } from '../../state/view/use-view.ts';
 import { setChanged, setText } from './set-changed.ts';
 import { SpeedMenu } from './speed-menu.tsx';
 
@@ -16,10 +17,10 @@ import { SpeedMenu } from './speed-menu.tsx';
 const BEHIND_FROM = 1.5;
 
 /** Says why time does not move at the chosen speed, or returns null if it does. */
-function speedNote(state: SessionState): string | null {
+function speedNote(state: SessionState, isByHand: boolean): string | null {
   const { playing, behind, hasTempo } = state;
   if (isStorageRefusing(state) || (playing && isStuck(state))) return t('waiting for storage');
-  if (!playing) return null;
+  if (!playing) return isByHand ? t('time waits for you') : null;
   if (hasTempo) return t('paced for reading');
   return behind < BEHIND_FROM
     ? null
@@ -29,7 +30,7 @@ function speedNote(state: SessionState): string | null {
 export function Transport() {
   const live = useLive();
   const { source } = live;
-  const note = speedNote(useSessionState());
+  const note = speedNote(useSessionState(), useView() === 'steps');
   // The actions read these two.
   useSyncExternalStore(source.subscribe, () => source.looking?.replaying);
   useRunOn(({ stepBy }) => stepBy);

@@ -15,6 +15,7 @@ import type { Micros } from '../../../tikv/ids.ts';
 import { chooseScreen, goToTraffic } from '../../actions/cluster-screen.ts';
 import { openFromTour } from '../../actions/lesson/item-list.ts';
 import { replayRun, useSharedHistory } from '../../actions/lesson/replay-run.ts';
+import { openTransactions } from '../../actions/open-transactions.ts';
 import { WISH_ICONS } from '../../actions/wish-icons.ts';
 import { useLive, useLiveModel, useModel } from '../../state/cluster/live.ts';
 import { hasActions } from '../../state/cluster/readings.ts';
@@ -77,6 +78,7 @@ export function TourLinks({ visit: { act, step } }: { readonly visit: Visit }): 
   const isShared = useSharedHistory() === live.source.history;
   if (!useModel(isChanged)) return null;
   const links = [
+    step?.type === 'end' && { words: t('Send your own transactions'), go: openTransactions },
     step?.type === 'end' && { words: t('Play on by yourself'), go: () => chooseScreen('bench') },
     step?.type === 'end' && { words: t('See it under traffic'), go: goToTraffic },
     act !== null && { words: t('Find out why'), go: () => openFromTour(ABOUT[act].stop) },

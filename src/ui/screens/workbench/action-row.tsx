@@ -1,13 +1,11 @@
 // The seven actions in the row under the picture.
 
 import { useState, type ReactNode } from 'react';
-import { printWish } from '../../../lab/commands/print-wish.ts';
 import { t } from '../../../language/translate.ts';
 import { offerOf } from '../../../projections/explanations/actions/offers.ts';
 import { trafficAction } from '../../actions/table/cluster-actions.ts';
 import { perform } from '../../actions/table/action.ts';
-import { type Try, TRIES, TRY_LABELS } from '../../actions/table/try-actions.ts';
-import { runLine } from '../../actions/tools.ts';
+import { runTry, type Try, TRIES, TRY_LABELS } from '../../actions/table/try-actions.ts';
 import { Button } from '../../components/button.tsx';
 import { useLive, useModel, useSessionState } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
@@ -59,7 +57,7 @@ function OneAction({ type }: { readonly type: Try }): ReactNode {
       onBlur={() => setPointed(false)}
       onClick={({ detail }) => {
         // A double click is one action, but several keys may be written in quick succession.
-        if (detail < 2 || type === 'write') void runLine(session, printWish({ type }));
+        if (detail < 2 || type === 'write') void runTry(session, type);
       }}
     >
       {TRY_LABELS[type]()}

@@ -21,6 +21,7 @@ import { toggleSide, useCoveringSelection, usePanels } from '../../state/selecti
 import { useViewer, type Tool } from '../../state/selection/viewer-store.ts';
 import { TimeControls } from '../../panels/timeline/time-controls.tsx';
 import { useInScene } from '../../state/lesson/scene-store.ts';
+import { useView } from '../../state/view/use-view.ts';
 import { BenchBar } from './bench-bar.tsx';
 import { Drawer } from './drawer.tsx';
 import { usePanelMemory } from './panel-memory.ts';
@@ -53,6 +54,8 @@ export function Bench({ palette }: { readonly palette: ReactNode }) {
   const live = useLive();
   const isInScene = useInScene();
   useEffect(() => (isInScene ? undefined : paceByNarrator(live)), [live, isInScene]);
+  // The table of steps has its own buttons, and needs no legend.
+  const isSteps = useView() === 'steps';
   usePanelMemory();
   return (
     <TooltipGroup>
@@ -72,7 +75,7 @@ export function Bench({ palette }: { readonly palette: ReactNode }) {
           <Side isOpen={side === 'open'} />
         )}
         <main className="bench-picture" aria-label={t('Cluster')}>
-          <Stage phone={phone} tools={phone ? undefined : LEGEND} />
+          <Stage phone={phone} tools={phone || isSteps ? undefined : LEGEND} />
           <Loading isSmall>
             <OnPicture />
           </Loading>
@@ -82,7 +85,7 @@ export function Bench({ palette }: { readonly palette: ReactNode }) {
           <BenchNotices />
         </Loading>
         {phone && side === 'closed' && <NewestAction />}
-        {(!phone || side === 'closed') && !isInScene && <ActionRow />}
+        {(!phone || side === 'closed') && !isInScene && !isSteps && <ActionRow />}
         <Loading area="deck">
           <TimeControls phone={phone} />
         </Loading>

@@ -1,0 +1,47 @@
+// What the table of steps adds to the narrator's headline: an invitation while it is empty, and the verdict.
+
+import { paragraph, t } from '../../../language/translate.ts';
+import type { World } from '../../state/world.ts';
+import { unitsOf } from '../../topics/attempts/units.ts';
+import { verdictWords } from '../../topics/attempts/verdict-words.ts';
+import { verdictOf } from '../../topics/attempts/verdict.ts';
+import type { Kind, Told, Words } from './told.ts';
+
+const ALARMS: ReadonlySet<Kind> = new Set([
+  'broken',
+  'data-lost',
+  'stopped',
+  'forced',
+  'torn',
+  'pd-out',
+]);
+
+/** Null leaves the headline to the narrator. */
+export function stepsHeadline(world: World, told: Told): Words | null {
+  if (told.pace !== 'rest' || ALARMS.has(told.kind)) return null;
+  const units = unitsOf(world);
+  if (units.every(({ isSetup }) => isSetup))
+    return {
+      what: t('Send your own transactions.'),
+      then: t(
+        'Press Read or Write under a client, and then a key. Time waits after each step, so the clients can take turns.',
+      ),
+    };
+  const verdict = verdictOf(world, units);
+  // The secondaries of a held commit come after its end, and the verdict waits for them.
+  const last = world.deeds.list.findLast(({ command }) => command.type !== 'continue-commit');
+  if (
+    verdict === null ||
+    (last?.record ?? 0) > verdict.n ||
+    world.transactions.list.some(({ heldAt }) => heldAt)
+  )
+    return null;
+  const [what, why] = verdictWords(verdict);
+  const leads =
+    verdict.type === 'wrong' || (verdict.type === 'serial' && verdict.aborted.length === 0);
+  if (leads) return { what, then: why };
+  return {
+    what: told.what,
+    then: paragraph([told.then, what, verdict.type === 'unjudged' ? why : null]),
+  };
+}

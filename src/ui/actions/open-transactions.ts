@@ -1,0 +1,16 @@
+// Leads to the Transactions tab from any screen of the visitor's own cluster.
+
+import { navigate, routeNow } from '../navigation/navigate.ts';
+import { isOnBench } from '../navigation/route.ts';
+import { closeSheet } from '../state/selection/panels.ts';
+import { setViewer } from '../state/selection/viewer-store.ts';
+import { rememberTools } from './cluster-screen.ts';
+
+export function openTransactions(): void {
+  if (!isOnBench(routeNow())) {
+    rememberTools(true);
+    navigate({ screen: 'bench', view: 'transactions' });
+  }
+  setViewer({ view: 'steps', selection: null });
+  closeSheet();
+}

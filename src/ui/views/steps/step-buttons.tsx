@@ -1,0 +1,161 @@
+// The buttons with which a client takes its next step. They are at the foot of its column, and in its panel.
+
+import { useEffect, useRef, type CSSProperties, type MouseEvent, type ReactNode } from 'react';
+import type { Bytes } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
+import type { Column } from '../../../projections/explanations/actions/step-column.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import { giveAndSettle, takeHelp, takeStep } from '../../actions/take-step.ts';
+import { Button } from '../../components/button.tsx';
+import { Menu, MenuItem } from '../../components/menu.tsx';
+import { isPhoneNow } from '../../components/use-size.ts';
+import { useLive } from '../../state/cluster/live.ts';
+import { setDraft, useSteps } from '../../state/selection/steps-store.ts';
+import { useColumn } from './step-heads.tsx';
+import { StepPrompt, VERBS } from './step-prompt.tsx';
+
+interface Props {
+  readonly client: NodeId;
+  /** These keys get a button each. */
+  readonly keys: readonly Bytes[];
+  readonly style?: CSSProperties;
+}
+
+export function StepButtons({ client, keys, style }: Props): ReactNode {
+  const column = useColumn(client);
+  const { state, isOpen } = column;
+  const draft = useSteps((steps) =>
+    steps.draft?.client === client && state === 'ready' ? steps.draft : null,
+  );
+  const box = useRef<HTMLDivElement>(null);
+  const hasFocus = useRef(false);
+  // Each press replaces the controls, so the focus has to move on to the new ones.
+  useEffect(() => {
+    const active = document.activeElement;
+    const isLost = active === null || active === document.body || active.matches(':disabled');
+    if (draft === null && !(hasFocus.current && isLost)) return;
+    // A phone's keyboard would cover the table, although the proposed value usually does.
+    // Untranslated: these are selectors.
+    const first = box.current?.querySelector<HTMLElement>(
+      isPhoneNow() ? 'button' : 'input, button',
+    );
+    (first ?? box.current)?.focus({ preventScroll: true });
+  }, [draft, state, isOpen]);
+  useEffect(() => () => setDraft(null), []);
+  return (
+    <div
+      ref={box}
+      className="step-buttons"
+      style={style}
+      role="group"
+      tabIndex={-1}
+      aria-label={t('Next step of {client}', { client })}
+      onFocus={() => (hasFocus.current = true)}
+      onBlur={({ relatedTarget }) => (hasFocus.current = relatedTarget === null)}
+    >
+      {draft !== null ? (
+        <StepPrompt draft={draft} keys={keys} />
+      ) : state === 'ready' ? (
+        <Ready column={column} />
+      ) : (
+        <Waiting column={column} />
+      )}
+    </div>
+  );
+}
+
+/** The second click of a double click would give the step again. */
+const once =
+  (run: () => Promise<void>) =>
+  ({ detail }: MouseEvent): void =>
+    void (detail < 2 && run());
+
+const MORE = [
+  ['lock', 'lock'],
+  ['delete', 'trash'],
+  ['insert', 'add'],
+  ['scan', 'search'],
+] as const;
+
+function Ready({ column: { client, isOpen, mode } }: { readonly column: Column }): ReactNode {
+  const live = useLive();
+  const commit = (stepwise: boolean): Promise<void> =>
+    takeStep(live, client, { does: 'commit', stepwise });
+  const look = isOpen ? 'primary small' : 'small';
+  return (
+    <>
+      {(['read', 'write'] as const).map((does) => (
+        <Button key={does} look="small" onClick={() => setDraft({ client, does })}>
+          {VERBS[does]()}
+        </Button>
+      ))}
+      <span className="step-commit">
+        <Button look={look} disabled={!isOpen} onClick={once(() => commit(false))}>
+          {t('Commit')}
+        </Button>
+        <Menu
+          side="top"
+          align="end"
+          opener={
+            <Button
+              look={look}
+              disabled={!isOpen}
+              icon="down"
+              aria-label={t('Other ways to commit')}
+            />
+          }
+        >
+          <MenuItem icon="step" disabled={mode === 'none'} onSelect={() => void commit(true)}>
+            {t('Commit step by step')}
+          </MenuItem>
+        </Menu>
+      </span>
+      <Menu side="top" align="end" opener={<Button look="small">{t('More')}</Button>}>
+        {MORE.map(([does, icon]) => (
+          <MenuItem key={does} icon={icon} onSelect={() => setDraft({ client, does })}>
+            {VERBS[does]()}
+          </MenuItem>
+        ))}
+        <MenuItem
+          icon="undo"
+          disabled={!isOpen}
+          onSelect={() => void takeStep(live, client, { does: 'rollback' })}
+        >
+          {t('Roll back')}
+        </MenuItem>
+      </Menu>
+    </>
+  );
+}
+
+function Waiting({
+  column: { client, state, reason, help },
+}: {
+  readonly column: Column;
+}): ReactNode {
+  const live = useLive();
+  const goOn = (toEnd: boolean): Promise<void> =>
+    giveAndSettle(live, { type: 'continue-commit', client, toEnd });
+  if (state === 'down') return null;
+  if (state === 'held')
+    return (
+      <>
+        <Button look="primary small" icon="step" onClick={() => void goOn(false)}>
+          {t('Next step')}
+        </Button>
+        <Button look="small" onClick={once(() => goOn(true))}>
+          {t('Finish the commit')}
+        </Button>
+      </>
+    );
+  return (
+    <>
+      <p>{reason}</p>
+      {help !== null && (
+        <Button look="small" onClick={once(() => takeHelp(live, help))}>
+          {help.label}
+        </Button>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,191 @@
+// The headings of the table's columns: a client with its mode, and a key with its leader.
+
+import type { CSSProperties, ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { columnOf, type Column } from '../../../projections/explanations/actions/step-column.ts';
+import type { KeyStack } from '../../../projections/pictures/steps/key-stacks.ts';
+import { MODE_WORDS } from '../../../projections/pictures/steps/step-words.ts';
+import { nameIn, nodeName, shown } from '../../../projections/state/format.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { pdLeader } from '../../../projections/topics/cluster/pd-group.ts';
+import { MODES } from '../../../sim/mark.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import { giveAndSettle } from '../../actions/take-step.ts';
+import { Button } from '../../components/button.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { Menu, MenuItem, MenuLine } from '../../components/menu.tsx';
+import { useLive, useModel, useStageModel } from '../../state/cluster/live.ts';
+import { setWay, useSteps } from '../../state/selection/steps-store.ts';
+import { select } from '../../state/selection/viewer-store.ts';
+
+export const useColumn = (client: NodeId): Column =>
+  useStageModel((world) => columnOf(world, client), [client]);
+
+interface HeadProps {
+  readonly canAct: boolean;
+  readonly style?: CSSProperties;
+}
+
+export function ClientHead({
+  client,
+  canAct,
+  style,
+}: HeadProps & { readonly client: NodeId }): ReactNode {
+  const live = useLive();
+  const column = useColumn(client);
+  const { name, mode, state, isRunning, help } = column;
+  const type = isRunning ? 'kill' : state === 'down' && help !== null ? 'restart' : null;
+  return (
+    <div className="step-head" style={style} data-client={client}>
+      {name !== null && <b className="step-name">{name}</b>}
+      {state === 'down' ? (
+        <span>{t('{name} is down', { name: client })}</span>
+      ) : canAct ? (
+        <ModeMenu column={column} />
+      ) : (
+        <span>{name === null ? client : `${client} · ${MODE_WORDS[mode]()[0]}`}</span>
+      )}
+      {canAct && type !== null && (
+        <Button
+          look="text"
+          onClick={({ detail }) => detail < 2 && void giveAndSettle(live, { type, node: client })}
+        >
+          {type === 'kill'
+            ? t('Kill {name}', { name: client })
+            : t('Restart {name}', { name: client })}
+        </Button>
+      )}
+    </div>
+  );
+}
+
+const PATHS = {
+  asyncCommit: () => [t('async commit'), t('It is committed as soon as every key is locked.')],
+  onePc: () => [t('one-phase commit'), t('One request commits it, if its keys share a Region.')],
+} as const;
+
+export function ModeMenu({
+  column: { client, name, mode, isOpen },
+}: {
+  readonly column: Column;
+}): ReactNode {
+  const way = useSteps(({ ways }) => ways[client]) ?? {};
+  const next = way.mode ?? mode;
+  const paths = ['asyncCommit', 'onePc'] as const;
+  const words = [
+    client,
+    MODE_WORDS[isOpen ? mode : next]()[0],
+    ...paths.flatMap((path) => (way[path] && !isOpen ? PATHS[path]()[0] : [])),
+  ];
+  const item = (
+    role: string,
+    isOn: boolean,
+    [title, meaning]: readonly string[],
+    onSelect: () => void,
+  ): ReactNode => (
+    <MenuItem
+      key={title}
+      className="menu-item step-choice"
+      icon="check"
+      role={role}
+      aria-checked={isOn}
+      onSelect={onSelect}
+    >
+      <span>
+        {title} <small>{meaning}</small>
+      </span>
+    </MenuItem>
+  );
+  return (
+    <Menu
+      opener={
+        <button type="button" className="step-mode" aria-description={t('Mode')}>
+          <span className="ellipsis">{words.join(' · ')}</span>
+          <Icon name="down" size={14} />
+        </button>
+      }
+    >
+      {isOpen && (
+        <p className="menu-label">
+          {t('{name} keeps its mode. The next transaction uses:', { name: name ?? '' })}
+        </p>
+      )}
+      {MODES.map((each) =>
+        item('menuitemradio', each === next, MODE_WORDS[each](), () =>
+          setWay(client, { ...way, mode: each }),
+        ),
+      )}
+      <MenuLine />
+      {paths.map((path) => {
+        const { [path]: isOn = false, ...rest } = way;
+        return item('menuitemcheckbox', isOn, PATHS[path](), () =>
+          setWay(client, isOn ? rest : { ...way, [path]: true }),
+        );
+      })}
+    </Menu>
+  );
+}
+
+export function KeyHead({
+  stack,
+  canAct,
+  style,
+}: HeadProps & { readonly stack: KeyStack }): ReactNode {
+  const { key, leader } = stack;
+  const home = leader === null ? t('no leader') : t('on {store}', { store: nodeName(leader) });
+  return (
+    <div className="step-head step-key-head" style={style}>
+      <code className="ellipsis" title={shown(key)}>
+        {shown(key)}
+      </code>
+      {canAct ? (
+        <Menu
+          opener={
+            <Button look="text" aria-label={`${shown(key)} ${home}`}>
+              {home}
+              <Icon name="down" size={12} />
+            </Button>
+          }
+        >
+          <KeyItems stack={stack} />
+        </Menu>
+      ) : (
+        <span>{home}</span>
+      )}
+    </div>
+  );
+}
+
+const downNodes = ({ nodes }: World): NodeId[] =>
+  Object.values(nodes).flatMap(({ id, kind, status }) =>
+    kind !== 'client' && status === 'down' ? id : [],
+  );
+
+function KeyItems({ stack: { key, leader } }: { readonly stack: KeyStack }): ReactNode {
+  const live = useLive();
+  const pd = useModel(pdLeader);
+  const down = useModel(downNodes);
+  const item = (type: 'kill' | 'restart', node: NodeId, aside?: string): ReactNode => {
+    const name = nameIn(live.source.world, node);
+    return (
+      <MenuItem
+        key={node}
+        icon={type}
+        aside={aside}
+        onSelect={() => void giveAndSettle(live, { type, node })}
+      >
+        {type === 'kill' ? t('Kill {name}', { name }) : t('Restart {name}', { name })}
+      </MenuItem>
+    );
+  };
+  return (
+    <>
+      {leader !== null && item('kill', leader, t('leads {key}', { key: shown(key) }))}
+      {pd !== null && item('kill', pd, t('gives timestamps'))}
+      {down.map((node) => item('restart', node))}
+      <MenuItem icon="info" onSelect={() => select({ type: 'key', key })}>
+        {t('More about {key}', { key: shown(key) })}
+      </MenuItem>
+    </>
+  );
+}

@@ -1,0 +1,152 @@
+// Asks for what a step still lacks: its key, its value, or the range of a scan.
+
+import type { ComponentProps, FormEvent, KeyboardEvent, ReactNode } from 'react';
+import type { Bytes } from '../../../base/bytes.ts';
+import { bytesOfPrintable, printable } from '../../../base/printable.ts';
+import { t } from '../../../language/translate.ts';
+import { CHANGE, type HandStep } from '../../../projections/explanations/actions/offer.ts';
+import { proposedValue } from '../../../projections/explanations/actions/step-column.ts';
+import { shown } from '../../../projections/state/format.ts';
+import { chooseKey, takeStep } from '../../actions/take-step.ts';
+import { Button } from '../../components/button.tsx';
+import { useLive } from '../../state/cluster/live.ts';
+import { setDraft, type Draft } from '../../state/selection/steps-store.ts';
+
+export const VERBS: Readonly<Record<Draft['does'], () => string>> = {
+  read: () => t('Read'),
+  write: () => t('Write'),
+  lock: () => t('Lock and read'),
+  delete: () => t('Delete'),
+  insert: () => t('Insert'),
+  scan: () => t('Scan'),
+};
+
+interface PromptProps {
+  readonly title: string;
+  /** `typed` returns the text in one of the fields. */
+  readonly onSubmit: (typed: (name: string) => string) => void;
+  readonly onCancel: () => void;
+  readonly children: ReactNode;
+}
+
+export function Prompt({ title, onSubmit, onCancel, children }: PromptProps): ReactNode {
+  const submit = (event: FormEvent<HTMLFormElement>): void => {
+    event.preventDefault();
+    const fields = [...event.currentTarget.querySelectorAll('input')];
+    onSubmit((name) => fields.find((field) => field.name === name)?.value.trim() ?? '');
+  };
+  const cancel = (event: KeyboardEvent): void => {
+    if (event.key !== 'Escape') return;
+    event.stopPropagation();
+    onCancel();
+  };
+  return (
+    <form className="step-prompt" aria-label={title} onSubmit={submit} onKeyDown={cancel}>
+      <p>{title}</p>
+      {children}
+      <Button look="bare small" icon="close" aria-label={t('Cancel')} onClick={onCancel} />
+    </form>
+  );
+}
+
+export const Field = ({
+  label,
+  ...input
+}: ComponentProps<'input'> & { readonly label: string }): ReactNode => (
+  <input
+    className="input"
+    aria-label={label}
+    placeholder={label}
+    autoComplete="off"
+    autoCapitalize="off"
+    spellCheck={false}
+    onFocus={({ target }) => target.select()}
+    {...input}
+  />
+);
+
+/** `+10` adds to the value, and `=-5` writes exactly what follows the equals sign. */
+function writeOf(does: 'write' | 'insert', key: Bytes, typed: string): HandStep {
+  const change = typed.normalize('NFKC').replace('−', '-').replace(/\s/g, '');
+  if (does === 'write' && CHANGE.test(change)) return { does, key, by: Number(change) };
+  return { does, key, value: bytesOfPrintable(typed.replace(/^=(?=[+-]\d+$)/, '')) };
+}
+
+export function StepPrompt({
+  draft,
+  keys,
+}: {
+  readonly draft: Draft;
+  readonly keys: readonly Bytes[];
+}): ReactNode {
+  const live = useLive();
+  const { client, does, key } = draft;
+  const verb = VERBS[does]();
+  const onCancel = (): void => setDraft(null);
+  const send = (
+    <Button look="primary small" type="submit">
+      {verb}
+    </Button>
+  );
+  if (does === 'scan')
+    return (
+      <Prompt
+        title={t('Leave both empty to scan all keys.')}
+        onCancel={onCancel}
+        onSubmit={(typed) =>
+          void takeStep(live, client, {
+            does,
+            from: bytesOfPrintable(typed('from')),
+            to: bytesOfPrintable(typed('to')),
+          })
+        }
+      >
+        <Field name="from" label={t('from key')} />
+        <Field name="to" label={t('before key')} />
+        {send}
+      </Prompt>
+    );
+  if (key !== undefined && (does === 'write' || does === 'insert')) {
+    const proposed = printable(proposedValue(live.source.world, client, key));
+    return (
+      <Prompt
+        key={key}
+        title={t(
+          '{isWrite, select, true {New value of {key}, or a change such as +10} other {Value of {key}}}',
+          { isWrite: does === 'write', key: shown(key) },
+        )}
+        onCancel={onCancel}
+        onSubmit={(typed) => void takeStep(live, client, writeOf(does, key, typed('value')))}
+      >
+        <Field
+          name="value"
+          label={t('value')}
+          required
+          defaultValue={CHANGE.test(proposed) ? `=${proposed}` : proposed}
+        />
+        {send}
+      </Prompt>
+    );
+  }
+  return (
+    <Prompt
+      title={t('{verb} which key?', { verb })}
+      onCancel={onCancel}
+      onSubmit={(typed) =>
+        typed('key') !== '' && chooseKey(live, draft, bytesOfPrintable(typed('key')))
+      }
+    >
+      {keys.map((each) => (
+        <Button
+          key={each}
+          look="small"
+          className="step-key"
+          onClick={() => chooseKey(live, draft, each)}
+        >
+          <span className="ellipsis">{shown(each)}</span>
+        </Button>
+      ))}
+      <Field name="key" label={t('other (context: a key)')} enterKeyHint="go" />
+    </Prompt>
+  );
+}

@@ -1,0 +1,197 @@
+// The table of steps on a wide screen: a column for each client, with the keys' versions and locks between them.
+
+import type { ReactNode } from 'react';
+import { textOf } from '../../../base/bytes.ts';
+import { t } from '../../../language/translate.ts';
+import type { KeyStack } from '../../../projections/pictures/steps/key-stacks.ts';
+import { stackText } from '../../../projections/pictures/steps/steps-text.ts';
+import { shown } from '../../../projections/state/format.ts';
+import { chooseKey } from '../../actions/take-step.ts';
+import { Icon } from '../../components/icon.tsx';
+import { useLive } from '../../state/cluster/live.ts';
+import { useSteps } from '../../state/selection/steps-store.ts';
+import { StepButtons } from './step-buttons.tsx';
+import { ClientHead, KeyHead } from './step-heads.tsx';
+import { keyOfRow, StepRow } from './step-row.tsx';
+import {
+  INDENT,
+  linesOf,
+  ROW_GAP,
+  stepsLayout,
+  type Line,
+  type Span,
+  type StepsLayout,
+} from './steps-layout.ts';
+import type { TableProps } from './use-table.ts';
+
+/** The cells of the head and the foot share one grid area, so the tallest sets its height. */
+const cell = ({ left, width }: Span): { marginLeft: number; width: number } => ({
+  marginLeft: left,
+  width,
+});
+
+export function StepsColumns({ table, width, older, adders, ...tools }: TableProps): ReactNode {
+  const { clients, stacks, rows } = table;
+  const { canAct } = tools;
+  const layout = stepsLayout(table, width);
+  const { middle, top } = layout;
+  const keys = stacks.map(({ key }) => key);
+  const between = { left: middle.left - 20, width: middle.width + 40 };
+  return (
+    <div className="steps-sheet" style={{ minWidth: layout.width }}>
+      <header className="steps-heads">
+        {clients.map((client, place) => [
+          <ClientHead
+            key={client}
+            client={client}
+            canAct={canAct}
+            style={cell(layout.client(client))}
+          />,
+          place === 0 &&
+            stacks.map((stack) => (
+              <KeyHead
+                key={stack.key}
+                stack={stack}
+                canAct={canAct}
+                style={cell(layout.key(stack.key))}
+              />
+            )),
+        ])}
+      </header>
+      {older}
+      <div className="steps-body" style={{ minHeight: layout.height }}>
+        {stacks.map((stack) => (
+          <Stack key={stack.key} stack={stack} layout={layout} />
+        ))}
+        <ol aria-label={t('Steps')}>
+          {rows.map((row, place) => {
+            const span = row.client === null ? between : layout.client(row.client);
+            const indent = row.isPart ? INDENT : 0;
+            const box = {
+              left: span.left + indent,
+              width: span.width - indent,
+              top: top(place),
+              height: top(place + 1) - top(place) - ROW_GAP,
+            };
+            return <StepRow key={keyOfRow(row)} row={row} style={box} {...tools} />;
+          })}
+        </ol>
+        <svg className="steps-lines" aria-hidden="true">
+          {linesOf(table, layout).map((line) => (
+            <Arrow key={line.id} line={line} />
+          ))}
+        </svg>
+      </div>
+      {canAct && (
+        <footer className="steps-feet">
+          {clients.map((client) => (
+            <StepButtons
+              key={client}
+              client={client}
+              keys={keys}
+              style={cell(layout.client(client))}
+            />
+          ))}
+          <div className="steps-adders" style={cell(between)}>
+            {adders}
+          </div>
+        </footer>
+      )}
+    </div>
+  );
+}
+
+const TONES: Readonly<Record<Line['type'], string>> = {
+  read: 'replication',
+  ask: 'replication',
+  bracket: 'replication',
+  met: 'lock',
+  lock: 'lock',
+  wait: 'lock',
+  commit: 'commit',
+  unlock: 'muted',
+  refused: 'fault',
+  circle: 'fault',
+};
+
+const Arrow = ({ line: { type, path, dot, tip } }: { readonly line: Line }): ReactNode => (
+  <g data-tone={TONES[type]} data-type={type}>
+    <path d={path} />
+    {dot && <circle cx={dot.x} cy={dot.y} r={3.5} />}
+    {tip && (
+      <polygon
+        points={[
+          tip.x,
+          tip.y,
+          tip.x - tip.way * 8,
+          tip.y - 4.5,
+          tip.x - tip.way * 8,
+          tip.y + 4.5,
+        ].join()}
+      />
+    )}
+  </g>
+);
+
+/** While a step asks for its key, a click on the stack answers. The prompt has a button for the keyboard. */
+function Stack({
+  stack,
+  layout,
+}: {
+  readonly stack: KeyStack;
+  readonly layout: StepsLayout;
+}): ReactNode {
+  const live = useLive();
+  const { key, versions, locks } = stack;
+  const draft = useSteps((steps) => (steps.draft?.does === 'scan' ? null : steps.draft));
+  const reach = (from: number, to: number | null, gap: number): object =>
+    to === null
+      ? { top: layout.top(from), bottom: gap }
+      : { top: layout.top(from), height: layout.top(to) - layout.top(from) - gap };
+  return (
+    <div
+      className="key-stack"
+      style={layout.key(key)}
+      role="img"
+      aria-label={stackText(stack)}
+      data-names={`key:${textOf(key)}`}
+      data-target={(draft !== null && (draft.key ?? key) === key) || undefined}
+      onClick={() => draft && chooseKey(live, draft, key)}
+    >
+      {versions.map(({ commitTs, value, stamp, from, isNew }, i) => (
+        <div
+          key={commitTs}
+          className="key-version"
+          style={reach(from, versions[i + 1]?.from ?? null, 2)}
+          data-new={isNew || undefined}
+          data-missing={value === null || undefined}
+        >
+          <p>
+            <b className="ellipsis">
+              {value === null ? (commitTs === 0 ? t('no value') : t('deleted')) : shown(value)}
+            </b>
+            <code>{stamp}</code>
+          </p>
+        </div>
+      ))}
+      {locks.map(({ startTs, from, to, label, holder, life }) => (
+        <div
+          key={`${startTs}/${from}`}
+          className="key-lock"
+          // A lock that ends without a new version reaches into the row that removed it.
+          style={reach(
+            from,
+            to,
+            to === null || versions.some((version) => version.from === to) ? 5 : -22,
+          )}
+          title={t('locked by {holder}', { holder })}
+          data-names={`lock:${textOf(key)}`}
+        >
+          <Icon name="lock" size={20} />
+          <p className="ellipsis">{label}</p>
+          {life !== null && <small>{life}</small>}
+        </div>
+      ))}
+    </div>
+  );
+}

@@ -1,0 +1,189 @@
+// Where the table's columns, rows and lines go. The keys lie between the first two clients.
+
+import type { Bytes } from '../../../base/bytes.ts';
+import type { Link, Row } from '../../../projections/pictures/steps/row.ts';
+import type { StepsTable } from '../../../projections/pictures/steps/steps-table.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+
+export interface Span {
+  readonly left: number;
+  readonly width: number;
+}
+
+export interface StepsLayout {
+  readonly width: number;
+  readonly height: number;
+  /** All keys together. */
+  readonly middle: Span;
+  readonly client: (client: NodeId) => Span;
+  readonly key: (key: Bytes) => Span;
+  /** The upper edge of a row. Beyond the last one, it is the end of the table. */
+  readonly top: (row: number) => number;
+}
+
+const MARGIN = 20;
+const KEY_GAP = 12;
+const CLIENT_GAP = 16;
+const CLIENT_LEAST = 232;
+export const ROW_GAP = 6;
+export const INDENT = 18;
+/** A lock that is still held reaches this far below the last row, which leaves room for its remaining time. */
+const TAIL = 20;
+
+const heightOf = ({ type, why }: Row): number =>
+  type === 'start' ? 20 : type === 'gap' ? 30 : (why === undefined ? 30 : 46) + ROW_GAP;
+
+const within = (least: number, value: number, most: number): number =>
+  Math.round(Math.max(least, Math.min(value, most)));
+
+export function stepsLayout({ clients, stacks, rows }: StepsTable, room: number): StepsLayout {
+  const count = stacks.length;
+  const fixed = 2 * MARGIN + (clients.length - 2) * CLIENT_GAP + Math.max(0, count - 1) * KEY_GAP;
+  const keyWidth = within(72, (room - fixed - 64 - clients.length * 280) / Math.max(1, count), 120);
+  const rest = room - fixed - count * keyWidth;
+  const clientWidth = within(CLIENT_LEAST, (rest - 64) / clients.length, 320);
+  const reach = within(24, Math.floor((rest - clients.length * clientWidth) / 2), 140);
+  const whole = fixed + count * keyWidth + clients.length * clientWidth + 2 * reach;
+  const start = MARGIN + Math.max(0, Math.floor((room - whole) / 2));
+  const middle = {
+    left: start + clientWidth + reach,
+    width: Math.max(0, count * (keyWidth + KEY_GAP) - KEY_GAP),
+  };
+  const tops = [0];
+  for (const row of rows) tops.push((tops.at(-1) ?? 0) + heightOf(row));
+  const height = (tops.at(-1) ?? 0) + TAIL;
+  return {
+    width: whole,
+    height,
+    middle,
+    client: (client) => {
+      const place = clients.indexOf(client) - 1;
+      const left =
+        place < 0 ? start : middle.left + middle.width + reach + place * (clientWidth + CLIENT_GAP);
+      return { left, width: clientWidth };
+    },
+    key: (key) => ({
+      left: middle.left + stacks.findIndex((stack) => stack.key === key) * (keyWidth + KEY_GAP),
+      width: keyWidth,
+    }),
+    top: (row) => tops[row] ?? height,
+  };
+}
+
+interface Point {
+  readonly x: number;
+  readonly y: number;
+}
+
+export interface Line {
+  readonly id: string;
+  readonly type: Link['type'] | 'bracket' | 'circle';
+  readonly path: string;
+  readonly dot?: Point;
+  /** The arrowhead, which points right if `way` is 1. */
+  readonly tip?: Point & { readonly way: number };
+}
+
+/** Where a row's lines meet it, and the direction from there to the keys. */
+function anchorOf(
+  layout: StepsLayout,
+  { client, isPart }: Row,
+  place: number,
+): Point & { way: number } {
+  const { left, width } = layout.client(client ?? '');
+  const y = layout.top(place) + 15;
+  return left < layout.middle.left
+    ? { x: left + width, y, way: 1 }
+    : { x: left + (isPart ? INDENT : 0), y, way: -1 };
+}
+
+const edgeOf = ({ left, width }: Span, way: number): number => (way > 0 ? left : left + width);
+
+export function linesOf(table: StepsTable, layout: StepsLayout): Line[] {
+  return table.rows.flatMap((row, place) => [
+    ...row.links.flatMap((link, i) =>
+      lineOf(table, layout, place, link).map((line) => ({ ...line, id: `${row.id}/${i}` })),
+    ),
+    ...bracketOf(layout, row, place),
+    ...circleOf(table, layout, row, place),
+  ]);
+}
+
+function lineOf(
+  { rows, stacks }: StepsTable,
+  layout: StepsLayout,
+  place: number,
+  link: Link,
+): Omit<Line, 'id'>[] {
+  const { key, type, commitTs } = link;
+  const row = rows[place];
+  const versions = stacks.find((stack) => stack.key === key)?.versions;
+  if (row === undefined || versions === undefined) return [];
+  const anchor = anchorOf(layout, row, place);
+  const { way } = anchor;
+  const edge = edgeOf(layout.key(key), way);
+  // A line that crosses another key of the same row passes below that key's words.
+  const isBehind = row.links.some((other) => (way > 0 ? other.key < key : other.key > key));
+  const isLocking = row.links.some((other) => other.type === 'lock');
+  if (type !== 'read' && type !== 'ask' && type !== 'met') {
+    const y = anchor.y + (isBehind ? 11 : 0);
+    return [
+      {
+        type,
+        path: `M${anchor.x} ${y}H${edge}`,
+        dot: { x: anchor.x, y },
+        tip: { x: edge, y, way },
+      },
+    ];
+  }
+  const y = anchor.y + (isLocking ? 10 : 0);
+  const tip = { x: anchor.x, y, way: -way };
+  const x = edge + way * 16;
+  const read = versions.findIndex((version) => version.commitTs === commitTs);
+  const next = read < 0 ? undefined : versions[read + 1];
+  if (next === undefined || next.from > place)
+    return [{ type, path: `M${x} ${y}H${tip.x}`, dot: { x, y }, tip }];
+  // The arrow leaves the old version, and runs down beside the newer ones.
+  const from = layout.top(next.from) - 11;
+  const beside = edge - (way * KEY_GAP) / 2;
+  const path = `M${x} ${from}H${beside + way * 10}Q${beside} ${from} ${beside} ${from + 12}V${y - 12}Q${beside} ${y} ${beside - way * 12} ${y}H${tip.x}`;
+  return [{ type, path, dot: { x, y: from }, tip }];
+}
+
+function bracketOf(layout: StepsLayout, { id, bracket = [] }: Row, place: number): Line[] {
+  const [first] = bracket;
+  if (first === undefined) return [];
+  const { left } = layout.key(first);
+  const right = edgeOf(layout.key(bracket.at(-1) ?? first), -1);
+  return [
+    { id, type: 'bracket', path: `M${left - 3} ${layout.top(place) + 11}v-7H${right + 3}v7` },
+  ];
+}
+
+/** Each wait of a deadlock leads on from its lock to the row in which that lock's holder waits. */
+function circleOf(
+  { rows, stacks }: StepsTable,
+  layout: StepsLayout,
+  { id, circle = [] }: Row,
+  last: number,
+): Line[] {
+  const waits = circle.flatMap(({ startTs, key }) => {
+    const place = rows.findLastIndex(
+      (row, i) =>
+        i <= last && row.startTs === startTs && row.links.some((link) => link.key === key),
+    );
+    const row = rows[place];
+    return row && stacks.some((stack) => stack.key === key)
+      ? { key, ...anchorOf(layout, row, place) }
+      : [];
+  });
+  if (waits.length < circle.length) return [];
+  return waits.map((wait, i) => {
+    const next = waits[(i + 1) % waits.length] ?? wait;
+    const x = edgeOf(layout.key(wait.key), wait.way);
+    const y = next.y + Math.sign(wait.y - next.y) * 9;
+    const bend = next.x + next.way * 40;
+    const path = `M${x} ${wait.y}C${bend} ${wait.y} ${bend} ${y} ${next.x} ${y}`;
+    return { id: `${id}/circle/${i}`, type: 'circle', path, tip: { x: next.x, y, way: -next.way } };
+  });
+}

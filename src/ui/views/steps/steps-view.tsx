@@ -1,0 +1,141 @@
+// The view of transactions, step by step. It picks the table's form for its width, and keeps the newest row in sight.
+
+import { useLayoutEffect, useRef, useState, type ReactNode } from 'react';
+import type { Bytes } from '../../../base/bytes.ts';
+import { bytesOfPrintable } from '../../../base/printable.ts';
+import { t } from '../../../language/translate.ts';
+import { freeNames } from '../../../projections/explanations/actions/key-kinds.ts';
+import { stepsHeadline } from '../../../projections/explanations/narrator/steps-headline.ts';
+import type { StepsTable, TableAsk } from '../../../projections/pictures/steps/steps-table.ts';
+import { verdictWords } from '../../../projections/topics/attempts/verdict-words.ts';
+import { ALL_CLIENTS } from '../../../sim/cluster-config.ts';
+import { act } from '../../actions/act.ts';
+import { Button } from '../../components/button.tsx';
+import type { ViewProps } from '../../drawing/view-props.ts';
+import { useRoute } from '../../navigation/navigate.ts';
+import { isOnBench } from '../../navigation/route.ts';
+import { useLive, useModel, useSessionState } from '../../state/cluster/live.ts';
+import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
+import { useSaying } from '../../state/selection/view-words.ts';
+import { narration } from '../../state/view/narration.ts';
+import { useBrokenInvariants } from '../../state/view/use-violations.ts';
+import { Field, Prompt } from './step-prompt.tsx';
+import { StepsColumns } from './steps-columns.tsx';
+import { StepsList } from './steps-list.tsx';
+import { useTable } from './use-table.ts';
+
+/** Two clients and two keys need this much room side by side. */
+const COLUMNS_FROM = 700;
+const OLDER_AT_ONCE = 10;
+const SCROLLBAR = 10;
+
+export function StepsView(props: ViewProps): ReactNode {
+  const broken = useBrokenInvariants();
+  useSaying(
+    useModel((world, now) => stepsHeadline(world, narration(world, now, broken)) ?? {}, [broken]),
+  );
+  return <Table key={useSessionState().cluster?.id} {...props} />;
+}
+
+function Table({ width, height, scale, phone }: ViewProps): ReactNode {
+  const [ask, setAsk] = useState<TableAsk>({});
+  const table = useTable(ask);
+  const canAct = useRoute(isOnBench);
+  const { rows, hiddenKeys, hiddenTransactions, verdict } = table;
+  const scroller = useRef<HTMLDivElement>(null);
+  const newest = useModel((world) => world.transactions.log.at(-1)?.n, []);
+  const lastStep = rows.at(-1)?.step;
+  useLayoutEffect(() => {
+    if (scroller.current !== null) scroller.current.scrollTop = scroller.current.scrollHeight;
+  }, [newest, lastStep, height]);
+  const Form = phone || width < COLUMNS_FROM ? StepsList : StepsColumns;
+  const older = hiddenTransactions + hiddenKeys > 0 && (
+    <p className="steps-older">
+      {hiddenTransactions > 0 && (
+        <Button
+          look="text"
+          onClick={() => setAsk({ ...ask, older: (ask.older ?? 0) + OLDER_AT_ONCE })}
+        >
+          {t('{count, plural, one {# earlier transaction} other {# earlier transactions}}', {
+            count: hiddenTransactions,
+          })}
+        </Button>
+      )}
+      {hiddenKeys > 0 && (
+        <span>
+          {t('{count, plural, one {# key is} other {# keys are}} left out', { count: hiddenKeys })}
+        </span>
+      )}
+    </p>
+  );
+  return (
+    <div
+      ref={scroller}
+      className="steps"
+      role="region"
+      aria-label={t('Transactions')}
+      tabIndex={canAct ? undefined : 0}
+      style={{ width, height, scale: `${scale}` }}
+    >
+      <Form
+        table={table}
+        width={width - SCROLLBAR}
+        canAct={canAct}
+        onFold={(step, isOpen) => setAsk({ ...ask, folds: { ...ask.folds, [step]: isOpen } })}
+        older={older}
+        adders={
+          <Adders
+            table={table}
+            onKey={(key) => setAsk({ ...ask, keys: [...(ask.keys ?? []), key] })}
+          />
+        }
+      />
+      <PictureVerdict verdict={verdict === null ? '' : verdictWords(verdict)[0]} />
+    </div>
+  );
+}
+
+function Adders({
+  table,
+  onKey,
+}: {
+  readonly table: StepsTable;
+  readonly onKey: (key: Bytes) => void;
+}): ReactNode {
+  const { session, source } = useLive();
+  const [proposed, propose] = useState<string | null>(null);
+  const node = ALL_CLIENTS.find((client) => !table.clients.includes(client));
+  const ask = (): void => {
+    for (const name of freeNames(source.world))
+      if (table.stacks.every(({ key }) => key !== name)) return propose(name);
+  };
+  const add = (name: string): void => {
+    if (name !== '') onKey(bytesOfPrintable(name));
+    propose(null);
+  };
+  if (proposed !== null)
+    return (
+      <Prompt
+        title={t('Show which key?')}
+        onCancel={() => propose(null)}
+        onSubmit={(typed) => add(typed('key'))}
+      >
+        <Field name="key" label={t('key')} defaultValue={proposed} autoFocus />
+        <Button look="primary small" type="submit">
+          {t('Show')}
+        </Button>
+      </Prompt>
+    );
+  return (
+    <>
+      <Button look="text" onClick={ask}>
+        {t('+ Key')}
+      </Button>
+      {node !== undefined && (
+        <Button look="text" onClick={() => void act(session, { type: 'join', node, labels: [] })}>
+          {t('+ Client')}
+        </Button>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,37 @@
+// The table of steps at the moment on the screen.
+
+import type { ReactNode } from 'react';
+import { missingAccounts } from '../../../projections/explanations/actions/step-offer.ts';
+import {
+  stepsTable,
+  type StepsTable,
+  type TableAsk,
+} from '../../../projections/pictures/steps/steps-table.ts';
+import { useStageModel } from '../../state/cluster/live.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
+import { voiceAt } from '../../state/lesson/scene-voice.ts';
+import type { RowTools } from './step-row.tsx';
+
+/** What both forms of the table get. */
+export interface TableProps extends Required<RowTools> {
+  readonly table: StepsTable;
+  readonly width: number;
+  /** The line about what is left out. */
+  readonly older: ReactNode;
+  /** The buttons that add a key or a client. */
+  readonly adders: ReactNode;
+}
+
+/** `ask` must keep its identity from render to render. */
+export function useTable(ask: TableAsk): StepsTable {
+  const scene = useScene();
+  return useStageModel(
+    (world, now) =>
+      stepsTable(world, now, {
+        ...ask,
+        keys: [...(scene.scene === null ? missingAccounts(world) : []), ...(ask.keys ?? [])],
+        voiceAt: (at, command) => voiceAt(scene, at, command),
+      }),
+    [ask, scene],
+  );
+}
