@@ -86,6 +86,15 @@ export const MOMENTS: Readonly<Record<ViewName | 'bank' | 'traffic' | 'rule', Mo
     return demo.loom.locator('.stage');
   },
   inside: onBench('region', [...ACCOUNTS, ...LOCKED], 'inside s3'),
+  steps: onBench('transactions', [
+    SETTLE,
+    'try step read ann',
+    'c2: try step write bob +30',
+    'c2: try step commit',
+    'try step read bob',
+    'try step write bob -30',
+    'try step commit',
+  ]),
   map: inLesson('one-map', 5),
   versions: inLesson('versions-seek', 4),
   'range-or-hash': inLesson('range-or-hash', 5),

@@ -7,7 +7,6 @@ import { isUnseen, type Mark } from '../../sim/mark.ts';
 import type { LoomEvent } from '../../sim/record.ts';
 import { isRaw, type ClientRequest } from '../../tikv/client/request.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
-import type { PlainTs } from '../../tikv/mvcc/timestamp.ts';
 import { own } from '../state/copy-on-write.ts';
 import type { KeyVersions } from '../state/mvcc.ts';
 import { LOGGED_KEPT, type LoggedEvent } from '../state/txn-log.ts';
@@ -82,12 +81,6 @@ function valueIn(
   return { value: value ?? '' };
 }
 
-function logResolving(world: World, node: NodeId, key: Bytes, lockTs?: PlainTs): void {
-  const startTs = rowsOn(world, node, key)?.lock?.startTs;
-  if (startTs !== undefined && startTs === (lockTs ?? startTs))
-    log(world, node, { type: 'key/resolving', key, startTs: Number(startTs) });
-}
-
 export const LOGGERS: { readonly [Type in LoomEvent['type']]?: Logger<Of<Type>> } = {
   'client/op-started': logOperation,
   'client/op-ended': logOperation,
@@ -98,6 +91,7 @@ export const LOGGERS: { readonly [Type in LoomEvent['type']]?: Logger<Of<Type>> 
   'client/txn-prewriting': log,
   'client/txn-fell-back': log,
   'client/txn-committing': log,
+  'client/txn-cleaning': log,
   'client/txn-ended': log,
   'client/lock-met': logOnce,
   'client/lock-settled': logOnce,
@@ -113,11 +107,9 @@ export const LOGGERS: { readonly [Type in LoomEvent['type']]?: Logger<Of<Type>> 
     if (event.reason !== 'timeout') log(world, node, event);
   },
   'txn/deadlock-found': log,
-  'txn/locks-resolved': (world, node, { keys }) => {
-    for (const key of keys) logResolving(world, node, key);
-  },
-  'txn/status-checked': (world, node, { action, primary, startTs }) => {
-    if (action.startsWith('TTLExpire')) logResolving(world, node, primary, startTs);
+  'txn/locks-resolved': (world, node, { keys }) => log(world, node, { type: 'resolved', keys }),
+  'txn/status-checked': (world, node, { action, primary }) => {
+    if (action.startsWith('TTLExpire')) log(world, node, { type: 'resolved', keys: [primary] });
   },
   'mvcc/lock-written': (world, node, event) => {
     const { key, primary, lockType, region } = event;

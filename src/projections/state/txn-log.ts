@@ -23,8 +23,6 @@ export type KeyEvent = Readonly<
     | { type: 'key/locked'; primary: Bytes; isPrewrite: boolean; value?: Bytes | null }
     | { type: 'key/committed'; commitTs: number; value?: Bytes | null }
     | { type: 'key/unlocked' }
-    /** Another client has asked the store to end the lock. */
-    | { type: 'key/resolving' }
   )
 >;
 
@@ -39,6 +37,8 @@ export type LoggedEvent =
   | ClientEvent
   | WaitEvent
   | KeyEvent
+  /** The changes that these keys have just had came from a client that resolved their locks. */
+  | { readonly type: 'resolved'; readonly keys: readonly Bytes[] }
   | Incident
   /** The operation belongs to this step. Without one, it is Loom's setup. */
   | { readonly type: 'marked'; readonly op: number; readonly step: StepMark | null }

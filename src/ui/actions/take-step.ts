@@ -20,7 +20,7 @@ async function run({ session }: Live, line: string): Promise<boolean> {
 }
 
 /** A column says what its client is still waiting for, so the limit needs no notice. */
-const settle = ({ session }: Live): Promise<unknown> => session.run('settle --within 8s');
+const settle = ({ session }: Live): Promise<unknown> => session.run('settle within 8s');
 
 export async function takeStep(live: Live, client: NodeId, step: HandStep): Promise<void> {
   const { mode, isOpen } = columnOf(live.source.world, client);

@@ -88,6 +88,8 @@ export interface Attempt {
   readonly stages: Stage[];
   readonly steps: Step[];
   writes: readonly Pair[];
+  /** The keys whose commit or rollback its client has sent. */
+  finishing: readonly Bytes[];
 }
 
 export const newAttempt = (
@@ -106,6 +108,7 @@ export const newAttempt = (
   stages: [],
   steps: [],
   writes: [],
+  finishing: [],
   ...known,
 });
 

@@ -7,7 +7,7 @@ import type { NodeId } from '../../../tikv/ids.ts';
 import type { Incident, Logged, Pair } from '../../state/txn-log.ts';
 import type { World } from '../../state/world.ts';
 import { newAttempt, type Attempt, type Of } from './attempt.ts';
-import { followKey, type KeyHistory } from './key-histories.ts';
+import { creditResolver, followKey, type KeyHistory } from './key-histories.ts';
 import { closeStage, followStage, followWait, openStage, startStage } from './stages.ts';
 import {
   addStep,
@@ -77,8 +77,7 @@ function take({ attempts, keys, incidents }: Account, session: Session, entry: L
   switch (event.type) {
     case 'key/locked':
     case 'key/committed':
-    case 'key/unlocked':
-    case 'key/resolving': {
+    case 'key/unlocked': {
       const history = keys.get(event.key) ?? { versions: [], locks: [] };
       keys.set(event.key, history);
       return followKey(history, attempts, { ...entry, event });
@@ -90,6 +89,14 @@ function take({ attempts, keys, incidents }: Account, session: Session, entry: L
       if (waiter === undefined) return;
       followWait(waiter, entry.at, event);
       return followStep(waiter, entry, event);
+    }
+    case 'resolved':
+      return creditResolver(attempts, entry.at, event.keys);
+    case 'client/txn-committing':
+    case 'client/txn-cleaning': {
+      const sender = attempts.findLast(({ startTs }) => startTs === event.startTs);
+      if (sender !== undefined) sender.finishing = [...sender.finishing, ...event.keys];
+      return follow(session, entry, event);
     }
     case 'client-died':
       for (const attempt of attempts)

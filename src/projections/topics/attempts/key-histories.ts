@@ -1,6 +1,7 @@
 // The versions and locks of each key in the log, and the step that made or ended each of them.
 
 import type { Bytes } from '../../../base/bytes.ts';
+import type { Micros } from '../../../tikv/ids.ts';
 import { isVersion, valueOf } from '../../state/mvcc.ts';
 import type { KeyEvent, Logged } from '../../state/txn-log.ts';
 import type { World } from '../../state/world.ts';
@@ -22,8 +23,6 @@ export interface Lock {
   primary: Bytes;
   isPrewritten: boolean;
   value?: Bytes | null | undefined;
-  /** Another client has asked for its end. */
-  isResolved?: true;
 }
 
 export interface KeyHistory {
@@ -40,9 +39,7 @@ export function followKey(
   const held = locks.findLast((lock) => lock.startTs === startTs && lock.endN === null);
   const owner = attempts.findLast((each) => each.startTs === startTs);
   const part = { n, at, key, lockTs: startTs };
-  if (event.type === 'key/resolving') {
-    if (held) held.isResolved = true;
-  } else if (event.type === 'key/locked') {
+  if (event.type === 'key/locked') {
     const { primary, value, isPrewrite: isPrewritten } = event;
     if (held) Object.assign(held, { primary, value, isPrewritten });
     else locks.push({ n, endN: null, startTs, primary, value, isPrewritten });
@@ -63,21 +60,46 @@ function endLock(
 ): void {
   if (lock) lock.endN = part.n;
   const own = owner?.steps.at(-1);
-  const hasMet = ({ parts }: Step): boolean =>
-    parts.some(({ type, lockTs }) => type === 'met' && lockTs === part.lockTs);
-  // Anyone can release a pessimistic lock with the same request, so only the holder's last step tells who did.
-  const isOwn =
-    lock?.isPrewritten !== false ||
+  // A one-phase commit, a rollback and a failed statement end pessimistic locks without saying so first.
+  const endsQuietly =
+    part.type === 'committed' ||
     own?.does === 'rollback' ||
     (owner?.end !== 'died' && (own?.does === 'commit' || own?.keys.includes(part.key)));
-  const step =
-    isOwn && !lock?.isResolved
-      ? own
-      : attempts
-          .flatMap(({ steps }) => steps.filter(hasMet))
-          .toSorted((a, b) => a.n - b.n)
-          .at(-1);
-  step?.parts.push(part);
+  const isOwn =
+    owner?.origin === 'program' ||
+    owner?.finishing.includes(part.key) ||
+    (!lock?.isPrewritten && endsQuietly);
+  (isOwn ? own : resolverOf(attempts, part.lockTs))?.parts.push(part);
+}
+
+/** The step that asked about this transaction last. Garbage collection resolves locks without one. */
+function resolverOf(attempts: readonly Attempt[], holder: number): Step | undefined {
+  const meetings = attempts.flatMap(({ steps }) =>
+    steps.flatMap((step) =>
+      step.parts.flatMap(({ n, type, lockTs }) =>
+        lockTs === holder && (type === 'met' || type === 'asked') ? { n, step } : [],
+      ),
+    ),
+  );
+  return meetings.toSorted((a, b) => a.n - b.n).at(-1)?.step;
+}
+
+/** Another client was quicker than the holder's own request, or that request was lost. */
+export function creditResolver(
+  attempts: readonly Attempt[],
+  at: Micros,
+  keys: readonly Bytes[],
+): void {
+  for (const { steps, startTs } of attempts) {
+    const parts = steps.at(-1)?.parts ?? [];
+    const ended = parts.filter(
+      ({ type, lockTs }) => lockTs === startTs && (type === 'committed' || type === 'unlocked'),
+    );
+    for (const part of ended.filter((each) => each.at === at && keys.includes(each.key))) {
+      parts.splice(parts.indexOf(part), 1);
+      resolverOf(attempts, part.lockTs)?.parts.push(part);
+    }
+  }
 }
 
 /** Adds what the key's leader has from before the log. */

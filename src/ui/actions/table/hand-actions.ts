@@ -4,14 +4,17 @@ import { t } from '../../../language/translate.ts';
 import { storesOf } from '../../../projections/topics/cluster/questions.ts';
 import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
 import { nodeName } from '../../../projections/state/format.ts';
+import { MODE_WORDS } from '../../../projections/pictures/steps/step-words.ts';
+import { MODES } from '../../../sim/mark.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { routeNow } from '../../navigation/navigate.ts';
 import { isOnBench } from '../../navigation/route.ts';
 import { showSide } from '../../state/selection/panels.ts';
-import { thingWithBar, type FormWanted } from '../../state/selection/things.ts';
+import { thingWithBar } from '../../state/selection/things.ts';
 import { select, setViewer, showStatus, useViewer } from '../../state/selection/viewer-store.ts';
 import type { Live } from '../../state/cluster/live.ts';
 import { pinsNow, regionNow } from '../../state/view/use-view.ts';
+import { openTransactions } from '../open-transactions.ts';
 import { askWhy } from '../open-why.ts';
 import { moveMoney, moveTogether } from '../move-money.ts';
 import { stopOrStart } from '../stop-start.ts';
@@ -153,24 +156,17 @@ function turnRegion({ source }: Live, by: 1 | -1): void {
   if (selection?.type === 'region' && region !== null) select({ type: 'region', region });
 }
 
-/** Each opens the form at a step of a transaction. The palette also finds them by their heading. */
-function transactionForms(client: NodeId): Action[] {
-  const form = (verb: NonNullable<FormWanted['verb']>, label: string): Action => ({
-    ...OWN,
-    id: `form-${client}-${verb}`,
-    label,
-    heading: t('Transactions, locks and deadlocks'),
-    icon: 'send',
-    verbs: ['begin'],
-    run: () => openForm(client, verb),
-  });
-  return [
-    form('begin', t('Begin a transaction with {client}…', { client })),
-    // Untranslated: a verb is a word of the console.
-    form('begin pessimistic', t('Begin a pessimistic transaction with {client}…', { client })),
-    form('lock', t('Lock keys with {client}…', { client })),
-  ];
-}
+/** The palette also finds it by its heading. */
+const byHand = (): Action => ({
+  ...OWN,
+  id: 'transactions-by-hand',
+  label: t('Begin a transaction, lock keys and commit by hand'),
+  heading: t('Transactions, locks and deadlocks'),
+  icon: 'lock',
+  keywords: MODES.map((mode) => MODE_WORDS[mode]()[0]),
+  verbs: ['begin'],
+  run: openTransactions,
+});
 
 function requestActions({ source }: Live): Action[] {
   const clients = Object.keys(source.world.clients);
@@ -196,7 +192,7 @@ function requestActions({ source }: Live): Action[] {
   }));
   return [
     ...forms,
-    ...withForm.flatMap(transactionForms),
+    ...(withForm.length > 0 ? [byHand()] : []),
     {
       ...OWN,
       id: 'move-money',

@@ -28,6 +28,8 @@ export function StoryPanel(): ReactNode {
   const { Panel, EventPanel } = VIEW_PARTS[view];
   const hasEvent = useViewer(({ selection }) => selection?.type === 'event');
   const ViewPanel = (hasEvent ? EventPanel : undefined) ?? Panel;
+  // The table of steps tells the story itself.
+  const hasStory = ViewPanel === undefined && view !== 'steps';
   return (
     <section className="job story-panel" aria-label={t('Now')}>
       <WholeLines className="job-body">
@@ -47,7 +49,7 @@ export function StoryPanel(): ReactNode {
             </div>
           )}
         </div>
-        {ViewPanel === undefined ? (
+        {hasStory && (
           <div
             className="story-rows"
             // A row leads to a moment with another headline, which must not pull that row from under the pointer.
@@ -58,7 +60,8 @@ export function StoryPanel(): ReactNode {
           >
             <StoryList told={claims} />
           </div>
-        ) : (
+        )}
+        {ViewPanel !== undefined && (
           <div className="view-panel">
             <Loading>
               <ViewPanel />
@@ -66,7 +69,7 @@ export function StoryPanel(): ReactNode {
           </div>
         )}
       </WholeLines>
-      {ViewPanel === undefined ? (
+      {hasStory ? (
         <Button look="text" className="all-events" onClick={() => showSide('events')}>
           {t('All events')}
         </Button>

@@ -70,7 +70,7 @@ export interface FormWanted {
   /** The client’s form should take the focus as soon as it is on the screen. */
   readonly isWanted: boolean;
   /** The operation that it should then show. */
-  readonly verb?: 'begin' | 'begin pessimistic' | 'lock' | 'put' | 'read --stale' | undefined;
+  readonly verb?: 'put' | 'read --stale' | undefined;
   /** The key that it should write or read, with its present value. */
   readonly pair?:
     | { readonly key: Bytes; readonly value: Bytes; readonly isRaw: boolean }

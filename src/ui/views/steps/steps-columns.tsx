@@ -17,6 +17,7 @@ import {
   INDENT,
   linesOf,
   ROW_GAP,
+  START_HEIGHT,
   stepsLayout,
   type Line,
   type Span,
@@ -70,8 +71,9 @@ export function StepsColumns({ table, width, older, adders, ...tools }: TablePro
             const box = {
               left: span.left + indent,
               width: span.width - indent,
-              top: top(place),
-              height: top(place + 1) - top(place) - ROW_GAP,
+              ...(row.type === 'start'
+                ? { top: top(place + 1) - START_HEIGHT }
+                : { top: top(place), height: top(place + 1) - top(place) - ROW_GAP }),
             };
             return <StepRow key={keyOfRow(row)} row={row} style={box} {...tools} />;
           })}

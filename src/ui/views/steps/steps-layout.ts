@@ -30,8 +30,16 @@ export const INDENT = 18;
 /** A lock that is still held reaches this far below the last row, which leaves room for its remaining time. */
 const TAIL = 20;
 
-const heightOf = ({ type, why }: Row): number =>
-  type === 'start' ? 20 : type === 'gap' ? 30 : (why === undefined ? 30 : 46) + ROW_GAP;
+export const START_HEIGHT = 18;
+
+/** A transaction's start needs no room of its own beside another column's row. */
+function heightOf({ type, why, client }: Row, above: Row | undefined): number {
+  if (type === 'gap') return 30;
+  if (type !== 'start') return (why === undefined ? 30 : 46) + ROW_GAP;
+  const isFree =
+    above?.type === 'gap' || (above?.type !== 'start' && (above?.client ?? client) !== client);
+  return isFree ? 0 : START_HEIGHT;
+}
 
 const within = (least: number, value: number, most: number): number =>
   Math.round(Math.max(least, Math.min(value, most)));
@@ -50,7 +58,8 @@ export function stepsLayout({ clients, stacks, rows }: StepsTable, room: number)
     width: Math.max(0, count * (keyWidth + KEY_GAP) - KEY_GAP),
   };
   const tops = [0];
-  for (const row of rows) tops.push((tops.at(-1) ?? 0) + heightOf(row));
+  for (const [place, row] of rows.entries())
+    tops.push((tops.at(-1) ?? 0) + heightOf(row, rows[place - 1]));
   const height = (tops.at(-1) ?? 0) + TAIL;
   return {
     width: whole,

@@ -71,7 +71,7 @@ function Table({ width, height, scale, phone }: ViewProps): ReactNode {
   return (
     <div
       ref={scroller}
-      className="steps"
+      className="steps-view"
       role="region"
       aria-label={t('Transactions')}
       tabIndex={canAct ? undefined : 0}
