@@ -3,6 +3,7 @@
 import type { Bytes } from '../base/bytes.ts';
 import { pdObstacle, regionObstacle } from '../projections/explanations/actions/obstacles.ts';
 import type { ActionPlan } from '../projections/explanations/actions/offer.ts';
+import { operatorOn } from '../projections/state/pd.ts';
 import { operation, replicasOf } from '../projections/topics/cluster/questions.ts';
 import { canServe } from '../projections/topics/cluster/store-status.ts';
 import { leaderOfKey, regionOfKey } from '../projections/topics/transactions/key-home.ts';
@@ -69,12 +70,21 @@ export async function spreadKeys(
     const region = regionOfKey(world, right);
     if (node === null || region === null || !canServe(world, node)) return;
     await give({ type: 'admin', node, region, request }, { role: 'setup' });
-    await settleInTurn(lab, SPREAD_WITHIN, () => isDone() && isKnown(left) && isKnown(right));
+    await settleInTurn(
+      lab,
+      SPREAD_WITHIN,
+      () =>
+        isDone() &&
+        Object.values(world.regions).every(({ region }) => !operatorOn(world.pd, region.id)) &&
+        isKnown(left) &&
+        isKnown(right),
+    );
   };
   if ((pdObstacle(world) ?? regionObstacle(world, border)) !== null) return;
   const areSplit = (): boolean => regionOfKey(world, left) !== regionOfKey(world, right);
   const areApart = (): boolean => leaderOfKey(world, left) !== leaderOfKey(world, right);
-  await ask({ type: 'split', policy: 'usekey', keys: [border] }, areSplit);
+  // PD usually moves one of the leaders by itself, and would move it back if Loom got there first.
+  await ask({ type: 'split', policy: 'usekey', keys: [border] }, () => areSplit() && areApart());
   const other = replicasOf(world, regionOfKey(world, right) ?? 0).find(
     ({ store }) => store !== leaderOfKey(world, left) && canServe(world, store),
   );

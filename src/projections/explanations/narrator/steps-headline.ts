@@ -5,6 +5,9 @@ import type { World } from '../../state/world.ts';
 import { unitsOf } from '../../topics/attempts/units.ts';
 import { verdictWords } from '../../topics/attempts/verdict-words.ts';
 import { verdictOf } from '../../topics/attempts/verdict.ts';
+import { listed } from '../../state/format.ts';
+import { BALANCE } from '../actions/offer.ts';
+import { missingAccounts } from '../actions/step-offer.ts';
 import type { Kind, Told, Words } from './told.ts';
 
 const ALARMS: ReadonlySet<Kind> = new Set([
@@ -20,12 +23,21 @@ const ALARMS: ReadonlySet<Kind> = new Set([
 export function stepsHeadline(world: World, told: Told): Words | null {
   if (told.pace !== 'rest' || ALARMS.has(told.kind)) return null;
   const units = unitsOf(world);
+  const missing = missingAccounts(world);
   if (units.every(({ isSetup }) => isSetup))
     return {
       what: t('Send your own transactions.'),
-      then: t(
-        'Press Read or Write under a client, and then a key. Time waits after each step, so the clients can take turns.',
-      ),
+      then: paragraph([
+        t(
+          'Press Read or Write under a client, and then a key. Time waits after each step, so the clients can take turns.',
+        ),
+        missing.length === 0
+          ? null
+          : t('The first step gives {keys} {value} each.', {
+              keys: listed(missing),
+              value: BALANCE,
+            }),
+      ]),
     };
   const verdict = verdictOf(world, units);
   // The secondaries of a held commit come after its end, and the verdict waits for them.

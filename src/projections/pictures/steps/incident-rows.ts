@@ -30,6 +30,7 @@ export function incidentRows(
     const own = locks.filter(({ startTs }) => attempts.some((each) => each.startTs === startTs));
     return { client, from: n, to: Math.max(endN, ...own.map((lock) => lock.endN ?? Infinity)) };
   });
+  const steps = units.flatMap(({ attempts }) => attempts.flatMap((attempt) => attempt.steps));
   return incidents.flatMap(({ n, at, node, event }, place): Row | [] => {
     const client = node in world.clients ? node : null;
     if (
@@ -61,7 +62,16 @@ export function incidentRows(
         : row({ label: t('{client} lost power', { client: node }), tone: 'fault' });
     }
     const held = keys.filter((key) => regionHolds(event.region, encodeKey(key))).map(shown);
-    if (held.length === 0) return [];
+    // PD also moves leaders routinely, which matters only to a step that is under way.
+    const isRoutine =
+      event.type === 'elected' &&
+      !steps.some(
+        (step) =>
+          step.n < n &&
+          n < (step.endN ?? Infinity) &&
+          (step.keys.length === 0 || step.keys.some((key) => held.includes(shown(key)))),
+      );
+    if (held.length === 0 || (isRoutine && incidents[place - 1]?.event.type !== 'fault')) return [];
     return event.type === 'split'
       ? row({ label: t('The Region of {keys} split', { keys: listed(held) }) })
       : row({

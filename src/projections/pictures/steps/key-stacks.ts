@@ -114,8 +114,13 @@ export function stackKeys(
   return { rows, stacks };
 }
 
-function lockLabel(key: Bytes, { value, primary, isPrewritten }: Lock, holder: string): string {
-  if (!isPrewritten) return t('{holder}’s lock', { holder });
+function lockLabel(
+  key: Bytes,
+  { value, primary, isPrewritten, isPessimistic, endN }: Lock,
+  holder: string,
+): string {
+  // A pessimistic lock had no value in the rows at which its label is.
+  if (!isPrewritten || (isPessimistic && endN !== null)) return t('{holder}’s lock', { holder });
   const role = primary === key ? t('primary') : t('ask {key}', { key: shown(primary) });
   return value === undefined ? role : `${value === null ? t('deleted') : shown(value)} · ${role}`;
 }

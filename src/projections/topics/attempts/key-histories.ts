@@ -22,6 +22,8 @@ export interface Lock {
   readonly startTs: number;
   primary: Bytes;
   isPrewritten: boolean;
+  /** It was taken before the commit. */
+  readonly isPessimistic?: boolean;
   value?: Bytes | null | undefined;
 }
 
@@ -42,7 +44,16 @@ export function followKey(
   if (event.type === 'key/locked') {
     const { primary, value, isPrewrite: isPrewritten } = event;
     if (held) Object.assign(held, { primary, value, isPrewritten });
-    else locks.push({ n, endN: null, startTs, primary, value, isPrewritten });
+    else
+      locks.push({
+        n,
+        endN: null,
+        startTs,
+        primary,
+        value,
+        isPrewritten,
+        isPessimistic: !isPrewritten,
+      });
     const step = owner?.steps.findLast(({ keys }) => isPrewritten || keys.includes(key));
     step?.parts.push({ ...part, type: isPrewritten ? 'prewritten' : 'locked' });
   } else if (event.type === 'key/committed') {

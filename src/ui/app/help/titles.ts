@@ -8,6 +8,7 @@ export const titles = (): string[] => [
   t('Getting started'),
   t('The course'),
   t('The workbench'),
+  t('Transactions'),
   t('Traffic'),
   t('Views'),
   t('Figures'),

@@ -34,7 +34,7 @@ export const START_HEIGHT = 18;
 
 /** A transaction's start needs no room of its own beside another column's row. */
 function heightOf({ type, why, client }: Row, above: Row | undefined): number {
-  if (type === 'gap') return 30;
+  if (type === 'gap') return 34;
   if (type !== 'start') return (why === undefined ? 30 : 46) + ROW_GAP;
   const isFree =
     above?.type === 'gap' || (above?.type !== 'start' && (above?.client ?? client) !== client);
@@ -126,7 +126,7 @@ function lineOf(
 ): Omit<Line, 'id'>[] {
   const { key, type, commitTs } = link;
   const row = rows[place];
-  const versions = stacks.find((stack) => stack.key === key)?.versions;
+  const { versions, locks = [] } = stacks.find((stack) => stack.key === key) ?? {};
   if (row === undefined || versions === undefined) return [];
   const anchor = anchorOf(layout, row, place);
   const { way } = anchor;
@@ -149,11 +149,20 @@ function lineOf(
   const tip = { x: anchor.x, y, way: -way };
   const x = edge + way * 16;
   const read = versions.findIndex((version) => version.commitTs === commitTs);
-  const next = read < 0 ? undefined : versions[read + 1];
-  if (next === undefined || next.from > place)
+  // A version can be seen down to the next one, unless a lock covers that end of it.
+  const end = Math.min(versions[read + 1]?.from ?? Infinity, place + 1);
+  const top = versions[read]?.from ?? Infinity;
+  const seenTo = locks.reduceRight(
+    (limit, { from, to }) =>
+      top < from && from < Math.min(limit, place) && (to ?? Infinity) >= Math.min(limit - 1, place)
+        ? from
+        : limit,
+    end,
+  );
+  if (read < 0 || seenTo > place)
     return [{ type, path: `M${x} ${y}H${tip.x}`, dot: { x, y }, tip }];
-  // The arrow leaves the old version, and runs down beside the newer ones.
-  const from = layout.top(next.from) - 11;
+  // The arrow leaves the version there, and runs down beside what came later.
+  const from = layout.top(seenTo) - 6;
   const beside = edge - (way * KEY_GAP) / 2;
   const path = `M${x} ${from}H${beside + way * 10}Q${beside} ${from} ${beside} ${from + 12}V${y - 12}Q${beside} ${y} ${beside - way * 12} ${y}H${tip.x}`;
   return [{ type, path, dot: { x, y: from }, tip }];
