@@ -85,7 +85,9 @@ test('a refused vote, a commit, a write conflict and a reader at a lock are thre
   await button(page, 'Write it yourself').click();
   await expect(page).toHaveURL(/\?rule=lock/);
   await button(page, 'Your cluster').click();
-  await expect(page.getByRole('heading', { name: /^Why did this read take/ })).toBeVisible();
+  await expect(
+    page.getByRole('heading', { name: /^Why did this read get that answer/ }),
+  ).toBeVisible();
 });
 
 test('a row of All events and a switched-off rule lead to their code @ci', async ({ page }) => {

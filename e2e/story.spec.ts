@@ -82,7 +82,7 @@ test('the offered steps lead to turning points, and the links to their figure an
   await expect(noticeBar(page)).not.toContainText('past');
   await take('Move money', /Both changed/);
   await take('Kill the client mid-transfer', /c1 died/);
-  await take('Send a reader', /The reader undoes/);
+  await take('Send a reader', /undid what \w+ left behind/);
   await links.getByRole('button', { name: 'Why?' }).click();
   await expect(page.getByRole('region', { name: 'Why' })).toContainText('lock');
 });

@@ -37,7 +37,8 @@ function viewOf(world: World, txn: Transaction): Value {
     name,
     client,
     phase: txnState(txn),
-    committed: txn.committedAt !== null,
+    // A transaction that only reads has no commit point.
+    committed: txn.committedAt !== null || txn.phase === 'committed',
     held: txn.heldAt ?? null,
     ended: txn.endedAt !== null,
     primary: primary === null ? null : textOf(primary),

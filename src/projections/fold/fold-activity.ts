@@ -30,6 +30,7 @@ import { attemptsOf } from '../topics/transactions/transaction.ts';
 import { isNewer } from './fold-region.ts';
 import { leaderGap } from '../topics/raft/succession.ts';
 import { trafficLoad } from '../topics/traffic/loads.ts';
+import { isBuffering, stepAround } from '../topics/clients/step-requests.ts';
 
 /** Puts an item on top, in place of the earlier one that it continues. */
 export function put(world: World, at: Micros, facts: ActivityFacts, earlier?: ActivityItem): void {
@@ -263,10 +264,14 @@ export function noteClient(world: World, at: Micros, client: NodeId, event: Clie
   });
 }
 
-/** An action that is a whole transaction has one outcome, its commit. */
-function isPrelude({ deeds: { list } }: World, { op, outcome }: Operation): boolean {
-  if (outcome?.status !== 'ok' || !['begin', 'buffered'].includes(outcome.result.type))
-    return false;
+/** An action that is a whole transaction has one outcome, its commit. A step has one too, unless it only writes. */
+function isPrelude(world: World, { op, request, outcome }: Operation): boolean {
+  if (outcome?.status !== 'ok') return false;
+  const step = stepAround(world, op);
+  if (step !== null)
+    return request.type === 'begin' || request !== step.request || isBuffering(request);
+  if (!['begin', 'buffered'].includes(outcome.result.type)) return false;
+  const { list } = world.deeds;
   const action = list.find((deed) => deed.op === op)?.action;
   const last = list.findLast((deed) => deed.action === action)?.command;
   return last?.type === 'request' && last.request.type === 'commit';

@@ -30,6 +30,7 @@ import { isSetupOp } from '../state/samples.ts';
 import { creditFor, isFollowed, withRead } from './fold-reads.ts';
 import { stateIn } from '../topics/cluster/replica-state.ts';
 import type { Message } from '../../tikv/node/message.ts';
+import { readingOf } from '../topics/clients/reading.ts';
 
 const leaderNode = (leader: Peer | null): NodeId | null =>
   leader === null ? null : storeNode(leader.storeId);
@@ -140,6 +141,13 @@ function ownOperation(
   return place < 0 ? undefined : ownEntry(world, own(world, client, 'open'), place);
 }
 
+/** It is the operation's turn in this transaction. */
+export function foldStatement(world: World, node: NodeId, op: number, txnTs: number): void {
+  const client = ownEntry(world, own(world, world, 'clients'), node);
+  const operation = client && ownOperation(world, client, (each) => each.op === op);
+  if (operation !== undefined) operation.txnTs = txnTs;
+}
+
 function start(
   world: World,
   client: Own<ClientState>,
@@ -200,8 +208,10 @@ function end(
   const setback = setbackOf(world, operation, outcome);
   const behind = setback !== null && { setback };
   const credit = outcome.status === 'ok' && operation.reads && creditFor(world, operation);
+  const reading = outcome.status === 'ok' && readingOf(world, operation, outcome.result);
   ended.push({
     ...operation,
+    ...(reading && { reading }),
     ...credit,
     endedAt: at,
     outcome,
@@ -260,6 +270,7 @@ export function foldCall(
     cached: operation.cached,
     isReplicaRead: context.read === 'replica',
     ...(context.read === 'stale' && { isStaleRead: true }),
+    ...(request.type === 'batch-get' && request.version !== 'max' && { readTs: request.version }),
   };
   operation.tries = [...(operation.tries ?? []), tried].slice(-CALLS_KEPT);
 }

@@ -16,9 +16,10 @@ export function foldDeed(world: Own<World>, deed: Omit<Deed, 'action'>, mark?: M
   const { actions, list } = world.deeds;
   const action = mark?.continues ? actions : actions + 1;
   const isHidden = isUnseen({ mark }) || deed.command.type === 'upgrade';
+  const step = mark?.step && { step: mark.step };
   world.deeds = {
     actions: action,
-    list: isHidden ? list : [...list, { ...deed, action }].slice(-DEEDS_KEPT),
+    list: isHidden ? list : [...list, { ...deed, action, ...step }].slice(-DEEDS_KEPT),
   };
 }
 

@@ -23,6 +23,7 @@ import {
 import { own, ownEntry, type Own } from '../state/copy-on-write.ts';
 import type { World } from '../state/world.ts';
 import { rowOf, setRow } from './keyed-rows.ts';
+import { foldStatement } from './fold-clients.ts';
 
 type Begun = Extract<ClientEvent, { type: 'client/txn-begun' }>;
 
@@ -65,7 +66,9 @@ function takeTurn(world: World, client: NodeId, request: ClientRequest): void {
     (each) => each.op >= txn.lastOp && isStatement(each.request),
   );
   const owned = next && ownEntry(world, ownList(world), place);
-  if (owned !== undefined && next !== undefined) owned.lastOp = next.op;
+  if (owned === undefined || next === undefined) return;
+  owned.lastOp = next.op;
+  foldStatement(world, client, next.op, txn.startTs);
 }
 
 type Met = Extract<ClientEvent, { type: 'client/lock-met' | 'client/lock-settled' }>;
@@ -214,6 +217,7 @@ function foldAnswered(world: World, at: Micros, client: NodeId, { type }: Client
 const WAITING_REQUESTS: readonly ClientRequest['type'][] = [
   'lock',
   'insert',
+  'read',
   'txn-get',
   'txn-scan',
   'commit',

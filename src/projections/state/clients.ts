@@ -12,6 +12,7 @@ import type { RegionError } from '../../tikv/raftstore/message.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
 import type { TxnRequest } from '../../tikv/txn/request.ts';
 import type { ReplicaState } from './raft.ts';
+import type { Reading } from './reading.ts';
 
 export interface ClientState {
   readonly node: NodeId;
@@ -145,6 +146,8 @@ export interface Try {
   readonly isReplicaRead: boolean;
   /** The replica may answer alone, up to its safe-ts. */
   readonly isStaleRead?: true;
+  /** The timestamp of a read of several keys. */
+  readonly readTs?: number;
   /** The store has carried it out and sent its answer. */
   readonly isAnswered?: true;
   readonly failure?:
@@ -165,6 +168,10 @@ export interface Operation {
   readonly client: NodeId;
   readonly request: ClientRequest;
   readonly startedAt: Micros;
+  /** The start of the transaction whose statement it is, once its turn has come. */
+  readonly txnTs?: number;
+  /** Of a transactional read that has succeeded. */
+  readonly reading?: Reading;
   /** Where it was last sent to. */
   readonly region: RegionId | null;
   readonly to: NodeId | null;

@@ -2,6 +2,7 @@
 
 import type { Command } from '../../sim/command.ts';
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import type { StepMark } from '../../sim/mark.ts';
 
 export interface Deed {
   readonly at: Micros;
@@ -11,6 +12,7 @@ export interface Deed {
   readonly action: number;
   readonly command: Command;
   readonly op: number | null;
+  readonly step?: StepMark;
   /** A leader proposed this entry for the request's newest call. */
   readonly entry?: { readonly region: RegionId; readonly index: number; readonly term: number };
   /** The entries of its earlier calls, oldest first. */

@@ -60,6 +60,7 @@ const EXPLAINED: readonly (readonly [Figure, readonly Subject[]])[] = [
   [
     'race',
     [
+      'held',
       'racing',
       'lock-wait',
       'deadlock',

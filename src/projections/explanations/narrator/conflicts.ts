@@ -132,10 +132,10 @@ export function conflictStory(
           pace,
           claims,
         )(
-          t('{holder} locked {key} first.', { holder: clash.holder.client, key }),
+          t('{holder} locked {key} first.', { holder: clash.holder.name, key }),
           t(
             '{client} has to wait or start over, or it would overwrite a change that it has not seen.',
-            { client: clash.loser.client },
+            { client: clash.loser.name },
           ),
         ),
   );

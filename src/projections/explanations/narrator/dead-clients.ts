@@ -2,7 +2,7 @@
 
 import { t } from '../../../language/translate.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
-import { letterOf, movesMoney, primaryOf } from '../../topics/bank/account-words.ts';
+import { letterOf, primaryOf } from '../../topics/bank/account-words.ts';
 import { capital, shown } from '../../state/format.ts';
 import type { Transaction } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
@@ -28,7 +28,7 @@ export const clientDied = (world: World, client: NodeId, since: Micros): string 
 
 export function leftBehind(world: World, at: Micros, txn: Transaction): Told {
   const { client, begunAt } = txn;
-  const name = movesMoney(world, txn) ? t('the transfer') : t('the transaction');
+  const name = txn.move ? t('the transfer') : txn.name;
   const tell = telling('abandoned', 'rest', [{ type: 'died', node: client, since: begunAt }]);
   return tell(
     leftHeadline(txn, name, clientDied(world, client, begunAt)),
@@ -52,7 +52,7 @@ function leftHeadline(txn: Transaction, name: string, death: string): string {
   }
   if (txn.keys.length === 0) return t('{death} before anything was locked.', { death });
   return locked.length === 0 || keysEnded(txn, 'rolled-back').length > 0
-    ? t('{txn} is undone.', { txn: capital(name) })
+    ? t('{txn} is undone.', { txn: txn.move ? capital(name) : name })
     : t('{death} and left {keys} locked.', { death, keys: keysWord(locked) });
 }
 
@@ -91,6 +91,11 @@ function leftReason(world: World, at: Micros, txn: Transaction, name: string): s
         });
   if (left === undefined || keysEnded(txn, 'rolled-back').length > 0)
     return t('{primary} was never committed, so {txn} never happened.', { primary, txn: name });
+  if (txn.keys.every(({ isPrewritten }) => !isPrewritten))
+    return t(
+      '{txn} had only locked, so nothing has changed. Readers pass such a lock, and a writer clears it once it expires.',
+      { txn: txn.name },
+    );
   if (txn.committingAt !== null && txn.killedAt === null)
     return t(
       '{client} had already sent the commit of {primary}. Unless that gets through, a reader will undo {txn}.',

@@ -104,9 +104,7 @@ test('a reload in the middle of a transfer leaves its locks to the next reader',
   await hear(['try move 30 ann bob'], isLocked);
   await lab.give({ type: 'power-cut', kept: [] });
   expect((await hear(['wait 5s']))[0]?.what).toBe('c1 lost power and left ann and bob locked.');
-  expect((await hear(['read ann bob'])).at(-1)?.what).toBe(
-    'The reader undoes the dead client’s write.',
-  );
+  expect((await hear(['read ann bob'])).at(-1)?.what).toBe('c1 undid what A left behind.');
   expect(problems).toEqual([]);
 });
 

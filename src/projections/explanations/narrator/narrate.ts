@@ -11,12 +11,12 @@ import type { World } from '../../state/world.ts';
 import { standing, tied, elections, faultStory, isFault, starting } from './faults.ts';
 import { answerItem, itemNews, load } from './news.ts';
 import { isSplit, joinStory, repairs, splitStory } from './regions.ts';
-import { requestStory } from './requests.ts';
+import { interruptedStory, requestStory } from './requests.ts';
 import { claiming, itemClaims, telling, type Story, type Told } from './told.ts';
 import { brokenInvariant, dataLost, forced, stopped } from './troubles.ts';
 import { moves, moveStep, operatorsOf } from './moves.ts';
 import { discardedSince } from './lost-writes.ts';
-import { operation } from '../../topics/cluster/questions.ts';
+import { operationOfDeed } from '../../topics/clients/step-requests.ts';
 import { nameIn } from '../../state/format.ts';
 import type { Command } from '../../../sim/command.ts';
 import { endedSentence } from '../../topics/clients/outcome-words.ts';
@@ -34,13 +34,16 @@ export function narrate(world: World, at: Micros, broken: readonly BrokenInvaria
   const story =
     workStory(world, at) ??
     (last &&
-      (joinStory(world, at, last) ?? discardedSince(world, last.at) ?? faultStory(world, last)));
+      (interruptedStory(world, at, last) ??
+        joinStory(world, at, last) ??
+        discardedSince(world, last.at) ??
+        faultStory(world, last)));
   return tied(world) ?? (story ? (newsAfter(world, at, story) ?? story.told) : latest(world, at));
 }
 
 /** Whatever has the headline, the visitor learns what became of their request. */
 function withAnswer(world: World, alarm: Told, last: Deed | undefined): Told {
-  const asked = operation(world, last?.op ?? -1);
+  const asked = last && operationOfDeed(world, last);
   if (!asked?.outcome) return alarm;
   const then = endedSentence(asked.client, { ...asked, outcome: asked.outcome });
   return claiming({ ...alarm, then }, [
@@ -54,7 +57,8 @@ export function workStory(world: World, at: Micros): Story | null {
   const { list } = world.deeds;
   const last = list.at(-1);
   const action = list.findLast((deed) => !isFault(deed))?.action;
-  const isWork = (deed: Deed): boolean => deed.command.type === 'request' || isSplit(deed);
+  const isWork = (deed: Deed): boolean =>
+    ['request', 'continue-commit'].includes(deed.command.type) || isSplit(deed);
   const work = list.findLast((deed) => deed.action === action && isWork(deed));
   if (last === undefined || work === undefined) return null;
   const story = isSplit(work) ? splitStory(world, at, work) : requestStory(world, at, work);

@@ -7,14 +7,14 @@ import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { callErrorWords } from '../../topics/clients/failure-words.ts';
 import { endedSentence } from '../../topics/clients/outcome-words.ts';
 import { requestWords } from '../../topics/clients/request-words.ts';
-import { hasManyRegions, leaderOf, operation } from '../../topics/cluster/questions.ts';
+import { hasManyRegions, leaderOf } from '../../topics/cluster/questions.ts';
 import { mapRegions, regionAt } from '../../topics/cluster/region-map.ts';
 import type { Operation } from '../../state/clients.ts';
 import type { Deed } from '../../state/deeds.ts';
 import { nodeName, nodeNames, shown } from '../../state/format.ts';
 import type { Transaction } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
-import { attemptsOf, txnState } from '../../topics/transactions/transaction.ts';
+import { attemptsOf, txnOf, txnState } from '../../topics/transactions/transaction.ts';
 import { conflictStory } from './conflicts.ts';
 import { clientDied } from './dead-clients.ts';
 import { answerItem, headed, itemNews } from './news.ts';
@@ -24,20 +24,25 @@ import { beginning, lockMet, txnStory } from './transactions.ts';
 import { isSound, isVacant, missingStores, pdOut } from './troubles.ts';
 import { staleReadStory } from './stale-reads.ts';
 import { isBackground } from '../../topics/network/message-kind.ts';
-import { readerStory } from './readers.ts';
+import { leftLockStory } from './left-locks.ts';
+import { freedWords, statementStory } from './statements.ts';
+import { isFault } from './faults.ts';
+import { isLeft } from '../../topics/transactions/left-behind.ts';
+import { operationOfDeed } from '../../topics/clients/step-requests.ts';
 import { withLostWrite } from './lost-writes.ts';
 import { newestItem, type ActivityItem } from '../../state/activity.ts';
 import { isStaleRead } from '../../topics/transactions/staleness.ts';
 
 export function requestStory(world: World, at: Micros, deed: Deed): Story | null {
-  const asked = operation(world, deed.op ?? -1);
+  const asked = operationOfDeed(world, deed);
   if (asked === null) return null;
   const { op, outcome, abandoned } = asked;
   const story =
     conflictStory(world, asked, (each) => inTransaction(world, at, each)) ??
-    readerStory(world, at, asked) ??
-    inTransaction(world, at, asked) ??
+    leftLockStory(world, at, asked) ??
     staleReadStory(world, asked) ??
+    statementStory(world, asked) ??
+    inTransaction(world, at, asked) ??
     plainStory(world, asked, deed);
   const claim: Claim = {
     type: 'op',
@@ -45,8 +50,34 @@ export function requestStory(world: World, at: Micros, deed: Deed): Story | null
     is: outcome?.status ?? (abandoned ? 'abandoned' : 'open'),
   };
   if (story === null) return null;
-  const { told, until } = withLostWrite(world, deed, story);
+  const holder = txnOf(world, asked.txnTs ?? -1);
+  const { told, until } = withFreed(world, holder, deed, withLostWrite(world, deed, story));
   return { told: claiming(told, [claim, ...itemClaims(itemTold(world, asked, told))]), until };
+}
+
+/** Between two steps, a fault has hit a transaction's client, or the leader of a held commit's key. */
+export function interruptedStory(world: World, at: Micros, deed: Deed): Story | null {
+  if (!isFault(deed)) return null;
+  const { command } = deed;
+  const { list } = world.transactions;
+  const victim = command.type === 'kill' && list.findLast(({ client }) => client === command.node);
+  if (
+    victim &&
+    isLeft(world, victim) &&
+    victim.begunAt >= (world.nodes[victim.client]?.bootedAt ?? 0)
+  )
+    return withFreed(world, victim, deed, txnStory(world, at, victim));
+  const held = list.filter(({ heldAt }) => heldAt).map((txn) => txnStory(world, at, txn));
+  return held.find(({ told }) => told.kind !== 'held') ?? null;
+}
+
+function withFreed(world: World, holder: Transaction | null, deed: Deed, story: Story): Story {
+  const { told } = story;
+  const freed = holder && told.pace === 'rest' ? freedWords(world, holder, deed.at) : null;
+  if (freed === null) return story;
+  // What an ordinary commit means matters less than the step that it freed.
+  const then = paragraph([told.kind === 'finished' ? null : told.then, freed]);
+  return { ...story, told: { ...told, then } };
 }
 
 /** The item of the activity that says the same as this headline. A transfer's item adds the new balances. */
@@ -74,6 +105,7 @@ function itemTold(
 function txnOfRequest(world: World, asked: Operation): Transaction | undefined {
   const { request, client, startedAt, endedAt } = asked;
   if (request.type === 'move') return attemptsOf(world, asked).at(-1);
+  if (asked.txnTs !== undefined) return txnOf(world, asked.txnTs) ?? undefined;
   if (isRaw(request) || request.type === 'read' || request.type === 'gc') return undefined;
   const txn = world.transactions.list.findLast(
     (each) => each.client === client && each.begunAt <= (endedAt ?? Infinity),

@@ -7,6 +7,7 @@ import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { ActivityItem, CatchUp, LeaderGap, Single } from '../../state/activity.ts';
 import type { LockMeeting } from '../../state/mvcc.ts';
 import type { Bottleneck } from '../../state/bottleneck.ts';
+import type { ReadVersion } from '../../state/reading.ts';
 
 type ClusterKind = 'starting' | 'calm' | 'broken' | 'data-lost' | 'stopped' | 'forced' | 'pd-out';
 type FaultKind = 'leader-out' | 'electing' | 'taken-over' | 'store-out' | 'returning' | 'back';
@@ -21,7 +22,15 @@ type RequestKind =
   | 'answered'
   | 'load';
 type RegionKind = 'split-asked' | 'splitting' | 'split' | 'moving' | 'joined' | 'filled' | 'news';
-type TxnKind = 'reading' | 'open' | 'locking' | 'locked' | 'committed' | 'finished' | 'undone';
+type TxnKind =
+  | 'reading'
+  | 'held'
+  | 'open'
+  | 'locking'
+  | 'locked'
+  | 'committed'
+  | 'finished'
+  | 'undone';
 type TxnFaultKind = 'key-leader-out' | 'safe' | 'resumed' | 'abandoned' | 'unknown' | 'torn';
 type ConflictKind = 'racing' | 'lock-wait' | 'deadlock' | 'starting-over' | 'both-finished';
 
@@ -65,6 +74,8 @@ export type Claim = Readonly<
   | { type: 'txn'; startTs: number; is: 'undecided' | 'committed' | 'balanced' }
   /** A `locked` key's lock is in a committed entry. */
   | { type: 'key'; startTs: number; key: Bytes; is: KeyStage }
+  /** The transaction has committed this version, which may still be in its lock. */
+  | ({ type: 'version'; key: Bytes } & ReadVersion)
   | { type: 'met'; startTs: number; key: Bytes; holder: number }
   /** The operation met that transaction's lock, and has learned this about it. */
   | { type: 'asked'; op: number; holder: number; status: LockMeeting['status'] }

@@ -10,13 +10,7 @@ import { nodeNames, shown } from '../../state/format.ts';
 import type { Transaction } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
 import { regionOfKey } from '../../topics/transactions/key-home.ts';
-import {
-  isTorn,
-  keysEnded,
-  lockedKeys,
-  overAt,
-  txnOf,
-} from '../../topics/transactions/transaction.ts';
+import { isTorn, keysEnded, lockedKeys, overAt } from '../../topics/transactions/transaction.ts';
 import { keysWord, tsWord } from '../../topics/transactions/txn-words.ts';
 import { asyncReason, leftBehind, misreadReason } from './dead-clients.ts';
 import { headed } from './news.ts';
@@ -24,14 +18,19 @@ import {
   clientBlocked,
   despite,
   heirsOf,
+  leaderAwaited,
   leaderLost,
   orphansOf,
   pdCutOff,
   type Work,
 } from './obstacles.ts';
 import { claiming, telling, type Claim, type Story, type Told } from './told.ts';
-import { isSound, pdOut } from './troubles.ts';
+import { isSound, isVacant, pdOut } from './troubles.ts';
 import { isLeft } from '../../topics/transactions/left-behind.ts';
+import { conflictReason } from '../../topics/transactions/conflict-words.ts';
+import { isFault } from './faults.ts';
+import { heldCommit } from './held-commits.ts';
+import { deadlocked, lockWait } from './lock-waits.ts';
 
 interface Begun extends Work {
   readonly txn: Transaction;
@@ -49,7 +48,7 @@ export function txnStory(world: World, at: Micros, txn: Transaction): Story {
     ? [move.from, move.to]
     : [...new Set([...txn.buffer.map(([key]) => key), ...txn.keys.map(({ key }) => key)])];
   const asked = last?.endedAt === null ? last : undefined;
-  const since = (move && last?.startedAt) ?? begunAt;
+  const since = last?.startedAt ?? begunAt;
   const work: Begun = { client, since, keys, isTransfer: movesMoney(world, txn), txn, asked };
   const isCleaning =
     endedAt !== null &&
@@ -57,9 +56,10 @@ export function txnStory(world: World, at: Micros, txn: Transaction): Story {
     overAt(txn) === null &&
     at < endedAt + CLEANUP;
   const isDead = isLeft(world, txn);
-  const isBusy = !isDead && (asked !== undefined || isCleaning);
+  const isBusy = !isDead && !txn.heldAt && (asked !== undefined || isCleaning);
   let told = isTorn(txn) ? torn(txn) : isDead ? leftBehind(world, at, txn) : step(world, work);
-  if (!isBusy) told = { ...told, pace: 'rest' };
+  if (txn.heldAt) told = leaderLostWhileHeld(world, work) ?? heldCommit(world, at, txn);
+  else if (!isBusy) told = { ...told, pace: 'rest' };
   else if (told.pace === 'rest') told = { ...told, pace: 'watch' };
   else told = hindered(world, work, asked?.waiting ? { ...told, pace: 'wait' } : told);
   const claims = keys.map((key): Claim => {
@@ -79,8 +79,17 @@ export function txnStory(world: World, at: Micros, txn: Transaction): Story {
   );
   const idleSince = isDead
     ? (world.nodes[client]?.since ?? 0) + 1
-    : (overAt(txn) ?? last?.endedAt ?? begunAt);
+    : (overAt(txn) ?? last?.endedAt ?? lastStepAt(world));
   return { told: claiming({ ...told, ...words }, claims), until: isBusy ? Infinity : idleSince };
+}
+
+const lastStepAt = ({ deeds }: World): Micros =>
+  deeds.list.findLast((deed) => !isFault(deed))?.at ?? 0;
+
+function leaderLostWhileHeld(world: World, work: Work): Told | null {
+  const last = world.deeds.list.at(-1);
+  const told = last && isFault(last) ? leaderLost(world, { ...work, since: last.at }) : null;
+  return told && { ...told, pace: told.kind === 'resumed' ? 'rest' : 'wait' };
 }
 
 /** The request has no timestamp yet. */
@@ -122,6 +131,11 @@ function hindered(world: World, work: Work, told: Told): Told {
       client,
     });
     return { ...outage, then, pace: 'wait' };
+  }
+  if (txn?.waits && txn.move === null) {
+    const region = regionOfKey(world, txn.waits.key) ?? 0;
+    if (isVacant(world, region)) return leaderAwaited(world, region, told.what);
+    return clientBlocked(world, client, [region]) ?? told;
   }
   const pending = keys.filter(
     (key) => !txn?.keys.some((row) => row.key === key && row.end !== null),
@@ -167,12 +181,13 @@ function step(world: World, work: Begun): Told {
     case 'locked':
     case 'committing': {
       // Another client has rolled it back, and its own has yet to find out.
-      if (keysEnded(txn, 'rolled-back').length > 0) return undone({ ...work, asked: undefined });
+      if (keysEnded(txn, 'rolled-back').length > 0)
+        return undone(world, { ...work, asked: undefined });
       const stage = isIdle(world, txn) ? undefined : currentStage(world, txn);
       return stage === undefined ? opened(world, txn) : inStage(world, work, stage);
     }
     case 'waiting':
-      return waiting(world, txn);
+      return lockWait(world, txn);
     case 'committed':
       return telling('committed', 'watch')(
         t('It is committed. {keys} {count, plural, one {is} other {are}} still locked.', {
@@ -188,10 +203,7 @@ function step(world: World, work: Begun): Told {
     case 'done':
       return finished(world, work);
     case 'deadlocked':
-      return telling('deadlock', 'rest')(
-        t('It is a deadlock, so {txn} has to give way.', { txn: name }),
-        t('Each holds the lock that the other needs. Neither can proceed, so one is aborted.'),
-      );
+      return deadlocked(world, txn);
     case 'undetermined':
       return telling('unknown', 'rest')(
         t('{client} cannot know whether {txn} is committed.', { client, txn: name }),
@@ -204,7 +216,7 @@ function step(world: World, work: Begun): Told {
     case 'failed':
     case 'rolled-back':
     case 'abandoned':
-      return undone(work);
+      return undone(world, work);
   }
 }
 
@@ -254,7 +266,7 @@ function inStage(world: World, work: Begun, stage: Stage): Told {
         ? opening(work, true)
         : tell(locks, t('Other writers have to wait until it ends.'));
     case 'rollback':
-      return undone({ ...work, asked: undefined });
+      return undone(world, { ...work, asked: undefined });
     case 'one-phase':
       return tell(
         t('{client} commits {keys} in one phase.', { client, keys }),
@@ -300,31 +312,6 @@ function inStage(world: World, work: Begun, stage: Stage): Told {
   }
 }
 
-function waiting(world: World, txn: Transaction): Told {
-  const { client, startTs } = txn;
-  const { key: met = '', lockTs = 0 } = txn.waits ?? {};
-  const other = txnOf(world, lockTs);
-  const key = shown(met);
-  const tell = telling('lock-wait', 'wait', [{ type: 'met', startTs, key: met, holder: lockTs }]);
-  if (other === null) return tell(t('{key} is locked, so {client} waits.', { key, client }));
-  const holder = other.client;
-  if (isLeft(world, other))
-    return tell(
-      t('{client} ran into an abandoned lock.', { client }),
-      t(
-        'It asks the lock’s primary. If that transaction is undecided, it undoes it once the lock has expired.',
-      ),
-    );
-  return tell(
-    t('{holder} locked {key} first, so {client} waits.', { holder, key, client }),
-    txn.phase === 'open'
-      ? t('{txn} cannot go on until it knows what became of the transaction that holds the lock.', {
-          txn: letterOf(txn),
-        })
-      : t('A writer has to wait for a lock, or it would overwrite a change that it has not seen.'),
-  );
-}
-
 /** Says whose lock a request outside any transaction has run into. */
 export function lockMet(world: World, { op, client }: Operation): string | null {
   for (const { met, name: txn } of world.transactions.list.toReversed()) {
@@ -338,7 +325,7 @@ export function lockMet(world: World, { op, client }: Operation): string | null 
   return null;
 }
 
-function undone({ txn, client, asked }: Begun): Told {
+function undone(world: World, { txn, client, asked }: Begun): Told {
   const { conflict, startTs } = txn;
   const name = letterOf(txn);
   const claims: Claim[] =
@@ -347,10 +334,15 @@ function undone({ txn, client, asked }: Begun): Told {
       : [{ type: 'met', startTs, key: conflict.key, holder: Number(conflict.startTs) }];
   const why =
     conflict &&
-    t(
-      'Another transaction got to {key} after {txn} began. Overwriting it would lose that change (WriteConflict).',
-      { key: shown(conflict.key), txn: name },
-    );
+    conflictReason(world, {
+      kind: 'WriteConflict',
+      reason: 'Optimistic',
+      key: conflict.key,
+      primary: txn.primary ?? '',
+      startTs,
+      conflictStartTs: conflict.startTs,
+      conflictCommitTs: conflict.commitTs ?? 0,
+    });
   if (asked !== undefined)
     return telling(
       'starting-over',
@@ -370,25 +362,42 @@ function undone({ txn, client, asked }: Begun): Told {
         claims,
       )(t('{txn} fails with a conflict on {key}.', { txn: name, key: shown(conflict.key) }), why)
     : telling('undone', 'rest')(
-        t('{txn} is undone.', { txn: name }),
-        t('None of its writes took effect.'),
+        t('{txn} is rolled back.', { txn: name }),
+        txn.buffer.length === 0
+          ? t('It had written nothing.')
+          : t('None of its writes took effect.'),
       );
 }
 
 function finished(world: World, work: Begun): Told {
   const { txn, client, isTransfer, since } = work;
   const { startTs, commitTs, buffer } = txn;
-  const isBalanced = isTransfer && isSound(world);
+  const isBalanced = txn.move !== null && isSound(world);
   const [key = '', value = null] = buffer.length === 1 ? (buffer[0] ?? []) : [];
-  let what = t('The transaction is complete.');
+  let what = t('{txn} is committed.', { txn: txn.name });
   if (isBalanced) what = t('Both changed. No money is lost.');
+  // A write that was given together with its `begin` is not known to the visitor by a name.
   if (value !== null)
-    what = t('{key} = {value} is committed.', { key: shown(key), value: shown(value) });
+    what =
+      since < txn.begunAt
+        ? t('{key} = {value} is committed.', { key: shown(key), value: shown(value) })
+        : t('{txn} committed {key} = {value}.', {
+            txn: txn.name,
+            key: shown(key),
+            value: shown(value),
+          });
   const tell = telling(
     'finished',
     'rest',
     isBalanced ? [{ type: 'txn', startTs, is: 'balanced' }] : [],
   );
+  if (buffer.length === 0)
+    return tell(
+      what,
+      commitTs === null
+        ? t('It wrote nothing, so it had nothing to check, and needed no commit timestamp.')
+        : t('It only locked keys, so their values stay as they were.'),
+    );
   if (commitTs === null) return tell(what);
   const orphans = orphansOf(world, work);
   const heirs = heirsOf(
@@ -407,7 +416,7 @@ function finished(world: World, work: Begun): Told {
       orphans.flatMap(({ claims }) => claims),
     );
   const then = t(
-    'It took effect at one moment, timestamp {commitTs}. Earlier reads get only old values, and later reads only new ones.',
+    'It took effect at one moment, timestamp {commitTs}. Transactions that begin later see it, and older snapshots do not.',
     { commitTs: tsWord(world, commitTs) },
   );
   return unhindered(world, since, tell(what, isSound(world) ? then : null));

@@ -101,11 +101,11 @@ describe.each(
       NEXT,
     ]);
     expect(beside).not.toMatch(/the lock on|c2 read/);
-    expect(readable).toMatch(/c1 died.*meets a dead client’s lock/);
+    expect(readable).toMatch(/c1 died.*meets \w’s lock/);
     expect(ending).toMatch(
       first.length === 0
-        ? /undoes.*never committed\. c2 read/
-        : /finishes.*already committed\. c2 read/,
+        ? /undid.*never committed\. c2 read/
+        : /finished.*was committed at .* too\. c2 read/,
     );
     expect(story).toMatch(/the lock on \w+\..*c1 died.*c1 locked ann and/);
   });
@@ -138,10 +138,10 @@ test.each([
   [['kill s2; campaign s1; campaign s3'], /S1 and S3 split the vote.*with a split vote/],
   [['pause s2', 'resume s2'], /no leader for 1\.1\ss.*S2 caught up/],
   [['isolate s2', 'heal'], /no leader for 1\.1\ss.*S2 caught up/],
-  [['try abandon; wait 1s; try reader', NEXT], /takes the old value.*undoes/],
+  [['try abandon; wait 1s; try reader', NEXT], /read past.*undid/],
   [
     ['try split', 'kill c1 at before-answer; move 1 ann joe async', NEXT],
-    /finishes.*other keys: all had/,
+    /finished.*other keys: all had/,
   ],
   [['read ann --stale 1s', NEXT], /Stale reads are off.*c1 read ann = 100/],
   [['kill s1; kill s3; get ann; wait 40s'], /Two of three are down\. \/ c1 could not read ann/],

@@ -14,6 +14,12 @@ import { asSentence } from '../../topics/wording/line.ts';
 import { actorSubject, OWN_VOICE, type Voice, type VoiceAt } from '../../topics/wording/voice.ts';
 import { itemText, type BrokenInvariant } from '../events/activity-words.ts';
 import type { Claim } from '../narrator/told.ts';
+import {
+  askerName,
+  operationOfDeed,
+  stepAround,
+  stepWords,
+} from '../../topics/clients/step-requests.ts';
 
 export interface StoryRow {
   readonly kind: 'action' | 'outcome' | 'setup';
@@ -76,7 +82,9 @@ export function storyOf(world: World, options: StoryOptions = {}): StoryRow[] {
   }
   steps.sort((a, b) => a.record - b.record);
   for (const action of new Set(steps.map((step) => step.action)))
-    rows.push(...actionRow(askedIn(steps.filter((step) => step.action === action)), voiceAt));
+    rows.push(
+      ...actionRow(world, askedIn(steps.filter((step) => step.action === action)), voiceAt),
+    );
   rows.sort((a, b) => b.at - a.at || (b.record ?? world.records) - (a.record ?? world.records));
   const isUnseen = betweenEarlyCuts(world, steps[0]?.record ?? Infinity);
   return withJoinedSetup(rows.filter((row) => !isUnseen(row)));
@@ -105,13 +113,24 @@ function withJoinedSetup(rows: readonly StoryRow[]): StoryRow[] {
   return joined;
 }
 
-function actionRow(steps: readonly Step[], voiceAt: VoiceAt): StoryRow[] {
+function actionRow(world: World, steps: readonly Step[], voiceAt: VoiceAt): StoryRow[] {
   const [first] = steps;
   if (first === undefined) return [];
   const { at, record, op } = first;
   const voice = voiceAt(at, first.command);
   const own = voice.actor === 'you' ? steps.map(({ command }) => command) : [];
-  return [{ kind: 'action', at, record, op, own, text: actionText(steps, voice) }];
+  const step = stepAround(world, op);
+  const asked =
+    step || first.command.type === 'continue-commit' ? operationOfDeed(world, first) : null;
+  const text =
+    asked === null
+      ? actionText(steps, voice)
+      : t('{actor} had {txn} {operation}.', {
+          actor: actorSubject(voice.actor),
+          txn: askerName(world, asked),
+          operation: step === null ? t('continue its commit') : stepWords(step),
+        });
+  return [{ kind: 'action', at, record, op: asked?.op ?? op, own, text }];
 }
 
 /** A row has room for this many sentences, and counts the rest. */

@@ -31,7 +31,8 @@ export function traced(question: Asked, subject: TraceSubject): Traced | null {
   const journey = journeyFor(asked, subject);
   if (!journey) return null;
   const isOne = subject.type === 'operation' || journey.started.event.request.type === 'move';
-  const { brief } = (isOne ? whyJourney : whyTook)(asked, journey);
+  const hasFailed = journey.ended?.event.outcome.status === 'failed';
+  const { brief } = isOne ? whyJourney(asked, journey, !hasFailed) : whyTook(asked, journey);
   return { trace: brief.trace ?? journey.trace, brief };
 }
 

@@ -129,7 +129,7 @@ test('two at once: the second waits for the first, starts over, and no money is 
   const { lab, now, watch } = await bank(true);
   await runAll(lab, ['move 30 ann bob', 'wait 40ms', 'c2: move 30 ann bob']);
   const said = await watch(3000);
-  expect(said.join('\n')).toMatch(/c1 locked \w+ first, so c2 waits/);
+  expect(said.join('\n')).toMatch(/\w+ waits for \w+’s lock on \w+/);
   expect(said.at(-1)).toBe('Both changed. No money is lost.');
   expect(now().accounts.map(({ stored }) => stored)).toEqual(['40', '160']);
 });

@@ -1,13 +1,15 @@
 // What has become of an operation so far, in a sentence.
 
 import { assertNever } from '../../../base/assert.ts';
-import { t } from '../../../language/translate.ts';
+import { paragraph, t } from '../../../language/translate.ts';
 import { operationStatus } from './operation-status.ts';
 import { operation } from '../cluster/questions.ts';
 import { callErrorWords } from './failure-words.ts';
 import { endedSentence } from './outcome-words.ts';
 import { nodeName } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
+import { conflictOf, conflictReason } from '../transactions/conflict-words.ts';
+import { readReason } from './reading-words.ts';
 
 /** Null where there is no such operation, or it is too old to be kept. */
 export function outcomeOf(world: World, op: number | null): string | null {
@@ -32,7 +34,10 @@ export function outcomeOf(world: World, op: number | null): string | null {
     case 'ok':
     case 'failed':
     case 'unknown':
-      return endedSentence(client, { ...found, outcome: status.outcome });
+      return paragraph([
+        endedSentence(client, { ...found, outcome: status.outcome }),
+        readReason(world, found) ?? conflictReason(world, conflictOf(found)),
+      ]);
   }
   return assertNever(status);
 }

@@ -100,6 +100,13 @@ const PHASES: Readonly<Record<TxnPhase, () => string>> = {
   abandoned: () => t('abandoned'),
 };
 
+/** The stores may have committed a transaction without its client's knowledge. */
+function phaseWords(phase: TxnPhase, isCommitted: boolean): string {
+  if (isCommitted && (phase === 'abandoned' || phase === 'undetermined'))
+    return t('{state}, but committed', { state: PHASES[phase]() });
+  return PHASES[isCommitted ? 'committed' : phase]();
+}
+
 /** The answer to `txn` and `txn NAME`. */
 export function transactionsText(world: World, name: string | null): string {
   const all = world.transactions.list.filter((txn) => name === null || txn.name === name);
@@ -109,8 +116,8 @@ export function transactionsText(world: World, name: string | null): string {
       : t('There is no transaction {txn}.', { txn: name });
   return all
     .slice(-20)
-    .map(({ name: txn, client, startTs, phase, commitTs, buffer, primary }) => {
-      const state = PHASES[phase]();
+    .map(({ name: txn, client, startTs, phase, commitTs, committedAt, buffer, primary }) => {
+      const state = phaseWords(phase, committedAt !== null);
       const details = [
         commitTs === null ? state : t('{state} at {ts}', { state, ts: tsWord(world, commitTs) }),
         buffer.length === 0 ? t('no keys') : keysWord(buffer.map(([key]) => key)),

@@ -4,6 +4,7 @@ import { isLoadOp } from '../../../tikv/client/load-runner.ts';
 import type { Operation } from '../../state/clients.ts';
 import { isSetupOp } from '../../state/samples.ts';
 import type { World } from '../../state/world.ts';
+import { operationOfDeed } from '../clients/step-requests.ts';
 
 type Subject = { type: 'operation'; op: number } | { type: 'transaction'; name: string };
 
@@ -18,5 +19,12 @@ export function newestSubject(world: World, highlight: readonly string[]): Subje
     .flatMap(({ open, ended }) => [...open, ...ended])
     .filter(isGiven)
     .map(({ op }) => op);
-  return ops.length === 0 ? null : { type: 'operation', op: Math.max(...ops) };
+  if (ops.length === 0) return null;
+  const newest = Math.max(...ops);
+  // A step's last request may not be its point, and `continue` belongs to an older commit.
+  const deed = world.deeds.list.findLast(
+    ({ op, command }) =>
+      op === newest || (command.type === 'continue-commit' && marked.length === 0),
+  );
+  return { type: 'operation', op: (deed && operationOfDeed(world, deed)?.op) ?? newest };
 }

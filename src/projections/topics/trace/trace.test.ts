@@ -76,7 +76,7 @@ test('a lock wait that outlasts one call is measured whole, and blamed on the re
   );
   expect(rows).toContain('Retries: zoe is locked');
   expect(await whyText(lab, 'op 9')).toMatch(
-    /^c2 waited 1\.\d\d s for the lock on zoe, because of c1’s request to lock zoe\./,
+    /^B locked zoe.* c2 waited 1\.\d\d s for the lock on zoe, because of c1’s request to lock zoe\./,
   );
   const whole = await traceOf(lab, 'txn A');
   expect(whole.rows).toContain('c1 has no request');
@@ -212,9 +212,7 @@ test('an open transaction leads with its deadlock, and lists its locks', async (
   const lab = await after(
     `begin pessimistic as A; lock ann; c2: begin pessimistic as B; c2: lock zoe; ${DONE}; c2: lock ann; wait 400ms; lock zoe; wait 600ms`,
   );
-  expect(await whyText(lab, 'txn A')).toMatch(
-    /^.*there was a deadlock[^]*It holds a lock on ann\./,
-  );
+  expect(await whyText(lab, 'txn A')).toMatch(/^It is a deadlock[^]*It holds a lock on ann\./);
 });
 
 test('a held acknowledgment is one wait for a majority, also after its release', async () => {

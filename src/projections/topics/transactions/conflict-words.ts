@@ -8,6 +8,7 @@ import { conflictKind, type PlainConflict } from './conflict-kind.ts';
 import { versionsOfKey } from './key-home.ts';
 import { txnOf } from './transaction.ts';
 import { tsWord, txnName } from './txn-words.ts';
+import type { Operation } from '../../state/clients.ts';
 
 export type ConflictCause =
   | 'written'
@@ -34,12 +35,19 @@ export function conflictCause(world: World, error: PlainConflict): ConflictCause
   return isBuffered ? 'written' : 'committed';
 }
 
-/** `T2 started at 5, and T1 changed ann at 6`. Null if no other transaction was in the way. */
-export function conflictClause(world: World, error: PlainConflict): string | null {
+/** The write conflict with which the operation failed, if it did. */
+export function conflictOf({ outcome }: Operation): PlainConflict | null {
+  if (outcome?.status !== 'failed' || outcome.why.type !== 'txn-refused') return null;
+  return outcome.why.error.kind === 'WriteConflict' ? outcome.why.error : null;
+}
+
+/** `T2 started at 5, and T1 changed ann at 6.` Null if no other transaction was in the way. */
+export function conflictReason(world: World, error: PlainConflict | null): string | null {
+  if (error === null) return null;
   const cause = conflictCause(world, error);
   if (cause === 'own-rollback' || cause === 'own-commit') return null;
   return t(
-    '{txn} started at {startTs}, and {cause, select, written {{other} changed {key} at {ts}} unchanged {{other} committed a lock on {key} at {ts}, without changing it} undone {{other} left a rollback record on {key} at {ts}} locked {{other}, which started at {ts}, had locked {key}} other {{other} committed {key} at {ts}}}',
+    '{txn} started at {startTs}, and {cause, select, written {{other} changed {key} at {ts}} unchanged {{other} committed at {ts}. It had only locked {key}, but that counts as a write} undone {{other} was rolled back, which left a record on {key} at {ts}} locked {{other}, which started at {ts}, had locked {key}} other {{other} committed {key} at {ts}}}.',
     {
       txn: txnName(world, error.startTs),
       startTs: tsWord(world, error.startTs),

@@ -133,6 +133,20 @@ function isBalanced(facts: Evidence, startTs: number): boolean {
   return changes.size === 2 && [...changes.values()].reduce((a, b) => a + b) === 0;
 }
 
+function isVersion(
+  facts: Evidence,
+  { key, startTs, commitTs, value }: ClaimOf<'version'>,
+): boolean {
+  const own = [...facts.all('mvcc/write-written'), ...facts.all('mvcc/lock-written')]
+    .map(({ event }) => event)
+    .filter((event) => event.startTs === startTs);
+  const commits = own.flatMap((event) => ('commitTs' in event ? event.commitTs : []));
+  return (
+    own.some((event) => event.key === key && (event.shortValue ?? value) === value) &&
+    (commits.length > 0 ? commits.includes(commitTs) : isCommitted(facts, startTs))
+  );
+}
+
 function isRegion(facts: Evidence, { region, is }: ClaimOf<'region'>): boolean {
   if (!facts.regions.has(region)) return false;
   switch (is) {
@@ -232,6 +246,8 @@ function holds(facts: Evidence, claim: Claim, now: number): boolean {
       return isCommitted(facts, claim.startTs) === (claim.is === 'committed');
     case 'key':
       return (facts.stages.get(`${claim.startTs} ${claim.key}`) ?? 'untouched') === claim.is;
+    case 'version':
+      return isVersion(facts, claim);
     case 'met':
       return facts.meetings.has(`${claim.startTs} ${claim.key} ${claim.holder}`);
     case 'operator': {

@@ -78,7 +78,7 @@ const HEADLINES: Readonly<Record<string, RegExp>> = {
   'one-phase': / in one phase/,
   commit: / (is|are) locked/,
   finish: /^It is committed/,
-  none: /is complete|Both changed| is committed\.$/,
+  none: /Both changed| is committed\.$| committed \w+ = /,
 };
 /** Any other headline is about an obstacle. */
 const ABOUT_A_STAGE = ['reading', 'open', 'locking', 'locked', 'committed', 'finished'];

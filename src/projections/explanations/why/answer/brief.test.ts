@@ -119,7 +119,7 @@ test('a wait for a lock names the request that took it, not its holder’s later
   const lab = await after(['begin pessimistic', 'c2: begin pessimistic', DONE, 'lock x', DONE]);
   await runAll(lab, ['c2: lock x', 'wait 400ms', 'lock y', 'wait 400ms', 'rollback', DONE]);
   expect(await said(lab, 'why c2')).toMatch(
-    /^c2 waited [\d.]+ s for the lock on x, because of c1’s request to lock x\.$/,
+    /^B locked x\. .* c2 waited [\d.]+ s for the lock on x, because of c1’s request to lock x\.$/,
   );
 });
 
@@ -170,7 +170,7 @@ const inDeadlock = (keys: readonly string[]): Promise<Lab> =>
 test('a deadlock is called one, with who holds what', async () => {
   const lab = await inDeadlock(['ann', 'bob']);
   expect(await said(lab, 'why c2')).toBe(
-    'You asked c1 to lock bob, and there was a deadlock: A held ann; B held bob.',
+    'It is a deadlock, so B has to give way. A waits for B’s lock on bob, so B may not wait for A’s on ann. B should roll back, which frees its locks.',
   );
   const { brief, text } = await whyOf(lab, 'why c2');
   expect(brief.steps.map(({ sentence }) => sentence)).toContain(
@@ -181,7 +181,7 @@ test('a deadlock is called one, with who holds what', async () => {
   // The store's look at the lock is not a read of the client's, and neither is the cleanup afterward.
   expect(text).not.toContain('answered it');
   expect(await said(await inDeadlock(['ann', 'bob', 'eve']), 'why c3')).toMatch(
-    /a deadlock: A held ann; B held bob; C held eve\.$/,
+    /on bob and B waits for C’s lock on eve, so C may not wait for A’s on ann/,
   );
 });
 

@@ -1,7 +1,7 @@
 // The brief, which is the short answer to a why question: a one-sentence summary, a trace of where the time went, and
 // at most five steps. Actions are stored as data, not text, so that a lesson can choose how to name the actor.
 
-import { t } from '../../../../language/translate.ts';
+import { paragraph, t } from '../../../../language/translate.ts';
 import type { RegionId, Micros, NodeId } from '../../../../tikv/ids.ts';
 import type { OperatorPlan } from '../../../../tikv/pd/operator-types.ts';
 import type { Decision } from '../../../topics/rules/decision.ts';
@@ -50,6 +50,10 @@ export interface Reason {
   readonly more: number;
   /** Whether the effect comes first, as it must if the root is another client's request and would seem to be the subject. */
   readonly isEffectFirst?: true;
+  /** Whole sentences that come before the cause, such as which version a read got. */
+  readonly lead?: string;
+  /** The summary ends after its lead. */
+  readonly isLeadEnough?: boolean;
 }
 
 /** A request, and what came of it. */
@@ -141,8 +145,13 @@ function statementOf({ root, effect, isEffectFirst }: Reason, voiceAt: VoiceAt):
     : t('{cause}, and {effect}', { cause, effect });
 }
 
-/** Builds the brief's one-sentence summary from the root cause and its effect. */
+/** Builds the brief's summary from its lead, the root cause and its effect. */
 export function reasonSentence(reason: Reason, voiceAt: VoiceAt = () => OWN_VOICE): string {
+  const { lead = null, isLeadEnough } = reason;
+  return paragraph([lead, isLeadEnough ? null : causeSentence(reason, voiceAt)]);
+}
+
+function causeSentence(reason: Reason, voiceAt: VoiceAt): string {
   const { because, more } = reason;
   const statement = statementOf(reason, voiceAt);
   const whole =
@@ -167,7 +176,10 @@ export const isRepeat = (
  */
 export const isOnlyMoment = (brief: Brief, step: BriefStep): boolean =>
   isRepeat(brief, step) ||
-  (brief.steps.length === 1 && 'n' in brief.reason.root && brief.reason.root.n === step.n);
+  (brief.steps.length === 1 &&
+    !brief.reason.isLeadEnough &&
+    'n' in brief.reason.root &&
+    brief.reason.root.n === step.n);
 
 /**
  * Returns the label that replaces a step's sentence when the summary already says the same. A command gets its own

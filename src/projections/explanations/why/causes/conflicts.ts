@@ -39,7 +39,7 @@ export function cameFirst(asked: Asked, error: PlainTxnError, before: JournalRec
   const type = written?.event.writeType;
   const commitTs = written ? tsWord(asked.world, written.event.commitTs) : '';
   const sentence = t(
-    'Transaction {txn} came first: it {type, select, none {was committing {key}} Rollback {left a rollback record on {key}} other {committed {key} at timestamp {commitTs}}}.',
+    'Transaction {txn} came first: it {type, select, none {was committing {key}} Rollback {left a rollback record on {key}} Lock {only locked {key}, and committed at timestamp {commitTs}} other {committed {key} at timestamp {commitTs}}}.',
     { txn, type: type ?? 'none', key: name, commitTs },
   );
   const effect =

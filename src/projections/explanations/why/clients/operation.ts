@@ -46,6 +46,8 @@ import { shiftOf } from '../safe-ts/read-moment.ts';
 import { detourOf, servingsOf } from './servers.ts';
 import { settingAt } from '../../../topics/cluster/past-settings.ts';
 import { obstaclesTo } from '../causes/rulings.ts';
+import { stepAround } from '../../../topics/clients/step-requests.ts';
+import { withValue } from './values.ts';
 
 export function whyClient(asked: Asked, id: NodeId): Explanation {
   const state = asked.world.clients[id];
@@ -53,7 +55,8 @@ export function whyClient(asked: Asked, id: NodeId): Explanation {
   const current = state?.open[0] ?? state?.ended.at(-1);
   const down = state === undefined ? null : whyDown(asked, id);
   if (down !== null) return down;
-  if (current !== undefined) return whyOperation(asked, current.op);
+  if (current !== undefined)
+    return whyOperation(asked, (stepAround(asked.world, current.op)?.asked ?? current).op);
   const sentence =
     state === undefined
       ? t('There is no client {client}.', { client })
@@ -79,14 +82,21 @@ export function whyOperation(asked: Asked, op: number): Explanation {
   return journey === null ? forgotten(asked, op) : whyJourney(asked, journey);
 }
 
-export function whyJourney(asked: Asked, journey: Journey): Explanation {
+/** With `isAboutTime`, the answer leaves out what the operation read or wrote. */
+export function whyJourney(asked: Asked, journey: Journey, isAboutTime = false): Explanation {
+  const harm = harmed(asked, journey);
   const finding =
-    harmed(asked, journey) ??
+    harm ??
     refused(asked, journey) ??
     missed(asked, journey) ??
     delayed(asked, journey) ??
     diverted(asked, journey);
-  return explanationOf(asked, journey, withShift(asked, journey, finding) ?? calm(asked, journey));
+  const usual = explanationOf(
+    asked,
+    journey,
+    withShift(asked, journey, finding) ?? calm(asked, journey),
+  );
+  return harm === null && !isAboutTime ? withValue(asked, journey, usual) : usual;
 }
 
 /**

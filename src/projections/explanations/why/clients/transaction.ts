@@ -15,6 +15,8 @@ import { whyJourney, whyOperation, whyTook } from './operation.ts';
 import { mentions } from '../blame/rule-causes.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
 import { expiryOf, isBlockedWrite, obstaclesTo, rulingIn } from '../causes/rulings.ts';
+import { operation } from '../../../topics/cluster/questions.ts';
+import { readReason, readSentence } from '../../../topics/clients/reading-words.ts';
 
 export const transactionNamed = ({ world }: Asked, name: string): Transaction | undefined =>
   world.transactions.list.findLast((each) => each.name === name);
@@ -51,7 +53,8 @@ export function whyTransaction(asked: Asked, name: string): Explanation {
   if (request.type === 'move') return { ...whyJourney(asked, step), roots };
   // If the latest request failed or is still delayed, explain that request instead of the whole transaction.
   const status = step.ended?.event.outcome.status;
-  if (status === 'ok' && ended === null) return { ...whyLeft(asked, txn), roots };
+  if (status === 'ok' && ended === null)
+    return { ...whyLeft(asked, txn), roots: [...roots, ...lastRead(asked, txn)] };
   const own = whyJourney(asked, step);
   const isEventful = status === undefined ? step.delays.length > 0 : status !== 'ok';
   const isHarmed =
@@ -95,6 +98,12 @@ function whyLeft(asked: Asked, txn: Transaction): Explanation {
     ...(txn.endedAt !== null &&
       phase !== 'abandoned' && { claims: [{ type: 'cannot-tell', isKept: false }] }),
   });
+}
+
+function lastRead({ world }: Asked, { lastOp }: Transaction): Root[] {
+  const read = operation(world, lastOp);
+  if (read?.reading === undefined) return [];
+  return [answer(null, paragraph([readSentence(world, read), readReason(world, read)]))];
 }
 
 /** The decisions that made the transaction fail or commit, or else those that held up its latest request. */

@@ -1,0 +1,62 @@
+// What a transaction's write did: it stayed in the client, locked its key first, or committed at once.
+
+import { t } from '../../../language/translate.ts';
+import type { Operation } from '../../state/clients.ts';
+import { shown } from '../../state/format.ts';
+import type { World } from '../../state/world.ts';
+import { touchedKeysWords } from '../../topics/clients/request-words.ts';
+import { isBuffering, stepAround } from '../../topics/clients/step-requests.ts';
+import { txnOf } from '../../topics/transactions/transaction.ts';
+import { tsWord } from '../../topics/transactions/txn-words.ts';
+import type { Words } from './told.ts';
+
+/** Null unless the operation, or the step whose work it did, is a write that has succeeded. */
+export function writeWords(world: World, asked: Operation): Words | null {
+  const step = stepAround(world, asked.op);
+  const { request } = step?.asked.op === asked.op ? step : asked;
+  const writer = txnOf(world, asked.txnTs ?? -1);
+  if (writer === null || !isBuffering(request) || asked.outcome?.status !== 'ok') return null;
+  const { name: txn, client, commitTs } = writer;
+  const key = touchedKeysWords(request);
+  const isDelete = !('value' in request);
+  const value = 'value' in request ? shown(request.value) : '';
+  const write = t('{txn} {isDelete, select, true {deleted {key}} other {wrote {key} = {value}}}', {
+    txn,
+    isDelete,
+    key,
+    value,
+  });
+  if (asked.request.type === 'commit')
+    return {
+      what: t('{write}, for all to see.', { write }),
+      then: t(
+        'Without a transaction, each write commits at once. This one did at timestamp {ts}.',
+        {
+          ts: tsWord(world, commitTs ?? 0),
+        },
+      ),
+    };
+  if (writer.pessimistic && !asked.isUnlocked)
+    return {
+      what: t(
+        '{txn} locked {key}, then {isDelete, select, true {deleted it} other {wrote {value}}}.',
+        {
+          txn,
+          key,
+          isDelete,
+          value,
+        },
+      ),
+      then: t(
+        'The lock makes other writers wait. Only {client} knows the change until {txn} commits.',
+        {
+          client,
+          txn,
+        },
+      ),
+    };
+  return {
+    what: t('{write}, but only {client} knows.', { write, client }),
+    then: t('Clients buffer their writes until the commit. No store has heard of this one.'),
+  };
+}

@@ -1,0 +1,75 @@
+// A transaction at another one's lock: whom it waits for and what will end that, or the deadlock that it ran into.
+
+import { paragraph, t } from '../../../language/translate.ts';
+import { listed, shown } from '../../state/format.ts';
+import type { Transaction } from '../../state/mvcc.ts';
+import type { World } from '../../state/world.ts';
+import { isLeft } from '../../topics/transactions/left-behind.ts';
+import { stepAround } from '../../topics/clients/step-requests.ts';
+import { txnOf } from '../../topics/transactions/transaction.ts';
+import { txnName } from '../../topics/transactions/txn-words.ts';
+import { telling, type Told } from './told.ts';
+
+const waitClause = (world: World, startTs: number, lockTs: number, key: string): string =>
+  t('{txn} waits for {holder}’s lock on {key}', {
+    txn: txnName(world, startTs),
+    holder: txnName(world, lockTs),
+    key: shown(key),
+  });
+
+export function lockWait(world: World, txn: Transaction): Told {
+  const { startTs } = txn;
+  const { key = '', lockTs = 0 } = txn.waits ?? {};
+  const holder = txnOf(world, lockTs);
+  const areReaders =
+    stepAround(world, txn.lastOp)?.does === 'read' &&
+    holder?.phase === 'open' &&
+    holder.buffer.every(([each]) => each !== key);
+  return telling('lock-wait', 'wait', [{ type: 'met', startTs, key, holder: lockTs }])(
+    t('{clause}.', { clause: waitClause(world, startTs, lockTs, key) }),
+    holder &&
+      paragraph([
+        waitEnd(world, txn.name, holder),
+        areReaders
+          ? t(
+              'These locks are exclusive. With a textbook’s shared locks, both would read, and then deadlock if both wrote.',
+            )
+          : null,
+      ]),
+  );
+}
+
+export function waitEnd(world: World, txn: string, other: Transaction): string {
+  const { name: holder, path, committedAt, heldAt, pessimistic } = other;
+  // An async commit looks unfinished to others until its primary is committed or expires.
+  if (committedAt !== null && path !== 'async')
+    return t('{holder} is already committed. {txn} finds that out when it asks the primary.', {
+      holder,
+      txn,
+    });
+  if (isLeft(world, other))
+    return t(
+      '{holder} lost its client, so only time can help: {txn} clears the lock once it expires.',
+      {
+        holder,
+        txn,
+      },
+    );
+  return heldAt && !pessimistic
+    ? t('The wait ends when {holder} finishes its commit, or when the lock expires.', { holder })
+    : t('The wait ends when {holder} commits or rolls back.', { holder });
+}
+
+export function deadlocked(world: World, { name: txn, deadlock }: Transaction): Told {
+  const { circle = [], key = '', lockTs = 0 } = deadlock ?? {};
+  const waits = circle
+    .slice(0, -1)
+    .map((each) => waitClause(world, each.startTs, each.lockTs, each.key));
+  return telling('deadlock', 'rest')(
+    t('It is a deadlock, so {txn} has to give way.', { txn }),
+    t(
+      '{waits}, so {txn} may not wait for {holder}’s on {key}. {txn} should roll back, which frees its locks.',
+      { waits: listed(waits), txn, holder: txnName(world, lockTs), key: shown(key) },
+    ),
+  );
+}

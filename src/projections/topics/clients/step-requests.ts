@@ -1,0 +1,85 @@
+// A step of a transaction may take several requests, such as `begin`, `lock` and `put`. Sentences tell it as one.
+
+import { t } from '../../../language/translate.ts';
+import type { StepKind, StepMark } from '../../../sim/mark.ts';
+import type { ClientRequest } from '../../../tikv/client/request.ts';
+import type { Operation } from '../../state/clients.ts';
+import type { Deed } from '../../state/deeds.ts';
+import type { World } from '../../state/world.ts';
+import { requestWords, touchedKeysWords } from './request-words.ts';
+import { operation } from '../cluster/questions.ts';
+import { txnOf } from '../transactions/transaction.ts';
+
+export interface GivenStep extends StepMark {
+  /** The request that says what the step is for. */
+  readonly request: ClientRequest;
+  /** The operation that failed or is under way, or else the one that did the step's work on the stores. */
+  readonly asked: Operation;
+}
+
+type Types = readonly ClientRequest['type'][];
+
+/** The first of these requests that a step has is its purpose. */
+const PURPOSES: Readonly<Record<StepKind, Types>> = {
+  read: ['txn-get', 'read', 'lock'],
+  lock: ['txn-get', 'lock'],
+  scan: ['txn-scan'],
+  write: ['txn-put'],
+  delete: ['txn-delete'],
+  insert: ['insert'],
+  commit: ['commit'],
+  rollback: ['rollback'],
+};
+
+export const isBuffering = ({ type }: ClientRequest): boolean =>
+  type === 'txn-put' || type === 'txn-delete' || type === 'insert';
+
+const clientOf = ({ command }: Deed): string | null =>
+  'client' in command ? command.client : null;
+
+/** Null if the operation was not given as part of a step. */
+export function stepAround(world: World, op: number | null): GivenStep | null {
+  const deed = world.deeds.list.findLast((each) => each.op === op);
+  if (op === null || deed?.step === undefined) return null;
+  const own = world.deeds.list.filter((each) => each.step && clientOf(each) === clientOf(deed));
+  let from = own.indexOf(deed);
+  let to = from + 1;
+  while (from > 0 && own[from]?.step?.follows) from -= 1;
+  while (own[to]?.step?.follows) to += 1;
+  const all = own.slice(from, to).flatMap((each) => operation(world, each.op ?? -1) ?? []);
+  const firstOf = (types: Types): Operation | undefined =>
+    types.flatMap((type) => all.filter(({ request }) => request.type === type))[0];
+  const purpose = firstOf(PURPOSES[deed.step.does]) ?? all.at(-1);
+  if (purpose === undefined) return null;
+  const { request } = purpose;
+  const worker = isBuffering(request) ? firstOf(['commit', 'lock']) : undefined;
+  const asked = all.find(({ outcome }) => outcome?.status !== 'ok') ?? worker ?? purpose;
+  return { ...deed.step, request, asked };
+}
+
+/** The operation that a command is about. For `continue`, that is the commit. */
+export function operationOfDeed(world: World, deed: Deed): Operation | null {
+  if (deed.command.type !== 'continue-commit')
+    return stepAround(world, deed.op)?.asked ?? operation(world, deed.op ?? -1);
+  const { ended = [], open = [] } = world.clients[deed.command.client] ?? {};
+  const isMeant = ({ request, startedAt, txnTs }: Operation): boolean =>
+    'stepwise' in request && startedAt <= deed.at && txnTs !== undefined;
+  return [...ended, ...open].findLast(isMeant) ?? null;
+}
+
+/** The name of the operation's transaction, or of its client if it has none. */
+export const askerName = (world: World, { op, txnTs, client }: Operation): string =>
+  txnOf(world, txnTs ?? -1)?.name ?? stepAround(world, op)?.group ?? client;
+
+/** The step in its dictionary form: `write ann = 70`. */
+export function stepWords({ does, request }: GivenStep): string {
+  const keys = touchedKeysWords(request);
+  if (does === 'commit')
+    return 'stepwise' in request ? t('commit step by step') : t('commit (context: a step)');
+  if (does === 'rollback') return t('roll back (context: a step)');
+  // The write itself is given only once its lock is granted or queued.
+  if (does === 'write' && request.type === 'lock') return t('write {keys}', { keys });
+  if (does === 'delete' && request.type === 'lock') return t('delete {keys}', { keys });
+  if (does === 'lock' && keys !== '') return t('lock {keys}', { keys });
+  return does === 'read' && keys !== '' ? t('read {keys}', { keys }) : requestWords(request);
+}

@@ -1,0 +1,73 @@
+// Gives steps of transactions to a cluster with two accounts, and returns what the narrator says once each has come to rest.
+
+import type { Lab } from '../../../lab/lab.ts';
+import { narrate } from '../../../projections/explanations/narrator/narrate.ts';
+import { LONGEST_HEADLINE } from '../../../projections/explanations/narrator/news.ts';
+import type { Mode, StepKind, StepMark } from '../../../sim/mark.ts';
+import type { ClientRequest } from '../../../tikv/client/request.ts';
+import { NarrationOracle } from '../oracles/narration-oracle.ts';
+import { labOf, runAll } from './lab-of.ts';
+import { isSettled } from '../../../projections/topics/clients/standing.ts';
+
+export interface Stepper {
+  readonly lab: Lab;
+  /** Runs console lines, which are separated by semicolons, and lets each take effect. */
+  readonly say: (lines: string) => Promise<string>;
+  /** A is c1's transaction, and B is c2's. */
+  readonly step: (
+    group: 'A' | 'B',
+    mode: Mode,
+    does: StepKind,
+    ...requests: ClientRequest[]
+  ) => Promise<string>;
+  readonly why: (subject?: string) => Promise<string>;
+}
+
+/** ann and bob have 100 each, and a Region each. It throws if the oracle doubts a headline. */
+export async function stepper(): Promise<Stepper> {
+  const oracle = new NarrationOracle();
+  const lab = await labOf(7, {}, (records) => oracle.take(records));
+  await runAll(lab, [
+    'begin',
+    'put ann 100',
+    'put bob 100',
+    'commit',
+    'wait 4s',
+    'split bob --txn',
+    'wait 2s',
+  ]);
+  const rest = async (): Promise<string> => {
+    for (const end = lab.conductor.now + 800_000; ; await lab.pass(10_000)) {
+      const told = narrate(lab.world, lab.conductor.now);
+      const problems = oracle.check(told, lab.conductor.now);
+      if (told.what.length > LONGEST_HEADLINE) problems.push(`“${told.what}” is too long`);
+      if (problems.length > 0) throw new Error(problems.join('\n'));
+      if (isSettled(lab.world) || lab.conductor.now >= end) return `${told.what} / ${told.then}`;
+    }
+  };
+  return {
+    lab,
+    async say(lines) {
+      let text = '';
+      for (const line of lines.split('; ')) {
+        await runAll(lab, [line]);
+        text = await rest();
+      }
+      return text;
+    },
+    async step(group, mode, does, ...requests) {
+      const client = group === 'A' ? 'c1' : 'c2';
+      const step: StepMark = { does, mode, group };
+      for (const [i, request] of requests.entries())
+        await lab.give(
+          { type: 'request', client, request },
+          { mark: i === 0 ? { step } : { continues: true, step: { ...step, follows: true } } },
+        );
+      return rest();
+    },
+    async why(subject = '') {
+      const answer = await lab.run(`why ${subject}`);
+      return answer.ok && answer.kind === 'text' ? answer.text : '';
+    },
+  };
+}
