@@ -4,10 +4,10 @@
 import type { SimEvent } from '../../sim/event.ts';
 import type { ClientEvent } from '../../tikv/client/event.ts';
 import { isLoadOp } from '../../tikv/client/load-runner.ts';
-import { leastTimeout } from '../../tikv/client/pessimistic.ts';
 import { microsOf } from '../../tikv/config.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { PlainTxnError } from '../../tikv/txn/error.ts';
+import { WAIT_FOR_LOCK_TIMEOUT } from '../../tikv/txn/lock-wait-timeout.ts';
 import type { RegionTxnEvent, TxnAnswer } from '../../tikv/txn/message.ts';
 import type { LockInWay, Pending, PendingCall } from '../state/clients.ts';
 import { own, ownEntry, type Own } from '../state/copy-on-write.ts';
@@ -43,7 +43,7 @@ export function foldPendingCall(
   if (client === undefined) return;
   const { calls, backoffs, active } = pendingOf(world, from);
   const add = (op: number, request: PendingCall['request']): void => {
-    const least = request === null ? 0 : leastTimeout(request, world.broken);
+    const least = request?.type === 'acquire-pessimistic-lock' ? 2 * WAIT_FOR_LOCK_TIMEOUT : 0;
     const timesOutAt = at + Math.max(least, microsOf(world.settings['client.rpc-timeout']));
     const call = { call: message.id, to, op, request, sentAt: at, timesOutAt };
     // A lookup keeps its number when it goes on to another member of PD.

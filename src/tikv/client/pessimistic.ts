@@ -10,7 +10,7 @@ import { isOn } from '../rules/decide.ts';
 import type { PlainTxnError } from '../txn/error.ts';
 import { keyHash } from '../txn/latch.ts';
 import type { AcquirePessimisticLockRequest } from '../txn/request.ts';
-import { WAIT_FOR_LOCK_TIMEOUT } from '../txn/storage.ts';
+import { WAIT_FOR_LOCK_TIMEOUT } from '../txn/lock-wait-timeout.ts';
 import { batchesOf, forAllKeys, sendBatch, type Batch } from './batches.ts';
 import type { CallError } from './failure.ts';
 import { keepAlive } from './keep-alive.ts';

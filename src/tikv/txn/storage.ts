@@ -37,6 +37,7 @@ import {
   type DeadlockResponse,
   type SavedDetection,
 } from './deadlock-detection.ts';
+import { WAIT_FOR_LOCK_TIMEOUT } from './lock-wait-timeout.ts';
 import { GcWorker, type GcTask } from './gc-worker.ts';
 import { MaxTsSync, type SavedMaxTsSync } from './max-ts-sync.ts';
 import type { RegionTxnEvent, TxnAnswer, TxnKvRequest, TxnKvResponse } from './message.ts';
@@ -72,9 +73,6 @@ import { admitStaleRead, storeSafeTs } from './stale-read.ts';
 import type { TxnRequest } from './request.ts';
 
 const WAIT_TIMER = 'txn-lock-wait';
-
-/** The longest that a store lets a request wait for a lock. */
-export const WAIT_FOR_LOCK_TIMEOUT = 800_000;
 
 /**
  * These correspond to TiKV's scheduler-concurrency, wait-for-lock-timeout and wake-up-delay-duration, with values

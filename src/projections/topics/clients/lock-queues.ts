@@ -2,7 +2,7 @@
 // and the deadlock detector forgets it until it is back. If a step closed a circle then, that waiter would be the victim.
 
 import type { Micros } from '../../../tikv/ids.ts';
-import { WAIT_FOR_LOCK_TIMEOUT } from '../../../tikv/txn/storage.ts';
+import { WAIT_FOR_LOCK_TIMEOUT } from '../../../tikv/txn/lock-wait-timeout.ts';
 import type { LockInWay } from '../../state/clients.ts';
 import type { Flight } from '../../state/messages.ts';
 import { defaultTiming, type World } from '../../state/world.ts';
