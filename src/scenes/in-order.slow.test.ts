@@ -16,6 +16,7 @@ test.each([
   ['kill leader; kill leader; undo', "leader('r1') != null"],
   ['isolate leader; put a 1; heal; pause leader; get a', "op(2).value == '1'"],
   ['kill s3; put a 1; restart s3; kill s1; get a', "op(2).value == '1'"],
+  ['kill s3; restart s3; remove-peer s3; add-learner s3', "peer('s3', 'r1').applied > 7"],
   ['split m; split t', 'regions().length == 3'],
   ['split m; merge r1 r1001', 'regions().length == 1'],
   ['split-at-leader r1 m', 'regions().length == 2'],

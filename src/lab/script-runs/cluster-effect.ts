@@ -2,7 +2,7 @@
 // an election without a majority, or for PD's own repairs and balancing.
 
 import { equalPlain } from '../../base/plain.ts';
-import type { MessageKind } from '../../projections/state/messages.ts';
+import type { Flight, MessageKind } from '../../projections/state/messages.ts';
 import type { Replica } from '../../projections/state/raft.ts';
 import { isRecovering } from '../../projections/state/recovery.ts';
 import type { World } from '../../projections/state/world.ts';
@@ -40,14 +40,16 @@ export class ClusterEffect {
 
   isOver(): boolean {
     const world = this.#world;
+    const isOrder = this.#has('admin', 'campaign', 'pd');
+    if (isOrder && world.flights.some((flight) => carriesCommand(flight, this.#since)))
+      return false;
     const regions = mapRegions(world);
     return (
       regions.length > 0 &&
       regions.every((region) => this.#isSteady(region)) &&
       storesOf(world).every((store) => hasStarted(world, store)) &&
       !isPdElecting(world) &&
-      !(this.#has('pd') && this.#isPdAtWork()) &&
-      !(this.#has('admin', 'campaign', 'pd') && isHandingOver(world))
+      !(this.#has('pd') && this.#isPdAtWork())
     );
   }
 
@@ -99,8 +101,12 @@ function isAsleep(world: World, { id }: MappedRegion): boolean {
   return running.length > 0 && running.every(({ sleep }) => sleep.asleep);
 }
 
-const isHandingOver = ({ flights }: World): boolean =>
-  flights.some(({ kind, doomed, heldAt }) => HANDOVERS.includes(kind) && !doomed && !heldAt);
+/** Whether the message carries on a command that was given at `since`, before any log shows it. */
+function carriesCommand({ kind, message, sentAt, doomed, heldAt }: Flight, since: Micros): boolean {
+  if (doomed !== null || heldAt !== null) return false;
+  const bringsPeerId = message.type === 'pd-response' && message.answer.type === 'alloc-id';
+  return sentAt === since || bringsPeerId || HANDOVERS.includes(kind);
+}
 
 function reachesPd(world: World, store: NodeId): boolean {
   const pd = pdLeader(world);
