@@ -30,7 +30,7 @@ import { attemptsOf } from '../topics/transactions/transaction.ts';
 import { isNewer } from './fold-region.ts';
 import { leaderGap } from '../topics/raft/succession.ts';
 import { trafficLoad } from '../topics/traffic/loads.ts';
-import { isBuffering, stepAround } from '../topics/clients/step-requests.ts';
+import { isWriteStep, stepAround } from '../topics/clients/step-requests.ts';
 
 /** Puts an item on top, in place of the earlier one that it continues. */
 export function put(world: World, at: Micros, facts: ActivityFacts, earlier?: ActivityItem): void {
@@ -269,7 +269,7 @@ function isPrelude(world: World, { op, request, outcome }: Operation): boolean {
   if (outcome?.status !== 'ok') return false;
   const step = stepAround(world, op);
   if (step !== null)
-    return request.type === 'begin' || request !== step.request || isBuffering(request);
+    return request.type === 'begin' || request !== step.request || isWriteStep(step);
   if (!['begin', 'buffered'].includes(outcome.result.type)) return false;
   const { list } = world.deeds;
   const action = list.find((deed) => deed.op === op)?.action;

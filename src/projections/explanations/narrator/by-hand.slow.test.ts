@@ -131,3 +131,12 @@ test('a step that the cluster cannot answer says why', async () => {
   );
   expect(await say('wait 40s')).toMatch(/^B could not read ann\. \/ It gave up/);
 });
+
+test('a wait that a held commit ended is not credited to the kill that follows', async () => {
+  const { lab, say } = await stepper();
+  await say('c1: try step write ann 1 --mode pessimistic; c1: try step write bob 1');
+  expect(storyOf(lab.world)[0]?.text).toMatch(/^You had \w write bob = 1/);
+  await say('c2: try step write ann 2 --mode pessimistic; c1: try step commit --step');
+  expect(await say(`${NEXT}; ${NEXT}; ${NEXT}`)).toContain('That ended');
+  expect(await say('kill c1')).not.toContain('That ended');
+});

@@ -73,7 +73,9 @@ export function interruptedStory(world: World, at: Micros, deed: Deed): Story | 
 
 function withFreed(world: World, holder: Transaction | null, deed: Deed, story: Story): Story {
   const { told } = story;
-  const freed = holder && told.pace === 'rest' ? freedWords(world, holder, deed.at) : null;
+  if (holder === null || told.pace !== 'rest') return story;
+  const diedAt = told.kind === 'abandoned' ? (world.nodes[holder.client]?.since ?? 0) : 0;
+  const freed = freedWords(world, holder, Math.max(deed.at, diedAt));
   if (freed === null) return story;
   // What an ordinary commit means matters less than the step that it freed.
   const then = paragraph([told.kind === 'finished' ? null : told.then, freed]);

@@ -178,7 +178,7 @@ export function freedWords(world: World, holder: Transaction, since: Micros): st
     const asked = world.clients[client]?.ended.find(
       ({ txnTs, endedAt }) => txnTs === startTs && (endedAt ?? 0) >= wait.until,
     );
-    if (!asked?.outcome || freedAt > (asked.endedAt ?? 0)) continue;
+    if (!asked?.outcome || freedAt <= since || freedAt > (asked.endedAt ?? 0)) continue;
     const isOk = asked.outcome.status === 'ok';
     const words = answerWords(world, asked);
     const plain = t('{txn} {isOk, select, true {went on to} other {could not}} {operation}.', {

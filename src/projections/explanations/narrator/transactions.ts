@@ -372,20 +372,20 @@ function undone(world: World, { txn, client, asked }: Begun): Told {
 function finished(world: World, work: Begun): Told {
   const { txn, client, isTransfer, since } = work;
   const { startTs, commitTs, buffer } = txn;
+  // A transaction that was given all at once is not known to the visitor by its name.
+  const isByHand = since >= txn.begunAt;
   const isBalanced = txn.move !== null && isSound(world);
   const [key = '', value = null] = buffer.length === 1 ? (buffer[0] ?? []) : [];
   let what = t('{txn} is committed.', { txn: txn.name });
   if (isBalanced) what = t('Both changed. No money is lost.');
-  // A write that was given together with its `begin` is not known to the visitor by a name.
   if (value !== null)
-    what =
-      since < txn.begunAt
-        ? t('{key} = {value} is committed.', { key: shown(key), value: shown(value) })
-        : t('{txn} committed {key} = {value}.', {
-            txn: txn.name,
-            key: shown(key),
-            value: shown(value),
-          });
+    what = !isByHand
+      ? t('{key} = {value} is committed.', { key: shown(key), value: shown(value) })
+      : t('{txn} committed {key} = {value}.', {
+          txn: txn.name,
+          key: shown(key),
+          value: shown(value),
+        });
   const tell = telling(
     'finished',
     'rest',
@@ -419,5 +419,6 @@ function finished(world: World, work: Begun): Told {
     'It took effect at one moment, timestamp {commitTs}. Transactions that begin later see it, and older snapshots do not.',
     { commitTs: tsWord(world, commitTs) },
   );
-  return unhindered(world, since, tell(what, isSound(world) ? then : null));
+  const told = tell(what, isSound(world) ? then : null);
+  return isByHand ? told : unhindered(world, since, told);
 }

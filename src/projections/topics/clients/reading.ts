@@ -8,7 +8,7 @@ import { isVersion, valueOf, type KeyVersions, type Transaction } from '../../st
 import type { KeyReading, Reading, ReadVersion } from '../../state/reading.ts';
 import type { World } from '../../state/world.ts';
 import { versionsNow, versionsOfKey } from '../transactions/key-home.ts';
-import { commitOfLock } from '../transactions/read-at.ts';
+import { commitOfLock } from '../transactions/lock-commit.ts';
 import { txnOf } from '../transactions/transaction.ts';
 import { stepAround } from './step-requests.ts';
 

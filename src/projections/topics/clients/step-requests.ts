@@ -34,6 +34,9 @@ const PURPOSES: Readonly<Record<StepKind, Types>> = {
 export const isBuffering = ({ type }: ClientRequest): boolean =>
   type === 'txn-put' || type === 'txn-delete' || type === 'insert';
 
+export const isWriteStep = ({ does }: StepMark): boolean =>
+  does === 'write' || does === 'delete' || does === 'insert';
+
 const clientOf = ({ command }: Deed): string | null =>
   'client' in command ? command.client : null;
 

@@ -14,9 +14,10 @@ import { decide } from '../../../tikv/rules/decide.ts';
 import type { Broken, Verdict } from '../../../tikv/rules/rule.ts';
 import { primaryDecides } from '../../../tikv/txn/protocol-rules.ts';
 import { regionOfKey, versionsOfKey } from './key-home.ts';
-import { expiryOf, txnOf } from './transaction.ts';
+import { expiryOf } from './transaction.ts';
 import type { KeyVersions, LockRow, WriteRow } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
+import { commitOfLock } from './lock-commit.ts';
 
 export interface ReadAt {
   readonly result: ReadResult;
@@ -42,37 +43,6 @@ function readerOf(versions: KeyVersions): MvccReader {
  * lock (`passed`).
  */
 export type Resolved = 'committed' | 'passed';
-
-/** Returns the timestamp at which a transaction committed this key, or null if it has not, or has rolled back. */
-function commitIn(versions: KeyVersions | null, startTs: LockRow['startTs']): number | null {
-  const record = versions?.writes.find((write) => write.startTs === startTs);
-  return record === undefined || record.writeType === 'Rollback' ? null : tsOf(record.commitTs);
-}
-
-/**
- * Returns the commit timestamp of a lock's transaction, or null if it is not committed. Like a client, this checks the
- * primary key and, for an async commit, the secondary keys.
- */
-export function commitOfLock(world: World, { startTs, primary }: LockRow): number | null {
-  const versions = versionsOfKey(world, primary);
-  // `World` keeps the versions of a limited number of keys. If the primary is not among them, fall back on what is
-  // known about the transaction.
-  if (versions === null) {
-    const txn = txnOf(world, startTs);
-    return txn === null || txn.committedAt === null ? null : txn.commitTs;
-  }
-  const { lock } = versions;
-  if (lock?.startTs !== startTs) return commitIn(versions, startTs);
-  if (!lock.useAsyncCommit) return null;
-  let commitTs = tsOf(lock.minCommitTs);
-  for (const key of lock.secondaries) {
-    const other = versionsOfKey(world, key);
-    if (other?.lock?.startTs !== startTs) return commitIn(other, startTs);
-    if (!other.lock.useAsyncCommit) return null;
-    commitTs = Math.max(commitTs, tsOf(other.lock.minCommitTs));
-  }
-  return commitTs;
-}
 
 /** Whether clients check the primary before they resolve a lock. They do unless the rule `primaryDecides` is off. */
 export const asksPrimary = ({ broken }: World): boolean =>

@@ -5,11 +5,8 @@ import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import { versionsNow, versionsOfKey } from '../../../projections/topics/transactions/key-home.ts';
 import { endedOperations, versionsGap } from '../../../projections/topics/pd/ordered-map.ts';
-import {
-  commitOfLock,
-  readAt,
-  settledRead,
-} from '../../../projections/topics/transactions/read-at.ts';
+import { commitOfLock } from '../../../projections/topics/transactions/lock-commit.ts';
+import { readAt, settledRead } from '../../../projections/topics/transactions/read-at.ts';
 import { shown } from '../../../projections/state/format.ts';
 import {
   isVersion,

@@ -11,7 +11,7 @@ import { lengthOf } from '../../../topics/trace/spans.ts';
 import { conflictOf, conflictReason } from '../../../topics/transactions/conflict-words.ts';
 import { readReason, readSentence } from '../../../topics/clients/reading-words.ts';
 import { isStaleRead } from '../../../topics/transactions/staleness.ts';
-import { askerName, stepAround } from '../../../topics/clients/step-requests.ts';
+import { askerName, isWriteStep, stepAround } from '../../../topics/clients/step-requests.ts';
 import { txnOf } from '../../../topics/transactions/transaction.ts';
 import { endedSentence } from '../../../topics/clients/outcome-words.ts';
 import { deadlocked } from '../../narrator/lock-waits.ts';
@@ -32,8 +32,7 @@ export function withValue(asked: Asked, journey: Journey, usual: Explanation): E
   const refusal = refusalWords(world, found, usual.brief.reason);
   if (refusal !== null) return withRefusal(usual, refusal);
   const step = stepAround(world, found.op);
-  const isWrite = step !== null && ['write', 'delete', 'insert'].includes(step.does);
-  const reason = isWrite ? null : readReason(world, found);
+  const reason = step !== null && isWriteStep(step) ? null : readReason(world, found);
   if (reason === null) {
     const words = stepWords(world, found);
     return words ? ledBy(usual, journey, t('What came of this step?'), textOf(words)) : usual;
