@@ -14,6 +14,7 @@ import { isSetup } from '../../sim/mark.ts';
 import { askedIn, type TimedCommand } from '../../sim/recording.ts';
 import { storeNode, type NodeId } from '../../tikv/ids.ts';
 import type { StoreLabel } from '../../tikv/pd/message.ts';
+import { stepWishOf } from './step-wish.ts';
 
 /** The line that gives exactly this command, or null if nobody can type it. */
 export function typedLine(command: Command, names: Names): string | null {
@@ -26,6 +27,8 @@ export function typedLine(command: Command, names: Names): string | null {
 
 /** The wishes that would give this action's commands now. A wish's `try` line does its own setup, unseen. */
 export function wishesBehind(world: World, action: readonly TimedCommand[]): Wish[] {
+  const step = stepWishOf(action);
+  if (step !== null) return [step];
   const fits = (wish: Wish): boolean => {
     const offer = offerOf(world, wish);
     if (!offer.ok) return false;

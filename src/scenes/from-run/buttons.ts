@@ -4,6 +4,7 @@ import { clipped } from '../../base/printable.ts';
 import { t } from '../../language/translate.ts';
 import { STAGED } from '../../projections/explanations/actions/offer.ts';
 import { offerOf } from '../../projections/explanations/actions/offers.ts';
+import { STEP_VERBS } from '../../projections/pictures/steps/step-words.ts';
 import { capital, nameIn } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
 import { commandMark } from '../../projections/topics/commands/all.ts';
@@ -21,6 +22,7 @@ export function buttonOf({
   wish,
   before,
 }: Episode): { readonly label: string; readonly on?: string } | null {
+  if (wish?.type === 'step') return { label: STEP_VERBS[wish.step.does]() };
   const asked = askedIn(commands.filter((each) => !isUnseen(each))).map(({ command }) => command);
   const command = asked.find(({ type }) => type === 'request') ?? asked[0];
   if (command === undefined) return null;
@@ -42,6 +44,8 @@ function labelOf(command: Command, isOneOfSeveral: boolean, world: World): strin
   switch (command.type) {
     case 'request':
       return requestLabel(command.request, isOneOfSeveral);
+    case 'continue-commit':
+      return command.toEnd ? t('Finish the commit') : t('Next step');
     case 'power-cut':
       return t('Cut the power');
     case 'partition':

@@ -47,6 +47,7 @@ async function exported(original: Lab) {
       (lab = await opened(address, edition)).conductor.goLive(edition),
     run: (line: string) => runAll(lab, [line]),
     wait: (time: string) => runAll(lab, [`wait ${time}`]),
+    view: () => undefined,
     hash: () => lab.hash(),
   };
   await runDemoText(made.text, demo, expect);

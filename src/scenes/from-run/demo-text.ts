@@ -34,6 +34,7 @@ export function demoText({ recording, hash, address, linkedAt, steps }: DemoPlan
     'test.setTimeout(0);',
     ...(linkedAt === null ? [] : [linkRemark(linkedAt)]),
     `await demo.open(${literal(address)}, { exact: true, edition: ${lastEdition(recording)} });`,
+    ...(recording.commands.some(({ mark }) => mark?.step) ? ["await demo.view('steps');"] : []),
     ...steps.flatMap(statements),
     `expect(await demo.hash()).toBe('${hash}');`,
   ];

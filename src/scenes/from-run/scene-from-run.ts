@@ -152,6 +152,7 @@ const CARDS_MAX = 5;
 function pictureFor(episodes: readonly Episode[]): Picture | null {
   const commands = episodes.flatMap((episode) => episode.commands.map(({ command }) => command));
   if (commands.some((each) => each.type === 'load' && each.load.kind === 'traffic')) return 'load';
+  if (episodes.some(({ wish }) => wish?.type === 'step')) return 'steps';
   if (episodes.some(({ before }) => before.geography.distances.length > 0)) return 'zones';
   const isSmall = episodes.every(
     ({ before, outcome }) =>

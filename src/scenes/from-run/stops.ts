@@ -3,6 +3,7 @@
 
 import { must } from '../../base/assert.ts';
 import type { Kind, Told } from '../../projections/explanations/narrator/told.ts';
+import { isSettled } from '../../projections/topics/clients/standing.ts';
 import { hasLoad } from '../../projections/topics/cluster/questions.ts';
 import { SECOND, type Micros } from '../../tikv/ids.ts';
 import type { Episode } from './episodes.ts';
@@ -60,6 +61,7 @@ export async function findStops(
   episode: Episode,
   turns: number,
 ): Promise<{ readonly stops: Stop[]; readonly distance: number }> {
+  if (episode.commands[0]?.command.type === 'continue-commit') return nextHold(rehearsal, episode);
   const moments = await watch(rehearsal, episode);
   const least = moments.reduce((best, each) => Math.min(best, each.distance), Infinity);
   const closest = moments.filter((each) => each.distance === least);
@@ -86,6 +88,18 @@ export async function findStops(
     from = i;
   }
   return { stops, distance: least };
+}
+
+/** Two holds of a commit can be the same situation, so the lesson waits as the Transactions tab does. */
+async function nextHold(rehearsal: Rehearsal, { outcome }: Episode): ReturnType<typeof findStops> {
+  const { world, conductor } = rehearsal.lab;
+  const settles = await conductor.advance(conductor.now + SLACK, () => isSettled(world));
+  // Untranslated: it is a condition.
+  const until = settles ? 'settled()' : roundDuration(SLACK);
+  return {
+    stops: [{ until, within: roundDuration(USUAL_WITHIN) }],
+    distance: distance(situationOf(rehearsal), outcome),
+  };
 }
 
 async function watch(

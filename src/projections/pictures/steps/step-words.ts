@@ -2,7 +2,7 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
-import type { Mode } from '../../../sim/mark.ts';
+import type { Mode, StepKind } from '../../../sim/mark.ts';
 import { series, shown } from '../../state/format.ts';
 import { isBalance } from '../../state/mvcc.ts';
 import type { Step } from '../../topics/attempts/attempt.ts';
@@ -55,6 +55,17 @@ export function stepLabel(step: Step): string {
       return t('Roll back');
   }
 }
+
+export const STEP_VERBS: Readonly<Record<StepKind, () => string>> = {
+  read: () => t('Read'),
+  write: () => t('Write'),
+  lock: () => t('Lock and read'),
+  delete: () => t('Delete'),
+  insert: () => t('Insert'),
+  scan: () => t('Scan'),
+  commit: () => t('Commit'),
+  rollback: () => t('Roll back'),
+};
 
 export const MODE_WORDS: Readonly<Record<Mode, () => readonly [name: string, meaning: string]>> = {
   none: () => [t('no transaction'), t('Each write commits at once. A rollback undoes nothing.')],

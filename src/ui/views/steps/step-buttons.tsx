@@ -4,6 +4,7 @@ import { useEffect, useRef, type CSSProperties, type MouseEvent, type ReactNode 
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import type { Column } from '../../../projections/explanations/actions/step-column.ts';
+import { STEP_VERBS } from '../../../projections/pictures/steps/step-words.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { giveAndSettle, takeHelp, takeStep } from '../../actions/take-step.ts';
 import { Button } from '../../components/button.tsx';
@@ -12,7 +13,7 @@ import { isPhoneNow } from '../../components/use-size.ts';
 import { useLive } from '../../state/cluster/live.ts';
 import { setDraft, useSteps } from '../../state/selection/steps-store.ts';
 import { useColumn } from './step-heads.tsx';
-import { StepPrompt, VERBS } from './step-prompt.tsx';
+import { StepPrompt } from './step-prompt.tsx';
 
 interface Props {
   readonly client: NodeId;
@@ -32,7 +33,9 @@ export function StepButtons({ client, keys, style }: Props): ReactNode {
   // Each press replaces the controls, so the focus has to move on to the new ones.
   useEffect(() => {
     const active = document.activeElement;
-    const isLost = active === null || active === document.body || active.matches(':disabled');
+    const isLost =
+      [null, document.body, box.current].some((each) => each === active) ||
+      active?.matches(':disabled');
     if (draft === null && !(hasFocus.current && isLost)) return;
     // A phone's keyboard would cover the table, although the proposed value usually does.
     // Untranslated: these are selectors.
@@ -58,7 +61,7 @@ export function StepButtons({ client, keys, style }: Props): ReactNode {
       ) : state === 'ready' ? (
         <Ready column={column} />
       ) : (
-        <Waiting column={column} />
+        <Waiting key={state} column={column} />
       )}
     </div>
   );
@@ -86,7 +89,7 @@ function Ready({ column: { client, isOpen, mode } }: { readonly column: Column }
     <>
       {(['read', 'write'] as const).map((does) => (
         <Button key={does} look="small" onClick={() => setDraft({ client, does })}>
-          {VERBS[does]()}
+          {STEP_VERBS[does]()}
         </Button>
       ))}
       <span className="step-commit">
@@ -113,7 +116,7 @@ function Ready({ column: { client, isOpen, mode } }: { readonly column: Column }
       <Menu side="top" align="end" opener={<Button look="small">{t('More')}</Button>}>
         {MORE.map(([does, icon]) => (
           <MenuItem key={does} icon={icon} onSelect={() => setDraft({ client, does })}>
-            {VERBS[does]()}
+            {STEP_VERBS[does]()}
           </MenuItem>
         ))}
         <MenuItem

@@ -6,20 +6,12 @@ import { bytesOfPrintable, printable } from '../../../base/printable.ts';
 import { t } from '../../../language/translate.ts';
 import { CHANGE, type HandStep } from '../../../projections/explanations/actions/offer.ts';
 import { proposedValue } from '../../../projections/explanations/actions/step-column.ts';
+import { STEP_VERBS } from '../../../projections/pictures/steps/step-words.ts';
 import { shown } from '../../../projections/state/format.ts';
 import { chooseKey, takeStep } from '../../actions/take-step.ts';
 import { Button } from '../../components/button.tsx';
 import { useLive } from '../../state/cluster/live.ts';
 import { setDraft, type Draft } from '../../state/selection/steps-store.ts';
-
-export const VERBS: Readonly<Record<Draft['does'], () => string>> = {
-  read: () => t('Read'),
-  write: () => t('Write'),
-  lock: () => t('Lock and read'),
-  delete: () => t('Delete'),
-  insert: () => t('Insert'),
-  scan: () => t('Scan'),
-};
 
 interface PromptProps {
   readonly title: string;
@@ -81,7 +73,7 @@ export function StepPrompt({
 }): ReactNode {
   const live = useLive();
   const { client, does, key } = draft;
-  const verb = VERBS[does]();
+  const verb = STEP_VERBS[does]();
   const onCancel = (): void => setDraft(null);
   const send = (
     <Button look="primary small" type="submit">
