@@ -136,6 +136,27 @@ export const commandsWith = (
     (replaced.get(index) ?? [recorded]).map((timed) => ({ ...timed, index })),
   );
 
+type Indexed = ReturnType<typeof commandsWith>;
+
+/** If the removed action is the first step of a transaction, the next step takes over its `begin`. */
+function without(commands: Indexed, removed: readonly number[]): Indexed {
+  const rest = commands.filter(({ index }) => !removed.includes(index));
+  const first = commands.find(({ index }) => index === removed[0]);
+  if (first?.mark?.step === undefined || !begins(first)) return rest;
+  const { group } = first.mark.step;
+  const heir = rest.find(({ index, mark }) => index > first.index && mark?.step?.group === group);
+  if (heir?.mark?.step === undefined || begins(heir)) return rest;
+  return rest.toSpliced(
+    rest.indexOf(heir),
+    1,
+    { ...heir, command: first.command },
+    { ...heir, mark: { continues: true, step: { ...heir.mark.step, follows: true } } },
+  );
+}
+
+const begins = ({ command }: TimedCommand): boolean =>
+  command.type === 'request' && command.request.type === 'begin';
+
 /**
  * Replays the recording with the change applied. If an action is removed, the setup commands that prepared it still
  * run, because later actions rely on them. All reported command indexes refer to the original `recording`.
@@ -147,9 +168,8 @@ export async function runChanged(
   { run = rebase, ...options }: RebaseOptions & { readonly run?: typeof rebase | undefined },
 ): Promise<Rebased> {
   const own = changedPart(recording, change);
-  const kept = commandsWith(recording, replaced).filter(
-    ({ index }) => change.type !== 'remove' || !own.includes(index),
-  );
+  const all = commandsWith(recording, replaced);
+  const kept = change.type === 'remove' ? without(all, own) : all;
   const commands = kept.map(({ index, ...timed }) =>
     change.type === 'step' && index === change.index && timed.command.type === 'kill-at'
       ? { ...timed, command: { ...timed.command, step: change.step } }

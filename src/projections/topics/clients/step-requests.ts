@@ -75,7 +75,7 @@ export const askerName = (world: World, { op, txnTs, client }: Operation): strin
   txnOf(world, txnTs ?? -1)?.name ?? stepAround(world, op)?.group ?? client;
 
 /** The step in its dictionary form: `write ann = 70`. */
-export function stepWords({ does, request }: GivenStep): string {
+export function stepWords({ does, request }: Pick<GivenStep, 'does' | 'request'>): string {
   const keys = touchedKeysWords(request);
   if (does === 'commit')
     return 'stepwise' in request ? t('commit step by step') : t('commit (context: a step)');
