@@ -172,7 +172,7 @@ test('without the bank, a selected transfer has its steps, its totals and the pl
   await page.getByRole('button', { name: /^Its transaction/ }).click();
   const details = sidePanel(page);
   await page.setViewportSize({ width: 1366, height: 660 });
-  for (const part of ['.txn-stages', '.commit-point', '.totals'])
+  for (const part of ['.step-list', '.totals'])
     await expect(details.locator(part)).toBeInViewport({ ratio: 1 });
   await expect(details.getByText('90 + 110 = 200')).toHaveCount(2);
   await shoot(page, 'transfer-details');

@@ -46,7 +46,7 @@ const STATES: readonly State[] = [
 ];
 
 const OTHER_VIEWS: readonly State[] = [
-  ...['Keys', 'Messages', 'Cluster'].map(view),
+  ...['Transactions', 'Keys', 'Messages', 'Cluster'].map(view),
   { name: 'one Region', open: (page) => page.keyboard.press('Alt+1') },
 ];
 

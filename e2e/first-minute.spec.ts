@@ -1,8 +1,9 @@
 // The first screen's four acts with real workers and disks, and the workbench's one-click actions.
 
-import { noticeBar, story } from './support/bench.ts';
+import { noticeBar, showView, story } from './support/bench.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { complete, openLoom, reload, run } from './support/live-page.ts';
+import { stepsTab } from './support/steps.ts';
 import { expect, test, type Page } from './support/test.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
@@ -40,7 +41,8 @@ for (const [device, viewport] of [
     await expect(button(page, /^Take the course/)).toBeInViewport({ ratio: 1 });
     await expect(button(page, /^ann,/)).toHaveCount(3);
     await expect(button(page, /^zoe, 130/)).toHaveCount(2, SLOW);
-    await expect(button(page, 'See it under traffic')).toBeInViewport({ ratio: 1 });
+    for (const link of ['Send your own transactions', 'See it under traffic'])
+      await expect(button(page, link)).toBeInViewport({ ratio: 1 });
     await button(page, 'Play on by yourself').click();
     await expect(button(page, 'Two at once')).toBeInViewport({ ratio: 1 });
   });
@@ -98,6 +100,10 @@ test('each action takes one click and one Undo, also in the past, or says why no
     ['Add a store', /You added S4/],
   ] as const) {
     await six.getByRole('button', { name }).click();
+    if (name === 'Two at once') {
+      await expect(stepsTab(page)).toBeVisible();
+      await showView(page, 'Cluster');
+    }
     await expect(story(page)).toContainText(said);
     await expect(button(page, /^ann,/)).toHaveCount(3);
     await story(page).getByRole('button', { name: 'Undo' }).click();

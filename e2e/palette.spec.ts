@@ -1,6 +1,7 @@
 // The palette: actions, console lines and the search in one list; completion, earlier lines, answers, and errors with their place.
 
 import fc from 'fast-check';
+import { chooseMode, clickSteps } from './support/steps.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { mutated } from '../src/testing/fixtures/mutated.ts';
 import { SAME_LINES } from '../src/testing/fixtures/same-line.ts';
@@ -301,31 +302,18 @@ test('damaged lines and links: the page stays, and says what is wrong', async ({
   expect(await page.evaluate(() => window.lab.status().phase.name)).toBe('running');
 });
 
-test('the palette and the clients’ forms lead to a deadlock, without a console line', async ({
+test('the palette and the clients’ buttons lead to a deadlock, without a console line', async ({
   page,
 }) => {
   await openBench(page);
-  await run(page, 'join c2');
-  const send = async (client: string, action: string, keys?: string): Promise<void> => {
-    await page.keyboard.press('Control+k');
-    await promptOf(page).fill('deadlock');
-    await palette(page)
-      .getByRole('group', { name: 'Do', exact: true })
-      .getByText(/^Show \d+ more$/)
-      .click();
-    await rowsOf(page, 'Do')
-      .filter({ hasText: `${action} with ${client}` })
-      .click();
-    const form = page.getByRole('form', { name: `Client ${client}` });
-    if (keys !== undefined) await form.getByRole('textbox', { name: 'keys' }).fill(keys);
-    await form.getByRole('button', { name: 'Send' }).click();
-    await run(page, 'wait 300ms');
-  };
-  await send('c1', 'Begin a pessimistic transaction');
-  await send('c2', 'Begin a pessimistic transaction');
-  await send('c1', 'Lock keys', 'ann');
-  await send('c2', 'Lock keys', 'bob');
-  await send('c1', 'Lock keys', 'bob');
-  await send('c2', 'Lock keys', 'ann');
+  await page.keyboard.press('Control+k');
+  await promptOf(page).fill('deadlock');
+  await rowsOf(page, 'Do').filter({ hasText: 'Begin a transaction' }).click();
+  for (const client of ['c1', 'c2']) await chooseMode(page, client, 'pessimistic');
+  const [first = '', second = ''] = await page.locator('.step-key-head code').allTextContents();
+  await clickSteps(page, 'c1', 'Write', first, 'Write');
+  await clickSteps(page, 'c2', 'Write', second, 'Write');
+  await clickSteps(page, 'c1', 'Write', second, 'Write');
+  await clickSteps(page, 'c2', 'Write', first, 'Write');
   await expect(sidePanel(page)).toContainText(/deadlock/i);
 });

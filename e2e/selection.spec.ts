@@ -15,6 +15,7 @@ import { openStopped, reload, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { settled } from './support/settled.ts';
 import { shoot, shootThemes } from './support/shots.ts';
+import { clickSteps } from './support/steps.ts';
 import { expect, test } from './support/test.ts';
 
 /** S1 leads Region 1, and S2 leads Region 1001. */
@@ -35,7 +36,7 @@ const LAPTOPS = [
   { width: 1366, height: 660 },
 ];
 
-const FACTS = '.field-pair, tbody tr, .txn-stages, .dying-place, .quorum-row';
+const FACTS = '.field-pair, tbody tr, .step-row, .dying-place, .quorum-row';
 
 async function expectWhole(page: Page, kind: string, title: string | RegExp): Promise<void> {
   await expect(selection(page).getByRole('heading', { level: 2 })).toHaveText(title);
@@ -72,7 +73,7 @@ test('the first facts of every kind of selection are whole on a laptop', async (
   await page.locator('main [data-txn]').first().click();
   await expectWhole(page, 'transaction', /^Transaction/);
   await expect.soft(button(page, 'Kill c1 at a step')).toBeInViewport({ ratio: 1 });
-  await button(page, 'ann').click();
+  await page.locator('main [data-key=ann]').first().click();
   await expectWhole(page, 'key', 'Key ann');
   await button(page, 'Region 1001').click();
   await expectWhole(page, 'region', 'Region 1001');
@@ -115,13 +116,13 @@ test('a selection gives the panel back after Esc or a command, and a list keeps 
   await expect(story(page)).toContainText('You killed S3');
 
   await nodeOf(page, 'c1').click();
-  for (const verb of ['begin', 'put', 'commit']) {
-    await selection(page).getByRole('combobox', { name: 'Operation' }).click();
-    await page.getByRole('option', { name: verb, exact: true }).click();
+  // An open transaction keeps the form for its next request.
+  for (const steps of [['Read', 'ann'], ['Commit']]) {
+    await clickSteps(page, 'c1', ...steps);
     await button(page, 'Send').click();
     await run(page, 'wait 1s');
     await settled(page);
-    await expect(selection(page)).toBeVisible({ visible: verb !== 'commit' });
+    await expect(selection(page)).toBeVisible({ visible: !steps.includes('Commit') });
   }
 
   await fromPanels(page, 'Events');

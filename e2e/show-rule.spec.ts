@@ -134,7 +134,7 @@ test('a new action closes the rule and Why, and time runs again', async ({ page 
   await page.keyboard.press('End');
   await settled(page);
   await expect(panel(page).getByRole('img')).toBeVisible();
-  await button(page, 'Two at once').click();
+  await button(page, 'Move money').click();
   await expect(panel(page)).toBeHidden();
   await expect(story(page)).toBeVisible();
   await button(page, 'Stop time').click();

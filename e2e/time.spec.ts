@@ -3,7 +3,7 @@
 import { settled } from './support/settled.ts';
 import { expect, test, type Page } from './support/test.ts';
 import { fromSpeedMenu, menuEntry, sidePanel, noticeBar, story } from './support/bench.ts';
-import { openLoom, openStopped, reload, run } from './support/live-page.ts';
+import { framesInHalfASecond, openLoom, openStopped, reload, run } from './support/live-page.ts';
 import { axeFindings } from './support/screen-page.ts';
 import { shoot } from './support/shots.ts';
 
@@ -12,19 +12,6 @@ const until = (page: Page, expression: string) =>
 const clockOf = async (page: Page): Promise<number> =>
   Number((await page.getByTestId('clock').textContent())?.replace(/[^\d.]/g, ''));
 const PAST = 'You are looking at the past';
-
-const framesInHalfASecond = (page: Page): Promise<number> =>
-  page.evaluate(async () => {
-    const request = window.requestAnimationFrame;
-    let count = 0;
-    window.requestAnimationFrame = (callback) => {
-      count += 1;
-      return request(callback);
-    };
-    await new Promise((done) => setTimeout(done, 500));
-    window.requestAnimationFrame = request;
-    return count;
-  });
 
 /** A leader, a write, the leader's death, the next leader; time stands. */
 async function playScript(page: Page): Promise<number> {

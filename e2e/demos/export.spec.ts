@@ -7,6 +7,7 @@ import { anyLine, runDemoText } from '../../src/testing/fixtures/free-play.ts';
 import { fromShareMenu, noticeBar } from '../support/bench.ts';
 import { press } from '../support/gestures.ts';
 import { frames, openLoom, reload, run } from '../support/live-page.ts';
+import { stepsTab } from '../support/steps.ts';
 import { expect, loadOnDemand, test, type Page } from '../support/test.ts';
 
 test.use({ storageState: { cookies: [], origins: [] } });
@@ -59,6 +60,8 @@ async function act(page: Page, rng: Rng): Promise<void> {
       await press(page, keys);
     }
   } else if (kind === 1) {
+    // Two at once leads to a tab that has no such buttons.
+    if (await stepsTab(page).isVisible()) await press(page, 'Alt+2');
     const button = page.getByRole('button', { name: pick(rng, ACTIONS) }).first();
     if (await button.isVisible()) await button.dispatchEvent('click');
   } else await page.evaluate((line) => window.lab.run(line), anyLine(rng));

@@ -62,6 +62,7 @@ const DRAWN: Partial<Record<Picture, string>> = {
   regions: '.cluster-picture',
   bank: '.bank-foot',
   program: '.program',
+  steps: '.steps-view',
 };
 
 test('a demo can show every picture of a lesson, also inside another lesson', async ({

@@ -15,7 +15,8 @@ export function layoutFaults(): Fault[] {
   const CONTROLS = 'button, a[href], input, select, summary, [role=button], [role=slider]';
   /** A learner must see how to go on without scrolling for it. */
   const WAYS_ON = '.lesson-show, .lesson-turns button';
-  const PICTURES = '.keys, .cluster-picture, .program-phone, .st, .figure, .trace, .inside';
+  const PICTURES =
+    '.keys, .cluster-picture, .program-phone, .st, .figure, .trace, .inside, .steps-view';
   const SMALLEST_STAGE = { width: 280, height: 200 };
 
   const all = (selector: string) => [...document.querySelectorAll(selector)].filter(isDrawn);

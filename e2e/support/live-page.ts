@@ -142,3 +142,17 @@ export const fileOf = (name: string, content: string | Uint8Array) => ({
   mimeType: 'text/plain',
   buffer: Buffer.from(content),
 });
+
+/** How many frames the page asks for. */
+export const framesInHalfASecond = (page: Page): Promise<number> =>
+  page.evaluate(async () => {
+    const request = window.requestAnimationFrame;
+    let count = 0;
+    window.requestAnimationFrame = (callback) => {
+      count += 1;
+      return request(callback);
+    };
+    await new Promise((done) => setTimeout(done, 500));
+    window.requestAnimationFrame = request;
+    return count;
+  });

@@ -289,7 +289,7 @@ const PANELS: readonly State[] = [
 
 const VIEWS: readonly State[] = [
   bench([...splits(3), 'begin', 'put eve 1', 'commit', 'wait 1s', ...SLOW_WRITE]),
-  ...['Keys', 'Messages', 'Cluster'].map(view),
+  ...['Transactions', 'Keys', 'Messages', 'Cluster'].map(view),
   { name: 'one Region', open: ({ page }) => page.keyboard.press('Alt+1'), shows: STAGE },
   ...FIGURE_NAMES.map(figure),
 ];

@@ -268,8 +268,7 @@ test('an action opens the dialog, panel, tool or screen that it names', async ()
     ['Switch between the cluster and Race', useViewer, { view: 'race' }],
     ['Rows on disk', useViewer, { view: 'versions' }],
     ['Cut a link to…', useViewer, { tool: 'cut', toolEnd: 's2' }, node('s2')],
-    ['Lock keys with c2…', useFormWanted, { verb: 'lock' }],
-    ['Begin a pessimistic transaction with c2…', useFormWanted, { verb: 'begin pessimistic' }],
+    ['Begin a transaction, lock keys and commit by hand', useViewer, { view: 'steps' }],
     [
       'Kill it during its next commit…',
       usePalette,

@@ -260,7 +260,7 @@ test('the palette finds the way to a deadlock, in English and in Chinese', () =>
   const misses = (queries: readonly string[]): string[] =>
     queries.filter((query) =>
       searchActions(allActions(open('the bank')), query).every(
-        ({ action }) => !action.id.startsWith('form-c2-'),
+        ({ action }) => action.id !== 'transactions-by-hand',
       ),
     );
   expect(misses(['deadlock', 'lock', 'pessimistic transaction', 'begin a transaction'])).toEqual(

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { readLine } from '../../../lab/console/console.ts';
 import type { Command } from '../../../sim/command.ts';
-import { fittedLine, requestLine, type Verb } from './request-line.ts';
+import { requestLine, type Verb } from './request-line.ts';
 
 /** What the console reads of the form's line. */
 function requestOf(verb: Verb, words: Record<string, string>, path = ' '): unknown {
   const line = requestLine(verb, words, path);
   if (line === null) return null;
-  const read = readLine(fittedLine(verb, line), { nodes: ['s1', 's2'], regions: [1] });
+  const read = readLine(`try ${line}`, { nodes: ['s1', 's2'], regions: [1] });
   const wish = read.ok && read.action.type === 'try' ? read.action.wish : null;
   if (wish?.type === 'request') return wish.request;
   if (wish?.type === 'move') return { type: 'move', ...wish.payment };
@@ -42,15 +42,6 @@ test.each<[Verb, Record<string, string>, string, unknown]>([
     { type: 'move', amount: 30, from: 'to', to: 'bob b' },
   ],
   ['move', { amount: '30', payer: 'ann' }, '', null],
-  ['begin pessimistic', {}, '', { type: 'begin', name: null, pessimistic: true }],
-  ['lock', { keys: 'ann bob' }, '', { type: 'lock', keys: ['ann', 'bob'], wait: null }],
-  ['lock', {}, '', null],
 ])('%s %o%s', (verb, words, path, request) => {
   expect(requestOf(verb, words, path)).toEqual(request);
-});
-
-test('the form can do what its errors advise: begin, put, commit', () => {
-  expect(
-    (['begin', 'commit', 'rollback'] as const).map((verb) => requestOf(verb, {})),
-  ).toMatchObject([{ type: 'begin' }, { type: 'commit' }, { type: 'rollback' }]);
 });

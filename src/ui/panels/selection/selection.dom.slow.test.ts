@@ -33,10 +33,7 @@ test('a transaction shows its writes, and offers to kill its client at each step
   await page.run('begin', 'put ann 7', 'delete bob', 'wait 500ms');
 
   await page.click(page.css('[data-txn]'));
-  expect(page.texts('.txn-facts tbody tr')).toEqual([
-    'ann 7 in the client',
-    'bob deleted in the client',
-  ]);
+  expect(page.texts('.txn-facts .step-label').slice(1)).toEqual(['Write ann = 7', 'Delete bob']);
 
   await page.click('Kill c1 at a step');
   expect(page.texts('.dying-place, .commit-point')).toEqual([

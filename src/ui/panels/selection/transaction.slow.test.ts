@@ -1,4 +1,4 @@
-// Random transactions in every commit mode, with kills. At every instant, the card, the selection, the narrator and Race show
+// Random transactions in every commit mode, with kills. At every instant, the card, the narrator and Race show
 // the stage that the journal confirms. `LOOM_STAGE_RUNS=200 LOOM_STAGE_SEED=1000` tries more and other seeds.
 
 import { expect, test } from 'vitest';
@@ -6,7 +6,9 @@ import { newRng, pick } from '../../../base/rng.ts';
 import { txnStory } from '../../../projections/explanations/narrator/transactions.ts';
 import { foldRecord } from '../../../projections/fold/fold.ts';
 import { clientCard } from '../../../projections/pictures/cluster/client-card.ts';
-import { attemptsIn, type Attempt } from '../../../projections/pictures/figures/race/attempts.ts';
+import { stepsTable } from '../../../projections/pictures/steps/steps-table.ts';
+import { rowLines } from '../../../projections/pictures/steps/steps-text.ts';
+import { accountOf } from '../../../projections/topics/attempts/attempts.ts';
 import type { Transaction } from '../../../projections/state/mvcc.ts';
 import { newWorld, type World } from '../../../projections/state/world.ts';
 import { isIdle, stageNames, txnStages } from '../../../projections/topics/transactions/stages.ts';
@@ -89,18 +91,13 @@ const PART_OF: Readonly<Record<string, string>> = {
   wait: 'lock',
 };
 
-function flawsOf(
-  world: World,
-  txn: Transaction,
-  oracle: StageOracle,
-  attempts: Attempt[],
-): string[] {
+function flawsOf(world: World, txn: Transaction, oracle: StageOracle): string[] {
   const { startTs, client, pessimistic } = txn;
   const stages = txnStages(world, txn);
   const place = stages.findIndex(({ isDone }) => !isDone);
   const stage = stages[place];
   const kind = stage?.kind ?? 'none';
-  const steps = transactionModel(world, world.at, startTs)?.steps ?? [];
+  const { attempts } = accountOf(world);
   const card = clientCard(world, client, world.at);
   const { told } = txnStory(world, world.at, txn);
   const bar = attempts.find((it) => it.startTs === startTs)?.stages.find(({ to }) => to === null);
@@ -112,10 +109,9 @@ function flawsOf(
     journal: oracle.stageOf(startTs) === kind,
     'commit point': stages.some((it) => it.decides && it.isDone) === oracle.isCommitted(startTs),
     order: place < 0 || stages.slice(place).every(({ isDone }) => !isDone),
-    selection: steps[place]?.shortWords === (stage && stageNames(stage.kind, pessimistic, '')[1]),
     card:
       card.startTs === startTs
-        ? JSON.stringify(card.steps) === JSON.stringify(steps)
+        ? card.steps[place]?.shortWords === (stage && stageNames(stage.kind, pessimistic, '')[1])
         : txn.endedAt !== null,
     [`narrator “${told.what}”`]:
       !ABOUT_A_STAGE.includes(told.kind) || isIdle(world, txn) || HEADLINES[kind]?.test(told.what),
@@ -134,17 +130,15 @@ test('every place shows the stage that the journal confirms', { timeout: 600_000
     const records = await journalOf(seed);
     const world = newWorld();
     const oracle = new StageOracle();
-    const relevant: JournalRecord[] = [];
+    let relevantAt = -1;
     for (const [i, record] of records.entries()) {
       foldRecord(world, record);
       oracle.take(record);
-      if (!/^(raft|network|disk)\//.test(record.event.type)) relevant.push(record);
+      if (!/^(raft|network|disk)\//.test(record.event.type)) relevantAt = record.at;
       if (record.event.type === 'client/txn-fell-back') count('fallback');
-      if (records[i + 1]?.at === record.at || relevant.at(-1)?.at !== record.at) continue;
-      const attempts = attemptsIn(relevant);
+      if (records[i + 1]?.at === record.at || relevantAt !== record.at) continue;
       for (const txn of world.transactions.list.slice(1)) {
-        for (const flaw of flawsOf(world, txn, oracle, attempts))
-          flaws.add(`seed ${seed}, ${flaw}`);
+        for (const flaw of flawsOf(world, txn, oracle)) flaws.add(`seed ${seed}, ${flaw}`);
         count('checks');
       }
     }
@@ -175,10 +169,25 @@ test('a selected transaction has its timestamps, what it read, and what becomes 
   const lab = await labOf(7);
   await runAll(lab, [...OPENING, 'begin', 'get ann', 'put ann 70', 'put bob 130', 'wait 300ms']);
   const { world } = lab;
-  const look = () => transactionModel(world, world.at, world.transactions.list[1]?.startTs ?? 0);
-  const rows = () => look()?.keys.map(({ key, cells }) => [key, ...cells].join());
-  expect(rows()).toEqual(['ann,3,70,in the client', 'bob,,130,in the client']);
+  const only = world.transactions.list[1]?.startTs ?? 0;
+  const look = () => transactionModel(world, world.at, only);
+  const rows = () => rowLines(stepsTable(world, world.at, { only }));
+  expect(rows()).toMatchInlineSnapshot(`
+    [
+      "B starts at 4",
+      "B: Read ann → 100",
+      "B: Write ann = 70 (not sent yet)",
+      "B: Write bob = 130 (not sent yet)",
+    ]
+  `);
+  expect(look()).toMatchObject({ isUnfinished: true, writes: true });
   await runAll(lab, ['commit', 'wait 1s']);
-  expect(rows()).toEqual(['ann,3,70,committed', 'bob,,130,committed']);
+  expect(rows().slice(4)).toMatchInlineSnapshot(`
+    [
+      "B: Lock ann, bob (prewrite)",
+      "B: Commit ann, bob at 5 (B is committed)",
+    ]
+  `);
+  expect(look()?.isUnfinished).toBe(false);
   expect(look()?.fields.flat().join(' ')).toBe('start_ts 4 commit_ts 5 primary ann path 2pc');
 });

@@ -28,7 +28,7 @@ test('the big button leads through the four acts, and then to the course', async
   await page.click(/^Kill .*’s leader/);
   await page.lab.stop();
   await page.run('wait 8s');
-  expect(page.texts('.tour-links button')).toHaveLength(5);
+  expect(page.texts('.tour-links button')).toHaveLength(6);
 
   await page.click(/^Take the course/);
   expect(queryOf(page)).toBe('course');
@@ -36,6 +36,11 @@ test('the big button leads through the four acts, and then to the course', async
   await page.click('Loom');
   await page.click('Play on by yourself');
   expect(queryOf(page)).toBe('bench');
+
+  await page.click('Loom');
+  await page.click('Send your own transactions');
+  expect(queryOf(page)).toBe('bench=transactions');
+  expect(page.text('Steps')).toContain('Commit');
 });
 
 test('after K kills the leader, the links explain that act or start over', async () => {

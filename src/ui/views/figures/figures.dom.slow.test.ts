@@ -94,14 +94,7 @@ test('Race shows the loser starting over', async () => {
   const page = await openStep('txn-same-key', 5);
 
   expect(
-    missing(
-      page,
-      'ann 100 70 40',
-      'c1’s lock c2’s lock',
-      'Fails',
-      'Throws away 0.77 s',
-      'starts over',
-    ),
+    missing(page, 'ann 100 70 40', 'B-2’s lock', 'Fails', 'Throws away 0.77 s', 'starts over'),
   ).toEqual([]);
 });
 
@@ -181,7 +174,7 @@ test('Race compares wasted work with a wait', async () => {
 
   expect(page.texts('[data-round]')).toEqual([
     expect.stringMatching(/optimistic.*Throws away 0\.70 s.*done at 1\.44 s/),
-    expect.stringMatching(/pessimistic.*c1 has the lock on ann.*Waits 0\.38 s/),
+    expect.stringMatching(/pessimistic.*C has the lock on ann.*Waits 0\.38 s/),
   ]);
 });
 

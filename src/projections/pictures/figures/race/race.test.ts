@@ -42,7 +42,7 @@ async function stepsOf(source: SceneSource) {
 test('checking at the end wastes work, and locking first waits', async () => {
   const steps = await stepsOf(txnLockFirst);
   expect(steps['checks']?.verdict).toBe('c2 throws away 0.70 s of work. Now ann = 40.');
-  expect(steps['locks']?.verdict).toBe('c2 waits 0.38 s, and no work is lost. Now ann = 40.');
+  expect(steps['locks']?.verdict).toBe('c2 waits 0.38 s, and need not start over. Now ann = 40.');
   expect(steps['twice-or-wait']).toMatchObject({
     verdict: 'Either way, ann = 40 in the end. The price is wasted work or a wait.',
     stages: [
