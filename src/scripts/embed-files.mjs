@@ -1,7 +1,7 @@
 // Writes what keeps an embed's download small: a page without the first screen, each built-in lesson by itself, the styles
 // that its code can use, and a Brotli copy of every script and lesson that it loads.
 // None of them is in `files.json`, so the offline copy and the single file do not grow.
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
@@ -32,8 +32,15 @@ export const embedFiles = (build) => ({
     };
     mkdirSync(join(dir, 'embed'), { recursive: true });
     writeFileSync(join(dir, 'embed.html'), withoutFirstScreen(textOf('index.html')));
-    const drawing = scripts.filter(isDrawing);
-    const styles = stylesFor(textOf('.css'), drawing.map(({ code }) => code).join()).toString();
+    // The table of steps shares its scripts with the workbench, whose other styles no embed needs.
+    const steps = Object.values(bundle)
+      .flatMap((file) => (file.type === 'chunk' ? file.moduleIds : []))
+      .filter((id) => /views[\\/]steps[\\/].*\.tsx$/.test(id));
+    const drawing = [
+      ...scripts.filter(isDrawing).map(({ code }) => code),
+      ...steps.map((id) => readFileSync(id, 'utf8')),
+    ];
+    const styles = stylesFor(textOf('.css'), drawing.join()).toString();
     const compressing = Promise.all([
       compress(extract('styles', 'css', styles), styles),
       ...scripts.map(({ fileName, code }) => compress(fileName, code)),

@@ -27,6 +27,7 @@ export interface TableAsk {
   readonly folds?: Readonly<Record<number, boolean>>;
   /** Only the transaction with this start timestamp is shown, unfolded. */
   readonly only?: number;
+  readonly hidesVerdict?: boolean;
   readonly voiceAt?: VoiceAt;
 }
 
@@ -55,7 +56,7 @@ export function stepsTable(world: World, now: Micros, ask: TableAsk = {}): Steps
   const keys = ranked.slice(0, KEYS_SHOWN).toSorted();
   const logged = accountOf(world).keys;
   const histories = new Map(keys.map((key) => [key, wholeHistory(world, key, logged.get(key))]));
-  const verdict = verdictOf(world, all);
+  const verdict = ask.hidesVerdict ? null : verdictOf(world, all);
   const marked = verdict?.type === 'wrong' ? verdict.anomaly.steps : [];
   const rows = rowsOf(world, units, histories, ask).map((row) =>
     marked.includes(row.step ?? -1) && !row.isPart ? { ...row, isMarked: true } : row,

@@ -16,7 +16,7 @@ import type { Box } from '../../drawing/geometry.ts';
 import { useSize, type Size } from '../../components/use-size.ts';
 import { ActionButton } from '../../views/controls/action-button.tsx';
 import { Chip } from '../../views/highlights/chip.tsx';
-import { useNarrator } from '../../state/view/use-narration.ts';
+import { useNarration } from '../../state/view/use-narration.ts';
 import { useLearnTime } from '../../actions/lesson/learn-time.ts';
 import { SceneMarks } from '../../views/highlights/scene-marks.tsx';
 import {
@@ -116,7 +116,7 @@ function Wall({ size }: { size: Size }) {
   const { chosen } = useTalk();
   const view = useView();
   const isDemo = useViewer(demoViewOf) !== null;
-  const { what, then } = useNarrator();
+  const { what, then } = useNarration(view === 'steps');
   const live = { head: what, lines: then === null ? [] : [then] };
   // A step's words describe the lesson's own run, so they give way once a handle has changed it.
   const instead = useDoing() ?? (scene.moves.length > 0 ? tryWords(scene) : null);

@@ -24,9 +24,9 @@ export function useNarrator(): Said {
   );
 }
 
-export function useNarration(): Said {
+export function useNarration(mayViewSpeak = true): Said {
   const said = useNarrator();
   const what = useViewWords((words) => words.what);
   const then = useViewWords((words) => words.then ?? null);
-  return what === undefined ? said : { what, then, claims: [] };
+  return what === undefined || !mayViewSpeak ? said : { what, then, claims: [] };
 }

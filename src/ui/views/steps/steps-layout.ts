@@ -47,7 +47,7 @@ const within = (least: number, value: number, most: number): number =>
 export function stepsLayout({ clients, stacks, rows }: StepsTable, room: number): StepsLayout {
   const count = stacks.length;
   const fixed = 2 * MARGIN + (clients.length - 2) * CLIENT_GAP + Math.max(0, count - 1) * KEY_GAP;
-  const keyWidth = within(72, (room - fixed - 64 - clients.length * 280) / Math.max(1, count), 120);
+  const keyWidth = within(84, (room - fixed - 64 - clients.length * 280) / Math.max(1, count), 120);
   const rest = room - fixed - count * keyWidth;
   const clientWidth = within(CLIENT_LEAST, (rest - 64) / clients.length, 320);
   const reach = within(24, Math.floor((rest - clients.length * clientWidth) / 2), 140);

@@ -7,37 +7,51 @@ import { t } from '../../../language/translate.ts';
 import { freeNames } from '../../../projections/explanations/actions/key-kinds.ts';
 import { stepsHeadline } from '../../../projections/explanations/narrator/steps-headline.ts';
 import type { StepsTable, TableAsk } from '../../../projections/pictures/steps/steps-table.ts';
+import { unitsOf } from '../../../projections/topics/attempts/units.ts';
 import { verdictWords } from '../../../projections/topics/attempts/verdict-words.ts';
 import { ALL_CLIENTS } from '../../../sim/cluster-config.ts';
-import { act } from '../../actions/act.ts';
+import type { Command } from '../../../sim/command.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import { actAll } from '../../actions/act.ts';
 import { Button } from '../../components/button.tsx';
 import type { ViewProps } from '../../drawing/view-props.ts';
 import { useRoute } from '../../navigation/navigate.ts';
 import { isOnBench } from '../../navigation/route.ts';
 import { useLive, useModel, useSessionState } from '../../state/cluster/live.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
 import { useSaying } from '../../state/selection/view-words.ts';
 import { narration } from '../../state/view/narration.ts';
 import { useBrokenInvariants } from '../../state/view/use-violations.ts';
 import { Field, Prompt } from './step-prompt.tsx';
 import { StepsColumns } from './steps-columns.tsx';
+import { stepsLayout } from './steps-layout.ts';
 import { StepsList } from './steps-list.tsx';
-import { useTable } from './use-table.ts';
+import { hidesVerdict, useTable } from './use-table.ts';
 
 /** Two clients and two keys need this much room side by side. */
-const COLUMNS_FROM = 700;
+const COLUMNS_FROM = 740;
 const OLDER_AT_ONCE = 10;
 const SCROLLBAR = 10;
 
 export function StepsView(props: ViewProps): ReactNode {
   const broken = useBrokenInvariants();
+  const canAct = useRoute(isOnBench);
+  const isSecret = useScene(hidesVerdict);
   useSaying(
-    useModel((world, now) => stepsHeadline(world, narration(world, now, broken)) ?? {}, [broken]),
+    useModel(
+      (world, now) => {
+        // An empty table's headline is about its buttons.
+        const speaks = !isSecret && (canAct || unitsOf(world).some(({ isSetup }) => !isSetup));
+        return (speaks && stepsHeadline(world, narration(world, now, broken))) || {};
+      },
+      [broken, canAct, isSecret],
+    ),
   );
   return <Table key={useSessionState().cluster?.id} {...props} />;
 }
 
-function Table({ width, height, scale, phone }: ViewProps): ReactNode {
+function Table({ width, height, scale, phone, isPresented }: ViewProps): ReactNode {
   const [ask, setAsk] = useState<TableAsk>({});
   const table = useTable(ask);
   const canAct = useRoute(isOnBench);
@@ -48,7 +62,9 @@ function Table({ width, height, scale, phone }: ViewProps): ReactNode {
   useLayoutEffect(() => {
     if (scroller.current !== null) scroller.current.scrollTop = scroller.current.scrollHeight;
   }, [newest, lastStep, height]);
-  const Form = phone || width < COLUMNS_FROM ? StepsList : StepsColumns;
+  const Form = phone || (width < COLUMNS_FROM && !isPresented) ? StepsList : StepsColumns;
+  // An audience cannot scroll sideways, so the columns shrink until they fit.
+  const fit = isPresented ? Math.min(1, width / (stepsLayout(table, 0).width + SCROLLBAR)) : 1;
   const older = hiddenTransactions + hiddenKeys > 0 && (
     <p className="steps-older">
       {hiddenTransactions > 0 && (
@@ -75,11 +91,11 @@ function Table({ width, height, scale, phone }: ViewProps): ReactNode {
       role="region"
       aria-label={t('Transactions')}
       tabIndex={canAct ? undefined : 0}
-      style={{ width, height, scale: `${scale}` }}
+      style={{ width: width / fit, height: height / fit, scale: `${scale * fit}` }}
     >
       <Form
         table={table}
-        width={width - SCROLLBAR}
+        width={width / fit - SCROLLBAR}
         canAct={canAct}
         onFold={(step, isOpen) => setAsk({ ...ask, folds: { ...ask.folds, [step]: isOpen } })}
         older={older}
@@ -95,6 +111,8 @@ function Table({ width, height, scale, phone }: ViewProps): ReactNode {
   );
 }
 
+const joining = (node: NodeId): Command => ({ type: 'join', node, labels: [] });
+
 function Adders({
   table,
   onKey,
@@ -104,8 +122,17 @@ function Adders({
 }): ReactNode {
   const { session, source } = useLive();
   const [proposed, propose] = useState<string | null>(null);
+  const [hasAsked, setHasAsked] = useState(false);
   const node = ALL_CLIENTS.find((client) => !table.clients.includes(client));
+  // Clients join in order, and c2 has its column before it has joined.
+  const join = (last: NodeId): Promise<void> =>
+    actAll(
+      session,
+      [joining(last)],
+      table.clients.filter((each) => !(each in source.world.nodes)).map(joining),
+    );
   const ask = (): void => {
+    setHasAsked(true);
     for (const name of freeNames(source.world))
       if (table.stacks.every(({ key }) => key !== name)) return propose(name);
   };
@@ -128,11 +155,11 @@ function Adders({
     );
   return (
     <>
-      <Button look="text" onClick={ask}>
+      <Button look="text" autoFocus={hasAsked} onClick={ask}>
         {t('+ Key')}
       </Button>
       {node !== undefined && (
-        <Button look="text" onClick={() => void act(session, { type: 'join', node, labels: [] })}>
+        <Button look="text" onClick={() => void join(node)}>
           {t('+ Client')}
         </Button>
       )}

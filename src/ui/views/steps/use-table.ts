@@ -8,7 +8,12 @@ import {
   type TableAsk,
 } from '../../../projections/pictures/steps/steps-table.ts';
 import { useStageModel } from '../../state/cluster/live.ts';
-import { useScene } from '../../state/lesson/scene-store.ts';
+import {
+  isPremisePlaying,
+  isQuestionOpen,
+  useScene,
+  type SceneState,
+} from '../../state/lesson/scene-store.ts';
 import { voiceAt } from '../../state/lesson/scene-voice.ts';
 import type { RowTools } from './step-row.tsx';
 
@@ -22,6 +27,10 @@ export interface TableProps extends Required<RowTools> {
   readonly adders: ReactNode;
 }
 
+/** The verdict and its marks could answer a lesson's question. */
+export const hidesVerdict = (scene: SceneState): boolean =>
+  isQuestionOpen(scene) || isPremisePlaying(scene);
+
 /** `ask` must keep its identity from render to render. */
 export function useTable(ask: TableAsk): StepsTable {
   const scene = useScene();
@@ -30,6 +39,7 @@ export function useTable(ask: TableAsk): StepsTable {
       stepsTable(world, now, {
         ...ask,
         keys: [...(scene.scene === null ? missingAccounts(world) : []), ...(ask.keys ?? [])],
+        hidesVerdict: hidesVerdict(scene),
         voiceAt: (at, command) => voiceAt(scene, at, command),
       }),
     [ask, scene],

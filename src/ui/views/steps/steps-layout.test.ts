@@ -1,0 +1,69 @@
+import { expect, test } from 'vitest';
+import { must } from '../../../base/assert.ts';
+import { stepsTable } from '../../../projections/pictures/steps/steps-table.ts';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { linesOf, stepsLayout, type Span } from './steps-layout.ts';
+
+const rightOf = ({ left, width }: Span): number => left + width;
+
+/** Each step is written as `c1 read ann`. */
+async function drawn(...steps: string[]) {
+  const lab = await labOf(7);
+  await runAll(lab, ['wait 3s', ...steps.map((step) => step.replace(' ', ': try step '))]);
+  const table = stepsTable(lab.world, lab.conductor.now);
+  const layout = stepsLayout(table, 1000);
+  const all = linesOf(table, layout);
+  expect(new Set(all.map(({ id }) => id)).size).toBe(all.length);
+  const row = (client: string, type: string) => {
+    const place = table.rows.findLastIndex((each) => each.client === client && each.type === type);
+    const { id } = must(table.rows[place], `a row for ${type}`);
+    return { top: layout.top(place), lines: all.filter((line) => line.id.startsWith(id)) };
+  };
+  return { table, layout, all, row };
+}
+
+test('a commit points to its key, and an old read comes from above the newer version', async () => {
+  const { layout, row } = await drawn('c1 read ann', 'c2 write bob 5', 'c2 commit', 'c1 read bob');
+  const bob = layout.key('bob');
+  const commit = row('c2', 'commit');
+  const read = row('c1', 'read');
+  expect(row('c2', 'write').lines).toEqual([]);
+  expect(commit.lines).toMatchObject([
+    { type: 'commit', dot: { x: layout.client('c2').left }, tip: { x: rightOf(bob), way: -1 } },
+  ]);
+  expect(read.lines).toMatchObject([
+    { type: 'read', tip: { x: rightOf(layout.client('c1')), way: -1 } },
+  ]);
+  const { dot, tip } = must(read.lines[0], 'an arrow');
+  expect(dot?.x).toBeGreaterThan(bob.left);
+  expect(dot?.x).toBeLessThan(rightOf(bob));
+  expect(dot?.y).toBeLessThan(commit.top);
+  expect(tip?.y).toBeGreaterThan(read.top);
+});
+
+test('a fresh read is level, a scan spans its keys, and no columns overlap at any width', async () => {
+  const { table, layout, all, row } = await drawn('c1 read ann', 'c2 scan a z');
+  const { dot, tip } = must(row('c1', 'read').lines[0], 'an arrow');
+  expect(dot?.y).toBe(tip?.y);
+  const [, from, to] =
+    all.find(({ type }) => type === 'bracket')?.path.match(/M(\d+).*H(\d+)/) ?? [];
+  expect(Number(from)).toBeLessThan(layout.key('ann').left);
+  expect(Number(to)).toBeGreaterThan(rightOf(layout.key('bob')));
+
+  for (const room of [690, 1000, 2400]) {
+    const { client, key } = stepsLayout({ ...table, clients: ['c1', 'c2', 'c3'] }, room);
+    const spans = [client('c1'), key('ann'), key('bob'), client('c2'), client('c3')];
+    const edges = [0, ...spans.flatMap((span) => [span.left, rightOf(span)])];
+    expect(edges).toEqual(edges.toSorted((a, b) => a - b));
+  }
+});
+
+test('a wait ends at its key, and the circle of a deadlock leads to both clients', async () => {
+  const locks = ['c1 lock ann', 'c2 lock bob', 'c1 lock bob', 'c2 lock ann'];
+  const { layout, all } = await drawn(...locks.map((step) => `${step} --mode pessimistic`));
+  const tips = (type: string) => all.flatMap((line) => (line.type === type ? line.tip?.x : []));
+  expect(tips('wait')).toContain(layout.key('bob').left);
+  expect(new Set(tips('circle'))).toEqual(
+    new Set([rightOf(layout.client('c1')), layout.client('c2').left]),
+  );
+});
