@@ -21,6 +21,7 @@ import { isAlive } from '../topics/cluster/questions.ts';
 import { linkKey, newLink, type World } from '../state/world.ts';
 import { foldPendingAnswer, foldPendingLoss } from './fold-pending.ts';
 import { foldTxnAnswer, foldTxnRequest } from './fold-transactions.ts';
+import { logAnswer } from './fold-txn-log.ts';
 import { sameTiming, type Geography } from '../../sim/geography.ts';
 
 type NetworkEvent = Extract<SimEvent, { type: `network/${string}` }>;
@@ -88,6 +89,7 @@ function send(world: World, at: Micros, id: RecordId, event: Sent): void {
   const link = linkOf(world, from, to);
   link.sent += 1;
   if (message.type === 'txn-request') foldTxnRequest(world, message);
+  else if (message.type === 'txn-response') logAnswer(world, from, to, message);
   countRate(link, at);
   if (isHeartbeat(traits.kind)) own(world, world, 'heartbeats').sent += 1;
   addFlight(world, {

@@ -122,8 +122,12 @@ function begin(world: World, at: Micros, client: NodeId, event: Begun): void {
     endedAt: null,
   });
   if (list.length <= TRANSACTIONS_KEPT) return;
-  // A held commit stays, however old it is, because it still has to be continued.
-  const oldest = list.findIndex(({ heldAt }) => !heldAt);
+  // A held commit and a client's open transaction stay, however old they are, because they still have to be continued.
+  const oldest = list.findIndex(
+    (txn) =>
+      !txn.heldAt &&
+      (txn.endedAt !== null || txn !== list.findLast((each) => each.client === txn.client)),
+  );
   list.splice(oldest, 1);
 }
 

@@ -7,9 +7,10 @@ import { isUnseen, type Mark } from '../../sim/mark.ts';
 import type { LoomEvent } from '../../sim/record.ts';
 import { isRaw, type ClientRequest } from '../../tikv/client/request.ts';
 import type { NodeId, RegionId } from '../../tikv/ids.ts';
+import type { TxnKvResponse } from '../../tikv/txn/message.ts';
 import { own } from '../state/copy-on-write.ts';
 import type { KeyVersions } from '../state/mvcc.ts';
-import { LOGGED_KEPT, type LoggedEvent } from '../state/txn-log.ts';
+import { LOGGED_KEPT, type Logged, type LoggedEvent } from '../state/txn-log.ts';
 import type { World } from '../state/world.ts';
 import { givenIn } from '../topics/commands/given.ts';
 import { isStaleRead } from '../topics/transactions/staleness.ts';
@@ -22,11 +23,32 @@ export type Logger<Event> = (world: World, node: NodeId, event: Event) => void;
 
 /** Old entries go in batches, because removing one moves all the others. */
 const SLACK = 100;
+/** At most this many old entries stay for open transactions. */
+const SPARED = 400;
 
 export function log(world: World, node: NodeId, event: LoggedEvent): void {
   const entries = own(world, own(world, world, 'transactions'), 'log');
   entries.push({ n: world.records - 1, at: world.at, node, event });
-  if (entries.length > LOGGED_KEPT + SLACK) entries.splice(0, SLACK);
+  if (entries.length > LOGGED_KEPT + SLACK) trim(world, entries);
+}
+
+/** A transaction that waits for its next step keeps its earlier ones, however much a load has done since. */
+function trim(world: World, entries: Logged[]): void {
+  const old = entries.slice(0, SLACK + SPARED);
+  const open = old.flatMap(({ node, event }) => {
+    if (event.type !== 'client/txn-begun') return [];
+    return txnOf(world, event.startTs)?.endedAt === null ? { ...event, node } : [];
+  });
+  const isSpared = ({ node, event }: Logged): boolean =>
+    open.some((txn) =>
+      'op' in event
+        ? node === txn.node && event.op >= txn.op
+        : 'startTs' in event && event.startTs === txn.startTs,
+    );
+  const spared = old.filter(isSpared);
+  const others = old.filter((entry) => !isSpared(entry));
+  const gone = new Set((spared.length > SPARED ? old : others).slice(0, SLACK));
+  entries.splice(0, old.length, ...old.filter((entry) => !gone.has(entry)));
 }
 
 const POLLING: ReadonlySet<LoggedEvent['type']> = new Set([
@@ -45,7 +67,7 @@ function logOnce(world: World, node: NodeId, event: LoggedEvent): void {
 }
 
 const isTransactional = (request: ClientRequest): boolean =>
-  !isRaw(request) && !isStaleRead(request);
+  !isRaw(request) && !isStaleRead(request) && request.type !== 'gc';
 
 const logOperation: Logger<Of<'client/op-started' | 'client/op-ended'>> = (world, node, event) => {
   if (isTransactional(event.request)) log(world, node, event);
@@ -55,6 +77,12 @@ const logDeath: Logger<{ readonly node: NodeId }> = (world, _by, { node }) => {
   if (node in world.clients && world.transactions.log.length > 0)
     log(world, node, { type: 'client-died' });
 };
+
+const logResolved: Logger<Pick<Of<'txn/locks-resolved'>, 'keys' | 'startTs'>> = (
+  world,
+  node,
+  { keys, startTs },
+) => log(world, node, { type: 'resolved', keys, startTs: Number(startTs), by: null });
 
 function logRegion(world: World, node: NodeId, type: 'elected' | 'split', id: RegionId): void {
   const region = world.regions[id]?.region;
@@ -107,9 +135,14 @@ export const LOGGERS: { readonly [Type in LoomEvent['type']]?: Logger<Of<Type>> 
     if (event.reason !== 'timeout') log(world, node, event);
   },
   'txn/deadlock-found': log,
-  'txn/locks-resolved': (world, node, { keys }) => log(world, node, { type: 'resolved', keys }),
-  'txn/status-checked': (world, node, { action, primary }) => {
-    if (action.startsWith('TTLExpire')) log(world, node, { type: 'resolved', keys: [primary] });
+  'txn/locks-resolved': logResolved,
+  'txn/keys-unlocked': logResolved,
+  'txn/status-checked': (world, node, { action, primary, startTs }) => {
+    if (action.startsWith('TTLExpire')) logResolved(world, node, { keys: [primary], startTs });
+  },
+  'mvcc/range-deleted': (world, node, event) => {
+    if (appliesFirst(world, node, event.region))
+      log(world, node, { type: 'erased', from: event.from, to: event.to });
   },
   'mvcc/lock-written': (world, node, event) => {
     const { key, primary, lockType, region } = event;
@@ -156,6 +189,29 @@ export const LOGGERS: { readonly [Type in LoomEvent['type']]?: Logger<Of<Type>> 
     if (isFirst) logRegion(world, node, 'split', region);
   },
 };
+
+/** A store's events do not say who asked, but its answer follows them at once. */
+export function logAnswer(
+  world: World,
+  store: NodeId,
+  client: NodeId,
+  { result }: TxnKvResponse,
+): void {
+  const entries = world.transactions.log;
+  if (entries.at(-1)?.at !== world.at || !result.ok || result.response.type === 'refused') return;
+  const place = entries.findLastIndex(({ event }) => event.type !== 'txn/lock-wait-ended');
+  const last = entries[place];
+  if (
+    last?.event.type === 'resolved' &&
+    last.node === store &&
+    last.at === world.at &&
+    last.event.by === null
+  )
+    own(world, own(world, world, 'transactions'), 'log').splice(place, 1, {
+      ...last,
+      event: { ...last.event, by: client },
+    });
+}
 
 const FAULTS: ReadonlySet<Command['type']> = new Set([
   'kill',

@@ -37,8 +37,15 @@ export type LoggedEvent =
   | ClientEvent
   | WaitEvent
   | KeyEvent
-  /** The changes that these keys have just had came from a client that resolved their locks. */
-  | { readonly type: 'resolved'; readonly keys: readonly Bytes[] }
+  /** These locks were just removed by a request that anybody may send. `by` is the client that got the answer. */
+  | {
+      readonly type: 'resolved';
+      readonly keys: readonly Bytes[];
+      readonly startTs: number;
+      readonly by: NodeId | null;
+    }
+  /** These keys have lost all their versions and locks, outside any transaction. */
+  | { readonly type: 'erased'; readonly from: Bytes; readonly to: Bytes }
   | Incident
   /** The operation belongs to this step. Without one, it is Loom's setup. */
   | { readonly type: 'marked'; readonly op: number; readonly step: StepMark | null }

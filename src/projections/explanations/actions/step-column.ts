@@ -113,6 +113,18 @@ function stateOf(world: World, client: NodeId): Pick<Column, 'state'> & Partial<
 
 const letTimePass = (): Help => ({ label: t('Let time pass'), until: 0 });
 
+/** In the mode `lock-reads`, a scan whose answer came after time had stopped for it has not locked its keys. */
+function scanAgain(world: World, client: NodeId): Help | null {
+  const unit = openUnit(unitsOf(world), client);
+  const last = unit?.mode === 'lock-reads' ? unit.attempts.at(-1)?.steps.at(-1) : undefined;
+  if (last?.range === undefined || last.isLocking || !last.values?.length) return null;
+  const { from, to } = last.range;
+  return {
+    label: t('Have {client} scan again, to lock what it found', { client }),
+    wish: { type: 'step', client, step: { does: 'scan', from, to }, way: {} },
+  };
+}
+
 /** The step that the headline offers beside the table. It is null while the columns' own buttons are the way on. */
 export function nextHelp(world: World): Help | null {
   const columns = [...new Set(['c1', 'c2', ...Object.keys(world.clients)])].map((client) =>
@@ -127,6 +139,8 @@ export function nextHelp(world: World): Help | null {
       label: t('Roll back {name}', { name: victim.name }),
       wish: { type: 'step', client: victim.client, step: { does: 'rollback' }, way: {} },
     };
+  const scan = ready.map((client) => scanAgain(world, client)).find((help) => help !== null);
+  if (scan !== undefined) return scan;
   if (columns.some(({ state }) => state === 'stuck')) return null;
   if (ready.some((client) => clientStanding(world, client).type === 'busy'))
     return firstRepair(world) ?? letTimePass();

@@ -82,7 +82,10 @@ function partWords(ask: StepAsk, group: Group): Partial<Row> {
       const answer = step.parts.find((each) => each.type === 'asked' && each.lockTs === lockTs);
       const waits = answer?.type !== 'asked' || answer.status === 'alive';
       const isReader = step.does !== 'commit' && step.value === undefined;
-      const isWaiting = step.endN === null && attempt.end === null;
+      const hasMovedOn = step.parts.some(
+        ({ n, key, type }) => n > part.n && key === part.key && type !== 'asked',
+      );
+      const isWaiting = step.endN === null && attempt.end === null && !hasMovedOn;
       return {
         label: isReader ? t('Read {name}', { name: keys }) : stageNames('lock', true, keys)[0],
         note: waits

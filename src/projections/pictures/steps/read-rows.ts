@@ -75,6 +75,7 @@ export function readAnswer(ask: StepAsk, values: readonly Pair[]): Partial<Row> 
   const keys = [...ask.histories.keys()];
   const sources = seenBy(ask.step, keys).map((pair) => sourceOf(ask, pair));
   const why = sources.find((source) => source.why)?.why;
+  const byKey = new Map(values);
   const found = values.flatMap(([key, value]) =>
     value === null ? [] : `${shown(key)} ${shown(value)}`,
   );
@@ -84,7 +85,7 @@ export function readAnswer(ask: StepAsk, values: readonly Pair[]): Partial<Row> 
     ...(why && { tone: 'replication' }),
     ...(range === undefined
       ? {
-          value: few(values.map(([, value]) => valueWord(value))),
+          value: few(ask.step.keys.map((key) => valueWord(byKey.get(key) ?? null))),
           ...(values.length === 1 && sources[0]?.note && { note: sources[0].note }),
         }
       : {

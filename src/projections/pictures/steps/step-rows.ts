@@ -77,7 +77,8 @@ function unfold({ step }: StepAsk, result: Row, parts: readonly Row[], isPlanned
   const hasFailed = result.tone === 'fault' && !parts.some(({ type }) => type === 'deadlock');
   if (step.does === 'commit') return hasFailed ? [...parts, result] : [...parts];
   const head: Row = { ...first, label: result.label, isPart: false };
-  if (step.values === null && !hasFailed) return [head, ...rest];
+  if (!hasFailed && (step.values === null || step.endN === null || step.failure !== null))
+    return [head, ...rest];
   const keys = few(step.keys.map(shown));
   const isAgain = step.does === 'read' && !parts.some(({ type }) => type === 'locked');
   const last = rest.at(-1);

@@ -17,8 +17,8 @@ export interface Access {
 }
 
 /** A scan has also seen that the other keys in its range are missing, as far as its limit let it go. */
-export function seenBy({ values, range }: Step, keys: readonly Bytes[]): Pair[] {
-  if (values === null) return [];
+export function seenBy({ values, range, endN, failure }: Step, keys: readonly Bytes[]): Pair[] {
+  if (values === null || endN === null || failure !== null) return [];
   if (range === undefined) return values.filter(([key]) => keys.includes(key));
   const found = new Map(values);
   const last = values.length >= range.limit ? values.at(-1)?.[0] : undefined;
@@ -27,22 +27,16 @@ export function seenBy({ values, range }: Step, keys: readonly Bytes[]): Pair[] 
     .map((key) => [key, found.get(key) ?? null]);
 }
 
-/** Whether the step locks what it reads, and so gets the newest value. */
-export const locksToRead = ({ mode, mark }: Attempt, { does }: Step): boolean =>
-  mode.pessimistic === true && (does === 'lock' || mark?.mode === 'lock-reads');
-
 /** The timestamp as of which a step read a key. It is null for the transaction's own write, and infinite for a lone read. */
 export function readTsOf(attempt: Attempt, step: Step, key: Bytes): number | null {
   const earlier = attempt.steps.filter(({ n, keys }) => n < step.n && keys.includes(key));
   if (earlier.some(({ isBuffered }) => isBuffered)) return null;
-  // A key that is locked already is not asked for again.
-  const held = locksToRead(attempt, step)
-    ? earlier.findLast(({ readTs }) => readTs)?.readTs
-    : undefined;
-  // A scan that locks what it has found still misses the keys that its snapshot lacks.
-  if (step.does === 'scan' && attempt.mark?.mode === 'lock-reads' && !step.keys.includes(key))
-    return attempt.startTs;
-  return step.readTs ?? held ?? attempt.startTs ?? Infinity;
+  // A key that is locked already is not asked for again. A scan locks only the keys that its snapshot has.
+  const locker =
+    step.isLocking && step.keys.includes(key)
+      ? [...earlier, step].findLast(({ forUpdate }) => forUpdate?.keys.includes(key))
+      : undefined;
+  return locker?.forUpdate?.forUpdateTs ?? step.readTs ?? attempt.startTs ?? Infinity;
 }
 
 /** A write that never took effect is left out. */

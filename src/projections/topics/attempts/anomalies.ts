@@ -72,7 +72,9 @@ export function anomalyOf(accesses: readonly Access[]): Anomaly {
     anomaly(kindOf(edges, accesses), edges),
   );
   const named = RANKING.flatMap((kind) => circles.filter((circle) => circle.kind === kind))[0];
-  const left = writes.findLast((write) => !isCommitted(write));
+  const left = writes.findLast(
+    (write) => !isCommitted(write) && write === writes.findLast(({ key }) => key === write.key),
+  );
   return named ?? (left ? anomaly('not-undone', [[left]]) : anomaly('circle', []));
 }
 

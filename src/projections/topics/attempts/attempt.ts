@@ -49,6 +49,8 @@ export interface Step {
   readonly n: number;
   readonly at: Micros;
   readonly ops: number[];
+  /** The first operation that was given for it. */
+  readonly press?: number;
   /** The operation that Why is asked about. */
   op: number;
   keys: readonly Bytes[];
@@ -62,6 +64,10 @@ export interface Step {
   values: readonly Pair[] | null;
   /** It reads at this timestamp, and not at its transaction's start. */
   readTs?: number;
+  /** The keys that it asked to lock, and the timestamp as of which it gets their values. */
+  forUpdate?: Pick<Of<'client/txn-locking'>, 'keys' | 'forUpdateTs'>;
+  /** It takes its keys' values from its transaction's locks. */
+  isLocking?: true;
   readonly parts: StepPart[];
   /** Null until its client has the last answer. */
   endN: number | null;

@@ -7,7 +7,7 @@ import type { NodeId } from '../../../tikv/ids.ts';
 import type { Incident, Logged, Pair } from '../../state/txn-log.ts';
 import type { World } from '../../state/world.ts';
 import { newAttempt, type Attempt, type Of } from './attempt.ts';
-import { creditResolver, followKey, type KeyHistory } from './key-histories.ts';
+import { creditRemover, eraseKeys, followKey, type KeyHistory } from './key-histories.ts';
 import { closeStage, followStage, followWait, openStage, startStage } from './stages.ts';
 import {
   addStep,
@@ -26,14 +26,19 @@ export interface Account {
   readonly attempts: Attempt[];
   readonly keys: Map<Bytes, KeyHistory>;
   readonly incidents: Logged<Incident>[];
+  /** The newest record in which keys lost all their versions. */
+  erasedN?: number;
 }
 
 interface Session {
   readonly client: NodeId;
   /** A client runs its operations one after the other, so the first of these is under way. */
   queue: Asked[];
+  /** A read outside any transaction holds up nothing, so each runs in a session of its own. They are by operation. */
+  readonly aside: Map<number, Session>;
   /** The mark of the operation that is about to start. */
   marked: Of<'marked'> | null;
+  press: Asked['press'];
   /** Its newest attempt, which may have ended. */
   last: Attempt | null;
   hasDied: boolean;
@@ -60,7 +65,9 @@ export function accountOf(world: World): Account {
     const session = sessions.get(client) ?? {
       client,
       queue: [],
+      aside: new Map(),
       marked: null,
+      press: -1,
       last: null,
       hasDied: false,
       attempts,
@@ -72,7 +79,8 @@ export function accountOf(world: World): Account {
   return account;
 }
 
-function take({ attempts, keys, incidents }: Account, session: Session, entry: Logged): void {
+function take(account: Account, session: Session, entry: Logged): void {
+  const { attempts, keys, incidents } = account;
   const { event } = entry;
   switch (event.type) {
     case 'key/locked':
@@ -91,7 +99,10 @@ function take({ attempts, keys, incidents }: Account, session: Session, entry: L
       return followStep(waiter, entry, event);
     }
     case 'resolved':
-      return creditResolver(attempts, entry.at, event.keys);
+      return creditRemover(attempts, entry.at, event);
+    case 'erased':
+      account.erasedN = entry.n;
+      return eraseKeys(keys, entry.n, event);
     case 'client/txn-committing':
     case 'client/txn-cleaning': {
       const sender = attempts.findLast(({ startTs }) => startTs === event.startTs);
@@ -101,7 +112,10 @@ function take({ attempts, keys, incidents }: Account, session: Session, entry: L
     case 'client-died':
       for (const attempt of attempts)
         if (attempt.client === entry.node && attempt.end === null) finish(attempt, entry, 'died');
-      Object.assign(session, { queue: [], hasDied: session.last !== null });
+      Object.assign(session, {
+        queue: [],
+        hasDied: session.last !== null || session.aside.size > 0,
+      });
       return void incidents.push({ ...entry, event });
     case 'fault':
     case 'elected':
@@ -126,6 +140,24 @@ function finish(attempt: Attempt, { n, at }: Moment, end: Attempt['end']): void 
 }
 
 /** The first operation of the queue gets its turn. */
+function giveTurn(session: Session, moment: Moment): void {
+  const isAlone = ({ request }: Asked): boolean =>
+    request.type === 'read' && (request.at !== null || running(session) === null);
+  for (let [first] = session.queue; first && isAlone(first); [first] = session.queue) {
+    const own: Session = {
+      ...session,
+      queue: session.queue.splice(0, 1),
+      aside: new Map(),
+      last: null,
+    };
+    session.aside.set(first.op, own);
+    session.hasDied = false;
+    // Several may get their turn at one record, but every step needs a number of its own.
+    start(own, { n: first.n, at: moment.at });
+  }
+  start(session, moment);
+}
+
 function start(session: Session, moment: Moment): void {
   const [asked] = session.queue;
   if (asked === undefined) return;
@@ -148,23 +180,27 @@ function start(session: Session, moment: Moment): void {
   }
   startStage(attempt, moment.at, request);
   startStep(attempt, moment, asked);
+  for (const next of session.queue.slice(1)) describeStep(attempt, next);
 }
 
 function follow(session: Session, moment: Moment, event: ClientEvent): void {
+  const aside = 'op' in event ? session.aside.get(event.op) : undefined;
+  if (aside !== undefined) return follow(aside, moment, event);
   const attempt = running(session);
   const [first] = session.queue;
   if (event.type === 'client/op-started') {
     const { marked, queue } = session;
-    const asked = { ...event, mark: marked?.op === event.op ? marked.step : undefined };
-    if (queue.push(asked) === 1) start(session, moment);
-    else if (attempt && queue.slice(1).every(({ mark }) => mark?.follows))
-      describeStep(attempt, asked);
+    const mark = marked?.op === event.op ? marked.step : undefined;
+    if (!mark?.follows) session.press = event.op;
+    const asked = { ...event, n: moment.n, mark, press: session.press };
+    if (queue.push(asked) === 1) giveTurn(session, moment);
+    else if (attempt !== null) describeStep(attempt, asked);
   } else if (event.type === 'client/op-ended') {
     session.queue = session.queue.filter(({ op }) => op !== event.op);
     if (first?.op !== event.op) return;
     if (session.last !== null) answerStep(session.last, moment.n, event);
     if (attempt !== null) answer(attempt, moment, event);
-    start(session, moment);
+    giveTurn(session, moment);
   } else if ('op' in event && event.op === first?.op) {
     const { request } = first;
     if (attempt === null) {

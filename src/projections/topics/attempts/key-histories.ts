@@ -1,12 +1,12 @@
 // The versions and locks of each key in the log, and the step that made or ended each of them.
 
-import type { Bytes } from '../../../base/bytes.ts';
+import { isInRange, type Bytes } from '../../../base/bytes.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { isVersion, valueOf } from '../../state/mvcc.ts';
 import type { KeyEvent, Logged } from '../../state/txn-log.ts';
 import type { World } from '../../state/world.ts';
 import { versionsOfKey } from '../transactions/key-home.ts';
-import type { Attempt, Step, StepPart } from './attempt.ts';
+import type { Attempt, Of, Step, StepPart } from './attempt.ts';
 
 export interface Version {
   /** It is −1 if the version is older than the log. */
@@ -54,7 +54,9 @@ export function followKey(
         isPrewritten,
         isPessimistic: !isPrewritten,
       });
-    const step = owner?.steps.findLast(({ keys }) => isPrewritten || keys.includes(key));
+    const step = owner?.steps.findLast(
+      ({ forUpdate }) => isPrewritten || forUpdate?.keys.includes(key),
+    );
     step?.parts.push({ ...part, type: isPrewritten ? 'prewritten' : 'locked' });
   } else if (event.type === 'key/committed') {
     const { commitTs, value } = event;
@@ -70,46 +72,77 @@ function endLock(
   part: StepPart,
 ): void {
   if (lock) lock.endN = part.n;
-  const own = owner?.steps.at(-1);
   // A one-phase commit, a rollback and a failed statement end pessimistic locks without saying so first.
+  const own = owner?.steps.findLast(
+    ({ does, forUpdate }) =>
+      !lock?.isPessimistic ||
+      does === 'commit' ||
+      does === 'rollback' ||
+      forUpdate?.keys.includes(part.key),
+  );
   const endsQuietly =
-    part.type === 'committed' ||
-    own?.does === 'rollback' ||
-    (owner?.end !== 'died' && (own?.does === 'commit' || own?.keys.includes(part.key)));
+    part.type === 'committed' || own?.does === 'rollback' || owner?.end !== 'died';
   const isOwn =
     owner?.origin === 'program' ||
     owner?.finishing.includes(part.key) ||
     (!lock?.isPrewritten && endsQuietly);
-  (isOwn ? own : resolverOf(attempts, part.lockTs))?.parts.push(part);
+  (isOwn
+    ? own
+    : (resolverOf(attempts, part.lockTs) ?? (lock?.isPrewritten ? undefined : own))
+  )?.parts.push(part);
 }
 
-/** The step that asked about this transaction last. Garbage collection resolves locks without one. */
+/** The newest step that is asking about this transaction, or has learned its end. Garbage collection resolves locks without one. */
 function resolverOf(attempts: readonly Attempt[], holder: number): Step | undefined {
   const meetings = attempts.flatMap(({ steps }) =>
     steps.flatMap((step) =>
-      step.parts.flatMap(({ n, type, lockTs }) =>
-        lockTs === holder && (type === 'met' || type === 'asked') ? { n, step } : [],
+      step.parts.flatMap((part) =>
+        part.lockTs === holder &&
+        (part.type === 'asked'
+          ? part.status !== 'alive' && part.status !== 'pushed'
+          : part.type === 'met' && (step.endN === null || step.failure !== null))
+          ? { n: part.n, step }
+          : [],
       ),
     ),
   );
   return meetings.toSorted((a, b) => a.n - b.n).at(-1)?.step;
 }
 
-/** Another client was quicker than the holder's own request, or that request was lost. */
-export function creditResolver(
+/** Corrects the guess of `endLock`, because several clients may have tried to remove one lock. */
+export function creditRemover(
   attempts: readonly Attempt[],
   at: Micros,
-  keys: readonly Bytes[],
+  { keys, startTs, by }: Of<'resolved'>,
 ): void {
-  for (const { steps, startTs } of attempts) {
-    const parts = steps.at(-1)?.parts ?? [];
-    const ended = parts.filter(
-      ({ type, lockTs }) => lockTs === startTs && (type === 'committed' || type === 'unlocked'),
-    );
-    for (const part of ended.filter((each) => each.at === at && keys.includes(each.key))) {
-      parts.splice(parts.indexOf(part), 1);
-      resolverOf(attempts, part.lockTs)?.parts.push(part);
-    }
+  const theirs = attempts.filter(({ client }) => client === (by ?? client));
+  const resolver = resolverOf(theirs, startTs);
+  const isMeant = (part: StepPart): boolean =>
+    part.at === at &&
+    part.lockTs === startTs &&
+    keys.includes(part.key) &&
+    (part.type === 'committed' || part.type === 'unlocked');
+  for (const attempt of attempts) {
+    // A transaction releases its own pessimistic locks with the same request.
+    const isOwn = attempt.startTs === startTs && attempt.client === by;
+    if (isOwn && resolver === undefined) continue;
+    for (const { parts } of attempt.steps)
+      for (const part of parts.filter(isMeant)) {
+        parts.splice(parts.indexOf(part), 1);
+        resolver?.parts.push(part);
+      }
+  }
+}
+
+export function eraseKeys(
+  histories: ReadonlyMap<Bytes, KeyHistory>,
+  n: number,
+  range: Of<'erased'>,
+): void {
+  for (const [key, { versions, locks }] of histories) {
+    if (!isInRange(key, range)) continue;
+    versions.length = 0;
+    for (const lock of locks) lock.endN ??= n;
   }
 }
 

@@ -13,6 +13,9 @@ import type { Attempt, Of, Step, StepPart } from './attempt.ts';
 export type Moment = Pick<Logged, 'n' | 'at'>;
 
 export interface Asked extends Pick<Of<'client/op-started'>, 'op' | 'request'> {
+  readonly n: number;
+  /** The first operation of its step. After an Undo, the client may refuse that one and still run the others. */
+  readonly press: number;
   /** Null for Loom's setup, and undefined for a plain request. */
   readonly mark: StepMark | null | undefined;
 }
@@ -43,26 +46,28 @@ export function addStep(
 
 /** A request gets its turn. */
 export function startStep(attempt: Attempt, moment: Moment, asked: Asked): void {
-  const { op, request, mark } = asked;
+  const { op, request, mark, press } = asked;
   const ofMove = attempt.mode.pessimistic ? 'lock' : 'read';
   const does = mark?.does ?? (request.type === 'move' ? ofMove : KINDS[request.type]);
   if (does === undefined) return;
-  attempt.mark = mark ?? attempt.mark;
+  if (mark?.group === attempt.name) attempt.mark = mark;
   const last = attempt.steps.at(-1);
-  if (mark?.follows && last?.does === does) {
+  if (mark?.follows && last?.press === press) {
     last.ops.push(op);
     last.endN = null;
     if (last.failure === null && last.values === null) last.op = op;
-  } else addStep(attempt, moment, { does, op });
+  } else addStep(attempt, moment, { does, op, press });
   describeStep(attempt, asked);
 }
 
-/** Notes what a request says about the newest step, even while that request is still queued. */
-export function describeStep({ steps }: Attempt, { request, mark }: Asked): void {
+/** Notes what a request says about its step if that has begun, even while that request is still queued. */
+export function describeStep({ steps, mode }: Attempt, { request, mark, press }: Asked): void {
   const step = steps.at(-1);
-  if (step === undefined) return;
+  if (step?.press !== press) return;
   if (step.keys.length === 0) step.keys = [...new Set(keysNamed(request))];
   if (request.type === 'txn-scan') step.range = request;
+  if (mode.pessimistic && (request.type === 'lock' || request.type === 'move'))
+    step.isLocking = true;
   if (request.type === 'txn-delete') step.value = null;
   if (request.type === 'read' && request.at !== null) step.readTs = request.at;
   if ('value' in request)
@@ -117,7 +122,7 @@ export function followStep(
   if (event.type === 'client/txn-buffered') step.isBuffered = step.value !== undefined;
   else if (event.type === 'client/txn-ended') step.endN = n;
   else if (event.type === 'client/read-ts-chosen') step.readTs = event.readTs;
-  else if (event.type === 'client/txn-locking') step.readTs = event.forUpdateTs;
+  else if (event.type === 'client/txn-locking') step.forUpdate = event;
   else if ('lockTs' in event && step.endN === null)
     meet(step, { n, at, key: event.key, lockTs: Number(event.lockTs) }, event);
 }

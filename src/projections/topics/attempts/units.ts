@@ -4,7 +4,7 @@
 import type { Mode } from '../../../sim/mark.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
-import { keysEnded, lockedKeys, txnOf } from '../transactions/transaction.ts';
+import { keysEnded, txnOf } from '../transactions/transaction.ts';
 import { hasSetupName, type Attempt } from './attempt.ts';
 import { accountOf } from './attempts.ts';
 
@@ -41,10 +41,7 @@ function fateOf(world: World, attempt: Attempt): Unit['fate'] {
   if (end === 'read' || commitTsOf(world, attempt) !== null) return 'committed';
   const txn = txnOf(world, startTs ?? -1);
   if (txn === null || keysEnded(txn, 'rolled-back').length > 0) return 'aborted';
-  const maySucceed =
-    txn.path === '2pc'
-      ? txn.committingAt !== null
-      : lockedKeys(txn).length > 0 && txn.calls.length > 0;
+  const maySucceed = txn.path === '2pc' ? txn.committingAt !== null : txn.calls.length > 0;
   return end === 'undetermined' || (end === 'died' && maySucceed) ? 'unknown' : 'aborted';
 }
 
@@ -79,6 +76,8 @@ export function unitsOf(world: World): Unit[] {
         event.type === 'client-died' && node === unit.client && n > unit.n && n <= unit.endN,
     );
     if (death !== undefined) Object.assign(unit, { fate: 'aborted', endN: death.n });
+    if (unit.fate !== 'open' && unit.attempts.some((each) => fateOf(world, each) === 'unknown'))
+      unit.fate = 'unknown';
   }
   return units;
 }

@@ -5,6 +5,7 @@ import type { Bytes } from '../../../base/bytes.ts';
 import type { World } from '../../state/world.ts';
 import { accessesOf, type Access } from './accesses.ts';
 import { anomalyOf, type Anomaly } from './anomalies.ts';
+import type { Attempt } from './attempt.ts';
 import { accountOf } from './attempts.ts';
 import { wholeHistory } from './key-histories.ts';
 import { commitTsOf, newestOverlap, unitsOf, type Unit } from './units.ts';
@@ -52,10 +53,16 @@ export function verdictOf(world: World, all: readonly Unit[] = unitsOf(world)): 
 
 /** A program's library hides some of its steps, and the log lacks a transaction that began too long ago. */
 function isFullyKnown(world: World, units: readonly Unit[]): boolean {
-  const { attempts } = accountOf(world);
+  const { attempts, erasedN = -1 } = accountOf(world);
   const own = units.flatMap((unit) => unit.attempts);
   const from = own[0]?.from ?? 0;
+  const firstTs = Math.min(...own.map(({ startTs }) => startTs ?? Infinity));
+  // A dead client's commit may arrive after its transaction seemed to be over.
+  const isLate = (other: Attempt): boolean =>
+    !own.includes(other) && (commitTsOf(world, other) ?? 0) > firstTs;
   return (
+    erasedN < (own[0]?.n ?? 0) &&
+    !attempts.some(isLate) &&
     own.every(({ origin }) => origin !== 'program') &&
     world.transactions.list.every(
       (txn) =>

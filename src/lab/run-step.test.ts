@@ -1,0 +1,98 @@
+// `try step` gives the requests that its mode needs, refuses bad lines, and leaves marks that files and links keep.
+
+import { expect, test } from 'vitest';
+import { columnOf, nextHelp } from '../projections/explanations/actions/step-column.ts';
+import { byHand, linesOf, tableOf, textOf } from '../testing/harness/drivers/by-hand.ts';
+import { labOf, labOfRecording, runAll } from '../testing/harness/drivers/lab-of.ts';
+import { printCommand } from './commands/print-command.ts';
+import { printWish } from './commands/print-wish.ts';
+import { linkToNow } from './links.ts';
+import { readLink } from './recording/moment-link.ts';
+import { writeRecording } from './recording/recording-format.ts';
+
+test.each([
+  ['none', 'begin as A, txn-get ann, commit, begin as A, txn-put ann 110, commit'],
+  ['read-committed', 'begin read-committed as A, txn-get ann, lock ann, txn-put ann 110'],
+  ['optimistic', 'begin as A, txn-get ann, txn-put ann 110'],
+  ['pessimistic', 'begin pessimistic as A, txn-get ann, lock ann, txn-put ann 110'],
+  ['lock-reads', 'begin pessimistic as A, lock ann, lock ann, txn-put ann 110'],
+] as const)('adding 10 in the mode %s gives %s', async (mode, lines) => {
+  const { commands } = (await byHand('1 write ann +10', mode)).conductor.recording();
+  expect(
+    commands.flatMap(({ mark, command }) => (mark?.step ? printCommand(command) : [])).join(', '),
+  ).toBe(lines);
+});
+
+test.each([
+  '',
+  'jump',
+  'read',
+  "read ''",
+  'read a b',
+  'write a',
+  'read a --mode',
+  'read a --mode serial',
+  'read a --step',
+  'commit',
+  'rollback',
+])('`try step %s` is refused, and gives nothing', async (words) => {
+  const lab = await labOf();
+  expect(await lab.run(`try step ${words}`)).toMatchObject({ ok: false });
+  expect(lab.conductor.recording().commands).toEqual([]);
+});
+
+test('odd keys and values arrive as they were typed', async () => {
+  const lab = await byHand('1 read ann');
+  for (const key of [
+    '+10',
+    '-30',
+    '--mode',
+    '--async',
+    "it's",
+    '# a &',
+    '{1}',
+    '\xff\0',
+    'a\nb',
+    '__proto__',
+  ]) {
+    await runAll(lab, [
+      printWish({ type: 'step', client: 'c1', step: { does: 'write', key, value: key }, way: {} }),
+    ]);
+    expect(lab.conductor.recording().commands.at(-1)?.command).toMatchObject({
+      request: { key, value: key },
+    });
+    expect(tableOf(lab).stacks.map((stack) => stack.key)).toContain(key);
+  }
+});
+
+test('a file and a link keep the mode and the expression', async () => {
+  const lab = await byHand('1 write ann -30', 'none');
+  const recording = lab.conductor.recording();
+  expect(textOf(await labOfRecording(writeRecording(recording)))).toMatch(
+    /A uses no transaction.*100 − 30/s,
+  );
+  const link = linkToNow(lab);
+  expect(link.ok && readLink(link.fragment)).toMatchObject({
+    moment: { recording: { commands: recording.commands } },
+  });
+});
+
+test('a scan that was answered too late to lock its keys is offered again', async () => {
+  const lab = await byHand('1 write ann 5 --async, 1 write bob 5, 1 commit --step, continue');
+  await runAll(lab, linesOf('2 scan, continue --all', 'lock-reads'));
+  const help = nextHelp(lab.world);
+  await runAll(lab, help && 'wish' in help ? [printWish(help.wish)] : []);
+  expect(textOf(lab)).toMatch(/ann: .*locked by B/);
+  expect(nextHelp(lab.world)).toBeNull();
+});
+
+test('a step without a transaction outlasts PD', async () => {
+  const lab = await byHand('1 read ann, kill pd1, 1 write ann +10', 'none');
+  expect(columnOf(lab.world, 'c1')).toMatchObject({
+    state: 'stuck',
+    help: { command: { type: 'restart' } },
+  });
+  await runAll(lab, linesOf('restart pd1'));
+  expect(textOf(lab)).toMatch(/ann: 100 @\d+, 110 @/);
+  expect(columnOf(lab.world, 'c1')).toMatchObject({ state: 'ready', name: 'A', isOpen: true });
+});

@@ -1,0 +1,26 @@
+// Short ways for tests to give steps by hand, and to read the table that they make.
+
+import type { Lab } from '../../../lab/lab.ts';
+import { stepsTable, type StepsTable } from '../../../projections/pictures/steps/steps-table.ts';
+import { stepsText } from '../../../projections/pictures/steps/steps-text.ts';
+import type { Mode } from '../../../sim/mark.ts';
+import { labOf, runAll } from './lab-of.ts';
+
+/** `1 read ann` is a step of c1. Anything else between the commas is a console line, after which the clients settle. */
+export const linesOf = (steps: string, mode: Mode = 'optimistic'): string[] =>
+  steps
+    .split(', ')
+    .flatMap((step) =>
+      /^\d /.test(step) ? `c${step[0]}: try step${step.slice(1)} --mode ${mode}` : [step, 'settle'],
+    );
+
+/** ann and bob start at 100, in a Region each. One store is enough for that, and quicker than three. */
+export async function byHand(steps: string, mode?: Mode): Promise<Lab> {
+  const lab = await labOf(7, { stores: 1 });
+  await runAll(lab, linesOf(steps, mode));
+  return lab;
+}
+
+export const tableOf = ({ world, conductor }: Lab): StepsTable => stepsTable(world, conductor.now);
+
+export const textOf = (lab: Lab): string => stepsText(tableOf(lab)).replaceAll('\u00a0', ' ');

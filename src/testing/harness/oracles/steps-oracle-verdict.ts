@@ -1,0 +1,206 @@
+// Checks a table's verdict by trying every serial order, and a named anomaly by the versions that its reads returned.
+
+import type { StepsTable } from '../../../projections/pictures/steps/steps-table.ts';
+import { isHidden, learned, type Statement, type StepsTruth, type Work } from './steps-truth.ts';
+
+export interface Trial {
+  readonly truth: StepsTruth;
+  readonly table: StepsTable;
+  readonly rowsOf: Map<Statement, StepsTable['rows']>;
+  readonly claim: (holds: unknown, what: string, about?: unknown) => void;
+  readonly count: (what: string) => void;
+}
+
+interface Touch {
+  readonly work: Work;
+  readonly statement: Statement;
+  readonly isWrite: boolean;
+  readonly key: string;
+  readonly value: string | null;
+  /** The commit timestamp of the version that it wrote or read. It is NaN for a read of a buffered write. */
+  readonly version: number;
+}
+
+type Anomaly = Extract<StepsTable['verdict'], { type: 'wrong' }>['anomaly'];
+
+const nameOf = ({ txns }: Work): string => txns[0].name;
+
+const ordersOf = (works: readonly Work[]): Work[][] =>
+  works.length === 0
+    ? [[]]
+    : works.flatMap((first, i) => ordersOf(works.toSpliced(i, 1)).map((rest) => [first, ...rest]));
+
+export function checkVerdict(trial: Trial, all: readonly Work[]): void {
+  const {
+    truth,
+    table: { verdict, rows },
+    claim,
+    count,
+  } = trial;
+  const { stored } = truth;
+  const named = all.filter((work) => nameOf(work) !== '');
+  const works = named.slice(
+    named.findLastIndex(({ txns }, i) => named.slice(0, i).every(({ endN }) => endN < txns[0].n)),
+  );
+  const isDue =
+    works.filter(({ txns }) => !isHidden(txns[0])).length > 1 &&
+    works.every(({ endN }) => endN < Infinity);
+  claim(isDue === (verdict !== null), 'a verdict is missing or early', verdict);
+  claim(verdict?.type === 'wrong' || !rows.some(({ isMarked }) => isMarked), 'a row is marked');
+  if (!isDue || verdict === null) return;
+  count(
+    `verdict ${verdict.type === 'wrong' ? verdict.anomaly.kind : verdict.type === 'serial' ? 'serial' : verdict.why}`,
+  );
+  const txns = works.flatMap((work) => work.txns);
+  const firstTs = Math.min(...txns.map(({ startTs }) => startTs ?? Infinity));
+  if (verdict.type === 'unjudged') {
+    const reasons = {
+      many: works.length > 6,
+      unknown: txns.some(
+        ({ end, startTs }) =>
+          (end === 'died' || end === 'undetermined') &&
+          stored.prewriting.has(startTs) &&
+          !stored.commits.has(startTs) &&
+          !stored.rolledBack.has(startTs),
+      ),
+      unseen: [...stored.commits].some(
+        ([startTs, commitTs]) => Number(startTs) < firstTs && commitTs > firstTs,
+      ),
+    };
+    return claim(reasons[verdict.why], 'it could be judged', verdict);
+  }
+  if (works.length > 6) return claim(false, 'too many are judged');
+  const keys = [
+    ...new Set(truth.txns.flatMap(({ statements }) => statements.flatMap((each) => each.keys))),
+  ];
+  const touches = works.flatMap((work) => touchesOf(truth, work, keys));
+  const explains = (order: readonly Work[]): boolean => {
+    const values = new Map(keys.map((key) => [key, stored.visible(key, firstTs).value]));
+    for (const { isWrite, statement, key, value } of order.flatMap((work) =>
+      touches.filter((each) => each.work === work),
+    )) {
+      if (
+        isWrite
+          ? statement.does === 'insert' && values.get(key) !== null
+          : values.get(key) !== value
+      )
+        return false;
+      values.set(key, value);
+    }
+    return keys.every((key) => values.get(key) === stored.visible(key, Infinity).value);
+  };
+  const serial = ordersOf(works.filter(({ isKept }) => isKept))
+    .filter(explains)
+    .map((order) => order.map(nameOf).join());
+  if (verdict.type === 'serial')
+    return claim(serial.includes(verdict.order.join()), 'wrong order', [verdict, serial]);
+  claim(serial.length === 0, 'a serial order exists', [verdict, serial]);
+  const marked = touches.filter(
+    ({ statement }) => trial.rowsOf.get(statement)?.some(({ isMarked }) => isMarked) ?? true,
+  );
+  claim(hasPattern(verdict.anomaly, marked, touches), 'the marked steps lack the pattern', verdict);
+}
+
+const touchesOf = (truth: StepsTruth, work: Work, keys: readonly string[]): Touch[] =>
+  work.txns.flatMap(({ statements, startTs, end }) =>
+    statements.flatMap((statement): Touch[] => {
+      const { written } = statement;
+      if (written === undefined)
+        return learned(statement, keys).map(([key, value]) => ({
+          work,
+          statement,
+          isWrite: false,
+          key,
+          value,
+          version: truth.sourcesOf(statement, key)[0]?.commitTs ?? NaN,
+        }));
+      const version = truth.stored.commits.get(startTs) ?? NaN;
+      if (Number.isNaN(version) && end !== 'committed') return [];
+      return [{ work, statement, isWrite: true, key: statement.keys[0]!, value: written, version }];
+    }),
+  );
+
+function hasPattern(
+  { kind, names, keys }: Anomaly,
+  marked: readonly Touch[],
+  all: readonly Touch[],
+): boolean {
+  const [one, other] = names;
+  const [key, second = key] = keys;
+  const among =
+    (isWrite: boolean) =>
+    (name?: string, on?: string, touches = marked): Touch[] =>
+      touches.filter(
+        (each) => each.isWrite === isWrite && nameOf(each.work) === name && each.key === on,
+      );
+  const reads = among(false);
+  const writes = among(true);
+  const missing = (reader?: string, writer?: string, on?: string): Touch[] =>
+    reads(reader, on).filter((read) =>
+      writes(writer, on).some(({ version }) => version > read.version),
+    );
+  const seeing = (on?: string): Touch[] =>
+    reads(one, on).filter((read) =>
+      writes(other, on).some(({ version }) => version === read.version),
+    );
+  const old = missing(one, other, key);
+  const isGap = ({ statement, value }: Touch): boolean =>
+    statement.does === 'scan' && value === null;
+  switch (kind) {
+    case 'lost-update':
+    case 'changed-before-write':
+      return writes(one, key).some((own) =>
+        writes(other, key).some(({ version }) => {
+          const before = reads(one, key, all).filter(
+            ({ statement }) => statement.n < own.statement.n,
+          );
+          return (
+            version < own.version &&
+            before.some((read) => old.includes(read)) &&
+            before.some((read) => read.version >= version) === (kind === 'changed-before-write')
+          );
+        }),
+      );
+    case 'dirty-read':
+      return seeing(key).some((read) =>
+        writes(other, key).some(({ work, version }) => !work.isKept || version > read.version),
+      );
+    case 'not-undone':
+      return writes(one, key).some(
+        ({ work, version }) =>
+          !work.isKept && !all.some((each) => each.key === key && each.version > version),
+      );
+    case 'non-repeatable-read':
+      return old.some(({ value }) => seeing(key).some((read) => read.value !== value));
+    case 'phantom':
+      return old.some((first) => seeing(key).some((read) => isGap(read) !== isGap(first)));
+    case 'read-skew':
+      return key !== second && old.length > 0 && seeing(second).length > 0;
+    case 'write-skew':
+    case 'insert-skew': {
+      const theirs = missing(other, one, second);
+      const shared = [...writes(one, key, all), ...writes(other, second, all)];
+      return (
+        old.length > 0 &&
+        theirs.length > 0 &&
+        shared.length === 0 &&
+        (kind === 'write-skew' || [...old, ...theirs].some(isGap))
+      );
+    }
+    case 'circle':
+      return (
+        names.length > 1 &&
+        names.every((name, i) =>
+          marked.some((a) =>
+            marked.some(
+              (b) =>
+                nameOf(a.work) === name &&
+                nameOf(b.work) === names[(i + 1) % names.length] &&
+                a.key === b.key &&
+                (b.isWrite ? a.version < b.version : a.isWrite && a.version <= b.version),
+            ),
+          ),
+        )
+      );
+  }
+}

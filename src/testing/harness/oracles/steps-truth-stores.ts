@@ -1,0 +1,151 @@
+// What the stores did to transactional keys, and for which client, from the journal alone.
+
+import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
+
+interface Change {
+  readonly type: 'locked' | 'prewritten' | 'committed' | 'unlocked';
+  readonly n: number;
+  readonly at: number;
+  readonly key: string;
+  readonly startTs: number;
+  /** The client that got the answer. A leader that has been deposed sends none. */
+  by?: string;
+}
+
+/** Both timestamps are 0 for the time before a key's first version. */
+interface Source {
+  readonly startTs: number;
+  readonly commitTs: number;
+  readonly value: string | null;
+}
+
+interface Read {
+  readonly n: number;
+  readonly key: string;
+  readonly readTs: number | 'max';
+  readonly source: Source;
+  by?: string;
+}
+
+interface Lock {
+  readonly n: number;
+  readonly key: string;
+  readonly startTs: number;
+  endN: number | null;
+  row: Extract<LoomEvent, { type: 'mvcc/lock-written' }>;
+}
+
+const NOTHING: Source = { startTs: 0, commitTs: 0, value: null };
+
+export class StoredTruth {
+  readonly changes = new Map<number, Change>();
+  readonly versions: (Source & { readonly n: number; readonly key: string })[] = [];
+  readonly locks: Lock[] = [];
+  readonly reads: Read[] = [];
+  /** These three are by start timestamp. */
+  readonly commits = new Map<number | null, number>();
+  readonly rolledBack = new Set<number | null>();
+  readonly prewriting = new Set<number | null>();
+  readonly #timestamps: number[] = [];
+  readonly #applied = new Map<number, number>();
+  #entry: JournalRecord[] = [];
+  #unanswered: { by?: string }[] = [];
+  #at = 0;
+
+  take(record: JournalRecord): void {
+    const { n, at, event } = record;
+    if (at !== this.#at) this.#unanswered = [];
+    this.#at = at;
+    if (event.type === 'mvcc/key-read') {
+      const { key, readTs, startTs, found } = event;
+      const source = found
+        ? this.#decided(key).find((each) => each.startTs === startTs)!
+        : this.visible(key, readTs === 'max' ? Infinity : readTs);
+      const read: Read = { n, key, readTs, source };
+      this.reads.push(read);
+      this.#unanswered.push(read);
+    } else if (event.type.startsWith('mvcc/')) this.#entry.push(record);
+    else if (event.type === 'raftstore/applied') {
+      const rows = this.#entry.splice(0).filter((row) => row.at === at);
+      if (event.index <= (this.#applied.get(event.region) ?? 0)) return;
+      this.#applied.set(event.region, event.index);
+      for (const row of rows) this.#apply(row);
+    } else if (event.type === 'network/sent') {
+      const { message, to } = event;
+      if (message.type === 'pd-response' && message.answer.type === 'tso')
+        this.#timestamps.push(message.answer.timestamp);
+      else if (message.type === 'txn-request' && message.request.type === 'prewrite')
+        this.prewriting.add(message.request.startTs);
+      else if (
+        message.type === 'txn-response' &&
+        message.result.ok &&
+        message.result.response.type !== 'refused'
+      )
+        for (const each of this.#unanswered.splice(0)) each.by ??= to;
+    } else if (event.type.startsWith('txn/') && 'verdicts' in event && 'startTs' in event) {
+      const keys = 'keys' in event ? event.keys : 'primary' in event ? [event.primary] : [];
+      for (const change of this.changes.values())
+        if (change.at === at && change.startTs === event.startTs && keys.includes(change.key))
+          this.#unanswered.push(change);
+    }
+  }
+
+  #apply({ n, at, event }: JournalRecord): void {
+    if (!('key' in event) || typeof event.key !== 'string') return;
+    const { key } = event;
+    const held = this.locks.findLast((lock) => lock.key === key && lock.endN === null);
+    const startTs = Number('startTs' in event ? event.startTs : held?.startTs);
+    const note = (type: Change['type']) => this.changes.set(n, { type, n, at, key, startTs });
+    if (event.type === 'mvcc/lock-written') {
+      if (held?.row.lockType !== event.lockType)
+        note(event.lockType === 'Pessimistic' ? 'locked' : 'prewritten');
+      if (held) held.row = event;
+      else this.locks.push({ n, key, startTs, endN: null, row: event });
+      this.#decideAsync(startTs);
+    } else if (event.type === 'mvcc/lock-removed' && held) {
+      held.endN = n;
+      note('unlocked');
+    } else if (event.type === 'mvcc/write-written' && !event.overlappedRollback) {
+      if (event.writeType === 'Rollback') return void this.rolledBack.add(startTs);
+      const commitTs = Number(event.commitTs);
+      this.commits.set(startTs, commitTs);
+      if (event.writeType !== 'Lock')
+        this.versions.push({ n, key, startTs, commitTs, value: event.shortValue });
+      if (held) held.endN = n;
+      note('committed');
+    }
+  }
+
+  #decideAsync(startTs: number): void {
+    const rows = this.locks.flatMap(({ row, endN }) =>
+      row.startTs === startTs && row.useAsyncCommit && endN === null ? row : [],
+    );
+    const primary = rows.find((row) => row.key === row.primary);
+    if (primary?.secondaries.every((key) => rows.some((row) => row.key === key)))
+      this.commits.set(startTs, Math.max(...rows.map(({ minCommitTs }) => Number(minCommitTs))));
+  }
+
+  /** A committed value counts while it is still in its lock. */
+  #decided(key: string): Source[] {
+    const locked = this.locks.flatMap(({ row, startTs, endN }) => {
+      const commitTs = row.key === key && endN === null && this.commits.get(startTs);
+      const writes = row.lockType === 'Put' || row.lockType === 'Delete';
+      return commitTs && writes ? { startTs, commitTs, value: row.shortValue } : [];
+    });
+    return [...this.versions.filter((each) => each.key === key), ...locked];
+  }
+
+  visible(key: string, ts: number): Source {
+    return this.#decided(key).findLast(({ commitTs }) => commitTs <= ts) ?? NOTHING;
+  }
+
+  newestBefore(key: string, n: number): Source {
+    return this.versions.findLast((each) => each.key === key && each.n < n) ?? NOTHING;
+  }
+
+  /** A timestamp as the page writes it, which is its place among those that PD has issued. */
+  word(ts: number | null | undefined): string {
+    const upTo = this.#timestamps.filter((each) => each <= Number(ts));
+    return `${upTo.length}${upTo.at(-1) === ts ? '' : '½'}`;
+  }
+}

@@ -1,0 +1,291 @@
+// What the transactions of a run asked for and got, from its journal and its recording alone. It shares no code with the
+// table of steps, which `steps-oracle.ts` compares with it.
+
+import type { Mark } from '../../../sim/mark.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
+import type { Recording } from '../../../sim/recording.ts';
+import type { ClientOutcome, ClientRequest, TxnMode } from '../../../tikv/client/request.ts';
+import { StoredTruth } from './steps-truth-stores.ts';
+
+export interface Statement {
+  readonly txn: Txn;
+  readonly does: string;
+  readonly calls: Call[];
+  readonly n: number;
+  endN: number;
+  keys: readonly string[];
+  /** It is set once the write has reached the buffer. */
+  written?: string | null;
+  got?: Map<string, string | null> | undefined;
+  readTs?: number;
+  failure?: ClientOutcome;
+}
+
+/** A read outside any transaction counts as one without a name. */
+export interface Txn {
+  readonly client: string;
+  readonly n: number;
+  readonly mark: Mark | undefined;
+  readonly mode: TxnMode;
+  readonly statements: Statement[];
+  name: string;
+  startTs: number | null;
+  endN: number;
+  end: string | null;
+}
+
+interface Call {
+  /** The number of its action in the recording. */
+  readonly action: number;
+  readonly op: number;
+  readonly request: ClientRequest;
+  readonly mark: Mark | undefined;
+}
+
+interface Desk {
+  readonly client: string;
+  waiting: Call[];
+  running: Call | null;
+  txn: Txn | null;
+}
+
+const DOES: Partial<Record<ClientRequest['type'], string>> = {
+  read: 'read',
+  'txn-get': 'read',
+  'txn-scan': 'scan',
+  'txn-put': 'write',
+  'txn-delete': 'delete',
+  insert: 'insert',
+  lock: 'lock',
+  commit: 'commit',
+  rollback: 'rollback',
+};
+
+function keysIn(request: ClientRequest): readonly string[] {
+  if (request.type === 'move') return [request.from, request.to];
+  return 'key' in request ? [request.key] : 'keys' in request ? request.keys : [];
+}
+
+export class StepsTruth {
+  readonly records: JournalRecord[] = [];
+  readonly txns: Txn[] = [];
+  readonly stored = new StoredTruth();
+  readonly deaths: { readonly n: number; readonly client: string }[] = [];
+  /** The records of commands, and of requests that met a lock. */
+  readonly commands: JournalRecord[] = [];
+  readonly meetings: JournalRecord[] = [];
+  readonly #marks = new Map<number | null, Pick<Call, 'mark' | 'action'>>();
+  readonly #desks = new Map<string, Desk>();
+  readonly #statements = new Map<number, Statement>();
+  #read = 0;
+
+  /** Reads the records that are new since the last call. */
+  catchUp({ commands }: Recording): void {
+    for (const record of this.records.slice(this.#read)) {
+      const { event, n } = record;
+      this.stored.take(record);
+      if (event.type === 'command/given') {
+        const given = commands.slice(0, this.commands.push(record));
+        const action = given.findLastIndex(({ mark }) => !mark?.continues);
+        this.#marks.set(event.op, { mark: given.at(-1)?.mark, action });
+      } else if (event.type === 'node/killed') {
+        for (const txn of this.txns)
+          if (txn.client === event.node && txn.end === null)
+            Object.assign(txn, { end: 'died', endN: n });
+        this.#desks.delete(event.node);
+        this.deaths.push({ n, client: event.node });
+      } else if (event.type === 'client/lock-met' || event.type === 'txn/lock-wait-started')
+        this.meetings.push(record);
+      else if (event.type.startsWith('client/')) this.#hear(record);
+    }
+    this.#read = this.records.length;
+  }
+
+  #hear({ n, id: { node: client }, event }: JournalRecord): void {
+    const desk = this.#desks.get(client) ?? { client, waiting: [], running: null, txn: null };
+    this.#desks.set(client, desk);
+    const { running, txn } = desk;
+    if (event.type === 'client/op-started') {
+      const { type } = event.request;
+      if (type in DOES || type === 'begin' || type === 'move')
+        this.#queue(desk, { ...event, ...this.#marks.get(event.op)! });
+    } else if (event.type === 'client/op-ended') {
+      const statement = this.#statements.get(event.op);
+      if (statement) answer(statement, n, event.request, event.outcome);
+      const own = running?.op === event.op ? txn : statement?.txn;
+      if (own?.startTs === null) Object.assign(own, { end: event.outcome.status, endN: n });
+      if (running?.op === event.op) desk.running = null;
+    } else if (running && 'op' in event && event.op === running.op) {
+      if (txn) this.#progress(txn, running, n, event);
+      else if (event.type === 'client/backed-off' && event.kind === 'txnRestart')
+        this.#serve(desk, running, n);
+    }
+    if (desk.txn?.end) desk.txn = null;
+    while (desk.running === null && desk.waiting.length > 0)
+      this.#serve(desk, desk.waiting.shift()!, n);
+  }
+
+  #queue(desk: Desk, call: Call): void {
+    const statement = desk.txn?.statements.at(-1);
+    if (statement && belongs(call, statement)) join(statement, call);
+    desk.waiting.push(call);
+  }
+
+  #serve(desk: Desk, call: Call, n: number): void {
+    const { request, mark } = call;
+    const isLone = request.type === 'read' && (desk.txn === null || request.at !== null);
+    const begins = request.type === 'begin' || request.type === 'move';
+    if (!isLone) desk.running = call;
+    if (!isLone && begins !== (desk.txn === null)) return;
+    if (isLone || begins)
+      this.txns.push({
+        client: desk.client,
+        n,
+        mark,
+        mode: begins ? request : {},
+        statements: [],
+        name: begins ? (request.name ?? '') : '',
+        startTs: null,
+        endN: Infinity,
+        end: null,
+      });
+    const txn = isLone || begins ? this.txns.at(-1)! : desk.txn!;
+    if (begins) desk.txn = txn;
+    const ofMove = txn.mode.pessimistic ? 'lock' : 'read';
+    const does = mark?.step?.does ?? (request.type === 'move' ? ofMove : DOES[request.type]);
+    if (does === undefined) return;
+    const last = txn.statements.at(-1);
+    const statement = last && belongs(call, last) ? last : this.#add(txn, does, call, n);
+    join(statement, call);
+    for (const next of desk.waiting) if (belongs(next, statement)) join(statement, next);
+    statement.endN = Infinity;
+    this.#statements.set(call.op, statement);
+  }
+
+  #add(txn: Txn, does: string, call: Call, n: number): Statement {
+    const statement: Statement = { txn, does, calls: [call], n, endN: Infinity, keys: [] };
+    txn.statements.push(statement);
+    this.#statements.set(call.op, statement);
+    return statement;
+  }
+
+  #progress(txn: Txn, call: Call, n: number, event: JournalRecord['event']): void {
+    if (call.request.type === 'move') this.#move(txn, call, n, event);
+    const last = txn.statements.at(-1)!;
+    if (event.type === 'client/txn-begun')
+      Object.assign(txn, { name: event.name, startTs: event.startTs });
+    else if (event.type === 'client/read-ts-chosen') last.readTs = event.readTs;
+    else if (event.type === 'client/txn-buffered') last.written = event.value;
+    else if (event.type === 'client/txn-ended') {
+      Object.assign(txn, { end: event.status, endN: n });
+      last.endN = n;
+    }
+  }
+
+  /** A transfer's reads are taken from the stores, because the table computes them from its writes. */
+  #move(txn: Txn, call: Call, n: number, event: JournalRecord['event']): void {
+    const first = txn.statements[0]!;
+    const isCommitting = txn.statements.at(-1)?.does === 'commit';
+    if (event.type === 'client/txn-buffered') {
+      first.endN = Math.min(first.endN, n);
+      first.got ??= new Map(first.keys.map((key) => [key, this.sourcesOf(first, key)[0]!.value]));
+      Object.assign(this.#add(txn, 'write', call, n), { keys: [event.key], endN: n });
+    } else if (event.type === 'client/txn-prewriting' && !isCommitting)
+      this.#add(txn, 'commit', call, n);
+    else if (event.type === 'client/txn-ended' && !isCommitting) {
+      first.endN = Math.min(first.endN, n);
+      this.#add(txn, 'rollback', call, n);
+    }
+  }
+
+  /** The version that a read returned, or none for its own write. Lone reads of one client may get several at once. */
+  sourcesOf(statement: Statement, key: string): ReturnType<StoredTruth['visible']>[] {
+    const { txn, n, endN, calls, keys } = statement;
+    const { stored } = this;
+    const earlier = txn.statements.slice(0, txn.statements.indexOf(statement));
+    if (earlier.some((each) => each.written !== undefined && each.keys[0] === key)) return [];
+    const locks = calls.some(({ request }) => request.type === 'lock' || request.type === 'move');
+    if (locks && txn.mode.pessimistic && keys.includes(key)) {
+      const lock = stored.locks.findLast(
+        (each) => each.key === key && each.startTs === txn.startTs && each.n < endN,
+      );
+      return [stored.newestBefore(key, lock?.n ?? 0)];
+    }
+    const reads = stored.reads.filter((read) => read.key === key && read.n < endN);
+    const readTs = statement.readTs ?? txn.startTs;
+    if (readTs === null)
+      return reads.flatMap((read) => (read.n > n && read.by === txn.client ? read.source : []));
+    // A scan does not report the keys that it has not found.
+    return [
+      reads.findLast((read) => read.readTs === readTs)?.source ?? stored.visible(key, readTs),
+    ];
+  }
+}
+
+const belongs = ({ mark, action }: Call, { calls }: Statement): boolean =>
+  mark?.step !== undefined && calls[0]?.action === action;
+
+function join(statement: Statement, call: Call): void {
+  if (!statement.calls.includes(call)) statement.calls.push(call);
+  if (statement.keys.length === 0) statement.keys = keysIn(call.request);
+}
+
+function answer(own: Statement, n: number, request: ClientRequest, outcome: ClientOutcome): void {
+  own.endN = n;
+  if (outcome.status !== 'ok') return void (own.failure ??= outcome);
+  if (!['read', 'lock', 'scan'].includes(own.does)) return;
+  const { result } = outcome;
+  const asked = keysIn(request).map((key) => [key, null] as const);
+  if (result.type === 'get') own.got = new Map([[asked[0]![0], result.value]]);
+  else if ('pairs' in result) own.got = new Map<string, string | null>([...asked, ...result.pairs]);
+  else if (result.type === 'lock' && result.values.length > 0) own.got = new Map(result.values);
+}
+
+/** What a read has learned about these keys. A scan has also learned which of them are missing. */
+export function learned(
+  { got, calls, endN, failure }: Statement,
+  keys: readonly string[],
+): [string, string | null][] {
+  const scan = calls.map(({ request }) => request).find((request) => request.type === 'txn-scan');
+  const covers = (key: string): boolean =>
+    scan ? key >= scan.from && (scan.to === '' || key < scan.to) : got?.has(key) === true;
+  return got && endN < Infinity && !failure
+    ? keys.filter(covers).map((key) => [key, got.get(key) ?? null])
+    : [];
+}
+
+/** One transaction, or the steps that a client took in the mode `none` under one name. */
+export interface Work {
+  readonly txns: [Txn, ...Txn[]];
+  endN: number;
+  isKept: boolean;
+}
+
+export const isHidden = ({ mark }: Txn): boolean => mark?.role !== undefined;
+
+export function worksOf({ txns, deaths, stored }: StepsTruth): Work[] {
+  const works: Work[] = [];
+  const loose = new Map<string, Work>();
+  for (const txn of txns) {
+    const { client, name, mark, n } = txn;
+    const step =
+      txn.statements
+        .flatMap(({ calls }) => calls)
+        .findLast((call) => call.mark?.step?.group === name)?.mark?.step ?? mark?.step;
+    const before = name === '' || isHidden(txn) ? undefined : loose.get(client);
+    const open = before && before.endN > n ? before : undefined;
+    const goesOn = step?.mode === 'none' && open?.txns[0].name === name;
+    const work: Work = goesOn ? open : { txns: [txn], endN: txn.endN, isKept: false };
+    if (goesOn) work.txns.push(txn);
+    else works.push(work);
+    if (open && !goesOn) Object.assign(open, { endN: n - 1, isKept: true });
+    if (step?.mode === 'none' && step.does !== 'commit' && step.does !== 'rollback') {
+      work.endN = deaths.find((death) => death.client === client && death.n > n)?.n ?? Infinity;
+      loose.set(client, work);
+    } else {
+      work.endN = txn.endN;
+      work.isKept = txn.end === 'committed' || stored.commits.has(txn.startTs);
+    }
+  }
+  return works;
+}
