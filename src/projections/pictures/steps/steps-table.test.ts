@@ -103,6 +103,6 @@ test('an outside program’s transaction is drawn, but not judged', async () => 
     commitTs: await program.tso(),
   });
   await program.run('commit', 'settle');
-  expect(textOf(program.lab)).toMatch(/Commit \(at 3\).*ann: not found, 5 @3\n/s);
+  expect(textOf(program.lab)).toMatch(/Commit \(at 4\).*ann: not found, 5 @4\n/s);
   expect(tableOf(program.lab).verdict).toMatchObject({ why: 'unseen' });
 });
