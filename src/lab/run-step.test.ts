@@ -96,3 +96,10 @@ test('a step without a transaction outlasts PD', async () => {
   expect(textOf(lab)).toMatch(/ann: 100 @\d+, 110 @/);
   expect(columnOf(lab.world, 'c1')).toMatchObject({ state: 'ready', name: 'A', isOpen: true });
 });
+
+test('one press lets a dead client’s lock expire', async () => {
+  const lab = await byHand('1 write ann 5, 1 commit --step, continue, kill c1');
+  const help = nextHelp(lab.world);
+  await lab.pass(help && 'until' in help ? help.until - lab.conductor.now : 0);
+  expect(nextHelp(lab.world)?.label).toBe('Have c2 read ann');
+});

@@ -93,7 +93,7 @@ function stateOf(world: World, client: NodeId): Pick<Column, 'state'> & Partial<
     return {
       state: 'stuck',
       reason: t('Waits for {holder}’s lock on {key}.', { holder, key: shown(key) }),
-      help: until === null ? null : { label: t('Let {holder}’s lock expire', { holder }), until },
+      help: until === null ? null : letExpire(holder, until),
     };
   }
   if (isIdle(world, client)) return { state: 'ready' };
@@ -110,6 +110,14 @@ function stateOf(world: World, client: NodeId): Pick<Column, 'state'> & Partial<
     help: repair ?? letTimePass(),
   };
 }
+
+/** The world's time is that of its newest record, so it learns of an expiry only with the next heartbeat. */
+const UNTIL_NOTICED: Micros = 1_000_000;
+
+const letExpire = (holder: string, expiry: Micros): Help => ({
+  label: t('Let {holder}’s lock expire', { holder }),
+  until: expiry + UNTIL_NOTICED,
+});
 
 const letTimePass = (): Help => ({ label: t('Let time pass'), until: 0 });
 
@@ -150,11 +158,7 @@ export function nextHelp(world: World): Help | null {
   if (left === undefined) return firstRepair(world);
   const { key, lock } = left;
   const until = lockExpiry(world, key);
-  if (until !== null && until > world.at)
-    return {
-      label: t('Let {holder}’s lock expire', { holder: txnName(world, lock.startTs) }),
-      until,
-    };
+  if (until !== null && until > world.at) return letExpire(txnName(world, lock.startTs), until);
   // An open transaction may have the key in its cache, or a snapshot from before the lock.
   const client = columns.find(({ state, isOpen }) => state === 'ready' && !isOpen)?.client;
   if (client === undefined) return firstRepair(world);

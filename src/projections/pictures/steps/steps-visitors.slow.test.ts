@@ -12,10 +12,13 @@ const ASKED = process.env['LOOM_VISITORS'];
 const FIRST = Number(process.env['LOOM_SEED'] ?? 1);
 const SEEDS = Array.from({ length: Number(ASKED ?? sampled(4, 40)) }, (_, i) => FIRST + i);
 
+/** These once found a bug. */
+const PROVEN = ASKED ? [] : [93];
+
 const counts: Record<string, number> = {};
 afterAll(() => void (ASKED && process.stdout.write(`${JSON.stringify(counts)}\n`)));
 
-test.each(SEEDS)(
+test.each([...SEEDS, ...PROVEN])(
   'visitor %i sees only true tables, and always has a next step',
   async (seed) => {
     await expect((await StepsVisit.start(seed, counts)).play()).resolves.toBeUndefined();

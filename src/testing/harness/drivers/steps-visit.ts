@@ -249,6 +249,8 @@ export class StepsVisit {
   async #help(help: Help): Promise<unknown> {
     if ('command' in help) return this.#give(help.command);
     if ('wish' in help) return this.#step(help.wish.client, help.wish.step);
+    if (help.until > 0 && help.until <= this.lab.conductor.now)
+      this.#fail('it offers to wait for the past');
     await this.run(
       `wait ${Math.max(1, Math.ceil((help.until - this.lab.conductor.now) / 1000))}ms`,
     );
