@@ -10,10 +10,10 @@ import type { StepsTable } from './steps-table.ts';
 
 const ASKED = process.env['LOOM_VISITORS'];
 const FIRST = Number(process.env['LOOM_SEED'] ?? 1);
-const SEEDS = Array.from({ length: Number(ASKED ?? sampled(4, 40)) }, (_, i) => FIRST + i);
+const SEEDS = Array.from({ length: Number(ASKED ?? sampled(3, 40)) }, (_, i) => FIRST + i);
 
 /** These once found a bug. */
-const PROVEN = ASKED ? [] : [93];
+const PROVEN = ASKED ? [] : [54, 93];
 
 const counts: Record<string, number> = {};
 afterAll(() => void (ASKED && process.stdout.write(`${JSON.stringify(counts)}\n`)));

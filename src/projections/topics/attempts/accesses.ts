@@ -12,7 +12,7 @@ export interface Access {
   readonly step: Step;
   readonly key: Bytes;
   readonly value: Bytes | null;
-  /** A write's commit timestamp, or the timestamp as of which a read saw the key. Null for a read of its own write. */
+  /** A write's commit timestamp, or the timestamp as of which a read saw the key. Null if it stayed in the buffer. */
   readonly ts: number | null;
 }
 
@@ -39,6 +39,11 @@ export function readTsOf(attempt: Attempt, step: Step, key: Bytes): number | nul
   return locker?.forUpdate?.forUpdateTs ?? step.readTs ?? attempt.startTs ?? Infinity;
 }
 
+/** A key that a transaction has inserted and deleted again gets no version. */
+export const cancelsOut = ({ steps, writes }: Attempt, key: Bytes): boolean =>
+  writes.some(([each, value]) => each === key && value === null) &&
+  steps.find(({ isBuffered, keys }) => isBuffered && keys.includes(key))?.does === 'insert';
+
 /** A write that never took effect is left out. */
 export function accessesOf(world: World, unit: Unit, keys: readonly Bytes[]): Access[] {
   return unit.attempts.flatMap((attempt) => {
@@ -54,8 +59,9 @@ export function accessesOf(world: World, unit: Unit, keys: readonly Bytes[]): Ac
           value,
           ts: readTsOf(attempt, step, key),
         }));
-      if (commitTs === null) return [];
-      return [{ type: 'write', unit, step, key: written, value: step.value ?? null, ts: commitTs }];
+      if (commitTs === null && attempt.end !== 'read') return [];
+      const ts = cancelsOut(attempt, written) ? null : commitTs;
+      return [{ type: 'write', unit, step, key: written, value: step.value ?? null, ts }];
     });
   });
 }

@@ -41,7 +41,7 @@ function anomaly(kind: Anomaly['kind'], edges: readonly (readonly Access[])[]): 
 export function anomalyOf(accesses: readonly Access[]): Anomaly {
   // Only a transaction's last write of a key becomes a version.
   const writes = accesses
-    .filter(({ type }) => type === 'write')
+    .filter(({ type, ts }) => type === 'write' && ts !== null)
     .filter(
       (write, _i, all) =>
         write === all.findLast(({ key, ts }) => key === write.key && ts === write.ts),

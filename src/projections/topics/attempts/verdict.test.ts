@@ -43,6 +43,7 @@ test.each([
 
 test.each([
   [{ order: ['A', 'B'] }, '1 scan, 2 insert joe 5, 2 commit, 1 scan, 1 commit'],
+  [{ type: 'serial' }, '1 insert joe 1, 1 read joe, 1 delete joe, 2 read ann, 1 commit, 2 commit'],
   [{ why: 'many' }, `1 read ann, ${'2 read ann, 2 commit, '.repeat(6)}1 commit`],
   [
     { why: 'unknown' },

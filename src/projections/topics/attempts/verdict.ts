@@ -3,7 +3,7 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { World } from '../../state/world.ts';
-import { accessesOf, type Access } from './accesses.ts';
+import { accessesOf, cancelsOut, type Access } from './accesses.ts';
 import { anomalyOf, type Anomaly } from './anomalies.ts';
 import type { Attempt } from './attempt.ts';
 import { accountOf } from './attempts.ts';
@@ -77,7 +77,7 @@ function valueAt(world: World, key: Bytes, ts: number): Bytes | null {
   const { attempts, keys } = accountOf(world);
   const written = attempts.flatMap((attempt) => {
     const write = attempt.writes.find(([each]) => each === key);
-    const commitTs = write && commitTsOf(world, attempt);
+    const commitTs = write && !cancelsOut(attempt, key) && commitTsOf(world, attempt);
     return commitTs ? [{ commitTs, value: write[1] }] : [];
   });
   const visible = [...wholeHistory(world, key, keys.get(key)).versions, ...written].filter(
