@@ -103,3 +103,9 @@ test('one press lets a dead client’s lock expire', async () => {
   await lab.pass(help && 'until' in help ? help.until - lab.conductor.now : 0);
   expect(nextHelp(lab.world)?.label).toBe('Have c2 read ann');
 });
+
+test('nobody is sent to read a key whose lock a reader would pass', async () => {
+  const lab = await byHand('1 lock ann, 1 commit --step, continue, kill c1, wait 5s');
+  expect(textOf(lab)).toContain('locked by A');
+  expect(nextHelp(lab.world)).toBeNull();
+});

@@ -152,8 +152,10 @@ export function nextHelp(world: World): Help | null {
   if (columns.some(({ state }) => state === 'stuck')) return null;
   if (ready.some((client) => clientStanding(world, client).type === 'busy'))
     return firstRepair(world) ?? letTimePass();
+  // A reader passes a lock that changes no value, and so would never resolve it.
   const left = heldLocks(world).findLast(
-    ({ txn, lock }) => txn !== null && isLeft(world, txn) && lock.lockType !== 'Pessimistic',
+    ({ txn, lock }) =>
+      txn !== null && isLeft(world, txn) && ['Put', 'Delete'].includes(lock.lockType),
   );
   if (left === undefined) return firstRepair(world);
   const { key, lock } = left;
