@@ -105,7 +105,8 @@ export function stackKeys(
     locks: locks.flatMap((lock): StackedLock | [] => {
       const from = rowAt(rows, lock.n);
       const to = lock.endN === null ? null : rowAt(rows, lock.endN);
-      if (from === to) return [];
+      // A transaction that is not shown may have removed the lock in the middle of the folded step that took it.
+      if (to !== null && to <= from) return [];
       const holder = txnName(world, lock.startTs);
       const life = to === null ? lifeOf(world, now, key, lock) : null;
       return { startTs: lock.startTs, from, to, holder, label: lockLabel(key, lock, holder), life };

@@ -345,7 +345,11 @@ function checkStack(
       (each) => each.startTs === startTs && isAt(each.from, n) && isAt(each.to, endN),
     );
     const isBrief = (): boolean =>
-      [...rows.keys(), rows.length].some((i) => isAt(i, n) && isAt(i, endN));
+      [...rows.keys(), rows.length].some(
+        (i) =>
+          isAt(i, n) &&
+          (isAt(i, endN) || (endN !== null && makerOf(endN) < 0 && endN < (rows[i]?.n ?? 0))),
+      );
     claim(drawn ?? isBrief(), 'a lock is missing', [key, n, endN, locks]);
     if (drawn === undefined) continue;
     left.delete(drawn);
