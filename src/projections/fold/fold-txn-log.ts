@@ -137,6 +137,7 @@ export const LOGGERS: { readonly [Type in LoomEvent['type']]?: Logger<Of<Type>> 
   'txn/deadlock-found': log,
   'txn/locks-resolved': logResolved,
   'txn/keys-unlocked': logResolved,
+  'txn/secondaries-checked': logResolved,
   'txn/status-checked': (world, node, { action, primary, startTs }) => {
     if (action.startsWith('TTLExpire')) logResolved(world, node, { keys: [primary], startTs });
   },
