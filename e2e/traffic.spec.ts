@@ -141,6 +141,8 @@ test('four clicks show how a cluster scales and fails to, and the other tools wo
     await click(action(page, name), 3);
     await expect.soft(page.getByText(/^Not possible/), name).toHaveCount(0);
   }
+  // Two at once has opened the Transactions tab.
+  await showView(page, 'Cluster');
   expect(await page.evaluate(() => window.lab.export())).not.toContain('"convert"');
   expect(await status()).toMatchObject({ ...REAL, violations: [] });
   await button(page, 'Course').click();

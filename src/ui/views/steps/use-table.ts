@@ -29,7 +29,11 @@ export interface TableProps extends Required<RowTools> {
 
 /** The verdict and its marks could answer a lesson's question. */
 export const hidesVerdict = (scene: SceneState): boolean =>
-  isQuestionOpen(scene) || isPremisePlaying(scene);
+  isQuestionOpen(scene) || isPremisePlaying(scene) || isAtPremise(scene);
+
+/** A talk and an embed stop between a step and the question about it. */
+const isAtPremise = ({ scene, steps, touched }: SceneState): boolean =>
+  !touched && Boolean(scene?.script[steps.length]?.ask) && !scene?.script[steps.length - 1]?.ask;
 
 /** `ask` must keep its identity from render to render. */
 export function useTable(ask: TableAsk): StepsTable {
