@@ -197,7 +197,7 @@ interface TraceEvent {
   readonly tdur?: number;
 }
 
-function frameFigures(trace: Buffer, name: string): Figure[] {
+export function frameFigures(trace: Buffer, name: string): Figure[] {
   const { traceEvents } = JSON.parse(trace.toString()) as { traceEvents: TraceEvent[] };
   const all = traceEvents
     .filter((event) => event.name === 'FireAnimationFrame' && event.ph === 'X')

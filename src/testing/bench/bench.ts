@@ -20,6 +20,7 @@ import { measurePlayground } from './bench-playground.ts';
 import { soakPlayground } from './bench-soak.ts';
 import { compareRaft, measureRaft } from './bench-raft.ts';
 import { measureRules } from './bench-rules.ts';
+import { measureStepFrames, measureSteps } from './bench-steps.ts';
 import { measureWhy } from './bench-why.ts';
 import type { Figure } from './figures.ts';
 import { runProgram, say, wholeNumber } from '../../cli/program.ts';
@@ -37,6 +38,8 @@ const PARTS: Readonly<Record<string, (rounds: number) => Promise<Figure[]>>> = {
   load: measureLoad,
   memory: measureMemory,
   traffic: measureTrafficPage,
+  steps: measureSteps,
+  table: measureStepFrames,
   reload: measureReload,
   weave: measureFrames,
   figures: measureFigures,
@@ -69,6 +72,8 @@ const USAGE = `npm run bench [-- PART …] [--rounds N] [--json FILE]
   memory     the heaps of a page and its workers during a virtual hour of load, in the same turns
   traffic    Traffic on six stores, once: speed and controls at 200 a second for LOOM_TRAFFIC_SECONDS (30); then memory, a reload
              and going back after LOOM_TRAFFIC_MINUTES (10) at LOOM_TRAFFIC_SPEED (1s), for each of LOOM_TRAFFIC_KEYS (all,growing,one)
+  steps      the Transactions tab: from a press to the frame that draws its result
+  table      one frame of that tab after 200 and after 2,000 transactions; once
   reload     a reload after a busy virtual hour, and after an idle day
   weave      one frame of the page with 300 Regions and 2,000 messages, without and with 50 transactions
   figures    how fast each lesson's figure follows a drag of its handle; once
