@@ -6,7 +6,6 @@ import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import { MODE_WORDS } from '../../../projections/pictures/steps/step-words.ts';
 import { MODES } from '../../../sim/mark.ts';
-import type { NodeId } from '../../../tikv/ids.ts';
 import { routeNow } from '../../navigation/navigate.ts';
 import { isOnBench } from '../../navigation/route.ts';
 import { showSide } from '../../state/selection/panels.ts';
