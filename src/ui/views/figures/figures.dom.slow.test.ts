@@ -94,7 +94,14 @@ test('Race shows the loser starting over', async () => {
   const page = await openStep('txn-same-key', 5);
 
   expect(
-    missing(page, 'ann 100 70 40', 'A’s lock', 'Fails', 'Throws away 0.77 s', 'starts over'),
+    missing(
+      page,
+      'ann 100 70 40',
+      'locked by A locked by C',
+      'Fails',
+      'Throws away 0.77 s',
+      'starts over',
+    ),
   ).toEqual([]);
 });
 
