@@ -78,6 +78,7 @@ const registeredViews = (shown: ViewName, hasCalls: boolean): Action[] =>
       shortcut: `Alt ${tab.digit}`,
       ...('formerName' in tab && { keywords: [tab.formerName] }),
       isOn: view === tabOf(shown),
-      run: () => setViewer({ view: openedByTab(view) }),
+      // A selection would cover the headline, which explains each step.
+      run: () => setViewer({ view: openedByTab(view), ...(view === 'steps' && { selection: null }) }),
     };
   });
