@@ -161,8 +161,11 @@ export function nextHelp(world: World): Help | null {
   const { key, lock } = left;
   const until = lockExpiry(world, key);
   if (until !== null && until > world.at) return letExpire(txnName(world, lock.startTs), until);
-  // An open transaction may have the key in its cache, or a snapshot from before the lock.
-  const client = columns.find(({ state, isOpen }) => state === 'ready' && !isOpen)?.client;
+  // An open transaction may have the key in its cache, or a snapshot from before the lock. A step restarts a dead client.
+  const { client } =
+    columns.find(({ state, isOpen }) => state === 'ready' && !isOpen) ??
+    columns.find(({ state, help }) => state === 'down' && help !== null) ??
+    {};
   if (client === undefined) return firstRepair(world);
   return {
     label: t('Have {client} read {key}', { client, key: shown(key) }),

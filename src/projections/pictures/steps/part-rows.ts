@@ -4,6 +4,7 @@ import { t } from '../../../language/translate.ts';
 import { shown } from '../../state/format.ts';
 import type { StepPart } from '../../topics/attempts/attempt.ts';
 import { accountOf } from '../../topics/attempts/attempts.ts';
+import { regionOfKey } from '../../topics/transactions/key-home.ts';
 import { stageNames, txnStages } from '../../topics/transactions/stages.ts';
 import { txnOf } from '../../topics/transactions/transaction.ts';
 import { tsWord, txnName } from '../../topics/transactions/txn-words.ts';
@@ -100,7 +101,12 @@ function partWords(ask: StepAsk, group: Group): Partial<Row> {
     }
     case 'asked':
       return {
-        label: t('Ask {key}', { key: keys }),
+        // The question itself rolls an expired primary back, so only its answer comes after that row.
+        label: step.parts.some(
+          ({ type, key, n }) => type === 'unlocked' && key === part.key && n < part.n,
+        )
+          ? t('Answer from {key}', { key: keys })
+          : t('Ask {key}', { key: keys }),
         note: answerWords(ask, part),
         links: links('ask'),
       };
@@ -143,7 +149,16 @@ export function plannedRows({ world, attempt, step }: StepAsk): Row[] {
   );
   if (death === undefined && !txn.heldAt) return [];
   const n = death?.n ?? world.transactions.log.at(-1)?.n ?? 0;
-  return txnStages(world, txn).flatMap(({ kind, keys }) => {
+  // A held commit locks its primary's Region in a step of its own.
+  const stages = txnStages(world, txn).flatMap(({ kind, keys }) => {
+    if (kind !== 'prewrite' || !txn.heldAt) return { kind, keys };
+    const home = regionOfKey(world, txn.primary ?? keys[0] ?? '');
+    return [true, false].map((isHome) => ({
+      kind,
+      keys: keys.filter((key) => (regionOfKey(world, key) === home) === isHome),
+    }));
+  });
+  return stages.flatMap(({ kind, keys }) => {
     if (kind === 'read' || kind === 'lock') return [];
     const does = kind === 'prewrite' || kind === 'one-phase' ? 'prewrite' : 'commit';
     const isOver = (key: string): boolean =>
@@ -157,7 +172,7 @@ export function plannedRows({ world, attempt, step }: StepAsk): Row[] {
     const [label] = stageNames(kind, txn.pessimistic, few(left.map(shown)));
     const note = death === undefined ? t('not sent yet') : t('never sent');
     return newRow({
-      id: `${step.n}/${kind}`,
+      id: `${step.n}/${kind}/${left[0]}`,
       type: 'planned',
       n: n + 0.5,
       label,

@@ -116,7 +116,9 @@ function resultOf(ask: StepAsk): Partial<Row> {
     };
   const isAlone = attempt.mark?.mode === 'none';
   if (step.does === 'rollback') return isAlone ? { note: t('undoes nothing') } : {};
-  if (step.does !== 'commit' && !isAlone) return { note: t('not sent yet'), ...locking };
+  const isUnsent = attempt.end === null && attempt.steps.at(-1)?.does !== 'commit';
+  if (step.does !== 'commit' && !isAlone)
+    return { note: isUnsent ? t('not sent yet') : t('buffered'), ...locking };
   const commitTs = commitTsOf(world, attempt);
   return {
     tone: 'commit',

@@ -21,7 +21,7 @@ export function verdictWords(verdict: Verdict): Words {
       ),
     ];
   const [first, ...rest] = verdict.order;
-  if (first === undefined) return [t('No transaction committed, so nothing has changed.'), ''];
+  if (first === undefined) return [t('None of the overlapping transactions committed.'), ''];
   if (rest.length === 0)
     return [t('The result is as if {name} had run alone.', { name: first }), ''];
   const order = rest.reduce((before, next) => t('{before}, then {next}', { before, next }), first);
@@ -98,7 +98,7 @@ export function anomalyWords({ kind, names, keys }: Anomaly): Words {
       return [
         t('Write skew through an inserted key.'),
         t(
-          '{name} missed {other}’s {key}, and {other} missed {name}’s {second}. No mode prevents this, because TiKV has no gap locks.',
+          '{name} missed {other}’s {key}, and {other} missed {name}’s {second}. In no mode can a scan keep new keys out, because TiKV has no gap locks.',
           { name, other, key, second },
         ),
       ];

@@ -79,6 +79,7 @@ const registeredViews = (shown: ViewName, hasCalls: boolean): Action[] =>
       ...('formerName' in tab && { keywords: [tab.formerName] }),
       isOn: view === tabOf(shown),
       // A selection would cover the headline, which explains each step.
-      run: () => setViewer({ view: openedByTab(view), ...(view === 'steps' && { selection: null }) }),
+      run: () =>
+        setViewer({ view: openedByTab(view), ...(view === 'steps' && { selection: null }) }),
     };
   });

@@ -5,7 +5,7 @@ import type { Bytes } from '../../../base/bytes.ts';
 import { bytesOfPrintable } from '../../../base/printable.ts';
 import { t } from '../../../language/translate.ts';
 import { freeNames } from '../../../projections/explanations/actions/key-kinds.ts';
-import { stepsHeadline } from '../../../projections/explanations/narrator/steps-headline.ts';
+import { stepsHeadline } from '../../../projections/explanations/actions/steps-headline.ts';
 import type { StepsTable, TableAsk } from '../../../projections/pictures/steps/steps-table.ts';
 import { unitsOf } from '../../../projections/topics/attempts/units.ts';
 import { verdictWords } from '../../../projections/topics/attempts/verdict-words.ts';

@@ -6,9 +6,9 @@ import { unitsOf } from '../../topics/attempts/units.ts';
 import { verdictWords } from '../../topics/attempts/verdict-words.ts';
 import { verdictOf } from '../../topics/attempts/verdict.ts';
 import { listed } from '../../state/format.ts';
-import { BALANCE } from '../actions/offer.ts';
-import { missingAccounts } from '../actions/step-offer.ts';
-import type { Kind, Told, Words } from './told.ts';
+import { BALANCE } from './offer.ts';
+import { missingAccounts } from './step-offer.ts';
+import type { Kind, Told, Words } from '../narrator/told.ts';
 
 const ALARMS: ReadonlySet<Kind> = new Set([
   'broken',
@@ -48,6 +48,7 @@ export function stepsHeadline(world: World, told: Told): Words | null {
     world.transactions.list.some(({ heldAt }) => heldAt)
   )
     return null;
+  if (verdict.type === 'serial' && verdict.order.length === 0) return null;
   const [what, why] = verdictWords(verdict);
   const leads =
     verdict.type === 'wrong' || (verdict.type === 'serial' && verdict.aborted.length === 0);
