@@ -109,3 +109,10 @@ test('nobody is sent to read a key whose lock a reader would pass', async () => 
   expect(textOf(lab)).toContain('locked by A');
   expect(nextHelp(lab.world)).toBeNull();
 });
+
+test('a transaction that got no timestamp keeps its name to itself', async () => {
+  const lab = await byHand(
+    '1 read ann, 1 commit, kill pd1, 1 read ann, settle, restart pd1, 2 read bob',
+  );
+  expect(textOf(lab)).toMatch(/B: Read ann \(gave up\)[^]*C: Read bob/);
+});

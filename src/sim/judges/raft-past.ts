@@ -348,6 +348,7 @@ export class RaftPast {
       case 'mvcc/lock-removed':
       case 'mvcc/range-deleted':
       case 'mvcc/write-written':
+      case 'mvcc/write-removed':
         if (this.isFirst(event.region, id.node)) takeTxn(this.txns, record);
         return;
       case 'mvcc/key-read':

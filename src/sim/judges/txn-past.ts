@@ -37,6 +37,8 @@ export interface WritePast {
   readonly hasRollback: boolean;
   /** The record that had this `ts` before. It comes back if a recovery loses this one. */
   readonly replaced?: WritePast;
+  /** Garbage collection has removed the record. */
+  isCollected?: true;
   readonly by: RecordId;
   /** The place of that record in the journal. */
   readonly n: number;
@@ -170,6 +172,11 @@ export function takeTxn(past: TxnsPast, { event, id: by, n }: JournalRecord): vo
       return;
     case 'mvcc/write-written':
       return writeWritten(past, event, by, n);
+    case 'mvcc/write-removed': {
+      const write = past.keys.get(event.key)?.writes.find(({ ts }) => ts === event.commitTs);
+      if (write !== undefined) write.isCollected = true;
+      return;
+    }
     case 'mvcc/range-deleted':
       return deleteKeyRange(past.keys, event.from, event.to || null);
     case 'mvcc/key-read':

@@ -51,7 +51,10 @@ export const noLostUpdate = (): Judge =>
     name: 'no-lost-update',
     find({ key, ts, startTs, type, on, txn }, past) {
       if (type === 'Rollback') return null;
-      const newest = on?.writes.findLast((write) => write.type !== 'Rollback');
+      // A Lock record changes no value, and no store can find a conflict with one that has been collected.
+      const newest = on?.writes.findLast(
+        (write) => isData(write) || (write.type === 'Lock' && !write.isCollected),
+      );
       if (newest === undefined || newest.startTs === startTs) return null;
       if (Math.max(startTs, txn?.forUpdateTs ?? 0) >= newest.ts && ts > startTs) return null;
       const missingLock = txn?.unlocked.has(key) === true;

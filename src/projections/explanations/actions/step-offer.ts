@@ -112,7 +112,7 @@ function planOf(
   expression?: string,
 ): Offer {
   const { mode: wanted = 'optimistic', ...path } = way;
-  const { name = nextTransaction(world), mode = wanted } = openWork(world, units, client) ?? {};
+  const { name = freeName(world, units), mode = wanted } = openWork(world, units, client) ?? {};
   const begin: ClientRequest = { type: 'begin', name, ...BEGINS[mode], ...path };
   const commitsAtOnce = mode === 'none' && step.does !== 'commit' && step.does !== 'rollback';
   const requests: ClientRequest[] = [
@@ -139,6 +139,14 @@ function planOf(
     step: { does: step.does, mode, group: name, ...(expression && { expression }) },
     border: isFirst ? missingBorder(world, create) : undefined,
   };
+}
+
+/** A transaction that got no timestamp is in no list of the cluster, but its row still has its name. */
+function freeName(world: World, units: readonly Unit[]): string {
+  for (let skipped = 0; ; skipped += 1) {
+    const name = nextTransaction(world, skipped);
+    if (units.every((unit) => unit.name !== name)) return name;
+  }
 }
 
 /** The name and mode of the client's open transaction, even if it began before the log. */

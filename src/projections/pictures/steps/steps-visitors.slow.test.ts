@@ -13,7 +13,7 @@ const FIRST = Number(process.env['LOOM_SEED'] ?? 1);
 const SEEDS = Array.from({ length: Number(ASKED ?? sampled(3, 40)) }, (_, i) => FIRST + i);
 
 /** These once found a bug. */
-const PROVEN = ASKED ? [] : [54, 2057, 3081];
+const PROVEN = ASKED ? [] : [54, 2057, 2121, 3081];
 
 const counts: Record<string, number> = {};
 afterAll(() => void (ASKED && process.stdout.write(`${JSON.stringify(counts)}\n`)));
