@@ -21,7 +21,7 @@ import type { RunAnswer } from './verbs/answers.ts';
 export type Give = (command: Command, mark: Mark) => Promise<RunAnswer & { ok: true }>;
 
 /** An election is over by then. After that, the page says what the step is waiting for. */
-const STEP_WITHIN: Micros = 8_000_000;
+export const STEP_WITHIN: Micros = 8_000_000;
 const SPREAD_WITHIN: Micros = 2_000_000;
 
 export async function runStep(

@@ -21,7 +21,8 @@ import type { Mark, StepMark } from '../sim/mark.ts';
 import type { ClientRequest, ClientResult } from '../tikv/client/request.ts';
 import type { Micros, NodeId } from '../tikv/ids.ts';
 import type { LabCore } from './lab-core.ts';
-import { runStep, spreadKeys, type Give } from './run-step.ts';
+import { runStep, spreadKeys, STEP_WITHIN, type Give } from './run-step.ts';
+import { settleInTurn } from './settle.ts';
 import type { RunAnswer } from './verbs/answers.ts';
 import type { LineRefused } from './verbs/refusals.ts';
 import {
@@ -125,6 +126,7 @@ class ActionRun {
         const given = await this.#give(command, role);
         if (role !== 'setup') answer = given;
       }
+      if (plan.settles) await settleInTurn(this.#lab, STEP_WITHIN);
       return answer;
     } catch (error) {
       if (error instanceof ActionRefused) return error.answer;

@@ -20,8 +20,8 @@ async function openTab(browser: Browser, seed: number): Promise<Page> {
   return page;
 }
 
-/** Runs in the page. It returns the time from a click to the end of the first frame that has the step's whole result. */
-async function timeClick(button: HTMLElement): Promise<number> {
+/** Runs in the page. It times a click to the end of the first frame that shows it, and of the one that has its whole result. */
+async function timeClick(button: HTMLElement): Promise<{ press: number; result: number }> {
   // One step of a held commit changes only the headline.
   const text = (): string =>
     Array.from(
@@ -30,7 +30,7 @@ async function timeClick(button: HTMLElement): Promise<number> {
     ).join();
   const { port1, port2 } = new MessageChannel();
   port1.start();
-  const watch = { shown: text(), drawnAt: NaN, isSettled: false };
+  const watch = { shown: text(), firstAt: NaN, drawnAt: NaN, isSettled: false };
   const began = performance.now();
   button.click();
   const settling = window.loomTest
@@ -41,11 +41,13 @@ async function timeClick(button: HTMLElement): Promise<number> {
     // A message that is posted during a frame arrives once that frame is painted.
     requestAnimationFrame(() => port2.postMessage(null));
     await new Promise((done) => port1.addEventListener('message', done, { once: true }));
+    if (text() !== watch.shown || document.querySelector('.step-sending'))
+      watch.firstAt ||= performance.now();
     if (text() !== watch.shown) Object.assign(watch, { shown: text(), drawnAt: performance.now() });
   }
   await settling;
   if (Number.isNaN(watch.drawnAt)) throw new Error(`${button.textContent} drew nothing.`);
-  return watch.drawnAt - began;
+  return { press: watch.firstAt - began, result: watch.drawnAt - began };
 }
 
 async function measurePresses(browser: Browser, rounds: number): Promise<Figure[]> {
@@ -57,7 +59,9 @@ async function measurePresses(browser: Browser, rounds: number): Promise<Figure[
     // Only the last of these buttons gives the step.
     const press = async (kind: string, ...names: string[]): Promise<void> => {
       for (const name of names.slice(0, -1)) await button(name).click();
-      (times[kind] ??= []).push(await button(names.at(-1) ?? '').evaluate(timeClick));
+      const timed = await button(names.at(-1) ?? '').evaluate(timeClick);
+      (times['any press, as “Sending…” or its result'] ??= []).push(timed.press);
+      (times[kind] ??= []).push(timed.result);
     };
     await press('the first press, which sets up', 'Read', 'joe');
     for (let turn = 1; turn <= TURNS_PER_ROUND; turn++) {

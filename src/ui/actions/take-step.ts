@@ -25,8 +25,10 @@ const settle = ({ session }: Live): Promise<unknown> => session.run('settle with
 export async function takeStep(live: Live, client: NodeId, step: HandStep): Promise<void> {
   const { mode, isOpen } = columnOf(live.source.world, client);
   const way = isOpen && mode !== 'none' ? {} : { mode, ...useSteps.getState().ways[client] };
-  setDraft(null);
-  await run(live, printWish({ type: 'step', client, step, way }));
+  useSteps.setState({ draft: null, sending: client });
+  await run(live, printWish({ type: 'step', client, step, way })).finally(() =>
+    useSteps.setState({ sending: null }),
+  );
 }
 
 export function chooseKey(live: Live, { client, does }: Draft, key: Bytes): void {

@@ -97,6 +97,8 @@ export interface ActionPlan {
   readonly hidesTransaction?: boolean;
   /** The commands are one step of a transaction, after which the clients settle. */
   readonly step?: StepMark;
+  /** The clients settle afterward, although the commands are not a new step. */
+  readonly settles?: true;
   /** The step only reads the value from which the wanted write is computed. */
   readonly isReadFirst?: true;
   /** The setup also splits the Region between these two keys. */

@@ -10,6 +10,7 @@ import { isBalance } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
 import { lastSeen } from '../../topics/attempts/accesses.ts';
 import { openUnit, unitsOf, type Unit } from '../../topics/attempts/units.ts';
+import { clientStanding } from '../../topics/clients/standing.ts';
 import { nextTransaction } from '../../topics/cluster/questions.ts';
 import { regionOfKey, versionsNow } from '../../topics/transactions/key-home.ts';
 import { advice } from '../../topics/wording/advice.ts';
@@ -37,6 +38,17 @@ export function missingAccounts(world: World): Bytes[] {
 
 export function stepOffer(world: World, wish: StepWish): Offer {
   const { client, step } = wish;
+  if (step.does === 'commit' && clientStanding(world, client).type === 'held') {
+    const commands = [{ type: 'continue-commit', client, toEnd: !step.stepwise } as const];
+    return {
+      ok: true,
+      hint: t('{client} takes a step.', { client }),
+      clients: [],
+      setup: null,
+      commands,
+      settles: true,
+    };
+  }
   const units = unitsOf(world);
   const unit = openUnit(units, client);
   const obstacle = clientObstacle(world, client) ?? stepObstacle(world, wish, unit);

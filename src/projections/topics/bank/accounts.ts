@@ -10,7 +10,7 @@ import type { World } from '../../state/world.ts';
 const isNumber = (value: Bytes | null): value is Bytes => value !== null && isBalance(value);
 
 /** The largest group of keys that transfers connect, in their order; empty where nothing was moved. */
-export function accountsOf(list: readonly Transaction[]): Bytes[] {
+function accountsOf(list: readonly Transaction[]): Bytes[] {
   const groups = new Map<Bytes, Set<Bytes>>();
   for (const txn of list) {
     const keys = movedBetween(txn);

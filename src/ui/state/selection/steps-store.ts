@@ -17,9 +17,11 @@ interface StepsState {
   /** How each client begins its next transaction. Without a mode, it keeps that of its last one. */
   readonly ways: Readonly<Record<NodeId, StepWish['way']>>;
   readonly draft: Draft | null;
+  /** The cluster is at work on this client's step. */
+  readonly sending: NodeId | null;
 }
 
-export const useSteps = create<StepsState>()(() => ({ ways: {}, draft: null }));
+export const useSteps = create<StepsState>()(() => ({ ways: {}, draft: null, sending: null }));
 
 export const setDraft = (draft: Draft | null): void => useSteps.setState({ draft });
 

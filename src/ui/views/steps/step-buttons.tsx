@@ -6,7 +6,7 @@ import { t } from '../../../language/translate.ts';
 import type { Column } from '../../../projections/explanations/actions/step-column.ts';
 import { STEP_VERBS } from '../../../projections/pictures/steps/step-words.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
-import { giveAndSettle, takeHelp, takeStep } from '../../actions/take-step.ts';
+import { takeHelp, takeStep } from '../../actions/take-step.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu, MenuItem } from '../../components/menu.tsx';
 import { isPhoneNow } from '../../components/use-size.ts';
@@ -24,26 +24,30 @@ interface Props {
 
 export function StepButtons({ client, keys, style }: Props): ReactNode {
   const column = useColumn(client);
-  const { state, isOpen } = column;
+  const { state } = column;
+  const isSending = useSteps(({ sending }) => sending === client);
   const draft = useSteps((steps) =>
     steps.draft?.client === client && state === 'ready' ? steps.draft : null,
   );
   const box = useRef<HTMLDivElement>(null);
   const hasFocus = useRef(false);
+  const prompted = useRef(draft);
   // Each press replaces the controls, so the focus has to move on to the new ones.
   useEffect(() => {
     const active = document.activeElement;
     const isLost =
       [null, document.body, box.current].some((each) => each === active) ||
       active?.matches(':disabled');
-    if (draft === null && !(hasFocus.current && isLost)) return;
+    const isNewPrompt = draft !== null && draft !== prompted.current;
+    prompted.current = draft;
+    if (!isNewPrompt && !(hasFocus.current && isLost)) return;
     // A phone's keyboard would cover the table, although the proposed value usually does.
     // Untranslated: these are selectors.
     const first = box.current?.querySelector<HTMLElement>(
       isPhoneNow() ? 'button' : 'input, button',
     );
     (first ?? box.current)?.focus({ preventScroll: true });
-  }, [draft, state, isOpen]);
+  });
   useEffect(() => () => setDraft(null), []);
   return (
     <div
@@ -56,6 +60,7 @@ export function StepButtons({ client, keys, style }: Props): ReactNode {
       onFocus={() => (hasFocus.current = true)}
       onBlur={({ relatedTarget }) => (hasFocus.current = relatedTarget === null)}
     >
+      {isSending && draft === null && <small className="step-sending">{t('Sending…')}</small>}
       {draft !== null ? (
         <StepPrompt draft={draft} keys={keys} />
       ) : state === 'ready' ? (
@@ -138,7 +143,7 @@ function Waiting({
 }): ReactNode {
   const live = useLive();
   const goOn = (toEnd: boolean): Promise<void> =>
-    giveAndSettle(live, { type: 'continue-commit', client, toEnd });
+    takeStep(live, client, { does: 'commit', stepwise: !toEnd });
   if (state === 'down') return null;
   if (state === 'held')
     return (

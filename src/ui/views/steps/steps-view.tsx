@@ -58,10 +58,14 @@ function Table({ width, height, scale, phone, isPresented }: ViewProps): ReactNo
   const { rows, hiddenKeys, hiddenTransactions, verdict } = table;
   const scroller = useRef<HTMLDivElement>(null);
   const newest = useModel((world) => world.transactions.log.at(-1)?.n, []);
-  const lastStep = rows.at(-1)?.step;
+  // Unfolding a row leaves this as it is, and so does not scroll.
+  const news = [newest, rows.at(-1)?.step, height].join();
+  const followed = useRef('');
   useLayoutEffect(() => {
-    if (scroller.current !== null) scroller.current.scrollTop = scroller.current.scrollHeight;
-  }, [newest, lastStep, height]);
+    if (scroller.current === null || followed.current === news) return;
+    followed.current = news;
+    scroller.current.scrollTop = scroller.current.scrollHeight;
+  }, [news]);
   const Form = phone || (width < COLUMNS_FROM && !isPresented) ? StepsList : StepsColumns;
   // An audience cannot scroll sideways, so the columns shrink until they fit.
   const fit = isPresented ? Math.min(1, width / (stepsLayout(table, 0).width + SCROLLBAR)) : 1;

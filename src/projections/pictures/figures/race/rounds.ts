@@ -5,6 +5,7 @@ import { bytesOf } from '../../../../base/bytes.ts';
 import { countWhile } from '../../../../base/sorted.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
+import { series } from '../../../state/format.ts';
 import { ordinalOf, type Transaction, type TxnKey } from '../../../state/mvcc.ts';
 import type { World } from '../../../state/world.ts';
 import { heldLocks, locksIn, txnOf } from '../../../topics/transactions/transaction.ts';
@@ -34,8 +35,8 @@ export interface RaceAttempt extends Readonly<Attempt> {
 
 export interface ClientLane {
   readonly client: NodeId;
-  /** The name of its newest transaction in the round. */
-  readonly txn: string | null;
+  /** The names of its two newest transactions in the round. */
+  readonly txn: string;
   /** Null while it runs. */
   readonly diedAt: Micros | null;
   readonly losses: readonly { readonly at: Micros; readonly what: 'request' | 'answer' }[];
@@ -128,7 +129,11 @@ function roundOf({ world, records, now }: FigureRun, ask: FigureAsk, group: Grou
   );
   const clients = clientsShown(world, attempts).map((client) => ({
     ...clientLane(client, during, keys),
-    txn: attempts.findLast((each) => each.client === client && each.name !== '')?.name ?? null,
+    txn: series(
+      [...new Set(attempts.flatMap((each) => (each.client === client && each.name) || []))].slice(
+        -2,
+      ),
+    ),
   }));
   const ends = [
     ...attempts.flatMap(({ stages, to }) => [to ?? from, ...stages.map((stage) => stage.to)]),
