@@ -47,7 +47,10 @@ export function incidentRows(
         giverOf(event.given, voiceAt(at, command)),
       );
       const isRepair = ['restart', 'resume', 'heal', 'mend'].includes(command.type);
-      const isNewest = world.deeds.list.at(-1)?.record === n && command.type !== 'power-cut';
+      const isNewest =
+        incidents.findLast((each) => each.event.type === 'fault')?.n === n &&
+        voiceAt(at, command).actor === 'you' &&
+        command.type !== 'power-cut';
       return row({
         label,
         tone: isRepair ? 'plain' : 'fault',

@@ -47,7 +47,7 @@ export interface Row {
   readonly isMarked?: boolean;
   /** The rows of the waits that this one would have closed into a circle, itself included. */
   readonly circle?: readonly { readonly startTs: number; readonly key: Bytes }[];
-  /** The fault that it tells of, while that is the newest action. */
+  /** The fault that it tells of, while that is the newest one. */
   readonly undo?: { readonly at: Micros; readonly command: Command };
 }
 

@@ -89,6 +89,7 @@ function Ready({ column: { client, isOpen, mode } }: { readonly column: Column }
   const live = useLive();
   const commit = (stepwise: boolean): Promise<void> =>
     takeStep(live, client, { does: 'commit', stepwise });
+  // Untranslated: these are a button's looks.
   const look = isOpen ? 'primary small' : 'small';
   return (
     <>

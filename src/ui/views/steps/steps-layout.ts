@@ -25,7 +25,7 @@ const MARGIN = 20;
 const KEY_GAP = 12;
 const CLIENT_GAP = 16;
 const CLIENT_LEAST = 232;
-export const ROW_GAP = 6;
+export const ROW_GAP = 5;
 export const INDENT = 18;
 /** A lock that is still held reaches this far below the last row, which leaves room for its remaining time. */
 const TAIL = 20;
@@ -60,7 +60,9 @@ export function stepsLayout({ clients, stacks, rows }: StepsTable, room: number)
   const tops = [0];
   for (const [place, row] of rows.entries())
     tops.push((tops.at(-1) ?? 0) + heightOf(row, rows[place - 1]));
-  const height = (tops.at(-1) ?? 0) + TAIL;
+  const height =
+    (tops.at(-1) ?? 0) +
+    (stacks.some(({ locks }) => locks.some(({ to }) => to === null)) ? TAIL : 0);
   return {
     width: whole,
     height,
@@ -162,7 +164,7 @@ function lineOf(
   if (read < 0 || seenTo > place)
     return [{ type, path: `M${x} ${y}H${tip.x}`, dot: { x, y }, tip }];
   // The arrow leaves the version there, and runs down beside what came later.
-  const from = layout.top(seenTo) - 6;
+  const from = Math.max(layout.top(seenTo) - 14, layout.top(top) + 27);
   const beside = edge - (way * KEY_GAP) / 2;
   const path = `M${x} ${from}H${beside + way * 10}Q${beside} ${from} ${beside} ${from + 12}V${y - 12}Q${beside} ${y} ${beside - way * 12} ${y}H${tip.x}`;
   return [{ type, path, dot: { x, y: from }, tip }];
