@@ -28,17 +28,23 @@ export const transactions = {
       }),
     ),
   'client/read-ts-chosen': ({ op, startTs, readTs }, site) => {
-    const facts = { txn: txnName(site.world, startTs), ts: tsWord(site.world, readTs) };
     return ofOperation(
       site,
       op,
       'client',
-      rich('{txn} got the fresh timestamp {ts} for this read', facts),
+      rich('{txn} got the fresh timestamp {ts} for this read', {
+        txn: txnName(site.world, startTs),
+        ts: tsWord(site.world, readTs),
+      }),
     );
   },
   'client/commit-held': ({ op, step }, site) => {
-    const facts = { client: site.name, moment: commitMoment(step) };
-    return ofOperation(site, op, 'client', rich('{client} paused {moment}', facts));
+    return ofOperation(
+      site,
+      op,
+      'client',
+      rich('{client} paused {moment}', { client: site.name, moment: commitMoment(step) }),
+    );
   },
   'client/commit-continued': ({ op, startTs }, site) => {
     const txn = txnName(site.world, startTs);
