@@ -116,3 +116,19 @@ test('a transaction that got no timestamp keeps its name to itself', async () =>
   );
   expect(textOf(lab)).toMatch(/B: Read ann \(gave up\)[^]*C: Read bob/);
 });
+
+test('a deadlock’s victim cannot commit the half that it has done', async () => {
+  const lab = await byHand(
+    '1 write ann 1, 2 write bob 2, 1 write bob 3, 2 write ann 4',
+    'pessimistic',
+  );
+  expect(await lab.run('c2: try step commit')).toMatchObject({ ok: false, kind: 'cannot-try' });
+  expect(['c1', 'c2'].map((client) => columnOf(lab.world, client).mustRollBack)).toEqual([
+    false,
+    true,
+  ]);
+});
+
+test('no transaction is called I, which would read as a pronoun', async () => {
+  expect(textOf(await byHand('begin as H, rollback, 1 read ann'))).toContain('J: Read ann');
+});

@@ -20,7 +20,7 @@ import { AMOUNT, OTHER_AMOUNT } from './money-offers.ts';
 import { isIdle, writeObstacle } from './obstacles.ts';
 import { BALANCE, type StepWish } from './offer.ts';
 import { firstRepair } from './repair.ts';
-import { missingAccounts, openWork } from './step-offer.ts';
+import { missingAccounts, openWork, refusedKey } from './step-offer.ts';
 import { keysNamed } from '../../topics/transactions/stages.ts';
 
 /** The clients settle after each of these. */
@@ -36,6 +36,7 @@ export interface Column {
   readonly name: string | null;
   readonly mode: Mode;
   readonly isOpen: boolean;
+  readonly mustRollBack: boolean;
   readonly isRunning: boolean;
   /** A client that is `stuck` takes no step now, and `reason` says why. */
   readonly state: 'ready' | 'held' | 'stuck' | 'down';
@@ -52,6 +53,7 @@ export function columnOf(world: World, client: NodeId): Column {
     name: newest?.name ?? null,
     mode: newest?.mode ?? 'optimistic',
     isOpen: open !== undefined,
+    mustRollBack: refusedKey(openUnit(units, client)) !== undefined,
     isRunning: world.nodes[client]?.status === 'up',
     reason: null,
     help: null,

@@ -103,16 +103,22 @@ function stepObstacle(
   if (step.does === 'scan') return null;
   if (unit === undefined && !isInTransaction(world, client))
     return t('{client} has no open transaction. Read or write first.', { client });
-  // A pessimistic commit does not check a key that it has not locked, so such a write could erase another.
-  const unlocked = unit?.attempts
-    .at(-1)
-    ?.steps.find(({ isBuffered, failure }) => isBuffered && failure);
-  return step.does === 'commit' && unit?.mode !== 'none' && unlocked !== undefined
-    ? t('{client} could not lock {key} for its write. Roll back.', {
-        client,
-        key: shown(unlocked.keys[0] ?? ''),
-      })
-    : null;
+  const key = step.does === 'commit' ? refusedKey(unit) : undefined;
+  return key === undefined
+    ? null
+    : t('{client} could not lock {key}. Roll back.', { client, key: shown(key) });
+}
+
+/**
+ * The key whose refused lock leaves the unit only a rollback. A deadlock's victim would commit half of its work, and a
+ * pessimistic commit does not check a key that it has not locked, so such a write could erase another.
+ */
+export function refusedKey(unit: Unit | undefined): Bytes | undefined {
+  const steps = unit?.mode === 'none' ? [] : (unit?.attempts.at(-1)?.steps ?? []);
+  return steps.find(
+    ({ failure, isBuffered, parts }) =>
+      failure && (isBuffered || parts.some(({ type }) => type === 'deadlock')),
+  )?.keys[0];
 }
 
 type PlainStep = Exclude<HandStep, { by: number }>;
@@ -157,7 +163,8 @@ function planOf(
 function freeName(world: World, units: readonly Unit[]): string {
   for (let skipped = 0; ; skipped += 1) {
     const name = nextTransaction(world, skipped);
-    if (units.every((unit) => unit.name !== name)) return name;
+    // In a sentence, I would read as a pronoun.
+    if (name !== 'I' && units.every((unit) => unit.name !== name)) return name;
   }
 }
 

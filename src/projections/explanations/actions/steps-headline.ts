@@ -8,6 +8,7 @@ import { verdictOf } from '../../topics/attempts/verdict.ts';
 import { listed } from '../../state/format.ts';
 import { BALANCE } from './offer.ts';
 import { missingAccounts } from './step-offer.ts';
+import { isSound } from '../narrator/troubles.ts';
 import type { Kind, Told, Words } from '../narrator/told.ts';
 
 const ALARMS: ReadonlySet<Kind> = new Set([
@@ -50,9 +51,20 @@ export function stepsHeadline(world: World, told: Told): Words | null {
     return null;
   if (verdict.type === 'serial' && verdict.order.length === 0) return null;
   const [what, why] = verdictWords(verdict);
-  const leads =
-    verdict.type === 'wrong' || (verdict.type === 'serial' && verdict.aborted.length === 0);
-  if (leads) return { what, then: why };
+  if (verdict.type === 'wrong') {
+    const remedy =
+      verdict.anomaly.kind === 'lost-update'
+        ? t('A plain read locks nothing. Try “optimistic” or “lock reads too”.')
+        : null;
+    return {
+      what,
+      then: paragraph([
+        why,
+        ...(isSound(world) ? [t('The mode allows this, so no safety check fails.'), remedy] : []),
+      ]),
+    };
+  }
+  if (verdict.type === 'serial' && verdict.aborted.length === 0) return { what, then: why };
   return {
     what: told.what,
     then: paragraph([told.then, what, verdict.type === 'unjudged' ? why : null]),

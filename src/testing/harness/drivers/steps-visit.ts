@@ -110,7 +110,7 @@ export class StepsVisit {
         const { client, state, mode } = pick(this.#rng, able);
         const stepwise = mode !== 'none' && mayFail && below(this.#rng, 2) === 0;
         if (state === 'held' && !mayFail)
-          await this.#give({ type: 'continue-commit', client, toEnd: true });
+          await this.#step(client, { does: 'commit', stepwise: false });
         else if (state !== 'ready') await this.#press(client);
         else if (!(await this.#step(client, { does: 'commit', stepwise })))
           await this.#step(client, { does: 'rollback' });

@@ -85,10 +85,24 @@ const MORE = [
   ['scan', 'search'],
 ] as const;
 
-function Ready({ column: { client, isOpen, mode } }: { readonly column: Column }): ReactNode {
+function Ready({
+  column: { client, isOpen, mode, mustRollBack },
+}: {
+  readonly column: Column;
+}): ReactNode {
   const live = useLive();
   const commit = (stepwise: boolean): Promise<void> =>
     takeStep(live, client, { does: 'commit', stepwise });
+  const rollBack = (): Promise<void> => takeStep(live, client, { does: 'rollback' });
+  if (mustRollBack)
+    return (
+      <>
+        <p>{t('It was refused a lock, so it cannot commit.')}</p>
+        <Button look="primary small" icon="undo" onClick={once(rollBack)}>
+          {t('Roll back')}
+        </Button>
+      </>
+    );
   // Untranslated: these are a button's looks.
   const look = isOpen ? 'primary small' : 'small';
   return (
@@ -125,11 +139,7 @@ function Ready({ column: { client, isOpen, mode } }: { readonly column: Column }
             {STEP_VERBS[does]()}
           </MenuItem>
         ))}
-        <MenuItem
-          icon="undo"
-          disabled={!isOpen}
-          onSelect={() => void takeStep(live, client, { does: 'rollback' })}
-        >
+        <MenuItem icon="undo" disabled={!isOpen} onSelect={() => void rollBack()}>
           {t('Roll back')}
         </MenuItem>
       </Menu>
