@@ -125,7 +125,7 @@ test('Messages shows what had to happen first @ci', async ({ page }) => {
     false,
   ]);
   expect(await save(/Perfetto/)).toMatch(/"name":"receive KvPrewrite.*\]\}\n$/s);
-  for (const [key, text] of Object.entries({ 1: 'S1', 2: 'S1', 3: 'Read at', 4: 'zoe' })) {
+  for (const [key, text] of Object.entries({ 1: 'S1', 2: 'S1', 3: 'ann @6', 4: 'zoe' })) {
     await page.keyboard.press(`Alt+${key}`);
     expect(await savedSvg(key)).toContain(`>${text}<`);
   }
