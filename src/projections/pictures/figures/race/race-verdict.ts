@@ -121,9 +121,8 @@ function roundVerdict(round: RaceRound): FigureVerdict {
       );
     case 'anomaly':
       return said(
-        rich('<strong>{what}</strong> No serial order gives this result. {now}', {
+        rich('<strong>{what}</strong> No serial order fits.', {
           what: anomalyWords(outcome.anomaly)[0],
-          now,
         }),
         'fault',
       );
