@@ -42,7 +42,7 @@ const PARTS = {
   session: /\/browser\/page\/session\.ts$/,
   first: /\/ui\/app\/main\.tsx$/,
   // Both `judges` and `soon` need these modules. With a separate part, neither has to wait for the other's download.
-  'soon-reasons': /\/(?:failure|history)-words\.ts$/,
+  'soon-reasons': /\/(?:failure-words|history-words|clients\/standing)\.ts$/,
   judges: /\/soon-code\.ts$/,
   'soon-scales': /\/d3-(?:scale|color|interpolate)\//,
   soon: /\/(?:tooltip|scene-picture|around-cluster|storage-notices|copy-dialog|cluster-list|new-cluster|tour-parts)\.tsx$|\/(?:event-list|extras|picture-tools)\.ts$/,

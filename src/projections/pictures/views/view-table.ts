@@ -191,7 +191,7 @@ export const VIEWS = {
   steps: {
     namedIn: 'lessons',
     address: 'transactions',
-    manual: 'transactions.md',
+    manual: 'transactions.md#send-a-transaction',
     about: () => t('each transaction’s steps, with the keys’ versions and locks'),
     entry: () => ({
       label: t('Transactions'),

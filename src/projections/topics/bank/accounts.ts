@@ -1,5 +1,4 @@
-// Accounts: keys with whole numbers between which transactions have moved something. Nobody declares them; the journal shows
-// who read two such keys and then wrote both.
+// Recognizes a transfer: a transaction that takes an amount from one key and adds it to another.
 
 import type { Bytes } from '../../../base/bytes.ts';
 import { versionsOfKey } from '../transactions/key-home.ts';
@@ -8,25 +7,6 @@ import { settledRead } from '../transactions/read-at.ts';
 import type { World } from '../../state/world.ts';
 
 const isNumber = (value: Bytes | null): value is Bytes => value !== null && isBalance(value);
-
-/** The largest group of keys that transfers connect, in their order; empty where nothing was moved. */
-function accountsOf(list: readonly Transaction[]): Bytes[] {
-  const groups = new Map<Bytes, Set<Bytes>>();
-  for (const txn of list) {
-    const keys = movedBetween(txn);
-    if (keys.length < 2) continue;
-    const joined = new Set(keys.flatMap((key) => [key, ...(groups.get(key) ?? [])]));
-    for (const key of joined) groups.set(key, joined);
-  }
-  const largest = [...groups.values()].toSorted((a, b) => b.size - a.size)[0];
-  return [...(largest ?? [])].toSorted((a, b) => (a < b ? -1 : 1));
-}
-
-function movedBetween({ buffer, reads, committedAt }: Transaction): Bytes[] {
-  if (committedAt === null) return [];
-  const hadValue = (key: Bytes) => reads.some((read) => read.key === key && read.commitTs !== null);
-  return buffer.flatMap(([key, value]) => (isNumber(value) && hadValue(key) ? [key] : []));
-}
 
 export interface Transfer {
   readonly amount: number;
