@@ -67,7 +67,9 @@ function anomalyIn(world: World, { attempts }: Round): Outcome | null {
   // The verdict goes by the keys' present values, so only the newest round has one.
   if (units.some(({ n }) => n > (attempts.at(-1)?.n ?? -1))) return null;
   const verdict = verdictOf(world, units);
-  const isOwn = verdict?.type === 'wrong' && verdict.n > (attempts[0]?.n ?? Infinity);
+  // A chain of overlaps can reach back to an earlier round, whose anomaly this one has no part in.
+  const from = attempts[0]?.n ?? Infinity;
+  const isOwn = verdict?.type === 'wrong' && verdict.anomaly.steps.some((n) => n >= from);
   return isOwn ? { kind: 'anomaly', anomaly: verdict.anomaly } : null;
 }
 

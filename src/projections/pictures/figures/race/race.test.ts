@@ -16,6 +16,8 @@ import { txnDeadlock } from '../../../../lessons/scenes/txn-deadlock.ts';
 import { txnLockFirst } from '../../../../lessons/scenes/txn-lock-first.ts';
 import { txnReader } from '../../../../lessons/scenes/txn-reader.ts';
 import { txnSameKey } from '../../../../lessons/scenes/txn-same-key.ts';
+import { txnSkew } from '../../../../lessons/scenes/txn-skew.ts';
+import { byHand } from '../../../../testing/harness/drivers/by-hand.ts';
 
 const spaced = (text: string): string => text.replaceAll('\u00a0', ' ').trim();
 
@@ -135,4 +137,19 @@ test('outside a lesson, every key that a transfer has locked gets a lane', async
     ['ann', 'bob'],
     ['ann', 'joe', 'kim'],
   ]);
+});
+
+test('a round is not blamed for the write skew of an earlier one', async () => {
+  const steps = await stepsOf(txnSkew);
+  expect(steps['remedy']?.verdict).toMatch(/^c1 throws away .* Now amy = on and ben = off\.$/);
+});
+
+test('a lost update is named', async () => {
+  const { world, conductor } = await byHand(
+    '1 read ann, 2 read ann, 1 write ann +10, 2 write ann +10, 1 commit, 2 commit',
+    'pessimistic',
+  );
+  const run = { world, records: [], now: conductor.now };
+  const ask = { region: 1, show: [], highlight: [] };
+  expect(wordsOf(run, ask).verdict).toMatch(/^Lost update: B overwrote A’s/);
 });
