@@ -161,8 +161,14 @@ export function plannedRows({ world, attempt, step }: StepAsk): Row[] {
   return stages.flatMap(({ kind, keys }) => {
     if (kind === 'read' || kind === 'lock') return [];
     const does = kind === 'prewrite' || kind === 'one-phase' ? 'prewrite' : 'commit';
+    // After a split, a prewrite is refused, and the held commit has yet to send the other Region's keys again.
+    const mustSucceed = does === 'prewrite' && death === undefined;
+    const sent = txn.calls.filter(
+      (call) => call.does === does && (call.hasSucceeded || !mustSucceed),
+    );
     const isOver = (key: string): boolean =>
-      txn.calls.some((call) => call.does === does && call.keys.includes(key)) ||
+      sent.some((call) => call.keys.includes(key)) ||
+      (mustSucceed && step.parts.some((part) => part.type === 'prewritten' && part.key === key)) ||
       (txn.committedAt !== null &&
         !histories
           .get(key)

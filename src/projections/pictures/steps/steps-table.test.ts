@@ -106,3 +106,8 @@ test('an outside program’s transaction is drawn, but not judged', async () => 
   expect(textOf(program.lab)).toMatch(/Commit \(at 4\).*ann: not found, 5 @4\n/s);
   expect(tableOf(program.lab).verdict).toMatchObject({ why: 'unseen' });
 });
+
+test('a held commit still plans the lock that a stale Region cache sent to the wrong Region', async () => {
+  const lab = await byHand('1 write ann 1, 1 write bob 2, 1 commit --step, continue');
+  expect(textOf(lab)).toContain('A: Lock ann (prewrite)\nA: Lock bob (not sent yet)');
+});

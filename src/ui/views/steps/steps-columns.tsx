@@ -38,6 +38,13 @@ export function StepsColumns({ table, width, older, adders, ...tools }: TablePro
   const { middle, top } = layout;
   const keys = stacks.map(({ key }) => key);
   const between = { left: middle.left - 20, width: middle.width + 40 };
+  // A fault's row is centered on the keys, and reaches into the clients' columns if its words need that.
+  const center = middle.left + middle.width / 2;
+  const across = {
+    left: center,
+    minWidth: between.width,
+    maxWidth: 2 * (center - layout.client(clients[0] ?? '').left),
+  };
   return (
     <div className="steps-sheet" style={{ minWidth: layout.width }}>
       <header className="steps-heads">
@@ -66,11 +73,12 @@ export function StepsColumns({ table, width, older, adders, ...tools }: TablePro
         ))}
         <ol aria-label={t('Steps')}>
           {rows.map((row, place) => {
-            const span = row.client === null ? between : layout.client(row.client);
+            const span = row.client === null ? null : layout.client(row.client);
             const indent = row.isPart ? INDENT : 0;
             const box = {
-              left: span.left + indent,
-              width: span.width - indent,
+              ...(span === null
+                ? across
+                : { left: span.left + indent, width: span.width - indent }),
               ...(row.type === 'start'
                 ? { top: top(place + 1) - START_HEIGHT }
                 : { top: top(place), height: top(place + 1) - top(place) - ROW_GAP }),
