@@ -132,3 +132,17 @@ test('a deadlock’s victim cannot commit the half that it has done', async () =
 test('no transaction is called I, which would read as a pronoun', async () => {
   expect(textOf(await byHand('begin as H, rollback, 1 read ann'))).toContain('J: Read ann');
 });
+
+test('an addition whose read had to wait is offered once the read has its value', async () => {
+  const lab = await byHand('1 write ann +10', 'lock-reads');
+  expect(await lab.run('c2: try step write ann -30 --mode lock-reads')).toMatchObject({
+    ok: false,
+  });
+  expect(nextHelp(lab.world)).toBeNull();
+  await runAll(lab, linesOf('1 commit'));
+  const help = nextHelp(lab.world);
+  expect(help?.label).toBe('Have c2 write ann = 80');
+  await runAll(lab, help && 'wish' in help ? [printWish(help.wish)] : []);
+  expect(textOf(lab)).toContain('B: Write ann = 110 − 30');
+  expect(nextHelp(lab.world)).toBeNull();
+});

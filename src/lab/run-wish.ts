@@ -10,6 +10,7 @@ import {
   type Setup,
   type Wish,
 } from '../projections/explanations/actions/offer.ts';
+import { isIdle } from '../projections/explanations/actions/obstacles.ts';
 import { offerOf } from '../projections/explanations/actions/offers.ts';
 import { endedSentence } from '../projections/topics/clients/outcome-words.ts';
 import { openOperations, operation, replicasOf } from '../projections/topics/cluster/questions.ts';
@@ -80,6 +81,13 @@ async function carryOut(lab: LabCore, wish: Wish, allowance?: Allowance): Promis
   if (!offer.isReadFirst || !answer.ok) return answer;
   const write = offerOf(lab.world, wish);
   if (write.ok && !write.isReadFirst) return carryOut(lab, wish, allowance);
+  if (wish.type === 'step' && !isIdle(lab.world, wish.client))
+    return lab.refuse(
+      'cannot-try',
+      t(
+        'The write had to read the key first, and that read is waiting. Write again once it has its value.',
+      ),
+    );
   return lab.refuse(
     'cannot-try',
     paragraph([

@@ -128,7 +128,7 @@ export function noteLocked(world: World, at: Micros, startTs: number): void {
   if (!isAskedFor(world, world.clients[client]?.open[0]?.op ?? -1)) return;
   if (newestItem(world.history, 'locked', (item) => item.startTs === startTs)) return;
   const keys = lockedKeys(txn).toSorted();
-  if (keys.length > 0) put(world, at, { type: 'locked', client, startTs, keys });
+  if (keys.length > 0) put(world, at, { type: 'locked', client, txn: txn.name, startTs, keys });
 }
 
 /** A load's prewrites are left out. A client retries at a lock, so its newest rejection replaces the previous one. */

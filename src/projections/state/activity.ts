@@ -119,6 +119,7 @@ export type ActivityFacts =
   | {
       readonly type: 'locked';
       readonly client: NodeId;
+      readonly txn: string;
       readonly startTs: number;
       readonly keys: readonly Bytes[];
     }

@@ -135,6 +135,25 @@ function scanAgain(world: World, client: NodeId): Help | null {
   };
 }
 
+/** A write such as `+10` reads its key first. If that read had to wait, the write has not been given. */
+function pendingWrite(world: World, client: NodeId): Help | null {
+  const unit = openUnit(unitsOf(world), client);
+  const last = unit?.attempts.at(-1)?.steps.at(-1);
+  const key = last?.does === 'read' ? last.keys[0] : undefined;
+  const by = Number(last?.expression);
+  if (unit === undefined || key === undefined || !Number.isSafeInteger(by)) return null;
+  const seen = lastSeen(unit, key);
+  if (seen === undefined || (seen !== null && !isBalance(seen))) return null;
+  return {
+    label: t('Have {client} write {key} = {value}', {
+      client,
+      key: shown(key),
+      value: `${Number(seen) + by}`,
+    }),
+    wish: { type: 'step', client, step: { does: 'write', key, by }, way: {} },
+  };
+}
+
 /** The step that the headline offers beside the table. It is null while the columns' own buttons are the way on. */
 export function nextHelp(world: World): Help | null {
   const columns = [...new Set(['c1', 'c2', ...Object.keys(world.clients)])].map((client) =>
@@ -149,8 +168,10 @@ export function nextHelp(world: World): Help | null {
       label: t('Roll back {name}', { name: victim.name }),
       wish: { type: 'step', client: victim.client, step: { does: 'rollback' }, way: {} },
     };
-  const scan = ready.map((client) => scanAgain(world, client)).find((help) => help !== null);
-  if (scan !== undefined) return scan;
+  const [unfinished] = ready.flatMap(
+    (client) => scanAgain(world, client) ?? pendingWrite(world, client) ?? [],
+  );
+  if (unfinished !== undefined) return unfinished;
   if (columns.some(({ state }) => state === 'stuck')) return null;
   if (ready.some((client) => clientStanding(world, client).type === 'busy'))
     return firstRepair(world) ?? letTimePass();

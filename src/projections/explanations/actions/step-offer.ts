@@ -55,9 +55,10 @@ export function stepOffer(world: World, wish: StepWish): Offer {
   if (obstacle !== null) return cannot(obstacle);
   if (!('by' in step)) return planOf(world, { ...wish, step }, units);
   const { key, by } = step;
+  const expression = by < 0 ? `${by}` : `+${by}`;
   const seen = unit && lastSeen(unit, key);
   if (seen === undefined) {
-    const read = planOf(world, { ...wish, step: { does: 'read', key } }, units);
+    const read = planOf(world, { ...wish, step: { does: 'read', key } }, units, expression);
     return read.ok ? { ...read, isReadFirst: true } : read;
   }
   if (seen !== null && !isBalance(seen))
@@ -71,12 +72,7 @@ export function stepOffer(world: World, wish: StepWish): Offer {
       ),
     );
   const value = `${Number(seen) + by}`;
-  return planOf(
-    world,
-    { ...wish, step: { does: 'write', key, value } },
-    units,
-    by < 0 ? `${by}` : `+${by}`,
-  );
+  return planOf(world, { ...wish, step: { does: 'write', key, value } }, units, expression);
 }
 
 function clientObstacle(world: World, client: NodeId): string | null {

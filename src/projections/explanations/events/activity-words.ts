@@ -63,9 +63,7 @@ export function itemText(item: ActivityItem, voice: Voice = OWN_VOICE): string {
         { store: nodeName(item.store), snapshots: item.snapshots },
       );
     case 'locked':
-      return asSentence(
-        t('{client} locked {keys}', { client: item.client, keys: keysWord(item.keys) }),
-      );
+      return t('{txn} locked {keys}.', { txn: item.txn, keys: keysWord(item.keys) });
     case 'lock-settled':
       return t(
         '{client} {status, select, committed {committed} pushed {read past} other {rolled back}} the lock on {key}.',

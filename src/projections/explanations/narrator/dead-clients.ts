@@ -2,7 +2,7 @@
 
 import { t } from '../../../language/translate.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
-import { letterOf, primaryOf } from '../../topics/bank/account-words.ts';
+import { primaryOf } from '../../topics/bank/account-words.ts';
 import { capital, shown } from '../../state/format.ts';
 import type { Transaction } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
@@ -121,11 +121,11 @@ export function misreadReason(world: World, txn: Transaction): string | null {
     return skipsPrimary(world, locked, versions.lock)
       ? t(
           'Readers no longer ask the primary. The next one rolls back {key}, although {txn} is committed.',
-          { key, txn: letterOf(txn) },
+          { key, txn: txn.name },
         )
       : t(
           'Reads ignore locks now. A read takes the old value of {key}, although {txn} is committed.',
-          { key, txn: letterOf(txn) },
+          { key, txn: txn.name },
         );
   }
   return null;

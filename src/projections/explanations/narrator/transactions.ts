@@ -2,7 +2,7 @@
 
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { letterOf, movesMoney, primaryOf, stateFor } from '../../topics/bank/account-words.ts';
+import { movesMoney, primaryOf, stateFor } from '../../topics/bank/account-words.ts';
 import { operation } from '../../topics/cluster/questions.ts';
 import { currentStage, isIdle, type Stage } from '../../topics/transactions/stages.ts';
 import type { Operation } from '../../state/clients.ts';
@@ -159,17 +159,17 @@ function unhindered(world: World, since: Micros, told: Told): Told {
 function torn(txn: Transaction): Told {
   const committed = keysEnded(txn, 'committed');
   return telling('torn', 'rest')(
-    t('Only part of {txn} took effect.', { txn: letterOf(txn) }),
+    t('Only part of {txn} took effect.', { txn: txn.name }),
     t(
       '{keys} {count, plural, one {is} other {are}} committed without the rest of {txn}. With every rule on, all its keys would end the same way.',
-      { keys: keysWord(committed), count: committed.length, txn: letterOf(txn) },
+      { keys: keysWord(committed), count: committed.length, txn: txn.name },
     ),
   );
 }
 
 function step(world: World, work: Begun): Told {
   const { txn, client, isTransfer } = work;
-  const name = letterOf(txn);
+  const { name } = txn;
   const primary = primaryOf(txn);
   const locked = lockedKeys(txn);
   const keys = keysWord(locked.toSorted());
@@ -222,7 +222,7 @@ function step(world: World, work: Begun): Told {
 
 function opened(world: World, txn: Transaction): Told {
   const tell = telling('open', 'watch');
-  const name = letterOf(txn);
+  const { name } = txn;
   if (txn.buffer.length > 0)
     return tell(
       t('{txn} will write {keys} when it commits.', {
@@ -240,7 +240,7 @@ function opened(world: World, txn: Transaction): Told {
 }
 
 function snapshot(world: World, txn: Transaction, read: Stage['keys']): Told {
-  const name = letterOf(txn);
+  const { name } = txn;
   return telling('open', 'watch')(
     read.length > 0
       ? t('{client} reads {keys}.', { client: txn.client, keys: keysWord(read) })
@@ -327,7 +327,7 @@ export function lockMet(world: World, { op, client }: Operation): string | null 
 
 function undone(world: World, { txn, client, asked }: Begun): Told {
   const { conflict, startTs } = txn;
-  const name = letterOf(txn);
+  const { name } = txn;
   const claims: Claim[] =
     conflict === null
       ? []

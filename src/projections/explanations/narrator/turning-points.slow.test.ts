@@ -107,7 +107,7 @@ describe.each(
         ? /undid.*never committed\. c2 read/
         : /finished.*was committed at .* too\. c2 read/,
     );
-    expect(story).toMatch(/the lock on \w+\..*c1 died.*c1 locked ann and/);
+    expect(story).toMatch(/the lock on \w+\..*c1 died.*A locked ann and/);
   });
 
   test('a new store leads through each step of a move', async () => {

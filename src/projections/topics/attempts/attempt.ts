@@ -55,8 +55,9 @@ export interface Step {
   op: number;
   keys: readonly Bytes[];
   range?: Range;
-  /** The value that it writes, and how that was computed. */
+  /** The value that it writes. */
   value?: Bytes | null;
+  /** As in `StepMark`. */
   expression?: string | undefined;
   /** The write has reached the client's buffer. */
   isBuffered: boolean;

@@ -70,8 +70,8 @@ export function describeStep({ steps, mode }: Attempt, { request, mark, press }:
     step.isLocking = true;
   if (request.type === 'txn-delete') step.value = null;
   if (request.type === 'read' && request.at !== null) step.readTs = request.at;
-  if ('value' in request)
-    Object.assign(step, { value: request.value, expression: mark?.expression });
+  if ('value' in request) step.value = request.value;
+  step.expression = mark?.expression;
 }
 
 export function valuesIn(request: ClientRequest, result: ClientResult): readonly Pair[] | null {

@@ -7,9 +7,6 @@ import { shown } from '../../state/format.ts';
 import type { Transaction } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
 
-/** A transfer that starts over keeps its letter, so `B-2` is shown as `B`. */
-export const letterOf = ({ name, move }: Transaction): string => move?.name ?? name;
-
 export const primaryOf = (txn: Transaction): string =>
   shown(txn.primary ?? txn.buffer[0]?.[0] ?? '');
 

@@ -226,7 +226,7 @@ const PAST: Claims = [
       ),
   ],
   [
-    /^c\d locked (.+)\.$/,
+    /^\S+ locked (.+)\.$/,
     (f, [keys = ''], at) =>
       f.all('mvcc/lock-written').some((each) => each.at === at && keys.includes(each.event.key)),
   ],
