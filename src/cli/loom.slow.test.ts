@@ -146,6 +146,9 @@ test('shrink keeps a condition or a violation, and says when there is nothing to
   expect(out).toContain(`hash ${hash}`);
   expect(await again('shrink', short)).toBe(1);
   expect(err).toContain('No safety check fails in this run');
+  const [, example] = /--expect "(.+)"/.exec(err)!;
+  expect(await again('run', short, '--expect', example!)).not.toBe(2);
+  expect(out + err).not.toContain('There is no');
   expect(await again('shrink', short, '--expect', "key('ann').value == '44'")).toBe(1);
   expect(err).toContain('is false at the end of this run');
   expect(await again('shrink', short, '--expect', 'nonsense(')).toBe(2);

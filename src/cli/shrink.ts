@@ -19,7 +19,7 @@ export const SHRINK_USAGE = `loom shrink FILE|LINK [--expect EXPR] [--save FILE]
 
   FILE|LINK    a recording, a script or a link, as for loom run
   --in-order   lets each line of a script take effect before the next
-  --expect E   what must stay true at the end, such as "term('r1') >= 3". May be given more than once.
+  --expect E   what must stay true at the end, such as "region('r1').term >= 8". May be given more than once.
                Without it, the first safety check that the run fails must still fail.
   --save FILE  writes the short recording to FILE
   --runs N     tries at most N changes (${SHRINK_LIMIT.runs}, or fewer if the runs are long)`;
@@ -60,7 +60,7 @@ export async function shrinkFile(args: string[]): Promise<void> {
   if (reproduction === null)
     throw new ExitError(
       1,
-      `No safety check fails in this run, so there is nothing to keep. Say what must stay true, as in --expect "term('r1') >= 3".`,
+      `No safety check fails in this run, so there is nothing to keep. Say what must stay true, as in --expect "region('r1').term >= 8".`,
     );
   const progress = new Progress();
   const shrunk = await shrink(reproduction, {
