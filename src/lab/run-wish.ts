@@ -85,7 +85,7 @@ async function carryOut(lab: LabCore, wish: Wish, allowance?: Allowance): Promis
     return lab.refuse(
       'cannot-try',
       t(
-        'The write had to read the key first, and that read is waiting. Write again once it has its value.',
+        'The write had to read the key first, and that read is waiting. Finish the write once it has its value.',
       ),
     );
   return lab.refuse(

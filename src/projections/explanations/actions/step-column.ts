@@ -41,6 +41,7 @@ export interface Column {
   /** A client that is `stuck` takes no step now, and `reason` says why. */
   readonly state: 'ready' | 'held' | 'stuck' | 'down';
   readonly reason: string | null;
+  /** For a client that is `ready`, this finishes its last write. */
   readonly help: Help | null;
 }
 
@@ -98,7 +99,7 @@ function stateOf(world: World, client: NodeId): Pick<Column, 'state'> & Partial<
       help: until === null ? null : letExpire(holder, until),
     };
   }
-  if (isIdle(world, client)) return { state: 'ready' };
+  if (isIdle(world, client)) return { state: 'ready', help: pendingWrite(world, client) };
   const txn = world.transactions.list.findLast(
     (each) => each.client === client && each.endedAt === null,
   );

@@ -17,6 +17,7 @@ import { incidentRows, type VoiceAt } from './incident-rows.ts';
 import { stackKeys, type KeyStack } from './key-stacks.ts';
 import { newRow, type Row } from './row.ts';
 import { stepRows } from './step-rows.ts';
+import { MODE_WORDS } from './step-words.ts';
 
 export interface TableAsk {
   /** These keys are shown even if nobody uses them. The last has the highest priority. */
@@ -152,7 +153,9 @@ function startRow(world: World, { name, client, n, mode, attempts }: Unit): Row[
       ? t('{name} uses no transaction', { name })
       : t('{name} starts at {ts}', { name, ts: tsWord(world, startTs) });
   const more = attempts.flatMap(({ steps }) => steps).length - STEPS_SHOWN;
+  // The column's heading has only the newest transaction's mode.
+  const modeNote = mode === 'none' || mode === 'optimistic' ? undefined : MODE_WORDS[mode]()[0];
   const note =
-    more > 0 ? t('{more, plural, one {# step} other {# steps}} left out', { more }) : undefined;
+    more > 0 ? t('{more, plural, one {# step} other {# steps}} left out', { more }) : modeNote;
   return [newRow({ type: 'start', n, client, txn: name, startTs, label, note })];
 }

@@ -136,11 +136,11 @@ export const isApart = (view: ViewName | null): boolean => familyOf(view) !== 'c
 export const openedByTab = (view: ViewName): ViewName | null =>
   familyOf(view) === 'keys' && familyOf(pictureShown(useScene.getState())) === 'keys' ? null : view;
 
-/** Whether the timeline and its legend cover all Regions. They do if the whole cluster is shown and none is chosen. */
+/** Whether the timeline and its legend cover all Regions. They do if the picture is about no single Region. */
 export function useOfAllRegions(): boolean {
   const view = useView();
   const chosen = useViewer((viewer) => viewer.region);
-  return view === 'weave' && chosen === null;
+  return view === 'steps' || (view === 'weave' && chosen === null);
 }
 
 /** Like `usePins`, but empty if the viewer has chosen a view other than the cluster. Those views do not use pins. */

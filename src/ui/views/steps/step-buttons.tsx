@@ -85,14 +85,9 @@ const MORE = [
   ['scan', 'search'],
 ] as const;
 
-function Ready({
-  column: { client, isOpen, mode, mustRollBack },
-}: {
-  readonly column: Column;
-}): ReactNode {
+function Ready({ column }: { readonly column: Column }): ReactNode {
+  const { client, isOpen, mustRollBack, help } = column;
   const live = useLive();
-  const commit = (stepwise: boolean): Promise<void> =>
-    takeStep(live, client, { does: 'commit', stepwise });
   const rollBack = (): Promise<void> => takeStep(live, client, { does: 'rollback' });
   if (mustRollBack)
     return (
@@ -103,8 +98,6 @@ function Ready({
         </Button>
       </>
     );
-  // Untranslated: these are a button's looks.
-  const look = isOpen ? 'primary small' : 'small';
   return (
     <>
       {(['read', 'write'] as const).map((does) => (
@@ -112,27 +105,13 @@ function Ready({
           {STEP_VERBS[does]()}
         </Button>
       ))}
-      <span className="step-commit">
-        <Button look={look} disabled={!isOpen} onClick={once(() => commit(false))}>
-          {t('Commit')}
+      {help === null ? (
+        <Commit column={column} />
+      ) : (
+        <Button look="primary small" onClick={once(() => takeHelp(live, help))}>
+          {t('Finish the write')}
         </Button>
-        <Menu
-          side="top"
-          align="end"
-          opener={
-            <Button
-              look={look}
-              disabled={!isOpen}
-              icon="down"
-              aria-label={t('Other ways to commit')}
-            />
-          }
-        >
-          <MenuItem icon="step" disabled={mode === 'none'} onSelect={() => void commit(true)}>
-            {t('Commit step by step')}
-          </MenuItem>
-        </Menu>
-      </span>
+      )}
       <Menu side="top" align="end" opener={<Button look="small">{t('More')}</Button>}>
         {MORE.map(([does, icon]) => (
           <MenuItem key={does} icon={icon} onSelect={() => setDraft({ client, does })}>
@@ -144,6 +123,37 @@ function Ready({
         </MenuItem>
       </Menu>
     </>
+  );
+}
+
+function Commit({ column: { client, isOpen, mode } }: { readonly column: Column }): ReactNode {
+  const live = useLive();
+  const commit = (stepwise: boolean): Promise<void> =>
+    takeStep(live, client, { does: 'commit', stepwise });
+  // Untranslated: these are a button's looks.
+  const look = isOpen ? 'primary small' : 'small';
+  return (
+    <span className="step-commit">
+      <Button look={look} disabled={!isOpen} onClick={once(() => commit(false))}>
+        {t('Commit')}
+      </Button>
+      <Menu
+        side="top"
+        align="end"
+        opener={
+          <Button
+            look={look}
+            disabled={!isOpen}
+            icon="down"
+            aria-label={t('Other ways to commit')}
+          />
+        }
+      >
+        <MenuItem icon="step" disabled={mode === 'none'} onSelect={() => void commit(true)}>
+          {t('Commit step by step')}
+        </MenuItem>
+      </Menu>
+    </span>
   );
 }
 

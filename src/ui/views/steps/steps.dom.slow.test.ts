@@ -188,3 +188,20 @@ test('a phone has one list and one client’s buttons, and any key or value stay
   expect(page.texts('.step-buttons')).toHaveLength(1);
   expect(page.texts('img[src=x], main hr, .key-stack')).toEqual([]);
 });
+
+test('a write whose read had to wait takes the place of Commit', async () => {
+  const page = await openView('transactions');
+  await page.run('try step write ann 5 --mode lock-reads');
+  await page.lab.run('c2: try step write ann +20 --mode lock-reads');
+  await page.run('try step commit');
+  expect(foot(page, 'c2').textContent).not.toContain('Commit');
+  await press(page, 'c2', 'Finish the write', 'Commit');
+  expect(stacks(page)).toMatch(/25\s@/);
+  expect(page.texts('[data-type=start] .step-note')).toEqual(['lock reads too', 'lock reads too']);
+});
+
+test('the timeline covers the Regions of all keys', async () => {
+  const page = await openView('transactions');
+  await page.run('try step read ann');
+  expect(page.texts('.timeline-label text')).toContain('Elections');
+});
