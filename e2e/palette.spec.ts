@@ -234,7 +234,7 @@ test('in the course it finds a term and its lessons, and an action leads to the 
   await page.locator('.palette-field').click();
   await page.keyboard.type('pessimistic');
   // The manual arrives after the lessons, and its definition of a term then goes above them.
-  await expect(highlighted(page)).toContainText('A transaction that locks a key');
+  await expect(highlighted(page)).toContainText('A transaction that can lock a key');
   await expect(palette(page)).toContainText('Lock first, or check at the end?');
   await shoot(page, 'palette-course');
   expect(await axeFindings(page, palette(page))).toEqual([]);
