@@ -160,21 +160,19 @@ export function nextHelp(world: World): Help | null {
   const columns = [...new Set(['c1', 'c2', ...Object.keys(world.clients)])].map((client) =>
     columnOf(world, client),
   );
-  const ready = columns.filter(({ state }) => state === 'ready').map(({ client }) => client);
+  const ready = columns.filter(({ state }) => state === 'ready');
   const victim = world.transactions.list.findLast(
-    (txn) => isDeadlocked(txn) && ready.includes(txn.client),
+    (txn) => isDeadlocked(txn) && ready.some(({ client }) => client === txn.client),
   );
   if (victim !== undefined)
     return {
       label: t('Roll back {name}', { name: victim.name }),
       wish: { type: 'step', client: victim.client, step: { does: 'rollback' }, way: {} },
     };
-  const [unfinished] = ready.flatMap(
-    (client) => scanAgain(world, client) ?? pendingWrite(world, client) ?? [],
-  );
+  const [unfinished] = ready.flatMap(({ client, help }) => scanAgain(world, client) ?? help ?? []);
   if (unfinished !== undefined) return unfinished;
   if (columns.some(({ state }) => state === 'stuck')) return null;
-  if (ready.some((client) => clientStanding(world, client).type === 'busy'))
+  if (ready.some(({ client }) => clientStanding(world, client).type === 'busy'))
     return firstRepair(world) ?? letTimePass();
   // A reader passes a lock that changes no value, and so would never resolve it.
   const left = heldLocks(world).findLast(
