@@ -78,6 +78,7 @@ const SHOWN_BY_SCRIPTS = [
   'client/recheck-outcome',
   'client/bound-retries',
   'client/leave-silent-leader',
+  'raftstore/deadline-exceeded',
   'raftstore/report-full-disk',
   'raft/read-index-by-peer',
   'raftstore/merge-rollback-quorum',

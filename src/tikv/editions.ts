@@ -6,4 +6,4 @@
 export const FIRST_EDITION = 1;
 
 /** The edition of scenes, of new clusters, and of scripts that do not name one. */
-export const NEWEST_EDITION: number = 5;
+export const NEWEST_EDITION: number = 6;

@@ -32,7 +32,7 @@ export const FUNCTION_SHAPES: Readonly<Record<string, Shape>> = {
 export const EVENT_SHAPES: Readonly<Record<string, Shape>> = {
   'cpu/queued': {type:0,region:0,client:0,request:0,length:0},
   'cpu/served': {type:0,region:0,client:0,request:0,waited:0,cost:0},
-  'cpu/dropped': {type:0,region:0,client:0,request:0,waited:0},
+  'cpu/dropped': {type:0,region:0,client:0,request:0,waited:0,isExpired:0},
   'cpu/copied': {type:0,region:0,entries:0,cost:0},
   'node/rule-asked': {type:0,rule:0,text:0,facts:null,said:0,tikvSays:0},
   'raft/became-follower': {type:0,term:0,leader:0,region:0},

@@ -34,13 +34,13 @@ import type { CommitStep } from './commit-step.ts';
 import type { ClientEvent } from './event.ts';
 import type { Failure } from './failure.ts';
 import { PdCache, REFRESH_TIMER } from './pd-cache.ts';
-import { leastTimeout } from './pessimistic.ts';
 import { RegionCache, type CachedRegion } from './region-cache.ts';
 import { isRaw, type ClientOutcome, type ClientRequest } from './request.ts';
 import { leaveSilentLeader, tryEveryReplica } from './rules.ts';
 import { RunningOperation, type SavedOperation } from './running.ts';
 import { Session, type SavedSession } from './session.ts';
 import { HEALTH_TIMER, StoreHealth, type HealthCheck } from './store-health.ts';
+import { timeoutOf } from './timeouts.ts';
 import type { OpenTxn } from './transaction.ts';
 import { type Answer, type Fate, type Reach, type StoreRequest, type Wait } from './wait.ts';
 
@@ -270,8 +270,7 @@ export class Client {
     };
     const { op } = running;
     this.#emit({ type: 'client/routed', op, regionId: region.id, to, attempt, cached });
-    const usual = microsOf(settings['client.rpc-timeout']);
-    const id = this.#beginCall(asker, Math.max(usual, leastTimeout(request, broken.rules)));
+    const id = this.#beginCall(asker, timeoutOf(request, settings, broken.rules));
     this.#options.sink.send(to, messageOf(id, context, request));
     return null;
   }

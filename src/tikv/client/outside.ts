@@ -64,6 +64,8 @@ const TIMER = 'outside/';
 /** The call id with which this request travels. */
 export const outsideCall = (op: number): number => FIRST_CALL + op;
 
+export const isOutsideCall = (call: number): boolean => call >= FIRST_CALL;
+
 export type SavedRelay = readonly (readonly [op: number, to: NodeId])[];
 
 type RelaySink = Sink<KvRequest | TxnKvRequest | PdRequest, OutsideEvent>;
@@ -87,7 +89,7 @@ export class Relay {
 
   /** Like the two methods below, it returns false if the input is not the relay's. */
   onAnswer(answer: OutsideAnswer): boolean {
-    if (answer.id < FIRST_CALL) return false;
+    if (!isOutsideCall(answer.id)) return false;
     const op = answer.id - FIRST_CALL;
     const from = this.#close(op);
     if (from !== null) this.#sink.emit({ type: 'client/outside-answered', op, from, answer });
@@ -95,7 +97,7 @@ export class Relay {
   }
 
   onSendFailed(call: number): boolean {
-    if (call < FIRST_CALL) return false;
+    if (!isOutsideCall(call)) return false;
     this.#giveUp(call - FIRST_CALL, 'unreachable');
     return true;
   }

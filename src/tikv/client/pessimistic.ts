@@ -5,30 +5,19 @@
 import { assert } from '../../base/assert.ts';
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros } from '../ids.ts';
-import type { Broken } from '../rules/rule.ts';
 import { isOn } from '../rules/decide.ts';
 import type { PlainTxnError } from '../txn/error.ts';
 import { keyHash } from '../txn/latch.ts';
 import type { AcquirePessimisticLockRequest } from '../txn/request.ts';
-import { WAIT_FOR_LOCK_TIMEOUT } from '../txn/lock-wait-timeout.ts';
 import { batchesOf, forAllKeys, sendBatch, type Batch } from './batches.ts';
 import type { CallError } from './failure.ts';
 import { keepAlive } from './keep-alive.ts';
 import { MANAGED_LOCK_TTL, STATEMENT_RETRIES_AT_ONCE } from './limits.ts';
 import { resolveLocks, type MetLock } from './lock-resolver.ts';
 import type { Calls } from './region-request.ts';
-import { outwaitLockWait, releaseUnansweredLocks } from './rules.ts';
+import { releaseUnansweredLocks } from './rules.ts';
 import { keysOf, withRows, type HeldLock, type OpenTxn } from './transaction.ts';
-import {
-  clock,
-  Ended,
-  failed,
-  inBackground,
-  quietly,
-  together,
-  type Part,
-  type StoreRequest,
-} from './wait.ts';
+import { clock, Ended, failed, inBackground, quietly, together, type Part } from './wait.ts';
 
 /**
  * If a statement's own locks were part of a deadlock, it releases them and pauses for this many milliseconds, so that
@@ -100,15 +89,6 @@ export function* releaseStrays(calls: Calls, txn: OpenTxn): Part<void> {
   const release = releaseLocks(calls, keys, { startTs, forUpdateTs: strays.forUpdateTs });
   // A leftover lock could make the prewrite of the same key fail, so in that case the commit waits for the release.
   yield* writes.some(({ key }) => keys.includes(key)) ? quietly(release) : inBackground(release);
-}
-
-/**
- * Returns the minimum timeout for a request. A store may hold a lock request until the key is free, so its timeout must
- * cover that wait and a round trip, even if `client.rpc-timeout` is shorter.
- */
-export function leastTimeout(request: StoreRequest, broken: Broken): Micros {
-  const mayWait = request.type === 'acquire-pessimistic-lock' && request.waitTimeoutMs !== null;
-  return mayWait && isOn(outwaitLockWait, broken) ? 2 * WAIT_FOR_LOCK_TIMEOUT : 0;
 }
 
 /** Builds the error for inserting a key that the client already knows to exist. */

@@ -22,13 +22,15 @@ export type CpuEvent =
       readonly waited: Micros;
       readonly cost: Micros;
     }
-  /** A request was out of date when its turn came, so the store refuses it at no cost. */
+  /** A request was out of date or too late when its turn came, so the store refuses it at no cost. */
   | {
       readonly type: 'cpu/dropped';
       readonly region: RegionId;
       readonly client: NodeId;
       readonly request: number;
       readonly waited: Micros;
+      /** The store could not have served it before its deadline. Otherwise its leader or epoch was out of date. */
+      readonly isExpired?: true;
     }
   /** A follower or learner appended entries with data, which delays its store’s next request by `cost` microseconds. */
   | {

@@ -24,6 +24,12 @@ const QUEUE_IS_FULL: RegionError = {
   backoffMs: 0,
 };
 
+const DEADLINE_EXCEEDED: RegionError = {
+  type: 'ServerIsBusy',
+  reason: 'deadline is exceeded',
+  backoffMs: 0,
+};
+
 export type StoreCall = KvRequest | TxnKvRequest;
 
 interface Queued {
@@ -47,6 +53,8 @@ export interface ProcessorOptions {
   readonly settings: Settings;
   /** Hands a request to its layer, which checks it, and then refuses it or carries it out. */
   readonly handle: (client: NodeId, call: StoreCall) => void;
+  /** Whether a request is past its deadline at this time after its arrival. */
+  readonly isExpired: (call: StoreCall, elapsed: Micros) => boolean;
 }
 
 const about = ({
@@ -71,6 +79,11 @@ export class Processor {
     return microsOf(this.#options.settings['cpu.request-time']);
   }
 
+  /** When a request whose turn comes now will have been served. */
+  get #nextServedAt(): Micros {
+    return Math.max(this.#state.freeAt, this.#options.sink.now) + this.#requestTime;
+  }
+
   onRequest(client: NodeId, call: StoreCall): void {
     const { sink, settings, handle } = this.#options;
     const { queue } = this.#state;
@@ -78,7 +91,7 @@ export class Processor {
     const isOff = this.#requestTime === 0 && queue.length === 0;
     if (isOff || this.#isFree(call)) return handle(client, call);
     const queued = { client, call, arrivedAt: sink.now };
-    if (queue.length >= settings['cpu.queue-limit']) return this.#refuse(queued);
+    if (queue.length >= settings['cpu.queue-limit']) return this.#refuse(queued, QUEUE_IS_FULL);
     queue.push(queued);
     sink.emit({ type: 'cpu/queued', ...about(queued), length: queue.length });
     if (queue.length === 1) this.#startFirst();
@@ -91,13 +104,27 @@ export class Processor {
     const served = must(queue.shift(), 'the request whose turn it is');
     sink.emit({ type: 'cpu/served', ...about(served), waited: sink.now - served.arrivedAt, cost });
     handle(served.client, served.call);
-    // A split or an election outdates much of the queue at once. Paying for each refusal would stall the store.
-    for (let next = queue[0]; next !== undefined && this.#isFree(next.call); next = queue[0]) {
-      queue.shift();
-      sink.emit({ type: 'cpu/dropped', ...about(next), waited: sink.now - next.arrivedAt });
-      handle(next.client, next.call);
-    }
+    this.#dropUseless();
     if (queue.length > 0) this.#startFirst();
+  }
+
+  /**
+   * Refuses the requests at the front of the queue that are outdated, or would be served too late. A split or an
+   * overload affects much of the queue at once, so paying for each refusal would stall the store.
+   */
+  #dropUseless(): void {
+    const { sink, handle, isExpired } = this.#options;
+    const { queue } = this.#state;
+    for (let next = queue[0]; next !== undefined; next = queue[0]) {
+      const isOutdated = this.#isFree(next.call);
+      if (!isOutdated && !isExpired(next.call, this.#nextServedAt - next.arrivedAt)) return;
+      queue.shift();
+      const waited = sink.now - next.arrivedAt;
+      const why = isOutdated ? {} : ({ isExpired: true } as const);
+      sink.emit({ type: 'cpu/dropped', ...about(next), waited, ...why });
+      if (isOutdated) handle(next.client, next.call);
+      else this.#refuse(next, DEADLINE_EXCEEDED);
+    }
   }
 
   /**
@@ -126,19 +153,19 @@ export class Processor {
     const { sink } = this.#options;
     const state = this.#state;
     state.cost = this.#requestTime;
-    state.freeAt = Math.max(state.freeAt, sink.now) + state.cost;
+    state.freeAt = this.#nextServedAt;
     sink.timer(PROCESSOR_TIMER, Math.max(state.freeAt, sink.now + 1));
   }
 
-  #refuse(queued: Queued): void {
+  #refuse(queued: Queued, error: RegionError): void {
     const { sink } = this.#options;
     const { type, id, context } = queued.call;
-    sink.emit({ type: 'raftstore/request-refused', ...about(queued), error: QUEUE_IS_FULL });
+    sink.emit({ type: 'raftstore/request-refused', ...about(queued), error });
     sink.send(queued.client, {
       type: type === 'kv-request' ? 'kv-response' : 'txn-response',
       id,
       regionId: context.regionId,
-      result: { ok: false, error: QUEUE_IS_FULL },
+      result: { ok: false, error },
     });
   }
 

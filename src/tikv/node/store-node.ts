@@ -6,6 +6,7 @@
 import type { Rng } from '../../base/rng.ts';
 import { clonePlain, type Plain } from '../../base/plain.ts';
 import { must } from '../../base/assert.ts';
+import { maxExecutionDuration } from '../client/timeouts.ts';
 import { microsOf, type Settings } from '../config.ts';
 import {
   Processor,
@@ -35,9 +36,11 @@ import { DiskUsage } from '../raftstore/disk-usage.ts';
 import { Engines } from '../raftstore/engines.ts';
 import type { Usage } from '../raftstore/message.ts';
 import { RawCommands } from '../raftstore/raw.ts';
+import { deadlineExceeded } from '../raftstore/rules.ts';
 import { Store } from '../raftstore/store.ts';
 import { ADVANCE_TIMER, AdvanceTsWorker, type Round } from '../resolved-ts/advance.ts';
 import type { CheckLeaderMessage } from '../resolved-ts/message.ts';
+import { holds } from '../rules/decide.ts';
 import { txnObserver } from '../txn/apply-observer.ts';
 import { TxnStorage } from '../txn/storage.ts';
 import { firstCall } from './call-ids.ts';
@@ -377,7 +380,15 @@ export class StoreNode implements Node {
   #newProcessor(saved?: SavedProcessor): Processor {
     const { settings } = this.#options;
     const handle = (client: NodeId, call: StoreCall): void => this.#serve(client, call);
-    return new Processor({ sink: this.#out, store: this.#store, settings, handle }, saved);
+    const isExpired = (call: StoreCall, elapsed: Micros): boolean => this.#isExpired(call, elapsed);
+    const options = { sink: this.#out, store: this.#store, settings, handle, isExpired };
+    return new Processor(options, saved);
+  }
+
+  #isExpired(call: StoreCall, elapsed: Micros): boolean {
+    const { rules } = this.#broken;
+    const limit = maxExecutionDuration(call, this.#options.settings, rules);
+    return holds(deadlineExceeded, { elapsed, maxExecutionDuration: limit }, rules);
   }
 
   #newAdvanceWorker(saved?: Round | null): AdvanceTsWorker {

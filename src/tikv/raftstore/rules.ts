@@ -1,6 +1,7 @@
 // The rules that a request passes on its way through a store: admission, the log, and the state machine.
 
 import type { Bytes } from '../../base/bytes.ts';
+import type { Micros } from '../ids.ts';
 import type { Rule } from '../rules/rule.ts';
 
 /**
@@ -122,4 +123,21 @@ export const proposalAlive: Rule<{
   source: 'tikv components/raftstore/src/store/peer.rs find_proposal',
   holds: ({ index, term, committedIndex, committedTerm }) =>
     term > committedTerm || (term === committedTerm && index >= committedIndex),
+};
+
+/**
+ * A store drops a waiting request that it cannot serve before the request's deadline. Otherwise it would spend its time
+ * on answers that come too late, and the clients' retries would keep it overloaded after the load has gone.
+ */
+export const deadlineExceeded: Rule<{
+  /** The time from the request's arrival until the store could have served it, in microseconds. */
+  elapsed: Micros;
+  /** How long the store may take, in microseconds. It is somewhat shorter than the client's timeout. */
+  maxExecutionDuration: Micros;
+}> = {
+  id: 'raftstore/deadline-exceeded',
+  source: 'tikv src/storage/txn/scheduler.rs check_task_deadline_exceeded',
+  edition: 6,
+  holds: ({ elapsed, maxExecutionDuration }) => elapsed > maxExecutionDuration,
+  off: () => false,
 };

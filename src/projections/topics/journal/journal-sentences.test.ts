@@ -108,6 +108,7 @@ const EXAMPLES: Partial<Record<JournalKind, readonly string[]>> = {
 
 /** The engine's own sentence would mislead the reader here. */
 const REWORDED: Partial<Record<JournalKind, string>> = {
+  'deadline-exceeded': 'the request waited too long to be answered in time',
   'nothing-to-split': 'PD knows no Region for the key yet.',
 };
 

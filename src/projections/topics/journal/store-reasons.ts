@@ -29,6 +29,10 @@ export const STORE_REASONS = {
     () => t('too many commands are under way'),
   ],
   'queue-full': ['its queue is full', () => t('its queue is full')],
+  'deadline-exceeded': [
+    'deadline is exceeded',
+    () => t('the request waited too long to be answered in time'),
+  ],
   'endless-appends': [
     'it kept sending appends without committing anything',
     () => t('it kept sending appends without committing anything'),

@@ -165,6 +165,8 @@ export const REASONS: Readonly<Record<string, () => string>> = {
   'client/leave-silent-leader': () =>
     t('Raw writes are not retried, so they would go to a paused leader forever.'),
   'client/bound-retries': () => t('Otherwise it would repeat a hopeless request forever.'),
+  'raftstore/deadline-exceeded': () =>
+    t('Otherwise every answer comes too late, and retries keep the store overloaded.'),
   'raftstore/report-full-disk': () =>
     t('Otherwise PD keeps moving replicas to a store that cannot hold them.'),
   'pd/liveness-by-heartbeat': () =>

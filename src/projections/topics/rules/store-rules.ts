@@ -12,6 +12,9 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
         ? t('it was the leader, or the request did not need one')
         : t('it was not the leader, and only the leader may serve this request'),
   },
+  'raftstore/deadline-exceeded': {
+    rule: () => t('A store drops a waiting request that it cannot serve before its deadline.'),
+  },
   'raftstore/key-in-region': {
     rule: () => t('A Region reads and writes only the keys in its own range.'),
   },
