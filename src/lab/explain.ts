@@ -2,15 +2,15 @@
 // is large and lessons can play without it.
 
 import { paragraph, t } from '../language/translate.ts';
+import type { WhySubject } from '../projections/explanations/why/answer/subject.ts';
+import type { World } from '../projections/state/world.ts';
 import { mapRegions } from '../projections/topics/cluster/region-map.ts';
 import { figureText } from '../projections/pictures/figures/figure-text.ts';
 import { insideOf, insideText } from '../projections/pictures/inside/inside.ts';
 import { traced, tracedText, type TraceSubject } from '../projections/explanations/why/traced.ts';
 import { why, whyText } from '../projections/explanations/why/why.ts';
-import { diagnosis } from '../projections/explanations/narrator/bottlenecks.ts';
+import { diagnosisAlone } from '../projections/explanations/narrator/bottlenecks.ts';
 import { bottleneckOf } from '../projections/topics/traffic/bottleneck.ts';
-import { trafficLoad } from '../projections/topics/traffic/loads.ts';
-import type { Load } from '../tikv/client/load.ts';
 import { measureTraffic } from '../projections/topics/traffic/measure.ts';
 import { trafficText } from '../projections/topics/traffic/traffic-text.ts';
 import { comparisonText } from './compare/compare-text.ts';
@@ -33,8 +33,7 @@ export async function explain(lab: LabCore, action: Question): Promise<RunAnswer
   const at = lab.now();
   switch (action.type) {
     case 'why': {
-      const subject = action.subject ??
-        newestSubject(lab.world, []) ?? { type: 'client', client: 'c1' };
+      const subject = subjectIn(lab.world, action.subject);
       const asked = askedOf(lab.world, lab.journal, lab.conductor.now);
       const answer = why({ ...asked, firstEdition: lab.conductor.recording().edition }, subject);
       return { ok: true, kind: 'text', text: whyText(answer), look: { type: 'why', answer }, at };
@@ -52,6 +51,13 @@ export async function explain(lab: LabCore, action: Question): Promise<RunAnswer
     case 'what-if':
       return whatIf(lab, action.change);
   }
+}
+
+function subjectIn(world: World, subject: WhySubject | null): WhySubject {
+  if (subject === null) return newestSubject(world, []) ?? { type: 'client', client: 'c1' };
+  // `why KEY` works for every key, so the word means the loads only while some are running.
+  const isKey = subject.type === 'traffic' && world.traffic.demand.rate === 0;
+  return isKey ? { type: 'key', key: 'traffic' } : subject;
 }
 
 function trace(lab: LabCore, subject: TraceSubject): RunAnswer {
@@ -76,18 +82,11 @@ function trace(lab: LabCore, subject: TraceSubject): RunAnswer {
   return { ok: true, kind: 'text', text, at };
 }
 
-/**
- * A placeholder workload to pass to `diagnosis` if no traffic is running. It is half reads and half writes, so the text
- * says “requests” rather than “reads” or “writes”.
- */
-const ANY_LOAD: Load = { kind: 'traffic', rate: 0, duration: null, reads: 50 };
-
 function traffic(lab: LabCore, seconds: number): RunAnswer {
   const { world } = lab;
   const measure = measureTraffic(world, seconds);
   const bottleneck = bottleneckOf(world);
-  const verdict = { held: bottleneck, doubts: 0, outageAt: 0, before: null, last: null };
-  const told = diagnosis(world, verdict, trafficLoad(world)?.load ?? ANY_LOAD);
+  const told = diagnosisAlone(world, bottleneck);
   const text = trafficText(world, measure, told && paragraph([told.what, told.then]));
   return {
     ok: true,

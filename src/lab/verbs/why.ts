@@ -15,7 +15,7 @@ const OP_MOST = 999_999_999_999_999;
 export const WHY_VERBS: readonly Verb[] = [
   {
     usage:
-      'why STORE [REGION] | vote STORE [REGION] | safe-ts STORE [REGION] | entry INDEX [REGION] | pd [REGION] | MEMBER | CLIENT | op N | read N | key KEY | txn NAME | REGION | link FROM TO | message ID | event N',
+      'why STORE [REGION] | vote STORE [REGION] | safe-ts STORE [REGION] | entry INDEX [REGION] | pd [REGION] | MEMBER | CLIENT | op N | read N | key KEY | txn NAME | REGION | traffic | link FROM TO | message ID | event N',
     isFree: true,
     what: () =>
       t(
@@ -59,6 +59,7 @@ function subjectOf(args: Args): WhySubject {
   }
   if (args.has('pd')) return { type: 'route', region: regionOr1(args) };
   if (args.has('txn')) return { type: 'transaction', name: args.transaction() };
+  if (args.has('traffic')) return { type: 'traffic' };
   if (args.has('key')) return { type: 'key', key: args.key().bytes };
   // Without anything after them, these four words are keys.
   if (args.has('safe-ts'))

@@ -20,6 +20,7 @@ import {
 } from '../state/traffic.ts';
 import type { World } from '../state/world.ts';
 import { trafficLoad } from '../topics/traffic/loads.ts';
+import { sampleWaits } from './fold-load-waits.ts';
 import { foldVerdict } from './fold-verdict.ts';
 
 type EventOf<Type> = Extract<LoomEvent, { readonly type: Type }>;
@@ -52,12 +53,14 @@ export function finishSeconds(world: Own<World>, at: Micros): void {
   // If the cluster was restored from saved disks, its history does not start at time 0.
   if (world.records === 0) world.traffic = newTraffic(Math.floor(at / SECOND));
   while (at >= (world.traffic.current.second + 1) * SECOND) {
+    sampleWaits(world, (world.traffic.current.second + 1) * SECOND);
     finishSecond(world);
     // Days can pass without a record while all nodes are down. Skip ahead over the seconds that are too old to keep.
     const kept = world.traffic.demand.rate > 0 ? SECONDS_KEPT : RECENT_KEPT;
     const counts = ownCounts(world);
     counts.second = Math.max(counts.second, Math.floor(at / SECOND) - kept - 1);
   }
+  sampleWaits(world, at);
 }
 
 function finishSecond(world: Own<World>): void {
@@ -147,6 +150,14 @@ export function countCopies(
   if (count > 0) ownReplicaCounts(world, store, region).copied += count;
 }
 
+export function countStart(world: World, { op, request }: EventOf<'client/op-started'>): void {
+  if (isLoadOp(op) && isRaw(request)) ownCounts(world).started += 1;
+}
+
+export function countRetry(world: World, { op, error }: EventOf<'client/backed-off'>): void {
+  if (isLoadOp(op) && error.type === 'timed-out') ownCounts(world).timedOut += 1;
+}
+
 /**
  * Records the latency or the failure of a raw operation that a workload generator sent. Call it after `foldClient`,
  * which moves the operation to the client's `ended` list.
@@ -160,7 +171,11 @@ export function countOperation(
   const ended = world.clients[client]?.ended.at(-1);
   if (!isLoadOp(op) || !isRaw(request) || ended?.op !== op) return;
   const counts = ownCounts(world);
-  if (outcome.status !== 'ok') return void (counts.failed += 1);
+  if (outcome.status !== 'ok') {
+    const { why } = outcome;
+    if ((why.type === 'gave-up' ? why.last : why).type === 'timed-out') counts.timedOut += 1;
+    return void (counts.failed += 1);
+  }
   const times = own(world, counts, 'times');
   const time = at - ended.startedAt;
   const place = countWhile(times, (each) => each < time);

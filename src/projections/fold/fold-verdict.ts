@@ -5,7 +5,8 @@ import { newestItem } from '../state/activity.ts';
 import type { Bottleneck } from '../state/bottleneck.ts';
 import type { Own } from '../state/copy-on-write.ts';
 import type { World } from '../state/world.ts';
-import { bottleneckOf, lastChange, shareOf } from '../topics/traffic/bottleneck.ts';
+import { bottleneckOf, lastChange } from '../topics/traffic/bottleneck.ts';
+import { shareOf } from '../topics/traffic/limit-from-waits.ts';
 import { trafficLoad } from '../topics/traffic/loads.ts';
 import { put } from './fold-activity.ts';
 
@@ -17,11 +18,12 @@ const DRIFT = 0.1;
 const isConclusive = ({ limit: { type } }: Bottleneck): boolean =>
   type !== 'measuring' && type !== 'moving' && type !== 'outage';
 
-const gist = ({ limit, idle, refused, failed }: Bottleneck): unknown[] => [
+const gist = ({ limit, idle, refused, failed, timedOut }: Bottleneck): unknown[] => [
   limit,
   idle,
   refused > 0,
   failed > 0,
+  timedOut > 0,
 ];
 
 /** Equally busy stores take turns at being the busiest, so the ones on the screen stay while what it says of them is true. */
@@ -47,11 +49,14 @@ export function foldVerdict(world: Own<World>): void {
   const isCurrent = old !== undefined && old.held.at > lastChange(world);
   if (isCurrent && isConclusive(old.held)) {
     const { held } = old;
+    const next = asHeld(world, held, fresh);
+    // A limit that PD has begun to work on is no longer worth reading.
+    const isOutdated = next.limit.type === 'moving' && held.limit.type !== 'keeps-up';
     const agrees =
-      equalPlain(gist(held), gist(asHeld(world, held, fresh))) &&
+      equalPlain(gist(held), gist(next)) &&
       Math.abs(fresh.done - held.done) <= DRIFT * held.done;
     const doubts = agrees ? 0 : old.doubts + 1;
-    if (doubts < DOUBTS_MAX) return void (world.verdict = { ...old, doubts, outageAt });
+    if (doubts < DOUBTS_MAX && !isOutdated) return void (world.verdict = { ...old, doubts, outageAt });
   }
   const last = old?.last ?? null;
   const before = isCurrent ? old.before : last?.wanted === world.traffic.demand.rate ? last : null;

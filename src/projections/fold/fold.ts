@@ -56,11 +56,14 @@ import {
   countAnswer,
   countCopies,
   countOperation,
+  countRetry,
+  countStart,
   finishSeconds,
   foldDemand,
   foldProcessor,
   foldQueue,
 } from './fold-traffic.ts';
+import { followMessage, followProposal, followQueue } from './fold-load-waits.ts';
 import { own, type Own } from '../state/copy-on-write.ts';
 import { foldTrapMet, foldUndo } from './undo.ts';
 import type { World } from '../state/world.ts';
@@ -191,6 +194,7 @@ const inLoad: Fold<ClientEvent> = (world, at, { node }, event) => {
 const inProcessor: Fold<EventOf<`cpu/${string}`>> = (world, at, { node }, event) => {
   foldProcessor(world, at, node, event);
   foldQueued(world, event);
+  followQueue(world, at, event);
 };
 
 const inTransaction: Fold<ClientEvent> = (world, at, { node }, event) =>
@@ -222,6 +226,7 @@ const FOLDS: {
     foldPendingCall(world, at, event);
     foldCall(world, at, event);
     countAnswer(world, event);
+    followMessage(world, event);
   },
   'network/delivered': foldNetwork,
   'network/lost': foldNetwork,
@@ -339,7 +344,10 @@ const FOLDS: {
     foldInstalled(world, node, event.to);
     noteCaughtUp(world, at, node);
   },
-  'raftstore/proposed': (world, _at, _id, event) => foldProposed(world, event),
+  'raftstore/proposed': (world, _at, _id, event) => {
+    foldProposed(world, event);
+    followProposal(world, event);
+  },
   'raftstore/read-served': (world, _at, { node }, event) => foldServed(world, node, event),
   'raftstore/order-received': (world, _at, { node }, event) => foldOrder(world, node, event),
   'raftstore/admin-refused': (world, _at, { node }, event) => foldLateRefusal(world, node, event),
@@ -366,12 +374,14 @@ const FOLDS: {
     foldClient(world, at, node, event);
     foldTransactions(world, at, node, event);
     foldTwins(world, event.request);
+    countStart(world, event);
   },
   'client/stale-ts-chosen': inClient,
   'client/routed': inClient,
   'client/backed-off': (world, at, { node }, event) => {
     foldClient(world, at, node, event);
     foldPending(world, at, node, event);
+    countRetry(world, event);
   },
   'client/txn-cleaning': (world, at, { node }, event) => foldPending(world, at, node, event),
   'client/op-ended': (world, at, { node }, event) => {

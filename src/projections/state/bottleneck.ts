@@ -1,6 +1,7 @@
 // Types for the diagnosis of what limits the loads' throughput, and for the state that is kept between diagnoses.
 
 import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
+import type { LoadWait } from './traffic.ts';
 
 /** The CPU utilization at which a store counts as saturated. */
 export const FULL = 0.9;
@@ -16,17 +17,28 @@ export type Limit = Readonly<
   /** PD is moving replicas or leaders of busy Regions, or has only just finished. */
   | { type: 'moving' }
   /**
-   * Nearly all requests go to one Region, whose leader is at its limit. With `latch`, the cause is instead that writes
-   * to the same key must run one at a time.
+   * Requests wait in the queue of a store whose processor is filled by one Region that it leads. That Region gets
+   * nearly all requests, except with `hot-region`. With `leader-writes`, its followers share the reads and have time to
+   * spare. With `latch`, requests wait for their key instead, because writes to one key run one at a time.
    */
-  | { type: 'one-leader' | 'last-region' | 'one-key' | 'latch'; store: NodeId; region: RegionId }
-  /** Nearly all requests go to one Region, whose followers answer reads too. */
+  | {
+      type: 'one-leader' | 'hot-region' | 'leader-writes' | 'last-region' | 'one-key' | 'latch';
+      store: NodeId;
+      region: RegionId;
+    }
+  /** Requests wait in the queues of one Region's replicas, which all answer its reads. */
   | { type: 'replicas-full'; region: RegionId }
-  /** All working stores are at or near their limit. With `copying`, every write is also replicated to all of them. */
+  /** Requests wait in queues, and no store has time to spare. With `copying`, every store replicates every write. */
   | { type: 'copying' | 'all-full' }
-  /** The load is unbalanced: the busiest store is saturated, while the least busy one has spare capacity. */
+  /** Requests wait in the queue of the store `most`, while the store `least` has time to spare. */
   | { type: 'uneven'; most: StoreShare; least: StoreShare }
-  /** The counters show no cause. For example, slow links or disks can limit a load while no processor is busy. */
+  /** Clients back off after `ServerIsBusy`, although the store's processor has time to spare. */
+  | { type: 'short-queue'; store: NodeId }
+  /** Requests wait for the `disks` of these stores, or on these `links`, which a fault has made slow or lossy. */
+  | { type: 'slowed'; disks: readonly NodeId[]; links: readonly (readonly [NodeId, NodeId])[] }
+  /** Nothing is faulty or full, but so many requests are on their way that clients skip the rest. */
+  | { type: 'round-trips' }
+  /** The waits point to no single cause. */
   | { type: 'unexplained' }
 >;
 
@@ -35,6 +47,12 @@ export interface StoreShare {
   readonly store: NodeId;
   readonly leads: number;
   readonly holds: number;
+}
+
+/** The share of all measured time that the operations of one Region spent on one wait. */
+export interface WaitShare extends Omit<LoadWait, 'weight'> {
+  readonly region: RegionId;
+  readonly share: number;
 }
 
 /**
@@ -48,7 +66,11 @@ export interface Reading {
   readonly failed: number;
   /** Requests that got `ServerIsBusy`. */
   readonly refused: number;
+  readonly skipped: number;
+  readonly timedOut: number;
   readonly median: Micros | null;
+  /** Where the time went, the largest share first. */
+  readonly waits: readonly WaitShare[];
   /** The Regions that answered requests. */
   readonly regions: readonly RegionId[];
   /**

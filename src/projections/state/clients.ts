@@ -162,6 +162,15 @@ export interface Try {
   readonly readIndex?: number;
 }
 
+/** How far a call has come. A null time means that the message is lost or held. */
+export type CallProgress = Readonly<
+  /** The store starts to work on the request at `startsAt`, unless it queues the request first. */
+  | { stage: 'request'; startsAt: Micros | null }
+  | { stage: 'queued' }
+  | { stage: 'proposed'; index: number }
+  | { stage: 'answer'; arrivesAt: Micros | null }
+>;
+
 export interface Operation {
   /** Its number in the recording. */
   readonly op: number;
@@ -181,6 +190,8 @@ export interface Operation {
   readonly calls: readonly number[];
   /** Its newest calls, oldest first. */
   readonly tries?: readonly Try[];
+  /** How far its newest call has come. Only the operations of raw loads have this. */
+  readonly progress?: CallProgress;
   /** Its newest call to PD, unless it has chosen a store since. */
   readonly pdCall?: { readonly id: number; readonly wants: 'region' | 'timestamp' };
   /** It has chosen a store, and the call is not sent yet. */

@@ -50,7 +50,48 @@ export interface TrafficSecond extends Operations {
 export interface Counts extends Operations {
   /** The durations of the successful operations, in ascending order. */
   readonly times: readonly Micros[];
+  /** How many operations started. The loads skipped the rest of those that they wanted. */
+  readonly started: number;
+  /** How many calls got no answer within `client.rpc-timeout`. */
+  readonly timedOut: number;
   readonly stores: Readonly<Record<NodeId, StoreCounts>>;
+  /** Where the open operations were found waiting, keyed by their Region. Those without a Region yet are under 0. */
+  readonly samples: Readonly<Record<RegionId, RegionSamples>>;
+}
+
+/** What an operation of a load can wait for. Each of these means the same as in a trace. */
+export type LoadCost =
+  | 'network'
+  | 'busy'
+  | 'room'
+  | 'cpu'
+  | 'latch'
+  | 'disk'
+  | 'majority'
+  | 'snapshot'
+  | 'apply'
+  | 'answer'
+  | 'leader'
+  | 'route'
+  | 'paused'
+  | 'full'
+  | 'store'
+  | 'pd';
+
+/** A part of the time that operations took: what they waited for, and where. */
+export interface LoadWait {
+  readonly cost: LoadCost;
+  /** One node, or the sender and the receiver of a message. */
+  readonly nodes: readonly NodeId[];
+  /** The part's size. Only its ratio to other parts of the same list means anything. */
+  readonly weight: number;
+}
+
+/** What one second's samples found among a Region's operations. Each operation adds a weight of 1 to each sample. */
+export interface RegionSamples {
+  readonly waits: Readonly<Record<string, LoadWait>>;
+  /** In how many samples the Region had so many operations under way that its traffic would skip the next one. */
+  readonly atLimit: number;
 }
 
 /** One second's counts for a store. They cover all client requests, including those that are not part of a load. */
@@ -89,7 +130,10 @@ export const newCounts = (second: number): Counts => ({
   failed: 0,
   slowest: null,
   times: [],
+  started: 0,
+  timedOut: 0,
   stores: {},
+  samples: {},
 });
 
 export const newTraffic = (second = 0): Traffic => ({

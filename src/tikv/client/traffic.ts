@@ -81,7 +81,7 @@ const underWayIn = (region: Region | null, { regionOf, unanswered }: TrafficClie
     .length;
 
 /** The limit grows with a Region's share of the keys, so that a split does not multiply the waiting requests. */
-function limitOf(region: Region | null, keys: TrafficOptions['keys']): number {
+export function limitOf(region: Region | null, keys: TrafficOptions['keys']): number {
   if (region === null || keys !== 'all') return UNANSWERED_MAX;
   const held = NAMES.filter((name) => regionHolds(region, name)).length;
   return UNANSWERED_MIN + Math.floor(((UNANSWERED_MAX - UNANSWERED_MIN) * held) / NAMES.length);

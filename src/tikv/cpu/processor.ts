@@ -18,7 +18,7 @@ export const PROCESSOR_TIMER = 'cpu';
 /** Copying never puts a processor further behind than this, so a store that copies too much still serves requests. */
 export const BACKLOG_MAX: Micros = SECOND;
 
-const QUEUE_IS_FULL: RegionError = {
+export const QUEUE_IS_FULL: RegionError & { type: 'ServerIsBusy' } = {
   type: 'ServerIsBusy',
   reason: 'its queue is full',
   backoffMs: 0,

@@ -11,6 +11,7 @@ export const WISH_ICONS: Readonly<Record<Wish['type'], IconName>> = {
   kill: 'kill',
   store: 'add',
   grow: 'add',
+  repair: 'restart',
   divide: 'cut',
   scatter: 'send',
   request: 'send',

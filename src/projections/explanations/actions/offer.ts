@@ -49,6 +49,7 @@ export type Wish =
         | 'divide'
         | 'scatter'
         | 'grow'
+        | 'repair'
         | (typeof STAGED)[number];
     }
   | { readonly type: 'request'; readonly client: NodeId; readonly request: ClientRequest }

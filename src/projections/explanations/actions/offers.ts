@@ -23,6 +23,7 @@ import { loadOffer } from './load-offer.ts';
 import { conflictOffer, moveOffer, paymentOffer } from './money-offers.ts';
 import { freeClients, knowsLeader, noFreeClient, withSetup, writeObstacle } from './obstacles.ts';
 import { BALANCE, cannot, type Offer, type Wish } from './offer.ts';
+import { repairOffer } from './repair-offer.ts';
 import { requestOffer } from './request-offer.ts';
 import { divideOffer, scatterOffer, splitOffer } from './split-offer.ts';
 import { zoneNames, zoneOf } from '../../topics/cluster/zone.ts';
@@ -46,6 +47,8 @@ export function offerOf(world: World, wish: Wish): Offer {
       return storeOffer(world, 1);
     case 'grow':
       return storeOffer(world, GROWTH);
+    case 'repair':
+      return repairOffer(world);
     case 'scatter':
       return scatterOffer(world);
     case 'divide':

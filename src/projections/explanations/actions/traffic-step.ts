@@ -3,14 +3,16 @@
 import { t } from '../../../language/translate.ts';
 import { RATE_MAX, type Load } from '../../../tikv/client/load.ts';
 import { trafficOptions } from '../../../tikv/client/traffic.ts';
-import type { Bottleneck, StoreShare } from '../../state/bottleneck.ts';
+import { settingsFrom } from '../../../tikv/config.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import type { Bottleneck, Limit, StoreShare } from '../../state/bottleneck.ts';
 import { nodeName } from '../../state/format.ts';
-import { isPaused } from '../../state/pd.ts';
 import type { World } from '../../state/world.ts';
 import { leaderOf } from '../../topics/cluster/questions.ts';
 import { mapRegions } from '../../topics/cluster/region-map.ts';
-import { shareOf } from '../../topics/traffic/bottleneck.ts';
+import { balances, evictorOf } from '../../topics/traffic/balancing.ts';
 import { changedLoad } from '../../topics/traffic/changed-load.ts';
+import { nearlyFullStores, shareOf } from '../../topics/traffic/limit-from-waits.ts';
 import type { Step } from './offer.ts';
 import { offerOf } from './offers.ts';
 import { firstRepair } from './repair.ts';
@@ -19,6 +21,8 @@ import { firstRepair } from './repair.ts';
 const MORE = 100;
 /** Less traffic is this share of what the cluster manages, because uneven stores fill up sooner. */
 const LESS = 0.7;
+
+const UNDIAGNOSED: readonly Limit['type'][] = ['stopped', 'measuring', 'moving', 'outage', 'unexplained'];
 
 type Sender = NonNullable<World['traffic']['lastLoad']>;
 
@@ -30,7 +34,7 @@ const changing = ({ client, load }: Sender, label: string, change: Partial<Load>
 const wishing = (
   world: World,
   label: string,
-  type: 'divide' | 'grow' | 'scatter' | 'kill',
+  type: 'divide' | 'grow' | 'scatter' | 'kill' | 'repair',
 ): Step | null => (offerOf(world, { type }).ok ? { label, wish: { type } } : null);
 
 export function trafficStep(world: World, sender: Sender, held: Bottleneck): Step | null {
@@ -45,17 +49,20 @@ export function trafficStep(world: World, sender: Sender, held: Bottleneck): Ste
     return changing(sender, t('Start the traffic'), {});
   const repair = firstRepair(world);
   // A change to this load may do nothing about another one.
-  if (repair !== null || world.traffic.demand.rate !== load.rate) return repair;
-  if (limit.type === 'keeps-up') return nextLimit(world, sender, held);
-  if (limit.type === 'moving' || limit.type === 'outage') return null;
+  if (world.traffic.demand.rate !== load.rate) return repair;
+  if (limit.type === 'keeps-up') return repair ?? nextLimit(world, sender, held);
+  if (UNDIAGNOSED.includes(limit.type)) return repair;
+  if (repair !== null && gainsFromStore(held)) return repair;
   const rate = Math.floor((done * LESS) / 10) * 10;
   return (
     remedy(world, sender, held) ??
-    (rate > 0 && limit.type !== 'unexplained'
-      ? changing(sender, t('Less traffic'), { rate })
-      : null)
+    (rate > 0 ? changing(sender, t('Less traffic'), { rate }) : null)
   );
 }
+
+/** A store that comes back helps only if it takes work from the full ones. Among many copies, it mostly adds one more. */
+const gainsFromStore = ({ limit: { type }, stores }: Bottleneck): boolean =>
+  type === 'all-full' || type === 'replicas-full' || (type === 'copying' && stores.length <= 2);
 
 function nextLimit(world: World, sender: Sender, held: Bottleneck): Step | null {
   const { load } = sender;
@@ -73,15 +80,12 @@ function nextLimit(world: World, sender: Sender, held: Bottleneck): Step | null 
     : wishing(world, t('Kill a leader'), 'kill');
 }
 
-const balances = ({ pd, settings, at }: World, what: 'leader' | 'region'): boolean =>
-  settings[`schedule.${what}-schedule-limit`] > 0 &&
-  pd.schedulers.some((each) => each.name === `balance-${what}-scheduler` && !isPaused(each, at));
-
 function remedy(world: World, sender: Sender, held: Bottleneck): Step | null {
   const { load } = sender;
   const { limit, stores, idle, regions } = held;
   const { reads, keys } = trafficOptions(load);
-  const canSpread = stores.length > 1 && balances(world, 'leader');
+  const canLead = stores.filter((store) => evictorOf(world, store) === null);
+  const canSpread = canLead.length > 1 && balances(world, 'leader');
   const divide = canSpread ? wishing(world, t('Split the data'), 'divide') : null;
   const scatter = canSpread
     ? wishing(world, divide ? t('Split and scatter the keys') : t('Scatter the keys'), 'scatter')
@@ -89,13 +93,24 @@ function remedy(world: World, sender: Sender, held: Bottleneck): Step | null {
   // New stores must take Regions over, and not just get another copy of each.
   const canGrow = balances(world, 'region') && (world.pd.maxReplicas ?? Infinity) <= stores.length;
   const grow = canGrow ? wishing(world, t('Add three stores'), 'grow') : null;
+  const hasRoom = nearlyFullStores(world, held).length === 0;
   switch (limit.type) {
     case 'one-leader':
+    case 'hot-region':
       return divide;
+    case 'leader-writes':
+      return keys === 'all' ? divide : scatter;
+    case 'short-queue':
+      return {
+        label: t('Lengthen the queues'),
+        command: { type: 'config-set', name: 'cpu.queue-limit', value: settingsFrom({})['cpu.queue-limit'] },
+      };
+    case 'slowed':
+      return hasRoom ? wishing(world, t('Repair the slow parts'), 'repair') : null;
     case 'last-region':
       return scatter;
     case 'latch':
-      return changing(sender, t('Scatter the keys'), { keys: 'all' });
+      return hasRoom ? changing(sender, t('Scatter the keys'), { keys: 'all' }) : null;
     case 'one-key':
       return reads === 100 && stores.length - idle.length > 1
         ? changing(sender, t('Read from followers'), { path: 'any' })
@@ -111,12 +126,24 @@ function remedy(world: World, sender: Sender, held: Bottleneck): Step | null {
       return regions.length >= stores.length + Number(reads > 0) ? grow : null;
     case 'uneven':
       return (
+        endEviction(world, limit.least.store) ??
         (regions.length < stores.length ? divide : null) ??
         (balances(world, 'leader') ? null : leaderMove(world, held, limit.most))
       );
     default:
       return null;
   }
+}
+
+function endEviction(world: World, node: NodeId): Step | null {
+  const name = evictorOf(world, node);
+  const store = Object.values(world.pd.stores).find((each) => each.node === node)?.id;
+  return name === 'evict-leader-scheduler' && store !== undefined
+    ? {
+        label: t('Let {store} lead again', { store: nodeName(node) }),
+        command: { type: 'pd', request: { type: 'remove-scheduler', name, store } },
+      }
+    : null;
 }
 
 /** This lasts only while PD does not balance the leaders itself. */

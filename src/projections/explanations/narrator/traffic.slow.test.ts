@@ -80,7 +80,16 @@ test.each([
     /unevenly spread.*leads 6/,
     'Move a leader',
   ],
-  [['lag c1 600ms', `${MORE} --keys one`, 8], /^(?!.*latch).*No processor is full/, null],
+  [['lag c1 600ms', MORE, 8], /network holds requests up.*c1’s slow links|slow link c1–S\d/, 'Repair'],
+  [['disk s1 slow 600ms', 'disk s2 slow 600ms', 'disk s3 slow 600ms', MORE, 8], /Slow disks.*disks of S/, 'Repair'],
+  [[`${MORE} --reads 30 --path any`, 6], /^(?!.*limit too).*only the leader, S\d, takes writes/, 'Split the data'],
+  [['config set cpu.request-time 200', `${MORE} --reads 100`, 14], /^(?!.*about 0).*too late.*time out/, 'Split the data'],
+  [['config set cpu.queue-limit 1', MORE, 8], /queue is too short/, 'Lengthen the queues'],
+  [
+    ['scheduler add evict-leader s1', 'try divide', 12, 'load traffic 130/s --reads 100', 9],
+    /unevenly spread.*evict-leader-scheduler keeps leaders away from S1/,
+    'Let S1 lead again',
+  ],
   [['config set cpu.queue-limit 10', MORE, 7], /ServerIsBusy/, 'Split the data'],
   [['config set split.qps-threshold 30', `${MORE} --reads 100`, 13], /split by itself/, null],
   [[4, 'try kill', 9], /is down.*Nothing is lost.*keeps up without.*It fell to/, 'Bring'],
@@ -127,10 +136,12 @@ test('the oracle rejects a wrong number, window or limit', async () => {
     { full: [] },
     { limit: { type: 'outage', regions: [1], silent: [] } },
     { limit: { type: 'replicas-full', region: 1 } },
+    { limit: { type: 'slowed', disks: [store], links: [] } },
+    { limit: { type: 'short-queue', store } },
     ...(['keeps-up', 'moving', 'copying', 'all-full'] as const).map((type) => ({
       limit: { type },
     })),
-    ...(['last-region', 'one-key', 'latch'] as const).map((type) => ({
+    ...(['last-region', 'one-key', 'latch', 'leader-writes', 'hot-region'] as const).map((type) => ({
       limit: { type, store, region: 1 },
     })),
   ];

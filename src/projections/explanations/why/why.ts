@@ -23,9 +23,11 @@ import { whySafeTs } from './safe-ts/safe-ts.ts';
 import { whyRegion, whyStore, whyVote } from './store.ts';
 import type { WhySubject } from './answer/subject.ts';
 import { whyTransaction } from './clients/transaction.ts';
+import { whyTraffic } from './traffic.ts';
 import { whyLink } from './replicas/why-down.ts';
 import type { Decision } from '../../topics/rules/decision.ts';
 import { citationLines, originLines } from '../../topics/rules/source-words.ts';
+import { breakdownSentence } from '../../topics/traffic/wait-breakdown.ts';
 import { nearestRuling } from './answer/main-rule.ts';
 import { blamedRuling } from './blame/blamed-decision.ts';
 import { headingOf } from './answer/statements.ts';
@@ -70,6 +72,7 @@ const SUBJECTS: ByType<WhySubject, Explanation, [asked: Asked]> = {
 
   key: ({ key, space }, asked) => whyKey(asked, key, space),
 
+  traffic: (_subject, asked) => whyTraffic(asked),
   client: ({ client }, asked) => whyClient(asked, client),
   operation: ({ op }, asked) => whyOperation(asked, op),
   transaction: ({ name }, asked) => whyTransaction(asked, name),
@@ -78,7 +81,7 @@ const SUBJECTS: ByType<WhySubject, Explanation, [asked: Asked]> = {
 /** Answers a why question about `subject`. The answer is never empty. */
 export function why(question: Asked, subject: WhySubject): WhyAnswer {
   const asked = atNow(question);
-  const isDecided = !['link', 'route', 'message', 'event'].includes(subject.type);
+  const isDecided = !['link', 'route', 'message', 'event', 'traffic'].includes(subject.type);
   const { brief, roots: own, grounds, claims } = byType(SUBJECTS, subject, asked);
   const roots = [
     ...own,
@@ -151,7 +154,8 @@ export function whyText({ brief, main, reasons, chain }: WhyAnswer): string {
   const first = reasonSentence(brief.reason);
   const [opening] = reasons;
   const details = opening && isRepeat(brief, opening) ? answer.slice(1) : answer;
-  return [first, ...overridden, ...brief.remarks, ...details, ...heading, ...steps]
+  const waits = brief.breakdown?.length ? [breakdownSentence(brief.breakdown)] : [];
+  return [first, ...overridden, ...waits, ...brief.remarks, ...details, ...heading, ...steps]
     .filter((line) => line !== '')
     .join('\n');
 }

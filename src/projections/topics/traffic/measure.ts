@@ -13,6 +13,10 @@ export interface TrafficMeasure {
   readonly wanted: number;
   readonly done: number;
   readonly failed: number;
+  /** Operations that the loads wanted but never started, because too many were under way. */
+  readonly skipped: number;
+  /** Calls whose clients stopped waiting for an answer. A read then tries again, and a write fails. */
+  readonly timedOut: number;
   /** How long the operations took that were done. Null if there were none. */
   readonly median: Micros | null;
   readonly p99: Micros | null;
@@ -68,6 +72,8 @@ function measure(counts: readonly Counts[]): TrafficMeasure {
     wanted: sum(counts, (each) => each.wanted) / seconds,
     done: times.length / seconds,
     failed: sum(counts, (each) => each.failed) / seconds,
+    skipped: Math.max(0, sum(counts, (each) => each.wanted - each.started)) / seconds,
+    timedOut: sum(counts, (each) => each.timedOut) / seconds,
     median: quantile(times, 50),
     p99: quantile(times, 99),
     stores: merged(

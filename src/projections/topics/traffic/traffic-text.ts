@@ -6,6 +6,8 @@ import { duration, nodeName } from '../../state/format.ts';
 import type { StableWorld } from '../../state/world.ts';
 import { storesOf } from '../cluster/questions.ts';
 import type { StoreMeasure, TrafficMeasure } from './measure.ts';
+import { breakdownOf, breakdownSentence } from './wait-breakdown.ts';
+import { waitShares } from './wait-shares.ts';
 import { advice } from '../wording/advice.ts';
 
 /** A single request in a minute must not read as none. */
@@ -16,7 +18,8 @@ export function trafficText(
   measure: TrafficMeasure,
   diagnosis: string | null,
 ): string {
-  const { seconds, wanted, done, failed, median, p99, stores } = measure;
+  const { seconds, wanted, done, failed, skipped, median, p99, stores } = measure;
+  const parts = breakdownOf(waitShares(world, seconds));
   const hasLoad = wanted + done + failed > 0;
   if (!hasLoad && Object.keys(stores).length === 0)
     return world.traffic.demand.rate > 0
@@ -45,6 +48,11 @@ export function trafficText(
             failed: rounded(failed),
           })
         : t('no load of raw keys ran.'),
+      skipped >= 1
+        ? t('Clients skipped {skipped} per second, because too many were under way.', {
+            skipped: rounded(skipped),
+          })
+        : null,
     ]),
     ...(median === null || p99 === null
       ? []
@@ -54,6 +62,7 @@ export function trafficText(
             p99: duration(p99),
           }),
         ]),
+    ...(parts.length === 0 ? [] : [breakdownSentence(parts)]),
     // One table would be too wide for the palette.
     ...table([t('busy'), t('copying'), t('served/s'), t('copied/s')], processorCells),
     ...table([t('queue'), t('mean wait'), t('refused/s')], queueCells),

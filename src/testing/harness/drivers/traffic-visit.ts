@@ -9,6 +9,7 @@ import type { Told } from '../../../projections/explanations/narrator/told.ts';
 import { narrateTraffic } from '../../../projections/explanations/narrator/traffic.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { measureTraffic } from '../../../projections/topics/traffic/measure.ts';
+import { breakdownOf } from '../../../projections/topics/traffic/wait-breakdown.ts';
 import { TRAFFIC_CLUSTER } from '../../../projections/topics/traffic/traffic-cluster.ts';
 import { SECOND } from '../../../tikv/ids.ts';
 import { NarrationOracle } from '../oracles/narration-oracle.ts';
@@ -148,10 +149,12 @@ function wrongWords({ settings }: World, now: Heard): string[] {
       1000 / cost,
       claim.stores.length,
       claim.stores.length - claim.idle.length,
+      ...('region' in limit ? [limit.region] : []),
+      ...breakdownOf(claim.waits).map(({ percent }) => percent),
       ...shares.flatMap(({ leads, holds }) => [leads, holds]),
     ];
   });
-  const median = now.claims.find((claim) => 'limit' in claim)?.median ?? 0;
+  const timeout = settings['client.rpc-timeout'] * 1000;
   return [...text.matchAll(/\b(\d+(?:\.\d+)?)(?:\s(m?s)\b)?/g)]
     .filter(
       ([, number]) =>
@@ -161,7 +164,7 @@ function wrongWords({ settings }: World, now: Heard): string[] {
     )
     .filter(
       ([, number, unit]) =>
-        !unit || Math.abs(Number(number) * (unit === 's' ? SECOND : 1000) - median) > median / 20,
+        !unit || Math.abs(Number(number) * (unit === 's' ? SECOND : 1000) - timeout) > timeout / 20,
     )
     .map(([number]) => `“${text}” has no claim for ${number}`);
 }

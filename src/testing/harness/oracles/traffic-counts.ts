@@ -17,6 +17,8 @@ interface Span {
 
 interface Note {
   readonly what:
+    | 'started'
+    | 'timed-out'
     | 'done'
     | 'failed'
     | 'serving'
@@ -44,6 +46,13 @@ const rank = (times: readonly number[], percent: number): number | null =>
   times.toSorted((a, b) => a - b).find((_, place) => (place + 1) * 100 >= percent * times.length) ??
   null;
 
+function isTimeout(event: JournalRecord['event']): boolean {
+  if (event.type === 'client/backed-off') return event.error.type === 'timed-out';
+  if (event.type !== 'client/op-ended' || event.outcome.status === 'ok') return false;
+  const { why } = event.outcome;
+  return why.type === 'timed-out' || (why.type === 'gave-up' && why.last.type === 'timed-out');
+}
+
 export class TrafficCounts {
   readonly loads: (Span & { readonly load: Load })[] = [];
   /** The time that each request spent in a store's queue. */
@@ -66,8 +75,11 @@ export class TrafficCounts {
       event.type === 'client/op-started' &&
       isOfLoad(event.op) &&
       ['put', 'get'].includes(event.request.type)
-    )
+    ) {
       this.#started.set(event.op, at);
+      note('started');
+    }
+    if ('op' in event && this.#started.has(event.op ?? 0) && isTimeout(event)) note('timed-out');
     if (event.type === 'client/op-ended' && this.#started.has(event.op))
       note(
         event.outcome.status === 'ok' ? 'done' : 'failed',
@@ -163,6 +175,8 @@ export class TrafficCounts {
       wanted: rate(total(wanted)),
       done: rate(times.length),
       failed: rate(amounts(notes, 'failed').length),
+      skipped: rate(Math.max(0, total(wanted) - amounts(notes, 'started').length)),
+      timedOut: rate(amounts(notes, 'timed-out').length),
       median: rank(times, 50),
       p99: rank(times, 99),
       stores,

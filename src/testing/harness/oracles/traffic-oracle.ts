@@ -150,7 +150,10 @@ export class TrafficOracle {
 
     const { wanted, done } = counted;
     const keepsUp = done > 0 && wanted - done <= Math.max(wanted / 20, 1 / seconds) + EPSILON;
-    needs('another rate', seconds >= 2 && keepsUp === (limit.type === 'keeps-up'));
+    needs(
+      'another rate',
+      seconds >= 2 && (limit.type === 'moving' || keepsUp === (limit.type === 'keeps-up')),
+    );
     const served = total(Object.values(measured).map((each) => each.served));
     const requests = this.#facts
       .all('client/op-started')
@@ -161,20 +164,44 @@ export class TrafficOracle {
     const isShare = ({ store, leads, holds }: StoreShare): boolean =>
       used.filter(({ leader }) => leader === store).length === leads &&
       used.filter(({ holders }) => holders.includes(store)).length === holds;
-    if ('store' in limit) {
+    if (limit.type === 'short-queue')
+      needs('refusals', (measured[limit.store]?.refused ?? 0) > 0);
+    if (limit.type === 'round-trips') needs('skipped requests', counted.skipped > 0);
+    if (limit.type === 'slowed')
+      needs(
+        'slow disks or changed links',
+        limit.disks.length + limit.links.length > 0 &&
+          limit.disks.every((store) =>
+            this.#facts.all('disk/fault-set').some(({ event }) => event.node === store),
+          ) &&
+          limit.links.every(([a, b]) =>
+            this.#facts
+              .all('network/link-set')
+              .some(({ event }) => [event.from, event.to].every((end) => end === a || end === b)),
+          ),
+      );
+    if ('store' in limit && 'region' in limit) {
       const { store, region, type } = limit;
       needs(
         'that leader',
         used.some(({ id, leader }) => id === region && leader === store),
       );
-      needs(
-        'a full leader, unless a latch is the limit',
-        full.includes(store) === (type !== 'latch'),
+      needs('a full leader, unless a latch is the limit', type === 'latch' || full.includes(store));
+      const own = measured[store]?.served ?? 0;
+      const followers = stores.filter(
+        (each) => each !== store && measured[each]?.replicas[region]?.served,
       );
-      needs(
-        'nearly all answers from it',
-        type === 'latch' || (measured[store]?.replicas[region]?.served ?? 0) >= 0.8 * served,
-      );
+      if (type === 'leader-writes')
+        needs(
+          'writes, and a follower that serves and has room',
+          written.length > 0 && followers.some((each) => busy(each) < 0.8),
+        );
+      else if (type === 'hot-region')
+        needs(
+          'a Region that is most of its store’s work, but not of all',
+          (measured[store]?.replicas[region]?.served ?? 0) >= 0.8 * own && own < served,
+        );
+      else needs('nearly all answers from it', type === 'latch' || own >= 0.8 * served);
       needs(
         'another number of keys',
         new Set(keys).size <= 1 === (type === 'latch' || type === 'one-key'),
@@ -187,12 +214,13 @@ export class TrafficOracle {
         );
       if (type === 'latch') needs('one write after another', this.#inRaft(store, from, at));
     }
-    if (limit.type === 'replicas-full')
+    if (limit.type === 'replicas-full') {
+      const servers = stores.filter((store) => measured[store]?.replicas[limit.region]?.served);
       needs(
-        'a full store, and answers from followers',
-        full.length > 0 &&
-          stores.filter((store) => measured[store]?.replicas[limit.region]?.served).length > 1,
+        'several replicas that answer, and none with room',
+        servers.length > 1 && servers.every((store) => busy(store) >= 0.8),
       );
+    }
     if (limit.type === 'moving')
       needs('an operator', layout.isMoving || this.#facts.all('pd/operator-ended').some(isWithin));
     if (limit.type === 'copying' || limit.type === 'all-full')

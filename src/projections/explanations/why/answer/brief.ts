@@ -11,6 +11,7 @@ import type { Act, GivenCommand } from '../../../state/acts.ts';
 import { requestWords } from '../../../topics/clients/request-words.ts';
 import { namesIn, nodeName } from '../../../state/format.ts';
 import type { Trace } from '../../../topics/trace/trace.ts';
+import type { BreakdownPart } from '../../../topics/traffic/wait-breakdown.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
 import { actorSubject, OWN_VOICE, type VoiceAt } from '../../../topics/wording/voice.ts';
 import { actWords, deedWords, ruleOffWords, withStanding } from './deed-words.ts';
@@ -90,6 +91,8 @@ export interface Brief {
   readonly reason: Reason;
   /** A breakdown of where the time went, or null if the question is not about something with a duration. */
   readonly trace: Trace | null;
+  /** Where the time of all the loads' requests goes, if the question is about them. */
+  readonly breakdown?: readonly BreakdownPart[];
   /** Sentences that follow the reason. */
   readonly remarks: readonly string[];
   /** Oldest first. */

@@ -15,6 +15,8 @@ export type WhySubject =
   | { readonly type: 'route'; readonly region: RegionId }
   /** Why a PD group has this leader, or none, and what one of its members is. */
   | { readonly type: 'member'; readonly member: NodeId }
+  /** What limits the loads. */
+  | { readonly type: 'traffic' }
   | { readonly type: 'client'; readonly client: NodeId }
   | { readonly type: 'operation'; readonly op: number }
   /** Without `space`, the transactional key is meant if there is one. */

@@ -1,0 +1,304 @@
+// The headline and the reason for each limit of the traffic.
+
+import { paragraph, t } from '../../../language/translate.ts';
+import type { Load } from '../../../tikv/client/load.ts';
+import { trafficOptions } from '../../../tikv/client/traffic.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import type { Bottleneck, Limit, LoadVerdict } from '../../state/bottleneck.ts';
+import { counted, listed, nameIn, nodeName, nodeNames } from '../../state/format.ts';
+import { linkKey, type World } from '../../state/world.ts';
+import { balances, evictorOf } from '../../topics/traffic/balancing.ts';
+import { nearlyFullStores } from '../../topics/traffic/limit-from-waits.ts';
+import { stalledRegions } from '../../topics/traffic/outage.ts';
+import { breakdownOf, breakdownSentence } from '../../topics/traffic/wait-breakdown.ts';
+import type { Words } from './told.ts';
+
+export function kindOf(load: Load): 'write' | 'read' | 'request' {
+  const { reads } = trafficOptions(load);
+  return reads === 0 ? 'write' : reads === 100 ? 'read' : 'request';
+}
+
+/**
+ * Rounds a high rate to a multiple of five. A rate that is measured over a few seconds varies by one or two, and that
+ * noise should not look like a change in the cluster's capacity.
+ */
+export const about = (rate: number): number => (rate < 40 ? Math.round(rate) : 5 * Math.round(rate / 5));
+
+/** `then` ends with what the cluster manages, and `aside` says what would or would not help. */
+export type LimitWords = Words & { readonly aside?: string | null };
+
+/** Returns null if nothing limits the traffic, or if that is not known yet. */
+export function limitWords(
+  world: World,
+  { held, before }: LoadVerdict,
+  load: Load,
+): LimitWords | null {
+  const { limit, stores, idle } = held;
+  const kind = world.traffic.demand.rate === load.rate ? kindOf(load) : 'request';
+  const store = 'store' in limit ? nodeName(limit.store) : '';
+  const done = about(held.done);
+  const pace = t('The cluster manages {done} of {wanted} a second.', {
+    done: Math.round(held.done),
+    wanted: Math.round(held.wanted),
+  });
+  const paced = (what: string, reason: string | null, aside?: string | null): LimitWords => ({
+    what,
+    then: paragraph([reason, pace]),
+    aside: aside ?? null,
+  });
+  // A store also spends time on requests whose clients have given up, so `done` is then less than it manages.
+  if (held.timedOut > held.done / 10 && 'store' in limit && limit.type !== 'latch')
+    return paced(
+      t('{store} answers too late.', { store }),
+      t('Its processor cannot keep up, so requests wait too long in its queue.'),
+    );
+  switch (limit.type) {
+    case 'stopped':
+    case 'measuring':
+    case 'keeps-up':
+      return null;
+    case 'outage':
+      return outageWords(world, limit);
+    case 'moving':
+      return {
+        what: t('PD is moving the work around.'),
+        then: t(
+          'It moves leaders and replicas a few at a time, while the traffic goes on. It is too early to say how much that helps.',
+        ),
+      };
+    case 'one-leader':
+      return {
+        what:
+          before?.limit.type === 'one-leader' &&
+          world.deeds.list.at(-1)?.command.type === 'join' &&
+          idle.length > 0
+            ? t('More stores did not help.')
+            : t('One leader cannot keep up.'),
+        then: t(
+          '{isAll, select, true {Every} other {Nearly every}} {kind, select, write {write} read {read} other {request}} goes through {store}, which manages about {done} a second.',
+          { isAll: held.regions.length === 1, kind, store, done },
+        ),
+        aside: moreStoresSentence(held),
+      };
+    case 'hot-region':
+      return paced(
+        t('One Region fills a whole store.'),
+        t('Requests for Region {region} wait at its leader, {store}.', {
+          region: limit.region,
+          store,
+        }),
+        t('Moving that Region would only move the queue.'),
+      );
+    case 'leader-writes':
+      return paced(
+        t('The leader is still full.'),
+        t(
+          'The followers share the reads and have time to spare. But only the leader, {store}, takes writes, and it gets its share of the reads too.',
+          { store },
+        ),
+      );
+    case 'last-region':
+      return {
+        what:
+          kind === 'read'
+            ? t('The newest keys are all in one Region.')
+            : t('Every new key lands in the last Region.'),
+        then: t(
+          'Keys are kept in order, so growing keys, such as timestamps, all go to the end. One leader gets them all and manages about {done} a second, however many stores there are.',
+          { done },
+        ),
+      };
+    case 'one-key':
+      return {
+        what: t('A key cannot be split.'),
+        then: t('It is in one Region, whose leader, {store}, manages about {done} a second.', {
+          store,
+          done,
+        }),
+        aside: t('More Regions or stores would not help.'),
+      };
+    case 'latch':
+      return paced(
+        t('A key cannot be split.'),
+        t(
+          'Writes to one key take turns at {store}. Each holds the key’s latch until Raft has committed it.',
+          { store },
+        ),
+        nextLimitSentence(world, held),
+      );
+    case 'replicas-full':
+      return paced(
+        t('Followers have their limit too.'),
+        t('The reads go to one Region, and only its replicas can answer them.'),
+      );
+    case 'copying':
+      return {
+        what: t('Every store copies every write.'),
+        then: t(
+          'The leaders share the requests, but each store must still copy the others’ writes. So {number} stores manage about {done} a second, not {number} times {alone}.',
+          {
+            number: counted(stores.length),
+            done,
+            alone: Math.round(1000 / world.settings['cpu.request-time']),
+          },
+        ),
+      };
+    case 'all-full':
+      return paced(
+        t('Every store is busy.'),
+        kind === 'read'
+          ? t('A read is not copied, so each store adds its full speed.')
+          : (world.pd.maxReplicas ?? 1) > 1
+            ? t(
+                'The leaders share the writes, but followers must still copy each one. So a store adds only part of its speed.',
+              )
+            : null,
+      );
+    case 'uneven': {
+      const { what, then } = unevenWords(limit);
+      return paced(what, then, balanceSentence(world, limit));
+    }
+    case 'short-queue':
+      return paced(
+        t('{store}’s queue is too short.', { store }),
+        t(
+          'Its processor has time to spare, but a full queue answers ServerIsBusy, and clients then wait long before they try again.',
+        ),
+      );
+    case 'slowed': {
+      const { what, then } = slowedWords(world, limit);
+      return paced(what, then, nextLimitSentence(world, held));
+    }
+    case 'round-trips':
+      return paced(
+        t('Each request is on its way too long.'),
+        t(
+          'Nothing is broken, but messages and disks take time, and clients keep only so many requests under way.',
+        ),
+        nextLimitSentence(world, held),
+      );
+    case 'unexplained': {
+      const parts = breakdownOf(held.waits).slice(0, 3);
+      return paced(t('The cluster falls behind.'), null, parts[0] && breakdownSentence(parts));
+    }
+  }
+}
+
+/** Ending one limit gains little if another one is just behind it. */
+function nextLimitSentence(world: World, held: Bottleneck): string | null {
+  const stores = nearlyFullStores(world, held);
+  return stores.length === 0
+    ? null
+    : t('{stores} {count, plural, one {has} other {have}} little processor time to spare, too.', {
+        stores: nodeNames(stores),
+        count: stores.length,
+      });
+}
+
+const moreStoresSentence = ({ idle }: Bottleneck): string =>
+  idle.length > 0
+    ? t(
+        'The keys are in one Region, which has only one leader. So {stores} {count, plural, one {has} other {have}} nothing to do.',
+        { stores: nodeNames(idle), count: idle.length },
+      )
+    : t(
+        'More stores would not help: the keys form one range, called a Region, and a Region has only one leader.',
+      );
+
+function outageWords(world: World, limit: Limit & { type: 'outage' }): Words | null {
+  if (limit.silent.length > 0)
+    return {
+      what: t('Requests still go to {stores}.', { stores: nodeNames(limit.silent) }),
+      then: t(
+        'A client can’t tell a silent store from a slow one, so it waits until each request times out.',
+      ),
+    };
+  // The diagnosis is up to a second old, and an election may have ended the outage since.
+  return stalledRegions(world).length === 0
+    ? null
+    : {
+        what: t('Requests can’t reach a working leader.'),
+        then: t('A Region’s requests wait until its leader can answer them.'),
+      };
+}
+
+function slowedWords(world: World, { disks, links }: Limit & { type: 'slowed' }): Words {
+  const isLossy = links.some(([a, b]) =>
+    [linkKey(a, b), linkKey(b, a)].some((key) => world.links[key]?.lossPerMillion),
+  );
+  const parts = [
+    disks.length > 0 &&
+      t('{count, plural, one {{stores}’s slow disk} other {the slow disks of {stores}}}', {
+        stores: nodeNames(disks),
+        count: disks.length,
+      }),
+    links.length > 0 && linkWords(world, links, isLossy),
+  ].filter((part) => part !== false);
+  return {
+    what:
+      links.length === 0
+        ? t('{count, plural, one {A slow disk holds} other {Slow disks hold}} requests up.', {
+            count: disks.length,
+          })
+        : disks.length === 0
+          ? t('The network holds requests up.')
+          : t('Disks and the network hold requests up.'),
+    then: t('Requests wait for {parts}.', { parts: listed(parts) }),
+  };
+}
+
+/** Several links that share a node are named after it. */
+function linkWords(
+  world: World,
+  links: readonly (readonly [NodeId, NodeId])[],
+  isLossy: boolean,
+): string {
+  const shared = links[0]?.find((node) => links.every((link) => link.includes(node)));
+  if (links.length > 1 && shared !== undefined)
+    return t('{node}’s {isLossy, select, true {unreliable} other {slow}} links', {
+      node: nameIn(world, shared),
+      isLossy,
+    });
+  return t(
+    'the {isLossy, select, true {unreliable} other {slow}} {count, plural, one {link} other {links}} {links}',
+    {
+      isLossy,
+      count: links.length,
+      links: listed(links.map((link) => link.map((node) => nameIn(world, node)).join('–'))),
+    },
+  );
+}
+
+function unevenWords({ most, least }: Limit & { type: 'uneven' }): Words {
+  const store = nodeName(most.store);
+  const other = nodeName(least.store);
+  const what = t('{store} has more than its share.', { store });
+  if (most.holds > least.holds + 1 || (most.holds > least.holds && most.leads <= least.leads))
+    return {
+      what,
+      then: t(
+        'It has {most, plural, one {# busy Region} other {# busy Regions}}, and {other} has {least, plural, =0 {none} other {#}}.',
+        { other, most: most.holds, least: least.holds },
+      ),
+    };
+  return most.leads > least.leads
+    ? {
+        what: t('The leaders are unevenly spread.'),
+        then: t(
+          '{store} leads {most, plural, one {# busy Region} other {# busy Regions}} and is at its limit, while {other} leads {least, plural, =0 {none} other {#}}.',
+          { store, other, most: most.leads, least: least.leads },
+        ),
+      }
+    : { what, then: t('It is at its limit, while {other} has time to spare.', { other }) };
+}
+
+/** Says what keeps PD from evening out the stores, if anything does. */
+function balanceSentence(world: World, { least }: Limit & { type: 'uneven' }): string | null {
+  const scheduler = evictorOf(world, least.store);
+  if (scheduler !== null)
+    return t('PD’s {scheduler} keeps leaders away from {store}.', {
+      scheduler,
+      store: nodeName(least.store),
+    });
+  return balances(world, 'leader') ? null : t('PD’s balancing of leaders is off.');
+}

@@ -1,0 +1,87 @@
+// Measures where the operations of raw loads spend their time, as a sampling profiler would. It follows each call
+// through its stages, and about 16 times a second it notes what every open operation is waiting for. Operations that
+// later fail or never end are therefore counted like all others.
+
+import type { LoomEvent } from '../../sim/record.ts';
+import type { CpuEvent } from '../../tikv/cpu/event.ts';
+import { isLoadOp } from '../../tikv/client/load-runner.ts';
+import { isRaw } from '../../tikv/client/request.ts';
+import { limitOf, trafficOptions } from '../../tikv/client/traffic.ts';
+import { SECOND, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
+import type { CallProgress, ClientState } from '../state/clients.ts';
+import { own, ownEntry, type Own } from '../state/copy-on-write.ts';
+import type { RegionSamples } from '../state/traffic.ts';
+import type { World } from '../state/world.ts';
+import { currentWaits } from '../topics/traffic/current-waits.ts';
+
+type EventOf<Type> = Extract<LoomEvent, { readonly type: Type }>;
+
+/** No load's interval is a simple fraction of this, so the samples do not keep catching requests at the same stage. */
+const SAMPLE_INTERVAL: Micros = 61_803;
+
+function advance(world: World, node: NodeId, call: number, progress: CallProgress): void {
+  const open = world.clients[node]?.open ?? [];
+  const place = open.findLastIndex(({ calls }) => calls.at(-1) === call);
+  const found = open[place];
+  if (found === undefined || !isLoadOp(found.op) || !isRaw(found.request)) return;
+  const client = ownEntry(world, own(world, world, 'clients'), node);
+  const operation = client && ownEntry(world, own(world, client, 'open'), place);
+  if (operation !== undefined) operation.progress = progress;
+}
+
+/** Call this after `foldCall`, which adds a new call to its operation. */
+export function followMessage(world: World, event: EventOf<'network/sent'>): void {
+  const { from, to, message, arrivesAt } = event;
+  if (message.type === 'kv-request')
+    advance(world, from, message.id, { stage: 'request', startsAt: arrivesAt });
+  if (message.type === 'kv-response')
+    advance(world, to, message.id, { stage: 'answer', arrivesAt });
+}
+
+export function followQueue(world: World, at: Micros, event: CpuEvent): void {
+  if (event.type === 'cpu/copied') return;
+  const progress: CallProgress =
+    event.type === 'cpu/queued' ? { stage: 'queued' } : { stage: 'request', startsAt: at };
+  advance(world, event.client, event.request, progress);
+}
+
+export function followProposal(world: World, event: EventOf<'raftstore/proposed'>): void {
+  advance(world, event.client, event.request, { stage: 'proposed', index: event.index });
+}
+
+/** Takes the samples that are due after the world's last record and before `until`, which is in the current second. */
+export function sampleWaits(world: World, until: Micros): void {
+  const { demand, current } = world.traffic;
+  if (demand.rate === 0) return;
+  const from = Math.max(world.at, current.second * SECOND);
+  const first = Math.ceil(from / SAMPLE_INTERVAL) * SAMPLE_INTERVAL;
+  for (let at = first; at < until; at += SAMPLE_INTERVAL)
+    for (const client of Object.values(world.clients)) sampleClient(world, client, at);
+}
+
+function sampleClient(world: World, { open, load }: ClientState, at: Micros): void {
+  const underWay = new Map<RegionId, number>();
+  for (const operation of open) {
+    if (!isLoadOp(operation.op) || !isRaw(operation.request)) continue;
+    const region = operation.region ?? 0;
+    underWay.set(region, (underWay.get(region) ?? 0) + 1);
+    const waits = own(world, ownSamples(world, region), 'waits');
+    for (const wait of currentWaits(world, operation, at)) {
+      const key = `${wait.cost} ${wait.nodes.join(' ')}`;
+      waits[key] = { ...wait, weight: wait.weight + (waits[key]?.weight ?? 0) };
+    }
+  }
+  // Other loads have one limit for all Regions, so no single Region holds them back.
+  if (load?.load.kind !== 'traffic') return;
+  const { keys } = trafficOptions(load.load);
+  for (const [region, count] of underWay)
+    if (count >= limitOf(world.regions[region]?.region ?? null, keys))
+      ownSamples(world, region).atLimit += 1;
+}
+
+function ownSamples(world: World, region: RegionId): Own<RegionSamples> {
+  const counts = own(world, own(world, world, 'traffic'), 'current');
+  const samples = own(world, counts, 'samples');
+  samples[region] ??= { waits: {}, atLimit: 0 };
+  return own(world, samples, region);
+}

@@ -1,0 +1,19 @@
+// Whether PD's settings and schedulers let it even out the stores' work.
+
+import type { NodeId } from '../../../tikv/ids.ts';
+import { storeNode } from '../../../tikv/ids.ts';
+import { isPaused } from '../../state/pd.ts';
+import type { World } from '../../state/world.ts';
+
+export const balances = ({ pd, settings, at }: World, what: 'leader' | 'region'): boolean =>
+  settings[`schedule.${what}-schedule-limit`] > 0 &&
+  pd.schedulers.some((each) => each.name === `balance-${what}-scheduler` && !isPaused(each, at));
+
+/** The name of the scheduler that keeps all leaders away from this store, if one does. */
+export const evictorOf = ({ pd, at }: World, store: NodeId): string | null =>
+  pd.schedulers.find(
+    (each) =>
+      each.name.startsWith('evict-') &&
+      !isPaused(each, at) &&
+      each.stores.some((id) => storeNode(id) === store),
+  )?.name ?? null;

@@ -1,0 +1,155 @@
+// What an open operation of a raw load is waiting for at this instant. A trace finds the same waits afterward in the
+// journal, but it would be too slow for every request of a load, and its records are soon dropped.
+
+import { QUEUE_IS_FULL } from '../../../tikv/cpu/processor.ts';
+import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { Operation } from '../../state/clients.ts';
+import type { Replica } from '../../state/raft.ts';
+import type { LoadCost, LoadWait } from '../../state/traffic.ts';
+import { defaultTiming, linkKey, type StableWorld } from '../../state/world.ts';
+import { pdNode } from '../cluster/pd-group.ts';
+import { leaderOf } from '../cluster/questions.ts';
+import { canTalk } from '../cluster/reach.ts';
+import { mapped, reaches } from '../cluster/region-map.ts';
+
+const wholly = (cost: LoadCost, ...nodes: NodeId[]): LoadWait[] => [{ cost, nodes, weight: 1 }];
+
+/** The weights add up to 1. An operation has several waits if it needs just one of several replicas, for example. */
+export function currentWaits(world: StableWorld, operation: Operation, now: Micros): LoadWait[] {
+  const { client, to: store, region, progress, waiting } = operation;
+  if (world.nodes[client]?.status === 'paused') return wholly('paused', client);
+  if (waiting !== null && now < waiting.until) return backoffWaits(world, operation);
+  if (waiting !== null || store === null || region === null || progress === undefined)
+    return wholly('pd', pdNode(world));
+  if (progress.stage === 'answer') {
+    if (progress.arrivesAt === null) return wholly('answer', store, client);
+    // An operation outlives an answer only if it was a refusal, after which the client looks the Region up again.
+    return now < progress.arrivesAt
+      ? wholly('network', store, client)
+      : wholly('pd', pdNode(world));
+  }
+  if (progress.stage === 'request') {
+    if (progress.startsAt === null) return wholly('answer', client, store);
+    if (now < progress.startsAt) return wholly('network', client, store);
+  }
+  const status = world.nodes[store]?.status;
+  if (status !== 'up') return wholly(status === 'paused' ? 'paused' : 'answer', store);
+  if (progress.stage === 'queued') {
+    // One request of the queue is being served.
+    const served = 1 / (world.traffic.queues[store]?.length ?? 1);
+    return [
+      { cost: 'busy', nodes: [store], weight: 1 - served },
+      { cost: 'cpu', nodes: [store], weight: served },
+    ];
+  }
+  const replica = world.replicas[store]?.[region];
+  if (replica === undefined) return wholly('store', store);
+  if (progress.stage === 'proposed') return commitWaits(world, replica, progress.index);
+  // Only a latch keeps a store from proposing a write at once.
+  if (operation.request.type !== 'get') return wholly('latch', store);
+  return readWaits(world, replica, operation, now - (progress.startsAt ?? now));
+}
+
+/** A sleep between two tries counts toward whatever made the earlier one fail. */
+function backoffWaits(world: StableWorld, operation: Operation): LoadWait[] {
+  const { client, to, region, waiting, tries = [] } = operation;
+  const store = to ?? client;
+  if (waiting?.kind === 'pdRPC') return wholly('pd', pdNode(world));
+  if (waiting?.kind === 'tikvDiskFull') return wholly('full', store);
+  if (waiting?.kind === 'serverBusy') {
+    const refused = tries.findLast(({ failure }) => failure?.type === 'ServerIsBusy');
+    const isCrowded =
+      refused?.failure?.type === 'ServerIsBusy' && refused.failure.reason === QUEUE_IS_FULL.reason;
+    return wholly(isCrowded ? 'room' : 'store', refused?.store ?? store);
+  }
+  if (leaderOf(world, region ?? 0) === null) return wholly('leader');
+  return waiting?.kind === 'tikvRPC' ? wholly('answer', client, store) : wholly('route');
+}
+
+const votersOf = (world: StableWorld, region: RegionId): readonly NodeId[] => {
+  const described = world.regions[region]?.region;
+  return described ? mapped(described).voters : [];
+};
+
+/** What a voter can wait for on its way to acknowledging an entry, in order. */
+const VOTER_STAGES = ['out', 'snapshot', 'entry', 'disk', 'answer', 'done'] as const;
+type VoterStage = (typeof VOTER_STAGES)[number];
+
+function stageOf(world: StableWorld, leader: Replica, voter: NodeId, index: number): VoterStage {
+  if (voter === leader.store) return leader.persistedIndex >= index ? 'done' : 'disk';
+  const progress = leader.progress.find(({ store }) => store === voter);
+  if ((progress?.matched ?? 0) >= index) return 'done';
+  if (!reaches(world, leader.store, voter)) return 'out';
+  if (progress?.state === 'snapshot') return 'snapshot';
+  const replica = world.replicas[voter]?.[leader.region];
+  if (replica === undefined || replica.log.lastIndex < index) return 'entry';
+  return replica.persistedIndex < index ? 'disk' : 'answer';
+}
+
+/** An entry waits for the voter that will complete its majority. Voters that are equally far along share the wait. */
+function commitWaits(world: StableWorld, leader: Replica, index: number): LoadWait[] {
+  const { store, region } = leader;
+  if (leader.commit >= index) return applyWaits(leader);
+  if (leader.role !== 'leader') return wholly('leader');
+  const voters = votersOf(world, region);
+  const stages = voters.map((voter) => stageOf(world, leader, voter, index));
+  const deciding = stages
+    .toSorted((a, b) => VOTER_STAGES.indexOf(b) - VOTER_STAGES.indexOf(a))
+    .at(voters.length >> 1);
+  if (deciding === undefined || deciding === 'out' || deciding === 'done')
+    return wholly('majority', store);
+  const awaited = voters.filter((_, place) => stages[place] === deciding);
+  const weight = 1 / awaited.length;
+  return awaited.map((voter) => {
+    if (deciding === 'disk' || deciding === 'snapshot')
+      return { cost: deciding, nodes: [voter], weight };
+    return {
+      cost: 'network',
+      nodes: deciding === 'entry' ? [store, voter] : [voter, store],
+      weight,
+    };
+  });
+}
+
+/** A replica applies only entries that are on its own disk. */
+const applyWaits = ({ store, persistedIndex, commit }: Replica): LoadWait[] =>
+  wholly(persistedIndex < commit ? 'disk' : 'apply', store);
+
+/**
+ * A read waits until the leader has heard from a majority, and then until its store has applied the log that far. The
+ * messages of that check serve many reads at once, so the read's place among them follows from the time `elapsed`.
+ */
+function readWaits(
+  world: StableWorld,
+  replica: Replica,
+  { tries }: Operation,
+  elapsed: Micros,
+): LoadWait[] {
+  const { store, region } = replica;
+  const leader = replica.role === 'leader' ? store : replica.leader;
+  if (leader === null) return wholly('leader');
+  const readIndex = tries?.at(-1)?.readIndex;
+  if (readIndex !== undefined && replica.applied < readIndex)
+    return replica.persistedIndex < Math.min(readIndex, replica.log.lastIndex)
+      ? wholly('disk', store)
+      : wholly('network', leader, store);
+  const latency = (from: NodeId, to: NodeId): Micros =>
+    (world.links[linkKey(from, to)] ?? defaultTiming(world)).latency;
+  const roundTrip = (voter: NodeId): Micros => latency(leader, voter) + latency(voter, leader);
+  const voters = votersOf(world, region);
+  const witness = voters
+    .filter((voter) => voter !== leader && reaches(world, leader, voter))
+    .toSorted((a, b) => roundTrip(a) - roundTrip(b))[(voters.length >> 1) - 1];
+  if ((witness === undefined && voters.length > 1) || !canTalk(world, store, leader))
+    return wholly('majority', leader);
+  const stops = [store, leader, witness ?? leader, leader, store];
+  const hops = stops.slice(1).flatMap((to, place): [NodeId, NodeId][] => {
+    const from = stops[place] ?? to;
+    return from === to ? [] : [[from, to]];
+  });
+  let remaining = elapsed;
+  for (const hop of hops) if ((remaining -= latency(...hop)) < 0) return wholly('network', ...hop);
+  if (replica.applied < replica.commit || hops.length === 0) return applyWaits(replica);
+  // The check is late, because of jitter or because one of its messages was lost.
+  return hops.map((nodes) => ({ cost: 'network', nodes, weight: 1 / hops.length }));
+}

@@ -1,0 +1,131 @@
+// Names what limits the loads, from where their requests waited. The stores' counters only tell what a queue's
+// processor was doing, and whether another store could have taken some of that work.
+
+import { trafficOptions } from '../../../tikv/client/traffic.ts';
+import type { Load } from '../../../tikv/client/load.ts';
+import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { Limit, Reading, StoreShare, WaitShare } from '../../state/bottleneck.ts';
+import type { ReplicaCounts } from '../../state/traffic.ts';
+import { linkKey, type StableWorld } from '../../state/world.ts';
+import { leaderOf } from '../cluster/questions.ts';
+import { mapRegions } from '../cluster/region-map.ts';
+import { trafficLoad } from './loads.ts';
+import { measureTraffic } from './measure.ts';
+import { ranked, totalShare, waitsAt, waitsFor } from './wait-shares.ts';
+
+/**
+ * A processor or a latch takes one request at a time. Once it is the limit, its queue holds every request that is not
+ * somewhere else, and shortening any other wait would only lengthen the queue. So this share of the time is enough to
+ * name it, even if something else takes longer.
+ */
+const QUEUED = 0.2;
+/** Faults are named if they take this share of the time together. Each must take a tenth of that. */
+const SLOWED = 0.3;
+/** These are shares: of a processor, of a store's work, and of all requests. */
+const NEARLY_FULL = 0.8;
+const MOSTLY = 0.8;
+const NEARLY_ALL = 0.9;
+
+export function limitFromWaits(world: StableWorld, reading: Reading): Limit {
+  const { waits, full } = reading;
+  const queued = waitsAt(waitsFor(waits, 'busy', 'cpu', 'room'), ...full);
+  const latched = keysOf(world) === 'one' ? waitsFor(waits, 'latch') : [];
+  if (totalShare(latched) >= Math.max(QUEUED, totalShare(queued)))
+    return { type: 'latch', ...mainPlace(latched) };
+  if (totalShare(queued) >= QUEUED) return processorLimit(world, reading, queued);
+
+  const refused = waitsFor(waits, 'room');
+  const slowed = waits.filter((wait) => isSlowed(world, wait));
+  if (totalShare(refused) >= Math.max(SLOWED, totalShare(slowed)))
+    return { type: 'short-queue', store: mainPlace(refused).store };
+  if (totalShare(slowed) >= SLOWED) return slowParts(slowed);
+  const travel = totalShare(waitsFor(waits, 'network', 'disk'));
+  return { type: travel > 0.5 && reading.skipped > 0 ? 'round-trips' : 'unexplained' };
+}
+
+/** The traffic's options describe the requests only if no other load runs. */
+function keysOf(world: StableWorld): Required<Load>['keys'] {
+  const load = trafficLoad(world)?.load;
+  return load?.rate === world.traffic.demand.rate ? trafficOptions(load).keys : 'all';
+}
+
+/** The store at which most of these waits were spent, and the Region that had most of those. */
+function mainPlace(waits: readonly WaitShare[]): { store: NodeId; region: RegionId } {
+  const store = ranked(waits, ({ nodes }) => nodes[0])[0]?.key ?? '';
+  return { store, region: ranked(waitsAt(waits, store), ({ region }) => region)[0]?.key ?? 0 };
+}
+
+function isSlowed({ nodes: known, links }: StableWorld, { cost, nodes }: WaitShare): boolean {
+  const [from = '', to = ''] = nodes;
+  if (cost === 'disk') return known[from]?.diskFault.type === 'slow';
+  return (cost === 'network' || cost === 'answer') && links[linkKey(from, to)]?.changed === true;
+}
+
+function slowParts(slowed: readonly WaitShare[]): Limit {
+  const named = (waits: readonly WaitShare[]): NodeId[][] =>
+    ranked(waits, ({ nodes }) => nodes.toSorted().join(' '))
+      .filter(({ share }) => share >= SLOWED / 10)
+      .map(({ key }) => key)
+      .toSorted()
+      .map((key) => key.split(' '));
+  return {
+    type: 'slowed',
+    disks: named(waitsFor(slowed, 'disk')).flat(),
+    links: named(waitsFor(slowed, 'network', 'answer')).map(([a = '', b = '']) => [a, b]),
+  };
+}
+
+export function shareOf(world: StableWorld, { regions }: Reading, store: NodeId): StoreShare {
+  const held = mapRegions(world).filter(
+    ({ id, stores }) => regions.includes(id) && stores.includes(store),
+  );
+  const led = held.filter(({ id }) => leaderOf(world, id)?.store === store);
+  return { store, leads: led.length, holds: held.length };
+}
+
+/** The stores whose processors would soon be the limit if requests came any faster. */
+export function nearlyFullStores(world: StableWorld, { stores, seconds }: Reading): NodeId[] {
+  const measured = measureTraffic(world, seconds).stores;
+  return stores.filter((store) => (measured[store]?.busy ?? 0) >= NEARLY_FULL);
+}
+
+/** Copying an entry costs half as much as serving a request. */
+const workOf = (counts?: ReplicaCounts): number => (counts?.served ?? 0) + (counts?.copied ?? 0) / 2;
+
+function processorLimit(world: StableWorld, reading: Reading, queued: readonly WaitShare[]): Limit {
+  const { regions, stores } = reading;
+  const measured = measureTraffic(world, reading.seconds).stores;
+  const total = (of: (store: NodeId) => number | undefined): number =>
+    stores.reduce((sum, store) => sum + (of(store) ?? 0), 0);
+  const busy = (store: NodeId): number => measured[store]?.busy ?? 0;
+  const served = total((each) => measured[each]?.served);
+  const { store, region } = mainPlace(queued);
+  const servedBy = (each: NodeId): number => measured[each]?.replicas[region]?.served ?? 0;
+  const keys = keysOf(world);
+  const isLeader = leaderOf(world, region)?.store === store;
+
+  // Growing keys move on to a new Region with each split, so the counters may have them under two.
+  if (keys !== 'all' || total(servedBy) >= served * NEARLY_ALL) {
+    const servers = stores.filter((each) => servedBy(each) > 0);
+    const isShared = servers.length > 1;
+    if (isShared && servers.every((each) => busy(each) >= NEARLY_FULL))
+      return { type: 'replicas-full', region };
+    if (isLeader) return { type: isShared ? 'leader-writes' : HOT[keys], store, region };
+  }
+  const [least] = stores.toSorted((a, b) => busy(a) - busy(b));
+  if (least === undefined || busy(least) >= NEARLY_FULL) {
+    const isCopied =
+      stores.every((each) => shareOf(world, reading, each).holds === regions.length) &&
+      total((each) => measured[each]?.copied) >= served / 2;
+    return { type: isCopied ? 'copying' : 'all-full' };
+  }
+  if (isLeader && workOf(measured[store]?.replicas[region]) >= workOf(measured[store]) * MOSTLY)
+    return { type: 'hot-region', store, region };
+  return {
+    type: 'uneven',
+    most: shareOf(world, reading, store),
+    least: shareOf(world, reading, least),
+  };
+}
+
+const HOT = { all: 'one-leader', growing: 'last-region', one: 'one-key' } as const;

@@ -1,0 +1,51 @@
+// The measured waits of a load as the parts of one bar, and as a sentence.
+
+import { t } from '../../../language/translate.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import type { WaitShare } from '../../state/bottleneck.ts';
+import { nodeNames, series } from '../../state/format.ts';
+import type { LoadCost } from '../../state/traffic.ts';
+import { costLabel } from '../trace/span-words.ts';
+import { ranked, waitsFor } from './wait-shares.ts';
+
+export interface BreakdownPart {
+  readonly cost: LoadCost;
+  /** `waiting in S1’s queue`, `network` */
+  readonly label: string;
+  readonly percent: number;
+}
+
+/** A part names its stores if at most this many account for nearly all of it. */
+const NAMED_MAX = 3;
+
+/** The parts of at least 1%, the largest first. */
+export const breakdownOf = (waits: readonly WaitShare[]): BreakdownPart[] =>
+  ranked(waits, ({ cost }) => cost)
+    .map(({ key: cost, share }) => ({
+      cost,
+      label: labelOf(cost, mainStores(waitsFor(waits, cost), share)),
+      percent: Math.round(100 * share),
+    }))
+    .filter(({ percent }) => percent > 0);
+
+const mainStores = (waits: readonly WaitShare[], total: number): NodeId[] =>
+  ranked(waits, ({ nodes }) => nodes[0] ?? '')
+    .filter(({ share }) => share >= total / 20)
+    .map(({ key }) => key)
+    .toSorted();
+
+function labelOf(cost: LoadCost, stores: readonly NodeId[]): string {
+  if (cost === 'latch') return t('waiting for a key');
+  if (stores.length === 0 || stores.length > NAMED_MAX) return costLabel(cost);
+  const names = { stores: nodeNames(stores), count: stores.length };
+  if (cost === 'busy')
+    return t('{count, plural, one {{stores}’s queue} other {the queues of {stores}}}', names);
+  if (cost === 'disk')
+    return t('{count, plural, one {{stores}’s disk} other {the disks of {stores}}}', names);
+  return costLabel(cost);
+}
+
+export const breakdownSentence = (parts: readonly BreakdownPart[]): string =>
+  t('Where the time goes: {parts}.', {
+    parts: series(parts.map(({ label, percent }) => t('{label} {percent}%', { label, percent }))),
+  });

@@ -1,0 +1,58 @@
+// Adds up the samples of the last few seconds into shares of the operations' time.
+
+import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+import type { WaitShare } from '../../state/bottleneck.ts';
+import type { LoadCost, RegionSamples } from '../../state/traffic.ts';
+import type { StableWorld } from '../../state/world.ts';
+
+/** A Region holds its traffic back if it was at its limit at least this often, relative to the worst Region. */
+const HOLDS_BACK = 0.25;
+
+/**
+ * Where the time went in the last `seconds` finished seconds, the largest share first. If only some Regions make their
+ * clients skip requests, it counts only those: however long the others take, they do all that they are asked.
+ */
+export function waitShares({ traffic: { recent } }: StableWorld, seconds: number): WaitShare[] {
+  const byRegion = new Map<RegionId, RegionSamples[]>();
+  for (const { samples } of recent.slice(Math.max(0, recent.length - seconds)))
+    for (const [id, ofRegion] of Object.entries(samples))
+      byRegion.set(Number(id), [...(byRegion.get(Number(id)) ?? []), ofRegion]);
+  const atLimit = (samples: readonly RegionSamples[]): number =>
+    samples.reduce((sum, each) => sum + each.atLimit, 0);
+  const worst = Math.max(0, ...[...byRegion.values()].map(atLimit));
+
+  const parts = new Map<string, WaitShare>();
+  let total = 0;
+  for (const [region, samples] of byRegion) {
+    if (atLimit(samples) < worst * HOLDS_BACK) continue;
+    for (const [place, wait] of samples.flatMap(({ waits }) => Object.entries(waits))) {
+      const { cost, nodes, weight } = wait;
+      const key = `${region} ${place}`;
+      parts.set(key, { cost, nodes, region, share: weight + (parts.get(key)?.share ?? 0) });
+      total += weight;
+    }
+  }
+  return [...parts.values()]
+    .filter(({ share }) => share > 0)
+    .map((part) => ({ ...part, share: part.share / total }))
+    .toSorted((a, b) => b.share - a.share);
+}
+
+export const totalShare = (waits: readonly WaitShare[]): number =>
+  waits.reduce((sum, { share }) => sum + share, 0);
+
+export const waitsFor = (waits: readonly WaitShare[], ...costs: readonly LoadCost[]): WaitShare[] =>
+  waits.filter(({ cost }) => costs.includes(cost));
+
+export const waitsAt = (waits: readonly WaitShare[], ...nodes: readonly NodeId[]): WaitShare[] =>
+  waits.filter((wait) => wait.nodes.some((node) => nodes.includes(node)));
+
+/** Each value that `keyOf` gives, with the total share of its waits, the largest first. */
+export function ranked<Key>(
+  waits: readonly WaitShare[],
+  keyOf: (wait: WaitShare) => Key,
+): { readonly key: Key; readonly share: number }[] {
+  const shares = new Map<Key, number>();
+  for (const wait of waits) shares.set(keyOf(wait), (shares.get(keyOf(wait)) ?? 0) + wait.share);
+  return [...shares].map(([key, share]) => ({ key, share })).toSorted((a, b) => b.share - a.share);
+}
