@@ -37,6 +37,7 @@ function ownStore(world: World, store: NodeId): Own<StoreCounts> {
     left: 0,
     waited: 0,
     refused: 0,
+    expired: 0,
     replicas: {},
   };
   return own(world, stores, store);
@@ -120,6 +121,7 @@ export function foldProcessor(world: World, at: Micros, store: NodeId, event: Cp
   const counts = ownStore(world, store);
   if (event.type === 'cpu/copied') return void (counts.copying += event.cost);
   if (event.type === 'cpu/served') counts.serving += event.cost;
+  else if (event.isExpired) counts.expired += 1;
   counts.left += 1;
   counts.waited += event.waited;
   foldQueue(world, at, store, (world.traffic.queues[store]?.length ?? 1) - 1);

@@ -2,7 +2,7 @@
 
 import { equalPlain } from '../../base/plain.ts';
 import { newestItem } from '../state/activity.ts';
-import type { Bottleneck } from '../state/bottleneck.ts';
+import { lateRate, type Bottleneck } from '../state/bottleneck.ts';
 import type { Own } from '../state/copy-on-write.ts';
 import type { World } from '../state/world.ts';
 import { bottleneckOf, lastChange } from '../topics/traffic/bottleneck.ts';
@@ -18,12 +18,12 @@ const DRIFT = 0.1;
 const isConclusive = ({ limit: { type } }: Bottleneck): boolean =>
   type !== 'measuring' && type !== 'moving' && type !== 'outage';
 
-const gist = ({ limit, idle, refused, failed, timedOut }: Bottleneck): unknown[] => [
-  limit,
-  idle,
-  refused > 0,
-  failed > 0,
-  timedOut > 0,
+const gist = (diagnosis: Bottleneck): unknown[] => [
+  diagnosis.limit,
+  diagnosis.idle,
+  diagnosis.refused > 0,
+  diagnosis.failed > 0,
+  lateRate(diagnosis) > 0,
 ];
 
 /** Equally busy stores take turns at being the busiest, so the ones on the screen stay while what it says of them is true. */
@@ -53,10 +53,10 @@ export function foldVerdict(world: Own<World>): void {
     // A limit that PD has begun to work on is no longer worth reading.
     const isOutdated = next.limit.type === 'moving' && held.limit.type !== 'keeps-up';
     const agrees =
-      equalPlain(gist(held), gist(next)) &&
-      Math.abs(fresh.done - held.done) <= DRIFT * held.done;
+      equalPlain(gist(held), gist(next)) && Math.abs(fresh.done - held.done) <= DRIFT * held.done;
     const doubts = agrees ? 0 : old.doubts + 1;
-    if (doubts < DOUBTS_MAX && !isOutdated) return void (world.verdict = { ...old, doubts, outageAt });
+    if (doubts < DOUBTS_MAX && !isOutdated)
+      return void (world.verdict = { ...old, doubts, outageAt });
   }
   const last = old?.last ?? null;
   const before = isCurrent ? old.before : last?.wanted === world.traffic.demand.rate ? last : null;

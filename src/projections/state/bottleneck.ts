@@ -64,8 +64,10 @@ export interface Reading {
   readonly wanted: number;
   readonly done: number;
   readonly failed: number;
-  /** Requests that got `ServerIsBusy`. */
+  /** Requests that got `ServerIsBusy`, and those among them that had waited past their deadline. */
   readonly refused: number;
+  readonly expired: number;
+  /** Requests that clients never started, and calls that they stopped waiting for. */
   readonly skipped: number;
   readonly timedOut: number;
   readonly median: Micros | null;
@@ -81,6 +83,9 @@ export interface Reading {
   readonly full: readonly NodeId[];
   readonly idle: readonly NodeId[];
 }
+
+/** The calls per second that missed their deadline. A client and a store may both notice the same one. */
+export const lateRate = ({ timedOut, expired }: Reading): number => Math.max(timedOut, expired);
 
 export interface Bottleneck extends Reading {
   readonly limit: Limit;

@@ -106,6 +106,8 @@ export interface StoreCounts {
   readonly waited: Micros;
   /** How many requests were rejected with `ServerIsBusy`. */
   readonly refused: number;
+  /** How many of those were dropped from the queue, because they could no longer be served in time. */
+  readonly expired: number;
   readonly replicas: Readonly<Record<RegionId, ReplicaCounts>>;
 }
 

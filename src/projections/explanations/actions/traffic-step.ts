@@ -22,7 +22,13 @@ const MORE = 100;
 /** Less traffic is this share of what the cluster manages, because uneven stores fill up sooner. */
 const LESS = 0.7;
 
-const UNDIAGNOSED: readonly Limit['type'][] = ['stopped', 'measuring', 'moving', 'outage', 'unexplained'];
+const UNDIAGNOSED: readonly Limit['type'][] = [
+  'stopped',
+  'measuring',
+  'moving',
+  'outage',
+  'unexplained',
+];
 
 type Sender = NonNullable<World['traffic']['lastLoad']>;
 
@@ -55,8 +61,7 @@ export function trafficStep(world: World, sender: Sender, held: Bottleneck): Ste
   if (repair !== null && gainsFromStore(held)) return repair;
   const rate = Math.floor((done * LESS) / 10) * 10;
   return (
-    remedy(world, sender, held) ??
-    (rate > 0 ? changing(sender, t('Less traffic'), { rate }) : null)
+    remedy(world, sender, held) ?? (rate > 0 ? changing(sender, t('Less traffic'), { rate }) : null)
   );
 }
 
@@ -103,7 +108,11 @@ function remedy(world: World, sender: Sender, held: Bottleneck): Step | null {
     case 'short-queue':
       return {
         label: t('Lengthen the queues'),
-        command: { type: 'config-set', name: 'cpu.queue-limit', value: settingsFrom({})['cpu.queue-limit'] },
+        command: {
+          type: 'config-set',
+          name: 'cpu.queue-limit',
+          value: settingsFrom({})['cpu.queue-limit'],
+        },
       };
     case 'slowed':
       return hasRoom ? wishing(world, t('Repair the slow parts'), 'repair') : null;

@@ -6,7 +6,7 @@ import type { Load } from '../../../tikv/client/load.ts';
 import { trafficOptions } from '../../../tikv/client/traffic.ts';
 import { microsOf } from '../../../tikv/config.ts';
 import { SECOND } from '../../../tikv/ids.ts';
-import type { Bottleneck, LoadVerdict } from '../../state/bottleneck.ts';
+import { lateRate, type Bottleneck, type LoadVerdict } from '../../state/bottleneck.ts';
 import { capital, counted, duration, nodeNames } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
 import { troubleSentence } from '../../topics/status/outage-words.ts';
@@ -58,17 +58,21 @@ export function diagnosis(world: World, verdict: LoadVerdict, load: Load): Told 
 }
 
 function shortfallSentences(world: World, held: Bottleneck): (string | null)[] {
-  const { limit, wanted, done, skipped, refused, timedOut, failed } = held;
+  const { limit, wanted, done, skipped, refused, expired, timedOut, failed } = held;
+  const late = lateRate(held);
   return [
     skipped > (wanted - done) / 2 ? t('Clients have to skip the rest.') : null,
-    timedOut > 0
-      ? t('{isMost, select, true {Most} other {Some}} requests time out: their clients stop waiting after {timeout}.', {
-          isMost: timedOut > done,
-          timeout: duration(microsOf(world.settings['client.rpc-timeout'])),
-        })
+    late > 0
+      ? t(
+          '{isMost, select, true {Most} other {Some}} requests time out: they get no answer within {timeout}.',
+          {
+            isMost: late > done,
+            timeout: duration(microsOf(world.settings['client.rpc-timeout'])),
+          },
+        )
       : null,
     failed > timedOut ? t('Some requests end without a confirmation.') : null,
-    refused > 0 && limit.type !== 'short-queue'
+    refused > expired && limit.type !== 'short-queue'
       ? t('Some requests get ServerIsBusy, and their clients try again later.')
       : null,
   ];

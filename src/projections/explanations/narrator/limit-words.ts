@@ -22,7 +22,8 @@ export function kindOf(load: Load): 'write' | 'read' | 'request' {
  * Rounds a high rate to a multiple of five. A rate that is measured over a few seconds varies by one or two, and that
  * noise should not look like a change in the cluster's capacity.
  */
-export const about = (rate: number): number => (rate < 40 ? Math.round(rate) : 5 * Math.round(rate / 5));
+export const about = (rate: number): number =>
+  rate < 40 ? Math.round(rate) : 5 * Math.round(rate / 5);
 
 /** `then` ends with what the cluster manages, and `aside` says what would or would not help. */
 export type LimitWords = Words & { readonly aside?: string | null };
@@ -47,7 +48,12 @@ export function limitWords(
     aside: aside ?? null,
   });
   // A store also spends time on requests whose clients have given up, so `done` is then less than it manages.
-  if (held.timedOut > held.done / 10 && 'store' in limit && limit.type !== 'latch')
+  if (
+    held.timedOut > held.done / 10 &&
+    'region' in limit &&
+    'store' in limit &&
+    limit.type !== 'latch'
+  )
     return paced(
       t('{store} answers too late.', { store }),
       t('Its processor cannot keep up, so requests wait too long in its queue.'),

@@ -80,10 +80,26 @@ test.each([
     /unevenly spread.*leads 6/,
     'Move a leader',
   ],
-  [['lag c1 600ms', MORE, 8], /network holds requests up.*c1’s slow links|slow link c1–S\d/, 'Repair'],
-  [['disk s1 slow 600ms', 'disk s2 slow 600ms', 'disk s3 slow 600ms', MORE, 8], /Slow disks.*disks of S/, 'Repair'],
-  [[`${MORE} --reads 30 --path any`, 6], /^(?!.*limit too).*only the leader, S\d, takes writes/, 'Split the data'],
-  [['config set cpu.request-time 200', `${MORE} --reads 100`, 14], /^(?!.*about 0).*too late.*time out/, 'Split the data'],
+  [
+    ['lag c1 600ms', MORE, 8],
+    /network holds requests up.*c1’s slow links|slow link c1–S\d/,
+    'Repair',
+  ],
+  [
+    ['disk s1 slow 600ms', 'disk s2 slow 600ms', 'disk s3 slow 600ms', MORE, 8],
+    /Slow disks.*disks of S/,
+    'Repair',
+  ],
+  [
+    [`${MORE} --reads 30 --path any`, 6],
+    /^(?!.*limit too).*only the leader, S\d, takes writes/,
+    'Split the data',
+  ],
+  [
+    ['config set cpu.request-time 200', `${MORE} --reads 100`, 14],
+    /^(?!.*about 0).*requests time out/,
+    'Split the data',
+  ],
   [['config set cpu.queue-limit 1', MORE, 8], /queue is too short/, 'Lengthen the queues'],
   [
     ['scheduler add evict-leader s1', 'try divide', 12, 'load traffic 130/s --reads 100', 9],
@@ -141,9 +157,11 @@ test('the oracle rejects a wrong number, window or limit', async () => {
     ...(['keeps-up', 'moving', 'copying', 'all-full'] as const).map((type) => ({
       limit: { type },
     })),
-    ...(['last-region', 'one-key', 'latch', 'leader-writes', 'hot-region'] as const).map((type) => ({
-      limit: { type, store, region: 1 },
-    })),
+    ...(['last-region', 'one-key', 'latch', 'leader-writes', 'hot-region'] as const).map(
+      (type) => ({
+        limit: { type, store, region: 1 },
+      }),
+    ),
   ];
   expect(
     [{}, ...lies].filter((lie) => oracle.traffic.check({ ...held, ...lie }).length === 0),

@@ -101,6 +101,7 @@ function readingSince(world: StableWorld, since: Micros): Reading {
     median,
     waits: waitShares(world, seconds),
     refused: measured.reduce((sum, { refused }) => sum + refused, 0),
+    expired: measured.reduce((sum, { expired }) => sum + expired, 0),
     regions: busy.map(({ id }) => id),
     stores,
     full: stores.filter((store) => (measure.stores[store]?.busy ?? 0) >= FULL),

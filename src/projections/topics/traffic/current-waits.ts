@@ -1,7 +1,7 @@
 // What an open operation of a raw load is waiting for at this instant. A trace finds the same waits afterward in the
 // journal, but it would be too slow for every request of a load, and its records are soon dropped.
 
-import { QUEUE_IS_FULL } from '../../../tikv/cpu/processor.ts';
+import { isQueueRefusal } from '../../../tikv/cpu/processor.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { Operation } from '../../state/clients.ts';
 import type { Replica } from '../../state/raft.ts';
@@ -23,6 +23,7 @@ export function currentWaits(world: StableWorld, operation: Operation, now: Micr
     return wholly('pd', pdNode(world));
   if (progress.stage === 'answer') {
     if (progress.arrivesAt === null) return wholly('answer', store, client);
+    if (isQueueRefusal(operation.tries?.at(-1)?.failure)) return wholly('room', store);
     // An operation outlives an answer only if it was a refusal, after which the client looks the Region up again.
     return now < progress.arrivesAt
       ? wholly('network', store, client)
@@ -58,9 +59,7 @@ function backoffWaits(world: StableWorld, operation: Operation): LoadWait[] {
   if (waiting?.kind === 'tikvDiskFull') return wholly('full', store);
   if (waiting?.kind === 'serverBusy') {
     const refused = tries.findLast(({ failure }) => failure?.type === 'ServerIsBusy');
-    const isCrowded =
-      refused?.failure?.type === 'ServerIsBusy' && refused.failure.reason === QUEUE_IS_FULL.reason;
-    return wholly(isCrowded ? 'room' : 'store', refused?.store ?? store);
+    return wholly(isQueueRefusal(refused?.failure) ? 'room' : 'store', refused?.store ?? store);
   }
   if (leaderOf(world, region ?? 0) === null) return wholly('leader');
   return waiting?.kind === 'tikvRPC' ? wholly('answer', client, store) : wholly('route');
@@ -82,7 +81,11 @@ function stageOf(world: StableWorld, leader: Replica, voter: NodeId, index: numb
   if (!reaches(world, leader.store, voter)) return 'out';
   if (progress?.state === 'snapshot') return 'snapshot';
   const replica = world.replicas[voter]?.[leader.region];
-  if (replica === undefined || replica.log.lastIndex < index) return 'entry';
+  if (replica === undefined) return 'entry';
+  // A leader has only so many entries on their way to a follower, so a slow disk also delays those that are not sent yet.
+  const isHeldBack =
+    (progress?.next ?? 0) <= index && replica.persistedIndex < replica.log.lastIndex;
+  if (replica.log.lastIndex < index && !isHeldBack) return 'entry';
   return replica.persistedIndex < index ? 'disk' : 'answer';
 }
 

@@ -90,7 +90,8 @@ export function nearlyFullStores(world: StableWorld, { stores, seconds }: Readin
 }
 
 /** Copying an entry costs half as much as serving a request. */
-const workOf = (counts?: ReplicaCounts): number => (counts?.served ?? 0) + (counts?.copied ?? 0) / 2;
+const workOf = (counts?: ReplicaCounts): number =>
+  (counts?.served ?? 0) + (counts?.copied ?? 0) / 2;
 
 function processorLimit(world: StableWorld, reading: Reading, queued: readonly WaitShare[]): Limit {
   const { regions, stores } = reading;

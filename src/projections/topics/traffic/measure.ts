@@ -33,8 +33,9 @@ export interface StoreMeasure extends ReplicaCounts {
   readonly queue: number;
   /** The mean time in the queue, of the requests that left it. */
   readonly waited: Micros | null;
-  /** Requests that got `ServerIsBusy`. */
+  /** Requests that got `ServerIsBusy`, and those among them that had waited past their deadline. */
   readonly refused: number;
+  readonly expired: number;
   readonly replicas: Readonly<Record<RegionId, ReplicaCounts>>;
 }
 
@@ -72,7 +73,11 @@ function measure(counts: readonly Counts[]): TrafficMeasure {
     wanted: sum(counts, (each) => each.wanted) / seconds,
     done: times.length / seconds,
     failed: sum(counts, (each) => each.failed) / seconds,
-    skipped: Math.max(0, sum(counts, (each) => each.wanted - each.started)) / seconds,
+    skipped:
+      Math.max(
+        0,
+        sum(counts, (each) => each.wanted - each.started),
+      ) / seconds,
     timedOut: sum(counts, (each) => each.timedOut) / seconds,
     median: quantile(times, 50),
     p99: quantile(times, 99),
@@ -101,6 +106,7 @@ function measureStore(counts: readonly StoreCounts[], seconds: number): StoreMea
     queue: total('queued') / (seconds * SECOND),
     waited: total('left') === 0 ? null : Math.round(total('waited') / total('left')),
     refused: total('refused') / seconds,
+    expired: total('expired') / seconds,
     ...rates(replicas.flatMap((each) => Object.values(each))),
     replicas: merged(replicas, rates),
   };

@@ -9,7 +9,7 @@ import { isLoadOp } from '../../../tikv/client/load-runner.ts';
 import { SECOND } from '../../../tikv/ids.ts';
 import { during, recordsOf } from '../journal/search.ts';
 import { traceOperation } from '../trace/operation-trace.ts';
-import { leavesOf } from '../trace/parts.ts';
+import { leavesOf, type Leaf } from '../trace/parts.ts';
 import { timeOf, within } from '../trace/spans.ts';
 import { ranked, waitShares } from './wait-shares.ts';
 
@@ -20,7 +20,10 @@ test.each([
   ['a full leader', ['load traffic 100/s']],
   ['one key', ['load traffic 60/s --keys one']],
   ['follower reads', ['load traffic 60/s --reads 70 --path any']],
-  ['slow disks', ['disk s1 slow 300ms', 'disk s2 slow 300ms', 'disk s3 slow 300ms', 'load traffic 40/s']],
+  [
+    'slow disks',
+    ['disk s1 slow 300ms', 'disk s2 slow 300ms', 'disk s3 slow 300ms', 'load traffic 40/s'],
+  ],
   ['a slow client', ['lag c1 400ms', 'load traffic 60/s --reads 50']],
   ['lost messages', ['loss c1 s1 10%', 'loss c1 s2 10%', 'loss c1 s3 10%', 'load traffic 30/s']],
   ['a short queue', ['config set cpu.queue-limit 2', 'load traffic 100/s --reads 100']],
@@ -43,8 +46,11 @@ test.each([
       to,
     }),
   );
-  const traced = (cost: unknown) => timeOf(leaves.filter((each) => each.cost === cost)) / timeOf(leaves);
-  const costs = new Set([...sampled.map(({ key }) => key), ...leaves.map(({ cost }) => cost)]);
+  // A trace calls it a wait for a majority if a slow follower keeps an entry from being sent. The samples name the disk.
+  const costOf = ({ cost }: Leaf) => (cost === 'majority' ? 'disk' : cost);
+  const traced = (cost: unknown) =>
+    timeOf(leaves.filter((each) => costOf(each) === cost)) / timeOf(leaves);
+  const costs = new Set([...sampled.map(({ key }) => key), ...leaves.map(costOf)]);
   const different = [...costs]
     .map((cost) => ({
       cost,

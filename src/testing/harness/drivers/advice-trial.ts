@@ -7,7 +7,6 @@ import { printCommand } from '../../../lab/commands/print-command.ts';
 import { printWish } from '../../../lab/commands/print-wish.ts';
 import { forkPoint } from '../../../lab/fork.ts';
 import { startInMemory } from '../../../lab/in-memory.ts';
-import type { Lab } from '../../../lab/lab.ts';
 import type { Step } from '../../../projections/explanations/actions/offer.ts';
 import { trafficStep } from '../../../projections/explanations/actions/traffic-step.ts';
 import type { Bottleneck } from '../../../projections/state/bottleneck.ts';
@@ -156,8 +155,7 @@ export async function adviceTrial(seed: number): Promise<AdviceTrial> {
   const { world } = lab;
   const diagnosis = bottleneckOf(world);
   const script = [`${stores} stores, ${replicas} replicas`, ...lines.slice(4)].join('; ');
-  if (diagnosis.limit.type === 'keeps-up')
-    return { script, diagnosis, removal: null, step: null };
+  if (diagnosis.limit.type === 'keeps-up') return { script, diagnosis, removal: null, step: null };
   const offered = UNDECIDED.includes(diagnosis.limit.type)
     ? null
     : trafficStep(world, must(world.traffic.lastLoad, 'a load'), diagnosis);
@@ -172,7 +170,12 @@ export async function adviceTrial(seed: number): Promise<AdviceTrial> {
     for (const each of [copy, untouched]) await each.pass(end - each.conductor.now);
     const { done, wanted } = measureTraffic(copy.world, MEASURED);
     const without = measureTraffic(untouched.world, MEASURED).done;
-    return { lines: changes, done, without, hasHelped: done >= 0.95 * wanted || done > GAIN * without };
+    return {
+      lines: changes,
+      done,
+      without,
+      hasHelped: done >= 0.95 * wanted || done > GAIN * without,
+    };
   };
   return {
     script,

@@ -55,7 +55,7 @@ export class JournalFacts {
     if (this.#endsChapter(event)) this.#chapter += 1;
     const seen = { at, node, event, chapter: this.#chapter };
     if (
-      /^(command|pd|client|node)\/|became-|raft\/(appended|truncated|committed|snapshot-restored)|raftstore\/proposed|raftstore\/(region|merge|leader|members)-|mvcc\/(lock|write)-written/.test(
+      /^(command|pd|client|node)\/|link-set|fault-set|became-|raft\/(appended|truncated|committed|snapshot-restored)|raftstore\/proposed|raftstore\/(region|merge|leader|members)-|mvcc\/(lock|write)-written/.test(
         event.type,
       )
     ) {

@@ -25,6 +25,7 @@ interface Note {
     | 'copying'
     | 'waited'
     | 'refused'
+    | 'expired'
     | 'served'
     | 'copied';
   readonly node: string;
@@ -96,6 +97,7 @@ export class TrafficCounts {
       stay.to = at;
       note('waited', at - stay.from);
     }
+    if (event.type === 'cpu/dropped' && event.isExpired) note('expired');
     if (event.type === 'cpu/served') note('serving', event.cost);
     if (event.type === 'cpu/copied') note('copying', event.cost);
     if (
@@ -158,6 +160,7 @@ export class TrafficCounts {
         ),
         waited: waits.length > 0 ? Math.round(total(waits) / waits.length) : null,
         refused: rate(amounts(own, 'refused').length),
+        expired: rate(amounts(own, 'expired').length),
         ...rates(own),
         replicas: Object.fromEntries(
           regions.map((region) => [region, rates(own.filter(({ id }) => id === region))]),

@@ -121,6 +121,7 @@ export class TrafficOracle {
         stores,
         full,
         refused: total(Object.values(measured).map(({ refused }) => refused)),
+        expired: total(Object.values(measured).map(({ expired }) => expired)),
         regions: used.map(({ id }) => id).toSorted((a, b) => a - b),
         idle: stores.filter((store) => !used.some(({ holders }) => holders.includes(store))),
       },
@@ -164,8 +165,7 @@ export class TrafficOracle {
     const isShare = ({ store, leads, holds }: StoreShare): boolean =>
       used.filter(({ leader }) => leader === store).length === leads &&
       used.filter(({ holders }) => holders.includes(store)).length === holds;
-    if (limit.type === 'short-queue')
-      needs('refusals', (measured[limit.store]?.refused ?? 0) > 0);
+    if (limit.type === 'short-queue') needs('refusals', (measured[limit.store]?.refused ?? 0) > 0);
     if (limit.type === 'round-trips') needs('skipped requests', counted.skipped > 0);
     if (limit.type === 'slowed')
       needs(
