@@ -9,8 +9,9 @@ import { isLoadOp } from '../../../tikv/client/load-runner.ts';
 import { SECOND } from '../../../tikv/ids.ts';
 import { during, recordsOf } from '../journal/search.ts';
 import { traceOperation } from '../trace/operation-trace.ts';
-import { leavesOf, type Leaf } from '../trace/parts.ts';
+import { leavesOf } from '../trace/parts.ts';
 import { timeOf, within } from '../trace/spans.ts';
+import type { TraceSpan } from '../trace/trace.ts';
 import { ranked, waitShares } from './wait-shares.ts';
 
 const MEASURED = 4;
@@ -47,7 +48,7 @@ test.each([
     }),
   );
   // A trace calls it a wait for a majority if a slow follower keeps an entry from being sent. The samples name the disk.
-  const costOf = ({ cost }: Leaf) => (cost === 'majority' ? 'disk' : cost);
+  const costOf = ({ cost }: TraceSpan) => (cost === 'majority' ? 'disk' : cost);
   const traced = (cost: unknown) =>
     timeOf(leaves.filter((each) => costOf(each) === cost)) / timeOf(leaves);
   const costs = new Set([...sampled.map(({ key }) => key), ...leaves.map(costOf)]);
