@@ -3,7 +3,7 @@
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Load } from '../../../tikv/client/load.ts';
 import { trafficOptions } from '../../../tikv/client/traffic.ts';
-import type { NodeId } from '../../../tikv/ids.ts';
+import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { Bottleneck, Limit, LoadVerdict } from '../../state/bottleneck.ts';
 import { counted, listed, nameIn, nodeName, nodeNames } from '../../state/format.ts';
 import { linkKey, type World } from '../../state/world.ts';
@@ -28,36 +28,29 @@ export const about = (rate: number): number =>
 /** `then` ends with what the cluster manages, and `aside` says what would or would not help. */
 export type LimitWords = Words & { readonly aside?: string | null };
 
+const paced = (
+  { done, wanted }: Bottleneck,
+  what: string,
+  reason: string | null,
+  aside: string | null = null,
+): LimitWords => ({
+  what,
+  then: paragraph([
+    reason,
+    t('The cluster manages {done} of {wanted} a second.', {
+      done: Math.round(done),
+      wanted: Math.round(wanted),
+    }),
+  ]),
+  aside,
+});
+
 /** Returns null if nothing limits the traffic, or if that is not known yet. */
-export function limitWords(
-  world: World,
-  { held, before }: LoadVerdict,
-  load: Load,
-): LimitWords | null {
-  const { limit, stores, idle } = held;
+export function limitWords(world: World, verdict: LoadVerdict, load: Load): LimitWords | null {
+  const { held } = verdict;
+  const { limit, stores } = held;
   const kind = world.traffic.demand.rate === load.rate ? kindOf(load) : 'request';
   const store = 'store' in limit ? nodeName(limit.store) : '';
-  const done = about(held.done);
-  const pace = t('The cluster manages {done} of {wanted} a second.', {
-    done: Math.round(held.done),
-    wanted: Math.round(held.wanted),
-  });
-  const paced = (what: string, reason: string | null, aside?: string | null): LimitWords => ({
-    what,
-    then: paragraph([reason, pace]),
-    aside: aside ?? null,
-  });
-  // A store also spends time on requests whose clients have given up, so `done` is then less than it manages.
-  if (
-    held.timedOut > held.done / 10 &&
-    'region' in limit &&
-    'store' in limit &&
-    limit.type !== 'latch'
-  )
-    return paced(
-      t('{store} answers too late.', { store }),
-      t('Its processor cannot keep up, so requests wait too long in its queue.'),
-    );
   switch (limit.type) {
     case 'stopped':
     case 'measuring':
@@ -72,6 +65,107 @@ export function limitWords(
           'It moves leaders and replicas a few at a time, while the traffic goes on. It is too early to say how much that helps.',
         ),
       };
+    case 'one-leader':
+    case 'hot-region':
+    case 'leader-writes':
+    case 'last-region':
+    case 'one-key':
+      return leaderWords(world, verdict, limit, kind);
+    case 'latch':
+      return paced(
+        held,
+        t('A key cannot be split.'),
+        t(
+          'Writes to one key take turns at {store}. Each holds the key’s latch until Raft has committed it.',
+          { store },
+        ),
+        nextLimitSentence(world, held),
+      );
+    case 'replicas-full':
+      return paced(
+        held,
+        t('Followers have their limit too.'),
+        t('The reads go to one Region, and only its replicas can answer them.'),
+      );
+    case 'copying':
+      return {
+        what: t('Every store copies every write.'),
+        then: t(
+          'The leaders share the requests, but each store must still copy the others’ writes. So {number} stores manage about {done} a second, not {number} times {alone}.',
+          {
+            number: counted(stores.length),
+            done: about(held.done),
+            alone: Math.round(1000 / world.settings['cpu.request-time']),
+          },
+        ),
+      };
+    case 'all-full':
+      return paced(
+        held,
+        t('Every store is busy.'),
+        kind === 'read'
+          ? t('A read is not copied, so each store adds its full speed.')
+          : (world.pd.maxReplicas ?? 1) > 1
+            ? t(
+                'The leaders share the writes, but followers must still copy each one. So a store adds only part of its speed.',
+              )
+            : null,
+      );
+    case 'uneven': {
+      const { what, then } = unevenWords(limit);
+      return paced(held, what, then, balanceSentence(world, limit));
+    }
+    case 'short-queue':
+      return paced(
+        held,
+        t('{store}’s queue is too short.', { store }),
+        t(
+          'Its processor has time to spare, but a full queue answers ServerIsBusy, and clients then wait long before they try again.',
+        ),
+      );
+    case 'slowed': {
+      const { what, then } = slowedWords(world, limit);
+      return paced(held, what, then, nextLimitSentence(world, held));
+    }
+    case 'round-trips':
+      return paced(
+        held,
+        t('Each request is on its way too long.'),
+        t(
+          'Nothing is broken, but messages and disks take time, and clients keep only so many requests under way.',
+        ),
+        nextLimitSentence(world, held),
+      );
+    case 'unexplained': {
+      const parts = breakdownOf(held.waits).slice(0, 3);
+      return paced(
+        held,
+        t('The cluster falls behind.'),
+        null,
+        parts.length > 0 ? breakdownSentence(parts) : null,
+      );
+    }
+  }
+}
+
+/** The words for a limit in which one Region fills its leader's processor. */
+function leaderWords(
+  world: World,
+  { held, before }: LoadVerdict,
+  limit: Limit & { store: NodeId; region: RegionId },
+  kind: ReturnType<typeof kindOf>,
+): LimitWords {
+  const { idle } = held;
+  const store = nodeName(limit.store);
+  const done = about(held.done);
+  // A store also spends time on requests whose clients have given up, so `done` is then less than it manages.
+  if (held.timedOut > held.done / 10)
+    return paced(
+      held,
+      t('{store} answers too late.', { store }),
+      t('Its processor cannot keep up, so requests wait too long in its queue.'),
+    );
+  switch (limit.type) {
     case 'one-leader':
       return {
         what:
@@ -88,6 +182,7 @@ export function limitWords(
       };
     case 'hot-region':
       return paced(
+        held,
         t('One Region fills a whole store.'),
         t('Requests for Region {region} wait at its leader, {store}.', {
           region: limit.region,
@@ -97,6 +192,7 @@ export function limitWords(
       );
     case 'leader-writes':
       return paced(
+        held,
         t('The leader is still full.'),
         t(
           'The followers share the reads and have time to spare. But only the leader, {store}, takes writes, and it gets its share of the reads too.',
@@ -114,7 +210,7 @@ export function limitWords(
           { done },
         ),
       };
-    case 'one-key':
+    default:
       return {
         what: t('A key cannot be split.'),
         then: t('It is in one Region, whose leader, {store}, manages about {done} a second.', {
@@ -123,70 +219,6 @@ export function limitWords(
         }),
         aside: t('More Regions or stores would not help.'),
       };
-    case 'latch':
-      return paced(
-        t('A key cannot be split.'),
-        t(
-          'Writes to one key take turns at {store}. Each holds the key’s latch until Raft has committed it.',
-          { store },
-        ),
-        nextLimitSentence(world, held),
-      );
-    case 'replicas-full':
-      return paced(
-        t('Followers have their limit too.'),
-        t('The reads go to one Region, and only its replicas can answer them.'),
-      );
-    case 'copying':
-      return {
-        what: t('Every store copies every write.'),
-        then: t(
-          'The leaders share the requests, but each store must still copy the others’ writes. So {number} stores manage about {done} a second, not {number} times {alone}.',
-          {
-            number: counted(stores.length),
-            done,
-            alone: Math.round(1000 / world.settings['cpu.request-time']),
-          },
-        ),
-      };
-    case 'all-full':
-      return paced(
-        t('Every store is busy.'),
-        kind === 'read'
-          ? t('A read is not copied, so each store adds its full speed.')
-          : (world.pd.maxReplicas ?? 1) > 1
-            ? t(
-                'The leaders share the writes, but followers must still copy each one. So a store adds only part of its speed.',
-              )
-            : null,
-      );
-    case 'uneven': {
-      const { what, then } = unevenWords(limit);
-      return paced(what, then, balanceSentence(world, limit));
-    }
-    case 'short-queue':
-      return paced(
-        t('{store}’s queue is too short.', { store }),
-        t(
-          'Its processor has time to spare, but a full queue answers ServerIsBusy, and clients then wait long before they try again.',
-        ),
-      );
-    case 'slowed': {
-      const { what, then } = slowedWords(world, limit);
-      return paced(what, then, nextLimitSentence(world, held));
-    }
-    case 'round-trips':
-      return paced(
-        t('Each request is on its way too long.'),
-        t(
-          'Nothing is broken, but messages and disks take time, and clients keep only so many requests under way.',
-        ),
-        nextLimitSentence(world, held),
-      );
-    case 'unexplained': {
-      const parts = breakdownOf(held.waits).slice(0, 3);
-      return paced(t('The cluster falls behind.'), null, parts[0] && breakdownSentence(parts));
-    }
   }
 }
 

@@ -37,11 +37,16 @@ const mainStores = (waits: readonly WaitShare[], total: number): NodeId[] =>
 function labelOf(cost: LoadCost, stores: readonly NodeId[]): string {
   if (cost === 'latch') return t('waiting for a key');
   if (stores.length === 0 || stores.length > NAMED_MAX) return costLabel(cost);
-  const names = { stores: nodeNames(stores), count: stores.length };
   if (cost === 'busy')
-    return t('{count, plural, one {{stores}’s queue} other {the queues of {stores}}}', names);
+    return t('{count, plural, one {{stores}’s queue} other {the queues of {stores}}}', {
+      stores: nodeNames(stores),
+      count: stores.length,
+    });
   if (cost === 'disk')
-    return t('{count, plural, one {{stores}’s disk} other {the disks of {stores}}}', names);
+    return t('{count, plural, one {{stores}’s disk} other {the disks of {stores}}}', {
+      stores: nodeNames(stores),
+      count: stores.length,
+    });
   return costLabel(cost);
 }
 
