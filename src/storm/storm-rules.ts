@@ -78,6 +78,8 @@ const SHOWN_BY_SCRIPTS = [
   'client/recheck-outcome',
   'client/bound-retries',
   'client/leave-silent-leader',
+  'client/steady-heartbeats',
+  'client/outwait-busy-store',
   'raftstore/deadline-exceeded',
   'raftstore/report-full-disk',
   'raft/read-index-by-peer',

@@ -3,11 +3,11 @@
 
 import { assert } from '../../base/assert.ts';
 import type { Broken } from '../rules/rule.ts';
-import { holds } from '../rules/decide.ts';
+import { holds, isOn } from '../rules/decide.ts';
 import type { BackoffKind } from './backoff.ts';
 import type { CallError } from './failure.ts';
-import { RETRIES_AT_ONCE } from './limits.ts';
-import { boundRetries } from './rules.ts';
+import { BUSY_BACKOFF_MAX, RETRIES_AT_ONCE } from './limits.ts';
+import { boundRetries, outwaitBusyStore } from './rules.ts';
 import { failed, type Part } from './wait.ts';
 
 export class Backoffer {
@@ -15,6 +15,8 @@ export class Backoffer {
   /** The rules that are switched off for this operation. */
   readonly broken: Broken;
   waitedMs = 0;
+  /** The part of `waitedMs` that was spent on busy stores, and does not count toward `maxMs`. */
+  #excludedMs = 0;
   #waits = new Map<BackoffKind, number>();
   #retries = new Map<string, number>();
 
@@ -26,24 +28,29 @@ export class Backoffer {
   copy(): Backoffer {
     const copy = new Backoffer(this.maxMs, this.broken);
     copy.waitedMs = this.waitedMs;
+    copy.#excludedMs = this.#excludedMs;
     copy.#waits = new Map(this.#waits);
     copy.#retries = new Map(this.#retries);
     return copy;
   }
 
   get isSpent(): boolean {
-    return this.waitedMs >= this.maxMs;
+    return this.waitedMs - this.#excludedMs >= this.maxMs;
   }
 
   /** Waits before a retry, or fails the operation with `error` if its time is used up. */
   *backOff(kind: BackoffKind, error: CallError, atMostMs?: number): Part<void> {
-    if (this.isSpent) throw failed({ type: 'gave-up', waitedMs: this.waitedMs, last: error });
+    const isExcluded = kind === 'serverBusy' && isOn(outwaitBusyStore, this.broken);
+    const isBusyTooLong = isExcluded && this.#excludedMs >= Math.max(BUSY_BACKOFF_MAX, this.maxMs);
+    if (this.isSpent || isBusyTooLong)
+      throw failed({ type: 'gave-up', waitedMs: this.waitedMs, last: error });
     const attempt = this.#waits.get(kind) ?? 0;
     this.#waits.set(kind, attempt + 1);
     const bound = atMostMs === undefined ? {} : { atMostMs };
     const answer = yield { type: 'back-off', kind, attempt, error, ...bound };
     assert(answer.type === 'waited', 'a wait ends when it ends');
     this.waitedMs += answer.ms;
+    if (isExcluded) this.#excludedMs += answer.ms;
   }
 
   /** Backs off if there is time left, but never fails, so that the remaining replicas are still tried. */

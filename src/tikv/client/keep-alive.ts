@@ -1,30 +1,50 @@
-// Heartbeats: while its client lives, a transaction renews the lifetime of its primary's lock, and with that of all its locks.
+// While its client is running, a transaction sends heartbeats that renew its primary's lock, and with it all its locks.
 // (client-go: txnkv/transaction/2pc.go ttlManager, keepAlive)
 
 import type { Bytes } from '../../base/bytes.ts';
+import { microsOf } from '../config.ts';
+import type { Micros } from '../ids.ts';
 import { encodeKey } from '../mvcc/key.ts';
 import { physicalOf } from '../mvcc/timestamp.ts';
+import { isOn } from '../rules/decide.ts';
 import { HEARTBEAT_FAILURES_MAX, MANAGED_LOCK_TTL, MAX_TXN_TTL } from './limits.ts';
 import type { Calls } from './region-request.ts';
-import { isKept, Ended, inBackground, type Part } from './wait.ts';
+import { steadyHeartbeats } from './rules.ts';
+import { clock, isKept, Ended, inBackground, type Part } from './wait.ts';
+
+const INTERVAL_MS = MANAGED_LOCK_TTL / 2;
 
 interface Kept {
   readonly startTs: number;
   readonly primary: Bytes;
-  /** Another one, or none, in the open transaction ends this one. */
+  /** Identifies this series of heartbeats. It ends when the open transaction names another series, or none. */
   readonly heartbeat: number;
 }
 
-/** Begins the heartbeats; the caller goes on. */
+/** Starts the heartbeats in the background. */
 export function* keepAlive(calls: Calls, kept: Kept): Part<void> {
   const { startTs, heartbeat } = kept;
   yield { type: 'note', startTs, change: { heartbeat } };
   yield* inBackground(beat(calls, kept));
 }
 
+/**
+ * Waits for the tick that follows `last`, and returns its time. If ticks have passed during a slow heartbeat, it returns
+ * the latest one at once, so that missed heartbeats do not come in a burst.
+ */
+function* nextTick(last: Micros): Part<Micros> {
+  const interval = microsOf(INTERVAL_MS);
+  const elapsed = (yield* clock()) - last;
+  if (elapsed >= interval) return last + elapsed - (elapsed % interval);
+  yield { type: 'rest', ms: Math.ceil((interval - elapsed) / 1000) };
+  return last + interval;
+}
+
 function* beat(calls: Calls, { startTs, primary, heartbeat }: Kept): Part<void> {
+  let tick = yield* clock();
   for (let failures = 0; failures <= HEARTBEAT_FAILURES_MAX;) {
-    yield { type: 'rest', ms: MANAGED_LOCK_TTL / 2 };
+    if (isOn(steadyHeartbeats, calls.broken)) tick = yield* nextTick(tick);
+    else yield { type: 'rest', ms: INTERVAL_MS };
     if (!(yield* isKept(startTs, heartbeat))) return;
     const now = yield* calls.anew().timestamp();
     const age = physicalOf(now) - physicalOf(startTs);

@@ -37,6 +37,8 @@ export const RESTARTS_MAX = 10;
 export const RETRIES_AT_ONCE = 10;
 /** A lock statement runs again this often without a backoff. (TiDB gives up then: max-retry-count) */
 export const STATEMENT_RETRIES_AT_ONCE = 256;
+/** An operation backs off from busy stores for this long in all. (isSleepExcluded) */
+export const BUSY_BACKOFF_MAX = 600_000;
 /** A client asks a store that it cannot reach this often whether it is back. */
 export const HEALTH_CHECK_EVERY = 1000;
 

@@ -141,3 +141,23 @@ export const withdrawOwnReport: Procedure = {
   source: null,
   edition: 4,
 };
+
+/**
+ * A transaction's heartbeats keep a fixed interval. If each one waited that long after the previous answer, a slow link
+ * or a long queue would stretch the interval until the lock of a running client expired.
+ */
+export const steadyHeartbeats: Procedure = {
+  id: 'client/steady-heartbeats',
+  source: 'client-go txnkv/transaction/2pc.go keepAlive',
+  edition: 6,
+};
+
+/**
+ * Backoffs after ServerIsBusy do not count toward `client.max-backoff`, and have a far longer limit of their own. A busy
+ * store is still working, so waiting for it is more useful than failing.
+ */
+export const outwaitBusyStore: Procedure = {
+  id: 'client/outwait-busy-store',
+  source: 'client-go config/retry/config.go isSleepExcluded',
+  edition: 6,
+};

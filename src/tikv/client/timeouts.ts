@@ -33,6 +33,6 @@ export function maxExecutionDuration(
 ): Micros {
   const timeout = isOutsideCall(id) ? OUTSIDE_TIMEOUT : timeoutOf(request, settings, broken);
   const roundTrip = 2 * microsOf(settings['network.latency'] + settings['network.jitter']);
-  const reserve = Math.min(Math.max(timeout / 5, 3 * roundTrip), (3 * timeout) / 4);
+  const reserve = Math.min(Math.max(timeout / 10, 3 * roundTrip), (3 * timeout) / 4);
   return Math.floor(timeout - reserve);
 }

@@ -7,10 +7,12 @@ import { equalPlain } from '../../base/plain.ts';
 import { microsOf, type Settings } from '../config.ts';
 import { SECOND, type Micros, type NodeId, type RegionId } from '../ids.ts';
 import type { Sink } from '../outbox.ts';
+import { DEADLINE_EXCEEDED, isExpiredAt, type Deadline } from '../raftstore/deadline.ts';
 import { countWrites } from '../raftstore/entry-writes.ts';
 import type { DescribedEntry, RaftstoreEvent } from '../raftstore/event.ts';
 import type { KvRequest, KvResponse, RegionError } from '../raftstore/message.ts';
 import type { Store } from '../raftstore/store.ts';
+import type { Broken } from '../rules/rule.ts';
 import type { TxnKvRequest, TxnKvResponse } from '../txn/message.ts';
 import type { CpuEvent } from './event.ts';
 
@@ -25,12 +27,6 @@ const QUEUE_IS_FULL: RegionError = {
   backoffMs: 0,
 };
 
-const DEADLINE_EXCEEDED: RegionError = {
-  type: 'ServerIsBusy',
-  reason: 'deadline is exceeded',
-  backoffMs: 0,
-};
-
 /** Whether a processor's queue caused this refusal, because it was full or because it held the request too long. */
 export const isQueueRefusal = (error: object | undefined): boolean =>
   equalPlain(error, QUEUE_IS_FULL) || equalPlain(error, DEADLINE_EXCEEDED);
@@ -40,7 +36,7 @@ export type StoreCall = KvRequest | TxnKvRequest;
 interface Queued {
   readonly client: NodeId;
   readonly call: StoreCall;
-  readonly arrivedAt: Micros;
+  readonly deadline: Deadline;
 }
 
 export interface SavedProcessor {
@@ -56,10 +52,9 @@ export interface ProcessorOptions {
   readonly sink: Sink<KvResponse | TxnKvResponse, CpuEvent | RaftstoreEvent>;
   readonly store: Store;
   readonly settings: Settings;
+  readonly broken: { readonly rules: Broken };
   /** Hands a request to its layer, which checks it, and then refuses it or carries it out. */
-  readonly handle: (client: NodeId, call: StoreCall) => void;
-  /** Whether a request is past its deadline at this time after its arrival. */
-  readonly isExpired: (call: StoreCall, elapsed: Micros) => boolean;
+  readonly handle: (client: NodeId, call: StoreCall, deadline: Deadline) => void;
 }
 
 const about = ({
@@ -89,13 +84,13 @@ export class Processor {
     return Math.max(this.#state.freeAt, this.#options.sink.now) + this.#requestTime;
   }
 
-  onRequest(client: NodeId, call: StoreCall): void {
+  onRequest(client: NodeId, call: StoreCall, deadline: Deadline): void {
     const { sink, settings, handle } = this.#options;
     const { queue } = this.#state;
     // After the setting goes back to 0, a request must not overtake those that still wait.
     const isOff = this.#requestTime === 0 && queue.length === 0;
-    if (isOff || this.#isFree(call)) return handle(client, call);
-    const queued = { client, call, arrivedAt: sink.now };
+    if (isOff || this.#isFree(call)) return handle(client, call, deadline);
+    const queued = { client, call, deadline };
     if (queue.length >= settings['cpu.queue-limit']) return this.#refuse(queued, QUEUE_IS_FULL);
     queue.push(queued);
     sink.emit({ type: 'cpu/queued', ...about(queued), length: queue.length });
@@ -107,8 +102,13 @@ export class Processor {
     const { sink, handle } = this.#options;
     const { queue, cost } = this.#state;
     const served = must(queue.shift(), 'the request whose turn it is');
-    sink.emit({ type: 'cpu/served', ...about(served), waited: sink.now - served.arrivedAt, cost });
-    handle(served.client, served.call);
+    sink.emit({
+      type: 'cpu/served',
+      ...about(served),
+      waited: sink.now - served.deadline.arrivedAt,
+      cost,
+    });
+    handle(served.client, served.call, served.deadline);
     this.#dropUseless();
     if (queue.length > 0) this.#startFirst();
   }
@@ -118,16 +118,16 @@ export class Processor {
    * overload affects much of the queue at once, so paying for each refusal would stall the store.
    */
   #dropUseless(): void {
-    const { sink, handle, isExpired } = this.#options;
+    const { sink, handle, broken } = this.#options;
     const { queue } = this.#state;
     for (let next = queue[0]; next !== undefined; next = queue[0]) {
       const isOutdated = this.#isFree(next.call);
-      if (!isOutdated && !isExpired(next.call, this.#nextServedAt - next.arrivedAt)) return;
+      if (!isOutdated && !isExpiredAt(this.#nextServedAt, next.deadline, broken.rules)) return;
       queue.shift();
-      const waited = sink.now - next.arrivedAt;
+      const waited = sink.now - next.deadline.arrivedAt;
       const why = isOutdated ? {} : ({ isExpired: true } as const);
       sink.emit({ type: 'cpu/dropped', ...about(next), waited, ...why });
-      if (isOutdated) handle(next.client, next.call);
+      if (isOutdated) handle(next.client, next.call, next.deadline);
       else this.#refuse(next, DEADLINE_EXCEEDED);
     }
   }

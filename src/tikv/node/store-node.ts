@@ -32,15 +32,14 @@ import {
   INITIAL_APPLY_STATE,
   INITIAL_RAFT_STATE,
 } from '../raftstore/bootstrap.ts';
+import type { Deadline } from '../raftstore/deadline.ts';
 import { DiskUsage } from '../raftstore/disk-usage.ts';
 import { Engines } from '../raftstore/engines.ts';
 import type { Usage } from '../raftstore/message.ts';
 import { RawCommands } from '../raftstore/raw.ts';
-import { deadlineExceeded } from '../raftstore/rules.ts';
 import { Store } from '../raftstore/store.ts';
 import { ADVANCE_TIMER, AdvanceTsWorker, type Round } from '../resolved-ts/advance.ts';
 import type { CheckLeaderMessage } from '../resolved-ts/message.ts';
-import { holds } from '../rules/decide.ts';
 import { txnObserver } from '../txn/apply-observer.ts';
 import { TxnStorage } from '../txn/storage.ts';
 import { firstCall } from './call-ids.ts';
@@ -194,20 +193,25 @@ export class StoreNode implements Node {
 
   #onMessage(from: NodeId, message: Message): void {
     if (message.type === 'kv-request' || message.type === 'txn-request')
-      this.#processor.onRequest(from, message);
+      this.#processor.onRequest(from, message, this.#deadlineOf(message));
     else if (message.type === 'pd-response') this.#onPdResponse(from, message);
     else if (this.#progress.stage !== 'running') return;
     else if (message.type === 'raft') this.#store.onRaftMessage(message);
     else this.#onOtherMessage(from, message);
   }
 
+  #deadlineOf(call: StoreCall): Deadline {
+    const limit = maxExecutionDuration(call, this.#options.settings, this.#broken.rules);
+    return { arrivedAt: this.#out.now, maxExecutionDuration: limit };
+  }
+
   /** Passes a client's request to the raw or the transactional layer, once the simulated CPU gets to it. */
-  #serve(client: NodeId, call: StoreCall): void {
+  #serve(client: NodeId, call: StoreCall, deadline: Deadline): void {
     const { settings, rng } = this.#options;
     if (settings['split.qps-threshold'] > 0)
       recordRead(this.#recorders, call, { store: this.#store, settings, rng, now: this.#out.now });
-    if (call.type === 'kv-request') this.#raw.onRequest(client, call);
-    else this.#txn.onRequest(client, call);
+    if (call.type === 'kv-request') this.#raw.onRequest(client, call, deadline);
+    else this.#txn.onRequest(client, call, deadline);
   }
 
   /** Resumes the work that was waiting for write number `n` to become durable. */
@@ -343,7 +347,7 @@ export class StoreNode implements Node {
   #open(disk: DiskImage, state?: Saved): void {
     this.#engines = new Engines(this.#out, disk);
     this.#store = new Store(this.#storeOptions(), state?.store);
-    this.#raw = new RawCommands(this.#out, this.#store, state?.raw);
+    this.#raw = new RawCommands(this.#out, this.#store, this.#broken, state?.raw);
     this.#txn = this.#newTxnStorage(state?.txn);
     this.#processor = this.#newProcessor(state?.processor);
     this.#advance = this.#newAdvanceWorker(state?.round);
@@ -379,16 +383,10 @@ export class StoreNode implements Node {
 
   #newProcessor(saved?: SavedProcessor): Processor {
     const { settings } = this.#options;
-    const handle = (client: NodeId, call: StoreCall): void => this.#serve(client, call);
-    const isExpired = (call: StoreCall, elapsed: Micros): boolean => this.#isExpired(call, elapsed);
-    const options = { sink: this.#out, store: this.#store, settings, handle, isExpired };
+    const handle = (client: NodeId, call: StoreCall, deadline: Deadline): void =>
+      this.#serve(client, call, deadline);
+    const options = { sink: this.#out, store: this.#store, broken: this.#broken, settings, handle };
     return new Processor(options, saved);
-  }
-
-  #isExpired(call: StoreCall, elapsed: Micros): boolean {
-    const { rules } = this.#broken;
-    const limit = maxExecutionDuration(call, this.#options.settings, rules);
-    return holds(deadlineExceeded, { elapsed, maxExecutionDuration: limit }, rules);
   }
 
   #newAdvanceWorker(saved?: Round | null): AdvanceTsWorker {

@@ -5,6 +5,8 @@
 import { assert, must } from '../../base/assert.ts';
 import type { NodeId } from '../ids.ts';
 import type { Sink } from '../outbox.ts';
+import type { Broken } from '../rules/rule.ts';
+import { EXPIRED_AT_LATCH, isExpiredAt, type Deadline } from './deadline.ts';
 import type { RaftstoreEvent } from './event.ts';
 import { admitsKey } from './key-check.ts';
 import { Latches } from './latches.ts';
@@ -40,6 +42,7 @@ interface Command {
   readonly call: number;
   readonly context: RequestContext;
   readonly request: RawRequest;
+  readonly deadline: Deadline;
 }
 
 type Saved = ReturnType<RawCommands['save']>;
@@ -47,20 +50,22 @@ type Saved = ReturnType<RawCommands['save']>;
 export class RawCommands {
   readonly #sink: RawSink;
   readonly #store: Store;
+  readonly #broken: { readonly rules: Broken };
   readonly #commands: Map<number, Command>;
   readonly #latches: Latches;
 
-  constructor(sink: RawSink, store: Store, state?: Saved) {
+  constructor(sink: RawSink, store: Store, broken: { readonly rules: Broken }, state?: Saved) {
     this.#sink = sink;
     this.#store = store;
+    this.#broken = broken;
     this.#commands = new Map(state?.commands);
     this.#latches = new Latches(state?.latches);
   }
 
   /** Admits a client's request, and starts it unless an earlier write holds the latch of one of its keys. */
-  onRequest(client: NodeId, call: KvRequest): void {
+  onRequest(client: NodeId, call: KvRequest, deadline: Deadline): void {
     const { id, context, request } = call;
-    const command: Command = { client, call: id, context, request };
+    const command: Command = { client, call: id, context, request, deadline };
     const admission = this.#store.admit(context);
     if (!admission.ok) return this.#answer(command, admission);
     const most = 2 * this.#store.pendingCommandsMax;
@@ -104,7 +109,14 @@ export class RawCommands {
     this.#commands.delete(tag);
     this.#answer(command, result);
     if (isRawRead(command.request)) return;
-    for (const next of this.#latches.release(tag)) this.#begin(next);
+    for (const next of this.#latches.release(tag)) this.#resume(next);
+  }
+
+  /** Starts a write that has waited for its latches, unless its client is about to give up on it. */
+  #resume(tag: number): void {
+    if (isExpiredAt(this.#sink.now, this.#command(tag).deadline, this.#broken.rules))
+      this.#finish(tag, refused(EXPIRED_AT_LATCH));
+    else this.#begin(tag);
   }
 
   #answer(command: Command, result: KvResponse['result']): void {

@@ -58,6 +58,8 @@ interface Task {
   /** The caller uses this number to match the response to the client's request. */
   readonly cookie: number;
   readonly latch: Latch;
+  /** True if another command held one of its latches when it arrived. */
+  hasWaited: boolean;
   /** Holds the command's result while Raft replicates its batch. */
   writing: Writing | null;
 }
@@ -135,10 +137,18 @@ function begin(
   // Reads need no latches, because they only look at a snapshot.
   const keys = isReadOnly(request) ? [] : keysOf(request);
   const latch = newLatch(scheduler.latches, keys);
-  const task: Task = { id: scheduler.nextId++, request, cookie, latch, writing: null };
+  const task: Task = {
+    id: scheduler.nextId++,
+    request,
+    cookie,
+    latch,
+    hasWaited: false,
+    writing: null,
+  };
   scheduler.tasks.push(task);
   if (acquire(scheduler.latches, latch, task.id)) step.run.push(task.id);
   else {
+    task.hasWaited = true;
     const behind = must(holderAhead(scheduler.latches, latch), 'the command ahead');
     step.events.push({ type: 'txn/latch-awaited', command: task.id, behind });
   }
@@ -213,7 +223,7 @@ export function giveUpCommand(scheduler: Scheduler, id: number): SchedulerStep {
 export function commandOf(
   scheduler: Scheduler,
   id: number,
-): { readonly cookie: number; readonly request: TxnRequest } {
+): Readonly<Pick<Task, 'cookie' | 'request' | 'hasWaited'>> {
   return taskOf(scheduler, id);
 }
 

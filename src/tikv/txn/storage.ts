@@ -14,6 +14,7 @@ import { tsOf } from '../mvcc/timestamp.ts';
 import type { Sink } from '../outbox.ts';
 import { RAFT_INIT_LOG_TERM } from '../raftstore/bootstrap.ts';
 import type { Admission } from '../raftstore/admission.ts';
+import { EXPIRED_AT_LATCH, isExpiredAt, type Deadline } from '../raftstore/deadline.ts';
 import type { RaftstoreEvent } from '../raftstore/event.ts';
 import { admitsKey } from '../raftstore/key-check.ts';
 import type { RegionError, RequestContext } from '../raftstore/message.ts';
@@ -113,6 +114,7 @@ interface Owner {
   readonly client: NodeId;
   readonly call: number;
   readonly context: RequestContext;
+  readonly deadline: Deadline;
 }
 
 /** A command that is waiting for the raftstore to provide a snapshot or to apply a write. */
@@ -176,8 +178,12 @@ export class TxnStorage {
   // ---- inputs ----------------------------------------------------------------------------------------------
 
   /** Checks that this store can serve the request, and submits it to the scheduler. */
-  onRequest(client: NodeId, { id: call, context, request }: TxnKvRequest): void {
-    const owner: Owner = { client, call, context };
+  onRequest(
+    client: NodeId,
+    { id: call, context, request }: TxnKvRequest,
+    deadline: Deadline,
+  ): void {
+    const owner: Owner = { client, call, context, deadline };
     if (request.type === 'unsafe-destroy-range') {
       const isTaken = this.#gcWorker.unsafeDestroyRange(client, call, request);
       if (!isTaken) this.#send(owner, refused(BUSY));
@@ -325,13 +331,15 @@ export class TxnStorage {
     if (due !== null) this.#sink.timer(WAIT_TIMER, Math.max(due, this.#sink.now + 1));
   }
 
-  /** Asks the raftstore for a snapshot, once the command holds its latches. */
+  /** Asks the raftstore for a snapshot, once the command holds its latches, unless it got them too late. */
   #requestSnapshot(task: number): void {
-    const { cookie, request } = commandOf(this.#scheduler, task);
-    const { context } = this.#owner(cookie);
+    const { cookie, request, hasWaited } = commandOf(this.#scheduler, task);
+    const { context, deadline } = this.#owner(cookie);
+    const pending: Pending = { task, cookie, events: [] };
+    if (hasWaited && isExpiredAt(this.#sink.now, deadline, this.#broken.rules))
+      return this.#giveUp(pending, EXPIRED_AT_LATCH);
     const lockCheck = context.read === 'replica' ? lockCheckOf(request) : '';
     const tag = this.#store.nextTag();
-    const pending: Pending = { task, cookie, events: [] };
     const stale = this.#admitStale(context, request);
     if (stale?.ok === true) {
       const { applied: readIndex, term } = stale.peer;

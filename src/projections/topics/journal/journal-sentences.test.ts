@@ -109,6 +109,7 @@ const EXAMPLES: Partial<Record<JournalKind, readonly string[]>> = {
 /** The engine's own sentence would mislead the reader here. */
 const REWORDED: Partial<Record<JournalKind, string>> = {
   'deadline-exceeded': 'the request waited too long to be answered in time',
+  'expired-at-latch': 'the request waited too long for a key’s latch',
   'nothing-to-split': 'PD knows no Region for the key yet.',
 };
 

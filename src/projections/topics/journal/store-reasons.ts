@@ -33,6 +33,10 @@ export const STORE_REASONS = {
     'deadline is exceeded',
     () => t('the request waited too long to be answered in time'),
   ],
+  'expired-at-latch': [
+    'deadline is exceeded behind a latch',
+    () => t('the request waited too long for a key’s latch'),
+  ],
   'endless-appends': [
     'it kept sending appends without committing anything',
     () => t('it kept sending appends without committing anything'),

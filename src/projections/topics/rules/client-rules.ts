@@ -51,6 +51,15 @@ export const CLIENT_RULES: Readonly<Record<string, RuleWords>> = {
         'A client looks for another leader when a store has left three raw writes in a row unanswered.',
       ),
   },
+  'client/steady-heartbeats': {
+    rule: () => t('A transaction renews its lock at a fixed interval, even when answers are slow.'),
+  },
+  'client/outwait-busy-store': {
+    rule: () =>
+      t(
+        'Backoffs after ServerIsBusy have their own limit of ten minutes, apart from client.max-backoff.',
+      ),
+  },
   'client/keep-reporting': {
     rule: () =>
       t('A reader reports its timestamp to PD for as long as it reads, however many reports fail.'),

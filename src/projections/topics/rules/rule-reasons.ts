@@ -165,6 +165,10 @@ export const REASONS: Readonly<Record<string, () => string>> = {
   'client/leave-silent-leader': () =>
     t('Raw writes are not retried, so they would go to a paused leader forever.'),
   'client/bound-retries': () => t('Otherwise it would repeat a hopeless request forever.'),
+  'client/steady-heartbeats': () =>
+    t('Otherwise each delay stretches the interval, until a running client’s lock expires.'),
+  'client/outwait-busy-store': () =>
+    t('A busy store is still working, so the request can succeed once the load falls.'),
   'raftstore/deadline-exceeded': () =>
     t('Otherwise every answer comes too late, and retries keep the store overloaded.'),
   'raftstore/report-full-disk': () =>

@@ -1,0 +1,34 @@
+// A request's deadline at a store. The processor's queue and both kinds of latches check it when the request's turn
+// comes. Once a write has been proposed, nothing stops it. (TiKV: components/tikv_util/src/deadline.rs)
+
+import type { Micros } from '../ids.ts';
+import { holds } from '../rules/decide.ts';
+import type { Broken } from '../rules/rule.ts';
+import type { RegionError } from './message.ts';
+import { deadlineExceeded } from './rules.ts';
+
+/** It counts from the arrival, on the store's own clock, so an offset between the clocks does not matter. */
+export interface Deadline {
+  readonly arrivedAt: Micros;
+  readonly maxExecutionDuration: Micros;
+}
+
+/** The request was not executed, so the client may repeat it, even if it is a raw write. */
+export const DEADLINE_EXCEEDED: RegionError = {
+  type: 'ServerIsBusy',
+  reason: 'deadline is exceeded',
+  backoffMs: 0,
+};
+
+/** The same refusal, from the line for a key's latch. TiKV gives one reason for both. */
+export const EXPIRED_AT_LATCH: RegionError = {
+  type: 'ServerIsBusy',
+  reason: 'deadline is exceeded behind a latch',
+  backoffMs: 0,
+};
+
+export const isExpiredAt = (
+  at: Micros,
+  { arrivedAt, maxExecutionDuration }: Deadline,
+  broken: Broken,
+): boolean => holds(deadlineExceeded, { elapsed: at - arrivedAt, maxExecutionDuration }, broken);
