@@ -14,14 +14,9 @@ import {
 } from '../navigation/navigate.ts';
 import { isOnBench, kindOf } from '../navigation/route.ts';
 import { closeSide, showSide, usePanels } from '../state/selection/panels.ts';
-import {
-  setViewer,
-  showStatus,
-  useViewer,
-  type Selection,
-} from '../state/selection/viewer-store.ts';
+import { setViewer, showStatus, useViewer } from '../state/selection/viewer-store.ts';
 import { useShownStep, useWhyMarks } from '../state/selection/why-marks.ts';
-import { useWhy } from '../state/selection/why-store.ts';
+import { useWhy, type WhyAbout } from '../state/selection/why-store.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { answerAbout, operationIn } from './why-answer.ts';
 import { wallClock } from '../clock/wall-clock.ts';
@@ -45,16 +40,14 @@ let stay: Stay | null = null;
 let chosen: number | null = null;
 
 /** Opens the Why panel to explain `about` at the time being shown. It defaults to the current selection. */
-export const askWhy = (
-  live: Live,
-  about: Selection | null = useViewer.getState().selection,
-): void => openWhy(live, about);
+export const askWhy = (live: Live, about: WhyAbout | null = useViewer.getState().selection): void =>
+  openWhy(live, about);
 
 /**
  * Pauses the simulation and opens the Why panel to explain `about`. `step` is the index of the answer's step to show
  * first, and defaults to the step with the first symptom.
  */
-export function openWhy(live: Live, about: Selection | null, step?: number): void {
+export function openWhy(live: Live, about: WhyAbout | null, step?: number): void {
   if (about === null)
     return showStatus('why', t('Select something first, such as a store or a write.'), true);
   if (stay !== null && stay.live.session !== live.session) closeWhy();

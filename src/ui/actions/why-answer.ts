@@ -7,11 +7,11 @@ import { recordsOf, type Asked } from '../../projections/topics/journal/search.t
 import type { WhySubject } from '../../projections/explanations/why/answer/subject.ts';
 import { why, type WhyAnswer } from '../../projections/explanations/why/why.ts';
 import type { Micros, RegionId } from '../../tikv/ids.ts';
-import type { Selection } from '../state/selection/viewer-store.ts';
+import type { WhyAbout } from '../state/selection/why-store.ts';
 import type { Live } from '../state/cluster/live.ts';
 import { regionNow } from '../state/view/use-view.ts';
 
-function subjectOf(selection: Selection, world: World, region: RegionId): WhySubject {
+function subjectOf(selection: WhyAbout, world: World, region: RegionId): WhySubject {
   if (selection.via !== undefined) return { type: 'event', n: selection.via.n };
   switch (selection.type) {
     case 'node':
@@ -40,7 +40,7 @@ function subjectOf(selection: Selection, world: World, region: RegionId): WhySub
 }
 
 /** Returns the id of the selected operation, or null. Of all that `why` explains, only operations can go in the URL. */
-export const operationIn = (selection: Selection): number | null =>
+export const operationIn = (selection: WhyAbout): number | null =>
   selection.type === 'operation' && selection.via === undefined ? selection.op : null;
 
 /** Builds the input for `why`: the given state of the cluster and the journal records that led to it. */
@@ -55,7 +55,7 @@ export function askedAt({ session }: Live, world: World, now: Micros): Asked {
  * Explains a selection. For an event or an operation, the answer uses the whole history up to the present. For anything
  * else, it describes the moment on the screen.
  */
-export function answerAbout(live: Live, selection: Selection): WhyAnswer {
+export function answerAbout(live: Live, selection: WhyAbout): WhyAnswer {
   const { source } = live;
   const isWhole = selection.via !== undefined || ['operation', 'event'].includes(selection.type);
   const world = isWhole ? source.live : source.world;

@@ -248,10 +248,23 @@ function Bar({ span, domain, time = duration(span.to - span.from) }: BarProps) {
   );
 }
 
-/** The total of each cost, as one bar with its legend. `children` end the legend. */
-export function TraceBar({ trace, children }: PropsWithChildren<{ readonly trace: Trace }>) {
-  const parts = timedParts(trace);
-  if (trace.to === trace.from) return null;
+interface CostPart {
+  readonly cost: Cost;
+  readonly label: string;
+  /** Only its ratio to the other parts' sizes matters. */
+  readonly size: number;
+  /** The size in words, such as `20 ms` or `93%`. */
+  readonly shown: string;
+}
+
+interface CostBarProps extends PropsWithChildren {
+  readonly parts: readonly CostPart[];
+  /** What a screen reader says in place of the bar and its legend. */
+  readonly says: string;
+}
+
+/** Costs as one bar with its legend. `children` end the legend. */
+export function CostBar({ parts, says, children }: CostBarProps): ReactNode {
   const looks = parts.map(({ cost }) => ({
     className: 'span-bar',
     'data-tone': COLORS[cost],
@@ -260,9 +273,9 @@ export function TraceBar({ trace, children }: PropsWithChildren<{ readonly trace
   }));
   return (
     <div className="trace-bar">
-      <div className="trace-bar-parts" role="img" aria-label={partsText(trace)}>
-        {parts.map(({ cost, time }, i) => (
-          <i key={cost} {...looks[i]} style={{ flexGrow: time }} />
+      <div className="trace-bar-parts" role="img" aria-label={says}>
+        {parts.map(({ cost, size }, i) => (
+          <i key={cost} {...looks[i]} style={{ flexGrow: size }} />
         ))}
       </div>
       <div className="trace-bar-legend">
@@ -275,5 +288,16 @@ export function TraceBar({ trace, children }: PropsWithChildren<{ readonly trace
         {children}
       </div>
     </div>
+  );
+}
+
+/** The total of each cost in a trace. */
+export function TraceBar({ trace, children }: PropsWithChildren<{ readonly trace: Trace }>) {
+  if (trace.to === trace.from) return null;
+  const parts = timedParts(trace).map((part) => ({ ...part, size: part.time }));
+  return (
+    <CostBar parts={parts} says={partsText(trace)}>
+      {children}
+    </CostBar>
   );
 }

@@ -4,8 +4,6 @@ import { t } from '../../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
 import { operation } from '../../topics/cluster/questions.ts';
-import { FULL } from '../../state/bottleneck.ts';
-import { measureTraffic } from '../../topics/traffic/measure.ts';
 import { isStaleRead } from '../../topics/transactions/staleness.ts';
 import { txnOf } from '../../topics/transactions/transaction.ts';
 import type { Claim, Kind, Told } from '../narrator/told.ts';
@@ -80,6 +78,7 @@ export interface HeadlineLinks {
     | { readonly type: 'event'; readonly key: string }
     | { readonly type: 'region'; readonly region: RegionId }
     | { readonly type: 'node'; readonly node: NodeId }
+    | { readonly type: 'traffic' }
     | null;
   /** A figure with an instant opens in the past, because a discarded entry is in no log anymore. */
   readonly figure: {
@@ -122,17 +121,8 @@ function subjectOf(
   const violation = claims.find((claim) => claim.type === 'violation');
   if (violation !== undefined) return { type: 'event', key: `${violation.record}` };
   const diagnosis = claims.find((claim) => 'limit' in claim);
-  if (diagnosis !== undefined) {
-    const { limit } = diagnosis;
-    // PD may have moved the leader since the diagnosis.
-    if ('store' in limit && (measureTraffic(world, 1).stores[limit.store]?.busy ?? 0) >= FULL)
-      return { type: 'node', node: limit.store };
-    // The slowest request of the last second shows where the time goes.
-    const op = world.traffic.seconds.at(-1)?.slowest ?? null;
-    return op === null || ['keeps-up', 'stopped'].includes(limit.type)
-      ? null
-      : { type: 'operation', op };
-  }
+  if (diagnosis !== undefined)
+    return diagnosis.limit.type === 'stopped' ? null : { type: 'traffic' };
   const event = claims.find((claim) => claim.type === 'event');
   const item = event && world.history.findLast(({ at }) => at === event.at);
   if (item) return { type: 'event', key: `${item.record}` };

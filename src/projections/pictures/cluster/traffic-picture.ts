@@ -1,12 +1,14 @@
 // Every number that the cluster's picture shows under traffic, rounded as it is drawn. Queues are those of this moment, and
 // the rest is about the last finished second.
 
+import type { Bytes } from '../../../base/bytes.ts';
 import type { Load } from '../../../tikv/client/load.ts';
-import type { NodeId, RegionId } from '../../../tikv/ids.ts';
+import { SECOND, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import type { NodeStatus } from '../../state/cluster.ts';
 import type { ReplicaCounts } from '../../state/traffic.ts';
 import type { World } from '../../state/world.ts';
 import { isAlive, storesOf } from '../../topics/cluster/questions.ts';
+import { currentWaits } from '../../topics/traffic/current-waits.ts';
 import { trafficLoad } from '../../topics/traffic/loads.ts';
 import { measureTraffic } from '../../topics/traffic/measure.ts';
 
@@ -17,10 +19,20 @@ export interface Sender {
   /** Traffic that has stopped keeps its load, so that it can start again. */
   readonly load: Load | null;
   readonly isRunning: boolean;
+  /** How many requests the loads wanted but did not send, because too many were unanswered. */
+  readonly skipped: number;
+}
+
+/** The writes that wait at a store for an earlier write of the same key. They have already left its queue. */
+export interface KeyWaits {
+  readonly count: number;
+  /** It is null unless they all wait for the same key. */
+  readonly key: Bytes | null;
 }
 
 export interface StoreTraffic extends ReplicaCounts {
   readonly waiting: number;
+  readonly keyWaits: KeyWaits;
   /** These requests got `ServerIsBusy`. */
   readonly refused: number;
   /** These are whole percents of its processor, and `busy` is the sum of the other two. */
@@ -40,20 +52,49 @@ export interface TrafficPicture {
 
 export function trafficPicture(world: World): TrafficPicture {
   const stores = storesOf(world).filter((store) => isAlive(world, store));
+  const awaited = awaitedKeys(world);
   return {
     sender: senderOf(world),
     cost: world.settings['cpu.request-time'],
-    stores: Object.fromEntries(stores.map((store) => [store, storeTraffic(world, store)])),
+    stores: Object.fromEntries(
+      stores.map((store) => [store, storeTraffic(world, store, awaited[store])]),
+    ),
   };
 }
 
-function storeTraffic(world: World, store: NodeId): StoreTraffic {
+/** The key of each write that waits for a latch, by store. */
+function awaitedKeys(world: World): Record<NodeId, Bytes[]> {
+  const keys: Record<NodeId, Bytes[]> = {};
+  for (const { open } of Object.values(world.clients))
+    for (const operation of open) {
+      const { request, progress, to } = operation;
+      // This runs for each frame, so it skips the stages whose waits take long to work out.
+      if (request.type !== 'put' || progress?.stage !== 'request' || to === null) continue;
+      if (currentWaits(world, operation, world.at)[0]?.cost === 'latch')
+        (keys[to] ??= []).push(request.key);
+    }
+  return keys;
+}
+
+function storeTraffic(world: World, store: NodeId, keys: readonly Bytes[] = []): StoreTraffic {
   const measure = measureTraffic(world, 1).stores[store];
   const { served = 0, copied = 0, refused = 0, replicas = {} } = measure ?? {};
   const busy = Math.round(100 * (measure?.busy ?? 0));
   const serving = Math.round(100 * (measure?.serving ?? 0));
   const waiting = world.traffic.queues[store]?.length ?? 0;
-  return { waiting, served, copied, refused, serving, copying: busy - serving, busy, replicas };
+  const [first = null] = keys;
+  const keyWaits = { count: keys.length, key: keys.every((key) => key === first) ? first : null };
+  return {
+    waiting,
+    keyWaits,
+    served,
+    copied,
+    refused,
+    serving,
+    copying: busy - serving,
+    busy,
+    replicas,
+  };
 }
 
 /** Among several loads, traffic comes first because it has controls, and then the fastest. */
@@ -66,5 +107,16 @@ function senderOf(world: World): Sender | null {
   const client = shown?.client ?? Object.keys(world.clients)[0];
   if (client === undefined) return null;
   const status = world.nodes[client]?.status ?? 'down';
-  return { client, status, load: shown?.load ?? null, isRunning: running !== undefined };
+  const isRunning = running !== undefined;
+  const skipped = isRunning && status === 'up' ? skippedRate(world) : 0;
+  return { client, status, load: shown?.load ?? null, isRunning, skipped };
+}
+
+function skippedRate(world: World): number {
+  const loads = Object.values(world.clients).flatMap(({ load }) => load ?? []);
+  // What an earlier load skipped would stand beside the new load's rate.
+  if (loads.some(({ since }) => since > (world.traffic.current.second - 1) * SECOND)) return 0;
+  const { skipped } = measureTraffic(world, 1);
+  // A turn can fall just outside the second that wanted it, so one missing request per load proves nothing.
+  return skipped > loads.length ? skipped : 0;
 }

@@ -94,12 +94,16 @@ function wrongCounts(world: World, counts: TrafficCounts): string[] {
 
 function wrongPicture(world: World, counts: TrafficCounts): string[] {
   const { sender, stores } = trafficPicture(world);
-  const measured = counts.measure(world.traffic.current.second, 1).stores;
-  const { node, load, to } = must(counts.loads.at(-1), 'a load');
+  const { stores: measured, skipped } = counts.measure(world.traffic.current.second, 1);
+  const { node, load, from, to } = must(counts.loads.at(-1), 'a load');
+  const isRunning = to === Infinity;
+  const isMeasured = from <= (world.traffic.current.second - 1) * SECOND;
+  // A single missing request may only have fallen into the next second.
+  const isSkipping = isRunning && isMeasured && sender?.status === 'up' && skipped > 1;
   return [
     ...differences(
       sender,
-      { ...sender, client: node, load, isRunning: to === Infinity },
+      { ...sender, client: node, load, isRunning, skipped: isSkipping ? skipped : 0 },
       'the clients’ card',
     ),
     ...Object.entries(stores).flatMap(([store, shown]) => {
@@ -111,6 +115,7 @@ function wrongPicture(world: World, counts: TrafficCounts): string[] {
         busy = 0,
         serving = 0,
       } = measured[store] ?? {};
+      const keys = counts.keyWaits.keysAt(store);
       // Exactly half a percent may be rounded either way.
       const percent = (drawn: number, share: number): number =>
         Math.abs(drawn - 100 * share) < 0.501 ? drawn : 100 * share;
@@ -122,6 +127,7 @@ function wrongPicture(world: World, counts: TrafficCounts): string[] {
           refused,
           replicas,
           waiting: counts.waiting(store),
+          keyWaits: { count: keys.length, key: new Set(keys).size === 1 ? keys[0] : null },
           busy: percent(shown.busy, busy),
           serving: percent(shown.serving, serving),
           copying: shown.busy - shown.serving,

@@ -6,6 +6,7 @@ import type { StoreMeasure, TrafficMeasure } from '../../../projections/topics/t
 import type { JournalRecord } from '../../../sim/record.ts';
 import type { Load } from '../../../tikv/client/load.ts';
 import { isOfLoad, type JournalFacts } from './journal-facts.ts';
+import { KeyWaitCounts } from './key-wait-counts.ts';
 
 const SECOND = 1e6;
 
@@ -60,8 +61,12 @@ export class TrafficCounts {
   readonly #stays: (Span & { readonly call: string })[] = [];
   readonly #started = new Map<number, number>();
   readonly #notes: Note[][] = [];
+  readonly keyWaits = new KeyWaitCounts();
 
-  take({ at, id: { node }, event }: JournalRecord, facts: JournalFacts): void {
+  take(record: JournalRecord, facts: JournalFacts): void {
+    const { at, event } = record;
+    const { node } = record.id;
+    this.keyWaits.take(record, facts);
     const note = (what: Note['what'], amount = 1, id = 0, by = node): void =>
       void (this.#notes[Math.floor(at / SECOND)] ??= []).push({ what, node: by, amount, id });
     const end = (spans: readonly Span[], of: string): void => {

@@ -153,6 +153,11 @@ const regions = (): Mark[] => [
     <circle cx="16" cy="11" r="5" fill="var(--replication)" />,
   ),
   mark(
+    'key-wait',
+    t('A write that waits for an earlier write of its key'),
+    <path d="M11.5 6.5h9v9h-9z" fill="var(--lock-soft)" stroke="var(--lock)" strokeWidth="1.3" />,
+  ),
+  mark(
     'busy',
     t('A store’s processor in the last second: serving, then copying'),
     both(line('M1 11H27', 'var(--line2)', 10), line('M1 11H15', 'var(--inv)', 10)),

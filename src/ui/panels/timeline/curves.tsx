@@ -2,14 +2,16 @@
 
 import { memo, useMemo, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { duration } from '../../../projections/state/format.ts';
+import { duration, series } from '../../../projections/state/format.ts';
 import type { TrafficSecond } from '../../../projections/state/traffic.ts';
 import { SECOND } from '../../../tikv/ids.ts';
+import { Icon } from '../../components/icon.tsx';
 import { Patterns } from '../../drawing/patterns.tsx';
 import { useIsPast, useLive, useLiveModel, useModel } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { voiceAt } from '../../state/lesson/scene-voice.ts';
 import { useWhyMarks } from '../../state/selection/why-marks.ts';
+import { TrafficWhy } from '../../views/cluster/traffic/traffic-why.tsx';
 import { Gone, Now, Playhead, useNowMark } from './playhead.tsx';
 import { AxisTicks, GrowingBand } from './time-band.tsx';
 import { Labels } from './timeline-commands.tsx';
@@ -198,6 +200,7 @@ function Figures({
   const { source } = useLive();
   const { done: rate = 0, median = null } =
     useModel((_, now) => secondBefore(source.live, now), [source]) ?? {};
+  const time = median === null ? '–' : duration(median);
   return (
     <dl className="curve-figures" data-large={rows.axis !== null || undefined}>
       <div style={{ top: px(Math.min(rows.done.foot, rows.time.foot - 39)) }}>
@@ -208,7 +211,12 @@ function Figures({
       </div>
       <div style={{ top: px(rows.time.foot) }}>
         <dt>{t('Typical time')}</dt>
-        <dd>{median === null ? '–' : duration(median)}</dd>
+        <dd>
+          <TrafficWhy className="curve-time" says={series([t('Typical time'), time])}>
+            {time}
+            <Icon name="help" size={14} />
+          </TrafficWhy>
+        </dd>
       </div>
     </dl>
   );

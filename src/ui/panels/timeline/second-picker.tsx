@@ -10,14 +10,10 @@ import {
   type ReactNode,
 } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
-import { traced } from '../../../projections/explanations/why/traced.ts';
 import { duration } from '../../../projections/state/format.ts';
 import type { TrafficSecond } from '../../../projections/state/traffic.ts';
-import { openTrace } from '../../actions/open-trace.ts';
-import { askedAt } from '../../actions/why-answer.ts';
-import { closeNotice } from '../../platform/notices.ts';
-import { useLive, type Live } from '../../state/cluster/live.ts';
-import { showAnswer } from '../../state/selection/viewer-store.ts';
+import { openSlowest } from '../../actions/open-slowest.ts';
+import { useLive } from '../../state/cluster/live.ts';
 import { stepInRow } from './step-in-row.ts';
 import { BeginScrub } from './timeline-scrub.tsx';
 import { px } from './timeline-layout.ts';
@@ -32,17 +28,6 @@ interface Props extends Place {
 const DRAG_FROM = 6;
 /** A second tap within this many pixels means the same second. */
 const FINGER = 16;
-
-function openSlowest(live: Live, { slowest }: TrafficSecond): void {
-  // The refusal of another second would seem to be about this one.
-  closeNotice();
-  if (slowest === null)
-    return showAnswer(t('No request was done in that second, so it has no trace.'), true);
-  const subject = { type: 'operation', op: slowest } as const;
-  if (traced(askedAt(live, live.source.live, live.source.liveAt()), subject) !== null)
-    return openTrace(subject);
-  showAnswer(t('That second’s requests are no longer kept. Choose a later one.'), true);
-}
 
 function linesOf({ second, done, wanted, failed, median, p99 }: TrafficSecond): string[] {
   const counts = t(

@@ -11,6 +11,7 @@ import { TraceBar } from '../../drawing/waterfall.tsx';
 import { unbroken } from '../../drawing/words.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { voiceAt } from '../../state/lesson/scene-voice.ts';
+import { BreakdownBar } from './breakdown-bar.tsx';
 
 /** A longer sentence is set smaller, so that what follows it stays in sight. */
 const LARGE_LETTERS = 84;
@@ -38,7 +39,11 @@ export function BriefLead({ brief, trace, children }: Props) {
       >
         {unbroken(sentence)}
       </p>
-      {trace !== null && <TraceBar trace={trace}>{children}</TraceBar>}
+      {trace === null ? (
+        <BreakdownBar brief={brief}>{children}</BreakdownBar>
+      ) : (
+        <TraceBar trace={trace}>{children}</TraceBar>
+      )}
       {remarks.map((remark, i) => (
         <p key={i} className="job-note why-remarks">
           {unbroken(remark)}

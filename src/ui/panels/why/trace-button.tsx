@@ -1,11 +1,13 @@
-// The button that opens the trace of an operation or a transaction.
+// The buttons that open the trace of an operation, of a transaction, or of the traffic's slowest request.
 
+import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { TraceSubject } from '../../../projections/explanations/why/traced.ts';
 import { txnLabel } from '../../../projections/topics/transactions/txn-words.ts';
+import { openSlowest } from '../../actions/open-slowest.ts';
 import { openTrace } from '../../actions/open-trace.ts';
 import { Button } from '../../components/button.tsx';
-import { useLive } from '../../state/cluster/live.ts';
+import { useLive, useModel } from '../../state/cluster/live.ts';
 import type { Selection } from '../../state/selection/viewer-store.ts';
 
 type Traceable = Extract<Selection, { type: TraceSubject['type'] }>;
@@ -25,6 +27,18 @@ export function TraceButton({
   return (
     <Button look={look} className="trace-button" onClick={() => openTrace(subject())}>
       {t('Open the trace')}
+    </Button>
+  );
+}
+
+/** Only a request that was done can be the slowest, so there is no button after a second in which none was. */
+export function SlowestButton(): ReactNode {
+  const live = useLive();
+  const second = useModel(({ traffic }) => traffic.seconds.at(-1), []);
+  if (second === undefined || second.slowest === null) return null;
+  return (
+    <Button look="text" className="trace-button" onClick={() => openSlowest(live, second)}>
+      {t('Trace a slow request')}
     </Button>
   );
 }

@@ -13,6 +13,7 @@ import { ruleById } from '../../../tikv/node/all-rules.ts';
 import { useLive, useLooking } from '../../state/cluster/live.ts';
 import { isCaseOpen, useScene } from '../../state/lesson/scene-store.ts';
 import { voiceAt, voiceOfAct } from '../../state/lesson/scene-voice.ts';
+import { BreakdownBar } from './breakdown-bar.tsx';
 
 /** The maximum indentation level. A narrow panel has no room for more. */
 const DEEPEST = 5;
@@ -26,6 +27,7 @@ export function WhyAnswerView({ answer }: { readonly answer: WhyAnswer }) {
   return (
     <>
       <p className="why-lead">{sentence}</p>
+      <BreakdownBar brief={answer.brief} />
       <MainRule answer={answer} />
       <WhyDetails answer={answer} />
       {answer.brief.remarks.length > 0 && <p>{paragraph(answer.brief.remarks)}</p>}

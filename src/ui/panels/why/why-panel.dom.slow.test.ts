@@ -106,3 +106,52 @@ test('the rule that committed a write can be switched off before it, or written 
   await page.click('Write it yourself');
   expect(page.window.location.search).toMatch(/^\?rule=commit&/);
 });
+
+const LEGEND = '.why-panel .trace-bar-legend span';
+
+test('a queue, Typical time and the headline open one breakdown, which leads to a slow request', async () => {
+  const page = await openPage('?bench&seed=1&storage=memory');
+  await page.run('wait 1s', 'config set cpu.request-time 100');
+  await page.run('load traffic 25/s --reads 100', 'wait 5s');
+
+  for (const name of [/^S1: \d+ wait: where/, /^Typical time, .*: where/, /skipped: where/]) {
+    page.find(name).focus();
+    await page.press('{Enter}');
+    expect(page.text(page.css('.why-sentence'))).toBe('One leader cannot keep up.');
+    expect(page.texts(LEGEND)[0]).toMatch(/^S1’s queue [89]\d%$/);
+    // A replay without the load would have no traffic to compare.
+    expect(page.texts('.why-what-if')).toEqual([]);
+    await page.press('{Escape}');
+    expect(page.document.activeElement).toBe(page.find(name));
+  }
+
+  await page.click('Why?', { within: page.css('.headline-links') });
+  expect(page.texts(LEGEND)[0]).toMatch(/^S1’s queue/);
+  await page.click('Trace a slow request');
+  const { slowest } = (await page.lab.state()).traffic.seconds.at(-1)!;
+  expect(page.window.location.search).toContain(`trace=op-${slowest}`);
+  expect(page.text(page.css('.trace-panel'))).toContain('queue');
+});
+
+test('the breakdown of slow disks offers What if, and the console draws the same bar', async () => {
+  const page = await openPage('?bench&seed=1&storage=memory');
+  await page.run('wait 1s', 'config set region-max-keys 1000', 'config set region-max-size 100000');
+  await page.run('disk s2 slow 600ms', 'disk s3 slow 600ms', 'load traffic 60/s', 'wait 6s');
+  await page.click(/^Typical time, /);
+  const legend = page.texts(LEGEND);
+  expect(legend[0]).toContain('the disks of S2 and S3');
+  expect(page.text(page.css('.why-what-if'))).toContain('What if you had not?');
+
+  await page.click('Close Why');
+  await page.press('/');
+  await page.press('why traffic{Enter}');
+  expect(page.texts('.why-lead + .trace-bar .trace-bar-legend span')).toEqual(legend);
+});
+
+test('in a challenge, the breakdown shows the bottleneck and blames nothing on the student', async () => {
+  const page = await openPage('?storage=memory&scene=keep-up&step=2');
+  expect(page.texts('.traffic-skipped')).toEqual([expect.stringMatching(/^\d+ a second skipped$/)]);
+  await page.click(/^S\d: \d\d wait: where/);
+  expect(page.texts(LEGEND)[0]).toMatch(/^S\d’s queue/);
+  expect(page.css('.why-panel').textContent).not.toMatch(/\byou\b|What if/i);
+});

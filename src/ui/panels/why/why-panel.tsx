@@ -27,7 +27,7 @@ import { useSession } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { voiceAt, voiceOfAct } from '../../state/lesson/scene-voice.ts';
 import { BriefLead } from './brief-lead.tsx';
-import { TraceButton } from './trace-button.tsx';
+import { SlowestButton, TraceButton } from './trace-button.tsx';
 import { WhenDecided } from './when-decided.tsx';
 import { Button } from '../../components/button.tsx';
 
@@ -59,6 +59,7 @@ function Answer({ open: { about, answer } }: { readonly open: OpenWhy }) {
           <p className="why-about">{unbroken(about.via.text)}</p>
         )}
         <BriefLead brief={brief} trace={brief.trace}>
+          {about.type === 'traffic' && <SlowestButton />}
           {brief.trace !== null && (
             <TraceButton
               look="text"
@@ -142,13 +143,14 @@ function Steps({ brief }: { readonly brief: Brief }) {
 /**
  * Offers to replay the run without the command that was the root cause. Renders nothing if there is no such command.
  */
-function WhatIfNot({ brief: { reason } }: { readonly brief: Brief }) {
+function WhatIfNot({ brief: { reason, breakdown } }: { readonly brief: Brief }) {
   const session = useSession();
   const scene = useScene();
   const { root } = reason;
   if (root.kind !== 'command' && root.kind !== 'written') return null;
   const { at, given } = root;
-  if (given.isSetup) return null;
+  // Without its load, the traffic would have no requests to compare.
+  if (given.isSetup || (breakdown !== undefined && given.command.type === 'load')) return null;
   return (
     <footer className="job-foot">
       <button

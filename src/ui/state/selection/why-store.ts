@@ -4,9 +4,12 @@ import { create } from 'zustand';
 import type { WhyAnswer } from '../../../projections/explanations/why/why.ts';
 import type { Selection } from './viewer-store.ts';
 
+/** What Why can be asked about. The traffic is not a thing in the picture, so it cannot be selected. */
+export type WhyAbout = Selection | { readonly type: 'traffic'; readonly via?: undefined };
+
 export interface OpenWhy {
   /** What was asked about. It is not selected, because opening Why clears the selection. */
-  readonly about: Selection;
+  readonly about: WhyAbout;
   readonly answer: WhyAnswer;
 }
 

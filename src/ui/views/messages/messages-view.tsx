@@ -189,7 +189,9 @@ function Drawing({ shown, width, scale, onZoom }: DrawingProps) {
   const { session, source } = live;
   const { focus, range } = useWish();
   const [ref, size] = useSize<HTMLDivElement>();
-  const asked = useWhy(({ open }) => open?.about ?? null);
+  const asked = useWhy(({ open }) =>
+    open === null || open.about.type === 'traffic' ? null : open.about,
+  );
   const selection = useViewer((viewer) => viewer.selection) ?? asked;
   const n = selectedRecord(selection);
   const past = useMemo(() => (n === null ? null : pastOf(session.kept(), n)), [session, n]);

@@ -80,3 +80,20 @@ test('a store that began to work within this second is not called idle', async (
   expect(await workAfter('wait 700ms')).toBe('starts copying, starts copying, starts serving');
   expect(await workAfter('wait 1s')).toBe('copying, copying, serving');
 });
+
+test('writes that wait for a key and skipped requests are in the text form, with or without costs', async () => {
+  const lab = await labOf(7, TRAFFIC_CLUSTER);
+  const textAfter = async (...lines: string[]): Promise<string> => {
+    await runAll(lab, lines);
+    return trafficText(trafficPicture(lab.world)).join('\n');
+  };
+  const calm = /skipped|wait for/;
+  expect(await textAfter('wait 4s', 'load traffic 7/s --reads 100', 'wait 1s')).not.toMatch(calm);
+  const hot = await textAfter('load traffic 60/s --keys one', 'wait 3s');
+  expect(hot).toMatch(/^4\d a second skipped\. Clients skip/m);
+  expect(hot).toMatch(/^S3: .*, [23]\d wait for ann$/m);
+  expect(await textAfter('config set cpu.request-time 0', 'wait 1s')).toMatch(
+    /^S3: [23]\d wait for ann$/m,
+  );
+  expect(await textAfter('load traffic 10/s --reads 100')).not.toContain('skipped');
+});

@@ -3,6 +3,7 @@
 
 import { t } from '../../../../language/translate.ts';
 import type { World } from '../../../state/world.ts';
+import { measureTraffic } from '../../../topics/traffic/measure.ts';
 import type { Card } from '../cards.ts';
 import type { Remark } from '../parts.ts';
 import type { Overview } from '../stores-overview.ts';
@@ -42,11 +43,11 @@ function amountsOf({ stores }: TrafficPicture, { rows }: Overview): Record<strin
  * Returns alternative labels for a replica's rate in the last second. Its card shows the first one that fits. Work that
  * the replica did in a previous role is left out, so that a follower never appears to serve writes.
  */
-function ratesOn(world: World, { stores }: TrafficPicture, card: Card): string[] {
+function ratesOn(world: World, card: Card): string[] {
   const { store, region, status } = card;
   if (status === 'down') return [];
   if (!world.replicas[store]?.[region]?.initialized) return [card.instead, ''];
-  const { served = 0, copied = 0 } = stores[store]?.replicas[region] ?? {};
+  const { served = 0, copied = 0 } = measureTraffic(world, 1).stores[store]?.replicas[region] ?? {};
   if (status === 'leader') return served === 0 && copied > 0 ? [] : servesWordings(served);
   const isAsked = Object.values(world.clients).some(({ load }) => load?.load.path === 'any');
   if (isAsked && served > 0) return servesWordings(served);
@@ -81,8 +82,7 @@ export const TRAFFIC: Topic = {
     };
   },
   rows(world, _now, usual) {
-    const traffic = trafficPicture(world);
-    const cards = usual.cards.map((card) => ({ ...card, rates: ratesOn(world, traffic, card) }));
+    const cards = usual.cards.map((card) => ({ ...card, rates: ratesOn(world, card) }));
     return { ...usual, cards };
   },
 };

@@ -1,11 +1,12 @@
 // Puts traffic measurements into words for the picture, for print and for screen readers.
 
-import { t } from '../../../../language/translate.ts';
-import { nodeName, series } from '../../../state/format.ts';
+import { paragraph, t } from '../../../../language/translate.ts';
+import { nodeName, series, shown } from '../../../state/format.ts';
 import type { StoreCounts } from '../../../state/traffic.ts';
 import { loadWords } from '../../../topics/clients/request-words.ts';
+import { asSentence } from '../../../topics/wording/line.ts';
 import type { Remark } from '../parts.ts';
-import type { Sender, StoreTraffic, TrafficPicture } from '../traffic-picture.ts';
+import type { KeyWaits, Sender, StoreTraffic, TrafficPicture } from '../traffic-picture.ts';
 
 export const perSecond = (rate: number): string => t('{rate}/s', { rate });
 
@@ -13,6 +14,27 @@ export const percentWords = (percent: number): string => t('{percent}%', { perce
 
 export const waitingWords = (count: number): string =>
   t('{count, plural, one {# waits} other {# wait}}', { count });
+
+/** A queue of at least this length is labeled with its count. Fewer dots can be counted at a glance. */
+export const COUNTED = 3;
+
+/** Returns alternative labels for the writes that wait for a key. The last one leaves out the key's name. */
+export const keyWaitWordings = ({ count, key }: KeyWaits): string[] =>
+  key === null
+    ? [t('{count} wait for keys', { count })]
+    : [
+        t('{count, plural, one {# waits} other {# wait}} for {key}', { count, key: shown(key) }),
+        t('{count, plural, one {# waits} other {# wait}} for a key', { count }),
+      ];
+
+/** Returns alternative labels for the requests that clients skip, the longest first. */
+export const skippedWordings = (rate: number): [long: string, short: string] => [
+  t('{rate} a second skipped', { rate }),
+  t('{rate}/s skipped', { rate }),
+];
+
+export const skipReason = (): string =>
+  t('Clients skip a request while too many of their earlier ones are still unanswered.');
 
 /** Returns alternative labels for the number of requests served per second, the longest first. */
 export const servesWordings = (rate: number): string[] => [
@@ -33,10 +55,11 @@ export const copiesWordings = (rate: number): string[] => [
 
 /**
  * Returns alternative labels for a store's workload. If the store has a utilization bar, they name the kinds of work in
- * it. Otherwise they give the request rate. A store that rejects requests gets a warning instead.
+ * it. Otherwise they give the request rate, or the writes that wait for a key, because no pile shows those. A store that
+ * rejects requests gets a warning instead.
  */
 export function workRemarks(
-  { served, copied, refused }: StoreTraffic,
+  { served, copied, refused, keyWaits }: StoreTraffic,
   hasBar: boolean,
   current: StoreCounts | undefined,
 ): Remark[] {
@@ -44,7 +67,11 @@ export function workRemarks(
     return ['ServerIsBusy', t('full')].map((words) => ({ kind: 'refused', words, tone: 'fault' }));
   const parts = [...(served > 0 ? [t('serving')] : []), ...(copied > 0 ? [t('copying')] : [])];
   const work = parts.length > 0 ? [series(parts)] : afterIdleSecond(current);
-  const wordings = hasBar ? work : servesWordings(served).slice(1);
+  const numbers =
+    keyWaits.count >= COUNTED
+      ? [...keyWaitWordings(keyWaits), waitingWords(keyWaits.count)]
+      : servesWordings(served).slice(1);
+  const wordings = hasBar ? work : numbers;
   return wordings.map((words) => ({ kind: hasBar ? 'work' : 'rate', words, tone: 'plain' }));
 }
 
@@ -83,6 +110,7 @@ export const storeWords = (store: string, traffic: StoreTraffic): string =>
       copying: traffic.copying,
     }),
     t('{count, plural, one {# request waits} other {# requests wait}}', { count: traffic.waiting }),
+    ...(traffic.keyWaits.count > 0 ? keyWaitWordings(traffic.keyWaits).slice(0, 1) : []),
     ...(traffic.refused > 0
       ? [t('{rate} a second get ServerIsBusy', { rate: traffic.refused })]
       : []),
@@ -90,6 +118,13 @@ export const storeWords = (store: string, traffic: StoreTraffic): string =>
 
 export const trafficText = ({ sender, cost, stores }: TrafficPicture): string[] => [
   ...(sender ? [senderWords(sender)] : []),
-  ...(cost > 0 ? Object.entries(stores).map(([store, it]) => storeWords(store, it)) : []),
+  ...(sender?.skipped
+    ? [paragraph([asSentence(skippedWordings(sender.skipped)[0]), skipReason()])]
+    : []),
+  ...Object.entries(stores).flatMap(([store, it]) => {
+    if (cost > 0) return storeWords(store, it);
+    const [waits = ''] = keyWaitWordings(it.keyWaits);
+    return it.keyWaits.count > 0 ? t('{store}: {waits}', { store: nodeName(store), waits }) : [];
+  }),
   ...(cost > 0 ? costWordings(cost).slice(0, 1) : []),
 ];

@@ -1,14 +1,15 @@
 // Draws each store's queue and CPU bar, their labels in the gutter, and the note on Loom's simulated costs.
 
-import { Fragment, type ReactNode } from 'react';
+import { Fragment, memo, type ReactNode } from 'react';
+import { equalPlain } from '../../../../base/plain.ts';
 import { fitting } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
 import type { StoreTraffic } from '../../../../projections/pictures/cluster/traffic-picture.ts';
 import {
   costWordings,
+  COUNTED,
   percentWords,
   storeWords,
-  waitingWords,
 } from '../../../../projections/pictures/cluster/traffic/traffic-words.ts';
 import { FULL } from '../../../../projections/state/bottleneck.ts';
 import type { NodeId } from '../../../../tikv/ids.ts';
@@ -16,17 +17,9 @@ import type { Box } from '../../../drawing/geometry.ts';
 import { around } from '../layout/glide.ts';
 import { boxIn, LABEL_HEIGHT, marginOf } from '../layout/layout.ts';
 import type { Drawn } from '../layout/lines.ts';
-import { namesOf, styleOf } from '../parts/place.ts';
-import { NOTE, PILE, pileOf, queueId } from './traffic-layout.ts';
-
-/** A queue of this length is highlighted. Shorter queues come and go by chance. */
-const LONG = 10;
-/** A queue of at least this length is labeled with its count. Fewer dots can be counted at a glance. */
-const COUNTED = 3;
-const COUNT_WIDTH = 60;
-const COUNT_HEIGHT = 20;
-/** The room on each side of a pile whose count stands beside it. The rest of the last count fits in the margin. */
-const BESIDE_PILE = 46;
+import { styleOf } from '../parts/place.ts';
+import { isCountBeside, LONG, Queue } from './queue.tsx';
+import { NOTE, PILE, queueId } from './traffic-layout.ts';
 
 export function StoreLoads({
   overview: { traffic, faults },
@@ -53,7 +46,8 @@ export function StoreLoads({
             store={store}
             hasMargin={plan.gutter > 0}
             isLaneTaken={faults.length > 0}
-            count={own.waiting}
+            queued={own.waiting}
+            keyWaits={own.keyWaits}
             isMarked={own.waiting >= Math.min(LONG, longest)}
             box={boxIn(boxes, queueId(store))}
           />
@@ -67,72 +61,29 @@ export function StoreLoads({
   );
 }
 
-const isCountBeside = (hasMargin: boolean, queue: Box): boolean =>
-  hasMargin && queue.width >= 2 * COUNT_WIDTH;
-
 /**
- * Returns the areas that message labels must avoid. When a queue's length is printed above the queue, it extends into
- * the space where messages are drawn.
+ * Returns the areas that message labels must avoid. A count extends into the space where messages are drawn if it is
+ * above its pile, or if it names a key and so may take two lines.
  */
 export const countBoxes = ({ overview: { traffic }, layout: { plan, boxes } }: Drawn): Box[] =>
   plan.stores.flatMap((store) => {
     const box = boxes.get(queueId(store));
-    const isCounted = (traffic?.stores[store]?.waiting ?? 0) >= COUNTED;
-    return box && isCounted && !isCountBeside(plan.gutter > 0, box)
-      ? { ...box, y: box.y - LABEL_HEIGHT }
-      : [];
+    const own = traffic?.stores[store];
+    if (box === undefined || own === undefined) return [];
+    const hasKeyCount = own.keyWaits.count >= COUNTED;
+    if (!isCountBeside(plan.gutter > 0, box))
+      return hasKeyCount || own.waiting >= COUNTED ? { ...box, y: box.y - LABEL_HEIGHT } : [];
+    const y = box.y + box.height - PILE;
+    return hasKeyCount ? { ...box, x: box.x + box.width / 4, y, height: PILE } : [];
   });
 
-interface Props {
+interface BarProps {
   readonly store: NodeId;
   readonly box: Box;
+  readonly traffic: StoreTraffic;
 }
 
-interface QueueProps extends Props {
-  readonly count: number;
-  readonly isMarked: boolean;
-  /** Whether the picture has a margin that the last store's count can extend into. */
-  readonly hasMargin: boolean;
-  /** Whether labels of faulty links occupy the space above the queues. If so, the count must fit in the queue's box. */
-  readonly isLaneTaken: boolean;
-}
-
-function Queue(props: QueueProps): ReactNode {
-  const { store, count, box } = props;
-  const isBeside = isCountBeside(props.hasMargin, box);
-  const { dots, pitch, width, height } = isBeside
-    ? pileOf(count, box.width - 2 * BESIDE_PILE, PILE)
-    : pileOf(count, box.width - 4, box.height - (props.isLaneTaken ? COUNT_HEIGHT : 0));
-  const middle = box.width / 2;
-  const place = isBeside
-    ? { left: middle + width / 2 + 4, bottom: 4 }
-    : { left: middle, bottom: height + 2, translate: '-50%' };
-  return (
-    <div
-      className="store-queue"
-      style={styleOf(box)}
-      aria-hidden="true"
-      data-mark="queue"
-      data-of={store}
-      data-waiting={count}
-      data-names={namesOf(props.isMarked && 'mark:queue')}
-    >
-      <svg>
-        <path
-          d={dots.map(({ x, y }) => `M${middle + x} ${box.height + y}h0`).join('')}
-          strokeWidth={pitch * 0.8}
-        />
-      </svg>
-      {count >= COUNTED && (
-        <span style={place} data-full={count >= LONG || undefined}>
-          {box.width < COUNT_WIDTH + 6 ? count : waitingWords(count)}
-        </span>
-      )}
-    </div>
-  );
-}
-
-function Bar({ store, traffic, box }: Props & { readonly traffic: StoreTraffic }): ReactNode {
+const Bar = memo(function Bar({ store, traffic, box }: BarProps): ReactNode {
   const { busy, serving, copying } = traffic;
   return (
     <div
@@ -151,4 +102,4 @@ function Bar({ store, traffic, box }: Props & { readonly traffic: StoreTraffic }
       )}
     </div>
   );
-}
+}, equalPlain);

@@ -8,11 +8,12 @@ import { PD_NODE } from '../../../../tikv/ids.ts';
 import { later } from '../../../components/later.ts';
 import { Loading } from '../../../components/loading.tsx';
 import { StoreCard } from '../../../drawing/store-card.tsx';
-import { boxIn } from '../layout/layout.ts';
+import { boxIn, isNarrow } from '../layout/layout.ts';
 import type { Drawn } from '../layout/lines.ts';
 import { namesOf, styleOf } from '../parts/place.ts';
 import { useSelectedNode } from '../parts/stores.tsx';
 import { SenderName } from './sender-name.tsx';
+import { Skipped } from './skipped.tsx';
 import { controlLines } from './traffic-layout.ts';
 
 const TrafficControls = later(() => import('./traffic-controls.tsx'), 'TrafficControls');
@@ -72,8 +73,14 @@ function ClientsCard({ overview, layout: { plan, boxes }, canSteer }: Props): Re
   const sender = overview.traffic?.sender;
   if (!sender) return null;
   const { client, status, load } = sender;
-  const label = <SenderName client={client}>{senderWords(sender)}</SenderName>;
-  const lines = controlLines(boxIn(plan.boxes, client).width, load);
+  const { width } = boxIn(plan.boxes, client);
+  const label = (
+    <>
+      <SenderName client={client}>{senderWords(sender)}</SenderName>
+      <Skipped rate={sender.skipped} isShort={isNarrow(width)} />
+    </>
+  );
+  const lines = controlLines(width, load);
   return (
     <StoreCard
       look={status}

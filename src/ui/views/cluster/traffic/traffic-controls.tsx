@@ -16,6 +16,7 @@ import { Window } from '../../../components/window.tsx';
 import { useLive } from '../../../state/cluster/live.ts';
 import { changedLoad } from '../../../../projections/topics/traffic/changed-load.ts';
 import { SenderName } from './sender-name.tsx';
+import { Skipped } from './skipped.tsx';
 
 const RATE_STEP = 10;
 /** Arrow keys give their rate once they have rested this long. */
@@ -46,7 +47,7 @@ function useAsked({ client, load, isRunning }: Props): [Load, Change] {
 }
 
 export const TrafficControls = memo(function TrafficControls(props: Props): ReactNode {
-  const { client, isRunning, lines } = props;
+  const { client, isRunning, skipped, lines } = props;
   const { session } = useLive();
   const [load, change] = useAsked(props);
   const [isOpen, setOpen] = useState(false);
@@ -65,7 +66,9 @@ export const TrafficControls = memo(function TrafficControls(props: Props): Reac
   );
   const fields = (
     <>
-      <Rate rate={load.rate} change={change} />
+      <Rate rate={load.rate} change={change}>
+        {lines > 0 && <Skipped rate={skipped} isShort={lines === 1} />}
+      </Rate>
       <Choices load={load} change={change} />
     </>
   );
@@ -85,6 +88,7 @@ export const TrafficControls = memo(function TrafficControls(props: Props): Reac
   return (
     <>
       <SenderName client={client}>{senderWords(props)}</SenderName>
+      <Skipped rate={skipped} isShort />
       {load.kind === 'traffic' && isRunning ? (
         <Button look="small" aria-label={t('Change the traffic')} onClick={() => setOpen(true)}>
           {t('Change')}
@@ -108,7 +112,13 @@ export const TrafficControls = memo(function TrafficControls(props: Props): Reac
   );
 }, equalPlain);
 
-function Rate({ rate, change }: { readonly rate: number; readonly change: Change }): ReactNode {
+interface RateProps {
+  readonly rate: number;
+  readonly change: Change;
+  readonly children: ReactNode;
+}
+
+function Rate({ rate, change, children }: RateProps): ReactNode {
   const [held, setHeld] = useState<number | null>(null);
   // A release can come before the last move has been rendered.
   const newest = useRef<number | null>(null);
@@ -145,6 +155,7 @@ function Rate({ rate, change }: { readonly rate: number; readonly change: Change
         onBlur={release}
       />
       <span aria-hidden="true">{says}</span>
+      {children}
     </div>
   );
 }

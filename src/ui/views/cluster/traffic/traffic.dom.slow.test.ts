@@ -93,3 +93,34 @@ test('on a phone, a sheet changes the traffic of the client that sends it', asyn
   expect(await page.newCommands()).toEqual(['c2: load traffic 20/s --keys one', 'c2: load stop']);
   expect(page.texts('.traffic-sheet')).toEqual([]);
 });
+
+test('writes that wait for a key are squares above their store, and the card says what clients skip', async () => {
+  const page = await openView('regions', 'config set cpu.request-time 20', 'load traffic 10/s');
+  await page.run('wait 2s');
+  expect(page.texts('.traffic-skipped')).toEqual(['']);
+
+  await page.run('load traffic 60/s --keys one', 'wait 3s');
+  const [label = ''] = page.texts('.key-count');
+  expect(label).toMatch(/^[23]\d wait for ann$/);
+  const squares = attributes(page, '.key-squares', 'd').map((d) => d!.split('z').length - 1);
+  expect(squares).toEqual([parseInt(label), 0, 0]);
+  expect(attributes(page, '.store-bar', 'aria-label')[0]).toContain(label);
+  expect(attributes(page, '.store-pile', 'tabindex')).toEqual(['0', '-1', '-1']);
+  expect(page.find(/^4\d(.s| a second) skipped/).title).toContain('still unanswered');
+});
+
+const asEmbed = ({ document }: Window): void =>
+  void (document.documentElement.dataset['embed'] = '');
+
+test.each([
+  ['Present', 'present', {}],
+  ['an embed', 'embed', { prepare: asEmbed }],
+])(
+  '%s shows the queue and the skipped requests, but has no Why to open',
+  async (_, mode, options) => {
+    const page = await openPage(`?${mode}&storage=memory&scene=regions-opening&step=3`, options);
+    expect(page.texts('.traffic-count')).toEqual([expect.stringContaining('skipped')]);
+    expect(page.texts('.store-pile')).toContainEqual(expect.stringMatching(/^\d+ wait$/));
+    expect(page.texts('.traffic-why')).toEqual([]);
+  },
+);

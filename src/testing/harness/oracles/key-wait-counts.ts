@@ -1,0 +1,65 @@
+// Finds the loads' writes that wait for a key, from the journal's records. The projection goes by a write's own stage.
+// This check models the latch instead: a write waits while an earlier write of its key is unanswered at the same store.
+
+import type { JournalRecord } from '../../../sim/record.ts';
+import { isOfLoad, type JournalFacts } from './journal-facts.ts';
+
+interface Write {
+  readonly client: string;
+  readonly store: string;
+  readonly key: string;
+  /** When the store began to work on it. It is Infinity while the write is in the store's queue, or if it was lost. */
+  startsAt: number;
+  /** It is null unless a load still waits for the answer. */
+  op: number | null;
+}
+
+export class KeyWaitCounts {
+  /** The unanswered writes, by client and call. */
+  readonly #writes = new Map<string, Write>();
+  /** The operation that each client routed last. Its next call belongs to that operation. */
+  readonly #routed = new Map<string, number>();
+  #status: JournalFacts['status'] = new Map();
+  #now = 0;
+
+  take({ at, id: { node }, event }: JournalRecord, facts: JournalFacts): void {
+    this.#now = at;
+    this.#status = facts.status;
+    if (event.type === 'client/routed') this.#routed.set(node, event.op);
+    if (event.type === 'client/op-ended' || event.type === 'client/backed-off')
+      for (const write of this.#writes.values()) if (write.op === event.op) write.op = null;
+    if (event.type === 'node/killed' || event.type === 'node/destroyed')
+      for (const [call, write] of this.#writes) {
+        if (write.client === event.node) write.op = null;
+        if (write.store === event.node) this.#writes.delete(call);
+      }
+    if (event.type === 'cpu/queued' || event.type === 'cpu/served') {
+      const write = this.#writes.get(`${event.client} ${event.request}`);
+      if (write) write.startsAt = event.type === 'cpu/served' ? at : Infinity;
+    }
+    if (event.type !== 'network/sent') return;
+    const { from, to, message, arrivesAt } = event;
+    if (message.type === 'kv-response') this.#writes.delete(`${to} ${message.id}`);
+    if (message.type !== 'kv-request' || message.request.type !== 'raw-put') return;
+    const op = this.#routed.get(from) ?? 0;
+    this.#writes.set(`${from} ${message.id}`, {
+      client: from,
+      store: to,
+      key: message.request.key,
+      startsAt: facts.status.get(to) === 'down' ? Infinity : (arrivesAt ?? Infinity),
+      op: isOfLoad(op) ? op : null,
+    });
+  }
+
+  /** The key of each write that waits at the store now. A paused store or client is itself what they wait for. */
+  keysAt(store: string): string[] {
+    const isUp = (node: string): boolean => this.#status.get(node) === 'up';
+    const begun = [...this.#writes.values()]
+      .filter((write) => write.store === store && write.startsAt <= this.#now)
+      .toSorted((a, b) => a.startsAt - b.startsAt);
+    return begun
+      .filter((write) => begun.find(({ key }) => key === write.key) !== write)
+      .filter(({ op, client }) => op !== null && isUp(client) && isUp(store))
+      .map(({ key }) => key);
+  }
+}

@@ -1,0 +1,23 @@
+// Where the time of the loads' requests goes, drawn like a trace's bar.
+
+import type { PropsWithChildren, ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import type { Brief } from '../../../projections/explanations/why/answer/brief.ts';
+import { breakdownSentence } from '../../../projections/topics/traffic/wait-breakdown.ts';
+import { CostBar } from '../../drawing/waterfall.tsx';
+
+type Props = PropsWithChildren<{ readonly brief: Brief }>;
+
+export function BreakdownBar({ brief: { breakdown = [] }, children }: Props): ReactNode {
+  if (breakdown.length === 0) return null;
+  const parts = breakdown.map(({ percent, ...part }) => ({
+    ...part,
+    size: percent,
+    shown: t('{percent}%', { percent }),
+  }));
+  return (
+    <CostBar parts={parts} says={breakdownSentence(breakdown)}>
+      {children}
+    </CostBar>
+  );
+}

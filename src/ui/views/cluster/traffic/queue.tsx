@@ -1,0 +1,144 @@
+// What waits at a store, as one pile above it: a dot for each request in its queue, and a square for each write that waits
+// for a key.
+
+import { memo, type CSSProperties, type ReactNode } from 'react';
+import { equalPlain } from '../../../../base/plain.ts';
+import { fitting, textWidth } from '../../../../language/text-width.ts';
+import { t } from '../../../../language/translate.ts';
+import type { KeyWaits } from '../../../../projections/pictures/cluster/traffic-picture.ts';
+import {
+  COUNTED,
+  keyWaitWordings,
+  waitingWords,
+} from '../../../../projections/pictures/cluster/traffic/traffic-words.ts';
+import { nodeName, series } from '../../../../projections/state/format.ts';
+import type { NodeId } from '../../../../tikv/ids.ts';
+import type { Box } from '../../../drawing/geometry.ts';
+import { useViewer } from '../../../state/selection/viewer-store.ts';
+import { namesOf, styleOf } from '../parts/place.ts';
+import { PILE, pileOf, type Pile } from './traffic-layout.ts';
+import { TrafficWhy } from './traffic-why.tsx';
+
+/** A queue of this length is highlighted. Shorter queues come and go by chance. */
+export const LONG = 10;
+const COUNT_WIDTH = 60;
+const COUNT_HEIGHT = 20;
+const LINE_HEIGHT = 14;
+/** The room on each side of a pile whose count stands beside it. The rest of the last count fits in the margin. */
+const BESIDE_PILE = 46;
+
+export const isCountBeside = (hasMargin: boolean, queue: Box): boolean =>
+  hasMargin && queue.width >= 2 * COUNT_WIDTH;
+
+interface Props {
+  readonly store: NodeId;
+  readonly box: Box;
+  readonly queued: number;
+  readonly keyWaits: KeyWaits;
+  readonly isMarked: boolean;
+  /** Whether the picture has a margin that the last store's count can extend into. */
+  readonly hasMargin: boolean;
+  /** Whether labels of faulty links occupy the space above the queues. If so, the count must fit in the queue's box. */
+  readonly isLaneTaken: boolean;
+}
+
+interface Arranged {
+  readonly pile: Pile;
+  readonly queueLabel: string | null;
+  readonly keyLabel: string | null;
+  readonly place: CSSProperties;
+}
+
+/** Beside a pile, both counts fit. Above it, only the larger one does. A key's label may take two lines. */
+function arranged({ box, queued, keyWaits, hasMargin, isLaneTaken }: Props): Arranged {
+  const count = queued + keyWaits.count;
+  const middle = box.width / 2;
+  const isBeside = isCountBeside(hasMargin, box);
+  const isTight = box.width < COUNT_WIDTH + 6;
+  const hasKeyLabel = keyWaits.count >= COUNTED && (isBeside || keyWaits.count > queued);
+  const hasQueueLabel = queued >= COUNTED && (isBeside || !hasKeyLabel);
+  const queueLabel = hasQueueLabel ? `${isTight ? queued : waitingWords(queued)}` : null;
+  const size = isTight ? 12 : 14;
+  const keyLabelIn = (room: number): string | null =>
+    hasKeyLabel ? fitting(keyWaitWordings(keyWaits), size, 2 * room) : null;
+  if (isBeside) {
+    const pile = pileOf(count, box.width - 2 * BESIDE_PILE, PILE);
+    const left = middle + pile.width / 2 + 4;
+    const maxWidth = box.width - left + COUNT_WIDTH - BESIDE_PILE + 8;
+    return {
+      pile,
+      queueLabel,
+      keyLabel: keyLabelIn(maxWidth),
+      place: { left, bottom: 4, maxWidth },
+    };
+  }
+  const keyLabel = keyLabelIn(box.width);
+  const isWrapped = keyLabel !== null && textWidth(keyLabel, size, true) > box.width;
+  const taken = (isLaneTaken ? COUNT_HEIGHT : 0) + (isWrapped ? LINE_HEIGHT - 4 : 0);
+  const pile = pileOf(count, box.width - 4, Math.max(4, box.height - taken));
+  const place = { left: middle, bottom: pile.height + 2, translate: '-50%', maxWidth: box.width };
+  return {
+    pile,
+    queueLabel,
+    keyLabel,
+    place: keyLabel === null ? place : { ...place, fontSize: size },
+  };
+}
+
+export const Queue = memo(function Queue(props: Props): ReactNode {
+  const { store, box, queued, keyWaits } = props;
+  const { pile, queueLabel, keyLabel, place } = arranged(props);
+  const hasTool = useViewer(({ tool }) => tool !== null);
+  const isLabeled = queueLabel !== null || keyLabel !== null;
+  const points = pile.dots.map(({ x, y }) => ({ x: box.width / 2 + x, y: box.height + y }));
+  const side = pile.pitch * 0.65;
+  const waits = series([
+    ...(queued > 0 || keyWaits.count === 0 ? [waitingWords(queued)] : []),
+    ...(keyWaits.count > 0 ? keyWaitWordings(keyWaits).slice(0, 1) : []),
+  ]);
+  return (
+    <div
+      className="store-queue"
+      style={styleOf(box)}
+      data-mark="queue"
+      data-of={store}
+      data-waiting={queued}
+      data-names={namesOf(props.isMarked && 'mark:queue')}
+      // A tool must reach the link that runs through the pile.
+      data-click={hasTool || points.length === 0 ? undefined : isLabeled ? 'over' : 'under'}
+    >
+      <TrafficWhy
+        className="store-pile"
+        says={t('{store}: {waits}', { store: nodeName(store), waits })}
+        // A short queue comes and goes, and so would its tab stop.
+        tabIndex={isLabeled ? 0 : -1}
+      >
+        <svg aria-hidden="true">
+          {/* The squares are nearest to the store, because their writes have already passed its queue. */}
+          <path
+            className="key-squares"
+            data-mark="key-wait"
+            strokeWidth={pile.pitch * 0.1}
+            d={points
+              .slice(0, keyWaits.count)
+              .map(({ x, y }) => `M${x - side / 2} ${y - side / 2}h${side}v${side}h${-side}z`)
+              .join('')}
+          />
+          <path
+            d={points
+              .slice(keyWaits.count)
+              .map(({ x, y }) => `M${x} ${y}h0`)
+              .join('')}
+            strokeWidth={pile.pitch * 0.8}
+          />
+        </svg>
+        {isLabeled && (
+          <span style={place} aria-hidden="true">
+            {queueLabel !== null && <b data-full={queued >= LONG || undefined}>{queueLabel}</b>}
+            {keyLabel !== null && <b className="key-count">{keyLabel}</b>}
+          </span>
+        )}
+      </TrafficWhy>
+    </div>
+  );
+}, equalPlain);
