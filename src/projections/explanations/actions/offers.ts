@@ -149,7 +149,8 @@ function killOffer(world: World): Offer {
   return plain(hint, { type: 'kill', node });
 }
 
-const GROWTH = 3;
+/** How many stores `grow` adds. */
+export const GROWTH = 3;
 
 function storeOffer(world: World, count: number): Offer {
   const stores = storesOf(world);

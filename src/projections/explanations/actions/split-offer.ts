@@ -80,8 +80,9 @@ function splitAt(world: World, { space, key }: Named, needs: Partial<Setup> = {}
   return withSetup(world, { hint, clients: [], commands: [command] }, needs);
 }
 
-/** These divide the traffic's names into six equal parts. */
-const SIXTHS = evenBorders(6).map((name) => boundOf('raw', name));
+/** `divide` cuts the traffic's names into this many equal parts. */
+export const PARTS = 6;
+const BORDERS = evenBorders(PARTS).map((name) => boundOf('raw', name));
 
 /** The leaders are asked directly, because PD takes one split of a Region at a time. */
 export function divideOffer(world: World): Offer {
@@ -89,7 +90,7 @@ export function divideOffer(world: World): Offer {
   if (regions.length === 0) return cannot(t('The cluster is starting.'));
   const commands: Command[] = [];
   for (const { id, region } of regions) {
-    const keys = SIXTHS.filter((key) => regionAt(regions, key) === id && key !== region.startKey);
+    const keys = BORDERS.filter((key) => regionAt(regions, key) === id && key !== region.startKey);
     if (keys.length === 0) continue;
     const obstacle = pdObstacle(world) ?? regionObstacle(world, region.startKey);
     if (obstacle !== null) return cannot(obstacle);

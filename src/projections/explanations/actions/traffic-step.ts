@@ -11,16 +11,20 @@ import type { World } from '../../state/world.ts';
 import { leaderOf } from '../../topics/cluster/questions.ts';
 import { mapRegions } from '../../topics/cluster/region-map.ts';
 import { balances, evictorOf } from '../../topics/traffic/balancing.ts';
+import { capacityOf, type Spread } from '../../topics/traffic/capacity.ts';
 import { changedLoad } from '../../topics/traffic/changed-load.ts';
 import { nearlyFullStores, shareOf } from '../../topics/traffic/limit-from-waits.ts';
 import type { Step } from './offer.ts';
-import { offerOf } from './offers.ts';
+import { GROWTH, offerOf } from './offers.ts';
 import { firstRepair } from './repair.ts';
+import { PARTS } from './split-offer.ts';
 
 /** This is too much for three stores, and not for six. */
 const MORE = 100;
 /** Less traffic is this share of what the cluster manages, because uneven stores fill up sooner. */
 const LESS = 0.7;
+/** A step must promise this many times today's rate, because PD never spreads the work perfectly. */
+const GAIN = 1.2;
 
 const UNDIAGNOSED: readonly Limit['type'][] = [
   'stopped',
@@ -85,64 +89,81 @@ function nextLimit(world: World, sender: Sender, held: Bottleneck): Step | null 
     : wishing(world, t('Kill a leader'), 'kill');
 }
 
-function remedy(world: World, sender: Sender, held: Bottleneck): Step | null {
-  const { load } = sender;
-  const { limit, stores, idle, regions } = held;
-  const { reads, keys } = trafficOptions(load);
-  const canLead = stores.filter((store) => evictorOf(world, store) === null);
-  const canSpread = canLead.length > 1 && balances(world, 'leader');
+/** The steps that spread the load over more stores. Each is null unless it would let the cluster do clearly more. */
+function spreadingSteps(
+  world: World,
+  { load }: Sender,
+  { stores, regions, done }: Bottleneck,
+): Record<'divide' | 'scatter' | 'grow', Step | null> {
+  const leaders = stores.filter((store) => evictorOf(world, store) === null).length;
+  const today = { regions: regions.length, stores: stores.length, leaders };
+  const helps = (spread: Partial<Spread>): boolean =>
+    capacityOf(world, load, { ...today, ...spread }) >= Math.min(load.rate, done * GAIN);
+  // A Region's only replica can move only to a store that may lead it, and PD keeps trying the emptiest one.
+  const canMove =
+    balances(world, 'region') && (world.pd.maxReplicas !== 1 || leaders === stores.length);
+  const canSpread =
+    (world.pd.maxReplicas === 1 ? canMove : balances(world, 'leader')) && helps({ regions: PARTS });
   const divide = canSpread ? wishing(world, t('Split the data'), 'divide') : null;
-  const scatter = canSpread
-    ? wishing(world, divide ? t('Split and scatter the keys') : t('Scatter the keys'), 'scatter')
-    : null;
+  const scatterLabel = divide ? t('Split and scatter the keys') : t('Scatter the keys');
   // New stores must take Regions over, and not just get another copy of each.
-  const canGrow = balances(world, 'region') && (world.pd.maxReplicas ?? Infinity) <= stores.length;
-  const grow = canGrow ? wishing(world, t('Add three stores'), 'grow') : null;
+  const canGrow =
+    canMove &&
+    (world.pd.maxReplicas ?? Infinity) <= stores.length &&
+    helps({ stores: stores.length + GROWTH, leaders: leaders + GROWTH });
+  return {
+    divide,
+    scatter: canSpread ? wishing(world, scatterLabel, 'scatter') : null,
+    grow: canGrow ? wishing(world, t('Add three stores'), 'grow') : null,
+  };
+}
+
+function remedy(world: World, sender: Sender, held: Bottleneck): Step | null {
+  const { limit, stores, idle, regions } = held;
+  const { reads, keys } = trafficOptions(sender.load);
+  const { divide, scatter, grow } = spreadingSteps(world, sender, held);
+  const spread = keys === 'all' ? divide : scatter;
   const hasRoom = nearlyFullStores(world, held).length === 0;
   switch (limit.type) {
     case 'one-leader':
     case 'hot-region':
-      return divide;
     case 'leader-writes':
-      return keys === 'all' ? divide : scatter;
-    case 'short-queue':
-      return {
-        label: t('Lengthen the queues'),
-        command: {
-          type: 'config-set',
-          name: 'cpu.queue-limit',
-          value: settingsFrom({})['cpu.queue-limit'],
-        },
-      };
-    case 'slowed':
-      return hasRoom ? wishing(world, t('Repair the slow parts'), 'repair') : null;
     case 'last-region':
-      return scatter;
-    case 'latch':
-      return hasRoom ? changing(sender, t('Scatter the keys'), { keys: 'all' }) : null;
+      return spread;
     case 'one-key':
       return reads === 100 && stores.length - idle.length > 1
         ? changing(sender, t('Read from followers'), { path: 'any' })
-        : scatter;
+        : spread;
     case 'replicas-full':
-      return idle.length === 0 || !balances(world, 'region')
-        ? null
-        : keys === 'all'
-          ? divide
-          : scatter;
+      return idle.length > 0 && balances(world, 'region') ? spread : null;
+    case 'latch':
+      return hasRoom ? changing(sender, t('Scatter the keys'), { keys: 'all' }) : null;
     case 'copying':
     case 'all-full':
-      return regions.length >= stores.length + Number(reads > 0) ? grow : null;
+      return grow;
     case 'uneven':
       return (
         endEviction(world, limit.least.store) ??
-        (regions.length < stores.length ? divide : null) ??
+        (regions.length < PARTS ? divide : null) ??
         (balances(world, 'leader') ? null : leaderMove(world, held, limit.most))
       );
+    case 'short-queue':
+      return hasRoom ? longerQueues() : null;
+    case 'slowed':
+      return hasRoom ? wishing(world, t('Repair the slow parts'), 'repair') : null;
     default:
       return null;
   }
 }
+
+const longerQueues = (): Step => ({
+  label: t('Lengthen the queues'),
+  command: {
+    type: 'config-set',
+    name: 'cpu.queue-limit',
+    value: settingsFrom({})['cpu.queue-limit'],
+  },
+});
 
 function endEviction(world: World, node: NodeId): Step | null {
   const name = evictorOf(world, node);

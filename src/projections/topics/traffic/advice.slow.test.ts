@@ -1,0 +1,73 @@
+// Loom's advice about a busy cluster is tested by taking it, and comparing the result with an untouched copy of the run.
+// `LOOM_TRIALS=200 LOOM_TRIAL_SEED=1000 npm run unit -- traffic/advice` runs more trials.
+
+import { expect, test } from 'vitest';
+import { adviceTrial } from '../../../testing/harness/drivers/advice-trial.ts';
+import { busyCluster, underTraffic } from '../../../testing/harness/drivers/busy-cluster.ts';
+import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { sampled } from '../../../testing/harness/whole-matrix.ts';
+import { diagnosisAlone } from '../../explanations/narrator/bottlenecks.ts';
+import { leaderOf } from '../cluster/questions.ts';
+import { mapRegions } from '../cluster/region-map.ts';
+import { bottleneckOf } from './bottleneck.ts';
+
+const TRIALS = Number(process.env['LOOM_TRIALS'] ?? sampled(4, 24));
+const FIRST_SEED = Number(process.env['LOOM_TRIAL_SEED'] ?? 1);
+
+test.each(Array.from({ length: TRIALS }, (_, place) => FIRST_SEED + place))(
+  'removing the named cause helps, and so does the offered step, with seed %i',
+  async (seed) => {
+    const { script, diagnosis, removal, step } = await adviceTrial(seed);
+    const useless = [removal, step].filter((attempt) => attempt?.hasHelped === false);
+    expect(useless, `${diagnosis.limit.type} after ${script}`).toEqual([]);
+  },
+);
+
+const GROW = () => ['try grow'];
+
+test.each([
+  ['More stores would not help', [], '100/s', GROW],
+  ['however many stores there are', ['try divide'], '100/s --keys growing', GROW],
+  [
+    'More Regions or stores would not help',
+    [],
+    '100/s --keys one --reads 100',
+    () => ['try divide', 'try grow'],
+  ],
+  [
+    'Moving that Region would only move the queue',
+    ['split-at-leader r1 eve'],
+    '100/s --reads 100',
+    (world) => {
+      const { id, voters } = mapRegions(world).at(-1);
+      const other = voters.find((store) => store !== leaderOf(world, id).store);
+      return [`transfer-leader r${id} ${other}`];
+    },
+  ],
+])('Loom is right to say “%s”', async (sentence, setup, options, dismissed) => {
+  const lab = await busyCluster(1);
+  await runAll(lab, setup);
+  const before = await underTraffic(lab, options);
+  expect(diagnosisAlone(lab.world, bottleneckOf(lab.world))?.then).toContain(sentence);
+  await runAll(lab, dismissed(lab.world));
+  const after = await underTraffic(lab, options);
+  expect(after.done).toBeLessThan(1.05 * before.done);
+});
+
+test('no limit is named while PD has more Regions to move to new stores', async () => {
+  const lab = await busyCluster(1, { regions: 18 });
+  await runAll(lab, ['load traffic 200/s', 'wait 6s', 'try grow']);
+  const judged = [];
+  for (let second = 0; second < 40; second++) {
+    await runAll(lab, ['wait 1s']);
+    const { at, limit } = bottleneckOf(lab.world);
+    if (!['measuring', 'moving'].includes(limit.type)) judged.push(at);
+  }
+  const lastMove = Math.max(
+    ...lab.world.pd.ended
+      .filter(({ plan }) => plan.desc === 'balance-region')
+      .map(({ endedAt }) => endedAt ?? 0),
+  );
+  expect(lastMove).toBeGreaterThan(0);
+  expect(judged[0]).toBeGreaterThan(lastMove);
+});

@@ -1,0 +1,27 @@
+// Predicts what a cluster could do if PD spread its Regions evenly, so that Loom offers only steps that can help.
+
+import { trafficOptions } from '../../../tikv/client/traffic.ts';
+import type { Load } from '../../../tikv/client/load.ts';
+import type { StableWorld } from '../../state/world.ts';
+
+export interface Spread {
+  /** How many Regions share the load equally. */
+  readonly regions: number;
+  readonly stores: number;
+  /** How many of the stores may lead. */
+  readonly leaders: number;
+}
+
+/** The requests per second at which the busiest store's processor would be full. */
+export function capacityOf({ settings, pd }: StableWorld, load: Load, spread: Spread): number {
+  const { regions, stores, leaders } = spread;
+  const { reads, path } = trafficOptions(load);
+  const replicas = Math.min(stores, pd.maxReplicas ?? stores);
+  // A Region cannot be divided among stores, so the busiest store gets more than an equal share.
+  const led = Math.ceil(regions / leaders) / regions;
+  const held = Math.max(led, Math.ceil((regions * replicas) / stores) / regions);
+  const perWrite = led + (held - led) / 2;
+  const perRead = path === 'any' ? held / replicas : led;
+  const work = (perRead * reads + perWrite * (100 - reads)) / 100;
+  return 1000 / settings['cpu.request-time'] / work;
+}
