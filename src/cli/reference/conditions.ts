@@ -192,6 +192,7 @@ export const RECORDS: Readonly<Record<string, RecordKind>> = {
     fields: {
       wanted: 'requests a second that the loads wanted, including those that they had to skip',
       'done failed': 'requests a second that succeeded, and that did not',
+      skipped: 'requests a second that the loads never sent, because too many were under way',
       'median p99': 'the median and the 99th percentile of a request’s time, or null without one',
     },
   },

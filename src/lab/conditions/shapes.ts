@@ -23,7 +23,7 @@ export const FUNCTION_SHAPES: Readonly<Record<string, Shape>> = {
   'link': {from:0,to:0,cut:0,sent:0,delivered:0,lost:0,lossPerMillion:0,latency:0,jitter:0},
   'messages': [{id:0,from:0,to:0,kind:0,label:0,region:0,term:0,entries:0}],
   'operators': [{id:0,region:0,desc:0,reason:0,step:0,steps:0,since:0}],
-  'traffic': {wanted:0,done:0,failed:0,median:0,p99:0},
+  'traffic': {wanted:0,done:0,failed:0,skipped:0,median:0,p99:0},
   'cpu': {busy:0,serving:0,copying:0,queue:0,waited:0,served:0,copied:0,refused:0},
   'schedulers': [{name:0,paused:0,stores:0}],
 };

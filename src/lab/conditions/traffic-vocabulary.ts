@@ -26,8 +26,8 @@ const inMillis = (time: Micros | null): number | null => (time === null ? null :
 
 export function trafficView(world: World, given: CallArgument | undefined): Value {
   const seconds = secondsArgument(given, 'traffic(10)');
-  const { wanted, done, failed, median, p99 } = measureTraffic(world, seconds);
-  return { wanted, done, failed, median: inMillis(median), p99: inMillis(p99) };
+  const { wanted, done, failed, skipped, median, p99 } = measureTraffic(world, seconds);
+  return { wanted, done, failed, skipped, median: inMillis(median), p99: inMillis(p99) };
 }
 
 export function cpuView(world: World, store: NodeId, given: CallArgument | undefined): Value {

@@ -2,11 +2,14 @@
 // `LOOM_TRIALS=200 LOOM_TRIAL_SEED=1000 npm run unit -- traffic/advice` runs more trials.
 
 import { expect, test } from 'vitest';
+import { must } from '../../../base/assert.ts';
 import { adviceTrial } from '../../../testing/harness/drivers/advice-trial.ts';
 import { busyCluster, underTraffic } from '../../../testing/harness/drivers/busy-cluster.ts';
 import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { sampled } from '../../../testing/harness/whole-matrix.ts';
+import { SECOND } from '../../../tikv/ids.ts';
 import { diagnosisAlone } from '../../explanations/narrator/bottlenecks.ts';
+import type { World } from '../../state/world.ts';
 import { leaderOf } from '../cluster/questions.ts';
 import { mapRegions } from '../cluster/region-map.ts';
 import { bottleneckOf } from './bottleneck.ts';
@@ -38,9 +41,9 @@ test.each([
     'Moving that Region would only move the queue',
     ['split-at-leader r1 eve'],
     '100/s --reads 100',
-    (world) => {
-      const { id, voters } = mapRegions(world).at(-1);
-      const other = voters.find((store) => store !== leaderOf(world, id).store);
+    (world: World) => {
+      const { id, voters } = must(mapRegions(world).at(-1), 'a Region');
+      const other = voters.find((store) => store !== leaderOf(world, id)?.store);
       return [`transfer-leader r${id} ${other}`];
     },
   ],
@@ -54,20 +57,21 @@ test.each([
   expect(after.done).toBeLessThan(1.05 * before.done);
 });
 
-test('no limit is named while PD has more Regions to move to new stores', async () => {
-  const lab = await busyCluster(1, { regions: 18 });
-  await runAll(lab, ['load traffic 200/s', 'wait 6s', 'try grow']);
+test('no limit is named while PD pauses between its moves to a new store', async () => {
+  const lab = await busyCluster(1, { regions: 6 });
+  await runAll(lab, ['load traffic 100/s', 'wait 6s', 'store limit all 3', 'join s4']);
+  const began = lab.conductor.now;
   const judged = [];
-  for (let second = 0; second < 40; second++) {
+  for (let second = 0; second < 60; second++) {
     await runAll(lab, ['wait 1s']);
     const { at, limit } = bottleneckOf(lab.world);
     if (!['measuring', 'moving'].includes(limit.type)) judged.push(at);
   }
   const lastMove = Math.max(
     ...lab.world.pd.ended
-      .filter(({ plan }) => plan.desc === 'balance-region')
+      .filter(({ plan }) => plan.desc === 'balance-region-scheduler')
       .map(({ endedAt }) => endedAt ?? 0),
   );
-  expect(lastMove).toBeGreaterThan(0);
-  expect(judged[0]).toBeGreaterThan(lastMove);
+  expect(lastMove).toBeGreaterThan(began + 10 * SECOND);
+  expect(judged.filter((at) => at < lastMove)).toEqual([]);
 });

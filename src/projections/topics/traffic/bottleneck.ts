@@ -20,9 +20,6 @@ const PD_ACTS_WITHIN: Micros = 6 * SECOND;
 /** The cluster keeps up if it does this share of the wanted requests. */
 const ENOUGH = 0.95;
 
-/** Moving leaders and replicas can end these limits, so they are not reported until PD has had time to try. */
-const PD_MAY_END: readonly Limit['type'][] = ['uneven'];
-
 /** When the visitor last changed a load or the cluster. A single request changes neither. */
 export const lastChange = ({ deeds, clients }: StableWorld): Micros =>
   Math.max(
@@ -42,17 +39,20 @@ export function bottleneckOf(world: StableWorld): Bottleneck {
 
   const moved = lastMove(world, whole);
   const elected = whole.regions.flatMap((id) => termSpans(world, id).at(-1)?.leaderFrom ?? []);
-  const undecided = is({
-    type: moved > whole.at - whole.seconds * SECOND ? 'moving' : 'measuring',
-  });
+  const isMoving = moved > whole.at - whole.seconds * SECOND;
   if (keepsUp(whole) && moved < whole.at - SECOND) return is({ type: 'keeps-up' });
   // The seconds before a move or an election say nothing about today's leaders.
   const reading = readingSince(world, Math.max(since, moved, ...elected));
-  if (reading.seconds < JUDGED.least) return undecided;
+  if (reading.seconds < JUDGED.least) return is({ type: isMoving ? 'moving' : 'measuring' });
   if (keepsUp(reading)) return is({ type: 'keeps-up' }, reading);
   const limit = limitFromWaits(world, reading);
-  if (PD_MAY_END.includes(limit.type) && whole.at - Math.max(since, moved) < PD_ACTS_WITHIN)
-    return undecided;
+  // PD evens out the stores by itself, so they count as uneven only once it has had time to try.
+  if (limit.type === 'uneven') {
+    const pause = moved > 0 && limit.most.holds > limit.least.holds + 1 ? longestPause(world) : 0;
+    if (isMoving || (pause > 0 && whole.at - moved < PD_ACTS_WITHIN + pause))
+      return is({ type: 'moving' });
+    if (whole.at - since < PD_ACTS_WITHIN) return is({ type: 'measuring' });
+  }
   // A short measurement is more likely than a long one to point nowhere.
   const isEarly = limit.type === 'unexplained' && reading.seconds < JUDGED.most;
   return is(isEarly ? { type: 'measuring' } : limit, reading);
@@ -66,6 +66,10 @@ const lastMove = ({ pd }: StableWorld, { regions, at }: Reading): Micros =>
       .filter(({ plan }) => regions.includes(plan.regionId) && !plan.kinds.includes('split'))
       .map(({ endedAt }) => endedAt ?? at),
   );
+
+/** A store limit allows only so many moves a minute, so PD pauses between them. */
+const longestPause = ({ pd }: StableWorld): Micros =>
+  Math.max(0, ...pd.limits.map(({ rate }) => (rate > 0 ? (60 * SECOND) / rate : 0)));
 
 /** Long queues take longer than `SETTLING` to answer what was asked before the change. */
 function drainedAt(world: StableWorld): Micros {
