@@ -7,7 +7,8 @@ import type { Peer } from '../../tikv/raftstore/region.ts';
 import { storeCounts } from '../../projections/state/pd.ts';
 import type { World } from '../../projections/state/world.ts';
 import { CONSOLE_NOTATION, type PdNotation } from './pd-notation.ts';
-import { hotRegions, storeFlow, type FlowKind } from './pd-select.ts';
+import type { FlowKind } from '../../tikv/pd/hot-cache.ts';
+import { hotRegions, replicaLoad, storeFlow } from './pd-select.ts';
 
 /** As pd-ctl indents it. */
 export const print = (value: unknown): string => JSON.stringify(value, null, 2);
@@ -134,7 +135,9 @@ export function hotJson(
       Object.values(world.pd.stores)
         .filter(({ id }) => stores.length === 0 || stores.includes(id))
         .map(({ id: store }) => {
-          const here = hot.filter(({ region }) => isOn(region, store));
+          const here = hot
+            .filter(({ region }) => isOn(region, store))
+            .map(({ region }) => ({ region, ...replicaLoad(world, region, store, kind) }));
           const statistics = here.map(({ region, bytes, keys }) => ({
             store_id: store,
             region_id: region,

@@ -4,6 +4,9 @@
 import type { Bytes } from '../../base/bytes.ts';
 import type { RegionId, StoreId } from '../../tikv/ids.ts';
 import type { RegionFlow } from '../../tikv/pd/event.ts';
+import { isHotFor, leaderReads } from '../../tikv/pd/flow.ts';
+import type { FlowKind, Load } from '../../tikv/pd/hot-cache.ts';
+import { peerOn } from '../../tikv/raftstore/region.ts';
 import type { OperatorState, PdState } from '../../projections/state/pd.ts';
 import type { World } from '../../projections/state/world.ts';
 
@@ -110,33 +113,54 @@ export const operatorsOf = ({ pd }: World, word: OperatorWord | null): OperatorS
     ({ plan }) => word === null || plan.kinds.some((kind) => kind === word),
   );
 
-/** What the Regions that a store leads read, and what all of its Regions write, in a second. */
-export function storeFlow({ pd }: World, store: StoreId) {
-  const sum = { writtenBytesRate: 0, readBytesRate: 0, writtenKeysRate: 0, readKeysRate: 0 };
-  for (const { region, leader } of Object.values(pd.regions)) {
-    const flow = pd.flow[region.id];
-    if (flow === undefined) continue;
-    if (region.peers.some(({ storeId }) => storeId === store)) {
-      sum.writtenBytesRate += flow.writtenBytesRate;
-      sum.writtenKeysRate += flow.writtenKeysRate;
-    }
-    if (leader.storeId !== store) continue;
-    sum.readBytesRate += flow.readBytesRate;
-    sum.readKeysRate += flow.readKeysRate;
-  }
-  return sum;
+/** What the Region's replica on this store writes or reads in a second. */
+export function replicaLoad(
+  { pd }: World,
+  region: RegionId,
+  store: StoreId,
+  kind: FlowKind,
+): Rates {
+  const flow = pd.flow[region];
+  const known = pd.regions[region];
+  if (flow === undefined || known === undefined || peerOn(known.region, store) === undefined)
+    return IDLE;
+  const all = regionLoad(flow, kind);
+  if (kind === 'write') return all;
+  const { replicaReads = [] } = flow;
+  const led =
+    known.leader.storeId === store ? leaderReads({ ...all, queries: 0 }, replicaReads) : IDLE;
+  return plus(led, replicaReads.find((each) => each.store === store) ?? IDLE);
 }
 
-export type FlowKind = 'write' | 'read';
+type Rates = Pick<Load, 'bytes' | 'keys'>;
+
+const IDLE: Rates = { bytes: 0, keys: 0 };
+
+const plus = (a: Rates, b: Rates): Rates => ({ bytes: a.bytes + b.bytes, keys: a.keys + b.keys });
+
+const regionLoad = (flow: RegionFlow, kind: FlowKind): Rates =>
+  kind === 'write'
+    ? { bytes: flow.writtenBytesRate, keys: flow.writtenKeysRate }
+    : { bytes: flow.readBytesRate, keys: flow.readKeysRate };
+
+/** What all of a store's replicas write and read in a second. */
+export function storeFlow(world: World, store: StoreId) {
+  const total = (kind: FlowKind): Rates =>
+    Object.values(world.pd.regions)
+      .map(({ region }) => replicaLoad(world, region.id, store, kind))
+      .reduce(plus, IDLE);
+  const [written, read] = [total('write'), total('read')];
+  return {
+    writtenBytesRate: written.bytes,
+    readBytesRate: read.bytes,
+    writtenKeysRate: written.keys,
+    readKeysRate: read.keys,
+  };
+}
 
 /** Hot Regions with their flow in a second, the hottest first. */
 export const hotRegions = ({ pd }: World, kind: FlowKind) =>
   Object.entries(pd.flow)
-    .filter(([, flow]) => flow.hot)
-    .map(([id, flow]) => ({
-      region: Number(id),
-      bytes: kind === 'write' ? flow.writtenBytesRate : flow.readBytesRate,
-      keys: kind === 'write' ? flow.writtenKeysRate : flow.readKeysRate,
-    }))
-    .filter(({ bytes }) => bytes > 0)
+    .filter(([, flow]) => isHotFor(flow, kind))
+    .map(([id, flow]) => ({ region: Number(id), ...regionLoad(flow, kind) }))
     .toSorted((a, b) => b.bytes - a.bytes);

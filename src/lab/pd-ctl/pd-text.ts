@@ -28,7 +28,8 @@ import {
 import { ruleGroupWords } from '../../projections/topics/pd/rule-group-words.ts';
 import { duration, series } from '../../projections/state/format.ts';
 import { settingDescription } from '../../projections/topics/cluster/setting-words.ts';
-import { hotRegions, storeFlow, type FlowKind } from './pd-select.ts';
+import type { FlowKind } from '../../tikv/pd/hot-cache.ts';
+import { hotRegions, replicaLoad, storeFlow } from './pd-select.ts';
 import { advice } from '../../projections/topics/wording/advice.ts';
 
 /** A row is a list of items that are each complete. This joins them, and skips the missing ones. */
@@ -87,8 +88,11 @@ export function hotText(
   { kind, stores }: { readonly kind: FlowKind; readonly stores: readonly StoreId[] },
 ): string {
   const leaderOf = (id: RegionId) => world.pd.regions[id]?.leader.storeId ?? 0;
+  const serves = (region: RegionId, store: StoreId): boolean =>
+    leaderOf(region) === store ||
+    (kind === 'read' && replicaLoad(world, region, store, kind).bytes > 0);
   const hot = hotRegions(world, kind).filter(
-    ({ region }) => stores.length === 0 || stores.includes(leaderOf(region)),
+    ({ region }) => stores.length === 0 || stores.some((store) => serves(region, store)),
   );
   if (hot.length === 0)
     return kind === 'write'

@@ -1,20 +1,26 @@
-// Counts the reads and writes of the Regions that a store leads, for PD. They are counted as they enter the node, so no
-// inner layer needs to know. (TiKV: components/raftstore/src/store/peer.rs PeerStat; worker/pd.rs)
+// Counts a store's reads, and the writes of the Regions that it leads, for PD. They are counted as they enter and leave the
+// node, so no inner layer needs to know. (TiKV: components/raftstore/src/store/peer.rs PeerStat; worker/pd.rs)
 
-import type { Bytes } from '../../base/bytes.ts';
+import type { StoreCall } from '../cpu/processor.ts';
 import type { DiskOp } from '../disk.ts';
-import type { RegionId } from '../ids.ts';
+import type { NodeId, RegionId } from '../ids.ts';
 import type { StepOutput } from '../outbox.ts';
+import type { PeerStat } from '../pd/message.ts';
 import type { PeerFsm } from '../raftstore/peer.ts';
 import { regionHolds } from '../raftstore/region.ts';
+import { countEveryRead, reportReplicaReads } from '../raftstore/rules.ts';
 import type { Store } from '../raftstore/store.ts';
+import { isOn } from '../rules/decide.ts';
+import type { Broken } from '../rules/rule.ts';
 import type { Message } from './message.ts';
+import { countRead, keysNamedBy, pairsIn, type ReadCount } from './read-counts.ts';
 
 export interface Counted {
   writtenBytes: number;
   writtenKeys: number;
   readBytes: number;
   readKeys: number;
+  readQueries?: number;
 }
 
 const nothing = (): Counted => ({ writtenBytes: 0, writtenKeys: 0, readBytes: 0, readKeys: 0 });
@@ -25,15 +31,44 @@ interface Watched {
   readonly counted: Counted;
 }
 
-export type SavedWatch = ReturnType<RegionWatch['save']>;
+/** A read that the store has yet to answer. Its answer says neither which keys it named nor how it was served. */
+interface OpenRead {
+  readonly named: ReadCount;
+  readonly isReplicaRead: boolean;
+  /** The network can deliver a request twice, and the store then answers it twice. */
+  readonly copies: number;
+}
+
+export interface SavedWatch {
+  readonly watched: readonly (readonly [RegionId, Watched])[];
+  readonly open: readonly (readonly [string, OpenRead])[];
+  readonly peerStats: readonly PeerStat[];
+}
 
 export class RegionWatch {
+  readonly #broken: { readonly rules: Broken };
   readonly #watched: Map<RegionId, Watched>;
+  /** The store answers every request that it takes, and limits how many it holds. */
+  readonly #open: Map<string, OpenRead>;
+  readonly #peerStats: Map<RegionId, PeerStat>;
 
-  constructor(saved: SavedWatch = []) {
+  constructor(broken: { readonly rules: Broken }, saved?: SavedWatch) {
+    this.#broken = broken;
     this.#watched = new Map(
-      saved.map(([id, { term, counted }]) => [id, { term, counted: { ...counted } }]),
+      saved?.watched.map(([id, { term, counted }]) => [id, { term, counted: { ...counted } }]),
     );
+    this.#open = new Map(saved?.open);
+    this.#peerStats = new Map(saved?.peerStats.map((stat) => [stat.regionId, stat]));
+  }
+
+  /** Notes a request that the store is about to serve. */
+  onRequest(client: NodeId, { id, context, request }: StoreCall): void {
+    const named = keysNamedBy(request);
+    if (named === null) return;
+    const isReplicaRead = context.read === 'replica' || context.read === 'stale';
+    const call = `${client}/${id}`;
+    const copies = (this.#open.get(call)?.copies ?? 0) + 1;
+    this.#open.set(call, { named, isReplicaRead, copies });
   }
 
   /** The Region's leader is here, or is no more. */
@@ -51,11 +86,12 @@ export class RegionWatch {
     { writes, messages }: Pick<StepOutput<Message, never>, 'writes' | 'messages'>,
     store: Store,
   ): void {
-    if (this.#watched.size === 0) return;
+    if (this.#watched.size === 0 && this.#open.size === 0) return;
     for (let i = 0; i < messages.length; i++) {
-      const { message } = messages[i]!;
-      if (message.type !== 'raft') this.#countAnswer(message);
+      const { to, message } = messages[i]!;
+      if (message.type !== 'raft') this.#countAnswer(to, message);
     }
+    if (this.#watched.size === 0) return;
     for (let i = 0; i < writes.length; i++)
       if (writes[i]!.queue === 'kv') this.#countWrites(writes[i]!.ops, store);
   }
@@ -89,39 +125,60 @@ export class RegionWatch {
     }
   }
 
-  #countAnswer(message: Message): void {
+  #countAnswer(client: NodeId, message: Message): void {
     if (message.type !== 'kv-response' && message.type !== 'txn-response') return;
-    const counted = this.#watched.get(message.regionId)?.counted;
-    if (counted === undefined || !message.result.ok) return;
-    const { response } = message.result;
-    const add = (key: Bytes, value: Bytes | null): void => {
-      if (value === null) return;
-      counted.readKeys += 1;
-      counted.readBytes += key.length + value.length;
-    };
-    if (response.type === 'raw-get' || response.type === 'get') add('', response.value);
-    else if (response.type === 'raw-scan' || response.type === 'raw-batch-get')
-      for (const [key, value] of response.pairs) add(key, value);
-    else if (response.type === 'scan') for (const { key, value } of response.pairs) add(key, value);
-    else if (response.type === 'raw-checksum') {
-      counted.readKeys += response.totalKvs;
-      counted.readBytes += response.totalBytes;
-    }
+    if (this.#open.size === 0) return;
+    const { id, regionId, result } = message;
+    const call = `${client}/${id}`;
+    const read = this.#open.get(call);
+    if (read === undefined) return;
+    if (read.copies === 1) this.#open.delete(call);
+    else this.#open.set(call, { ...read, copies: read.copies - 1 });
+    if (!result.ok) return;
+    const { rules } = this.#broken;
+    const countsAll = isOn(countEveryRead, rules);
+    if (!countsAll && result.response.type === 'batch-get') return;
+    const count = countsAll ? countRead(read.named, result.response) : pairsIn(result.response);
+    if (read.isReplicaRead && isOn(reportReplicaReads, rules))
+      return this.#countReplicaRead(regionId, count);
+    const counted = this.#watched.get(regionId)?.counted;
+    if (counted === undefined) return;
+    counted.readKeys += count.keys;
+    counted.readBytes += count.bytes;
+    if (countsAll) counted.readQueries = (counted.readQueries ?? 0) + 1;
+  }
+
+  #countReplicaRead(regionId: RegionId, { keys, bytes }: ReadCount): void {
+    const { readBytes = 0, readKeys = 0, readQueries = 0 } = this.#peerStats.get(regionId) ?? {};
+    this.#peerStats.set(regionId, {
+      regionId,
+      readBytes: readBytes + bytes,
+      readKeys: readKeys + keys,
+      readQueries: readQueries + 1,
+    });
+  }
+
+  /** The follower reads and stale reads since this was last asked. */
+  takePeerStats(): PeerStat[] {
+    const stats = [...this.#peerStats.values()];
+    this.#peerStats.clear();
+    return stats;
   }
 
   /** What has been counted since this was asked last. */
   take(regionId: RegionId): Counted {
     const watched = this.#watched.get(regionId);
     if (watched === undefined) return nothing();
-    const taken = { ...watched.counted };
-    Object.assign(watched.counted, nothing());
-    return taken;
+    this.#watched.set(regionId, { term: watched.term, counted: nothing() });
+    return watched.counted;
   }
 
-  save() {
-    return [...this.#watched].map(
-      ([id, { term, counted }]) => [id, { term, counted: { ...counted } }] as const,
-    );
+  save(): SavedWatch {
+    return {
+      watched: [...this.#watched],
+      open: [...this.#open],
+      peerStats: [...this.#peerStats.values()],
+    };
   }
 }
 

@@ -210,6 +210,7 @@ export class StoreNode implements Node {
     const { settings, rng } = this.#options;
     if (settings['split.qps-threshold'] > 0)
       recordRead(this.#recorders, call, { store: this.#store, settings, rng, now: this.#out.now });
+    this.#watch.onRequest(client, call);
     if (call.type === 'kv-request') this.#raw.onRequest(client, call, deadline);
     else this.#txn.onRequest(client, call, deadline);
   }
@@ -351,7 +352,7 @@ export class StoreNode implements Node {
     this.#txn = this.#newTxnStorage(state?.txn);
     this.#processor = this.#newProcessor(state?.processor);
     this.#advance = this.#newAdvanceWorker(state?.round);
-    this.#watch = new RegionWatch(state?.watch);
+    this.#watch = new RegionWatch(this.#broken, state?.watch);
     this.#recorders = clonePlain(state?.recorders ?? {});
     this.#pd = this.#newStorePd(state?.pd);
   }

@@ -243,10 +243,12 @@ export class StorePd {
   #heartbeatOfStore(): void {
     const { storeId: store, out, settings } = this.#options;
     const { heldUpBy } = this.#options.store.recovery;
+    const peerStats = this.#options.watch.takePeerStats();
     const call = this.#ask({
       type: 'store-heartbeat',
       store,
       stats: this.#stats(),
+      ...(peerStats.length > 0 && { peerStats }),
       ...(heldUpBy.length > 0 && { heldUpBy }),
       ...(settings['resolved-ts.enable'] && { minResolvedTs: minResolvedTs(this.#options.store) }),
     });

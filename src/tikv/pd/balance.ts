@@ -4,10 +4,12 @@
 import { below } from '../../base/rng.ts';
 import type { StoreId } from '../ids.ts';
 import { peerOn, type Peer } from '../raftstore/region.ts';
+import { isOn } from '../rules/decide.ts';
 import type { Bar } from './bar.ts';
 import { barToGivingLeaders, barToGivingPeers, barToLeaders, barToPeers } from './placement.ts';
 import { isProposal, movedPeers, propose, transferLeader, type Proposal } from './proposal.ts';
 import { isUnwell, type KnownRegion } from './regions.ts';
+import { balanceWhenAllHot } from './rules.ts';
 import type { KnownStore } from './stores.ts';
 import { EVICT_SLOW_STORE } from './slow-store.ts';
 import type { ClusterView } from './view.ts';
@@ -32,7 +34,24 @@ export function balanceLeader(view: ClusterView): Proposal | null {
 export function barToBalancing(view: ClusterView, known: KnownRegion): Bar | null {
   if (!view.isHealthy(known)) return 'unwell';
   if (view.isPinned(known)) return 'pinned';
-  return view.isHot(known) ? 'hot' : null;
+  return isLeftToHotScheduler(view, known, known.leader?.storeId ?? 0, 'leader') ? 'hot' : null;
+}
+
+/** A balancer leaves a hot Region alone, unless most Regions are hot and its move would even out the load as well. */
+function isLeftToHotScheduler(
+  view: ClusterView,
+  known: KnownRegion,
+  from: StoreId,
+  moves: 'leader' | 'replica',
+): boolean {
+  if (!view.isHot(known)) return false;
+  const source = view.stores.get(from);
+  if (source === undefined || !isOn(balanceWhenAllHot, view.broken) || !view.isMostlyHot)
+    return true;
+  const movesLeader = moves === 'leader';
+  const to = movesLeader ? leaderTargets(view, known, from)[0] : targetOf(view, known, source)?.id;
+  const move = { known, from, movesLeader, movesReplica: !movesLeader };
+  return to === undefined || !view.hotLoads.evensOut(move, to);
 }
 
 /** Whether one store leads so many more Regions than another that a transfer is worthwhile. */
@@ -105,7 +124,7 @@ export function barToMoving(view: ClusterView, known: KnownRegion, store: StoreI
   const isWaiting = known.pending.length > 0 && !lagsOn(known, store);
   if (!view.isFree(known) || known.down.length > 0 || isWaiting) return 'unwell';
   if (view.isPinned(known)) return 'pinned';
-  if (view.isHot(known)) return 'hot';
+  if (isLeftToHotScheduler(view, known, store, 'replica')) return 'hot';
   return view.isReplicated(known) ? null : 'misplaced';
 }
 

@@ -13,9 +13,9 @@ import { holds, isOn } from '../rules/decide.ts';
 import type { ConfigCommand, PdCommand, SchedulerCommand } from './command.ts';
 import { Coordinator } from './coordinator.ts';
 import type { PdEvent } from './event.ts';
-import { flowOf, newFlow, nextFlow } from './flow.ts';
+import { flowOf, newFlow, nextFlow, withReplicaReads } from './flow.ts';
 import { isOperatorCommand } from './handler.ts';
-import type { RegionHeartbeat, StoreLabel, StoreStats } from './message.ts';
+import type { PeerStat, RegionHeartbeat, StoreLabel, StoreStats } from './message.ts';
 import type { PdSink } from './operator-controller.ts';
 import { PdConfig, type StoredPlacement } from './pd-config.ts';
 import { buryWithWholeMap } from './recovery-rules.ts';
@@ -179,15 +179,29 @@ export class RaftCluster {
       this.#parts.sink.emit({ type: 'pd/store-changed', store: infoOf(store) });
   }
 
-  onStoreHeartbeat(id: StoreId, stats: StoreStats): string | null {
+  onStoreHeartbeat(
+    id: StoreId,
+    stats: StoreStats,
+    peerStats: readonly PeerStat[] = [],
+  ): string | null {
     const known = this.stores.get(id);
     if (known === undefined) return `store ${id} is not registered`;
     if (known.membership === 'Removed') return tombstone(id);
     this.#onHeardFrom(id, stats);
+    for (const stat of peerStats) this.#countReplicaReads(id, stat);
     if (!equalPlain(known.stats, stats))
       this.#parts.sink.emit({ type: 'pd/store-measured', store: id, stats });
     if (this.coordinator.judgeSlowness()) this.#parts.write([this.#configRow()]);
     return null;
+  }
+
+  #countReplicaReads(store: StoreId, stat: PeerStat): void {
+    const known = this.regions.byId(stat.regionId);
+    if (known !== null)
+      this.regions.measure(stat.regionId, {
+        ...known,
+        flow: withReplicaReads(known.flow, store, stat),
+      });
   }
 
   #onHeardFrom(id: StoreId, stats: StoreStats | null): void {
@@ -266,14 +280,13 @@ export class RaftCluster {
   #measure(beat: RegionHeartbeat): void {
     const known = this.regions.byId(beat.region.id);
     if (known === null) return;
-    const { sink, settings } = this.#parts;
-    const at = { now: sink.now, average: this.regions.average(), regions: this.regions.size };
+    const { sink, settings, broken } = this.#parts;
+    const at = { now: sink.now, regions: this.regions, settings, broken: broken.rules };
     const flow = nextFlow(known.flow, beat, at);
     const said = { pending: beat.pendingPeers, down: beat.downPeers, flow };
     this.regions.measure(beat.region.id, said);
-    const hits = settings['schedule.hot-region-cache-hits-threshold'];
-    const shown = flowOf(flow, said, hits);
-    if (equalPlain(shown, flowOf(known.flow, known, hits))) return;
+    const shown = flowOf(flow, said, at);
+    if (equalPlain(shown, flowOf(known.flow, known, at))) return;
     sink.emit({ type: 'pd/region-measured', regionId: beat.region.id, flow: shown });
   }
 

@@ -9,6 +9,7 @@ import type { RegionAndLeader, SplitIds, StoreInfo, StoreStats } from './message
 import type { OperatorPlan, OperatorStatus, SchedulerInfo } from './operator-types.ts';
 import type { Placement } from './placement-rules.ts';
 import type { RecoveryStage, StorePlan } from './recovery-plan.ts';
+import type { FlowKind, Load } from './hot-cache.ts';
 import type { StoreLimit } from './store-limit.ts';
 
 /**
@@ -26,6 +27,15 @@ export interface RegionFlow {
   readonly down: readonly StoreId[];
   /** True if the Region's load has been high for several heartbeats. */
   readonly hot: boolean;
+  /** Whether its writes or its reads make it hot. Editions before 6 do not say. */
+  readonly hotFor?: readonly FlowKind[];
+  readonly readQueryRate?: number;
+  /** The part of the read rates that each store serves as follower reads or stale reads. The leader serves the rest. */
+  readonly replicaReads?: readonly ReplicaReadRates[];
+}
+
+export interface ReplicaReadRates extends Load {
+  readonly store: StoreId;
 }
 
 /** Why a member stopped leading PD. */

@@ -1,60 +1,116 @@
-// A Region's read and write rates, computed from its leader's counters. A rate covers at least a second, so that a
-// burst of heartbeats does not make it jump, and is averaged with the previous rate.
-// (PD: pkg/core/region.go, pkg/statistics/hot_peer_cache.go; PD keeps a median of moving averages)
+// A Region's read and write rates. Its leader's heartbeats count the writes and the reads that need a leader, and each
+// store's heartbeats count its follower reads and stale reads. An interval lasts at least a second, so that a burst of
+// heartbeats does not make a rate jump. (PD: pkg/core/region.go, pkg/statistics/hot_peer.go)
 
-import { SECOND, type Micros } from '../ids.ts';
-import type { RegionFlow } from './event.ts';
-import type { RegionHeartbeat } from './message.ts';
+import type { Settings } from '../config.ts';
+import { SECOND, type Micros, type StoreId } from '../ids.ts';
+import { peerOn, type Region } from '../raftstore/region.ts';
+import { isOn } from '../rules/decide.ts';
+import type { Broken } from '../rules/rule.ts';
+import type { RegionFlow, ReplicaReadRates } from './event.ts';
+import {
+  COLD,
+  FLOW_KINDS,
+  hotThresholds,
+  isHot,
+  nextHeat,
+  nextHeatByAverage,
+  TOP_N,
+  type FlowKind,
+  type Heat,
+  type Load,
+} from './hot-cache.ts';
+import type { PeerStat, RegionHeartbeat } from './message.ts';
+import { hotPeerCache } from './rules.ts';
 
-/** Bytes in a second below which no Region is hot. (PD: 1 KiB written, 8 KiB read) */
-const HOT_BYTES_MIN = { written: 48, read: 128 };
-/** A hot Region takes this many times what Regions take on average. */
-const HOT_TIMES_AVERAGE = 2;
+/** A rate is the mean of this many intervals. PD takes their median. (rollingWindowsSize) */
+export const ROLLING_INTERVALS = 5;
 
-type Counts = Pick<RegionHeartbeat, 'writtenBytes' | 'writtenKeys' | 'readBytes' | 'readKeys'>;
+interface Counts {
+  readonly writtenBytes: number;
+  readonly writtenKeys: number;
+  readonly readBytes: number;
+  readonly readKeys: number;
+  readonly readQueries: number;
+}
 
-const countsOf = (a: Counts, b: Counts, join: (a: number, b: number) => number): Counts => ({
-  writtenBytes: join(a.writtenBytes, b.writtenBytes),
-  writtenKeys: join(a.writtenKeys, b.writtenKeys),
-  readBytes: join(a.readBytes, b.readBytes),
-  readKeys: join(a.readKeys, b.readKeys),
+const NOTHING: Counts = {
+  writtenBytes: 0,
+  writtenKeys: 0,
+  readBytes: 0,
+  readKeys: 0,
+  readQueries: 0,
+};
+
+const plus = (a: Counts, b: Partial<Counts>): Counts => ({
+  writtenBytes: a.writtenBytes + (b.writtenBytes ?? 0),
+  writtenKeys: a.writtenKeys + (b.writtenKeys ?? 0),
+  readBytes: a.readBytes + (b.readBytes ?? 0),
+  readKeys: a.readKeys + (b.readKeys ?? 0),
+  readQueries: a.readQueries + (b.readQueries ?? 0),
 });
+
+/** What was reported in one interval. `counts` includes the reads in `replicas`. */
+interface Reported {
+  readonly counts: Counts;
+  readonly replicas: readonly { readonly store: StoreId; readonly stat: PeerStat }[];
+}
+
+interface Interval extends Reported {
+  readonly length: Micros;
+}
+
+const NO_REPORTS: Reported = { counts: NOTHING, replicas: [] };
 
 export interface Flow {
   readonly size: number;
   readonly keys: number;
-  /** Counted since `since`; 0: nothing was counted yet. */
-  readonly counted: Counts;
+  /** When the current interval began, or 0 before the first heartbeat. */
   readonly since: Micros;
-  /** In a second. */
+  readonly current: Reported;
+  /** The last intervals in which the Region had its present range, oldest first. */
+  readonly recent: readonly Interval[];
+  /** The leader's term and the Region's version in the last heartbeat. */
+  readonly term: number;
+  readonly version: number;
+  /** Per second, at all replicas together. */
   readonly rates: Counts;
-  /** Rates that were hot, one after the other, up to now. */
-  readonly hotWrites: number;
-  readonly hotReads: number;
+  /** The part of the read rates that stays at its store when the leader changes. */
+  readonly replicaReads: readonly ReplicaReadRates[];
+  readonly heat: Readonly<Record<FlowKind, Heat>>;
 }
-
-const NOTHING: Counts = { writtenBytes: 0, writtenKeys: 0, readBytes: 0, readKeys: 0 };
 
 export const newFlow = (): Flow => ({
   size: 0,
   keys: 0,
-  counted: NOTHING,
   since: 0,
+  current: NO_REPORTS,
+  recent: [],
+  term: 0,
+  version: 0,
   rates: NOTHING,
-  hotWrites: 0,
-  hotReads: 0,
+  replicaReads: [],
+  heat: { write: COLD, read: COLD },
 });
 
-/** What Regions take on average, in bytes a second. */
-export interface Average {
-  readonly written: number;
-  readonly read: number;
+export const loadOf = (rates: Counts, kind: FlowKind): Load =>
+  kind === 'write'
+    ? { bytes: rates.writtenBytes, keys: rates.writtenKeys, queries: 0 }
+    : { bytes: rates.readBytes, keys: rates.readKeys, queries: rates.readQueries };
+
+/** What a flow needs from PD's map of Regions. */
+interface Regions {
+  readonly size: number;
+  /** The bytes in a second of all Regions together. */
+  readonly totalBytes: Readonly<Record<FlowKind, number>>;
+  on(store: StoreId): readonly { readonly flow: Flow }[];
 }
 
-/** The average per Region of this total flow. */
-export function averageOf({ written, read }: Average, regions: number): Average {
-  const among = Math.max(1, regions);
-  return { written: Math.floor(written / among), read: Math.floor(read / among) };
+interface Place {
+  readonly now: Micros;
+  readonly regions: Regions;
+  readonly settings: Settings;
+  readonly broken: Broken;
 }
 
 /** A size of 0 is one that the leader does not know yet; an empty Region has 1. (PD: RegionInfo Inherit) */
@@ -66,42 +122,136 @@ function measured(
   return { size: Math.max(1, approximateSize), keys: approximateKeys };
 }
 
-/** A heartbeat more. */
-export function nextFlow(
-  flow: Flow,
-  beat: RegionHeartbeat,
-  at: { readonly now: Micros; readonly average: Average; readonly regions: number },
-): Flow {
-  const { size, keys } = measured(flow, beat);
-  const elapsed = at.now - flow.since;
-  const counted = flow.since === 0 ? flow.counted : countsOf(flow.counted, beat, (a, b) => a + b);
-  if (flow.since === 0 || elapsed < SECOND) {
-    const { rates, hotWrites, hotReads } = flow;
-    return { size, keys, counted, since: flow.since || at.now, rates, hotWrites, hotReads };
-  }
-  const rates = countsOf(flow.rates, counted, (before, count) =>
-    Math.floor((before + Math.floor((count * SECOND) / elapsed)) / 2),
-  );
-  const hot = (rate: number, least: number, average: number) =>
-    rate >= least && (at.regions === 1 || rate >= HOT_TIMES_AVERAGE * average);
-  const { written, read } = at.average;
-  const hotWrites = hot(rates.writtenBytes, HOT_BYTES_MIN.written, written)
-    ? flow.hotWrites + 1
-    : 0;
-  const hotReads = hot(rates.readBytes, HOT_BYTES_MIN.read, read) ? flow.hotReads + 1 : 0;
-  return { size, keys, counted: NOTHING, since: at.now, rates, hotWrites, hotReads };
+/** Adds the follower reads and stale reads that a store's heartbeat reports. */
+export const withReplicaReads = (flow: Flow, store: StoreId, stat: PeerStat): Flow => {
+  const { counts, replicas } = flow.current;
+  const other = replicas.find((each) => each.store === store);
+  const sum = { regionId: stat.regionId, ...readsOf(plus(plus(NOTHING, stat), other?.stat ?? {})) };
+  const current = {
+    counts: plus(counts, stat),
+    replicas: [...replicas.filter((each) => each !== other), { store, stat: sum }],
+  };
+  return { ...flow, current };
+};
+
+const readsOf = ({ readBytes, readKeys, readQueries }: Counts): Omit<PeerStat, 'regionId'> => ({
+  readBytes,
+  readKeys,
+  readQueries,
+});
+
+/** Adds a leader's heartbeat. If that ends an interval, the rates and the heat change. */
+export function nextFlow(flow: Flow, beat: RegionHeartbeat, at: Place): Flow {
+  const { term } = beat;
+  const { version } = beat.region.epoch;
+  const next = { ...flow, ...measured(flow, beat), term, version };
+  const restarted = { ...next, since: at.now, current: NO_REPORTS };
+  if (flow.since === 0) return restarted;
+  const hasCache = isOn(hotPeerCache, at.broken);
+  // Earlier counts are for other keys after a split or merge, and a new leader lacks the old one's last counts.
+  if (hasCache && version !== flow.version) return { ...restarted, recent: [] };
+  if (hasCache && term !== flow.term) return restarted;
+  const current = { ...flow.current, counts: plus(flow.current.counts, beat) };
+  const interval = { ...current, length: at.now - flow.since };
+  if (interval.length < SECOND) return { ...next, current };
+  const judged = hasCache ? rolling(flow, interval, beat, at) : byAverage(flow, interval, at);
+  return { ...restarted, ...judged };
 }
 
-/** As the picture shows it. */
-export function flowOf(
+function rolling(
   flow: Flow,
+  interval: Interval,
+  { region, leader }: RegionHeartbeat,
+  { regions, settings }: Place,
+): Pick<Flow, 'recent' | 'rates' | 'replicaReads' | 'heat'> {
+  const recent = [...flow.recent.slice(1 - ROLLING_INTERVALS), interval];
+  const length = recent.reduce((sum, each) => sum + each.length, 0);
+  const total = recent.reduce((sum, { counts }) => plus(sum, counts), NOTHING);
+  const heatOf = (kind: FlowKind): Heat => {
+    const load = loadOf(ratesOf(interval.counts, interval.length), kind);
+    const mayBeFull = load.bytes > 0 && regions.size >= TOP_N;
+    const cached = (mayBeFull ? regions.on(leader.storeId) : []).flatMap((other) =>
+      other.flow.heat[kind].antiCount > 0 ? loadOf(other.flow.rates, kind) : [],
+    );
+    return nextHeat(flow.heat[kind], load, hotThresholds(kind, cached, settings));
+  };
+  const replicaReads = replicaReadsOf(recent, length, region);
+  // The rounded parts are added up, or rounding would leave the leader with queries that it never served.
+  const ofReplicas = recent.flatMap(({ replicas }) => replicas);
+  const led = ofReplicas.reduce((left, { stat }) => left - stat.readQueries, total.readQueries);
+  const rates = ratesOf({ ...total, readQueries: led }, length);
+  const readQueries = replicaReads.reduce((sum, { queries }) => sum + queries, rates.readQueries);
+  return {
+    recent,
+    rates: { ...rates, readQueries },
+    replicaReads,
+    heat: { write: heatOf('write'), read: heatOf('read') },
+  };
+}
+
+/** Bytes and keys round up, so that any use shows. Queries do not, or many idle Regions would add up to a load. */
+function ratesOf(counts: Counts, length: Micros): Counts {
+  const rate = (count: number): number => Math.ceil((count * SECOND) / length);
+  return {
+    writtenBytes: rate(counts.writtenBytes),
+    writtenKeys: rate(counts.writtenKeys),
+    readBytes: rate(counts.readBytes),
+    readKeys: rate(counts.readKeys),
+    readQueries: Math.round((counts.readQueries * SECOND) / length),
+  };
+}
+
+/** The newest replica inherits the reads of one that has left, so that its store does not look idle after a move. */
+function replicaReadsOf(
+  recent: readonly Interval[],
+  length: Micros,
+  region: Region,
+): ReplicaReadRates[] {
+  const byStore = new Map<StoreId, Counts>();
+  for (const { store, stat } of recent.flatMap(({ replicas }) => replicas)) {
+    const { storeId } =
+      peerOn(region, store) ?? region.peers.reduce((a, b) => (b.id > a.id ? b : a));
+    byStore.set(storeId, plus(byStore.get(storeId) ?? NOTHING, stat));
+  }
+  return [...byStore]
+    .toSorted(([a], [b]) => a - b)
+    .map(([store, counts]) => ({ store, ...loadOf(ratesOf(counts, length), 'read') }));
+}
+
+/** Without the rule `pd/hot-peer-cache`, each interval's rate is averaged with the previous rate. */
+function byAverage(
+  flow: Flow,
+  { counts, length }: Interval,
+  { regions }: Place,
+): Pick<Flow, 'rates' | 'replicaReads' | 'heat'> {
+  const rate = (name: keyof Counts): number =>
+    Math.floor((flow.rates[name] + Math.floor((counts[name] * SECOND) / length)) / 2);
+  const rates = {
+    writtenBytes: rate('writtenBytes'),
+    writtenKeys: rate('writtenKeys'),
+    readBytes: rate('readBytes'),
+    readKeys: rate('readKeys'),
+    readQueries: rate('readQueries'),
+  };
+  const heatOf = (kind: FlowKind): Heat =>
+    nextHeatByAverage(flow.heat[kind], kind, {
+      bytes: loadOf(rates, kind).bytes,
+      total: regions.totalBytes[kind],
+      regions: regions.size,
+    });
+  return { rates, replicaReads: [], heat: { write: heatOf('write'), read: heatOf('read') } };
+}
+
+/** The figures that PD records in the journal. */
+export function flowOf(
+  { size, keys, rates, replicaReads, heat }: Flow,
   known: {
     readonly pending: RegionHeartbeat['pendingPeers'];
     readonly down: RegionHeartbeat['downPeers'];
   },
-  hits: number,
+  { settings, broken }: Pick<Place, 'settings' | 'broken'>,
 ): RegionFlow {
-  const { size, keys, rates } = flow;
+  const hotFor = FLOW_KINDS.filter((kind) => isHot(heat[kind], settings));
   return {
     approximateSize: size,
     approximateKeys: keys,
@@ -111,6 +261,44 @@ export function flowOf(
     readKeysRate: rates.readKeys,
     pending: known.pending.map(({ storeId }) => storeId),
     down: known.down.map(({ peer }) => peer.storeId),
-    hot: flow.hotWrites >= hits || flow.hotReads >= hits,
+    hot: hotFor.length > 0,
+    ...(rates.readQueries > 0 && { readQueryRate: rates.readQueries }),
+    ...(replicaReads.length > 0 && { replicaReads }),
+    ...(hotFor.length > 0 && isOn(hotPeerCache, broken) && { hotFor }),
   };
+}
+
+/** Rebuilds from those figures what the checkers and schedulers need of a flow. */
+export function flowFrom(shown: RegionFlow): Flow {
+  const heatOf = (kind: FlowKind): Heat =>
+    isHotFor(shown, kind) ? { degree: Infinity, antiCount: 1 } : COLD;
+  return {
+    ...newFlow(),
+    size: shown.approximateSize,
+    keys: shown.approximateKeys,
+    rates: {
+      writtenBytes: shown.writtenBytesRate,
+      writtenKeys: shown.writtenKeysRate,
+      readBytes: shown.readBytesRate,
+      readKeys: shown.readKeysRate,
+      readQueries: shown.readQueryRate ?? 0,
+    },
+    replicaReads: shown.replicaReads ?? [],
+    heat: { write: heatOf('write'), read: heatOf('read') },
+  };
+}
+
+/** Whether a Region is hot for this kind. Before edition 6, the journal does not say, so any kind with a rate counts. */
+export const isHotFor = (flow: RegionFlow, kind: FlowKind): boolean =>
+  flow.hotFor?.includes(kind) ??
+  (flow.hot && (kind === 'write' ? flow.writtenBytesRate : flow.readBytesRate) > 0);
+
+/** The reads that only a leader serves, which therefore move with the leadership. */
+export function leaderReads(all: Load, replicaReads: readonly ReplicaReadRates[]): Load {
+  const rest = (dimension: keyof Load): number =>
+    Math.max(
+      0,
+      replicaReads.reduce((left, each) => left - each[dimension], all[dimension]),
+    );
+  return { bytes: rest('bytes'), keys: rest('keys'), queries: rest('queries') };
 }

@@ -1,85 +1,102 @@
-// Spreads read and write load over the stores. A hot Region's leader or replica leaves the busiest store if another
-// store would still be less busy with it.
-// (PD: pkg/schedule/schedulers/hot_region.go; PD weighs bytes, keys and queries against each other and looks at several
-// dimensions at a time, here it is bytes alone)
+// Spreads read and write load over the stores. A hot Region's leader or replica leaves a busy store if another store
+// would still be less busy with it. (PD: pkg/schedule/schedulers/hot_region.go)
 
 import type { StoreId } from '../ids.ts';
 import { leaderTargets, targetOf } from './balance.ts';
+import { kindOf, RESOURCES, type HotLoads, type Move, type Resource } from './hot-loads.ts';
+import { barToLeaders } from './placement.ts';
 import { isProposal, movedPeers, propose, transferLeader, type Proposal } from './proposal.ts';
-import type { KnownRegion } from './regions.ts';
-import { isUp } from './stores.ts';
+import { isUp, type KnownStore } from './stores.ts';
 import type { ClusterView } from './view.ts';
 
-type FlowKind = 'write' | 'read';
+/** One way to relieve a store. */
+interface Remedy {
+  readonly desc: string;
+  readonly resource: Resource;
+  readonly movesReplica: boolean;
+}
+
+/** For reads, a transfer comes first because it copies no data. Only a new replica spreads the cost of a write. */
+const REMEDIES: readonly Remedy[] = [
+  { desc: 'move-hot-write-peer', resource: 'write-peer', movesReplica: true },
+  { desc: 'transfer-hot-write-leader', resource: 'write-leader', movesReplica: false },
+  { desc: 'transfer-hot-read-leader', resource: 'read', movesReplica: false },
+  { desc: 'move-hot-read-peer', resource: 'read', movesReplica: true },
+];
 
 export function balanceHotRegion(view: ClusterView): Proposal | null {
   if (!view.all.some((known) => view.isHot(known))) return null;
   if (!view.hasSlot('hot-region')) return null;
-  return movePeer(view) ?? moveLeader(view, 'write') ?? moveLeader(view, 'read');
-}
-
-const rateOf = ({ flow }: KnownRegion, kind: FlowKind): number =>
-  kind === 'write' ? flow.rates.writtenBytes : flow.rates.readBytes;
-
-function isHot(view: ClusterView, { flow }: KnownRegion, kind: FlowKind): boolean {
-  const hits = view.settings['schedule.hot-region-cache-hits-threshold'];
-  return (kind === 'write' ? flow.hotWrites : flow.hotReads) >= hits;
-}
-
-const sum = (regions: readonly KnownRegion[], kind: FlowKind): number =>
-  regions.reduce((total, known) => total + rateOf(known, kind), 0);
-
-/** Hot Regions among these, the hottest first. */
-const hottest = (view: ClusterView, regions: readonly KnownRegion[], kind: FlowKind) =>
-  regions
-    .filter((known) => isHot(view, known, kind) && view.isHealthy(known) && !view.isPinned(known))
-    .toSorted((a, b) => rateOf(b, kind) - rateOf(a, kind) || a.region.id - b.region.id);
-
-function moveLeader(view: ClusterView, kind: FlowKind): Proposal | null {
-  const load = (store: StoreId) => sum(view.ledBy(store), kind);
-  const from = busiest(view, load);
-  if (from === null || view.isGranted(from)) return null;
-  const fromRate = load(from);
-  for (const known of hottest(view, view.ledBy(from), kind)) {
-    const [to] = leaderTargets(view, known, from, load);
-    if (to === undefined) continue;
-    const rate = rateOf(known, kind);
-    const toRate = load(to);
-    if (toRate + rate >= fromRate) continue;
-    const reason = { type: 'flow', flow: kind, rate, from, to, fromRate, toRate } as const;
-    const desc = `transfer-hot-${kind}-leader`;
-    const made = transferLeader(view, known, [to], { desc, kind: 'hot-region', reason });
-    if (made !== null) return made;
-  }
+  const loads = view.hotLoads;
+  for (const remedy of loads.isWeighed ? REMEDIES : REMEDIES.slice(0, -1))
+    for (const source of sourcesOf(view, loads, remedy.resource)) {
+      const made = relieve(view, loads, source, remedy);
+      if (made !== null) return made;
+    }
   return null;
 }
 
-/** Every replica writes what its leader writes, so a write weighs on all of them. */
-function movePeer(view: ClusterView): Proposal | null {
-  const load = (store: StoreId) => sum(view.regionsOn(store), 'write');
-  const from = busiest(view, load);
-  const source = from === null ? undefined : view.stores.get(from);
-  if (from === null || source === undefined) return null;
-  const fromRate = load(from);
-  for (const known of hottest(view, view.regionsOn(from), 'write')) {
-    if (!view.isReplicated(known)) continue;
-    const target = targetOf(view, known, source, load);
-    if (target === null) continue;
-    const to = target.id;
-    const rate = rateOf(known, 'write');
-    const toRate = load(target.id);
-    if (toRate + rate >= fromRate) continue;
-    const reason = { type: 'flow', flow: 'write', rate, from, to, fromRate, toRate } as const;
-    const peers = movedPeers(known.region, from, to);
-    const what = { desc: 'move-hot-write-peer', kind: 'hot-region', reason } as const;
-    const made = propose(view, known, { peers, leader: null }, what);
+/** The busiest first. That one may hold a single Region that no move helps, so the others get their turn too. */
+function sourcesOf(view: ClusterView, loads: HotLoads, resource: Resource): KnownStore[] {
+  const load = ({ id }: KnownStore): number => loads.of(resource, id);
+  const sources = view.stores
+    .all()
+    .filter((store) => isUp(store) && load(store) > 0)
+    .toSorted((a, b) => load(b) - load(a) || a.id - b.id);
+  return loads.isWeighed ? sources : sources.slice(0, 1);
+}
+
+/** The moves that the remedy could make from this store, the largest first. */
+function movesOf(view: ClusterView, loads: HotLoads, from: StoreId, remedy: Remedy): Move[] {
+  const { resource, movesReplica } = remedy;
+  const rate = (move: Move): number => loads.moved(resource, move);
+  return (movesReplica ? view.regionsOn(from) : view.ledBy(from))
+    .filter((known) => view.isHot(known, kindOf(resource)))
+    .filter((known) => view.isHealthy(known) && !view.isPinned(known))
+    .filter((known) => !movesReplica || view.isReplicated(known))
+    .map((known) => {
+      const movesLeader = resource !== 'write-peer' && known.leader?.storeId === from;
+      return { known, from, movesLeader, movesReplica };
+    })
+    .filter(({ movesLeader }) => !movesLeader || !view.isGranted(from))
+    .toSorted((a, b) => rate(b) - rate(a) || a.known.region.id - b.known.region.id);
+}
+
+function relieve(
+  view: ClusterView,
+  loads: HotLoads,
+  source: KnownStore,
+  remedy: Remedy,
+): Proposal | null {
+  const { desc, resource } = remedy;
+  const from = source.id;
+  const load = (store: StoreId): number => loads.of(resource, store);
+  for (const move of movesOf(view, loads, from, remedy)) {
+    const { known, movesLeader, movesReplica } = move;
+    const to = movesReplica
+      ? targetOf(view, known, source, load)?.id
+      : leaderTargets(view, known, from, load)[0];
+    if (to === undefined || !loads.pays(resource, move, to)) continue;
+    if (movesLeader && barToLeaders(view, to) !== null) continue;
+    // A move for one resource must not give another a reason to take it back. Writes to replicas come first.
+    const others = resource === 'write-peer' ? [] : RESOURCES.filter((each) => each !== resource);
+    if (others.some((other) => loads.wouldReturn(other, move, to))) continue;
+    const reason = {
+      type: 'flow',
+      flow: kindOf(resource),
+      rate: Math.round(loads.moved(resource, move)),
+      from,
+      to,
+      fromRate: Math.round(load(from)),
+      toRate: Math.round(load(to)),
+      ...(loads.dimension(resource) === 'queries' && ({ dimension: 'queries' } as const)),
+    } as const;
+    const what = { desc, kind: 'hot-region', reason } as const;
+    const wish = { peers: movedPeers(known.region, from, to), leader: movesLeader ? to : null };
+    const made = movesReplica
+      ? propose(view, known, wish, what)
+      : transferLeader(view, known, [to], what);
     if (isProposal(made)) return made;
   }
   return null;
-}
-
-function busiest(view: ClusterView, load: (store: StoreId) => number): StoreId | null {
-  const up = view.stores.all().filter(isUp);
-  const [first] = up.toSorted((a, b) => load(b.id) - load(a.id) || a.id - b.id);
-  return first === undefined || load(first.id) === 0 ? null : first.id;
 }

@@ -56,9 +56,19 @@ export interface RegionHeartbeat {
   readonly writtenKeys: number;
   readonly readBytes: number;
   readonly readKeys: number;
+  /** The number of read requests. It is left out if there were none. */
+  readonly readQueries?: number;
   /** Bytes and keys of the Region. */
   readonly approximateSize: number;
   readonly approximateKeys: number;
+}
+
+/** The follower reads and stale reads that a replica has served since its store's last heartbeat. (pdpb.PeerStat) */
+export interface PeerStat {
+  readonly regionId: RegionId;
+  readonly readBytes: number;
+  readonly readKeys: number;
+  readonly readQueries: number;
 }
 
 /** Ids for one new Region; peers in the order of the peers of the Region that is split. (pdpb.SplitID) */
@@ -106,6 +116,7 @@ export type PdCall =
       readonly type: 'store-heartbeat';
       readonly store: StoreId;
       readonly stats: StoreStats;
+      readonly peerStats?: readonly PeerStat[];
       readonly report?: StoreReport;
       /** During an unsafe recovery: the stores that its forced leaders wait for. */
       readonly heldUpBy?: readonly StoreId[];

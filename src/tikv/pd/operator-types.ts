@@ -91,6 +91,8 @@ export type OperatorReason =
       readonly to: StoreId;
       readonly fromRate: number;
       readonly toRate: number;
+      /** The rates count requests. Without it, they count bytes. */
+      readonly dimension?: 'queries';
     }
   | { readonly type: 'too-few'; readonly have: number; readonly want: number }
   | { readonly type: 'too-many'; readonly have: number; readonly want: number }

@@ -237,10 +237,11 @@ export class PlacementDriver {
     store,
     stats,
     report,
+    peerStats,
     heldUpBy,
     minResolvedTs,
   }: PdCall & { type: 'store-heartbeat' }): CallResult {
-    const reason = this.#cluster.onStoreHeartbeat(store, stats);
+    const reason = this.#cluster.onStoreHeartbeat(store, stats, peerStats);
     if (reason !== null)
       return isOn(removalLease, this.#broken.rules)
         ? now({ type: 'refused', reason, isBuried: true })

@@ -2,12 +2,12 @@
 import { expect, test } from 'vitest';
 import { between, newRng } from '../../base/rng.ts';
 import type { Region } from '../raftstore/region.ts';
-import { averageOf, newFlow } from './flow.ts';
+import { newFlow } from './flow.ts';
 import { RegionTree } from './regions.ts';
 
 const peers = [{ id: 1, storeId: 1, role: 'Voter' }] as const;
 
-test('the average of the flows is that of the Regions in the tree, whatever came, went and was measured', () => {
+test('the total of the flows is that of the Regions in the tree, whatever came, went and was measured', () => {
   const rng = newRng(7, 'pd');
   let most = 0;
   let summed = 0;
@@ -29,15 +29,15 @@ test('the average of the flows is that of the Regions in the tree, whatever came
       writtenKeys: 1,
       readBytes: between(rng, 0, 999),
       readKeys: 1,
+      readQueries: 1,
     };
     tree.measure(between(rng, 1, 12), { pending: [], down: [], flow: { ...newFlow(), rates } });
     if (step % 500 === 0) tree = new RegionTree(tree.save());
     const sum = (count: 'writtenBytes' | 'readBytes') =>
       tree.all().reduce((total, { flow }) => total + flow.rates[count], 0);
-    const taken = { written: sum('writtenBytes'), read: sum('readBytes') };
-    const among = tree.all().length;
-    expect(tree.average()).toEqual(averageOf(taken, among));
-    summed += taken.written;
+    const taken = { write: sum('writtenBytes'), read: sum('readBytes') };
+    expect(tree.totalBytes).toEqual(taken);
+    summed += taken.write;
     most = Math.max(most, tree.size);
   }
   expect(most).toBeGreaterThan(2);

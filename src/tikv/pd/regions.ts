@@ -14,7 +14,8 @@ import {
 } from '../raftstore/region.ts';
 import { decide } from '../rules/decide.ts';
 import type { Broken, Verdict } from '../rules/rule.ts';
-import { averageOf, newFlow, type Average, type Flow } from './flow.ts';
+import { newFlow, type Flow } from './flow.ts';
+import type { FlowKind } from './hot-cache.ts';
 import type { DownPeer } from './message.ts';
 import { heartbeatFresh } from './rules.ts';
 
@@ -50,7 +51,7 @@ export class RegionTree {
    * The bytes per second written to and read from all Regions. Every heartbeat needs the average, so PD keeps running
    * totals.
    */
-  readonly #totalRates = { written: 0, read: 0 };
+  readonly #totalRates = { write: 0, read: 0 };
   /** Caches the result of `all`. Any change to a Region resets it to null. */
   #sorted: readonly KnownRegion[] | null = null;
 
@@ -91,13 +92,13 @@ export class RegionTree {
   /** Updates the totals and drops the cached order. It must be called whenever an entry is added or removed. */
   #count({ rates }: Flow, times: 1 | -1): void {
     this.#sorted = null;
-    this.#totalRates.written += times * rates.writtenBytes;
+    this.#totalRates.write += times * rates.writtenBytes;
     this.#totalRates.read += times * rates.readBytes;
   }
 
-  /** Returns the read and write rates, averaged across all Regions. */
-  average(): Average {
-    return averageOf(this.#totalRates, this.size);
+  /** The bytes that all Regions together write and read in a second. */
+  get totalBytes(): Readonly<Record<FlowKind, number>> {
+    return this.#totalRates;
   }
 
   forget(regionId: RegionId): void {

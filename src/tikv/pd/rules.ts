@@ -122,3 +122,33 @@ export const dropTombstoneReplicas: Procedure = {
  * still need.
  */
 export const awaitReaders: Procedure = { id: 'pd/await-readers', source: null, edition: 4 };
+
+/**
+ * A Region is hot once its bytes, keys or queries have stayed above a fixed minimum, whatever other Regions do. Compared
+ * with the average, equally busy Regions would never be hot, so PD would merge them or leave them on one full store.
+ */
+export const hotPeerCache: Procedure = {
+  id: 'pd/hot-peer-cache',
+  source: 'pd pkg/statistics/hot_peer_cache.go calcHotThresholds',
+  edition: 6,
+};
+
+/**
+ * PD relieves any busy store, but moves a hot Region only for a clear gain, counting the moves that are under way.
+ * Otherwise chance differences between the stores would send leaders back and forth.
+ */
+export const weighHotMoves: Procedure = {
+  id: 'pd/weigh-hot-moves',
+  source: 'pd pkg/schedule/schedulers/hot_region_solver.go solve',
+  edition: 6,
+};
+
+/**
+ * If most Regions are hot, the other balancers may move one too, as long as that also evens out the load. Loom's stores
+ * are so slow that ordinary traffic makes every Region hot, and those balancers would then have nothing to move.
+ */
+export const balanceWhenAllHot: Procedure = {
+  id: 'pd/balance-when-all-hot',
+  source: null,
+  edition: 6,
+};

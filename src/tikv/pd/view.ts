@@ -17,6 +17,8 @@ import {
   type RegionFit,
 } from './region-fit.ts';
 import type { KnownRegion, RegionTree } from './regions.ts';
+import { isHot, type FlowKind } from './hot-cache.ts';
+import { HotLoads } from './hot-loads.ts';
 import { livenessByHeartbeat, refitReplicas, stepMakesProgress } from './rules.ts';
 import type { Setbacks } from './setbacks.ts';
 import type { StoreLimits } from './store-limit.ts';
@@ -76,6 +78,8 @@ export class ClusterView {
   readonly #influence: Influence;
   readonly #byStore = new Map<StoreId, OnStore>();
   #isCounted = false;
+  #hotLoads: HotLoads | undefined;
+  #isMostlyHot: boolean | undefined;
   readonly #fits = new Map<RegionId, RegionFit>();
 
   constructor(parts: ViewParts) {
@@ -159,9 +163,19 @@ export class ClusterView {
   /** Whether a label disables scheduling for the Region, so that PD only repairs it. (PD: ScheduleDisabled) */
   isPinned = ({ region }: KnownRegion): boolean => isPinned(this.placement, region);
 
-  isHot({ flow }: KnownRegion): boolean {
-    const hits = this.settings['schedule.hot-region-cache-hits-threshold'];
-    return flow.hotWrites >= hits || flow.hotReads >= hits;
+  /** Whether the Region is hot for this kind of flow, or for either if none is named. */
+  isHot({ flow: { heat } }: KnownRegion, kind?: FlowKind): boolean {
+    if (kind !== undefined) return isHot(heat[kind], this.settings);
+    return isHot(heat.write, this.settings) || isHot(heat.read, this.settings);
+  }
+
+  get isMostlyHot(): boolean {
+    return (this.#isMostlyHot ??=
+      2 * this.all.filter((each) => this.isHot(each)).length > this.all.length);
+  }
+
+  get hotLoads(): HotLoads {
+    return (this.#hotLoads ??= new HotLoads(this));
   }
 
   /** Returns whether the store's heartbeats have stopped, even if the store has been deleted. (PD: IsDisconnected) */

@@ -2,7 +2,7 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import type { Micros } from '../ids.ts';
-import type { Rule } from '../rules/rule.ts';
+import type { Procedure, Rule } from '../rules/rule.ts';
 
 /**
  * Only a Region's leader accepts requests, so that one log puts all writes in order. Replica reads and stale reads are
@@ -140,4 +140,24 @@ export const deadlineExceeded: Rule<{
   edition: 6,
   holds: ({ elapsed, maxExecutionDuration }) => elapsed > maxExecutionDuration,
   off: () => false,
+};
+
+/**
+ * A store counts every kind of read for PD, with each key that it names, even one that does not exist. Otherwise a
+ * Region could keep its store busy, and still look idle to PD.
+ */
+export const countEveryRead: Procedure = {
+  id: 'raftstore/count-every-read',
+  source: 'tikv src/storage/metrics.rs tls_collect_read_flow',
+  edition: 6,
+};
+
+/**
+ * A store reports its follower reads and stale reads in its own heartbeat. The leader does not serve them, so its
+ * heartbeat cannot tell PD where that load is.
+ */
+export const reportReplicaReads: Procedure = {
+  id: 'raftstore/report-replica-reads',
+  source: 'tikv components/raftstore/src/store/worker/pd.rs collect_report_read_peer_stats',
+  edition: 6,
 };

@@ -161,16 +161,21 @@ const REASONS: ByType<OperatorReason, string, [actor: Actor]> = {
         toSize,
       },
     ),
-  flow: ({ flow, rate, from, fromRate, to, toRate }) =>
-    flow === 'write'
+  flow: ({ flow, dimension, rate, from, fromRate, to, toRate }) =>
+    dimension === 'queries'
       ? t(
-          'it is hot: it takes {rate, number} of the {fromRate, plural, one {# byte} other {# bytes}} that {from} writes a second, and {to} writes only {toRate, number}',
+          'it is hot: it takes {rate, number} of the {fromRate, plural, one {# read} other {# reads}} that {from} serves a second, and {to} serves only {toRate, number}',
           { rate, fromRate, from: store(from), to: store(to), toRate },
         )
-      : t(
-          'it is hot: it takes {rate, number} of the {fromRate, plural, one {# byte} other {# bytes}} that {from} reads a second, and {to} reads only {toRate, number}',
-          { rate, fromRate, from: store(from), to: store(to), toRate },
-        ),
+      : flow === 'write'
+        ? t(
+            'it is hot: it takes {rate, number} of the {fromRate, plural, one {# byte} other {# bytes}} that {from} writes a second, and {to} writes only {toRate, number}',
+            { rate, fromRate, from: store(from), to: store(to), toRate },
+          )
+        : t(
+            'it is hot: it takes {rate, number} of the {fromRate, plural, one {# byte} other {# bytes}} that {from} reads a second, and {to} reads only {toRate, number}',
+            { rate, fromRate, from: store(from), to: store(to), toRate },
+          ),
   'too-few': ({ have, want }) =>
     t('it has {have} of {want, plural, one {# replica} other {# replicas}}', { have, want }),
   'too-many': ({ have, want }) =>

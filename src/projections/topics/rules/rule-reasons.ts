@@ -169,6 +169,16 @@ export const REASONS: Readonly<Record<string, () => string>> = {
     t('Otherwise each delay stretches the interval, until a running client’s lock expires.'),
   'client/outwait-busy-store': () =>
     t('A busy store is still working, so the request can succeed once the load falls.'),
+  'raftstore/count-every-read': () =>
+    t('Otherwise a Region could keep its store busy, and still look idle to PD.'),
+  'raftstore/report-replica-reads': () =>
+    t('The leader does not serve them, so it cannot tell PD where that load is.'),
+  'pd/hot-peer-cache': () =>
+    t('Otherwise PD would merge equally busy Regions, or leave them on one full store.'),
+  'pd/weigh-hot-moves': () =>
+    t('Otherwise chance differences between the stores would send leaders back and forth.'),
+  'pd/balance-when-all-hot': () =>
+    t('Otherwise heavy traffic would leave most balancers with nothing to move.'),
   'raftstore/deadline-exceeded': () =>
     t('Otherwise every answer comes too late, and retries keep the store overloaded.'),
   'raftstore/report-full-disk': () =>

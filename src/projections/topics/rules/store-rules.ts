@@ -15,6 +15,12 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
   'raftstore/deadline-exceeded': {
     rule: () => t('A store drops a waiting request that it cannot serve before its deadline.'),
   },
+  'raftstore/count-every-read': {
+    rule: () => t('A store counts every read for PD, with its keys, whether they exist or not.'),
+  },
+  'raftstore/report-replica-reads': {
+    rule: () => t('A store reports to PD the follower reads and stale reads that it serves.'),
+  },
   'raftstore/key-in-region': {
     rule: () => t('A Region reads and writes only the keys in its own range.'),
   },
@@ -263,6 +269,19 @@ export const STORE_RULES: Readonly<Record<string, RuleWords>> = {
       t(
         'A peer is destroyed only on proof of its removal, and the last voter of a Region never forgets or misses that proof.',
       ),
+  },
+  'pd/hot-peer-cache': {
+    rule: () =>
+      t(
+        'A Region is hot once its bytes, keys or queries have stayed above a minimum, however busy the other Regions are.',
+      ),
+  },
+  'pd/weigh-hot-moves': {
+    rule: () => t('PD relieves any busy store, but moves a hot Region only for a clear gain.'),
+  },
+  'pd/balance-when-all-hot': {
+    rule: () =>
+      t('If most Regions are hot, any balancer may move one, as long as that evens out the load.'),
   },
   'pd/refit-replicas': {
     rule: () =>

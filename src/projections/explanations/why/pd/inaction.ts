@@ -168,7 +168,7 @@ export function lateSetback({ world }: Asked, region: RegionId): OperatorState |
   return ended !== undefined && ended.why !== null && (ended.endedAt ?? 0) > since ? ended : null;
 }
 
-function due({ asked, known, region }: Probe, plan: Proposal, isChosen: boolean): Finding {
+function due({ asked, view, known, region }: Probe, plan: Proposal, isChosen: boolean): Finding {
   const { pd, at } = asked.world;
   const operation = planWords(plan.regionId, plan.steps);
   const limited = limitedMoves(plan.priority === 'urgent' ? [] : plan.steps).filter(
@@ -176,7 +176,10 @@ function due({ asked, known, region }: Probe, plan: Proposal, isChosen: boolean)
   );
   const stores = storeNames(limited.map(([store]) => store));
   const isMixed =
-    plan.reason.type === 'flow' && known.flow.hotReads > 0 && known.flow.hotWrites > 0;
+    plan.reason.type === 'flow' &&
+    pd.flow[region]?.hotFor === undefined &&
+    view.isHot(known, 'read') &&
+    view.isHot(known, 'write');
   const doubts = [
     limited.length > 0 && t('Loom cannot tell how much of that limit is left'),
     lateSetback(asked, plan.regionId) !== null &&

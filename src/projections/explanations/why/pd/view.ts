@@ -12,7 +12,7 @@ import {
   type RegionId,
   type StoreId,
 } from '../../../../tikv/ids.ts';
-import { newFlow } from '../../../../tikv/pd/flow.ts';
+import { flowFrom, newFlow } from '../../../../tikv/pd/flow.ts';
 import type { StoreInfo } from '../../../../tikv/pd/message.ts';
 import { RegionTree, type KnownRegion } from '../../../../tikv/pd/regions.ts';
 import type { SchedulerName } from '../../../../tikv/pd/schedulers.ts';
@@ -156,10 +156,7 @@ function reportedAt(asked: Asked, region: RegionId): Micros {
   return Math.max(since, lastElection(asked, region, asked.world.at)?.at ?? 0);
 }
 
-/**
- * Rebuilds PD's entry for a Region. The `World` does not say whether a hot Region is hot for reads or for writes, so it
- * counts as hot for each one whose rate is above zero.
- */
+/** Rebuilds PD's entry for a Region. */
 function knownRegion(
   asked: Asked,
   { region, leader, term }: PdState['regions'][RegionId],
@@ -170,16 +167,9 @@ function knownRegion(
   const said = world.pd.flow[region.id];
   const peersOn = (stores: readonly StoreId[] = []) =>
     stores.flatMap((id) => peerOn(region, id) ?? []);
-  const { writtenBytesRate: writtenBytes = 0, readBytesRate: readBytes = 0 } = said ?? {};
-  const hits = (rate: number): number => (said?.hot === true && rate > 0 ? Infinity : 0);
   const flow = {
-    ...newFlow(),
-    size: said?.approximateSize ?? 0,
-    keys: said?.approximateKeys ?? 0,
+    ...(said === undefined ? newFlow() : flowFrom(said)),
     since: reportedAt(asked, region.id),
-    rates: { writtenBytes, readBytes, writtenKeys: 0, readKeys: 0 },
-    hotWrites: hits(writtenBytes),
-    hotReads: hits(readBytes),
   };
   const down = peersOn(said?.down).map((peer) => ({ peer, downSeconds: 0 }));
   return { region, leader, term, pending: peersOn(said?.pending), down, flow };

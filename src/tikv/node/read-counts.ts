@@ -1,0 +1,58 @@
+// How many keys and bytes a read counts for in the reports to PD. (TiKV: src/storage/mod.rs tls_collect_read_flow;
+// src/storage/raw/store.rs)
+
+import type { Bytes } from '../../base/bytes.ts';
+import type { StoreRequest, StoreResponse } from '../client/wait.ts';
+
+export interface ReadCount {
+  readonly keys: number;
+  readonly bytes: number;
+}
+
+const NONE: ReadCount = { keys: 0, bytes: 0 };
+
+const lengthOf = (list: readonly Bytes[]): number =>
+  list.reduce((sum, each) => sum + each.length, 0);
+
+/** The keys that a read names, which count whether they exist or not. A scan names none. Null if it is not a read. */
+export function keysNamedBy(request: StoreRequest): ReadCount | null {
+  switch (request.type) {
+    case 'get':
+    case 'raw-get':
+      return { keys: 1, bytes: request.key.length };
+    case 'batch-get':
+    case 'raw-batch-get':
+      return { keys: request.keys.length, bytes: lengthOf(request.keys) };
+    case 'scan':
+    case 'raw-scan':
+    case 'raw-checksum':
+      return NONE;
+    default:
+      return null;
+  }
+}
+
+/** The pairs that an answer contains. A get's answer does not repeat its key. */
+export function pairsIn(response: StoreResponse): ReadCount & { readonly valueBytes: number } {
+  const count = { keys: 0, bytes: 0, valueBytes: 0 };
+  const add = (key: Bytes, value: Bytes | null): void => {
+    if (value === null) return;
+    count.keys += 1;
+    count.bytes += key.length + value.length;
+    count.valueBytes += value.length;
+  };
+  if (response.type === 'raw-get' || response.type === 'get') add('', response.value);
+  else if (response.type === 'raw-scan' || response.type === 'raw-batch-get')
+    for (const [key, value] of response.pairs) add(key, value);
+  else if (response.type === 'scan' || response.type === 'batch-get')
+    for (const { key, value } of response.pairs) add(key, value);
+  else if (response.type === 'raw-checksum')
+    return { keys: response.totalKvs, bytes: response.totalBytes, valueBytes: 0 };
+  return count;
+}
+
+/** A read's whole count: the keys that it named with their values, or else the pairs that its scan found. */
+export function countRead(named: ReadCount, response: StoreResponse): ReadCount {
+  const found = pairsIn(response);
+  return named.keys === 0 ? found : { keys: named.keys, bytes: named.bytes + found.valueBytes };
+}

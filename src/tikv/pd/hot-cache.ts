@@ -1,0 +1,79 @@
+// Decides which Regions are hot. The merge checker, the schedulers and the `hot` commands all go by this.
+// (PD: pkg/statistics/hot_peer_cache.go, utils/constant.go)
+
+import type { Settings } from '../config.ts';
+
+export type FlowKind = 'write' | 'read';
+
+export const FLOW_KINDS: readonly FlowKind[] = ['write', 'read'];
+
+/** Writes or reads in a second. Writes report no queries, since each has at least one key. */
+export interface Load {
+  readonly bytes: number;
+  readonly keys: number;
+  readonly queries: number;
+}
+
+const DIMENSIONS: readonly (keyof Load)[] = ['bytes', 'keys', 'queries'];
+
+/** PD's are 1 KiB and 32 for writes, and 8 KiB and 128 for reads. Loom's stores are far slower. (MinHotThresholds) */
+const MIN_HOT_THRESHOLDS: Readonly<Record<FlowKind, Load>> = {
+  write: { bytes: 128, keys: 4, queries: 4 },
+  read: { bytes: 256, keys: 4, queries: 4 },
+};
+/** Once a store has this many hot Regions, the least busy of them sets the threshold. (TopNN) */
+export const TOP_N = 60;
+const HOT_THRESHOLD_RATIO = 0.8;
+/** A Region leaves the cache after this many cold intervals in a row. (HotRegionAntiCount) */
+const ANTI_COUNT = 2;
+
+/** A Region's entry in the cache, for one kind of flow. */
+export interface Heat {
+  /** It rises with each hot interval, and falls with each cold one. */
+  readonly degree: number;
+  /** How many more cold intervals the entry survives, so that a short pause does not make a Region cold. */
+  readonly antiCount: number;
+}
+
+export const COLD: Heat = { degree: 0, antiCount: 0 };
+
+export const isHot = ({ degree }: Heat, settings: Settings): boolean =>
+  degree >= settings['schedule.hot-region-cache-hits-threshold'];
+
+/**
+ * Returns the rates that make an interval hot, given the loads in the store's cache. They do not depend on the average,
+ * so equally busy Regions are all hot. (calcHotThresholds)
+ */
+export function hotThresholds(kind: FlowKind, cached: readonly Load[], settings: Settings): Load {
+  const thresholds = { ...MIN_HOT_THRESHOLDS[kind] };
+  // TiKV splits by load far above PD's threshold. However low a user sets it, the parts must stay hot, or they merge.
+  const splitsAt = settings['split.qps-threshold'];
+  if (kind === 'read' && splitsAt > 0) thresholds.keys = Math.min(thresholds.keys, splitsAt / 4);
+  if (cached.length < TOP_N) return thresholds;
+  for (const dimension of DIMENSIONS) {
+    const last = cached.map((load) => load[dimension]).toSorted((a, b) => b - a)[TOP_N - 1]!;
+    thresholds[dimension] = Math.max(thresholds[dimension], HOT_THRESHOLD_RATIO * last);
+  }
+  return thresholds;
+}
+
+/** Updates an entry with one interval's load. One dimension at its threshold is enough. (updateHotPeerStat) */
+export function nextHeat({ degree, antiCount }: Heat, load: Load, thresholds: Load): Heat {
+  if (!DIMENSIONS.some((dimension) => load[dimension] >= thresholds[dimension]))
+    return antiCount > 1 ? { degree: degree - 1, antiCount: antiCount - 1 } : COLD;
+  return { degree: degree + 1, antiCount: ANTI_COUNT };
+}
+
+const BYTES_MIN_BY_AVERAGE: Readonly<Record<FlowKind, number>> = { write: 48, read: 128 };
+
+/** Without the rule `pd/hot-peer-cache`, a Region needs twice the bytes of an average one, in every interval. */
+export function nextHeatByAverage(
+  { degree }: Heat,
+  kind: FlowKind,
+  { bytes, total, regions }: { bytes: number; total: number; regions: number },
+): Heat {
+  const standsOut = regions === 1 || bytes >= 2 * Math.floor(total / regions);
+  return bytes >= BYTES_MIN_BY_AVERAGE[kind] && standsOut
+    ? { degree: degree + 1, antiCount: 1 }
+    : COLD;
+}

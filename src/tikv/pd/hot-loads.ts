@@ -1,0 +1,153 @@
+// The load on each store as the hot-region scheduler sees it, and whether moving a part of it pays.
+// (PD: pkg/statistics/store_hot_peers_infos.go; pkg/schedule/schedulers/hot_region_rank_v2.go)
+
+import type { StoreId } from '../ids.ts';
+import { isOn } from '../rules/decide.ts';
+import { leaderReads, loadOf, ROLLING_INTERVALS } from './flow.ts';
+import type { FlowKind } from './hot-cache.ts';
+import type { KnownRegion } from './regions.ts';
+import { weighHotMoves } from './rules.ts';
+import type { ClusterView } from './view.ts';
+
+/** Every replica writes, a leader does more for a write than a follower, and a read costs only where it is served. */
+export type Resource = 'write-peer' | 'write-leader' | 'read';
+
+export const RESOURCES: readonly Resource[] = ['write-peer', 'write-leader', 'read'];
+
+export const kindOf = (resource: Resource): FlowKind => (resource === 'read' ? 'read' : 'write');
+
+/** A move must gain this share of its source's load. (PD: src-tolerance-ratio) */
+const TOLERANCE = 0.05;
+/** A smaller share of the source's load is not worth an operator. (PD: minHotRatio) */
+const MIN_HOT_RATIO = 0.02;
+/** A move must gain this many standard deviations of the rates, which come from few requests in Loom. */
+const DEVIATIONS = 3;
+/** A target with less than this share of what the source would keep is idle enough, however few the requests are. */
+const IDLE_SHARE = 0.25;
+
+/** A Region's leader, its replica or both, on their way from one store to another. */
+export interface Move {
+  readonly known: KnownRegion;
+  readonly from: StoreId;
+  readonly movesLeader: boolean;
+  readonly movesReplica: boolean;
+}
+
+export class HotLoads {
+  readonly #view: ClusterView;
+  /** False in editions before 6, which go by bytes alone, and ignore running operators and chance. */
+  readonly isWeighed: boolean;
+  readonly #shares = new Map<Resource, readonly ReadonlyMap<StoreId, number>[]>();
+  readonly #totals = new Map<string, number>();
+
+  constructor(view: ClusterView) {
+    this.#view = view;
+    this.isWeighed = isOn(weighHotMoves, view.broken);
+  }
+
+  /** Reads go by queries, because a store pays for each request. Writes go by bytes. */
+  dimension(resource: Resource): 'bytes' | 'queries' {
+    return resource === 'read' && this.isWeighed ? 'queries' : 'bytes';
+  }
+
+  of(resource: Resource, store: StoreId): number {
+    const key = `${resource}/${store}`;
+    let total = this.#totals.get(key);
+    if (total === undefined) {
+      total = this.#sharesOf(resource).reduce((sum, each) => sum + (each.get(store) ?? 0), 0);
+      this.#totals.set(key, total);
+    }
+    return total;
+  }
+
+  /** The load that leaves the source with this move. */
+  moved(resource: Resource, { known, from, movesLeader, movesReplica }: Move): number {
+    const { rates, replicaReads } = known.flow;
+    if (resource === 'write-peer') return movesReplica ? rates.writtenBytes : 0;
+    if (resource === 'write-leader') return movesLeader ? rates.writtenBytes : 0;
+    const dimension = this.dimension(resource);
+    const led = leaderReads(loadOf(rates, 'read'), replicaReads)[dimension];
+    const served = replicaReads.find(({ store }) => store === from)?.[dimension] ?? 0;
+    return (movesLeader ? led : 0) + (movesReplica ? served : 0);
+  }
+
+  /** Whether the target would still have clearly less with the move than the source has now. */
+  pays(resource: Resource, move: Move, to: StoreId): boolean {
+    const rate = this.moved(resource, move);
+    const stays = this.of(resource, move.from) - rate;
+    if (!this.isWeighed) return stays > this.of(resource, to);
+    if (rate <= MIN_HOT_RATIO * stays) return false;
+    return this.#isClearlyMore(resource, move, to, [stays, this.of(resource, to)]);
+  }
+
+  /** Whether the source would keep at least the target's present load, in each resource for which the Region is hot. */
+  evensOut(move: Move, to: StoreId): boolean {
+    return RESOURCES.every((resource) => {
+      const rate = this.moved(resource, move);
+      const matters = rate > 0 && this.#view.isHot(move.known, kindOf(resource));
+      return !matters || this.of(resource, move.from) - rate >= this.of(resource, to);
+    });
+  }
+
+  /** Whether this resource would give a reason to take the move back. */
+  wouldReturn(resource: Resource, move: Move, to: StoreId): boolean {
+    const rate = this.moved(resource, move);
+    if (!this.isWeighed || rate === 0 || !this.#view.isHot(move.known, kindOf(resource)))
+      return false;
+    const stays = this.of(resource, move.from) - rate;
+    return this.#isClearlyMore(resource, move, to, [this.of(resource, to), stays]);
+  }
+
+  /** Compares the loads that the two stores have apart from the one that moves. */
+  #isClearlyMore(
+    resource: Resource,
+    move: Move,
+    to: StoreId,
+    [more, less]: readonly [number, number],
+  ): boolean {
+    const gain = more - less;
+    if (gain <= TOLERANCE * (more + this.moved(resource, move))) return false;
+    if (less < IDLE_SHARE * more) return true;
+    // A count of random requests has a variance equal to itself. Writes that both stores copy cancel out.
+    const shared = (resource === 'write-peer' ? this.#sharesOf(resource) : []).reduce(
+      (sum, each) => sum + Math.min(each.get(move.from) ?? 0, each.get(to) ?? 0),
+      0,
+    );
+    const { writtenBytes, writtenKeys } = move.known.flow.rates;
+    const perRequest = resource === 'read' ? 1 : writtenBytes / Math.max(1, writtenKeys);
+    const intervalMs = Math.max(1000, this.#view.settings['raftstore.pd-heartbeat-tick-interval']);
+    const seconds = (ROLLING_INTERVALS * intervalMs) / 1000;
+    const variance = ((more + less - 2 * shared) * perRequest) / seconds;
+    return gain * gain > DEVIATIONS * DEVIATIONS * variance;
+  }
+
+  #sharesOf(resource: Resource): readonly ReadonlyMap<StoreId, number>[] {
+    let shares = this.#shares.get(resource);
+    if (shares === undefined) {
+      shares = this.#view.all.map((known) => this.#regionShares(resource, known));
+      this.#shares.set(resource, shares);
+    }
+    return shares;
+  }
+
+  /** The load that a Region will put on each store once its running operator has finished. (PD: pendingInfluence) */
+  #regionShares(resource: Resource, known: KnownRegion): ReadonlyMap<StoreId, number> {
+    const operator = this.isWeighed ? this.#view.operators.get(known.region.id) : undefined;
+    const stores = new Set(known.region.peers.map(({ storeId }) => storeId));
+    let leader = known.leader?.storeId;
+    let added: StoreId | undefined;
+    for (const step of operator?.steps ?? []) {
+      if (step.type === 'TransferLeader') leader = step.toStore;
+      if (step.type === 'AddLearner') stores.add((added = step.toStore));
+      if (step.type === 'RemovePeer') stores.delete(step.fromStore);
+    }
+    const shares = new Map<StoreId, number>();
+    for (const from of new Set([...stores, ...known.region.peers.map(({ storeId }) => storeId)])) {
+      const store = stores.has(from) ? from : resource === 'read' ? added : undefined;
+      const move = { known, from, movesLeader: from === leader, movesReplica: true };
+      if (store !== undefined)
+        shares.set(store, (shares.get(store) ?? 0) + this.moved(resource, move));
+    }
+    return shares;
+  }
+}
