@@ -17,7 +17,7 @@ export const BUSY_STORES = {
   'client.rpc-timeout': 8000,
 } as const;
 
-/** PD measures load in bytes. With short values, it would overlook two hot Regions that share a full store. */
+/** Earlier editions measure load only in bytes. With short values, they overlook two hot Regions on one full store. */
 const VALUE = '0'.repeat(20);
 
 /** Writes every key that `load traffic` uses. They do not fit in one line. */

@@ -30,6 +30,7 @@ const LAST_PINNED_SEED = 100;
 const [T, G, P, R] = CHAPTERS;
 
 const OF_PD_GROUP = { in: [], percent: 60, late: true, needs: 'pd-group' } as const;
+const OF_TRAFFIC = { in: [], percent: 35, late: true, needs: 'traffic' } as const;
 const OF_RESOLVED_TS = { in: [], percent: 40, needs: 'resolved-ts' } as const;
 
 /** What clients do. */
@@ -152,6 +153,17 @@ const SETTINGS = {
     settings: { 'resolved-ts.advance-ts-interval': 250 },
   },
   'load-splits': { in: [], percent: 60, needs: 'traffic', settings: { 'split.qps-threshold': 1 } },
+  // Only its heat keeps a Region that has split by load from being merged again.
+  'eager-merges': {
+    ...OF_TRAFFIC,
+    settings: {
+      'schedule.max-merge-region-keys': 40,
+      'schedule.max-merge-region-size': 10_000,
+      'schedule.split-merge-interval': 2000,
+    },
+  },
+  // A few requests in a queue are then enough to pass a deadline.
+  'tight-deadlines': { ...OF_TRAFFIC, settings: { 'client.rpc-timeout': 500 } },
   'no-balancing': {
     in: [T, G, P],
     settings: { 'schedule.leader-schedule-limit': 0, 'schedule.region-schedule-limit': 0 },

@@ -12,7 +12,7 @@ test('every ingredient is drawn by some storms and left out by others', () => {
     (i % 4 === 0 ? staleReadMix : drawMix)(i + 1),
   );
   mixes.push(
-    ...[1, 2, 3, 4, 5].map(trafficMix),
+    ...[1, 2, 3, 4, 5, 101, 102, 103, 104, 105, 106].map(trafficMix),
     ...Object.values(SAFE_TS_MIXES).flatMap((mix) => mix?.() ?? []),
   );
   for (const name of INGREDIENT_NAMES) {

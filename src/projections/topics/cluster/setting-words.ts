@@ -128,7 +128,9 @@ const DESCRIPTIONS: Readonly<Record<SettingName, () => string>> = {
   'schedule.split-merge-interval': () =>
     t('PD does not merge a Region for this long after its split, or after PD started.'),
   'schedule.hot-region-cache-hits-threshold': () =>
-    t('How many hot heartbeats in a row make a Region hot.'),
+    t(
+      'How many hot heartbeats make a Region hot. A cold one takes one away, and two in a row start the count over.',
+    ),
   'schedule.max-snapshot-count': () =>
     t('PD gives no new replica to a store that handles more snapshots than this.'),
   'schedule.max-pending-peer-count': () =>
@@ -165,7 +167,9 @@ const DESCRIPTIONS: Readonly<Record<SettingName, () => string>> = {
     t('After this time without a heartbeat, PD replaces a store’s replicas.'),
   'client.rpc-timeout': () => t('How long a client waits for the answer to one request.'),
   'client.max-backoff': () =>
-    t('How long a client waits between tries in total before it gives up.'),
+    t(
+      'How long a client waits between tries in total before it gives up. Waits after ServerIsBusy do not count.',
+    ),
   'client.gc-state-cache-interval': () =>
     t('While stale reads are on, how long a client trusts the GC safe point that it last heard.'),
   'network.zones': () =>
