@@ -6,6 +6,7 @@ import type { StoreId } from '../ids.ts';
 import { peerOn, type Peer } from '../raftstore/region.ts';
 import { isOn } from '../rules/decide.ts';
 import type { Bar } from './bar.ts';
+import { hotLoadsOf } from './hot-loads.ts';
 import { barToGivingLeaders, barToGivingPeers, barToLeaders, barToPeers } from './placement.ts';
 import { isProposal, movedPeers, propose, transferLeader, type Proposal } from './proposal.ts';
 import { isUnwell, type KnownRegion } from './regions.ts';
@@ -51,7 +52,7 @@ function isLeftToHotScheduler(
   const movesLeader = moves === 'leader';
   const to = movesLeader ? leaderTargets(view, known, from)[0] : targetOf(view, known, source)?.id;
   const move = { known, from, movesLeader, movesReplica: !movesLeader };
-  return to === undefined || !view.hotLoads.evensOut(move, to);
+  return to === undefined || !hotLoadsOf(view).evensOut(move, to);
 }
 
 /** Whether one store leads so many more Regions than another that a transfer is worthwhile. */

@@ -151,3 +151,12 @@ export class HotLoads {
     return shares;
   }
 }
+
+const computed = new WeakMap<ClusterView, HotLoads>();
+
+/** A view does not change, so all schedulers that share it share its sums. */
+export function hotLoadsOf(view: ClusterView): HotLoads {
+  const loads = computed.get(view) ?? new HotLoads(view);
+  computed.set(view, loads);
+  return loads;
+}

@@ -3,7 +3,14 @@
 
 import type { StoreId } from '../ids.ts';
 import { leaderTargets, targetOf } from './balance.ts';
-import { kindOf, RESOURCES, type HotLoads, type Move, type Resource } from './hot-loads.ts';
+import {
+  hotLoadsOf,
+  kindOf,
+  RESOURCES,
+  type HotLoads,
+  type Move,
+  type Resource,
+} from './hot-loads.ts';
 import { barToLeaders } from './placement.ts';
 import { isProposal, movedPeers, propose, transferLeader, type Proposal } from './proposal.ts';
 import { isUp, type KnownStore } from './stores.ts';
@@ -27,7 +34,7 @@ const REMEDIES: readonly Remedy[] = [
 export function balanceHotRegion(view: ClusterView): Proposal | null {
   if (!view.all.some((known) => view.isHot(known))) return null;
   if (!view.hasSlot('hot-region')) return null;
-  const loads = view.hotLoads;
+  const loads = hotLoadsOf(view);
   for (const remedy of loads.isWeighed ? REMEDIES : REMEDIES.slice(0, -1))
     for (const source of sourcesOf(view, loads, remedy.resource)) {
       const made = relieve(view, loads, source, remedy);

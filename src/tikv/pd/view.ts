@@ -18,7 +18,6 @@ import {
 } from './region-fit.ts';
 import type { KnownRegion, RegionTree } from './regions.ts';
 import { isHot, type FlowKind } from './hot-cache.ts';
-import { HotLoads } from './hot-loads.ts';
 import { livenessByHeartbeat, refitReplicas, stepMakesProgress } from './rules.ts';
 import type { Setbacks } from './setbacks.ts';
 import type { StoreLimits } from './store-limit.ts';
@@ -78,7 +77,6 @@ export class ClusterView {
   readonly #influence: Influence;
   readonly #byStore = new Map<StoreId, OnStore>();
   #isCounted = false;
-  #hotLoads: HotLoads | undefined;
   #isMostlyHot: boolean | undefined;
   readonly #fits = new Map<RegionId, RegionFit>();
 
@@ -172,10 +170,6 @@ export class ClusterView {
   get isMostlyHot(): boolean {
     return (this.#isMostlyHot ??=
       2 * this.all.filter((each) => this.isHot(each)).length > this.all.length);
-  }
-
-  get hotLoads(): HotLoads {
-    return (this.#hotLoads ??= new HotLoads(this));
   }
 
   /** Returns whether the store's heartbeats have stopped, even if the store has been deleted. (PD: IsDisconnected) */
