@@ -1,8 +1,10 @@
-// What the summary says when a program, not the cluster, breaks an invariant.
+// What the summary counts, and what it says when a program, not the cluster, breaks an invariant.
 
 import { expect, test } from 'vitest';
 import { finishSteps } from '../base/steps.ts';
 import { OutsideProgram, prewriteOf } from '../testing/harness/drivers/outside-program.ts';
+import { allJudges } from '../sim/judges/invariant-monitor.ts';
+import { recorded } from '../testing/harness/drivers/lab-of.ts';
 import { Judged } from './judged.ts';
 
 test.each([
@@ -31,4 +33,16 @@ test('a program that commits below a safe-ts is told that it can be the cause', 
   judged.take(program.records);
   const { lines } = finishSteps(judged.words(true));
   expect(lines.join('\n')).toMatch(/inv:safe-ts[^]*Your program can be the cause/);
+});
+
+test('“Same total” counts only in a cluster that names accounts', async () => {
+  const all = allJudges().length;
+  for (const [accounts, count] of [
+    [[], all - 1],
+    [['ann'], all],
+  ] as const) {
+    const judged = new Judged();
+    judged.take(await recorded(1, { accounts }, ['wait 1ms']));
+    expect(finishSteps(judged.words(true)).lines).toContain(`rules ${count} of ${count} hold`);
+  }
 });

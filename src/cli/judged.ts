@@ -2,6 +2,8 @@
 // in which one could have told them.
 
 import type { Steps } from '../base/steps.ts';
+import type { ClusterConfig } from '../sim/cluster-config.ts';
+import { isCheckedIn } from '../sim/judges/bank.ts';
 import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import { OperationHistory, operationHistoryText } from '../sim/judges/operation-history.ts';
 import { checkLinearizableInSteps } from '../sim/judges/linearizable.ts';
@@ -16,8 +18,11 @@ export class Judged {
   readonly #bench = new InvariantMonitor();
   readonly #operationHistory = new OperationHistory();
   #hasOutsideTransactions = false;
+  #cluster: Pick<ClusterConfig, 'accounts'> = {};
 
   take(records: readonly JournalRecord[]): void {
+    for (const { event } of records)
+      if (event.type === 'world/started') this.#cluster = event.cluster;
     this.#bench.observe(records);
     this.#operationHistory.observe(records);
     this.#hasOutsideTransactions ||= records.some(
@@ -37,7 +42,7 @@ export class Judged {
   *words(
     fromEmpty: boolean,
   ): Steps<{ readonly lines: readonly string[]; readonly broken: boolean }> {
-    const verdicts = this.#bench.verdicts();
+    const verdicts = this.#bench.verdicts().filter((each) => isCheckedIn(this.#cluster, each));
     const lines: string[] = [];
     for (const { id, name, violation } of verdicts) {
       if (violation === undefined) continue;

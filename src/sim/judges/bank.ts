@@ -5,6 +5,7 @@ import { phrase } from '../../base/phrase.ts';
 import { isInRange, type Bytes } from '../../base/bytes.ts';
 import { printable } from '../../base/printable.ts';
 import { tsOf, type Ts } from '../../tikv/mvcc/timestamp.ts';
+import type { ClusterConfig } from '../cluster-config.ts';
 import type { RecordId } from '../record-id.ts';
 import type { RaftPast } from './raft-past.ts';
 import { judgeOf, type Judge } from './judge.ts';
@@ -17,6 +18,14 @@ interface Change {
   readonly startTs: Ts;
   readonly commitTs: Ts;
 }
+
+export const SAME_TOTAL = 'same-total';
+
+/** Whether a check has anything to test in this cluster. One that has not must not be counted as passing. */
+export const isCheckedIn = (
+  { accounts = [] }: Pick<ClusterConfig, 'accounts'>,
+  { name }: Pick<Judge, 'name'>,
+): boolean => name !== SAME_TOTAL || accounts.length > 0;
 
 /** The total counts from the moment at which every account has an amount. */
 export function sameTotal(): Judge {
@@ -40,7 +49,7 @@ export function sameTotal(): Judge {
 
   return judgeOf({
     id: 'inv:bank',
-    name: 'same-total',
+    name: SAME_TOTAL,
     reads: [
       'world/started',
       'mvcc/write-written',

@@ -13,6 +13,7 @@ import { shortClock } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { asSentence } from '../../../projections/topics/wording/line.ts';
 import { secretRuleWords } from '../../../projections/topics/wording/voice.ts';
+import { SAME_TOTAL } from '../../../sim/judges/bank.ts';
 import { ALL_RULES } from '../../../tikv/node/all-rules.ts';
 import { switchesOf } from '../../../tikv/rules/switches.ts';
 import { findTheHarm, restoreAction } from '../../actions/table/rule-actions.ts';
@@ -26,7 +27,7 @@ import { Icon } from '../../components/icon.tsx';
 import { useLive, useModel, useSession, useSessionState } from '../../state/cluster/live.ts';
 import { isCaseOpen, useScene, type SceneState } from '../../state/lesson/scene-store.ts';
 import { JobFrame } from '../job-frame/job-frame.tsx';
-import { SAME_TOTAL, useChecks } from './use-checks.ts';
+import { useChecks } from './use-checks.ts';
 import { askWhy } from '../../actions/open-why.ts';
 import { openExercise } from '../../actions/lesson/open-exercise.ts';
 
