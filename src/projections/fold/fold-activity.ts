@@ -254,8 +254,16 @@ export function noteClient(world: World, at: Micros, client: NodeId, event: Clie
   }
   const operation = world.clients[client]?.ended.at(-1);
   if (operation?.op !== op || isPrelude(world, operation)) return;
-  const { request, unseen, isUnlocked = false, fallback, setback = null } = operation;
-  const ended = { client, request, outcome, unseen, isUnlocked, setback };
+  const { request, unseen, isUnlocked = false, isLockLost, fallback, setback = null } = operation;
+  const ended = {
+    client,
+    request,
+    outcome,
+    unseen,
+    isUnlocked,
+    setback,
+    ...(isLockLost && { isLockLost }),
+  };
   const conflict = attemptsOf(world, operation).at(-2)?.conflict?.key;
   putSingle(world, at, conflict === undefined ? topicOf(operation) : 'conflict', {
     type: 'operation',

@@ -179,16 +179,17 @@ function start(
   markWrite(world, type === 'commit' || type === 'move' ? { ...write, txn: type } : write);
 }
 
-export function writesUnlocked(
+/** Tells whether a pessimistic transaction writes a key without its lock: it never took that lock, or has lost it. */
+export function missingLockOf(
   { transactions }: World,
   { client, request }: Pick<Operation, 'client' | 'request'>,
-): boolean {
-  if (request.type !== 'txn-put' && request.type !== 'txn-delete') return false;
+): Pick<Operation, 'isUnlocked' | 'isLockLost'> {
+  if (request.type !== 'txn-put' && request.type !== 'txn-delete') return {};
   const txn = transactions.list.findLast((each) => each.client === client && each.endedAt === null);
-  if (txn?.pessimistic !== true) return false;
-  return !txn.keys.some(
-    ({ key, lockedAt, endedAt }) => key === request.key && lockedAt !== null && endedAt === null,
-  );
+  if (txn?.pessimistic !== true) return {};
+  if (txn.granted?.includes(request.key) !== true) return { isUnlocked: true };
+  const isLost = txn.keys.some(({ key, endedAt }) => key === request.key && endedAt !== null);
+  return isLost ? { isLockLost: true } : {};
 }
 
 function end(
@@ -204,7 +205,6 @@ function end(
   own(world, client, 'open').splice(place, 1);
   const ended = own(world, client, 'ended');
   const unseen = unseenBy(world, operation.request);
-  const unlocked = writesUnlocked(world, operation) && { isUnlocked: true };
   const setback = setbackOf(world, operation, outcome);
   const behind = setback !== null && { setback };
   const credit = outcome.status === 'ok' && operation.reads && creditFor(world, operation);
@@ -216,7 +216,7 @@ function end(
     endedAt: at,
     outcome,
     unseen,
-    ...unlocked,
+    ...missingLockOf(world, operation),
     ...behind,
     waiting: null,
   });

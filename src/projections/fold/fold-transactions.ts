@@ -41,7 +41,10 @@ function ownTxn(world: World, startTs: number | 'max'): Own<Transaction> | undef
 export function foldTransactions(world: World, at: Micros, node: NodeId, event: ClientEvent): void {
   if (event.type === 'client/op-started' || event.type === 'client/op-ended')
     takeTurn(world, node, event.request);
-  if (event.type === 'client/op-ended') return foldAnswered(world, at, node, event.request);
+  if (event.type === 'client/op-ended') {
+    grant(world, node, event);
+    return foldAnswered(world, at, node, event.request);
+  }
   if (!('startTs' in event)) return;
   if (event.type === 'client/txn-begun') return begin(world, at, node, event);
   if (event.type === 'client/lock-met' || event.type === 'client/lock-settled')
@@ -206,6 +209,24 @@ function endWait(txn: Own<Transaction>, at: Micros): void {
   if (txn.waits === null) return;
   txn.waited = [...txn.waited, { ...txn.waits, until: at }].slice(-STEPS_KEPT);
   txn.waits = null;
+}
+
+/** Notes the keys that a statement of a pessimistic transaction has locked. */
+function grant(
+  world: World,
+  client: NodeId,
+  { request, outcome }: Extract<ClientEvent, { type: 'client/op-ended' }>,
+): void {
+  if (outcome.status !== 'ok' || (request.type !== 'lock' && request.type !== 'insert')) return;
+  const open = world.transactions.list.findLast((each) => each.client === client);
+  const txn = open?.pessimistic ? ownTxn(world, open.startTs) : undefined;
+  if (txn === undefined) return;
+  const values = outcome.result.type === 'lock' ? outcome.result.values : [];
+  const keys =
+    request.type === 'insert'
+      ? [request.key]
+      : values.flatMap(([key, value]) => (request.onlyIfExists && value === null ? [] : key));
+  txn.granted = [...new Set([...(txn.granted ?? []), ...keys])];
 }
 
 /** What a client was asked for has ended, so its transaction waits for nobody. */

@@ -35,7 +35,7 @@ export type Topic =
 /** An operation without its number and its times, so that a repeat has the same facts. */
 export type EndedOperation = Pick<
   Operation,
-  'client' | 'request' | 'unseen' | 'isUnlocked' | 'fallback' | 'setback'
+  'client' | 'request' | 'unseen' | 'isUnlocked' | 'isLockLost' | 'fallback' | 'setback'
 > & { readonly outcome: ClientOutcome };
 
 /** The facts of an event that is complete in one sentence. */

@@ -219,6 +219,8 @@ export interface Operation {
   readonly unseen: readonly UnseenPair[];
   /** It wrote a key in a pessimistic transaction that had not locked that key. */
   readonly isUnlocked?: boolean;
+  /** It wrote a key that its pessimistic transaction had locked, but that lock was gone. */
+  readonly isLockLost?: boolean;
   /** It is known once the operation has ended. */
   readonly setback?: Setback | null;
   /** The client lost its power before it ended: nobody waits for it any more. */

@@ -98,6 +98,8 @@ export interface Transaction {
   readonly reads: readonly TxnRead[];
   /** When it asked for locks, for which keys, and as what: a statement's, or the commit's. */
   readonly asked: readonly TxnAsked[];
+  /** The keys that its statements have locked. Its client does not notice if one of those locks is lost. */
+  readonly granted?: readonly Bytes[];
   readonly primary: Bytes | null;
   /** What became of its keys, in the order in which they were locked or written. */
   readonly keys: readonly TxnKey[];

@@ -79,7 +79,7 @@ export function recordRead(
 }
 
 /** Each key of a batch counts as one read, whose range begins and ends at that key. */
-function rangesRead({ type, request }: StoreCall): Bounds[] {
+export function rangesRead({ type, request }: StoreCall): Bounds[] {
   const space = type === 'kv-request' ? 'raw' : 'txn';
   const point = (key: Bytes): Bounds => {
     const bound = boundOf(space, key);

@@ -1,7 +1,7 @@
 // Clients and their operations.
 
 import { rich } from '../../../language/translate.ts';
-import { writesUnlocked } from '../../fold/fold-clients.ts';
+import { missingLockOf } from '../../fold/fold-clients.ts';
 import { operation } from '../../topics/cluster/questions.ts';
 import { commitMoment } from '../../topics/transactions/commit-step-words.ts';
 import { fault, type EventLine } from '../../topics/wording/event-line.ts';
@@ -79,10 +79,10 @@ export const clients = {
     // The transaction's own event has told it, with its timestamp.
     if (result?.type === 'begin' || (result?.type === 'commit' && result.commitTs !== null))
       return null;
-    const isUnlocked = writesUnlocked(world, { client: node, request });
+    const missing = missingLockOf(world, { client: node, request });
     const open = operation(world, op);
     const setback = open && setbackOf(world, open, outcome);
-    const ended = { unseen: [], ...open, request, outcome, isUnlocked, setback };
+    const ended = { unseen: [], ...open, request, outcome, ...missing, setback };
     return ofOperation(site, op, GLYPHS[outcome.status], endedLine(site.name, ended));
   },
   'client/trap-met': ({ op, step }, { node, name: client }) => ({

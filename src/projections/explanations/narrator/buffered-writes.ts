@@ -36,7 +36,7 @@ export function writeWords(world: World, asked: Operation): Words | null {
         },
       ),
     };
-  if (writer.pessimistic && !asked.isUnlocked)
+  if (writer.pessimistic && !asked.isUnlocked && !asked.isLockLost)
     return {
       what: t(
         '{txn} locked {key}, then {isDelete, select, true {deleted it} other {wrote {value}}}.',

@@ -130,8 +130,8 @@ function inTransaction(world: World, at: Micros, asked: Operation): Story | null
   if (isRead && txn.waits === null) return null;
   const isConflict =
     (txn.conflict !== null && request.type === 'commit') || txnState(txn) === 'deadlocked';
-  if (asked.isUnlocked || asked.setback || (outcome?.status === 'failed' && !isConflict))
-    return null;
+  const lacksLock = asked.isUnlocked || asked.isLockLost;
+  if (lacksLock || asked.setback || (outcome?.status === 'failed' && !isConflict)) return null;
   return txnStory(world, at, txn);
 }
 

@@ -56,6 +56,7 @@ import { forceOrder } from './causes/recovery.ts';
 import { mentions } from './blame/rule-causes.ts';
 import { silenceWords, whyDown } from './replicas/why-down.ts';
 import { withProcessor } from './replicas/why-busy.ts';
+import { withRange } from './replicas/region-range.ts';
 import { regionAt, pastPeerName } from '../../topics/raft/past-state.ts';
 import { stateIn } from '../../topics/cluster/replica-state.ts';
 import { led, was } from './answer/claims.ts';
@@ -89,11 +90,12 @@ export function whyStore(asked: Asked, member: Member): Explanation {
 }
 
 export function whyRegion(asked: Asked, region: RegionId): Explanation {
-  return explain(asked, {
+  const usual = explain(asked, {
     ...regionTopic(asked, region),
     region,
     concerns: (violation) => mentions(violation, ['region', 'regions'], region),
   });
+  return withRange(asked, region, usual);
 }
 
 function regionTopic(asked: Asked, region: RegionId): Topic {
@@ -115,7 +117,7 @@ function regionTopic(asked: Asked, region: RegionId): Topic {
   const ruling = topic.isWell ? null : electionRuling(asked, region);
   return ruling === null
     ? topic
-    : { ...topic, roots: [{ ...topic.answer, decision: null }, ruling] };
+    : { ...topic, roots: [{ ...topic.answer, decision: null }, ruling], grounds: undefined };
 }
 
 function startTopic(asked: Asked, member: Member): Topic {
@@ -184,7 +186,9 @@ function leaderTopic(asked: Asked, replica: Replica): Topic {
   if (first === undefined)
     return { question: leads, answer: root, claims, until: won?.at, isWell: true };
   const question = t('Why is {store} held up in Region {region}?', { store, region });
-  const topic = { question, answer: root, claims, causes: holdUps };
+  // The election is not what holds the leader up, so its rule is not cited.
+  const held = { ...root, decision: null };
+  const topic = { question, answer: held, claims, causes: holdUps, grounds: holdUps };
   if (first === paused[0]) return { ...topic, effect: t('no other store has taken over yet') };
   if (first !== short[0]) return topic;
   const idle = t('{store} has nothing to commit, but the next write would wait for a majority', {
@@ -257,8 +261,10 @@ function followerTopic(asked: Asked, replica: Replica): Topic {
   );
   const causes = added.length > 0 ? added : elected;
   const root = explained(state, () => [...holdUps, ...unheard, ...causes]);
-  if (holdUps.length > 0)
-    return { question: t('Why is {store} held up?', { store }), answer: root, causes: holdUps };
+  if (holdUps.length > 0) {
+    const question = t('Why is {store} held up?', { store });
+    return { question, answer: root, causes: holdUps, grounds: holdUps };
+  }
   // A heartbeat may still get through a link that is slow or holds back only some messages.
   const isCutOff =
     world.links[linkKey(leader.store, replica.store)]?.cut === true ||
@@ -272,7 +278,7 @@ function followerTopic(asked: Asked, replica: Replica): Topic {
   );
   if (!isCutOff) return { question, answer: root, causes, isWell: true };
   const effect = t('no heartbeat from {leader} gets through', { leader: nodeName(leader.store) });
-  return { question: unled, answer: root, causes: unheard, effect };
+  return { question: unled, answer: root, causes: unheard, grounds: unheard, effect };
 }
 
 function followerState(asked: Asked, replica: Replica): Root {

@@ -204,3 +204,55 @@ test('a learner is not called a follower', async () => {
   expect(text).toMatch(/S2 is a learner[^]*S2 became a learner/);
   expect(text).not.toMatch(/is a follower/);
 });
+
+const LED_BY_S1 = 'wait 400ms; set-timer r1 s1 1000ms s2 1900ms s3 1900ms; wait 2s';
+
+test('a lock statement’s timestamp is not called the transaction’s start', async () => {
+  const text = await told(
+    `${LED_BY_S1}; begin pessimistic; lock a; c2: begin pessimistic; wait 1s; hold kv-acquire-pessimistic-lock from c2; c2: lock a; put a 1; commit; wait 800ms; release all; wait 2s; why op 4`,
+    { clients: 2 },
+  );
+  expect(text).toMatch(/committed at \d+, after its lock statement’s timestamp, \d+\./);
+  expect(text).not.toMatch(/began at/);
+});
+
+test.each([
+  ['expired', 'pause c1; c2: begin pessimistic; c2: lock a; wait 7s; resume c1'],
+  ['was collected', 'pause c1; wait 40s; c2: gc; wait 5s; resume c1'],
+])('a lock that %s is called lost, and not forgotten', async (_, loss) => {
+  const lab = await labOf(1);
+  const script = `${LED_BY_S1}; begin pessimistic; lock a; wait 1s; ${loss}; put a 1; put b 1`;
+  await runAll(lab, `${script}; wait 1s`.split('; '));
+  const [locked, unlocked] = lab.world.clients['c1']?.ended.slice(-2) ?? [];
+  expect((await whyOf(lab, `why op ${locked?.op}`)).text).toMatch(/has lost its lock on a/);
+  expect([locked?.isUnlocked, unlocked?.isUnlocked]).toEqual([undefined, true]);
+});
+
+test('a Region’s answer names its merge', async () => {
+  const text = await told(
+    `${LED_BY_S1}; split m; wait 3s; operator add merge-region r1001 r1; wait 5s; why r1`,
+  );
+  expect(text).toMatch(/^.*\nRegion 1001 was merged into Region 1 at [^]*proposed CommitMerge/);
+});
+
+test.each([
+  ['get ann; get ann', true],
+  ['get ann; get zoe', false],
+])('`%s` is told whether one key prevents a split by load', async (reads, isStuck) => {
+  const seconds = `${reads}; wait 500ms; `.repeat(8);
+  const text = await told(`${LED_BY_S1}; config set split.qps-threshold 2; ${seconds}why r1`);
+  expect(/100% of them are for ann, and a split cannot divide one key/.test(text)).toBe(isStuck);
+  expect(text.includes('split by load')).toBe(isStuck);
+});
+
+test.each([
+  ['busy', 'config set cpu.request-time 20; load traffic 90/s; wait 4s'],
+  ['held up', 'pause s2; pause s3; put a 1; wait 900ms'],
+])('a leader that is %s cites no rule about its election', async (state, lines) => {
+  const lab = await labOf(1);
+  await runAll(lab, `${LED_BY_S1}; ${lines}`.split('; '));
+  const { brief, main, text } = await whyOf(lab, 'why s1');
+  expect(brief.question).toContain(state);
+  expect(main?.decision.rule ?? '').not.toMatch(/vote/);
+  expect(text).not.toContain('vote_result');
+});

@@ -23,6 +23,7 @@ export interface Ended {
   readonly outcome: ClientOutcome;
   readonly unseen: readonly UnseenPair[];
   readonly isUnlocked?: boolean;
+  readonly isLockLost?: boolean;
   readonly fallback?: Fallback;
   readonly setback?: Setback | null;
 }
@@ -65,6 +66,7 @@ export function endedDetail(ended: Ended): string | null {
     fallback === undefined ? null : fallbackNote(request, fallback),
     idleWaitNote(request, outcome.result),
     setback && setbackStatement(setback),
+    ended.isLockLost ? lostLockNote(request) : null,
     isUnlocked ? unlockedNote(request) : unseenNote(request, unseen),
   ].filter((each) => each !== null);
   return note === undefined ? null : statements(note, ...more);
@@ -128,6 +130,13 @@ function unlockedNote(request: ClientRequest): string | null {
     'Warning: {key} is not locked, so this pessimistic transaction can overwrite another one’s update. Lock a key before you read or write it: {line}',
     { key: shown(request.key), line: consoleLine('lock', [request.key]) },
   );
+}
+
+function lostLockNote(request: ClientRequest): string | null {
+  if (!('key' in request)) return null;
+  return t('Warning: this transaction has lost its lock on {key}, so its commit may fail', {
+    key: shown(request.key),
+  });
 }
 
 const consoleLine = (verb: string, keys: readonly Bytes[]): string =>

@@ -32,13 +32,20 @@ export const TXN_RULES: Readonly<Record<string, RuleWords>> = {
       }),
   },
   'txn/write-conflict': {
-    rule: () => t('A transaction must not overwrite a version that was committed after it began.'),
+    rule: () =>
+      t(
+        'A transaction must not overwrite a version that was committed after it began. For a pessimistic lock, the timestamp of the lock statement counts instead.',
+      ),
     found: (f, holds) =>
       holds
-        ? t('a version was committed at {conflictCommitTs}, after it began at {ts}', {
-            conflictCommitTs: f('conflictCommitTs'),
-            ts: f('ts'),
-          })
+        ? t(
+            'a version was committed at {conflictCommitTs}, after {isLocking, select, true {its lock statement’s timestamp, {ts}} other {it began at {ts}}}',
+            {
+              isLocking: f('isLocking'),
+              conflictCommitTs: f('conflictCommitTs'),
+              ts: f('ts'),
+            },
+          )
         : t('the newest version, {conflictCommitTs}, is older than {ts}', {
             conflictCommitTs: f('conflictCommitTs'),
             ts: f('ts'),

@@ -14,16 +14,18 @@ export interface RefusalFacts {
   readonly was: PastState;
   /**
    * The real reason for the refusal, or null if the error's name already gives it. `lagging` means that the client had
-   * newer information about the Region than the store did. `crowded` means that the store's queue was full.
+   * newer information about the Region than the store did. `crowded` means that the store's queue was full, and
+   * `expired` that the request had waited there until its deadline.
    */
-  readonly hidden: HiddenReason | 'lagging' | 'crowded' | null;
+  readonly hidden: HiddenReason | 'lagging' | 'crowded' | 'expired' | null;
 }
 
 export function refusalFacts(asked: Asked, refused: Refused, request: Sent | null): RefusalFacts {
   const { error } = refused.event;
   const was = stateBehind(asked, refused);
-  if (error.type === 'ServerIsBusy' && readJournalSentence(error.reason)?.kind === 'queue-full')
-    return { was, hidden: 'crowded' };
+  const busy = error.type === 'ServerIsBusy' ? readJournalSentence(error.reason)?.kind : null;
+  if (busy === 'queue-full') return { was, hidden: 'crowded' };
+  if (busy === 'deadline-exceeded') return { was, hidden: 'expired' };
   const message = request?.event.message;
   const isLagging =
     was.state === 'absent'

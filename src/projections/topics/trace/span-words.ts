@@ -67,7 +67,7 @@ function actionOf(message: Message): Action {
   return ACTIONS[type] ?? ['read', () => type];
 }
 
-function keysIn(message: Message): readonly Bytes[] {
+export function keysIn(message: Message): readonly Bytes[] {
   if (!('context' in message)) return [];
   const { request } = message;
   if ('key' in request) return [request.key];
@@ -93,6 +93,7 @@ const FAILURES: Readonly<Partial<Record<string, () => string>>> = {
   transferring: () => t('refused during a leader transfer'),
   unready: () => t('refused, the leader takes no entry'),
   crowded: () => t('refused, the queue is full'),
+  expired: () => t('dropped from the queue, too late for its deadline'),
   lagging: () => t('refused, the store is behind'),
   starting: () => t('refused, still starting'),
   RegionNotInitialized: () => t('refused, no data yet'),

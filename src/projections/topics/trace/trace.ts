@@ -30,7 +30,7 @@ export type Wait =
   | 'store'
   /** The request was in the queue of a store's processor. */
   | 'busy'
-  /** That queue was full, so the store turned the request away. */
+  /** That queue was full, or too long for the request's deadline, so the store turned the request away. */
   | 'room'
   | 'pd'
   | 'majority'

@@ -7,8 +7,10 @@ import { isPdNode, type Micros, type RegionId } from '../../../tikv/ids.ts';
 import { instantAt, last, type Asked, type Span } from '../journal/search.ts';
 import { shown } from '../../state/format.ts';
 import { txnName } from '../transactions/txn-words.ts';
+import { tenureOf } from './lock-tenure.ts';
+import { leavesOf } from './parts.ts';
 import { costLabel } from './span-words.ts';
-import { groupOf } from './spans.ts';
+import { groupOf, lengthOf, timeOf, within } from './spans.ts';
 import type { Cost, SpanFacts, TraceSpan, Wait } from './trace.ts';
 import { stateAt } from '../raft/past-state.ts';
 import { isLeading } from '../cluster/replica-state.ts';
@@ -55,19 +57,18 @@ function runsOf<Item>(items: readonly Item[], keyOf: (item: Item) => string | nu
 }
 
 export function withWaits(asked: Asked, rows: readonly Row[]): TraceSpan[] {
-  const grouped = withLocks(asked, withRetries(asked, rows));
   const attempts: TraceSpan[] = [];
-  let current: TraceSpan[] = [];
-  for (const { span, backoff } of grouped) {
-    current.push(span);
-    if (backoff !== 'restart') continue;
-    const { facts } = span;
+  let current: Row[] = [];
+  for (const row of withRetries(asked, rows)) {
+    current.push(row);
+    if (row.backoff !== 'restart') continue;
+    const { facts } = row.span;
     const label = t('Attempt {number}, discarded', { number: attempts.length + 1 });
-    const children = current.map((each) => counted(each, 'conflict'));
+    const children = withLocks(asked, current).map((each) => counted(each, 'conflict'));
     attempts.push(groupOf(children, { kind: 'attempt', label, where: facts.error ?? '', facts }));
     current = [];
   }
-  return [...attempts, ...current];
+  return [...attempts, ...withLocks(asked, current)];
 }
 
 const BY_ERROR: Readonly<Partial<Record<string, Wait>>> = {
@@ -80,6 +81,7 @@ const BY_ERROR: Readonly<Partial<Record<string, Wait>>> = {
   transferring: 'transfer',
   unready: 'store',
   crowded: 'room',
+  expired: 'room',
   lagging: 'store',
   starting: 'start',
   'pd-refused': 'pd',
@@ -161,7 +163,10 @@ function reasonFor(
   call: TraceSpan,
   previous: { wait: Wait; facts: SpanFacts } | null,
 ): { wait: Wait; facts: SpanFacts } {
-  const { facts, nodes } = call;
+  const { nodes } = call;
+  // If the call timed out in a store's queue, that queue is also the reason for the retries.
+  const queued = call.facts.error === 'timed-out' ? queueOutlasted(call) : undefined;
+  const facts = queued === undefined ? call.facts : { ...call.facts, queued };
   const { was } = facts;
   const sent = asked.records.numbered(call.n) as Sent | null;
   // This is the Region whose leader the call depended on.
@@ -188,6 +193,13 @@ function reasonFor(
   return { wait: BY_ERROR[error] ?? 'route', facts };
 }
 
+/** The record with which a call joined a store's queue, if that took most of the time that no lock took. */
+function queueOutlasted(call: TraceSpan): number | undefined {
+  const stay = call.children.filter(({ facts }) => facts.queued !== undefined);
+  const locked = call.children.filter(({ cost }) => cost === 'lock');
+  return 2 * timeOf(stay) > lengthOf(call) - timeOf(locked) ? stay[0]?.facts.queued : undefined;
+}
+
 const lastWinner = (asked: Asked, region: RegionId, at: Micros) =>
   last(asked, 'raft/became-leader', at, ({ event }) => event.region === region);
 
@@ -210,20 +222,22 @@ const isLedAt = (asked: Asked, region: RegionId, at: Micros): boolean =>
 const lockIn = ({ children }: TraceSpan): number =>
   children.findIndex(({ cost, isDeciding }) => cost === 'lock' && isDeciding);
 
+const isSameLock = (a: SpanFacts, b: SpanFacts): boolean => equalPlain(a.lock, b.lock);
+
 /**
  * Returns `earlier` if both arguments describe the same lock, so that the trace refers to the first encounter with it.
  * The same transaction's lock on another key counts as a different lock, because it may have been written later.
  */
 const firstSign = (earlier: SpanFacts | null, sign: SpanFacts): SpanFacts =>
-  earlier !== null && equalPlain(earlier.lock, sign.lock) ? earlier : sign;
+  earlier !== null && isSameLock(earlier, sign) ? earlier : sign;
 
 /**
  * Groups the rows in which an operation waits for a lock. The wait lasts from the first encounter with the lock to the
  * last, and includes the status checks and retries in between.
  */
-function withLocks(asked: Asked, rows: readonly Row[]): Row[] {
+function withLocks(asked: Asked, rows: readonly Row[]): TraceSpan[] {
   let held: SpanFacts | null = null;
-  const marked = rows.map((row) => {
+  const marked = rows.map((row): Marked => {
     const { span, met = null, isAsking } = row;
     const place = lockIn(span);
     const sign = span.children[place]?.facts ?? met;
@@ -246,20 +260,73 @@ function withLocks(asked: Asked, rows: readonly Row[]): Row[] {
     });
     return { row: { ...row, span: { ...span, children } }, lock };
   });
-  return runsOf(marked, ({ lock }) => (lock?.lock ? `${lock.lock.startTs}` : null)).flatMap(
-    (run) => {
-      const lock = run[0]?.lock?.lock;
-      if (lock === undefined || run.length === 1) return run.map(({ row }) => row);
-      const span = groupOf(
-        run.map(({ row }) => row.span),
-        {
-          kind: 'retries',
-          label: t('Retries: {key} is locked', { key: shown(lock.key) }),
-          where: t('held by {txn}', { txn: txnName(asked.world, lock.startTs) }),
-          facts: { lock },
-        },
-      );
-      return [{ span }];
-    },
-  );
+  const all = withBusyStores(asked, rows, marked);
+  return runsOf(all, ({ lock }) => (lock?.lock ? `${lock.lock.startTs}` : null)).flatMap((run) => {
+    const spans = run.map(({ row }) => row.span);
+    const lock = run[0]?.lock?.lock;
+    if (lock === undefined || run.length === 1) return spans;
+    return groupOf(spans, {
+      kind: 'retries',
+      label: t('Retries: {key} is locked', { key: shown(lock.key) }),
+      where: t('held by {txn}', { txn: txnName(asked.world, lock.startTs) }),
+      facts: { lock },
+    });
+  });
+}
+
+/** A row, and the lock that the operation was waiting for in it. */
+interface Marked {
+  readonly row: Row;
+  readonly lock: SpanFacts | null;
+}
+
+/** Whether the time went to a busy store: in its queue, waiting for room there, or retrying after a timeout there. */
+const isCrowded = ({ cost, facts }: TraceSpan): boolean =>
+  cost === 'busy' || cost === 'room' || (cost === 'answer' && facts.queued !== undefined);
+
+/**
+ * Counts the time at busy stores toward a lock that the operation met, for as long as that lock was in its way. An idle
+ * store would only have sent the request to wait for the lock sooner. The time after that remains the store's.
+ */
+function withBusyStores(
+  { world }: Asked,
+  plain: readonly Row[],
+  marked: readonly Marked[],
+): readonly Marked[] {
+  if (!leavesOf({ spans: plain.map(({ span }) => span) }).some(isCrowded)) return marked;
+  // A reader usually goes past a lock after one status check. Only a backoff shows that it could not.
+  const isStopped = plain.some(({ backoff }) => backoff === 'lock');
+  const signs = plain.flatMap(({ span, met }) => {
+    if (span.kind === 'read' && !isStopped) return [];
+    // The store's own wait for the lock may lie in a group of retries, if its call timed out.
+    const facts = leavesOf({ spans: [span] }).find(({ cost }) => cost === 'lock')?.facts ?? met;
+    const tenure = facts?.lock && tenureOf(world, facts.lock, span.to);
+    return facts && tenure ? { facts, tenure, metFrom: span.from } : [];
+  });
+  return signs
+    .filter((sign, i) => signs.findIndex(({ facts }) => isSameLock(facts, sign.facts)) === i)
+    .reduce(
+      (rows, { facts, tenure, metFrom }) =>
+        rows.map(({ row, lock }) => {
+          const [span = row.span] = lockedDuring(row.span, tenure, facts);
+          const isWaiting = metFrom <= span.from && span.from < tenure.to;
+          return { row: { ...row, span }, lock: lock ?? (isWaiting ? facts : null) };
+        }),
+      marked,
+    );
+}
+
+/** Counts the span's plain and crowded time during `tenure` toward the lock. A stay in a queue is cut at its ends. */
+function lockedDuring(span: TraceSpan, tenure: Span, facts: SpanFacts): TraceSpan[] {
+  if (!span.isDeciding || span.to <= tenure.from || span.from >= tenure.to) return [span];
+  const children = span.children.flatMap((each) => lockedDuring(each, tenure, facts));
+  if (span.cost === null) return [{ ...span, children }];
+  if (!isCrowded(span) && !PLAIN.includes(span.cost) && span.cost !== 'latch') return [span];
+  const locked: TraceSpan = { ...span, cost: 'lock', facts };
+  if (span.cost !== 'busy') return [locked];
+  return [
+    ...within([span], { from: span.from, to: tenure.from }),
+    ...within([locked], tenure),
+    ...within([span], { from: tenure.to, to: span.to }),
+  ].map((part) => ({ ...part, isOpen: span.isOpen && part.to === span.to }));
 }

@@ -19,3 +19,7 @@ export function conflictKind({
   if (isRollback) return 'rollback';
   return Number(conflictCommitTs) > Number(startTs) ? 'later-commit' : 'commit';
 }
+
+/** Whether a lock request ran into a commit. It is compared with the statement's timestamp, which the error lacks. */
+export const isAfterStatement = (error: PlainConflict): boolean =>
+  error.reason === 'PessimisticRetry' && conflictKind(error) === 'later-commit';

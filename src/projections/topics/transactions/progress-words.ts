@@ -7,7 +7,7 @@ import { currentStage, isIdle, stageNames } from './stages.ts';
 import { isTorn, keysEnded, lockedKeys, txnState } from './transaction.ts';
 import type { Transaction } from '../../state/mvcc.ts';
 import type { World } from '../../state/world.ts';
-import { conflictKind, type PlainConflict } from './conflict-kind.ts';
+import { conflictKind, isAfterStatement, type PlainConflict } from './conflict-kind.ts';
 import { refusalClause } from './refusal-words.ts';
 import { shown } from '../../state/format.ts';
 import { tsWord, keysWord, txnName } from './txn-words.ts';
@@ -85,7 +85,7 @@ function conflictWords(world: World, error: PlainConflict): string {
   const kind = conflictKind(error);
   if (kind === 'later-lock')
     return t('{writer} began later and locked {key} (WriteConflict)', { writer, key });
-  if (kind !== 'later-commit') return refusalClause(error) ?? error.kind;
+  if (kind !== 'later-commit' || isAfterStatement(error)) return refusalClause(error) ?? error.kind;
   return t('{writer} committed {key} at {commitTs}, after the start at {startTs} (WriteConflict)', {
     writer,
     key,

@@ -3,7 +3,7 @@
 import { t } from '../../../language/translate.ts';
 import type { PessimisticLockNotFoundReason, PlainTxnError } from '../../../tikv/txn/error.ts';
 import { shown } from '../../state/format.ts';
-import { conflictKind } from './conflict-kind.ts';
+import { conflictKind, isAfterStatement } from './conflict-kind.ts';
 
 /** A clause about the refused transaction, with TiKV's name of the error. Null if that name is all there is to say. */
 export function refusalClause(error: PlainTxnError): string | null {
@@ -15,7 +15,11 @@ function clauseOf(error: PlainTxnError): string | null {
   const key = 'key' in error ? shown(error.key) : '';
   switch (error.kind) {
     case 'WriteConflict':
-      return CONFLICTS[conflictKind(error)](key);
+      return isAfterStatement(error)
+        ? t('another transaction committed {key} after this lock statement got its timestamp', {
+            key,
+          })
+        : CONFLICTS[conflictKind(error)](key);
     case 'PessimisticLockNotFound':
       return MISSING_LOCKS[error.reason](key);
     case 'PessimisticLockRolledBack':

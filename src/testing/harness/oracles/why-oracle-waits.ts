@@ -55,8 +55,16 @@ function isLedThrough(truth: Truth, region: number, stretch: Stretch): boolean {
 
 function lockChecks(waited: Waited, truth: Truth): Checks {
   const { op, key, lockTs } = waited;
+  // At a busy store, the time before the first meeting counts too, if the lock was there already.
+  const isCrowded =
+    refusedWith({ ...waited, to: op.to }, 'ServerIsBusy') ||
+    op.calls.some((call) =>
+      processorOf(truth, call.store).stays.some((stay) => isStayOf(call, stay)),
+    );
   const isMeant = (block: Call['blocks'][number]) =>
-    block.key === key && (lockTs ?? block.lockTs) === block.lockTs && block.from <= waited.to;
+    block.key === key &&
+    (lockTs ?? block.lockTs) === block.lockTs &&
+    (isCrowded || block.from <= waited.to);
   const blocked = op.calls.filter(({ blocks }) => blocks.some(isMeant));
   const holders = blocked.flatMap(({ blocks }) => blocks.filter(isMeant).map((b) => b.lockTs));
   const tenures = (truth.locks.get(key ?? '') ?? []).filter(({ startTs }) =>
@@ -71,9 +79,11 @@ function lockChecks(waited: Waited, truth: Truth): Checks {
       isSameRequest(sent, last?.request.sent) &&
       isAbout(sent, key),
   );
+  const isAwaited = isCrowded && tenures.some((tenure) => overlap(tenure, waited));
   return {
     'no call of it met that lock': blocked.length > 0,
-    'it begins before the first call that met the lock': (blocked[0]?.from ?? 0) <= waited.from,
+    'it begins before the first call that met the lock':
+      isAwaited || (blocked[0]?.from ?? 0) <= waited.from,
     'it ends after the lock was gone and the request had passed':
       waited.to <= (next?.to ?? Infinity) || tenures.some(({ to }) => waited.to <= to),
   };

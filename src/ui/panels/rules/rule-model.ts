@@ -12,10 +12,10 @@ import {
   type RuleCode,
   type ShownCode,
 } from '../../../projections/topics/rules/rule-code.ts';
-import { hasFinding, verdictWords } from '../../../projections/topics/rules/rule-words.ts';
+import { hasFinding } from '../../../projections/topics/rules/rule-words.ts';
 import { reasonedRule, REASONS } from '../../../projections/topics/rules/rule-reasons.ts';
 import { switchOffTime } from '../../../projections/topics/rules/switch-off-time.ts';
-import { withPositions } from '../../../projections/explanations/why/answer/cause.ts';
+import { findingWords } from '../../../projections/explanations/why/answer/cause.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { unsolvedExercise, type Posed } from '../../state/library/unsolved-rules.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
@@ -85,13 +85,14 @@ const hiddenNote = ({ route }: Posed): string =>
       )
     : t('This rule’s code stays hidden until you have solved its exercise.');
 
-function findingOf({ world }: Asked, { id, at }: JournalRecord, decision: Decision): string {
+function findingOf({ world }: Asked, record: JournalRecord, decision: Decision): string {
+  const { id, at } = record;
   const { rule, override, holds, values } = decision;
   const node = nodeName(id.node);
   const time = seconds(at);
   if (override !== null || holds === null || values === null || !hasFinding(rule))
     return t('{node} decided this at {time}.', { node, time });
-  const finding = verdictWords(withPositions(world, { rule, holds, facts: values }));
+  const finding = findingWords(world, record, { rule, holds, facts: values });
   return t('{node} decided this at {time}: {finding}.', { node, time, finding });
 }
 

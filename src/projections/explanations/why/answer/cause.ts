@@ -56,6 +56,7 @@ export type CauseKind =
   | 'held-up'
   | 'conflict'
   | 'rolled-back'
+  | 'unrenewed'
   // Regions and PD
   | 'operator'
   | 'region-changed'
@@ -175,19 +176,24 @@ export function decided(
     record,
     t('{statement}: {finding}.', {
       statement,
-      finding: verdictWords(withPositions(asked.world, verdict)),
+      finding: findingWords(asked.world, record, verdict),
     }),
   );
   return { ...root, decision };
 }
 
-/** Replaces each timestamp in the verdict with its position among those PD has issued, as the rest of Loom does. */
-export function withPositions(world: World, verdict: Verdict): Verdict {
+/**
+ * Describes what a verdict in this record found. Each timestamp is replaced with its position among those PD has
+ * issued, as in the rest of Loom.
+ */
+export function findingWords(world: World, { event }: JournalRecord, verdict: Verdict): string {
   const facts = Object.entries(verdict.facts).map(([name, value]) => [
     name,
     /^ts$|Ts$/.test(name) && typeof value === 'number' ? tsWord(world, value) : value,
   ]);
-  return { ...verdict, facts: Object.fromEntries(facts) };
+  // Only the record tells whether a check used the transaction's start_ts, or a lock statement's for_update_ts.
+  const isLocking = event.type === 'txn/lock-rejected' || event.type === 'txn/keys-locked';
+  return verdictWords({ ...verdict, facts: { ...Object.fromEntries(facts), isLocking } });
 }
 
 /** Whether the verdict is marked as coming from a rule that was switched off, or that a student rewrote. */

@@ -214,8 +214,6 @@ const EFFECTS: Readonly<Partial<Record<CauseKind, Effect>>> = {
     'key' in event ? t('{key} was still locked', { key: shown(event.key) }) : null,
   'held-up': (_, client) => t('{client} could not finish its transaction', { client }),
   conflict: () => t('there was a deadlock'),
-  'rolled-back': (_, client) =>
-    t('{client} found this transaction’s lock expired and rolled it back', { client }),
   operator: ({ act }) =>
     act?.type !== 'operator' || act.plan.reason.type === 'asked'
       ? null

@@ -30,7 +30,7 @@ export interface Explanation {
 }
 
 /** The input to `explain`: a question about a state or an event, and the causes that were found for it. */
-export interface Topic extends Partial<Omit<Explanation, 'brief' | 'grounds'>> {
+export interface Topic extends Partial<Omit<Explanation, 'brief'>> {
   readonly question: string;
   /** The direct answer. It supplies the summary if no cause can be blamed, and is the default for `roots`. */
   readonly answer: Root;
@@ -54,7 +54,7 @@ export interface Topic extends Partial<Omit<Explanation, 'brief' | 'grounds'>> {
 }
 
 export function explain(asked: Asked, topic: Topic): Explanation {
-  const { question, answer, roots = [answer], causes = answer.because() } = topic;
+  const { question, answer, grounds, roots = [answer], causes = answer.because() } = topic;
   const blame = blameAmong(asked, causes, topic.region ?? null);
   const history = historyOf(topic, blame);
   const [root = null, ...later] = history;
@@ -72,7 +72,7 @@ export function explain(asked: Asked, topic: Topic): Explanation {
   const deed = found.reason.root;
   const to = topic.until ?? asked.world.at;
   if (deed.kind === 'command') claims.push({ type: 'caused', command: deed.n, from: deed.at, to });
-  return { brief: { question, trace: null, remarks: [], ...found }, roots, claims };
+  return { brief: { question, trace: null, remarks: [], ...found }, roots, grounds, claims };
 }
 
 function reasonFor(asked: Asked, topic: Topic, blame: Blame | null): Reason {

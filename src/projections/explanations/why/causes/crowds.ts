@@ -171,6 +171,28 @@ export function whyQueued(asked: Asked, queued: Queued, wait: Span): Cause[] {
   return 2 * time > lengthOf(wait) ? [copying, ...crowd] : [...crowd, copying];
 }
 
+/** Explains why a request was still in the queue when its store dropped it for its deadline. */
+export function whyDropped(asked: Asked, refused: RecordOf<'raftstore/request-refused'>): Cause[] {
+  const { client, request } = refused.event;
+  const queued = last(asked, 'cpu/queued', refused, having({ client, request }));
+  return queued === null ? [] : whyQueued(asked, queued, { from: queued.at, to: refused.at });
+}
+
+/** Explains the retries after a call that timed out. `place` is that of the record with which it joined the queue. */
+export function timedOutInQueue(asked: Asked, place: number): Cause[] {
+  const queued = asked.records.numbered(place) as Queued | null;
+  if (queued === null) return [];
+  const sentence = t(
+    '{client} stopped waiting for a request that was held up in {store}’s queue.',
+    {
+      client: nodeName(queued.event.client),
+      store: nodeName(queued.id.node),
+    },
+  );
+  const to = startOf(asked, queued) ?? asked.world.at;
+  return [cause('fact', queued, sentence, () => whyQueued(asked, queued, { from: queued.at, to }))];
+}
+
 /** Returns a request's real time in the queue minus the time that the store measured with its own clock. */
 function timeLost(asked: Asked, turn: Turn | undefined): Micros {
   if (turn === undefined) return 0;

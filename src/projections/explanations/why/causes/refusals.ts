@@ -15,7 +15,7 @@ import {
 import { counted, nodeName } from '../../../state/format.ts';
 import type { TraceSpan } from '../../../topics/trace/trace.ts';
 import { cause, claiming, withDecision, type Cause } from '../answer/cause.ts';
-import { fullQueue, latchLine } from './crowds.ts';
+import { fullQueue, latchLine, whyDropped } from './crowds.ts';
 import { regionWaits } from './disk-waits.ts';
 import { lastElection, vacancy } from './elections.ts';
 import { noMajority } from './majority.ts';
@@ -30,6 +30,7 @@ import { transferAt } from './transfers.ts';
 import { whyStarting } from './starting.ts';
 import { whyBehind } from './catching-up.ts';
 import { refusalFacts, type RefusalFacts } from '../../../topics/trace/refusal-facts.ts';
+import { ruleAlone } from '../../../topics/rules/decisions.ts';
 import { callSent, type Sent } from '../../../topics/journal/calls.ts';
 
 type Refused = RecordOf<'raftstore/request-refused'>;
@@ -109,6 +110,8 @@ function reasonWords(asked: Asked, refused: Refused, hidden: RefusalFacts['hidde
   const { error } = refused.event;
   if (hidden === 'lagging') return t('it had not caught up with a change of the Region');
   if (hidden === 'crowded') return t('its queue was full (ServerIsBusy)');
+  if (hidden === 'expired')
+    return t('its queue was too long to serve the request before its deadline (ServerIsBusy)');
   if (hidden !== null)
     return t(
       '{hidden, select, transferring {it was transferring its leadership} starting {it was still starting} other {it led, but could not take another entry}}',
@@ -139,6 +142,7 @@ export function refusal(asked: Asked, alike: readonly Refused[]): Cause {
     const instant = { from: final.at, to: final.at };
 
     if (hidden === 'crowded') return fullQueue(asked, first);
+    if (hidden === 'expired') return whyDropped(asked, first);
     if (hidden === 'starting') return whyStarting(asked, store, final.at);
     if (hidden === 'transferring') return transferAt(asked, member, final);
     if (hidden === 'unready') return noMajority(asked, member, instant);
@@ -181,8 +185,11 @@ export function refusal(asked: Asked, alike: readonly Refused[]): Cause {
         return [];
     }
   };
+  const refused = cause(['refused', alike.length], first, sentence, because);
   return claiming(
-    withDecision(asked, cause(['refused', alike.length], first, sentence, because)),
+    hidden === 'expired'
+      ? { ...refused, decision: ruleAlone(asked, 'raftstore/deadline-exceeded', first) }
+      : withDecision(asked, refused),
     was(past),
   );
 }

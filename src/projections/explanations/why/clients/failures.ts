@@ -16,6 +16,7 @@ import { longestFirst } from '../waits/stretches.ts';
 import { whySet } from '../causes/scheduling.ts';
 import { impliedDecision, ruleAlone } from '../../../topics/rules/decisions.ts';
 import { expiryOf } from '../causes/rulings.ts';
+import { whyExpired } from './lock-expiry.ts';
 
 type Ended = RecordOf<'client/op-ended'>;
 type Deadlock = Extract<PlainTxnError, { kind: 'Deadlock' }>;
@@ -145,19 +146,39 @@ function waitsIn(asked: Asked, { waitChain }: Deadlock, ended: JournalRecord): C
 
 /** Explains a failure in which another client found this transaction's lock expired and removed it. */
 function rolledBack(asked: Asked, startTs: number | 'max', before: JournalRecord): Cause[] {
+  const removal = startTs === 'max' ? null : removalOf(asked, startTs, before);
+  if (removal === null) return [];
+  const { record, key, op } = removal;
+  const client = nodeName(removal.client);
+  const sentence = t('{client} found its lock on {key} expired, and rolled it back.', {
+    client,
+    key: shown(key),
+  });
+  const expiry = expiryOf(asked, startTs, record);
+  const causes = whyExpired(asked, Number(startTs), expiry?.record ?? record);
+  const [obstacle] = ofKind(causes, 'unrenewed');
+  const effect =
+    obstacle?.effect === undefined
+      ? t('{client} found this transaction’s lock expired and rolled it back', { client })
+      : t('{obstacle}, so {client} found the lock expired and rolled it back', {
+          obstacle: obstacle.effect,
+          client,
+        });
+  const because = (): Cause[] => [...causes, ...requestOf(asked, op)];
+  const decision = expiry?.decision ?? null;
+  return [{ ...cause('rolled-back', record, sentence, because), effect, decision }];
+}
+
+/**
+ * Finds the client that removed a transaction's expired lock. If the store's answer never reached that client, the
+ * store's own check is the only record.
+ */
+function removalOf(asked: Asked, startTs: number, before: JournalRecord) {
   const ever = { from: 0, to: before.at };
   const checks = during(asked, 'client/lock-settled', ever, having({ lockTs: startTs }));
   const settled = checks.find(({ event }) => ['rolled-back', 'unlocked'].includes(event.status));
-  if (settled === undefined) return [];
-  const { key, op } = settled.event;
-  const sentence = t('{client} found its lock on {key} expired, and rolled it back.', {
-    client: nodeName(settled.id.node),
-    key: shown(key),
-  });
-  const because = (): Cause[] => [
-    ...ofKind(whyLocked(asked, startTs, { from: settled.at, to: settled.at }, key), 'held-up'),
-    ...requestOf(asked, op),
-  ];
-  const decision = expiryOf(asked, startTs, settled)?.decision ?? null;
-  return [{ ...cause('rolled-back', settled, sentence, because), decision }];
+  const record = settled ?? expiryOf(asked, startTs, before)?.record ?? null;
+  const met =
+    settled ?? (record && last(asked, 'client/lock-met', record, having({ lockTs: startTs })));
+  return record && met && { record, client: met.id.node, key: met.event.key, op: met.event.op };
 }

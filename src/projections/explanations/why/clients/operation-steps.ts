@@ -25,6 +25,7 @@ const REPLIES: Readonly<Partial<Record<string, () => string>>> = {
   DiskFull: () => t('“The disk is full.”'),
   ServerIsBusy: () => t('“I am busy.”'),
   crowded: () => t('“My queue is full.”'),
+  expired: () => t('“I cannot serve it in time.”'),
   StaleCommand: () => t('“My term or role has changed.”'),
   ProposalInMergingMode: () => t('“The Region is being merged.”'),
   RecoveryInProgress: () => t('“A recovery is under way.”'),

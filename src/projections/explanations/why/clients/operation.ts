@@ -47,6 +47,7 @@ import { detourOf, servingsOf } from './servers.ts';
 import { settingAt } from '../../../topics/cluster/past-settings.ts';
 import { obstaclesTo } from '../causes/rulings.ts';
 import { stepAround } from '../../../topics/clients/step-requests.ts';
+import { unmetLockWords } from './unmet-lock.ts';
 import { withValue } from './values.ts';
 
 export function whyClient(asked: Asked, id: NodeId): Explanation {
@@ -362,7 +363,7 @@ function delayed(asked: Asked, journey: Journey): Finding | null {
   return {
     reason: reason ?? plain(t('{effect}, and Loom cannot tell why', { effect })),
     grounds: stray === null ? groundsOf(asked, journey, delay) : undefined,
-    remarks: crowds.map(({ sentence }) => sentence),
+    remarks: [unmetLockWords(asked, journey) ?? [], crowds.map(({ sentence }) => sentence)].flat(),
     claims,
     root,
     symptom: symptomOf(asked, journey, delay),

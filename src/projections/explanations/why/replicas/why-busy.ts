@@ -77,7 +77,9 @@ export function withProcessor(
   });
   return {
     brief: { ...brief, remarks: [sentence] },
-    roots: [...role.roots, ...roots],
+    // The store's role is not why it is busy, so the rule behind that role is not cited.
+    roots: [...role.roots.map((root) => ({ ...root, decision: null })), ...roots],
+    grounds: roots,
     claims: [...role.claims, ...claims],
   };
 }

@@ -27,7 +27,7 @@ interface Dearest {
 }
 
 /** The items with the same key, the group with the most time first. */
-function tally<Item extends Pick<Delay, 'from' | 'to'>>(
+export function tally<Item extends Pick<Delay, 'from' | 'to'>>(
   items: readonly Item[],
   keyOf: (item: Item) => unknown,
 ): [Item, ...Item[]][] {
@@ -69,10 +69,35 @@ export function dearestDelay(asked: Asked, delays: readonly Delay[], called: Reg
   const region = delay.gap?.region ?? called;
   if (suspect)
     return { ...dearest, blame: blameOn(asked, suspect, others, region), fault: suspect };
-  const blame = ordinaryBlame(asked, delay.cause, region);
+  const { rivals, ...own } = ofOneRival(asked, delays, dearest, region);
+  const found = ordinaryBlame(asked, own.delay.cause, region);
+  const blame = found && {
+    ...found,
+    reason: { ...found.reason, more: found.reason.more + rivals },
+  };
   const fault = blame && isFault(commandOf(blame.suspect.cause)) ? blame.suspect : null;
   // A fault that was found behind this one wait does not explain the others of its kind.
-  return { ...dearest, blame, fault, time: fault ? lengthOf(delay) : dearest.time };
+  return { ...own, blame, fault, time: fault ? lengthOf(own.delay) : own.time };
+}
+
+/**
+ * An operation can lose to several transactions in turn, or wait for one key under several holders. This narrows such
+ * waits down to those behind the command that cost the most, and counts the other commands as `rivals`.
+ */
+function ofOneRival(
+  asked: Asked,
+  delays: readonly Delay[],
+  dearest: Dearest,
+  region: RegionId | null,
+): Dearest & { readonly rivals: number } {
+  const { delay, suspects } = dearest;
+  if (delay.cost !== 'conflict' && delay.cost !== 'lock') return { ...dearest, rivals: 0 };
+  const alike = delays.filter((each) => awaitedKey(each) === awaitedKey(delay));
+  const [most = [], ...others] = tally(
+    alike,
+    ({ cause }) => ordinaryBlame(asked, cause, region)?.suspect.cause.record.n,
+  );
+  return { ...(longestOf(most, suspects) ?? dearest), rivals: others.length };
 }
 
 /** A wait without a disturbance behind it: another request, a setting, a plan of PD, or chance. */

@@ -67,6 +67,15 @@ export function delayEffect({ world }: Asked, stretch: Stretch, time: string): s
       '{client} {isOpen, select, true {has spent} other {spent}} {time} finding the right store',
       { client, isOpen, time },
     );
+  if (cost === 'room' && facts.hidden === 'expired')
+    return t(
+      '{client} spent {time} on retrying, after {node} had dropped its request as too late',
+      {
+        client,
+        time,
+        node: nameIn(world, node),
+      },
+    );
   if (cost === 'store' && facts.error !== undefined)
     return t('{client} lost {time} while {node} was not ready for the request', {
       client,

@@ -38,7 +38,7 @@ import { txnLabel } from '../../../topics/transactions/txn-words.ts';
 import { cause, ofKind, type Cause } from '../answer/cause.ts';
 import type { Claim } from '../answer/claims.ts';
 import { cameFirst, whyDiscarded } from '../causes/conflicts.ts';
-import { latchLine, whyQueued } from '../causes/crowds.ts';
+import { latchLine, timedOutInQueue, whyQueued } from '../causes/crowds.ts';
 import type { Queued } from '../../../topics/trace/queue-spans.ts';
 import { stretchWords } from './delay-words.ts';
 import { regionWaits } from '../causes/disk-waits.ts';
@@ -123,11 +123,21 @@ export function transactionJourney(asked: Asked, startTs: number) {
   return { step, whole: { ...step, trace, calls: callsIn(trace), delays } };
 }
 
+/** Explains the delays in the calls that a client made for operation `op`. */
+export function delaysIn(
+  asked: Asked,
+  op: number,
+  trace: Pick<Trace, 'client' | 'spans'>,
+): Delay[] {
+  const calls = callsIn(trace);
+  return stretchesOf(trace, calls).flatMap((each) => delayOf(asked, op, each, calls) ?? []);
+}
+
 function explained(asked: Asked, course: Course): Journey {
   const { op, client, death } = course;
   const trace = traceOf(asked, course);
   const calls = callsIn(trace);
-  const delays = stretchesOf(trace, calls).flatMap((each) => delayOf(asked, op, each, calls) ?? []);
+  const delays = delaysIn(asked, op, trace);
   // Collect the rejections that no delay already covers. Only those that reached the client affected the operation.
   const redirects = calls
     .filter(
@@ -242,7 +252,7 @@ function reasonsFor(
     case 'room':
       return refusals(
         asked,
-        calls.filter((call) => call.facts.hidden === 'crowded'),
+        calls.filter(({ facts: { hidden } }) => hidden === 'crowded' || hidden === 'expired'),
       );
     case 'lock':
       return lock === undefined ? [] : whyLocked(asked, lock.startTs, span, lock.key);
@@ -254,6 +264,7 @@ function reasonsFor(
         ...recoveryOf(asked, region, span),
       ];
     case 'answer': {
+      if (facts.queued !== undefined) return timedOutInQueue(asked, facts.queued);
       const silent = silence(asked, client, store, called);
       if (silent.length > 0) return withDetour(asked, calls, silent);
       return awaitedPeers(asked, { store, region }, { from: called.from, to });

@@ -25,6 +25,7 @@ export function awaitedKey(stretch: Stretch): string {
     lock: facts.lock?.key,
     paused: nodes[0],
     conflict: facts.error,
+    room: [node, facts.hidden === 'expired'],
     leader: facts.region,
     store: [node, facts.error === undefined],
   };
@@ -45,7 +46,10 @@ function outsideAttempt(leaf: Leaf): Leaf[] {
   return leaf.kind === 'wait' ? [] : [{ ...leaf, cost: leaf.kind === 'disk' ? 'disk' : 'network' }];
 }
 
-export function stretchesOf(trace: Trace, calls: readonly TraceSpan[]): Stretch[] {
+export function stretchesOf(
+  trace: Pick<Trace, 'client' | 'spans'>,
+  calls: readonly TraceSpan[],
+): Stretch[] {
   const { client, spans } = trace;
   const stretches: Stretch[] = [];
   for (const leaf of leavesOf(trace).flatMap(outsideAttempt)) {

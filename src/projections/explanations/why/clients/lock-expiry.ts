@@ -1,0 +1,137 @@
+// Why a transaction's lock was not renewed or released before it expired.
+
+import { t } from '../../../../language/translate.ts';
+import type { JournalRecord } from '../../../../sim/record.ts';
+import { MANAGED_LOCK_TTL, MAX_TXN_TTL } from '../../../../tikv/client/limits.ts';
+import { microsOf } from '../../../../tikv/config.ts';
+import { isPdNode, type NodeId } from '../../../../tikv/ids.ts';
+import { duration, nodeName } from '../../../state/format.ts';
+import { pdNode } from '../../../topics/cluster/pd-group.ts';
+import {
+  deathsIn,
+  during,
+  having,
+  instantAt,
+  last,
+  next,
+  type Asked,
+  type RecordOf,
+  type Span,
+} from '../../../topics/journal/search.ts';
+import { heartbeatSpans, ttlAskedIn } from '../../../topics/trace/heartbeat-spans.ts';
+import { timeOf } from '../../../topics/trace/spans.ts';
+import { txnOf } from '../../../topics/transactions/transaction.ts';
+import { ofKind, outcome, type Cause } from '../answer/cause.ts';
+import { clockTroubles, stopsOf, whyStopped } from '../causes/obstacles.ts';
+import { tally } from '../waits/costs.ts';
+import { delaysIn, whyLocked, type Delay } from '../waits/delays.ts';
+import { awaitedKey, longestFirst } from '../waits/stretches.ts';
+
+/** Heartbeats come at half of a lock's time to live, so a much shorter delay cannot make it expire. */
+const LEAST_DELAY = microsOf(MANAGED_LOCK_TTL) / 8;
+
+/**
+ * Explains why the transaction's primary lock had expired when `found` was recorded. A cause about its heartbeats comes
+ * first, and has an `effect`.
+ */
+export function whyExpired(asked: Asked, startTs: number, found: JournalRecord): Cause[] {
+  const heldUp = (span: Span): Cause[] => ofKind(whyLocked(asked, startTs, span), 'held-up');
+  const until = { from: 0, to: found.at };
+  const [locking] = during(asked, 'client/txn-locking', until, having({ startTs }));
+  const [first = null] = locking
+    ? [locking]
+    : during(asked, 'client/txn-prewriting', until, having({ startTs }));
+  if (first === null) return [];
+  const client = first.id.node;
+  const span = { from: renewalOf(asked, startTs, found)?.at ?? first.at, to: found.at };
+  if (deathsIn(asked, client, { ...span, from: first.at }).length > 0)
+    return heldUp(instantAt(found.at));
+  // A small optimistic transaction has no heartbeats. It must commit before its locks expire.
+  const unrenewed = locking
+    ? [...lateHeartbeats(asked, locking, span), ...oldAge(asked, startTs, found)]
+    : [];
+  const findings = [
+    () => (unrenewed.length > 0 ? [...unrenewed, ...longPauses(asked, client, span)] : []),
+    () => heldUp(instantAt(found.at)),
+    () => longPauses(asked, client, span),
+    () => fastClock(asked, found, span),
+    () => heldUp(span),
+  ];
+  return findings.reduce<Cause[]>((causes, find) => (causes.length > 0 ? causes : find()), []);
+}
+
+/** The first attempt of the last heartbeat that renewed the lock. The lock's time to live counts from about then. */
+function renewalOf(asked: Asked, startTs: number, found: JournalRecord): JournalRecord | null {
+  const extended = last(asked, 'txn/ttl-extended', found, having({ startTs }));
+  if (extended === null) return null;
+  const since = { from: txnOf(asked.world, startTs)?.begunAt ?? 0, to: extended.at };
+  const isIt = (sent: RecordOf<'network/sent'>): boolean =>
+    ttlAskedIn(sent, startTs) === extended.event.ttl;
+  return during(asked, 'network/sent', since, isIt)[0] ?? extended;
+}
+
+/** The kinds of delay that cost the heartbeats the most time, the longest first. */
+function lateHeartbeats(
+  asked: Asked,
+  { id: { node: client }, event: { op, startTs } }: RecordOf<'client/txn-locking'>,
+  span: Span,
+): Cause[] {
+  const spans = heartbeatSpans(asked, { client, startTs }, span);
+  const kinds = tally(delaysIn(asked, op, { client, spans }), awaitedKey);
+  const least = Math.max(LEAST_DELAY, timeOf(kinds[0] ?? []) / 2);
+  return kinds
+    .filter((delays) => timeOf(delays) >= least)
+    .map((delays) => {
+      const [delay] = delays;
+      const because = (): Cause[] =>
+        longestFirst(delays)
+          .slice(0, 2)
+          .flatMap(({ cause }) => cause.because());
+      return outcome(['unrenewed', delay.cost], delay.cause.record, obstacleWords(delay), because);
+    });
+}
+
+function obstacleWords({ cost, facts, client: id, node }: Delay): string {
+  const client = nodeName(id);
+  const store = nodeName(node);
+  if (isPdNode(node))
+    return t('PD did not answer {client} in time for the heartbeats that renew its lock', {
+      client,
+    });
+  if (cost === 'leader')
+    return t('no leader was there to take the heartbeats that renew {client}’s lock', { client });
+  if (cost === 'room' && facts.hidden === 'crowded')
+    return t('{store}’s full queue refused the heartbeats that renew {client}’s lock', {
+      store,
+      client,
+    });
+  if (cost === 'room' || facts.queued !== undefined)
+    return t('the heartbeats that renew {client}’s lock waited too long in {store}’s queue', {
+      store,
+      client,
+    });
+  return t('the heartbeats that renew {client}’s lock did not succeed in time', { client });
+}
+
+function longPauses(asked: Asked, client: NodeId, span: Span): Cause[] {
+  return stopsOf(asked, client, span).flatMap((pause) => {
+    const resumed = next(asked, 'node/resumed', pause, having({ node: client }));
+    const time = Math.min(span.to, resumed?.at ?? span.to) - Math.max(span.from, pause.at);
+    return time < LEAST_DELAY ? [] : whyStopped(asked, pause, client);
+  });
+}
+
+function oldAge({ world }: Asked, startTs: number, found: JournalRecord): Cause[] {
+  const limit = microsOf(MAX_TXN_TTL);
+  if (found.at - (txnOf(world, startTs)?.begunAt ?? found.at) <= limit) return [];
+  const effect = t('a client stops renewing its locks once its transaction is {age} old', {
+    age: duration(limit),
+  });
+  return [outcome('unrenewed', found, effect, () => [])];
+}
+
+function fastClock(asked: Asked, found: JournalRecord, span: Span): Cause[] {
+  const skews = clockTroubles(asked, pdNode(asked.world), span);
+  const effect = t('a lock’s time to live runs on PD’s clock');
+  return skews.length === 0 ? [] : [outcome('unrenewed', found, effect, () => skews)];
+}

@@ -1,0 +1,34 @@
+// A lock that a waiting request has not met yet, because no store has got as far as looking at its keys.
+
+import { t } from '../../../../language/translate.ts';
+import { shown } from '../../../state/format.ts';
+import type { Asked } from '../../../topics/journal/search.ts';
+import { tenureOf } from '../../../topics/trace/lock-tenure.ts';
+import { keysIn } from '../../../topics/trace/span-words.ts';
+import { txnLabel } from '../../../topics/transactions/txn-words.ts';
+import { requestsOf } from '../causes/requests.ts';
+import type { Journey } from '../waits/delays.ts';
+
+/** Null unless the operation is still trying to lock a key that another transaction holds, and has not noticed. */
+export function unmetLockWords(asked: Asked, { trace, calls, delays }: Journey): string | null {
+  if (trace.end !== 'open' || delays.some(({ cost }) => cost === 'lock')) return null;
+  const { world } = asked;
+  const message = requestsOf(asked, calls).findLast(({ event }) => 'context' in event.message)
+    ?.event.message;
+  if (message?.type !== 'txn-request') return null;
+  const { request } = message;
+  if (request.type !== 'prewrite' && request.type !== 'acquire-pessimistic-lock') return null;
+  for (const key of keysIn(message)) {
+    const holder = world.transactions.list.findLast(
+      ({ startTs }) =>
+        startTs !== request.startTs &&
+        (tenureOf(world, { key, startTs }, world.at)?.to ?? 0) > world.at,
+    );
+    if (holder !== undefined)
+      return t('Even if the request gets through, transaction {txn} holds the lock on {key}.', {
+        txn: txnLabel(world, holder.startTs),
+        key: shown(key),
+      });
+  }
+  return null;
+}

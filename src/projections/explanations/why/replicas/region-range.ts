@@ -1,0 +1,93 @@
+// Why a Region has its present range: it took in a neighbor, or its reads give it no key to split at.
+
+import { t } from '../../../../language/translate.ts';
+import { SECOND, type RegionId } from '../../../../tikv/ids.ts';
+import { rangesRead, splitKey } from '../../../../tikv/node/split-controller.ts';
+import { clock, shown } from '../../../state/format.ts';
+import { leaderOf } from '../../../topics/cluster/questions.ts';
+import { callId, type Sent } from '../../../topics/journal/calls.ts';
+import { during, having, newest, type Asked } from '../../../topics/journal/search.ts';
+import { keysIn } from '../../../topics/trace/span-words.ts';
+import { answer } from '../answer/cause.ts';
+import type { Explanation } from '../blame/explanation.ts';
+import { mergeCause, mergesOf } from '../causes/scheduling.ts';
+
+/** Adds the Region's last merge and what keeps it from splitting to the answer about its leader. */
+export function withRange(asked: Asked, region: RegionId, usual: Explanation): Explanation {
+  if (asked.world.regions[region] === undefined) return usual;
+  const merged = lastMerge(asked, region);
+  const merge =
+    merged &&
+    t('Region {source} was merged into Region {region} at {time}.', {
+      source: merged.event.source.id,
+      region,
+      time: clock(merged.at),
+    });
+  const remarks = [...usual.brief.remarks, merge, unsplitWords(asked, region)];
+  return {
+    ...usual,
+    brief: { ...usual.brief, remarks: remarks.filter((remark) => remark !== null) },
+    roots: [
+      ...usual.roots,
+      ...(merged ? [answer(null, '', () => [mergeCause(asked, merged)])] : []),
+    ],
+    grounds: usual.grounds ?? usual.roots,
+  };
+}
+
+/** The first record of the merge that gave the Region its present range. Null if it has split since, or never merged. */
+function lastMerge(asked: Asked, region: RegionId) {
+  const merged = newest(asked, 'raftstore/region-merged', having({ region }));
+  if (merged === null) return null;
+  const isLater = ({ event }: { event: { region: RegionId; index: number } }): boolean =>
+    event.region === region && event.index > merged.event.index;
+  if (newest(asked, 'raftstore/region-split', isLater) !== null) return null;
+  return mergesOf(asked, merged.event.source.id, merged.at)[0] ?? merged;
+}
+
+/** The seconds of reads that are examined, and how many of those reads the search for a split key gets. */
+const SECONDS = 3;
+const SAMPLE_MAX = 200;
+
+/** Null unless the Region's leader serves enough reads for a split by load, and no key would divide them. */
+function unsplitWords(asked: Asked, region: RegionId): string | null {
+  const threshold = asked.world.settings['split.qps-threshold'];
+  if (threshold === 0) return null;
+  const reads = recentReads(asked, region);
+  const ranges = reads.flatMap(({ event: { message } }) =>
+    'context' in message ? rangesRead(message) : [],
+  );
+  const rate = Math.floor(ranges.length / SECONDS);
+  const step = Math.ceil(ranges.length / SAMPLE_MAX);
+  if (rate < threshold || splitKey(ranges.filter((_, i) => i % step === 0)) !== null) return null;
+  const counts = new Map<string, number>();
+  for (const key of reads.flatMap(({ event }) => keysIn(event.message)))
+    counts.set(key, (counts.get(key) ?? 0) + 1);
+  const [[key, count] = ['', 0]] = [...counts].toSorted((a, b) => b[1] - a[1]);
+  const share = Math.round((100 * count) / ranges.length);
+  return t(
+    'Region {region} serves {rate, number} reads a second, which is enough for a split by load. But {isOneKey, select, true {{share}% of them are for {key}, and a split cannot divide one key} other {no key would divide them evenly}}.',
+    // A split leaves at least three eighths on each side, so a key with less than a quarter cannot prevent one.
+    { region, rate, isOneKey: share >= 25, share, key: shown(key) },
+  );
+}
+
+/** The requests for which the Region's leader has lately read. */
+function recentReads(asked: Asked, region: RegionId): Sent[] {
+  const { world } = asked;
+  const store = leaderOf(world, region)?.store ?? '';
+  const span = { from: world.at - SECONDS * SECOND, to: world.at };
+  const served = new Set(
+    during(asked, 'raftstore/read-served', span, having({ region }, store)).map(
+      ({ event }) => `${event.client} ${event.request}`,
+    ),
+  );
+  // A request may have waited in the store's queue for a long time.
+  const sending = { ...span, from: span.from - 10 * SECOND };
+  return during(
+    asked,
+    'network/sent',
+    sending,
+    (sent) => sent.event.to === store && served.has(`${sent.event.from} ${callId(sent)}`),
+  );
+}
