@@ -103,8 +103,26 @@ describe.each([5, NEWEST_EDITION])('in edition %i', (edition) => {
   });
 
   const BYSTANDER = 'disk s3 slow 1ms';
+  function expiring(fault: string, repair: string): Run {
+    const script = `${BEGIN}; ${HOLD}; wait 500ms; config set cpu.request-time 60; ${BYSTANDER}; ${fault}; c3: lock acct; wait until {op(4).ended || now > 28000}; ${repair}; c2: put acct 1; c2: commit; wait 5s`;
+    return { edition, settings: { 'cpu.queue-limit': 8 }, script };
+  }
+
+  test('a full queue is why a lock was not renewed', async () => {
+    // A heartbeat may slip into the queue by luck, so this looks for a load under which none does.
+    for (const rate of [120, 100, 140, 160, 180, 200]) {
+      const load = `load traffic ${rate}/s --reads 100%`;
+      const run = expiring(load, 'load stop');
+      const { summary, flaws, status } = await play(run);
+      if (status !== 'failed') continue;
+      expect(summary).toMatch(/a load on c1, and S1’s full queue refused the heartbeats/);
+      expect(flaws).toEqual([]);
+      return expect((await play(run, `${load}; load stop`)).status).toBe('ok');
+    }
+    expect.unreachable('no load made the lock expire');
+  });
+
   test.each([
-    ['load traffic 120/s --reads 100%', 'load stop', /a load on c1, and S1’s full queue refused/],
     ['cut c2 s1', 'heal', /cut the link from c2 to S1, and the heartbeats/],
     ['cut c2 pd1', 'heal', /cut the link from c2 to PD, and PD did not answer c2/],
     ['latency c2 s1 3s', 'latency c2 s1 30ms', /latency between c2 and S1 .*, and the heartbeats/],
@@ -112,8 +130,7 @@ describe.each([5, NEWEST_EDITION])('in edition %i', (edition) => {
     ['pause c2', 'resume c2', /You paused c2, and c3 found/],
     ['skew pd1 30s', 'wait 1ms', /clock of PD .*, and a lock’s time to live runs on PD’s clock/],
   ])('`%s` is why a lock was not renewed', async (fault, repair, words) => {
-    const script = `${BEGIN}; ${HOLD}; wait 500ms; config set cpu.request-time 60; ${BYSTANDER}; ${fault}; c3: lock acct; wait until {op(4).ended || now > 28000}; ${repair}; c2: put acct 1; c2: commit; wait 5s`;
-    const run = { edition, settings: { 'cpu.queue-limit': 8 }, script };
+    const run = expiring(fault, repair);
     const { summary, flaws, status } = await play(run);
     expect(summary).toMatch(words);
     expect([status, flaws]).toEqual(['failed', []]);
@@ -158,4 +175,13 @@ test('a transfer that lost to two others gives each only its own conflict', asyn
   const longest = seconds(Math.max(...attempts.map(lengthOf)));
   expect(summary).toContain(plainSpaces(`lost ${longest} by having to start over`));
   expect(summary).toMatch(/because of c\d’s request .* \(and one more cause\)/);
+});
+
+test('a write that was dropped at its latch says so', async () => {
+  const writes = Array.from({ length: 20 }, (_, i) => `put hot ${i}`).join('; ');
+  const script = `latency s1 s2 80ms; latency s1 s3 80ms; ${writes}; wait 100ms; c2: put hot x; wait 6s`;
+  const { text, flaws } = await play({ edition: NEWEST_EDITION, script });
+  expect(text).toMatch(/waited for its key’s latch until its deadline/);
+  expect(text).not.toMatch(/not ready/);
+  expect(flaws).toEqual([]);
 });

@@ -15,9 +15,9 @@ export interface RefusalFacts {
   /**
    * The real reason for the refusal, or null if the error's name already gives it. `lagging` means that the client had
    * newer information about the Region than the store did. `crowded` means that the store's queue was full, and
-   * `expired` that the request had waited there until its deadline.
+   * `expired` that the request had waited there until its deadline. `latched` means the same for a key's latch.
    */
-  readonly hidden: HiddenReason | 'lagging' | 'crowded' | 'expired' | null;
+  readonly hidden: HiddenReason | 'lagging' | 'crowded' | 'expired' | 'latched' | null;
 }
 
 export function refusalFacts(asked: Asked, refused: Refused, request: Sent | null): RefusalFacts {
@@ -26,6 +26,7 @@ export function refusalFacts(asked: Asked, refused: Refused, request: Sent | nul
   const busy = error.type === 'ServerIsBusy' ? readJournalSentence(error.reason)?.kind : null;
   if (busy === 'queue-full') return { was, hidden: 'crowded' };
   if (busy === 'deadline-exceeded') return { was, hidden: 'expired' };
+  if (busy === 'expired-at-latch') return { was, hidden: 'latched' };
   const message = request?.event.message;
   const isLagging =
     was.state === 'absent'

@@ -94,6 +94,7 @@ const FAILURES: Readonly<Partial<Record<string, () => string>>> = {
   unready: () => t('refused, the leader takes no entry'),
   crowded: () => t('refused, the queue is full'),
   expired: () => t('dropped from the queue, too late for its deadline'),
+  latched: () => t('dropped at the latch, too late for its deadline'),
   lagging: () => t('refused, the store is behind'),
   starting: () => t('refused, still starting'),
   RegionNotInitialized: () => t('refused, no data yet'),

@@ -82,6 +82,7 @@ const BY_ERROR: Readonly<Partial<Record<string, Wait>>> = {
   unready: 'store',
   crowded: 'room',
   expired: 'room',
+  latched: 'store',
   lagging: 'store',
   starting: 'start',
   'pd-refused': 'pd',

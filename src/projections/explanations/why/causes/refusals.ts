@@ -31,7 +31,7 @@ import { whyStarting } from './starting.ts';
 import { whyBehind } from './catching-up.ts';
 import { refusalFacts, type RefusalFacts } from '../../../topics/trace/refusal-facts.ts';
 import { ruleAlone } from '../../../topics/rules/decisions.ts';
-import { callSent, type Sent } from '../../../topics/journal/calls.ts';
+import { callSent, fateOf, type Sent } from '../../../topics/journal/calls.ts';
 
 type Refused = RecordOf<'raftstore/request-refused'>;
 
@@ -112,6 +112,8 @@ function reasonWords(asked: Asked, refused: Refused, hidden: RefusalFacts['hidde
   if (hidden === 'crowded') return t('its queue was full (ServerIsBusy)');
   if (hidden === 'expired')
     return t('its queue was too long to serve the request before its deadline (ServerIsBusy)');
+  if (hidden === 'latched')
+    return t('the request had waited for its key’s latch until its deadline (ServerIsBusy)');
   if (hidden !== null)
     return t(
       '{hidden, select, transferring {it was transferring its leadership} starting {it was still starting} other {it led, but could not take another entry}}',
@@ -140,6 +142,7 @@ export function refusal(asked: Asked, alike: readonly Refused[]): Cause {
   );
   const because = (): Cause[] => {
     const instant = { from: final.at, to: final.at };
+    const sent = requestFor(asked, first);
 
     if (hidden === 'crowded') return fullQueue(asked, first);
     if (hidden === 'expired') return whyDropped(asked, first);
@@ -179,7 +182,11 @@ export function refusal(asked: Asked, alike: readonly Refused[]): Cause {
         return [
           ...noMajority(asked, member, instant),
           ...regionWaits(asked, region, instant),
-          ...latchLine(asked, requestFor(asked, first), first),
+          ...latchLine(
+            asked,
+            sent,
+            hidden === 'latched' && sent ? fateOf(asked, sent, first.at) : first,
+          ),
         ];
       default:
         return [];
@@ -187,7 +194,7 @@ export function refusal(asked: Asked, alike: readonly Refused[]): Cause {
   };
   const refused = cause(['refused', alike.length], first, sentence, because);
   return claiming(
-    hidden === 'expired'
+    hidden === 'expired' || hidden === 'latched'
       ? { ...refused, decision: ruleAlone(asked, 'raftstore/deadline-exceeded', first) }
       : withDecision(asked, refused),
     was(past),

@@ -26,6 +26,7 @@ const REPLIES: Readonly<Partial<Record<string, () => string>>> = {
   ServerIsBusy: () => t('“I am busy.”'),
   crowded: () => t('“My queue is full.”'),
   expired: () => t('“I cannot serve it in time.”'),
+  latched: () => t('“I cannot serve it in time.”'),
   StaleCommand: () => t('“My term or role has changed.”'),
   ProposalInMergingMode: () => t('“The Region is being merged.”'),
   RecoveryInProgress: () => t('“A recovery is under way.”'),

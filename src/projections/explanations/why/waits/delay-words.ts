@@ -67,7 +67,7 @@ export function delayEffect({ world }: Asked, stretch: Stretch, time: string): s
       '{client} {isOpen, select, true {has spent} other {spent}} {time} finding the right store',
       { client, isOpen, time },
     );
-  if (cost === 'room' && facts.hidden === 'expired')
+  if (facts.hidden === 'expired' || facts.hidden === 'latched')
     return t(
       '{client} spent {time} on retrying, after {node} had dropped its request as too late',
       {

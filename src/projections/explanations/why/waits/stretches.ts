@@ -27,7 +27,7 @@ export function awaitedKey(stretch: Stretch): string {
     conflict: facts.error,
     room: [node, facts.hidden === 'expired'],
     leader: facts.region,
-    store: [node, facts.error === undefined],
+    store: [node, facts.error === undefined, facts.hidden === 'latched'],
   };
   const isGeneral = isHop(stretch) || ['queue', 'pd', 'route', 'transfer'].includes(cost);
   return JSON.stringify([cost, isGeneral ? null : (particulars[cost] ?? node)]);
