@@ -12,7 +12,7 @@ import type { DiskImage, DiskOp } from '../../tikv/node/node.ts';
 import type { Home } from './cluster-list.ts';
 import type { DatabaseWatch } from './database-watch.ts';
 import { FinalWrites } from './final-writes.ts';
-import { IdbDisk } from './idb-disk.ts';
+import { IdbDisk, type DiskWrites } from './idb-disk.ts';
 import type { Clock } from './session-db.ts';
 import { isQuotaExceeded, openStored, reasonOf } from '../protocol/stored.ts';
 
@@ -22,7 +22,7 @@ type Writes = Map<string, FinalWrites>;
 interface Group {
   /** The instant that all disks have reached once they have this group. */
   readonly clock: Clock;
-  readonly writes: readonly (readonly [disk: string, ops: readonly DiskOp[]])[];
+  readonly writes: DiskWrites;
 }
 
 const GROUPS = 'groups';
@@ -303,16 +303,29 @@ export async function redoLog(entry: Home['entry'], clock: Clock): Promise<Clock
       await disk?.write(each.ops()).finally(() => disk.close());
     }
     // Done twice, they would undo what is written from here on.
-    if (writes.size > 0) {
-      const { store, done } = database.transaction(GROUPS, 'readwrite', relaxed);
-      unwrap(store).clear();
-      unwrap(store).put({ clock: last, writes: [] } satisfies Group, 1);
-      await done;
-    }
+    if (writes.size > 0) await keepOnly(database, { clock: last, writes: [] });
     return isLater(last, clock) ? last : clock;
   } finally {
     database.close();
   }
+}
+
+/** Leaves one group in the log of a stopped cluster, and returns the name of the log's database. */
+export async function replaceLog(
+  entry: Home['entry'],
+  clock: Clock,
+  writes: DiskWrites,
+): Promise<string> {
+  const database = must(await open(entry, true), 'the log');
+  await keepOnly(database, { clock, writes }).finally(() => database.close());
+  return database.name;
+}
+
+function keepOnly(database: IDBPDatabase, group: Group): Promise<void> {
+  const { store, done } = database.transaction(GROUPS, 'readwrite', relaxed);
+  unwrap(store).clear();
+  unwrap(store).put(group, 1);
+  return done;
 }
 
 const isLater = (a: Clock, b: Clock): boolean =>

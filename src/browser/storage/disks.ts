@@ -59,7 +59,9 @@ export async function findDisks(
   return Promise.all(nodes.map(find));
 }
 
-async function readDisk(name: string): Promise<Pick<FoundDisk, 'state' | 'image' | 'window'>> {
+export async function readDisk(
+  name: string,
+): Promise<Pick<FoundDisk, 'state' | 'image' | 'window'>> {
   const lost = { state: 'lost', image: null, window: null } as const;
   const disk = await unlessDamaged(IdbDisk.openExisting(name));
   if (disk === null) return lost;

@@ -4,7 +4,7 @@ import type { Conductor } from '../../sim/conductor.ts';
 import type { DiskImage } from '../../tikv/disk.ts';
 import type { SessionState } from '../protocol/session-types.ts';
 import type { Home } from './cluster-list.ts';
-import { diskName, fillDisk } from './idb-disk.ts';
+import { changeDisk, diskName, fillDisk, type DiskWrites } from './idb-disk.ts';
 import type { Images } from './lost-disks.ts';
 
 export type NamedDisks = readonly (readonly [name: string, image: DiskImage])[];
@@ -23,18 +23,35 @@ export function disksByName({ entry }: Home, conductor: Conductor, images: Image
   ]);
 }
 
+export const fillDisks = (disks: NamedDisks, onFilling?: OnFilling): Promise<void> =>
+  writeAll(
+    disks.map((disk) => ({ rows: countRows([disk]), write: () => fillDisk(...disk) })),
+    onFilling,
+  );
+
+export const changeDisks = (writes: DiskWrites, onFilling?: OnFilling): Promise<void> =>
+  writeAll(
+    writes.map(([name, ops]) => ({ rows: ops.length, write: () => changeDisk(name, ops) })),
+    onFilling,
+  );
+
 /** Even if it fails, every database is closed afterward, and can be deleted. */
-export async function fillDisks(disks: NamedDisks, onFilling?: OnFilling): Promise<void> {
-  const of = countRows(disks);
+async function writeAll(
+  disks: readonly { readonly rows: number; readonly write: () => Promise<void> }[],
+  onFilling?: OnFilling,
+): Promise<void> {
+  const of = disks.reduce((sum, { rows }) => sum + rows, 0);
   if (of < SHOWN_FROM_ROWS) {
-    const filled = await Promise.allSettled(disks.map((disk) => fillDisk(...disk)));
-    for (const disk of filled) if (disk.status === 'rejected') throw disk.reason;
+    const written = await Promise.allSettled(disks.map(({ write }) => write()));
+    for (const disk of written) if (disk.status === 'rejected') throw disk.reason;
     return;
   }
   try {
-    for (const [place, disk] of disks.entries()) {
-      onFilling?.({ done: countRows(disks.slice(0, place)), of });
-      await fillDisk(...disk);
+    let done = 0;
+    for (const { rows, write } of disks) {
+      onFilling?.({ done, of });
+      await write();
+      done += rows;
     }
   } finally {
     onFilling?.(null);

@@ -4,8 +4,15 @@ import { deleteDB, openDB } from 'idb';
 import { expect, test, vi } from 'vitest';
 import type { Plain } from '../../base/plain.ts';
 import { imageDigest, MemoryDisk } from '../../sim/memory-disk.ts';
-import { DISK_STORES, type DiskKey, type DiskOp, type DiskStore } from '../../tikv/node/node.ts';
+import {
+  DISK_STORES,
+  type DiskImage,
+  type DiskKey,
+  type DiskOp,
+  type DiskStore,
+} from '../../tikv/node/node.ts';
 import { deleteDatabase } from '../protocol/database-requests.ts';
+import { changesBetween, isSameImage } from './disk-changes.ts';
 import { diskName, IdbDisk } from './idb-disk.ts';
 
 let databases = 0;
@@ -89,6 +96,31 @@ test('after any commits, the database holds exactly what the disk in memory hold
       },
     ),
     { numRuns: 150 },
+  );
+});
+
+test('the changes between two images take a disk from one to the other, even if they are written twice', async () => {
+  const ops = fc.array(op, { maxLength: 40, size: 'max' });
+  await fc.assert(
+    fc.asyncProperty(ops, ops, ops, async (shared, left, entered) => {
+      const imageAfter = (own: readonly DiskOp[]): DiskImage => {
+        const model = new MemoryDisk();
+        model.commit([...shared, ...own]);
+        return model.load();
+      };
+      const [before, after] = [imageAfter(left), imageAfter(entered)];
+      expect(changesBetween(after, structuredClone(after))).toEqual([]);
+      expect(isSameImage(after, structuredClone(after))).toBe(true);
+      expect(isSameImage(before, after)).toBe(imageDigest(before) === imageDigest(after));
+      const disk = await IdbDisk.open(freshName());
+      await disk.commit([...shared, ...left], window(0));
+      for (let times = 0; times < 2; times++) {
+        await disk.change(changesBetween(before, after));
+        expect([await disk.load(), await disk.window()]).toEqual([after, null]);
+      }
+      disk.close();
+    }),
+    { numRuns: 60 },
   );
 });
 

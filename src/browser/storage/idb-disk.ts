@@ -36,6 +36,8 @@ export const eraOf = (node: NodeId, commands: readonly TimedCommand[]): number =
       command.type === 'power-cut' || (command.type === 'restart' && command.node === node),
   ).length;
 
+export type DiskWrites = readonly (readonly [disk: string, ops: readonly DiskOp[]])[];
+
 type StoredKey = Uint8Array<ArrayBuffer> | string | number | [number, number];
 
 const LOOM = 'loom';
@@ -152,6 +154,12 @@ export class IdbDisk implements DiskBackend {
     await transaction.done;
   }
 
+  /** Takes the disk to another history, in which its last window never ran. */
+  async change(ops: readonly DiskOp[]): Promise<void> {
+    await this.#transact(ops, null);
+    await this.#database.delete(LOOM, WINDOW);
+  }
+
   close(): void {
     this.#isInUse = false;
     this.#database.close();
@@ -183,6 +191,11 @@ export class IdbDisk implements DiskBackend {
 export async function fillDisk(name: string, image: DiskImage): Promise<void> {
   const disk = await IdbDisk.open(name);
   await disk.fill(image).finally(() => disk.close());
+}
+
+export async function changeDisk(name: string, ops: readonly DiskOp[]): Promise<void> {
+  const disk = await IdbDisk.open(name);
+  await disk.change(ops).finally(() => disk.close());
 }
 
 function apply(rows: IDBObjectStore, op: DiskOp): void {

@@ -7,7 +7,7 @@ import { isPdNode, parseNodeId, storeNode, type NodeId } from '../../tikv/ids.ts
 import { recoveredPd } from '../../tikv/pd/recover.ts';
 import { regionStatesOn } from '../../tikv/raftstore/engines.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
-import { imageDigest } from '../../sim/memory-disk.ts';
+import { isSameImage } from './disk-changes.ts';
 import type { FoundDisk } from './disks.ts';
 import { deleteDatabase } from '../protocol/database-requests.ts';
 import { fillDisk } from './idb-disk.ts';
@@ -108,8 +108,7 @@ export async function mendDisks(
   whole: boolean,
 ): Promise<NodeId[]> {
   const right = new Map(history);
-  const isRight = ({ node, image }: FoundDisk) =>
-    imageDigest(image ?? {}) === imageDigest(right.get(node) ?? {});
+  const isRight = ({ node, image }: FoundDisk) => isSameImage(image ?? {}, right.get(node) ?? {});
   const wrong = found.filter((disk) => disk.state !== 'destroyed' && !isRight(disk));
   const [contradicts, ...others] = wrong.filter(({ state }) => state === 'whole');
   const agrees = found.some(

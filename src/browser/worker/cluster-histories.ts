@@ -3,7 +3,8 @@
 // 1. The new history is replayed in memory, from the last checkpoint that it shares with the old one.
 // 2. One transaction stores both histories, and marks the new one as the next generation.
 // 3. The page draws the new history, which still runs in memory.
-// 4. Time stands still while that generation gets its disks. Then the old disks are deleted.
+// 4. Time stands still while that generation gets its disks. Then the old disks are deleted. If the disks are large and
+//    differ little, the new history takes over the old generation instead (reuse-generation.ts).
 //
 // A refusal in the first two steps changes nothing. If the tab ends after them, the next tab finds the mark and
 // finishes the move.
@@ -25,9 +26,19 @@ import type { Micros } from '../../tikv/ids.ts';
 import { RECORDS_KEPT, type Act, type Acted } from '../protocol/session-types.ts';
 import { DamagedData, isQuotaExceeded } from '../protocol/stored.ts';
 import { nextOf, type ClusterEntry } from '../storage/cluster-list.ts';
+import { disksByName } from '../storage/fill-disks.ts';
 import type { SessionDb } from '../storage/session-db.ts';
 import { dropGeneration } from './generations.ts';
-import { type LiveCluster, inMemory, storeAndGoOn, whole } from './live-cluster.ts';
+import { reassignGeneration } from './kept-histories.ts';
+import {
+  type LiveCluster,
+  type Surroundings,
+  goOnStored,
+  inMemory,
+  storeAndGoOn,
+  whole,
+} from './live-cluster.ts';
+import { overwriteGeneration, planReuse } from './reuse-generation.ts';
 import { type Rehearser, prepare, QUIET_MS, rehearse, type Rehearsal } from './rehearsal.ts';
 import { noRoom, replayRefusal } from './switch-refusals.ts';
 import { type Running, replaceLive } from './running.ts';
@@ -235,17 +246,46 @@ class Moves {
     const entry = this.#keeping.entry();
     const session = this.#keeping.session();
     if (session === null) return this.#keeping.keep(nextOf(entry));
+    const { conductor, hosts } = rehearsal;
+    const disks = disksByName({ entry, session }, conductor, hosts.images());
+    const reuse = await planReuse(disks);
+    if (cluster.running !== running) return;
+    const around = cluster.surroundings(rehearsal.readers);
+    if (reuse === null) return this.#moveToNext(running, session, rehearsal, around);
+    const { shelf } = this.#keeping;
+    await overwriteGeneration({ entry, session }, reuse, { conductor, shelf }, around);
+    if (cluster.running !== running) return;
+    const { last } = nextOf(entry);
+    await reassignGeneration(shelf, last, entry.generation);
+    this.entering = null;
+    // The unused number is in the new history's key, so it counts as used.
+    await this.#keeping.keep({ ...this.#keeping.entry(), last });
+    await this.#goOn(running, await goOnStored({ entry, session }, { conductor, disks }, around));
+  }
+
+  async #moveToNext(
+    running: Running,
+    session: SessionDb,
+    rehearsal: Rehearsal,
+    surroundings: Surroundings,
+  ): Promise<void> {
+    const entry = this.#keeping.entry();
     const home = { entry: nextOf(entry), session };
     await dropGeneration(home);
-    const starting = storeAndGoOn(home, rehearsal, cluster.surroundings(rehearsal.readers));
-    const live = await whole(starting, async () => {
-      if (cluster.running === running) await this.#keeping.keep(home.entry);
+    const live = await whole(storeAndGoOn(home, rehearsal, surroundings), async () => {
+      if (this.#cluster.running === running) await this.#keeping.keep(home.entry);
     });
-    // Another tab has taken the cluster, and finishes the move from the stored commands.
-    if (cluster.running !== running) return live.stop();
-    replaceLive(running, live);
     // If the old disks cannot be deleted now, they go when the cluster next starts over.
-    await dropGeneration({ entry, session }).catch(() => undefined);
+    if (await this.#goOn(running, live))
+      await dropGeneration({ entry, session }).catch(() => undefined);
+  }
+
+  /** False if another tab has taken the cluster. That tab finishes the move from the stored commands. */
+  async #goOn(running: Running, live: LiveCluster): Promise<boolean> {
+    const isOurs = this.#cluster.running === running;
+    if (isOurs) replaceLive(running, live);
+    else await live.stop();
+    return isOurs;
   }
 }
 

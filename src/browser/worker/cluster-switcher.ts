@@ -352,7 +352,7 @@ export class ClusterSwitcher {
           },
           flip: () => this.#flip(home, next),
         };
-        const move = { shelf: this.#shelf(entry.id), generation: next.generation };
+        const move = { shelf: this.#shelf(entry.id), from: home, generation: next.generation };
         if (!(await finishMove(this.#cluster, move, anew)))
           await this.#cluster.reopen(entry, home, anew);
         if (entry.isTraffic || entry.resumesTraffic)

@@ -1,4 +1,4 @@
-// A cluster's generations. Each is one history with its disks. Only the current one and the one that the last start over
+// A cluster's generations. Each holds one history with its disks. Only the current one and the one that the last start over
 // put aside have databases. Any other moves to the cluster's kept histories before its databases are deleted.
 // Untranslated file: damage is described for a bug report, and the description is stored.
 
@@ -20,7 +20,8 @@ import {
   sessionName,
   type StoredSession,
 } from '../storage/session-db.ts';
-import { databasesUnder, deleteUnder, dumpUnder } from '../storage/stored-rows.ts';
+import { databasesUnder, dumpUnder } from '../storage/stored-rows.ts';
+import { deleteDatabase } from '../protocol/database-requests.ts';
 import { DamagedData, unlessDamaged } from '../protocol/stored.ts';
 
 /** Opens a cluster's session database. One that cannot be read is kept as a dump and made again, empty. */
@@ -87,9 +88,13 @@ export async function dropGeneration({ entry, session }: Home): Promise<void> {
   await session.forget(entry.generation);
 }
 
-/** Deletes a generation's disks, log and checkpoints. */
-export async function clearGeneration(entry: Home['entry']): Promise<void> {
-  for (const prefix of prefixesOf(entry)) await deleteUnder(prefix);
+/** Deletes a generation's disks, log and checkpoints, except for the databases named in `kept`. */
+export async function clearGeneration(
+  entry: Home['entry'],
+  kept: readonly string[] = [],
+): Promise<void> {
+  for (const name of await databasesUnder(...prefixesOf(entry)))
+    if (!kept.includes(name)) await deleteDatabase(name);
 }
 
 /**

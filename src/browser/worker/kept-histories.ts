@@ -68,6 +68,17 @@ export function memoryShelves(): (cluster: string) => WithShelf {
 export const rowsOn = (shelf: WithShelf): Promise<NumberedHistory[]> =>
   shelf('read', numberedRows).catch(() => []);
 
+/** The history that runs in generation `from` runs in `to` from now on, or in none. */
+export const reassignGeneration = (
+  shelf: WithShelf,
+  from: number,
+  to: number | null,
+): Promise<void> =>
+  shelf('write', async (open) => {
+    for (const { generation, ...row } of await numberedRows(open))
+      if (generation === from) await open.put(to === null ? row : { ...row, generation: to });
+  });
+
 /** A history as the text of a file: its whole recording, or a dump if it is unreadable. */
 export const textOf = (shelf: WithShelf, key: string): Promise<Read<{ readonly text: string }>> =>
   shelf('read', async (open) => {

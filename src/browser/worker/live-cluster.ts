@@ -375,11 +375,20 @@ export async function storeAndGoOn(
   { conductor, hosts: memory }: Replayed,
   surroundings: Surroundings,
 ): Promise<LiveCluster> {
-  const plan = planOf(conductor.recording());
-  const commands = [...conductor.commands];
   await storeRecording(home, conductor, surroundings.build);
   const disks = disksByName(home, conductor, memory.images());
   await fillDisks(disks, surroundings.onFilling);
+  return goOnStored(home, { conductor, disks }, surroundings);
+}
+
+/** Goes on with a cluster that ran in memory, over databases that already hold its recording and these disks. */
+export async function goOnStored(
+  home: Home,
+  { conductor, disks }: { readonly conductor: Conductor; readonly disks: NamedDisks },
+  surroundings: Surroundings,
+): Promise<LiveCluster> {
+  const plan = planOf(conductor.recording());
+  const commands = [...conductor.commands];
   const saved = await conductor.save();
   const parts = live(home, surroundings, commands);
   parts.goOn(commands);

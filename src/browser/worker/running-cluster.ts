@@ -379,7 +379,12 @@ export class RunningCluster {
       ? read.stored
       : await withoutRecording(home, freshPlan(entry, this.edition));
     const stored = { ...known, clock: await redoLog(home.entry, known.clock) };
-    const found = { stored, disks: await disksOf(home, stored, this.#options.locks) };
+    // This thread decodes the checkpoint while the browser reads the disks.
+    const [checkpoint, onDisks] = await Promise.all([
+      read.ok ? checkpointBefore(home.entry, stored.clock.at, this.#options.engine) : null,
+      disksOf(home, stored, this.#options.locks),
+    ]);
+    const found = { stored, disks: onDisks, checkpoint };
     const ended = read.ok
       ? await this.#again(home, found)
       : ({ why: 'unreadable', reason: read.reason } as const);
@@ -433,12 +438,11 @@ export class RunningCluster {
   /** Null: history goes on. Else why it does not. */
   async #again(
     home: Home,
-    found: Omit<Found, 'checkpoint'>,
+    found: Found,
   ): Promise<{ readonly why: NewHistory; readonly reason: string | null } | null> {
     const { isAsLeft, startAgain } = await this.loadSoon();
-    const { head, clock } = found.stored;
-    const { build, engine } = this.#options;
-    const checkpoint = await checkpointBefore(home.entry, clock.at, engine);
+    const { stored, checkpoint } = found;
+    const { build } = this.#options;
     let reason = '';
     // If the checkpoint does not lead to what the disks hold, the whole history still may.
     const ways: Partial<Found>[] = checkpoint === null ? [{}] : [{ checkpoint }, {}];
@@ -460,6 +464,6 @@ export class RunningCluster {
         if (isFinal) throw error;
         reason = error instanceof ReplayRefused ? misfitWords(error.misfit) : reasonOf(error);
       }
-    return { why: head.build === build ? 'disks-differ' : 'other-build', reason };
+    return { why: stored.head.build === build ? 'disks-differ' : 'other-build', reason };
   }
 }

@@ -2,24 +2,40 @@
 // generation that the cluster has not reached, and the next tab finishes the move from the stored commands.
 
 import { recordingOn, type WithShelf } from '../../lab/histories/shelf.ts';
-import { rowsOn } from './kept-histories.ts';
+import type { Home } from '../storage/cluster-list.ts';
+import { dropGeneration } from './generations.ts';
+import { reassignGeneration, rowsOn } from './kept-histories.ts';
 import { startFromRecording, whole } from './live-cluster.ts';
 import type { NextGeneration, RunningCluster } from './running-cluster.ts';
 import { RerunEnded } from './switch-refusals.ts';
 
+interface Move {
+  readonly shelf: WithShelf;
+  readonly from: Home;
+  readonly generation: number;
+}
+
 /** True if the cluster now runs in `generation`. Otherwise it stays in its old history, and the new one is kept. */
 export async function finishMove(
   cluster: RunningCluster,
-  { shelf, generation }: { readonly shelf: WithShelf; readonly generation: number },
+  { shelf, from, generation }: Move,
   { prepare, flip }: NextGeneration,
 ): Promise<boolean> {
-  const row = (await rowsOn(shelf)).find((each) => each.generation === generation);
+  const rows = await rowsOn(shelf);
+  const row = rows.find((each) => each.generation === generation);
   if (row === undefined) return false;
+  const complete = async (): Promise<void> => {
+    // A generation that no history claims was being overwritten (reuse-generation.ts), so it has nothing to keep.
+    if (rows.every((each) => each.generation !== from.entry.generation)) await dropGeneration(from);
+    await flip();
+  };
   try {
     const read = await shelf('read', (open) => recordingOn(open, row.key));
     if (read.ok) {
       const home = await prepare();
-      await cluster.run((around) => whole(startFromRecording(home, read.recording, around), flip));
+      await cluster.run((around) =>
+        whole(startFromRecording(home, read.recording, around), complete),
+      );
       return true;
     }
   } catch (error) {
@@ -31,6 +47,6 @@ export async function finishMove(
 
 /** Frees the generation's number for another use. */
 export async function cancelMove(shelf: WithShelf, generation: number): Promise<void> {
-  for (const { generation: its, ...row } of await rowsOn(shelf))
-    if (its === generation) await shelf('write', (open) => open.put(row));
+  const isMarked = (await rowsOn(shelf)).some((row) => row.generation === generation);
+  if (isMarked) await reassignGeneration(shelf, generation, null);
 }

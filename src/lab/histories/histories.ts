@@ -152,7 +152,7 @@ export class Histories<D extends Draft = Draft> {
     { conductor }: Draft,
     facts: Partial<Pick<NumberedHistory, 'name' | 'line' | 'from'>>,
   ): ReturnType<Rows> {
-    const all = [...rows.filter(({ key }) => key !== live.key), live];
+    const all = [...rows.filter((row) => row.key !== live.key), live];
     if (all.length >= HISTORIES_MAX)
       return refuse(
         t(
@@ -164,8 +164,11 @@ export class Histories<D extends Draft = Draft> {
     const host = this.#host;
     const commands = sharedCommands(host.conductor().recording(), conductor.recording());
     const number = nextNumber(all);
+    let key = `branch-${host.generations().next}-${number}`;
+    // Both numbers can come again, if a tab ended during a change of history and that history's number was then freed.
+    while (all.some((row) => row.key === key)) key += '+';
     const entered = {
-      key: `branch-${host.generations().next}-${number}`,
+      key,
       kept: host.date(),
       number,
       kind: 'earlier' as const,

@@ -1,0 +1,53 @@
+// Compares two images of a disk, and finds the writes that turn one into the other. Two histories share most of their
+// rows, and IndexedDB takes far longer to write a row than to read it.
+
+import { equalPlain, type Plain } from '../../base/plain.ts';
+import { orderOf } from '../../sim/memory-disk.ts';
+import {
+  DISK_STORES,
+  type DiskImage,
+  type DiskKey,
+  type DiskOp,
+  type DiskStore,
+} from '../../tikv/disk.ts';
+
+type Rows = NonNullable<DiskImage[DiskStore]>;
+
+/** Like a digest, this ignores the order of fields. It is much quicker than computing two. */
+export const isSameImage = (a: DiskImage, b: DiskImage): boolean =>
+  DISK_STORES.every((store) => areSameRows(a[store] ?? [], b[store] ?? []));
+
+const areSameRows = (a: Rows, b: Rows): boolean =>
+  a.length === b.length &&
+  a.every((row, i) => equalPlain(row[0], b[i]?.[0]) && equalPlain(row[1], b[i]?.[1]));
+
+/** Applying these writes twice gives the same disk as applying them once. */
+export const changesBetween = (before: DiskImage, after: DiskImage): DiskOp[] =>
+  DISK_STORES.flatMap((store) => changesIn(store, before[store] ?? [], after[store] ?? []));
+
+/** Walks through both lists in key order. Neighbors that have to go are deleted as one range. */
+function changesIn(store: DiskStore, before: Rows, after: Rows): DiskOp[] {
+  const ops: DiskOp[] = [];
+  let next = 0;
+  /** Deletes the stored rows from `next` up to this key. */
+  const deleteUpTo = (to: DiskKey | null): void => {
+    const first = before[next];
+    const end = to === null ? null : orderOf(to);
+    while (next < before.length && (end === null || orderOf(before[next]![0]) < end)) next += 1;
+    if (first !== undefined && first !== before[next])
+      ops.push({ type: 'delete-range', store, from: first[0], to });
+  };
+  for (const [key, value] of after) {
+    deleteUpTo(key);
+    const stored = before[next];
+    const isStored = stored !== undefined && equalPlain(stored[0], key);
+    if (isStored) next += 1;
+    if (!isStored || !isSameValue(stored[1], value)) ops.push({ type: 'put', store, key, value });
+  }
+  deleteUpTo(null);
+  return ops;
+}
+
+/** Here the order of fields counts, because it can reach the journal. (determinism.md#canonical-hash) */
+const isSameValue = (a: Plain, b: Plain): boolean =>
+  a === b || JSON.stringify(a) === JSON.stringify(b);
