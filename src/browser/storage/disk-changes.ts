@@ -32,8 +32,8 @@ function changesIn(store: DiskStore, before: Rows, after: Rows): DiskOp[] {
   /** Deletes the stored rows from `next` up to this key. */
   const deleteUpTo = (to: DiskKey | null): void => {
     const first = before[next];
-    const end = to === null ? null : orderOf(to);
-    while (next < before.length && (end === null || orderOf(before[next]![0]) < end)) next += 1;
+    if (to === null) next = before.length;
+    else while (next < before.length && orderOf(before[next]![0]) < orderOf(to)) next += 1;
     if (first !== undefined && first !== before[next])
       ops.push({ type: 'delete-range', store, from: first[0], to });
   };
