@@ -22,16 +22,18 @@ import type { ReplicaAsked, ReplicaDisk } from '../../projections/pictures/insid
 import type { Cut } from '../../sim/replay.ts';
 import type { Allowance } from '../../lab/commands/allowance.ts';
 
+export type Rerun = 'own' | 'opened' | 'trial';
+
 /** The page's phase. Every phase except `running` is drawn over the cluster or in its place. */
 export type Phase =
   | { readonly name: 'starting' }
   /**
-   * A recording is run again in memory, `done` of `of` virtual microseconds: one's own after a reload, or one that is
-   * being opened. Records come meanwhile.
+   * A recording is run again in memory, `done` of `of` virtual microseconds: one's own after a reload, one that is
+   * being opened, or a copy on which an action is tried first. Records come meanwhile.
    */
   | {
       readonly name: 'rerunning';
-      readonly whose: 'own' | 'opened';
+      readonly whose: Rerun;
       readonly done: Micros;
       readonly of: Micros;
     }

@@ -23,7 +23,7 @@ import { clock } from '../../projections/state/format.ts';
 import { rebase } from '../../sim/rebase.ts';
 import type { Cut } from '../../sim/replay.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import { RECORDS_KEPT, type Act, type Acted } from '../protocol/session-types.ts';
+import { RECORDS_KEPT, type Act, type Acted, type Rerun } from '../protocol/session-types.ts';
 import { DamagedData, isQuotaExceeded } from '../protocol/stored.ts';
 import { nextOf, type ClusterEntry } from '../storage/cluster-list.ts';
 import { disksByName } from '../storage/fill-disks.ts';
@@ -54,7 +54,7 @@ interface Cluster extends Rehearser {
   readonly outbox: Outbox;
   set(change: Partial<EngineState>): void;
   told(): Promise<unknown> | null;
-  progress(quietMs: number): (done: Micros, of: Micros) => Promise<void>;
+  progress(quietMs: number): (done: Micros, of: Micros, whose?: Rerun) => Promise<void>;
   enter(rehearsal: Rehearsal, live: LiveCluster): Running;
   stop(running: Running): Promise<void>;
 }
@@ -160,6 +160,9 @@ async function answerOf(lab: LabCore, act: Act): Promise<RunAnswer | null> {
   return runLine(lab, act.line, act.allowance).finally(() => (lab.histories = histories));
 }
 
+/** A notice takes room from the picture, which is not worth it for a short wait after a click. */
+const TRIAL_QUIET_MS = 2000;
+
 /** Takes the cluster from one history to another. */
 class Moves {
   settling: Promise<void> = Promise.resolve();
@@ -200,7 +203,11 @@ class Moves {
     const old = must(cluster.running, 'a running cluster');
     const parting = partingOf(old.lab.conductor.recording(), destination) ?? 0;
     try {
-      const rehearsal = await rehearse(cluster, old, destination, cluster.progress(QUIET_MS));
+      const whose = destination.isTrial ? 'trial' : 'opened';
+      const progress = cluster.progress(destination.isTrial ? TRIAL_QUIET_MS : QUIET_MS);
+      const rehearsal = await rehearse(cluster, old, destination, (done, of) =>
+        progress(done, of, whose),
+      );
       const { conductor, dropped, readers } = rehearsal;
       const kept = destination.without ?? conductor.commands.length;
       const fenced = this.fenceProblem(parting, kept);

@@ -27,7 +27,7 @@ import { Outbox } from './outbox.ts';
 import type { Playback } from './playback.ts';
 import { STARTING, type EngineState, type News } from '../protocol/protocol.ts';
 import type { StoredSession } from '../storage/session-db.ts';
-import type { NewHistory, Notice } from '../protocol/session-types.ts';
+import type { NewHistory, Notice, Rerun } from '../protocol/session-types.ts';
 import { DamagedData, isQuotaExceeded, reasonOf } from '../protocol/stored.ts';
 import { Readers, type Known } from './readers.ts';
 import type { Rehearsal } from './rehearsal.ts';
@@ -230,7 +230,7 @@ export class RunningCluster {
   /** Shows the progress of a replay once it has run for `quietMs`, and throws RerunEnded if you cancel it. */
   progress(quietMs = 0) {
     const toldSeldom = this.#seldom(quietMs);
-    return async (done: Micros, of: Micros, whose: 'own' | 'opened' = 'opened'): Promise<void> => {
+    return async (done: Micros, of: Micros, whose: Rerun = 'opened'): Promise<void> => {
       await this.outbox.room();
       await toldSeldom(() => this.set({ phase: { name: 'rerunning', whose, done, of } }));
       const ended = this.#rerunEnds;

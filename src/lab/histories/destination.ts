@@ -14,6 +14,8 @@ export interface Destination {
   readonly recording: Recording;
   readonly cut?: Cut;
   readonly without?: number;
+  /** The copy only tries an action out, and never becomes the live history. */
+  readonly isTrial?: true;
 }
 
 /** How many commands two recordings have in common; null if they begin with different clusters. */

@@ -132,7 +132,10 @@ export class Histories<D extends Draft = Draft> {
    * original. The copy continues with the given edition (version) of the engine.
    */
   async draftOfNow(edition: number): Promise<D | null> {
-    const made = await this.#host.draft({ recording: this.#host.conductor().recording() });
+    const made = await this.#host.draft({
+      recording: this.#host.conductor().recording(),
+      isTrial: true,
+    });
     if (!made.ok) return null;
     made.draft.conductor.goLive(edition);
     return made.draft;

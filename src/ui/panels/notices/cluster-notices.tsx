@@ -115,15 +115,24 @@ function Replays() {
     ),
     run: () => session.skipRerun(),
   };
+  const ways = {
+    own: skip,
+    opened: { label: t('Cancel'), run: skip.run },
+    trial: { label: t('Act without trying'), run: skip.run },
+  };
   return (
     <>
       {phase.name === 'rerunning' && (
         <Lasting
           topic="replay"
           {...waiting}
-          text={t('Replaying the history.')}
+          text={
+            phase.whose === 'trial'
+              ? t('Trying your action on a copy of the cluster first.')
+              : t('Replaying the history.')
+          }
           progress={{ ...phase, label: t('Replayed') }}
-          buttons={[phase.whose === 'own' ? skip : { label: t('Cancel'), run: skip.run }]}
+          buttons={[ways[phase.whose]]}
         />
       )}
       {filling !== null && (
