@@ -8,6 +8,7 @@ import type { StoreInfo } from '../../tikv/pd/message.ts';
 import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import { foldRecoveryStage, forgetRecovery } from './fold-recovery.ts';
 import { dropMergeOrders } from './fold-merge.ts';
+import { markReplicaMove } from './fold-moves.ts';
 import { foldPdRefusal } from './undo.ts';
 import { own, ownEntry, type Own } from '../state/copy-on-write.ts';
 import { ENDED_OPERATORS_KEPT, operatorOn, type PdState } from '../state/pd.ts';
@@ -104,6 +105,7 @@ function foldOperator(world: World, pd: Own<PdState>, at: Micros, event: PdEvent
     state.step = event.step + 1;
     state.rejected = null;
     own(world, state, 'stepsAt').push(at);
+    markReplicaMove(world, at, state);
   }
   if (event.type !== 'pd/operator-ended') return;
   Object.assign(state, { status: event.status, endedAt: at, why: event.why });

@@ -19,6 +19,7 @@ import {
   markCampaign,
   termSpan,
 } from './fold-timeline.ts';
+import { markLeaderMove } from './fold-moves.ts';
 import {
   createReplica,
   destroyReplica,
@@ -163,6 +164,7 @@ export function foldRaft(world: World, at: Micros, store: NodeId, event: RaftEve
       replica.leaderId = replica.peer;
       replica.leader = store;
       replica.progress = [];
+      markLeaderMove(world, at, event.region, store);
       beginLeadership(world, replica, at, event.lastIndex);
       return;
     case 'raft/transfer-started':

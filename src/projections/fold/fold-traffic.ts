@@ -21,6 +21,7 @@ import {
 import type { World } from '../state/world.ts';
 import { trafficLoad } from '../topics/traffic/loads.ts';
 import { sampleWaits } from './fold-load-waits.ts';
+import { measureMoves } from './fold-moves.ts';
 import { foldVerdict } from './fold-verdict.ts';
 
 type EventOf<Type> = Extract<LoomEvent, { readonly type: Type }>;
@@ -72,6 +73,7 @@ function finishSecond(world: Own<World>): void {
     foldQueue(world, next * SECOND, store, length);
   const counts = { ...traffic.current, wanted: Math.round(traffic.current.wanted) };
   traffic.recent = [...traffic.recent.slice(1 - RECENT_KEPT), counts];
+  measureMoves(world, counts);
   traffic.current = newCounts(next);
   for (const [store, region] of traffic.arriving)
     ownReplicaCounts(world, store, region).served += 1;

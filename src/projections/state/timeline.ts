@@ -14,6 +14,7 @@ export interface Timeline {
   readonly faults: readonly FaultMark[];
   readonly splits: readonly SplitMark[];
   readonly merges: readonly MergeMark[];
+  readonly moves: readonly MoveMark[];
 }
 
 /** A term, from the first moment that anybody was in it. It ends where the next one begins. */
@@ -82,6 +83,25 @@ export interface MergeMark {
   readonly mergedAt: Micros | null;
   /** The last replica of the source is gone. Without `mergedAt`: the merge was rolled back, or never froze its source. */
   readonly endedAt: Micros | null;
+}
+
+/** A leader or a replica went to another store while a load ran. */
+export interface MoveMark {
+  readonly at: Micros;
+  /** The Region as it was then. */
+  readonly region: Region;
+  readonly part: 'leader' | 'replica';
+  readonly from: NodeId;
+  readonly to: NodeId;
+  /** A move that PD made on request is the user's. */
+  readonly by: 'pd' | 'user';
+  /** How many seconds after the move have been measured. */
+  readonly seconds: number;
+  /** The requests that it took along in those seconds, out of all that the stores served. */
+  readonly requests: number;
+  readonly allRequests: number;
+  /** How many Regions shared those. */
+  readonly regions: number;
 }
 
 /** A command that broke, healed or changed something. */

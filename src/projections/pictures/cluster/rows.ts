@@ -16,6 +16,7 @@ import {
   mapRegions,
   withKind,
   type MappedRegion,
+  rangeName,
 } from '../../topics/cluster/region-map.ts';
 import type { Replica } from '../../state/raft.ts';
 import { untilChange } from '../../state/until-change.ts';
@@ -123,9 +124,3 @@ export const rowNames = ({ startKey, endKey }: Bounds): string[] =>
     const whole = rangeName({ from, to });
     return from === null ? whole : [...(i === 0 ? [whole] : []), t('from {from}', { from })];
   });
-
-/** The whole name of a range whose ends are already in words. */
-export function rangeName({ from, to }: Pick<MappedRegion, 'from' | 'to'>): string {
-  if (from === null) return to === null ? t('all keys') : t('before {to}', { to });
-  return to === null ? t('from {from} on', { from }) : t('{from} until {to}', { from, to });
-}

@@ -4,8 +4,8 @@ import { compareBytes } from '../../../base/bytes.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
 import { standingOf, type Standing } from '../../topics/raft/replica-status.ts';
-import { rangeName, replicasOn } from '../cluster/rows.ts';
-import { mapped } from '../../topics/cluster/region-map.ts';
+import { replicasOn } from '../cluster/rows.ts';
+import { mapped, rangeName } from '../../topics/cluster/region-map.ts';
 
 export interface HeldRegion {
   readonly region: RegionId;

@@ -52,6 +52,12 @@ export function keyText(bound: Bytes): string {
   return printable(prefixed && decodeBytes(bound) !== null ? plain.slice(1) : plain);
 }
 
+/** The whole name of a range whose ends are already in words. */
+export function rangeName({ from, to }: Pick<MappedRegion, 'from' | 'to'>): string {
+  if (from === null) return to === null ? t('all keys') : t('before {to}', { to });
+  return to === null ? t('from {from} on', { from }) : t('{from} until {to}', { from, to });
+}
+
 /** Where both kinds of keys exist, a border needs its kind, or the borders would seem out of order. */
 export function withKind(bound: Bytes, key: string | null): string | null {
   const space = keyOfBound(bound)?.space;

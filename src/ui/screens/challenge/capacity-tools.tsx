@@ -1,46 +1,39 @@
 // The tools of a challenge whose stores can be busy: split a Region, move a leader, add a store.
 
+import { DropdownMenu } from 'radix-ui';
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { rangeName } from '../../../projections/pictures/cluster/rows.ts';
-import { nodeName } from '../../../projections/state/format.ts';
+import { perSecond } from '../../../projections/pictures/cluster/traffic/traffic-words.ts';
+import { nodeName, series } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { leaderOf } from '../../../projections/topics/cluster/questions.ts';
-import { mapRegions } from '../../../projections/topics/cluster/region-map.ts';
+import { mapRegions, rangeName } from '../../../projections/topics/cluster/region-map.ts';
+import { measureTraffic } from '../../../projections/topics/traffic/measure.ts';
+import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import { useRealTime } from '../../actions/lesson/learn-time.ts';
 import { runLine } from '../../actions/tools.ts';
 import { Button } from '../../components/button.tsx';
-import type { IconName } from '../../components/icon.tsx';
 import { Menu, MenuItem } from '../../components/menu.tsx';
 import { useModel, useSession } from '../../state/cluster/live.ts';
 
-interface Choice {
-  readonly words: string;
-  readonly aside: string;
-  readonly line: string;
+interface Row {
+  readonly id: RegionId;
+  readonly range: string;
+  readonly load: string;
+  readonly leader: NodeId | null;
+  readonly voters: readonly NodeId[];
 }
 
-const splitsOf = (world: World): Choice[] =>
-  mapRegions(world).map((region) => ({
-    words: rangeName(region),
-    aside: t('Region {region}', { region: region.id }),
-    // Untranslated: This is a console line.
-    line: `try split r${region.id}`,
-  }));
-
-const movesOf = (world: World): Choice[] =>
-  mapRegions(world).flatMap((region) => {
-    const from = leaderOf(world, region.id)?.store;
-    if (from === undefined) return [];
-    return region.voters
-      .filter((to) => to !== from)
-      .map((to) => ({
-        words: rangeName(region),
-        aside: `${nodeName(from)} → ${nodeName(to)}`,
-        // Untranslated: This is a console line.
-        line: `transfer-leader r${region.id} ${to}`,
-      }));
+/** These are in the picture's order, and have its figures: those of the last second. */
+function rowsOf(world: World): Row[] {
+  const stores = Object.values(measureTraffic(world, 1).stores);
+  return mapRegions(world).map((region) => {
+    const { id, voters } = region;
+    const served = stores.reduce((sum, { replicas }) => sum + (replicas[id]?.served ?? 0), 0);
+    const leader = leaderOf(world, id)?.store ?? null;
+    return { id, range: rangeName(region), load: perSecond(served), leader, voters };
   });
+}
 
 export function CapacityTools({ allow }: { readonly allow: readonly string[] }): ReactNode {
   const session = useSession();
@@ -49,9 +42,15 @@ export function CapacityTools({ allow }: { readonly allow: readonly string[] }):
   const addStore = (): void => void runLine(session, 'try store');
   return (
     <>
-      {allow.includes('split') && <Chooser icon="cut" label={t('Split a Region')} of={splitsOf} />}
+      {allow.includes('split') && (
+        <Menu side="top" opener={<Button icon="cut">{t('Split a Region')}</Button>}>
+          <Splits />
+        </Menu>
+      )}
       {allow.includes('transfer-leader') && (
-        <Chooser icon="right" label={t('Move a leader')} of={movesOf} />
+        <Menu side="top" opener={<Button icon="right">{t('Move a leader')}</Button>}>
+          <LeaderMoves />
+        </Menu>
       )}
       {allow.includes('join') && (
         <Button icon="add" onClick={addStore}>
@@ -62,22 +61,42 @@ export function CapacityTools({ allow }: { readonly allow: readonly string[] }):
   );
 }
 
-interface ChooserProps {
-  readonly icon: IconName;
-  readonly label: string;
-  readonly of: (world: World) => Choice[];
+function Splits(): ReactNode {
+  const session = useSession();
+  // Untranslated: This is a console line.
+  const split = (id: RegionId): void => void runLine(session, `try split r${id}`);
+  return useModel(rowsOf).map(({ id, range, load }) => (
+    <MenuItem key={id} icon="cut" aside={load} onSelect={() => split(id)}>
+      {range}
+    </MenuItem>
+  ));
 }
 
-function Chooser({ icon, label, of }: ChooserProps): ReactNode {
+/** Each Region has one line, which ends with the stores that could lead it. */
+function LeaderMoves(): ReactNode {
   const session = useSession();
-  const choices = useModel(of);
-  return (
-    <Menu side="top" opener={<Button icon={icon}>{label}</Button>}>
-      {choices.map(({ words, aside, line }) => (
-        <MenuItem key={line} icon={icon} aside={aside} onSelect={() => void runLine(session, line)}>
-          {words}
-        </MenuItem>
-      ))}
-    </Menu>
+  // Untranslated: This is a console line.
+  const move = (id: RegionId, to: NodeId): void =>
+    void runLine(session, `transfer-leader r${id} ${to}`);
+  return useModel(rowsOf).map(
+    ({ id, range, load, leader, voters }) =>
+      leader !== null && (
+        <div key={id} className="leader-moves" role="group">
+          {range}
+          <small>{t('{load} on {store}', { load, store: nodeName(leader) })}</small>
+          {voters
+            .filter((to) => to !== leader)
+            .map((to) => (
+              <DropdownMenu.Item
+                key={to}
+                className="menu-item"
+                aria-label={series([range, load, `${nodeName(leader)} → ${nodeName(to)}`])}
+                onSelect={() => move(id, to)}
+              >
+                → {nodeName(to)}
+              </DropdownMenu.Item>
+            ))}
+        </div>
+      ),
   );
 }

@@ -10,7 +10,8 @@ import {
   type MapEntry,
   type MapKey,
 } from '../../../projections/topics/pd/ordered-map.ts';
-import { endsOf, rangeName } from '../../../projections/pictures/cluster/rows.ts';
+import { endsOf } from '../../../projections/pictures/cluster/rows.ts';
+import { rangeName } from '../../../projections/topics/cluster/region-map.ts';
 import type { CachedRegion, Operation, Try } from '../../../projections/state/clients.ts';
 import { capital, clock, nodeName, shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';

@@ -8,7 +8,7 @@ import {
   type MapKey,
   type OrderedMap,
 } from '../../../projections/topics/pd/ordered-map.ts';
-import { rangeName } from '../../../projections/pictures/cluster/rows.ts';
+import { rangeName } from '../../../projections/topics/cluster/region-map.ts';
 import { capital, counted, shown } from '../../../projections/state/format.ts';
 import { Button } from '../../components/button.tsx';
 import { useModel } from '../../state/cluster/live.ts';

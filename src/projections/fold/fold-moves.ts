@@ -1,0 +1,88 @@
+// Marks each leader and replica that moves under a load, and measures how much of the load it takes along.
+
+import { SECOND, storeNode, type Micros, type NodeId, type RegionId } from '../../tikv/ids.ts';
+import { own } from '../state/copy-on-write.ts';
+import { operatorOn, type OperatorState } from '../state/pd.ts';
+import { addMark, type MoveMark } from '../state/timeline.ts';
+import type { Counts } from '../state/traffic.ts';
+import type { World } from '../state/world.ts';
+import { mapRegions } from '../topics/cluster/region-map.ts';
+
+/** A move is measured afterward, because a Region that a split has just made has no earlier counts. */
+const MEASURED_SECONDS = 5;
+
+type Move = Pick<MoveMark, 'at' | 'part' | 'from' | 'to' | 'by'>;
+
+function markMove(world: World, id: RegionId, move: Move): void {
+  const region = world.regions[id]?.region;
+  if (region === undefined || world.traffic.demand.rate === 0) return;
+  const moves = own(world, own(world, world, 'timeline'), 'moves');
+  addMark(moves, { ...move, region, seconds: 0, requests: 0, allRequests: 0, regions: 0 });
+}
+
+const moverOf = ({ plan }: OperatorState): MoveMark['by'] =>
+  plan.reason.type === 'asked' ? 'user' : 'pd';
+
+/** Call it before the new leader's term is marked. An election that nobody ordered is not a move. */
+export function markLeaderMove(world: World, at: Micros, region: RegionId, to: NodeId): void {
+  const last = world.timeline.terms[region]?.findLast(({ leader }) => leader !== null);
+  if (!last?.leader || last.leader === to) return;
+  const move = { at, part: 'leader', from: last.leader, to } as const;
+  const operator = operatorOn(world.pd, region);
+  const step = operator?.plan.steps[operator.step];
+  const targets = step?.type === 'TransferLeader' ? (step.toStores ?? [step.toStore]) : [];
+  if (operator !== null && targets.map(storeNode).includes(to))
+    return markMove(world, region, { ...move, by: moverOf(operator) });
+  const isAsked = world.deeds.list.some(
+    ({ at: givenAt, command }) =>
+      command.type === 'admin' &&
+      command.region === region &&
+      command.request.type === 'transfer-leader' &&
+      storeNode(command.request.to) === to &&
+      givenAt >= (last.leaderFrom ?? 0),
+  );
+  if (isAsked) markMove(world, region, { ...move, by: 'user' });
+}
+
+/** Call it when an operator has finished a step. A replica's work leaves a store only when the old peer is removed. */
+export function markReplicaMove(world: World, at: Micros, operator: OperatorState): void {
+  const { steps, regionId } = operator.plan;
+  const step = steps[operator.step - 1];
+  if (step?.type !== 'RemovePeer') return;
+  const place = steps.filter(({ type }) => type === 'RemovePeer').indexOf(step);
+  const added = steps.filter((each) => each.type === 'AddLearner')[place];
+  if (added === undefined) return;
+  const [from, to] = [storeNode(step.fromStore), storeNode(added.toStore)];
+  markMove(world, regionId, { at, part: 'replica', from, to, by: moverOf(operator) });
+}
+
+/** Adds a finished second to the moves that came shortly before it. */
+export function measureMoves(world: World, counts: Counts): void {
+  const begin = counts.second * SECOND;
+  const { moves } = world.timeline;
+  const first = moves.findLastIndex(({ at }) => at <= begin - MEASURED_SECONDS * SECOND) + 1;
+  for (const [i, move] of moves.slice(first).entries()) {
+    if (move.at > begin) return;
+    const replicas = Object.values(counts.stores).flatMap((store) => Object.values(store.replicas));
+    own(world, own(world, world, 'timeline'), 'moves')[first + i] = {
+      ...move,
+      seconds: move.seconds + 1,
+      requests: move.requests + requestsOf(world, move, counts),
+      allRequests: replicas.reduce((sum, { served }) => sum + served, move.allRequests),
+      regions: mapRegions(world).length,
+    };
+  }
+}
+
+/** A leader brings its Region's requests. A follower brings only the writes, and the reads that it serves itself. */
+function requestsOf(
+  world: World,
+  { region: { id }, part, to }: MoveMark,
+  { stores }: Counts,
+): number {
+  const replicas = Object.values(stores).flatMap((store) => store.replicas[id] ?? []);
+  if (part === 'leader') return replicas.reduce((sum, { served }) => sum + served, 0);
+  const leads = world.replicas[to]?.[id]?.role === 'leader';
+  const reads = leads ? 0 : (stores[to]?.replicas[id]?.served ?? 0);
+  return reads + Math.max(0, ...replicas.map(({ copied }) => copied));
+}

@@ -1,0 +1,50 @@
+import { expect, test } from 'vitest';
+import type { Lab } from '../../../lab/lab.ts';
+import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { creditSentences, moveCredits } from './moves.ts';
+
+const settings = {
+  'replication.max-replicas': 3,
+  'schedule.leader-schedule-limit': 0,
+  'schedule.region-schedule-limit': 0,
+  'schedule.hot-region-schedule-limit': 0,
+};
+
+/** S1 leads the only Region, and PD moves nothing by itself. */
+async function after(load: string, lines: readonly string[]): Promise<Lab> {
+  const lab = await labOf(7, { stores: 3, settings });
+  await runAll(lab, ['wait 4s']);
+  await lab.run('transfer-leader r1 s1');
+  await runAll(lab, ['wait 1s', load, ...lines.flatMap((line) => [line, 'wait 2s']), 'wait 3s']);
+  return lab;
+}
+
+const READS = 'load traffic 5/s --reads 100';
+
+test.each([
+  [
+    'two steps are one move',
+    READS,
+    ['transfer-leader r1 s2', 'transfer-leader r1 s3'],
+    ['leader s1 s3'],
+  ],
+  ['a round trip is none', READS, ['transfer-leader r1 s2', 'transfer-leader r1 s1'], []],
+  ['an election is none', READS, ['kill s1', 'wait 3s'], []],
+  ['a follower carries no reads', READS, ['join s4', 'operator add transfer-peer r1 s2 s4'], []],
+  [
+    'a follower carries writes',
+    'load traffic 5/s',
+    ['join s4', 'operator add transfer-peer r1 s2 s4'],
+    ['replica s2 s4'],
+  ],
+])('%s', async (_name, load, lines, moves) => {
+  const { carried } = moveCredits((await after(load, lines)).world, 0, Infinity);
+  expect(carried.map(({ part, from, to }) => `${part} ${from} ${to}`)).toEqual(moves);
+});
+
+test('a move that you ask PD for is yours, and has the Region’s measured rate', async () => {
+  const { world } = await after(READS, ['operator add transfer-leader r1 s2']);
+  expect(creditSentences(moveCredits(world, 0, Infinity))).toEqual([
+    'You moved the leader of “all keys” from S1 to S2, and with it 5 requests a second.',
+  ]);
+});

@@ -1,0 +1,98 @@
+// Which moves of leaders and replicas took load with them and who made them, as facts and in words.
+
+import { t } from '../../../language/translate.ts';
+import type { Micros } from '../../../tikv/ids.ts';
+import { regionsOverlap } from '../../../tikv/raftstore/region.ts';
+import { listed, nodeName } from '../../state/format.ts';
+import type { MoveMark } from '../../state/timeline.ts';
+import type { StableWorld } from '../../state/world.ts';
+import { mapped, rangeName } from '../cluster/region-map.ts';
+
+/** One second's count is mostly chance. */
+const LEAST_SECONDS = 2;
+/** This share of all requests is a load. Among many Regions, so is half of an even share. */
+const BUSY_SHARE = 0.08;
+/** More moves than this are counted, not named. */
+const MOST_NAMED = 2;
+
+const isMeasured = ({ seconds, allRequests }: MoveMark): boolean =>
+  seconds >= LEAST_SECONDS && allRequests > 0;
+
+export const carriesLoad = (move: MoveMark): boolean =>
+  isMeasured(move) && move.requests >= move.allRequests * Math.min(BUSY_SHARE, 0.5 / move.regions);
+
+export interface MoveCredits {
+  /** The moves that took load along, and still held at the end. */
+  readonly carried: readonly MoveMark[];
+  /** The user's moves that took almost none. */
+  readonly idle: readonly MoveMark[];
+}
+
+export function moveCredits({ timeline }: StableWorld, from: Micros, to: Micros): MoveCredits {
+  // A move in the last moments came too late to matter, so it does not cancel an earlier one either.
+  const moves = timeline.moves.filter(
+    (move) => move.at >= from && move.at <= to && isMeasured(move),
+  );
+  return {
+    carried: moves.filter(carriesLoad).reduce(withMove, []),
+    idle: moves.filter((move) => move.by === 'user' && !carriesLoad(move)),
+  };
+}
+
+/** Adds a move to those that still hold. One mover's steps count as one move, and a round trip as none. */
+function withMove(held: readonly MoveMark[], move: MoveMark): readonly MoveMark[] {
+  const { part, from, region } = move;
+  const before = held.findLast(
+    (each) => each.part === part && each.to === from && regionsOverlap(each.region, region),
+  );
+  if (before === undefined) return [...held, move];
+  const others = held.filter((each) => each !== before);
+  // The earlier move took the whole range along, which was not enough if a part had to move again.
+  if (before.region.epoch.version !== region.epoch.version) return [...others, move];
+  if (before.from === move.to) return others;
+  return before.by === move.by ? withMove(others, { ...move, from: before.from }) : [...held, move];
+}
+
+const rangeOf = ({ region }: MoveMark): string => rangeName(mapped(region));
+
+export function creditSentences({ carried, idle }: MoveCredits): string[] {
+  const movers = [...new Set(carried.map(({ by }) => by))];
+  return [
+    ...movers.flatMap((by) => {
+      const moves = carried.filter((move) => move.by === by);
+      return moves.length > MOST_NAMED ? countedWords(by, moves) : moves.map(carriedWords);
+    }),
+    ...idle.map((move) =>
+      t('Your move of “{range}” changed little, because that Region was nearly idle.', {
+        range: rangeOf(move),
+      }),
+    ),
+  ];
+}
+
+const carriedWords = (move: MoveMark): string =>
+  t(
+    '{by, select, pd {PD} other {You}} moved {part, select, leader {the leader} other {a replica}} of “{range}” from {from} to {to}, and with it {rate, plural, one {# request} other {# requests}} a second.',
+    {
+      by: move.by,
+      part: move.part,
+      range: rangeOf(move),
+      from: nodeName(move.from),
+      to: nodeName(move.to),
+      rate: Math.round(move.requests / move.seconds),
+    },
+  );
+
+function countedWords(by: MoveMark['by'], moves: readonly MoveMark[]): string {
+  const leaders = moves.filter(({ part }) => part === 'leader').length;
+  const replicas = moves.length - leaders;
+  const counts = [
+    replicas > 0 && t('{count, plural, one {# replica} other {# replicas}}', { count: replicas }),
+    leaders > 0 && t('{count, plural, one {# leader} other {# leaders}}', { count: leaders }),
+  ];
+  return t('{by, select, pd {PD} other {You}} moved {counts} of busy Regions to {stores}.', {
+    by,
+    counts: listed(counts.filter((words) => words !== false)),
+    stores: listed([...new Set(moves.map(({ to }) => to))].toSorted().map(nodeName)),
+  });
+}
