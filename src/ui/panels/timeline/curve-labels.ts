@@ -1,11 +1,18 @@
-// The labels above the curves. A change of traffic says only what changed, and stores that join together share a label. Pure.
+// The labels of the curves' marks. A change of traffic says only what changed. Stores that join together share a label, and so
+// do PD's moves that follow each other closely. Pure.
 
+import { must } from '../../../base/assert.ts';
+import { textWidth } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
-import { series } from '../../../projections/state/format.ts';
+import { nodeName, series } from '../../../projections/state/format.ts';
+import type { MoveMark } from '../../../projections/state/timeline.ts';
+import { carriesLoad } from '../../../projections/topics/pd/moves.ts';
+import type { TimelineWindow } from '../../state/selection/timeline-window.ts';
 import type { World } from '../../../projections/state/world.ts';
 import type { Command } from '../../../sim/command.ts';
 import type { Load } from '../../../tikv/client/load.ts';
 import { trafficOptions } from '../../../tikv/client/traffic.ts';
+import type { TimelineLayout } from './timeline-layout.ts';
 import type { CommandModel } from './timeline-model.ts';
 import { SECOND } from '../../../tikv/ids.ts';
 
@@ -31,6 +38,42 @@ export function curveLabels(
       (each) => each.at < at && ['load', 'load-stop'].includes(each.command.type),
     );
     return { ...mark, text: changeWords(load, trafficIn(before?.command) ?? load) };
+  });
+}
+
+/** The moves that PD made by itself within the window, and that took load along. */
+export const pdMovesIn = ({ timeline }: World, { from, to }: TimelineWindow): MoveMark[] =>
+  timeline.moves.filter(
+    (move) => move.by === 'pd' && move.at >= from && move.at <= to && carriesLoad(move),
+  );
+
+/** Moves share a label unless this many pixels lie between them, which is room for the shortest one. */
+const LEAST_GAP = 32;
+
+export interface MoveLabel {
+  /** The label ends here, just before its first move. */
+  readonly x: number;
+  readonly text: string;
+  /** As much of the text as has room. */
+  readonly shown: string;
+}
+
+export function moveLabels(moves: readonly MoveMark[], layout: TimelineLayout): MoveLabel[] {
+  const xs = moves.map(({ at }) => layout.x(at));
+  const firsts = xs.flatMap((x, i) => (x - (xs[i - 1] ?? -Infinity) >= LEAST_GAP ? i : []));
+  return firsts.map((first, i) => {
+    const { at, part, to } = must(moves[first], 'a move');
+    const count = (firsts[i + 1] ?? moves.length) - first;
+    const text =
+      count > 1
+        ? t('PD: {count} moves', { count })
+        : t('PD: {part, select, leader {lead} other {replica}} to {store}', {
+            part,
+            store: nodeName(to),
+          });
+    const x = layout.x(at) - 4;
+    const fits = x - textWidth(text, 12) >= (xs[first - 1] ?? layout.left);
+    return { x, text, shown: fits ? text : nodeName('pd') };
   });
 }
 

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import type { MoveMark } from '../../../projections/state/timeline.ts';
 import type { TrafficSecond } from '../../../projections/state/traffic.ts';
 import { newWorld, type World } from '../../../projections/state/world.ts';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
@@ -6,7 +7,7 @@ import { timelineWindow } from '../../state/selection/timeline-window.ts';
 import { layoutTimeline } from './timeline-layout.ts';
 import { timelineModel } from './timeline-model.ts';
 import { hasCurves } from './use-curves.ts';
-import { curveLabels } from './curve-labels.ts';
+import { curveLabels, moveLabels } from './curve-labels.ts';
 import { curvePaths, curveRows, curvesSpan, secondBefore, wantedLabel } from './curves-model.ts';
 
 const layout = layoutTimeline({ from: 0, to: 60e6 }, { width: 600, left: 0, rightMargin: 0 });
@@ -71,4 +72,15 @@ test('the label of the wanted requests keeps its number at the right edge', () =
   const labelAt = (second: number) => wantedLabel(secondOf(second, 50, 1), layout);
   expect(labelAt(10)).toEqual({ words: '100 wanted', x: 126, isAfter: true });
   expect(labelAt(55)).toEqual({ words: '100 wanted', x: 554, isAfter: false });
+});
+
+test('PD’s moves share a label when they are close, and shorten it where it has no room', () => {
+  const moves = [20, 21, 25, 50].map(
+    (at) => ({ at: at * 1e6, part: 'leader', to: 's2' }) as MoveMark,
+  );
+  expect(moveLabels(moves, layout).map(({ shown }) => shown)).toEqual([
+    'PD: 2 moves',
+    'PD',
+    'PD: lead to S2',
+  ]);
 });

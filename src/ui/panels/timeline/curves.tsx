@@ -3,8 +3,9 @@
 import { memo, useMemo, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { duration, series } from '../../../projections/state/format.ts';
+import type { MoveMark } from '../../../projections/state/timeline.ts';
 import type { TrafficSecond } from '../../../projections/state/traffic.ts';
-import { SECOND } from '../../../tikv/ids.ts';
+import { SECOND, type Micros } from '../../../tikv/ids.ts';
 import { Icon } from '../../components/icon.tsx';
 import { Patterns } from '../../drawing/patterns.tsx';
 import { useIsPast, useLive, useLiveModel, useModel } from '../../state/cluster/live.ts';
@@ -26,7 +27,7 @@ import { TimelineScrub } from './timeline-scrub.tsx';
 import type { TimelineViewProps } from './timeline-view.tsx';
 import { useTimelineWindow } from './use-window.ts';
 import { placeSteps, StepLeads, WhySteps } from './why-steps.tsx';
-import { curveLabels } from './curve-labels.ts';
+import { curveLabels, moveLabels, pdMovesIn } from './curve-labels.ts';
 import {
   curvePaths,
   curveRows,
@@ -57,6 +58,7 @@ export const Curves = memo(function Curves({
   );
   const rows = curveRows(height);
   const model = useMarks(layout);
+  const moves = moveLabels(model.moves, layout);
   const seconds = useLiveModel((world) => secondsIn(world, window), [window]);
   const marks = useWhyMarks((why) => why.marks);
   const { places, discs } = placeSteps(marks, layout, phone);
@@ -70,11 +72,24 @@ export const Curves = memo(function Curves({
         className="timeline-drawing curves"
         viewBox={viewBox}
         role="img"
-        aria-label={timelineSays(model)}
+        aria-label={timelineSays(model, moves)}
       >
         <Patterns prefix="timeline" />
         <Causes model={model} {...place} />
         <Plots seconds={seconds} {...place} />
+        {/* PD often moves right after a command, so its labels have a row of their own. */}
+        {moves.map(({ x, shown }) => (
+          <text
+            key={x}
+            className="curve-label"
+            data-move
+            x={x}
+            y={rows.time.foot - 3}
+            textAnchor="end"
+          >
+            {shown}
+          </text>
+        ))}
         {rows.axis !== null && <AxisTicks layout={layout} y={rows.axis} />}
         {isPast && <Gone {...place} />}
         {marks !== null && <StepLeads marks={marks} places={places} {...place} />}
@@ -107,24 +122,26 @@ export const Curves = memo(function Curves({
 /** A shorter time without a leader, as in a transfer, would be a speck. */
 const OUTAGE_FROM = SECOND / 2;
 
-function useMarks(layout: TimelineLayout): TimelineModel {
+type Marks = TimelineModel & { readonly moves: readonly MoveMark[] };
+
+function useMarks(layout: TimelineLayout): Marks {
   const scene = useScene();
   return useLiveModel(
     (world, now) => {
       const model = timelineModel(world, layout, { region: null, showsTerms: false });
       // A challenge's own commands would give away what the visitor has to find.
-      const shown = model.commands.filter(
-        ({ at }) => !scene.scene?.challenge || voiceAt(scene, at).actor === 'you',
-      );
+      const isShown = ({ at }: { readonly at: Micros }): boolean =>
+        !scene.scene?.challenge || voiceAt(scene, at).actor === 'you';
+      const commands = curveLabels(world, model.commands.filter(isShown));
       const bands = model.bands.filter(({ from, to }) => (to ?? now) - from >= OUTAGE_FROM);
-      return { ...model, bands, commands: curveLabels(world, shown) };
+      return { ...model, bands, commands, moves: pdMovesIn(world, layout.window).filter(isShown) };
     },
     [layout, scene],
   );
 }
 
-/** What may explain a bend: commands, splits, and the times in which a Region had no leader. */
-const Causes = ({ model, layout, rows }: PartProps): ReactNode => (
+/** What may explain a bend: commands, splits, PD's moves, and the times in which a Region had no leader. */
+const Causes = ({ model, layout, rows }: PartProps & { readonly model: Marks }): ReactNode => (
   <>
     {model.bands.map(({ key, ...band }) => (
       <GrowingBand
@@ -140,6 +157,10 @@ const Causes = ({ model, layout, rows }: PartProps): ReactNode => (
     <path
       className="curve-rule"
       d={model.splits.map(({ at }) => `M${layout.x(at)} ${rows.writes}v6`).join('')}
+    />
+    <path
+      className="curve-move"
+      d={model.moves.map(({ at }) => `M${layout.x(at)} ${rows.band - 4}V${rows.foot}`).join('')}
     />
     {model.commands.map(({ key, at, kind }) => (
       <path

@@ -100,13 +100,16 @@ export function borderWords({
       : t('R{region} split at {border}', { region, border });
 }
 
-export function timelineSays({ bands, splits, commands }: TimelineModel): string {
+export function timelineSays(
+  { bands, splits, commands }: TimelineModel,
+  more: readonly { readonly text: string }[] = [],
+): string {
   const marks = [
     ...bands.slice(-4).map(({ kind, texts: [text = ''] }) => {
       return kind === 'led' ? t('leader {leader}', { leader: text }) : text;
     }),
     ...splits.slice(-4).map(borderWords),
-    ...commands.slice(-4).map(({ text }) => text),
+    ...[...commands.slice(-4), ...more.slice(-4)].map(({ text }) => text),
   ];
   return marks.length === 0 ? t('Timeline') : t('Timeline: {marks}', { marks: series(marks) });
 }

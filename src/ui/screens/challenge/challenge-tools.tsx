@@ -280,7 +280,7 @@ export function Budget({ most }: { most: number | null }) {
   );
 }
 
-/** The safety checks are the referee. */
+/** The safety checks are the referee. It turns green only for a win, because a safe cluster may be far from the goal. */
 export function RefereeChip() {
   const broken = useAttempt((state) => state.attempt?.broken ?? NONE);
   const [first] = broken;
@@ -289,17 +289,22 @@ export function RefereeChip() {
   // The judges excuse what an unsafe recovery loses, but the promise to the client is still broken.
   const hasLost = useModel(({ recovery }) => hasLostEntries(recovery), []);
   const well = hasLost ? t('writes were lost, as the recovery warned') : t('no promise is broken');
-  const verdict = failed ? t('this attempt failed') : well;
+  const isSolved = useAttempt(({ winningRecord }) => winningRecord !== null);
+  // A challenge about capacity puts no promise at risk.
+  const isBusy = useScene(({ scene }) => scene !== null && hasBusyStores(scene));
+  const progress = isSolved ? t('the goal is met') : t('the goal is not met yet');
+  const verdict = failed ? t('this attempt failed') : isBusy && !hasLost ? progress : well;
+  const isNeutral = isWell && (hasLost || !isSolved);
   const { source } = useLive();
   const found = useSessionState().violations.find(({ violation }) => violation.name === first);
   return (
     <p
       className="referee"
       data-broken={!isWell || undefined}
-      data-excused={(isWell && hasLost) || undefined}
+      data-neutral={isNeutral || undefined}
       role="status"
     >
-      {!(isWell && hasLost) && <Icon name={isWell ? 'check' : 'close'} />}
+      {!isNeutral && <Icon name={isWell ? 'check' : 'close'} />}
       {t('Referee: {verdict}', { verdict: first === undefined ? verdict : brokenWords(first) })}
       {found !== undefined && (
         <button type="button" onClick={() => source.lookBack.toRecord(found.violation.record)}>

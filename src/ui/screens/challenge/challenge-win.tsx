@@ -2,12 +2,15 @@
 
 import { useEffect, type ReactNode } from 'react';
 import type { Challenge, Scene } from '../../../scenes/scene-format.ts';
-import { t } from '../../../language/translate.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import { creditSentences, moveCredits } from '../../../projections/topics/pd/moves.ts';
 import { sceneText } from '../../../scenes/scene-words.ts';
 import { ruleIdOf } from '../../../sim/broken-rules.ts';
 import { Icon } from '../../components/icon.tsx';
 import { openList, useRoute } from '../../navigation/navigate.ts';
 import { backTo } from '../../actions/lesson/scene-player.ts';
+import { useLiveModel } from '../../state/cluster/live.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
 import { noteSolved } from '../../state/library/progress.ts';
 import { useHintsRead } from './challenge-hints.tsx';
 import type { Attempt } from '../../../scenes/attempt.ts';
@@ -49,6 +52,7 @@ export function ChallengeWin({ scene, challenge, attempt }: Props): ReactNode {
           <strong>{t('Why it worked.')}</strong> {sceneText(scene, because)}
         </p>
       )}
+      <MoveCredits solvedAt={attempt.solvedAt ?? 0} />
       {rule !== undefined && (
         <p className="challenge-because">
           {t('Rule off: {rule}', { rule: sceneText(scene, rule.text) })}
@@ -64,6 +68,16 @@ export function ChallengeWin({ scene, challenge, attempt }: Props): ReactNode {
       </div>
     </>
   );
+}
+
+/** The author's reason cannot know what this attempt moved, or what PD did meanwhile. */
+function MoveCredits({ solvedAt }: { readonly solvedAt: number }): ReactNode {
+  const beganAt = useScene(({ steps }) => steps.at(-1)?.at ?? 0);
+  const words = useLiveModel(
+    (world) => paragraph(creditSentences(moveCredits(world, beganAt * 1000, solvedAt * 1000))),
+    [beganAt, solvedAt],
+  );
+  return words !== '' && <p className="challenge-because">{words}</p>;
 }
 
 function NextTask(): ReactNode {

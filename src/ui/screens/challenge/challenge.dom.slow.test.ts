@@ -174,7 +174,7 @@ test('busy stores get buttons for more capacity in place of a command line', asy
   expect([page.has('Command'), page.has('Split a Region')]).toEqual([false, false]);
 
   await page.click('Move a leader');
-  expect(page.texts('.menu-aside')).toEqual(['S1 → S2', 'S1 → S3']);
+  expect(page.texts('.leader-moves .menu-item')).toEqual(['→ S2', '→ S3']);
 
   await page.click(/S1 → S3/);
   await page.click('Add a store');
