@@ -122,6 +122,9 @@ test.describe('on a phone', () => {
       for (const name of names) await tap(stepButton(page, client, name));
     });
     await shoot(page, 'steps-phone');
+    await page.setViewportSize({ width: 360, height: 664 });
+    await run(page, 'kill s2');
+    await expect(button(page, '1 fault')).toBeVisible();
     const title = page.locator('.view-menu .ellipsis');
     expect(await title.evaluate((text) => text.scrollWidth - text.clientWidth)).toBe(0);
     expect(await scrolls(page)).toBe(false);
