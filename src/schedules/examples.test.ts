@@ -49,6 +49,11 @@ test('without the check for write conflicts, an optimistic update is lost', asyn
 test.each<[string, Mode, string, boolean]>([
   ['r1(x) w2(x) c2 w1(x=x+1)', 'pessimistic', 'computed from a plain read', true],
   ['r1(x) w2(x) c2 w1(x)', 'pessimistic', 'computed from a plain read', true],
+  ['r1(x) w2(x) c2 w1(x=x*2+1)', 'pessimistic', 'SET v = v * 2 + 1 locks', true],
+  ['r1(x) w2(x) c2 w1(x)', 'pessimistic', 'SELECT … FOR UPDATE locks', true],
+  ['r1(x) r1(v) w2(x) c2 w1(x=x+v)', 'pessimistic', 'SELECT … FOR UPDATE locks', true],
+  ['s1(..) i2(x) c2 s1(..)', 'read-committed', 'T2 added x between', true],
+  ['x=1 s1(..) d2(x) c2 s1(..)', 'read-committed', 'T2 removed x between', true],
   ['r1(x) w2(x) c2 w1(x=5)', 'pessimistic', 'computed from a plain read', false],
   ['r1(x) w2(x) c2 d1(x)', 'pessimistic', 'computed from a plain read', false],
   ['r1(x) r2(x)', 'lock-reads', 'both would read', true],

@@ -1,5 +1,6 @@
 // The headlines of a schedule's run: its outcome with the step that decided it, and each step on the way.
 
+import { bytesOf } from '../../base/bytes.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { narrate } from '../../projections/explanations/narrator/narrate.ts';
 import type { Words } from '../../projections/explanations/narrator/told.ts';
@@ -21,7 +22,7 @@ import {
 } from '../../projections/topics/transactions/conflict-words.ts';
 import { txnName } from '../../projections/topics/transactions/txn-words.ts';
 import { isChange, nameOfTxn, type ChangeStep } from '../notation/schedule.ts';
-import { valueOfLiteral } from '../notation/step-values.ts';
+import { replaceNames, valueOfLiteral } from '../notation/step-values.ts';
 import type { EndedRun } from '../runs/outcome.ts';
 import type { SchedulePlayer } from '../runs/schedule-player.ts';
 
@@ -60,26 +61,37 @@ export function runWords(run: EndedRun): RunWords {
 const isComputed = ({ does, value, condition }: ChangeStep): boolean =>
   condition !== undefined || (does !== 'delete' && valueOfLiteral(value ?? '') === null);
 
+/** One UPDATE can do arithmetic on the key's own value. Any other program has to lock when it reads. */
+function sqlOf({ key, value = '', condition }: ChangeStep): string {
+  const formula = replaceNames(value, (name) => (bytesOf(name) === key ? 'v' : '?'));
+  const isArithmetic = formula.includes('v') && /^[v\d\s.()*/+-]+$/.test(formula);
+  // Untranslated: This is SQL.
+  if (condition !== undefined || !isArithmetic) return 'SELECT … FOR UPDATE';
+  // Untranslated: This is SQL.
+  return `SET v = ${formula.replace(/([v\d)])\s*([*/+-])\s*/g, '$1 $2 ')}`;
+}
+
 function wrongWords({ verdict, player }: EndedRun, steps: readonly Named[]): RunWords {
   const { plan, results } = player;
   const [what, why] = verdictWords(verdict);
   const anomaly = verdict.type === 'wrong' ? verdict.anomaly : null;
-  const isPlainRead =
-    anomaly?.kind === 'lost-update' &&
-    (plan.mode === 'pessimistic' || plan.mode === 'read-committed') &&
-    plan.schedule.steps.some(
-      (step, index) =>
-        nameOfTxn(step.txn) === anomaly.names[0] &&
-        results[index]?.skipped === undefined &&
-        isChange(step) &&
-        step.key === anomaly.keys[0] &&
-        isComputed(step),
-    );
-  const reason = isPlainRead
-    ? t(
-        'The program computed from a plain read, which locks nothing. SQL’s SET v = v - 30 locks as it reads, and is safe.',
-      )
-    : null;
+  const locksWrites = plan.mode === 'pessimistic' || plan.mode === 'read-committed';
+  const computed = plan.schedule.steps.find(
+    (step, index): step is ChangeStep =>
+      anomaly?.kind === 'lost-update' &&
+      nameOfTxn(step.txn) === anomaly.names[0] &&
+      results[index]?.skipped === undefined &&
+      isChange(step) &&
+      step.key === anomaly.keys[0] &&
+      isComputed(step),
+  );
+  const reason =
+    locksWrites && computed
+      ? t(
+          'The program computed from a plain read, which locks nothing. SQL’s {statement} locks as it reads, and is safe.',
+          { statement: sqlOf(computed) },
+        )
+      : null;
   const last = steps.findLast(({ n }) => anomaly?.steps.includes(n));
   return { what, then: paragraph([why, reason]), op: last?.op ?? null };
 }

@@ -23,6 +23,8 @@ export interface Anomaly {
   readonly keys: readonly Bytes[];
   /** The steps that prove it, by `Step.n`. */
   readonly steps: readonly number[];
+  /** The first of those steps found no value. So a phantom's key was added, and otherwise it was removed. */
+  readonly wasMissing: boolean;
 }
 
 /** The first one's unit has to come before the second one's. */
@@ -35,6 +37,7 @@ function anomaly(kind: Anomaly['kind'], edges: readonly (readonly Access[])[]): 
     names: [...new Set(all.map(({ unit }) => unit))].map(({ name }) => name),
     keys: [...new Set(all.map(({ key }) => key))],
     steps: [...new Set(all.map(({ step }) => step.n))],
+    wasMissing: all[0]?.value === null,
   };
 }
 

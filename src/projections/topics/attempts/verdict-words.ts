@@ -33,7 +33,7 @@ export function verdictWords(verdict: Verdict): Words {
   ];
 }
 
-export function anomalyWords({ kind, names, keys }: Anomaly): Words {
+export function anomalyWords({ kind, names, keys, wasMissing }: Anomaly): Words {
   const [name = '', other = ''] = names;
   const [key = '', second = key] = keys.map(shown);
   switch (kind) {
@@ -82,8 +82,8 @@ export function anomalyWords({ kind, names, keys }: Anomaly): Words {
       return [
         t('Phantom: {name}’s scans found different keys.', { name }),
         t(
-          '{other} added or removed {key} between them. A snapshot’s repeated scan would see no phantom.',
-          { other, key },
+          '{other} {change, select, added {added} other {removed}} {key} between them. A snapshot’s repeated scan would see no phantom.',
+          { other, key, change: wasMissing ? 'added' : 'removed' },
         ),
       ];
     case 'write-skew':

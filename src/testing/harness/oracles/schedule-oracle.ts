@@ -158,8 +158,10 @@ function claimsAbout(model: ScheduleModel): [RegExp, (...parts: string[]) => boo
       (txn, key, other, old) => sees(txn, key, other) && misses(txn, old, other),
     ],
     [
-      /Phantom: T(\d+).* T(\d+) added or removed (\w)/g,
-      (txn, other, key) => changes(other, key) && reads(txn, key).includes(null),
+      /Phantom: T(\d+).* T(\d+) (added|removed) (\w)/g,
+      (txn, other, change, key) =>
+        reads(txn, key).includes(null) &&
+        writes(other, key).some((value) => (value === null) === (change === 'removed')),
     ],
     [
       /T(\d+) read the old (\w), and T(\d+) the old (\w)/g,
