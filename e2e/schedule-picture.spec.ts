@@ -16,7 +16,6 @@ async function open(page: Page, address: string): Promise<void> {
 }
 
 async function savePicture(page: Page, name: string): Promise<Buffer> {
-  await settled(page);
   const saving = page.waitForEvent('download');
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByRole('menuitem', { name: 'Save as a picture' }).click();
@@ -29,7 +28,8 @@ async function savePicture(page: Page, name: string): Promise<Buffer> {
 const sizeOf = (png: Buffer) => ({ width: png.readUInt32BE(16), height: png.readUInt32BE(20) });
 
 test('a phone saves the same slide as a desk, and a crash makes it taller', async ({ page }) => {
-  await open(page, '/?storage=memory&host=one&schedule=read-skew');
+  // The first picture is asked for while the squares still run.
+  await page.goto('/?storage=memory&host=one&schedule=read-skew');
   const desk = await savePicture(page, 'picture-desk');
   expect(sizeOf(desk)).toEqual({ width: 2560, height: 1440 });
   await page.setViewportSize({ width: 390, height: 700 });
@@ -39,6 +39,7 @@ test('a phone saves the same slide as a desk, and a crash makes it taller', asyn
   await page.emulateMedia({ colorScheme: 'dark' });
   await open(page, '/?storage=memory&host=one&schedule=read-skew&crashes');
   await page.locator('.crash-square').nth(2).click();
+  await settled(page);
   expect(sizeOf(await savePicture(page, 'picture-crash')).height).toBeGreaterThan(1440);
 });
 

@@ -7,12 +7,13 @@ import { Button } from '../../components/button.tsx';
 import { Menu, MenuItem } from '../../components/menu.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { copyEmbedCode } from '../../platform/embed-code.ts';
+import { showNotice } from '../../platform/notices.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
 import { copyScheduleLink, linkTo, saveScheduleRun } from './leave-schedule.ts';
 import { titleOf } from './schedule-bars.tsx';
 import { SchedulePicture, type Pictured } from './schedule-picture.tsx';
 import type { OpenSchedule } from './use-open-schedule.ts';
-import type { ScheduleRun } from './use-schedule-run.ts';
+import { areSquaresDone, type ScheduleRun } from './use-schedule-run.ts';
 
 interface Props {
   readonly route: ScheduleRoute;
@@ -22,12 +23,21 @@ interface Props {
 
 export function ScheduleShare({ route, open, run }: Props): ReactNode {
   const { phone } = useScreenKind();
-  // The picture keeps the moment of the click, whatever runs end while it is made.
+  const [isAsked, setAsked] = useState(false);
+  // The picture keeps the moment at which its last square has run, whatever changes while it is made.
   const [pictured, setPictured] = useState<Pictured | null>(null);
   const endPicture = useCallback(() => setPictured(null), []);
   const { shown } = run;
   if (!shown?.answer) return null;
-  const picture = shown.answer;
+  if (isAsked && areSquaresDone(run)) {
+    setAsked(false);
+    setPictured({ route, open, run, picture: shown.answer });
+  }
+  const askForPicture = (): void => {
+    setAsked(true);
+    if (!areSquaresDone(run))
+      showNotice({ text: t('Loom saves the picture as soon as every square has run.') });
+  };
   return (
     <>
       <Menu
@@ -44,11 +54,7 @@ export function ScheduleShare({ route, open, run }: Props): ReactNode {
         <MenuItem icon="console" onSelect={() => copyEmbedCode(linkTo(route), titleOf(open))}>
           {t('Copy embed code')}
         </MenuItem>
-        <MenuItem
-          icon="stage"
-          disabled={pictured !== null}
-          onSelect={() => setPictured({ route, open, run, picture })}
-        >
+        <MenuItem icon="stage" disabled={isAsked || pictured !== null} onSelect={askForPicture}>
           {t('Save as a picture')}
         </MenuItem>
         <MenuItem
