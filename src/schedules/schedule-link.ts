@@ -8,6 +8,7 @@ import { editionProblem, refuse, type Read } from '../lab/recording/recording-fo
 import { t } from '../language/translate.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
 import { MODES } from '../sim/mark.ts';
+import { readSchedule } from './notation/read-schedule.ts';
 import type { RunPlan } from './runs/prepared-cluster.ts';
 
 export const SCHEDULE_MARK = '#t=';
@@ -16,10 +17,18 @@ export interface WrittenPlan extends Omit<RunPlan, 'schedule'> {
   readonly text: string;
 }
 
+/** Reads the text of a plan that an address or a link holds. An earlier refusal passes through. */
+export function planFrom(written: Read<WrittenPlan>): Read<{ readonly plan: RunPlan }> {
+  if (!written.ok) return written;
+  const { text, mode, edition, without } = written;
+  const read = readSchedule(text, { isPrinted: true });
+  return read.ok ? { ok: true, plan: { schedule: read.schedule, mode, edition, without } } : read;
+}
+
 export const scheduleFragment = ({ text, mode, edition, without }: WrittenPlan): string =>
   `${SCHEDULE_MARK}${writeBody(JSON.stringify({ schedule: text, mode, edition, without }))}`;
 
-/** Never throws for bad input. The caller reads the text. */
+/** Never throws for bad input. `planFrom` reads the text. */
 export function readScheduleLink(fragment: string): Read<WrittenPlan> {
   const body = readBody(fragment.slice(SCHEDULE_MARK.length).trim(), 'schedule');
   if (!body.ok) return body;

@@ -28,9 +28,8 @@ import { runExperiment } from '../../package/experiments.ts';
 import { readSceneLink } from '../../scenes/scene-link.ts';
 import { readSceneText } from '../../scenes/scene-text.ts';
 import { recordingOfScript } from '../../scenes/script-recording.ts';
-import { readSchedule } from '../../schedules/notation/read-schedule.ts';
 import { endValues, playToEnd } from '../../schedules/runs/outcome.ts';
-import { readScheduleLink } from '../../schedules/schedule-link.ts';
+import { planFrom, readScheduleLink } from '../../schedules/schedule-link.ts';
 import { checkLinearizable } from '../../sim/judges/linearizable.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { Recording } from '../../sim/recording.ts';
@@ -124,9 +123,7 @@ async function measured({ file }: Experiment): Promise<object> {
 }
 
 async function openScheduleLink(link: string): Promise<object> {
-  const { text, mode, edition, without } = accepted(readScheduleLink(link));
-  const { schedule } = accepted(readSchedule(text, { isPrinted: true }));
-  const { player, outcome } = await playToEnd({ schedule, mode, edition, without });
+  const { player, outcome } = await playToEnd(accepted(planFrom(readScheduleLink(link))).plan);
   return { outcome, values: endValues(player), hash: player.lab.hash() };
 }
 

@@ -68,14 +68,18 @@ export const openSchedule = (
     ...rest,
   });
 
+const programsText = (schedule: Schedule): string => printSchedule(serialForm(schedule));
+
+const EXAMPLES_BY_PROGRAMS: ReadonlyMap<string, ScheduleExample> = new Map(
+  SCHEDULE_EXAMPLES.flatMap((example) => {
+    const read = readSchedule(example.text);
+    return read.ok ? [[programsText(read.schedule), example]] : [];
+  }),
+);
+
 /** An example keeps its story in every order of its steps. */
-export function exampleOf(schedule: Schedule): ScheduleExample | undefined {
-  const programs = printSchedule(serialForm(schedule));
-  return SCHEDULE_EXAMPLES.find(({ text }) => {
-    const read = readSchedule(text);
-    return read.ok && printSchedule(serialForm(read.schedule)) === programs;
-  });
-}
+export const exampleOf = (schedule: Schedule): ScheduleExample | undefined =>
+  EXAMPLES_BY_PROGRAMS.get(programsText(schedule));
 
 const UNDOS_MAX = 100;
 

@@ -10,6 +10,7 @@ import { readPieces } from '../../../schedules/notation/read-pieces.ts';
 import { readSchedule } from '../../../schedules/notation/read-schedule.ts';
 import type { ScheduleStep } from '../../../schedules/notation/schedule.ts';
 import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
+import { planFrom } from '../../../schedules/schedule-link.ts';
 import { MODES } from '../../../sim/mark.ts';
 import { changeSchedule, openSchedule, writtenAt } from '../../actions/schedule-address.ts';
 import { routeNow } from '../../navigation/navigate.ts';
@@ -24,20 +25,16 @@ function openPlan(): RunPlan {
   const route = routeNow();
   if (route.screen !== 'schedule')
     throw new Error("No schedule is open. Try open('?schedule=lost-update').");
-  const written = writtenAt(route);
-  if (!written.ok) throw new Error(written.reason);
-  const read = readSchedule(written.text, { isPrinted: true });
+  const read = planFrom(writtenAt(route));
   if (!read.ok) throw new Error(read.reason);
-  const { mode, edition, without } = written;
-  return { schedule: read.schedule, mode, edition, without };
+  return read.plan;
 }
 
 export async function schedulePlace(): Promise<ScenePlace> {
   await settled();
   const route = routeNow();
   const written = route.screen === 'schedule' ? writtenAt(route) : null;
-  const read =
-    written?.ok && written.text !== '' ? readSchedule(written.text, { isPrinted: true }) : written;
+  const read = written?.ok && written.text !== '' ? planFrom(written) : written;
   return {
     ...wallPlace(),
     busy: false,

@@ -4,7 +4,7 @@ import { useEffect, useLayoutEffect, type ReactNode } from 'react';
 import { limitExperimentThreads } from '../../../browser/page/experiment-threads.ts';
 import type { Read } from '../../../lab/recording/recording-format.ts';
 import { t } from '../../../language/translate.ts';
-import { readSchedule } from '../../../schedules/notation/read-schedule.ts';
+import { planFrom } from '../../../schedules/schedule-link.ts';
 import type { Way } from '../../actions/lesson/deck-turns.ts';
 import { writtenAt, type ScheduleRoute } from '../../actions/schedule-address.ts';
 import { Button } from '../../components/button.tsx';
@@ -26,13 +26,12 @@ let openings = 0;
 export function openScheduleEmbed(route: ScheduleRoute): Read<{ readonly figure: ReactNode }> {
   const opened = firstRoute ?? route;
   firstRoute = opened;
-  const written = writtenAt(opened);
-  const read = written.ok ? readSchedule(written.text, { isPrinted: true }) : written;
+  const read = planFrom(writtenAt(opened));
   if (!read.ok) return read;
   // An article may have many embeds.
   limitExperimentThreads(1);
   const hasRoom = !isPhoneNow() || (matchMedia(WIDE).matches && innerHeight >= HEIGHT_FOR_SQUARES);
-  const end = hasRoom || opened.crashes ? LAST_STEP : VERDICT_STEP;
+  const end = hasRoom || opened.crashes !== undefined ? LAST_STEP : VERDICT_STEP;
   replaceRoute({ ...opened, step: opened.step ?? end });
   return { ok: true, figure: <ScheduleEmbed key={openings++} first={opened.step ?? 0} /> };
 }

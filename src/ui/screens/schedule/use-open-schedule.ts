@@ -2,9 +2,9 @@
 
 import { useMemo } from 'react';
 import type { ScheduleExample } from '../../../schedules/examples.ts';
-import { readSchedule } from '../../../schedules/notation/read-schedule.ts';
 import type { Schedule } from '../../../schedules/notation/schedule.ts';
 import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
+import { planFrom, type WrittenPlan } from '../../../schedules/schedule-link.ts';
 import { NEWEST_EDITION } from '../../../tikv/editions.ts';
 import { exampleOf, writtenAt, type ScheduleRoute } from '../../actions/schedule-address.ts';
 
@@ -18,24 +18,22 @@ export interface OpenSchedule {
 }
 
 const NO_STEPS: Schedule = { start: [], steps: [] };
+const UNREADABLE: WrittenPlan = { text: '', mode: 'optimistic', edition: NEWEST_EDITION };
 
 export const hasSteps = ({ schedule }: RunPlan): boolean => schedule.steps.length > 0;
 
 export function useOpenSchedule({ source, mode }: ScheduleRoute): OpenSchedule {
   return useMemo(() => {
     const written = writtenAt({ screen: 'schedule', source, mode });
-    if (!written.ok) {
-      const plan = { schedule: NO_STEPS, mode: 'optimistic', edition: NEWEST_EDITION } as const;
-      return { text: '', plan, example: undefined, problem: written.reason };
-    }
-    const { text, edition, without } = written;
-    const read = readSchedule(text, { isPrinted: true });
-    const schedule = read.ok ? read.schedule : NO_STEPS;
+    const read = planFrom(written);
+    const { text, mode: named, edition, without } = written.ok ? written : UNREADABLE;
+    const plan = read.ok ? read.plan : { schedule: NO_STEPS, mode: named, edition, without };
+    const isBlank = written.ok && text.trim() === '';
     return {
       text,
-      plan: { schedule, mode: written.mode, edition, without },
-      example: exampleOf(schedule),
-      problem: read.ok || text.trim() === '' ? null : read.reason,
+      plan,
+      example: exampleOf(plan.schedule),
+      problem: read.ok || isBlank ? null : read.reason,
     };
   }, [source, mode]);
 }
