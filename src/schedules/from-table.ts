@@ -31,6 +31,8 @@ export interface TakenSchedule {
   readonly mode: Mode;
   /** It says which transaction got which number, and what the schedule could not keep. */
   readonly note: string;
+  /** The number of the newest transaction whose client died in its commit, or null. */
+  readonly died: number | null;
 }
 
 /** `n` is the journal record at which the step was given. */
@@ -108,7 +110,7 @@ export function scheduleFromTable(
         })
       : null,
   ]);
-  return { ok: true, text, mode, note };
+  return { ok: true, text, mode, note, died: units.findLastIndex(diedInCommit) + 1 || null };
 }
 
 function programOf(world: World, unit: Unit, txn: number, all: readonly Unit[]): Placed[] {

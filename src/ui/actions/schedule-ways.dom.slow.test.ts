@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { readScheduleLink } from '../../schedules/schedule-link.ts';
 import type { DomPage } from '../../testing/dom/dom-page.ts';
-import { openPage } from '../../testing/dom/open-page.ts';
+import { openPage, reload } from '../../testing/dom/open-page.ts';
 import { openView } from '../../testing/dom/view-pages.ts';
 
 const linked = (page: DomPage) => readScheduleLink(page.window.location.hash);
@@ -40,6 +40,19 @@ test('the tab’s steps become a schedule, and the cluster stays as it was', asy
   await back(page);
   await clickIn(page, '.classic-cases', 'Locks in opposite order');
   expect(page.window.location.search).toContain('schedule=deadlock&mode=pessimistic');
+});
+
+test('the crashes are those of the transaction that died, even if another writes more', async () => {
+  const page = await openView('transactions');
+  await page.run('try step write ann 1', 'try step write bob 1', 'c2: try step write joe 1');
+  await page.run('try step commit', 'c2: try step commit --step', 'kill c2', 'settle');
+  await clickIn(page, '.story-panel', 'Try a crash at every step');
+  const chosen = (shown: DomPage) => shown.texts('.squares-legend [aria-pressed=true]');
+  expect(chosen(page)).toEqual(['T2']);
+
+  await clickIn(page, '.squares-legend', 'T1');
+  expect(page.window.location.search).toContain('crashes=T1');
+  expect(chosen(await reload(page))).toEqual(['T1']);
 });
 
 test('a lesson offers no way out to a schedule', async () => {

@@ -16,7 +16,7 @@ export const offersSchedules = ({ session }: Live): boolean =>
 /** Returns whether it opened. The visitor may have gone elsewhere while its code loaded. */
 export async function leaveForSchedule(
   { text, mode = 'optimistic' }: { readonly text: string; readonly mode?: Mode },
-  rest: { readonly crashes?: true } = {},
+  rest: { readonly crashes?: true | number } = {},
 ): Promise<boolean> {
   const { visit } = useNavigation.getState();
   const { openSchedule } = await import('./schedule-address.ts');
@@ -32,5 +32,6 @@ export async function takeOverTable(live: Live, rest?: { readonly crashes: true 
   if (!isCurrent(visit)) return;
   const taken = scheduleFromTable(live.source.world, rest);
   if (!taken.ok) showStatus('', taken.reason, true);
-  else if (await leaveForSchedule(taken, rest)) showAnswer(taken.note, false);
+  else if (await leaveForSchedule(taken, rest && { crashes: taken.died ?? true }))
+    showAnswer(taken.note, false);
 }

@@ -96,12 +96,17 @@ function namedScreen(query: URLSearchParams, hash: string): Route {
   return query.has('bench') ? benchOf(query) : { screen: 'first' };
 }
 
+function crashesOf(value: string | null): true | number | undefined {
+  if (value === null) return undefined;
+  return /^T\d{1,9}$/i.test(value) ? Number(value.slice(1)) : true;
+}
+
 const scheduleScreen = (query: URLSearchParams, source: string): Route => ({
   screen: 'schedule',
   source,
   mode: query.get('mode') ?? undefined,
   step: placeOf(query).step,
-  crashes: query.has('crashes') || undefined,
+  crashes: crashesOf(query.get('crashes')),
 });
 
 const slidesScreen = (query: URLSearchParams): Route => ({
@@ -214,7 +219,8 @@ function written(route: Route): Written {
         ? { link: route.source }
         : { parameters: { experiment: route.source } };
     case 'schedule': {
-      const { source, mode, step, crashes } = route;
+      const { source, mode, step } = route;
+      const crashes = typeof route.crashes === 'number' ? `T${route.crashes}` : route.crashes;
       return source.startsWith('#t=')
         ? { parameters: { mode, crashes, step }, link: source }
         : { parameters: { schedule: source || true, mode, crashes, step } };

@@ -78,14 +78,15 @@ type Screen =
   | { readonly screen: 'experiment'; readonly source: string }
   /**
    * `source` is an example's name, a schedule's text, or its `#t=` link, which has its own mode. A talk has shown this
-   * many of its `step`s. With `crashes`, the squares are those of every crash.
+   * many of its `step`s. With `crashes`, the squares are those of every crash, in the commit of the transaction with that
+   * number if it names one.
    */
   | {
       readonly screen: 'schedule';
       readonly source: string;
       readonly mode?: string | undefined;
       readonly step?: number | undefined;
-      readonly crashes?: true | undefined;
+      readonly crashes?: true | number | undefined;
     }
   /**
    * Shows how likely an outcome of a run is. `link` is the `#m=` link that encodes the run. A run that is too long for

@@ -54,7 +54,7 @@ const listenToUndo = (): (() => void) =>
 
 function ScheduleDesk({ route }: Props): ReactNode {
   const open = useOpenSchedule(route);
-  const run = useScheduleRun(open.plan, route.crashes === true);
+  const run = useScheduleRun(open.plan, route.crashes);
   const typed = useTypedText(open);
   const { phone } = useScreenKind();
   const { visit } = useNavigation();

@@ -54,7 +54,7 @@ interface Props {
 
 export function ScheduleWall({ route, Controls, embed }: Props): ReactNode {
   const open = useOpenSchedule(route);
-  const run = useScheduleRun(open.plan, route.crashes === true, !embed || route.step === LAST_STEP);
+  const run = useScheduleRun(open.plan, route.crashes, !embed || route.step === LAST_STEP);
   const drawn = useNewest(hasSteps(open.plan) ? open.plan : null, drawFrames);
   const frames = drawn?.answer ?? [];
   const verdictAt = frames.length - 1;

@@ -48,7 +48,7 @@ export function Squares({
       aria-pressed={crashes.isShown === isCrashes}
       onClick={() => {
         setHidden(false);
-        replaceRoute({ ...route, crashes: isCrashes || undefined });
+        replaceRoute({ ...route, crashes: isCrashes ? (route.crashes ?? true) : undefined });
       }}
     >
       {words}
@@ -76,7 +76,10 @@ export function Squares({
                 key={txn}
                 look="small"
                 aria-pressed={txn === crashes.txn}
-                onClick={() => crashes.chooseTxn(txn)}
+                onClick={() => {
+                  crashes.pick(undefined);
+                  replaceRoute({ ...route, crashes: txn });
+                }}
               >
                 {nameOfTxn(txn)}
               </Button>

@@ -6,6 +6,7 @@ import { busiestWriter, txnsOf } from '../../../schedules/notation/schedule.ts';
 import type { RunAsk, RunPicture } from '../../../schedules/pictures/run-picture.ts';
 import type { Crash } from '../../../schedules/runs/crashes.ts';
 import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
+import type { ScheduleRoute } from '../../actions/schedule-address.ts';
 import type { OnFold } from '../../views/steps/step-row.tsx';
 import { useNewest, type Answered } from './use-newest.ts';
 import { hasSteps } from './use-open-schedule.ts';
@@ -27,8 +28,16 @@ export interface ScheduleRun {
     readonly txn: number;
     readonly picked: Crash | undefined;
     readonly pick: (crash: Crash | undefined) => void;
-    readonly chooseTxn: (txn: number) => void;
   };
+}
+
+/** Whether the squares that are shown have all run, or never will. */
+export function areSquaresDone({ plan, shown, orders, crashes }: ScheduleRun): boolean {
+  if (shown?.ask.plan !== plan) return false;
+  if ((crashes.isShown ? crashes : orders).error !== null) return true;
+  return crashes.isShown
+    ? crashes.grid?.squares.flat().includes(undefined) === false
+    : orders.modes.every((mode) => orders.rows[mode]?.includes(undefined) === false);
 }
 
 const draw = (ask: RunAsk): Promise<RunPicture> => experimentThreads().work('schedulePicture', ask);
@@ -36,18 +45,21 @@ const draw = (ask: RunAsk): Promise<RunPicture> => experimentThreads().work('sch
 /** Without `wantsSquares`, no other order or crash is run. */
 export function useScheduleRun(
   plan: RunPlan,
-  showsCrashes: boolean,
+  crashes: ScheduleRoute['crashes'],
   wantsSquares = true,
 ): ScheduleRun {
+  const showsCrashes = crashes !== undefined;
+  const txn =
+    txnsOf(plan.schedule).find((each) => each === crashes) ?? busiestWriter(plan.schedule);
   // A crash and the folds name places in one run, so they end with it.
   const [changed, change] = useState<RunAsk>({ plan });
-  const isCurrent = changed.plan === plan && (showsCrashes || changed.crash === undefined);
+  const isCurrent =
+    changed.plan === plan &&
+    (changed.crash === undefined || (showsCrashes && changed.crash.txn === txn));
   const ask = useMemo((): RunAsk => (isCurrent ? changed : { plan }), [isCurrent, changed, plan]);
   const shown = useNewest(hasSteps(plan) ? ask : null, draw);
   // The picture comes first, so quick typing starts no search for each letter.
   const isDrawn = wantsSquares && shown?.ask.plan === plan;
-  const [wantedTxn, chooseTxn] = useState(-1);
-  const txn = txnsOf(plan.schedule).includes(wantedTxn) ? wantedTxn : busiestWriter(plan.schedule);
   const pick = (crash: Crash | undefined): void => change({ plan, crash });
   return {
     plan,
@@ -60,10 +72,6 @@ export function useScheduleRun(
       txn,
       picked: ask.crash,
       pick,
-      chooseTxn: (chosen) => {
-        chooseTxn(chosen);
-        pick(undefined);
-      },
     },
   };
 }
