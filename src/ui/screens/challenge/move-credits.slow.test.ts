@@ -1,20 +1,20 @@
 // “Why it worked” credits some moves and dismisses others. Each claim is checked by a rerun without that move.
 
 import { describe, expect, test } from 'vitest';
-import { must } from '../../base/assert.ts';
+import { must } from '../../../base/assert.ts';
 import {
   creditSentences,
   moveCredits,
   type MoveCredits,
-} from '../../projections/topics/pd/moves.ts';
-import { measureTraffic } from '../../projections/topics/traffic/measure.ts';
-import { attemptIn } from '../../scenes/check-scene.ts';
-import { playScene } from '../../scenes/play-scene.ts';
-import type { Scene } from '../../scenes/scene-format.ts';
-import { sceneOf } from '../../testing/harness/drivers/figure-runs.ts';
-import { runAll } from '../../testing/harness/drivers/lab-of.ts';
-import { sampled } from '../../testing/harness/whole-matrix.ts';
-import { KEEP_UP } from './keep-up.ts';
+} from '../../../projections/topics/pd/moves.ts';
+import { measureTraffic } from '../../../projections/topics/traffic/measure.ts';
+import { attemptIn } from '../../../scenes/check-scene.ts';
+import { playScene } from '../../../scenes/play-scene.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
+import { sceneOf } from '../../../testing/harness/drivers/figure-runs.ts';
+import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
+import { sampled } from '../../../testing/harness/whole-matrix.ts';
+import { KEEP_UP } from '../../../lessons/challenges/keep-up.ts';
 
 const STOP_PD = ['leader', 'region', 'hot-region'].map(
   (kind) => `config set schedule.${kind}-schedule-limit 0`,
