@@ -16,7 +16,8 @@ async function open(page: Page, address: string): Promise<void> {
 }
 
 async function savePicture(page: Page, name: string): Promise<Buffer> {
-  const saving = page.waitForEvent('download');
+  // The download waits for the squares, so only the test's own limit applies.
+  const saving = page.waitForEvent('download', { timeout: 0 });
   await page.getByRole('button', { name: 'Share' }).click();
   await page.getByRole('menuitem', { name: 'Save as a picture' }).click();
   const path = join(process.env['LOOM_SHOTS'] ?? test.info().outputDir, `${name}.png`);
