@@ -26,6 +26,10 @@ test('a second of the curves leads to its figures, its trace and the past @ci', 
   await settled(page);
   await expect(page.getByText('You are looking at the past')).toHaveCount(0);
 
+  await deck.getByRole('button', { name: /^Typical time/ }).tap();
+  await expect(page.locator('.why-panel .trace-bar')).toBeVisible();
+  await page.getByRole('button', { name: 'Close Why' }).tap();
+
   await seconds.press('Enter');
   await expect(noticeBar(page)).toContainText('No request was done in that second');
   for (const key of ['Home', 'ArrowRight']) await seconds.press(key);

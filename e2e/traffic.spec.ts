@@ -119,6 +119,10 @@ test('four clicks show how a cluster scales and fails to, and the other tools wo
   await click(button(page, 'More traffic'), 8);
   await expect(headline).toHaveText('One leader cannot keep up.');
   expect.soft(await axeFindings(page)).toEqual([]);
+  // The link to the leader runs through the middle of its queue, and must not take this click.
+  await page.getByRole('button', { name: /^S\d: \d\d wait.*where does the time go/ }).click();
+  await expect(sidePanel(page).getByRole('img', { name: /goes: S\d’s queue/ })).toBeVisible();
+  await button(page, 'Close Why').click();
   // The sweep ends on a phone, which must show the next step too.
   expect.soft(await faultsAtEverySize(page)).toEqual([]);
   await click(button(page, 'Split the data'), 15);

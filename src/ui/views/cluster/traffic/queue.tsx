@@ -24,6 +24,8 @@ export const LONG = 10;
 const COUNT_WIDTH = 60;
 const COUNT_HEIGHT = 20;
 const LINE_HEIGHT = 14;
+/** Below this pitch, an outlined square would look like a faint dot, so it is filled. */
+const OUTLINED = 10;
 /** The room on each side of a pile whose count stands beside it. The rest of the last count fits in the margin. */
 const BESIDE_PILE = 46;
 
@@ -118,6 +120,7 @@ export const Queue = memo(function Queue(props: Props): ReactNode {
           <path
             className="key-squares"
             data-mark="key-wait"
+            data-small={pile.pitch < OUTLINED || undefined}
             strokeWidth={pile.pitch * 0.1}
             d={points
               .slice(0, keyWaits.count)
