@@ -1,10 +1,12 @@
 // Why the loads are slow: their bottleneck, where their time goes, and the commands behind that.
 
 import { t } from '../../../language/translate.ts';
-import type { Limit } from '../../state/bottleneck.ts';
+import { SECOND } from '../../../tikv/ids.ts';
+import type { Limit, WaitShare } from '../../state/bottleneck.ts';
 import { instantAt, lastCommand, type Asked } from '../../topics/journal/search.ts';
-import { bottleneckOf } from '../../topics/traffic/bottleneck.ts';
+import { bottleneckOf, lastChange } from '../../topics/traffic/bottleneck.ts';
 import { breakdownOf } from '../../topics/traffic/wait-breakdown.ts';
+import { waitShares } from '../../topics/traffic/wait-shares.ts';
 import { withoutStop } from '../../topics/wording/line.ts';
 import { diagnosisAlone } from '../narrator/bottlenecks.ts';
 import { reasonOf } from './answer/brief.ts';
@@ -43,7 +45,8 @@ export function whyTraffic(asked: Asked): Explanation {
           ? { ...reasonOf(root), lead: headline, isLeadEnough: true }
           : reasonOf({ kind: 'none', clause: withoutStop(headline) }),
       trace: null,
-      breakdown: limit.type === 'stopped' ? [] : breakdownOf(waits),
+      breakdown:
+        limit.type === 'stopped' ? [] : breakdownOf(waits.length > 0 ? waits : newestWaits(asked)),
       remarks: words?.then ? [words.then] : [],
       // A step would take the picture back to its command, away from the queues that the answer is about.
       steps: [],
@@ -51,6 +54,10 @@ export function whyTraffic(asked: Asked): Explanation {
     },
   };
 }
+
+/** An outage is diagnosed without any waits. The last second shows them, unless it began before the last change. */
+const newestWaits = ({ world }: Asked): WaitShare[] =>
+  lastChange(world) <= (world.traffic.current.second - 1) * SECOND ? waitShares(world, 1) : [];
 
 function causesOf(asked: Asked, limit: Limit): Cause[] {
   const { world } = asked;

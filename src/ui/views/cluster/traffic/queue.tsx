@@ -106,12 +106,12 @@ export const Queue = memo(function Queue(props: Props): ReactNode {
       data-of={store}
       data-waiting={queued}
       data-names={namesOf(props.isMarked && 'mark:queue')}
-      // A tool must reach the link that runs through the pile.
-      data-click={hasTool || points.length === 0 ? undefined : isLabeled ? 'over' : 'under'}
     >
       <TrafficWhy
         className="store-pile"
         says={t('{store}: {waits}', { store: nodeName(store), waits })}
+        // A tool must reach the link that runs through the pile.
+        isPlain={hasTool || points.length === 0}
         // A short queue comes and goes, and so would its tab stop.
         tabIndex={isLabeled ? 0 : -1}
       >

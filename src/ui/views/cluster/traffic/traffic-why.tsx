@@ -18,11 +18,12 @@ interface Props extends Pick<ComponentProps<'span'>, 'style' | 'tabIndex' | 'tit
   readonly className: string;
   /** The figure in words, which begin the button's name. */
   readonly says: string;
+  readonly isPlain?: boolean;
 }
 
-export function TrafficWhy({ className, says, tabIndex, ...shared }: Props): ReactNode {
+export function TrafficWhy({ className, says, isPlain, tabIndex, ...shared }: Props): ReactNode {
   const live = useLive();
-  if (!useHasWhy()) return <span className={className} {...shared} />;
+  if (!useHasWhy() || isPlain) return <span className={className} {...shared} />;
   // An embed has no Why, so this file must not load it.
   const ask = async (): Promise<void> =>
     (await import('../../../actions/open-why.ts')).askWhy(live, { type: 'traffic' });

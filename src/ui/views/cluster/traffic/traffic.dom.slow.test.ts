@@ -105,7 +105,7 @@ test('writes that wait for a key are squares above their store, and the card say
   const squares = attributes(page, '.key-squares', 'd').map((d) => d!.split('z').length - 1);
   expect(squares).toEqual([parseInt(label), 0, 0]);
   expect(attributes(page, '.store-bar', 'aria-label')[0]).toContain(label);
-  expect(attributes(page, '.store-pile', 'tabindex')).toEqual(['0', '-1', '-1']);
+  expect(attributes(page, '.store-pile', 'tabindex')).toEqual(['0', null, null]);
   expect(page.find(/^4\d(.s| a second) skipped/).title).toContain('still unanswered');
 });
 
