@@ -67,16 +67,16 @@ test.each([
   expect(asks()).toHaveLength(1);
 });
 
-test('PD merges small parts again, but only after split-merge-interval', async () => {
-  const { lab, repeat } = await cluster(1, {
+test('PD merges small parts again, but not while they are read, however low the threshold is', async () => {
+  const { lab, run, repeat } = await cluster(1, {
     ...ON,
     'schedule.max-merge-region-keys': 3,
     'schedule.split-merge-interval': 8000,
   });
   await repeat(36, READS);
-  const { splits, merges } = lab.world.timeline;
-  expect(merges[0]!.mergedAt! - splits[0]!.at).toBeGreaterThan(8_000_000);
-  expect(splits[1]!.at - merges[0]!.mergedAt!).toBeGreaterThan(9_000_000);
+  expect(lab.world.timeline).toMatchObject({ splits: [{ byLoad: true }], merges: [] });
+  await run('wait 10s');
+  expect(lab.world.timeline.merges).toHaveLength(1);
 });
 
 const BUSY = { ...TRAFFIC_CLUSTER.settings, 'split.qps-threshold': 30 };
