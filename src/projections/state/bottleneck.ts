@@ -17,8 +17,8 @@ export type Limit = Readonly<
   /** PD is moving replicas or leaders of busy Regions, or has only just finished. */
   | { type: 'moving' }
   /**
-   * Requests wait in the queue of a store whose processor is filled by one Region that it leads. That Region gets
-   * nearly all requests, except with `hot-region`. With `leader-writes`, its followers share the reads and have time to
+   * Requests wait in the queue of a store whose processor is filled by one Region that it leads. With `one-leader`, no
+   * other Region gets any requests. With `leader-writes`, its followers share the reads and have time to
    * spare. With `latch`, requests wait for their key instead, because writes to one key run one at a time.
    */
   | {

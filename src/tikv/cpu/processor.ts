@@ -3,7 +3,6 @@
 // (TiKV: src/read_pool.rs; src/storage/txn/sched_pool.rs)
 
 import { must } from '../../base/assert.ts';
-import { equalPlain } from '../../base/plain.ts';
 import { microsOf, type Settings } from '../config.ts';
 import { SECOND, type Micros, type NodeId, type RegionId } from '../ids.ts';
 import type { Sink } from '../outbox.ts';
@@ -21,15 +20,11 @@ export const PROCESSOR_TIMER = 'cpu';
 /** Copying never puts a processor further behind than this, so a store that copies too much still serves requests. */
 export const BACKLOG_MAX: Micros = SECOND;
 
-const QUEUE_IS_FULL: RegionError = {
+export const QUEUE_IS_FULL: RegionError = {
   type: 'ServerIsBusy',
   reason: 'its queue is full',
   backoffMs: 0,
 };
-
-/** Whether a processor's queue caused this refusal, because it was full or because it held the request too long. */
-export const isQueueRefusal = (error: object | undefined): boolean =>
-  equalPlain(error, QUEUE_IS_FULL) || equalPlain(error, DEADLINE_EXCEEDED);
 
 export type StoreCall = KvRequest | TxnKvRequest;
 

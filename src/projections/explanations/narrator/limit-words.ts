@@ -88,6 +88,7 @@ export function limitWords(world: World, verdict: LoadVerdict, load: Load): Limi
         t('The reads go to one Region, and only its replicas can answer them.'),
       );
     case 'copying':
+      if (isWasting(held)) return paced(held, t('Every store copies every write.'), null);
       return {
         what: t('Every store copies every write.'),
         then: t(
@@ -148,6 +149,9 @@ export function limitWords(world: World, verdict: LoadVerdict, load: Load): Limi
   }
 }
 
+/** A store may spend its time on requests whose clients have given up. It then manages more than gets done. */
+const isWasting = ({ done, timedOut }: Bottleneck): boolean => timedOut > done / 10 || done < 0.5;
+
 /** The words for a limit in which one Region fills its leader's processor. */
 function leaderWords(
   world: World,
@@ -158,8 +162,7 @@ function leaderWords(
   const { idle } = held;
   const store = nodeName(limit.store);
   const done = about(held.done);
-  // A store also spends time on requests whose clients have given up, so `done` is then less than it manages.
-  if (held.timedOut > held.done / 10)
+  if (isWasting(held))
     return paced(
       held,
       t('{store} answers too late.', { store }),
@@ -175,8 +178,8 @@ function leaderWords(
             ? t('More stores did not help.')
             : t('One leader cannot keep up.'),
         then: t(
-          '{isAll, select, true {Every} other {Nearly every}} {kind, select, write {write} read {read} other {request}} goes through {store}, which manages about {done} a second.',
-          { isAll: held.regions.length === 1, kind, store, done },
+          'Every {kind, select, write {write} read {read} other {request}} goes through {store}, which manages about {done} a second.',
+          { kind, store, done },
         ),
         aside: moreStoresSentence(held),
       };

@@ -1,9 +1,11 @@
 // What an open operation of a raw load is waiting for at this instant. A trace finds the same waits afterward in the
 // journal, but it would be too slow for every request of a load, and its records are soon dropped.
 
-import { isQueueRefusal } from '../../../tikv/cpu/processor.ts';
+import { equalPlain } from '../../../base/plain.ts';
+import { QUEUE_IS_FULL } from '../../../tikv/cpu/processor.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
-import type { Operation } from '../../state/clients.ts';
+import { DEADLINE_EXCEEDED, EXPIRED_AT_LATCH } from '../../../tikv/raftstore/deadline.ts';
+import type { Operation, Try } from '../../state/clients.ts';
 import type { Replica } from '../../state/raft.ts';
 import type { LoadCost, LoadWait } from '../../state/traffic.ts';
 import { defaultTiming, linkKey, type StableWorld } from '../../state/world.ts';
@@ -23,7 +25,8 @@ export function currentWaits(world: StableWorld, operation: Operation, now: Micr
     return wholly('pd', pdNode(world));
   if (progress.stage === 'answer') {
     if (progress.arrivesAt === null) return wholly('answer', store, client);
-    if (isQueueRefusal(operation.tries?.at(-1)?.failure)) return wholly('room', store);
+    const tried = operation.tries?.at(-1);
+    if (tried?.failure?.type === 'ServerIsBusy') return refusalWaits(tried);
     // An operation outlives an answer only if it was a refusal, after which the client looks the Region up again.
     return now < progress.arrivesAt
       ? wholly('network', store, client)
@@ -51,6 +54,13 @@ export function currentWaits(world: StableWorld, operation: Operation, now: Micr
   return readWaits(world, replica, operation, now - (progress.startsAt ?? now));
 }
 
+/** `ServerIsBusy` has several reasons, and the time that it costs counts toward the one that was given. */
+function refusalWaits({ store, failure }: Try): LoadWait[] {
+  if (equalPlain(failure, EXPIRED_AT_LATCH)) return wholly('latch', store);
+  const isCrowded = equalPlain(failure, QUEUE_IS_FULL) || equalPlain(failure, DEADLINE_EXCEEDED);
+  return wholly(isCrowded ? 'room' : 'store', store);
+}
+
 /** A sleep between two tries counts toward whatever made the earlier one fail. */
 function backoffWaits(world: StableWorld, operation: Operation): LoadWait[] {
   const { client, to, region, waiting, tries = [] } = operation;
@@ -59,7 +69,7 @@ function backoffWaits(world: StableWorld, operation: Operation): LoadWait[] {
   if (waiting?.kind === 'tikvDiskFull') return wholly('full', store);
   if (waiting?.kind === 'serverBusy') {
     const refused = tries.findLast(({ failure }) => failure?.type === 'ServerIsBusy');
-    return wholly(isQueueRefusal(refused?.failure) ? 'room' : 'store', refused?.store ?? store);
+    return refused === undefined ? wholly('store', store) : refusalWaits(refused);
   }
   if (leaderOf(world, region ?? 0) === null) return wholly('leader');
   return waiting?.kind === 'tikvRPC' ? wholly('answer', client, store) : wholly('route');

@@ -111,7 +111,8 @@ function processorLimit(world: StableWorld, reading: Reading, queued: readonly W
     const isShared = servers.length > 1;
     if (isShared && servers.every((each) => busy(each) >= NEARLY_FULL))
       return { type: 'replicas-full', region };
-    if (isLeader) return { type: isShared ? 'leader-writes' : HOT[keys], store, region };
+    const hot = keys === 'all' && regions.length > 1 ? 'hot-region' : HOT[keys];
+    if (isLeader) return { type: isShared ? 'leader-writes' : hot, store, region };
   }
   const [least] = stores.toSorted((a, b) => busy(a) - busy(b));
   if (least === undefined || busy(least) >= NEARLY_FULL) {

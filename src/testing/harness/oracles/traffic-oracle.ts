@@ -198,8 +198,8 @@ export class TrafficOracle {
         );
       else if (type === 'hot-region')
         needs(
-          'a Region that is most of its store’s work, but not of all',
-          (measured[store]?.replicas[region]?.served ?? 0) >= 0.8 * own && own < served,
+          'a Region that is most of its store’s work, and another busy one',
+          (measured[store]?.replicas[region]?.served ?? 0) >= 0.8 * own && used.length > 1,
         );
       else needs('nearly all answers from it', type === 'latch' || own >= 0.8 * served);
       needs(
