@@ -18,8 +18,8 @@ export type Limit = Readonly<
   | { type: 'moving' }
   /**
    * Requests wait in the queue of a store whose processor is filled by one Region that it leads. With `one-leader`, no
-   * other Region gets any requests. With `leader-writes`, its followers share the reads and have time to
-   * spare. With `latch`, requests wait for their key instead, because writes to one key run one at a time.
+   * other Region gets any requests. With `leader-writes`, its followers share the reads and have time to spare. With
+   * `latch`, requests wait for their key instead, because writes to one key run one at a time.
    */
   | {
       type: 'one-leader' | 'hot-region' | 'leader-writes' | 'last-region' | 'one-key' | 'latch';

@@ -14,6 +14,7 @@ import { balances, evictorOf } from '../../topics/traffic/balancing.ts';
 import { capacityOf, type Spread } from '../../topics/traffic/capacity.ts';
 import { changedLoad } from '../../topics/traffic/changed-load.ts';
 import { nearlyFullStores, shareOf } from '../../topics/traffic/limit-from-waits.ts';
+import { missingStores } from '../narrator/troubles.ts';
 import type { Step } from './offer.ts';
 import { GROWTH, offerOf } from './offers.ts';
 import { firstRepair } from './repair.ts';
@@ -97,7 +98,10 @@ function spreadingSteps(
 ): Record<'divide' | 'scatter' | 'grow', Step | null> {
   const leaders = stores.filter((store) => evictorOf(world, store) === null).length;
   const today = { regions: regions.length, stores: stores.length, leaders };
+  // PD's balancers leave a Region alone while one of its replicas is down.
+  const isHealthy = missingStores(world).length === 0;
   const helps = (spread: Partial<Spread>): boolean =>
+    isHealthy &&
     capacityOf(world, load, { ...today, ...spread }) >= Math.min(load.rate, done * GAIN);
   // A Region's only replica can move only to a store that may lead it, and PD keeps trying the emptiest one.
   const canMove =

@@ -11,7 +11,7 @@ import { isPaused } from '../../topics/cluster/questions.ts';
 import { mapRegions } from '../../topics/cluster/region-map.ts';
 import { troubleSentence } from '../../topics/status/outage-words.ts';
 import { lastLeadership } from '../../topics/status/region-status.ts';
-import { bottleneckOf, lastChange } from '../../topics/traffic/bottleneck.ts';
+import { bottleneckOf, currentVerdict, lastChange } from '../../topics/traffic/bottleneck.ts';
 import { trafficLoad, type TrafficLoad } from '../../topics/traffic/loads.ts';
 import type { BrokenInvariant } from '../events/activity-words.ts';
 import { diagnosis, sendingWords } from './bottlenecks.ts';
@@ -48,12 +48,11 @@ export function narrateTraffic(
   const work = last && !isSplit(last) ? workStory(world, at) : null;
   const isOver = work?.told.pace === 'rest' && at >= restsFrom(world, work.until) + STILL_NEWS;
   if (work !== null && !isOver) return work.told;
-  const { verdict } = world;
-  const isCurrent = verdict !== undefined && verdict.held.at > lastChange(world);
+  const verdict = currentVerdict(world);
   return (
     election(world) ??
     news(world, at, last, usual) ??
-    (isCurrent ? diagnosis(world, verdict, traffic.load) : null) ??
+    (verdict && diagnosis(world, verdict, traffic.load)) ??
     meanwhile(world, traffic, last)
   );
 }

@@ -4,11 +4,12 @@ import { t } from '../../../language/translate.ts';
 import { SECOND } from '../../../tikv/ids.ts';
 import type { Limit, WaitShare } from '../../state/bottleneck.ts';
 import { instantAt, lastCommand, type Asked } from '../../topics/journal/search.ts';
-import { bottleneckOf, lastChange } from '../../topics/traffic/bottleneck.ts';
+import { bottleneckOf, currentVerdict, lastChange } from '../../topics/traffic/bottleneck.ts';
+import { trafficLoad } from '../../topics/traffic/loads.ts';
 import { breakdownOf } from '../../topics/traffic/wait-breakdown.ts';
 import { waitShares } from '../../topics/traffic/wait-shares.ts';
 import { withoutStop } from '../../topics/wording/line.ts';
-import { diagnosisAlone } from '../narrator/bottlenecks.ts';
+import { diagnosis, diagnosisAlone } from '../narrator/bottlenecks.ts';
 import { reasonOf } from './answer/brief.ts';
 import { answer, type Cause } from './answer/cause.ts';
 import { explain, type Explanation } from './blame/explanation.ts';
@@ -22,9 +23,14 @@ import {
 } from './causes/obstacles.ts';
 
 export function whyTraffic(asked: Asked): Explanation {
-  const bottleneck = bottleneckOf(asked.world);
-  const { limit, waits } = bottleneck;
-  const words = diagnosisAlone(asked.world, bottleneck);
+  const { world } = asked;
+  const fresh = bottleneckOf(world);
+  // The answer must agree with the headline that it explains, which changes less readily than the measurement.
+  const verdict = currentVerdict(world);
+  const load = trafficLoad(world)?.load;
+  const { limit } = verdict && load ? verdict.held : fresh;
+  const words = verdict && load ? diagnosis(world, verdict, load) : diagnosisAlone(world, fresh);
+  const { waits } = fresh;
   const headline =
     words?.what ??
     (limit.type === 'stopped'

@@ -14,10 +14,13 @@ import { leaderOf } from '../cluster/questions.ts';
 import { mapRegions } from '../cluster/region-map.ts';
 import { bottleneckOf } from './bottleneck.ts';
 
-const TRIALS = Number(process.env['LOOM_TRIALS'] ?? sampled(4, 24));
+const TRIALS = Number(process.env['LOOM_TRIALS'] ?? sampled(2, 14));
 const FIRST_SEED = Number(process.env['LOOM_TRIAL_SEED'] ?? 1);
 
-test.each(Array.from({ length: TRIALS }, (_, place) => FIRST_SEED + place))(
+/** With these seeds, Loom once offered a split that PD could not spread, or that could not gain enough. */
+const KNOWN_SEEDS = [15, 45, 120];
+
+test.each([...KNOWN_SEEDS, ...Array.from({ length: TRIALS }, (_, place) => FIRST_SEED + place)])(
   'removing the named cause helps, and so does the offered step, with seed %i',
   async (seed) => {
     const { script, diagnosis, removal, step } = await adviceTrial(seed);

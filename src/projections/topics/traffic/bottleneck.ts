@@ -2,7 +2,13 @@
 // from before the last change. The fold calls it, so it has no sentences and uses no `untilChange`.
 
 import { SECOND, type Micros } from '../../../tikv/ids.ts';
-import { FULL, type Bottleneck, type Limit, type Reading } from '../../state/bottleneck.ts';
+import {
+  FULL,
+  type Bottleneck,
+  type Limit,
+  type LoadVerdict,
+  type Reading,
+} from '../../state/bottleneck.ts';
 import type { StableWorld } from '../../state/world.ts';
 import { storesOf, termSpans } from '../cluster/questions.ts';
 import { mapRegions } from '../cluster/region-map.ts';
@@ -26,6 +32,10 @@ export const lastChange = ({ deeds, clients }: StableWorld): Micros =>
     deeds.list.findLast(({ command }) => !['request', 'outside'].includes(command.type))?.at ?? 0,
     ...Object.values(clients).map(({ load }) => load?.since ?? 0),
   );
+
+/** The diagnosis that the headline shows, unless the visitor has changed something since. */
+export const currentVerdict = (world: StableWorld): LoadVerdict | null =>
+  world.verdict !== undefined && world.verdict.held.at > lastChange(world) ? world.verdict : null;
 
 export function bottleneckOf(world: StableWorld): Bottleneck {
   const since = Math.max(drainedAt(world), world.verdict?.outageAt ?? 0);
