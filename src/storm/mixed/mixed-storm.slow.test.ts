@@ -66,7 +66,8 @@ test.each<[rule: string, judge: string, seed: number]>([
 ])(
   'without %s, a storm ends with "%s"',
   async (rule, judge, seed) => {
-    expect(await swarmBreach(seed, [rule])).toMatch(new RegExp(`^${judge}`));
+    // The seeds were found in edition 5, and later corrections change their runs.
+    expect(await swarmBreach(seed, [rule, ...lackedBy(5)])).toMatch(new RegExp(`^${judge}`));
   },
   120_000,
 );
