@@ -94,12 +94,14 @@ function nextLimit(world: World, sender: Sender, held: Bottleneck): Step | null 
 function spreadingSteps(
   world: World,
   { load }: Sender,
-  { stores, regions, done }: Bottleneck,
-): Record<'divide' | 'scatter' | 'grow', Step | null> {
+  { stores, regions, done, limit }: Bottleneck,
+): Record<'divide' | 'scatter' | 'grow' | 'readmit', Step | null> {
   const leaders = stores.filter((store) => evictorOf(world, store) === null).length;
   const today = { regions: regions.length, stores: stores.length, leaders };
-  // PD's balancers leave a Region alone while one of its replicas is down.
-  const isHealthy = missingStores(world).length === 0;
+  // PD's balancers leave a Region alone while one of its replicas is down, and may move it behind a lossy link.
+  const isHealthy =
+    missingStores(world).length === 0 &&
+    Object.values(world.links).every(({ lossPerMillion }) => lossPerMillion === 0);
   const helps = (spread: Partial<Spread>): boolean =>
     isHealthy &&
     capacityOf(world, load, { ...today, ...spread }) >= Math.min(load.rate, done * GAIN);
@@ -118,6 +120,10 @@ function spreadingSteps(
   return {
     divide,
     scatter: canSpread ? wishing(world, scatterLabel, 'scatter') : null,
+    readmit:
+      limit.type === 'uneven' && helps({ leaders: leaders + 1 })
+        ? endEviction(world, limit.least.store)
+        : null,
     grow: canGrow ? wishing(world, t('Add three stores'), 'grow') : null,
   };
 }
@@ -125,7 +131,7 @@ function spreadingSteps(
 function remedy(world: World, sender: Sender, held: Bottleneck): Step | null {
   const { limit, stores, idle, regions } = held;
   const { reads, keys } = trafficOptions(sender.load);
-  const { divide, scatter, grow } = spreadingSteps(world, sender, held);
+  const { divide, scatter, grow, readmit } = spreadingSteps(world, sender, held);
   const spread = keys === 'all' ? divide : scatter;
   const hasRoom = nearlyFullStores(world, held).length === 0;
   switch (limit.type) {
@@ -147,7 +153,7 @@ function remedy(world: World, sender: Sender, held: Bottleneck): Step | null {
       return grow;
     case 'uneven':
       return (
-        endEviction(world, limit.least.store) ??
+        readmit ??
         (regions.length < PARTS ? divide : null) ??
         (balances(world, 'leader') ? null : leaderMove(world, held, limit.most))
       );
