@@ -34,13 +34,18 @@ export type Limit = Readonly<
   | { type: 'uneven'; most: StoreShare; least: StoreShare }
   /** Clients back off after `ServerIsBusy`, although the store's processor has time to spare. */
   | { type: 'short-queue'; store: NodeId }
-  /** Requests wait for the `disks` of these stores, or on these `links`, which a fault has made slow or lossy. */
-  | { type: 'slowed'; disks: readonly NodeId[]; links: readonly (readonly [NodeId, NodeId])[] }
+  /** Requests wait for disks or on links that a fault has made slow or lossy. */
+  | ({ type: 'slowed' } & SlowParts)
   /** Nothing is faulty or full, but so many requests are on their way that clients skip the rest. */
   | { type: 'round-trips' }
   /** The waits point to no single cause. */
   | { type: 'unexplained' }
 >;
+
+export interface SlowParts {
+  readonly disks: readonly NodeId[];
+  readonly links: readonly (readonly [NodeId, NodeId])[];
+}
 
 /** A store's share of the busy Regions: how many it leads, and how many have a replica on it. */
 export interface StoreShare {

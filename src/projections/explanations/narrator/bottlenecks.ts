@@ -13,6 +13,7 @@ import { troubleSentence } from '../../topics/status/outage-words.ts';
 import { lastChange } from '../../topics/traffic/bottleneck.ts';
 import { trafficLoad } from '../../topics/traffic/loads.ts';
 import { about, kindOf, limitWords } from './limit-words.ts';
+import { slowButNotLimiting } from './slow-part-words.ts';
 import { claiming, telling, type Claim, type Told, type Words } from './told.ts';
 import { missingStores, outClaims } from './troubles.ts';
 
@@ -51,7 +52,7 @@ export function diagnosis(world: World, verdict: LoadVerdict, load: Load): Told 
     paragraph([
       words.then,
       ...(limit.type === 'outage' ? [] : shortfallSentences(world, held)),
-      words.aside ?? null,
+      slowButNotLimiting(world, held) ?? words.aside ?? null,
       missing.length > 0 ? troubleSentence(world, missing) : null,
     ]),
   );
@@ -122,7 +123,7 @@ function keepingUp(world: World, { held, before }: LoadVerdict, load: Load): Tol
       t('The cluster keeps up.'),
       paragraph([
         t('It does the {wanted} a second that clients ask for.', { wanted }),
-        roomSentence(world, held),
+        slowButNotLimiting(world, held) ?? roomSentence(world, held),
       ]),
     );
   const gain = t('The cluster now does about {wanted} a second, up from {before}.', {

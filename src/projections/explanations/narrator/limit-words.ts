@@ -5,12 +5,13 @@ import type { Load } from '../../../tikv/client/load.ts';
 import { trafficOptions } from '../../../tikv/client/traffic.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { Bottleneck, Limit, LoadVerdict } from '../../state/bottleneck.ts';
-import { counted, listed, nameIn, nodeName, nodeNames } from '../../state/format.ts';
-import { linkKey, type World } from '../../state/world.ts';
+import { counted, nodeName, nodeNames } from '../../state/format.ts';
+import type { World } from '../../state/world.ts';
 import { balances, evictorOf } from '../../topics/traffic/balancing.ts';
 import { nearlyFullStores } from '../../topics/traffic/limit-from-waits.ts';
 import { stalledRegions } from '../../topics/traffic/outage.ts';
 import { breakdownOf, breakdownSentence } from '../../topics/traffic/wait-breakdown.ts';
+import { slowedWords } from './slow-part-words.ts';
 import type { Words } from './told.ts';
 
 export function kindOf(load: Load): 'write' | 'read' | 'request' {
@@ -62,7 +63,7 @@ export function limitWords(world: World, verdict: LoadVerdict, load: Load): Limi
       return {
         what: t('PD is moving the work around.'),
         then: t(
-          'It moves leaders and replicas a few at a time, while the traffic goes on. It is too early to say how much that helps.',
+          'It moves a few leaders and replicas at a time, with pauses in between. It is too early to say how much that helps.',
         ),
       };
     case 'one-leader':
@@ -76,7 +77,7 @@ export function limitWords(world: World, verdict: LoadVerdict, load: Load): Limi
         held,
         t('A key cannot be split.'),
         t(
-          'Writes to one key take turns at {store}. Each holds the key’s latch until Raft has committed it.',
+          'Writes to one key take turns at {store}. Each holds the key’s latch, a short-lived lock, until Raft has committed it.',
           { store },
         ),
         nextLimitSentence(world, held),
@@ -261,53 +262,6 @@ function outageWords(world: World, limit: Limit & { type: 'outage' }): Words | n
         what: t('Requests can’t reach a working leader.'),
         then: t('A Region’s requests wait until its leader can answer them.'),
       };
-}
-
-function slowedWords(world: World, { disks, links }: Limit & { type: 'slowed' }): Words {
-  const isLossy = links.some(([a, b]) =>
-    [linkKey(a, b), linkKey(b, a)].some((key) => world.links[key]?.lossPerMillion),
-  );
-  const parts = [
-    disks.length > 0 &&
-      t('{count, plural, one {{stores}’s slow disk} other {the slow disks of {stores}}}', {
-        stores: nodeNames(disks),
-        count: disks.length,
-      }),
-    links.length > 0 && linkWords(world, links, isLossy),
-  ].filter((part) => part !== false);
-  return {
-    what:
-      links.length === 0
-        ? t('{count, plural, one {A slow disk holds} other {Slow disks hold}} requests up.', {
-            count: disks.length,
-          })
-        : disks.length === 0
-          ? t('The network holds requests up.')
-          : t('Disks and the network hold requests up.'),
-    then: t('Requests wait for {parts}.', { parts: listed(parts) }),
-  };
-}
-
-/** Several links that share a node are named after it. */
-function linkWords(
-  world: World,
-  links: readonly (readonly [NodeId, NodeId])[],
-  isLossy: boolean,
-): string {
-  const shared = links[0]?.find((node) => links.every((link) => link.includes(node)));
-  if (links.length > 1 && shared !== undefined)
-    return t('{node}’s {isLossy, select, true {unreliable} other {slow}} links', {
-      node: nameIn(world, shared),
-      isLossy,
-    });
-  return t(
-    'the {isLossy, select, true {unreliable} other {slow}} {count, plural, one {link} other {links}} {links}',
-    {
-      isLossy,
-      count: links.length,
-      links: listed(links.map((link) => link.map((node) => nameIn(world, node)).join('–'))),
-    },
-  );
 }
 
 function unevenWords({ most, least }: Limit & { type: 'uneven' }): Words {

@@ -4,7 +4,7 @@ import { t } from '../../../language/translate.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { regionsOverlap } from '../../../tikv/raftstore/region.ts';
 import { listed, nodeName } from '../../state/format.ts';
-import type { MoveMark } from '../../state/timeline.ts';
+import type { MoveMark, SplitMark } from '../../state/timeline.ts';
 import type { StableWorld } from '../../state/world.ts';
 import { mapped, rangeName } from '../cluster/region-map.ts';
 
@@ -26,6 +26,8 @@ export interface MoveCredits {
   readonly carried: readonly MoveMark[];
   /** The user's moves that took almost none. */
   readonly idle: readonly MoveMark[];
+  /** The splits that made the Regions of the `carried` moves. */
+  readonly splits: readonly SplitMark[];
 }
 
 export function moveCredits({ timeline }: StableWorld, from: Micros, to: Micros): MoveCredits {
@@ -33,8 +35,12 @@ export function moveCredits({ timeline }: StableWorld, from: Micros, to: Micros)
   const moves = timeline.moves.filter(
     (move) => move.at >= from && move.at <= to && isMeasured(move),
   );
+  const carried = moves.filter(carriesLoad).reduce(withMove, []);
+  const isUsed = ({ at, parts }: SplitMark): boolean =>
+    carried.some((move) => move.at >= at && parts.some(({ id }) => id === move.region.id));
   return {
-    carried: moves.filter(carriesLoad).reduce(withMove, []),
+    carried,
+    splits: timeline.splits.filter((split) => split.at >= from && isUsed(split)),
     idle: moves.filter((move) => move.by === 'user' && !carriesLoad(move)),
   };
 }
@@ -55,9 +61,15 @@ function withMove(held: readonly MoveMark[], move: MoveMark): readonly MoveMark[
 
 const rangeOf = ({ region }: MoveMark): string => rangeName(mapped(region));
 
-export function creditSentences({ carried, idle }: MoveCredits): string[] {
+export function creditSentences({ carried, idle, splits }: MoveCredits): string[] {
   const movers = [...new Set(carried.map(({ by }) => by))];
   return [
+    ...splits.map(({ before, key }) =>
+      t('The split of “{range}” at {key} let its parts move separately.', {
+        range: rangeName(mapped(before)),
+        key,
+      }),
+    ),
     ...movers.flatMap((by) => {
       const moves = carried.filter((move) => move.by === by);
       return moves.length > MOST_NAMED ? countedWords(by, moves) : moves.map(carriedWords);

@@ -41,6 +41,12 @@ test.each([
     () => ['try divide', 'try grow'],
   ],
   [
+    'but that is not the limit',
+    ['disk s1 slow 200ms', 'disk s2 slow 200ms', 'disk s3 slow 200ms'],
+    '100/s',
+    () => ['try repair'],
+  ],
+  [
     'Moving that Region would only move the queue',
     ['split-at-leader r1 eve'],
     '100/s --reads 100',

@@ -4,7 +4,7 @@
 import { trafficOptions } from '../../../tikv/client/traffic.ts';
 import type { Load } from '../../../tikv/client/load.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
-import type { Limit, Reading, StoreShare, WaitShare } from '../../state/bottleneck.ts';
+import type { Limit, Reading, SlowParts, StoreShare, WaitShare } from '../../state/bottleneck.ts';
 import type { ReplicaCounts } from '../../state/traffic.ts';
 import { linkKey, type StableWorld } from '../../state/world.ts';
 import { leaderOf } from '../cluster/questions.ts';
@@ -38,7 +38,8 @@ export function limitFromWaits(world: StableWorld, reading: Reading): Limit {
   const slowed = waits.filter((wait) => isSlowed(world, wait));
   if (totalShare(refused) >= Math.max(SLOWED, totalShare(slowed)))
     return { type: 'short-queue', store: mainPlace(refused).store };
-  if (totalShare(slowed) >= SLOWED) return slowParts(slowed);
+  const faults = slowParts(world, waits);
+  if (faults !== null) return { type: 'slowed', ...faults };
   const travel = totalShare(waitsFor(waits, 'network', 'disk'));
   return { type: travel > 0.5 && reading.skipped > 0 ? 'round-trips' : 'unexplained' };
 }
@@ -61,7 +62,10 @@ function isSlowed({ nodes: known, links }: StableWorld, { cost, nodes }: WaitSha
   return (cost === 'network' || cost === 'answer') && links[linkKey(from, to)]?.changed === true;
 }
 
-function slowParts(slowed: readonly WaitShare[]): Limit {
+/** The faulty disks and links that take much of the time, whether or not they are the limit. */
+export function slowParts(world: StableWorld, all: readonly WaitShare[]): SlowParts | null {
+  const slowed = all.filter((wait) => isSlowed(world, wait));
+  if (totalShare(slowed) < SLOWED) return null;
   const named = (waits: readonly WaitShare[]): NodeId[][] =>
     ranked(waits, ({ nodes }) => nodes.toSorted().join(' '))
       .filter(({ share }) => share >= SLOWED / 10)
@@ -69,7 +73,6 @@ function slowParts(slowed: readonly WaitShare[]): Limit {
       .toSorted()
       .map((key) => key.split(' '));
   return {
-    type: 'slowed',
     disks: named(waitsFor(slowed, 'disk')).flat(),
     links: named(waitsFor(slowed, 'network', 'answer')).map(([a = '', b = '']) => [a, b]),
   };

@@ -18,15 +18,19 @@ export interface BreakdownPart {
 /** A part names its stores if at most this many account for nearly all of it. */
 const NAMED_MAX = 3;
 
-/** The parts of at least 1%, the largest first. */
-export const breakdownOf = (waits: readonly WaitShare[]): BreakdownPart[] =>
-  ranked(waits, ({ cost }) => cost)
+/** The parts of at least 1%, the largest first. That one absorbs the rounding, so that they add up to 100. */
+export function breakdownOf(waits: readonly WaitShare[]): BreakdownPart[] {
+  const [largest, ...others] = ranked(waits, ({ cost }) => cost)
     .map(({ key: cost, share }) => ({
       cost,
       label: labelOf(cost, mainStores(waitsFor(waits, cost), share)),
       percent: Math.round(100 * share),
     }))
     .filter(({ percent }) => percent > 0);
+  if (largest === undefined) return [];
+  const percent = others.reduce((rest, other) => rest - other.percent, 100);
+  return [{ ...largest, percent }, ...others];
+}
 
 const mainStores = (waits: readonly WaitShare[], total: number): NodeId[] =>
   ranked(waits, ({ nodes }) => nodes[0] ?? '')

@@ -59,7 +59,7 @@ describe.each(SEEDS)('with seed %i', { timeout: 300_000 }, (seed) => {
     const lines = [...SPLIT, moveLeader('r1005')];
     const { words, took } = await win(scene, lines);
     expect(words).toMatch(
-      /^PD moved the leader of “(ana until lin|lin until yuki)” from S\d to S\d, and with it \d\d requests a second\..* Your move of “ali until ana” changed little/,
+      /^The split of “ana until yuki” at lin let .* PD moved the leader of “(ana until lin|lin until yuki)” from S\d to S\d, and with it \d\d requests a second\..* Your move of “ali until ana” changed little/,
     );
     expect(words).not.toContain('You moved');
 
@@ -74,7 +74,9 @@ describe.each(SEEDS)('with seed %i', { timeout: 300_000 }, (seed) => {
   test('whoever moves the busy half before PD does gets the credit', async () => {
     const scene = caseOf(0);
     const lines = ['split lin', 'wait 300ms', moveLeader('r1009')];
-    expect((await win(scene, lines)).words).toMatch(/^You moved the leader of “lin until yuki”/);
+    expect((await win(scene, lines)).words).toMatch(
+      /separately\. You moved the leader of “lin until yuki”/,
+    );
     expect(await shareDone(scene, [...STOP_PD, ...lines])).toBeGreaterThan(0.9);
   });
 

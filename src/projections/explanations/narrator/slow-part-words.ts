@@ -1,0 +1,75 @@
+// Names the slow disks and links that requests wait for, whether or not they limit the traffic.
+
+import { t } from '../../../language/translate.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
+import type { Bottleneck, SlowParts } from '../../state/bottleneck.ts';
+import { listed, nameIn, nodeNames } from '../../state/format.ts';
+import { linkKey, type World } from '../../state/world.ts';
+import { slowParts } from '../../topics/traffic/limit-from-waits.ts';
+import type { Words } from './told.ts';
+
+export function slowedWords(world: World, faults: SlowParts): Words {
+  const { disks, links } = faults;
+  return {
+    what:
+      links.length === 0
+        ? t('{count, plural, one {A slow disk holds} other {Slow disks hold}} requests up.', {
+            count: disks.length,
+          })
+        : disks.length === 0
+          ? t('The network holds requests up.')
+          : t('Disks and the network hold requests up.'),
+    then: t('Requests wait for {parts}.', { parts: partNames(world, faults) }),
+  };
+}
+
+/** A fault can take much of each request's time, and still not decide how many get done. */
+export function slowButNotLimiting(
+  world: World,
+  { limit, waits, full }: Bottleneck,
+): string | null {
+  const isQueued = full.length > 0 && !['slowed', 'outage', 'latch'].includes(limit.type);
+  const faults = isQueued || limit.type === 'keeps-up' ? slowParts(world, waits) : null;
+  if (faults === null) return null;
+  const parts = partNames(world, faults);
+  return limit.type === 'keeps-up'
+    ? t('But each request takes longer, because of {parts}.', { parts })
+    : t('Requests also wait for {parts}, but that is not the limit.', { parts });
+}
+
+function partNames(world: World, { disks, links }: SlowParts): string {
+  const isLossy = links.some(([a, b]) =>
+    [linkKey(a, b), linkKey(b, a)].some((key) => world.links[key]?.lossPerMillion),
+  );
+  const parts = [
+    disks.length > 0 &&
+      t('{count, plural, one {{stores}’s slow disk} other {the slow disks of {stores}}}', {
+        stores: nodeNames(disks),
+        count: disks.length,
+      }),
+    links.length > 0 && linkWords(world, links, isLossy),
+  ].filter((part) => part !== false);
+  return listed(parts);
+}
+
+/** Several links that share a node are named after it. */
+function linkWords(
+  world: World,
+  links: readonly (readonly [NodeId, NodeId])[],
+  isLossy: boolean,
+): string {
+  const shared = links[0]?.find((node) => links.every((link) => link.includes(node)));
+  if (links.length > 1 && shared !== undefined)
+    return t('{node}’s {isLossy, select, true {unreliable} other {slow}} links', {
+      node: nameIn(world, shared),
+      isLossy,
+    });
+  return t(
+    'the {isLossy, select, true {unreliable} other {slow}} {count, plural, one {link} other {links}} {links}',
+    {
+      isLossy,
+      count: links.length,
+      links: listed(links.map((link) => link.map((node) => nameIn(world, node)).join('–'))),
+    },
+  );
+}
