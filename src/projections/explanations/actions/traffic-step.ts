@@ -71,8 +71,10 @@ export function trafficStep(world: World, sender: Sender, held: Bottleneck): Ste
 }
 
 /** A store that comes back helps only if it takes work from the full ones. Among many copies, it mostly adds one more. */
-const gainsFromStore = ({ limit: { type }, stores }: Bottleneck): boolean =>
-  type === 'all-full' || type === 'replicas-full' || (type === 'copying' && stores.length <= 2);
+const gainsFromStore = ({ limit: { type }, stores, regions }: Bottleneck): boolean =>
+  (type === 'all-full' && regions.length > stores.length) ||
+  type === 'replicas-full' ||
+  (type === 'copying' && stores.length <= 2);
 
 function nextLimit(world: World, sender: Sender, held: Bottleneck): Step | null {
   const { load } = sender;

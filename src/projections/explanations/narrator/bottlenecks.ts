@@ -11,6 +11,7 @@ import { capital, counted, duration, nodeNames } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
 import { troubleSentence } from '../../topics/status/outage-words.ts';
 import { lastChange } from '../../topics/traffic/bottleneck.ts';
+import { isLatchFull } from '../../topics/traffic/limit-from-waits.ts';
 import { trafficLoad } from '../../topics/traffic/loads.ts';
 import { about, kindOf, limitWords } from './limit-words.ts';
 import { slowButNotLimiting } from './slow-part-words.ts';
@@ -51,6 +52,9 @@ export function diagnosis(world: World, verdict: LoadVerdict, load: Load): Told 
     words.what,
     paragraph([
       words.then,
+      limit.type !== 'latch' && limit.type !== 'outage' && isLatchFull(world, held)
+        ? t('The key’s latch is a limit too, because its writes take turns.')
+        : null,
       ...(limit.type === 'outage' ? [] : shortfallSentences(world, held)),
       slowButNotLimiting(world, held) ?? words.aside ?? null,
       missing.length > 0 ? troubleSentence(world, missing) : null,

@@ -17,8 +17,8 @@ import { bottleneckOf } from './bottleneck.ts';
 const TRIALS = Number(process.env['LOOM_TRIALS'] ?? sampled(2, 14));
 const FIRST_SEED = Number(process.env['LOOM_TRIAL_SEED'] ?? 1);
 
-/** With these seeds, Loom once offered a step that PD could not carry out, or that could not gain enough. */
-const KNOWN_SEEDS = [15, 45, 120, 171];
+/** With these seeds, Loom once offered a step that could not help, or named only one of two limits. */
+const KNOWN_SEEDS = [15, 45, 120, 171, 5042, 5110];
 
 test.each([...KNOWN_SEEDS, ...Array.from({ length: TRIALS }, (_, place) => FIRST_SEED + place)])(
   'removing the named cause helps, and so does the offered step, with seed %i',

@@ -29,8 +29,8 @@ const NEARLY_ALL = 0.9;
 export function limitFromWaits(world: StableWorld, reading: Reading): Limit {
   const { waits, full } = reading;
   const queued = waitsAt(waitsFor(waits, 'busy', 'cpu', 'room'), ...full);
-  const latched = keysOf(world) === 'one' ? waitsFor(waits, 'latch') : [];
-  if (totalShare(latched) >= Math.max(QUEUED, totalShare(queued)))
+  const latched = waitsFor(waits, 'latch');
+  if (isLatchFull(world, reading) && totalShare(latched) >= totalShare(queued))
     return { type: 'latch', ...mainPlace(latched) };
   if (totalShare(queued) >= QUEUED) return processorLimit(world, reading, queued);
 
@@ -43,6 +43,10 @@ export function limitFromWaits(world: StableWorld, reading: Reading): Limit {
   const travel = totalShare(waitsFor(waits, 'network', 'disk'));
   return { type: travel > 0.5 && reading.skipped > 0 ? 'round-trips' : 'unexplained' };
 }
+
+/** Among many keys, writes meet at a latch only because something else is slow. */
+export const isLatchFull = (world: StableWorld, { waits }: Reading): boolean =>
+  keysOf(world) === 'one' && totalShare(waitsFor(waits, 'latch')) >= QUEUED;
 
 /** The traffic's options describe the requests only if no other load runs. */
 function keysOf(world: StableWorld): Required<Load>['keys'] {

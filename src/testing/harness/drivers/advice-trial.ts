@@ -13,6 +13,10 @@ import type { Bottleneck } from '../../../projections/state/bottleneck.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { bottleneckOf } from '../../../projections/topics/traffic/bottleneck.ts';
 import { changedLoad } from '../../../projections/topics/traffic/changed-load.ts';
+import {
+  isLatchFull,
+  nearlyFullStores,
+} from '../../../projections/topics/traffic/limit-from-waits.ts';
 import { trafficLoad } from '../../../projections/topics/traffic/loads.ts';
 import { measureTraffic } from '../../../projections/topics/traffic/measure.ts';
 import { TRAFFIC_CLUSTER } from '../../../projections/topics/traffic/traffic-cluster.ts';
@@ -95,12 +99,14 @@ function scenarioOf(seed: number): Scenario {
 
 /** The lines that take away just what the diagnosis names. */
 function removalOf(world: World, diagnosis: Bottleneck): string[] {
-  const { limit, stores, seconds } = diagnosis;
+  const { limit } = diagnosis;
   const { client, load } = must(trafficLoad(world), 'a load');
   const free = ['config set cpu.request-time 0'];
-  const measured = measureTraffic(world, seconds).stores;
+  const scatter = [
+    printCommand({ type: 'load', client, load: changedLoad(load, { keys: 'all' }) }),
+  ];
   // Loom names a processor as a second cause if it has little time to spare.
-  const second = stores.some((store) => (measured[store]?.busy ?? 0) >= 0.8) ? free : [];
+  const second = nearlyFullStores(world, diagnosis).length > 0 ? free : [];
   switch (limit.type) {
     case 'stopped':
     case 'measuring':
@@ -113,10 +119,7 @@ function removalOf(world: World, diagnosis: Bottleneck): string[] {
         status === 'down' ? `restart ${id}` : [],
       );
     case 'latch':
-      return [
-        printCommand({ type: 'load', client, load: changedLoad(load, { keys: 'all' }) }),
-        ...second,
-      ];
+      return [...scatter, ...second];
     case 'short-queue':
       return ['config set cpu.queue-limit 1000'];
     case 'slowed':
@@ -128,7 +131,7 @@ function removalOf(world: World, diagnosis: Bottleneck): string[] {
     case 'round-trips':
       return [...Object.keys(world.nodes).map((node) => `lag ${node} 11ms`), ...second];
     default:
-      return free;
+      return isLatchFull(world, diagnosis) ? [...free, ...scatter] : free;
   }
 }
 

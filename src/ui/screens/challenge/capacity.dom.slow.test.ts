@@ -16,7 +16,7 @@ test('Keep up shows each Region’s load, and credits the move that PD made', as
   await page.click(/^ali until ana, .* → S2$/);
   await page.run('wait 20s');
   expect(page.texts('.challenge-because').at(-1)).toMatch(
-    /^PD moved the leader of .* Your move of “ali until ana” changed little/,
+    /^The split of .* PD moved the leader of .* Your move of “ali until ana” changed little/,
   );
   expect(page.texts('.curve-label[data-move]')).toEqual([expect.stringMatching(/^PD: /)]);
   expect(page.texts('.referee:not([data-neutral])')).toEqual(['Referee: the goal is met']);
