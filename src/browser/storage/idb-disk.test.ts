@@ -108,7 +108,8 @@ test('the changes between two images take a disk from one to the other, even if 
         model.commit([...shared, ...own]);
         return model.load();
       };
-      const [before, after] = [imageAfter(left), imageAfter(entered)];
+      const before = imageAfter(left);
+      const after = imageAfter(entered);
       expect(changesBetween(after, structuredClone(after))).toEqual([]);
       expect(isSameImage(after, structuredClone(after))).toBe(true);
       expect(isSameImage(before, after)).toBe(imageDigest(before) === imageDigest(after));

@@ -149,7 +149,8 @@ export function storeFlow(world: World, store: StoreId) {
     Object.values(world.pd.regions)
       .map(({ region }) => replicaLoad(world, region.id, store, kind))
       .reduce(plus, IDLE);
-  const [written, read] = [total('write'), total('read')];
+  const written = total('write');
+  const read = total('read');
   return {
     writtenBytesRate: written.bytes,
     readBytesRate: read.bytes,

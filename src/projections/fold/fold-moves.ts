@@ -52,7 +52,8 @@ export function markReplicaMove(world: World, at: Micros, operator: OperatorStat
   const place = steps.filter(({ type }) => type === 'RemovePeer').indexOf(step);
   const added = steps.filter((each) => each.type === 'AddLearner')[place];
   if (added === undefined) return;
-  const [from, to] = [storeNode(step.fromStore), storeNode(added.toStore)];
+  const from = storeNode(step.fromStore);
+  const to = storeNode(added.toStore);
   markMove(world, regionId, { at, part: 'replica', from, to, by: moverOf(operator) });
 }
 

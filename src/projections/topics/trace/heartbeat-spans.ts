@@ -15,7 +15,7 @@ import { withWaits, type Row } from './waits.ts';
 export function ttlAskedIn({ event: { message } }: Sent, startTs: number): number | null {
   const request = message.type === 'txn-request' ? message.request : null;
   return request?.type === 'txn-heart-beat' && request.startTs === startTs
-    ? Number(request.adviseTtl)
+    ? request.adviseTtl
     : null;
 }
 
