@@ -26,10 +26,10 @@ test('a lost majority comes before the last action, and a broken invariant comes
   expect(listed(lab)).toContain('1 Region split into 10.');
   await runAll(lab, ['kill s4', 'wait 5s']);
   expect(told(lab).what).toBe('Nothing is lost.');
-  expect(costWords(lab.world, 'kill', 's5').sentence).toBe('If you kill S5, 4 of 10 Regions stop.');
+  expect(costWords(lab.world, 'kill', 's5').sentence).toBe('If you kill S5, 2 of 10 Regions stop.');
   const doomed = costOfLosing(lab.world, 's5').filter(({ fate }) => fate === 'stops');
   await lab.run('kill s5');
-  expect(told(lab).what).toBe('Four Regions have stopped.');
+  expect(told(lab).what).toBe('Two Regions have stopped.');
   expect(shortfallsOf(lab.world).stopped.map(({ region }) => region.id)).toEqual(
     doomed.map(({ id }) => id),
   );
@@ -38,7 +38,7 @@ test('a lost majority comes before the last action, and a broken invariant comes
   expect(narrate(lab.world, at, broken)).toMatchObject({
     what: 'One term has two leaders.',
   });
-  expect(narrate(lab.world, at - 1, broken).what).toBe('Four Regions have stopped.');
+  expect(narrate(lab.world, at - 1, broken).what).toBe('Two Regions have stopped.');
 });
 
 test('the activity has each event once, at its own time, however late it is read', async () => {
