@@ -35,7 +35,7 @@ export function addressOf(loom: string, query: string, exact: boolean, edition?:
   return address;
 }
 
-/** Whether it opens a new cluster or a moment. Lessons are written and checked for the newest edition. */
+/** Whether it opens a new cluster or a moment. A lesson has an edition of its own. */
 const opensCluster = ({ searchParams, hash }: URL): boolean =>
   !searchParams.has('scene') && (hash === '' || isLink(hash));
 

@@ -3,8 +3,7 @@
 import { Conductor } from '../sim/conductor.ts';
 import { memoryHosts, type MemoryHosts } from '../sim/memory-hosts.ts';
 import type { JournalRecord } from '../sim/record.ts';
-import { NEWEST_EDITION } from '../tikv/editions.ts';
-import type { Scene } from './scene-format.ts';
+import { editionOf, type Scene } from './scene-format.ts';
 import { Lab } from '../lab/lab.ts';
 import { type Referee, refereeIn } from './referee.ts';
 import { clusterOf, failureWords, SceneRun, type StepAnswer, type StepDone } from './scene-run.ts';
@@ -27,7 +26,7 @@ export interface PlayOptions {
   readonly onRecord?: (lab: Lab, record: JournalRecord) => void;
   /** So many steps in place of all. */
   readonly steps?: number;
-  /** The edition of the engine, if not the newest: a hand-in begins as the scene played when it was made. */
+  /** Overrides the scene's edition, because a hand-in begins as the scene played when it was made. */
   readonly edition?: number;
   /** A caller passes these to copy the disks. */
   readonly hosts?: MemoryHosts;
@@ -39,7 +38,7 @@ export async function playScene(
     told = () => undefined,
     onRecord,
     steps: most = scene.script.length,
-    edition = NEWEST_EDITION,
+    edition = editionOf(scene),
     hosts = memoryHosts(),
   }: PlayOptions = {},
 ): Promise<Played> {

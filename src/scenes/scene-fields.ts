@@ -3,22 +3,24 @@
 import { t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
 import { named, PICTURES, FIGURE_NAMES } from '../projections/pictures/views/names.ts';
-import type {
-  AskSource,
-  ChallengeSource,
-  GoalSource,
-  HandleSource,
-  OptionSource,
-  ReasonSource,
-  RuleLink,
-  RuleSource,
-  SceneSource,
-  StepAction,
-  StepSource,
-  TryGoal,
-  TrySource,
-  WinningMoment,
-  WorldSource,
+import { NEWEST_EDITION } from '../tikv/editions.ts';
+import {
+  DEFAULT_SCENE_EDITION,
+  type AskSource,
+  type ChallengeSource,
+  type GoalSource,
+  type HandleSource,
+  type OptionSource,
+  type ReasonSource,
+  type RuleLink,
+  type RuleSource,
+  type SceneSource,
+  type StepAction,
+  type StepSource,
+  type TryGoal,
+  type TrySource,
+  type WinningMoment,
+  type WorldSource,
 } from './scene-format.ts';
 import { HIGHLIGHTS } from './scene-refs.ts';
 
@@ -29,6 +31,11 @@ const scene: Says<SceneSource> = {
   id: () => t('a short name of lowercase letters, digits and hyphens'),
   title: () => t('the question that a student can answer afterward'),
   minutes: () => t('how long it takes if you read everything'),
+  edition: () =>
+    t(
+      'the edition of the engine, which keeps the run the same in later releases. The newest is {newest}, and the default is {usual}',
+      { newest: NEWEST_EDITION, usual: DEFAULT_SCENE_EDITION },
+    ),
   seed: () => t('any whole number. The same seed gives the same history'),
   cluster: () => t('how many stores and clients, and their settings'),
   start: () =>

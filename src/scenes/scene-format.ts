@@ -6,6 +6,7 @@
 //   format: loom/1
 //   id: elect
 //   title: Three stores elect a leader
+//   edition: 6
 //   seed: 7
 //   cluster: { stores: 3 }
 //   steer: [{ electionTimeout: { s1: 1200ms, s2: 1600ms, s3: 2s } }]
@@ -44,6 +45,7 @@
 //       say: S3 did ask first. But S2 did not vote for it, because S3 does not have joe.
 //   challenge: { task: …, goals: […], allow: […], solution: […] }
 
+import { NEWEST_EDITION } from '../tikv/editions.ts';
 import type { Micros } from '../tikv/ids.ts';
 import type { Text } from '../language/authored.ts';
 import type { FigureName, Picture } from '../projections/pictures/views/names.ts';
@@ -77,6 +79,8 @@ export interface SceneSource {
   readonly title: Text;
   /** How long the scene takes if you read everything. */
   readonly minutes?: number;
+  /** The edition of the engine that the scene was written for. Read it with `editionOf`. */
+  readonly edition?: number;
   readonly seed: number;
   readonly cluster: {
     readonly stores: number;
@@ -287,9 +291,9 @@ export interface Scene
   extends
     Omit<
       Whole<SceneSource, 'minutes' | 'picture' | 'start'>,
-      'cluster' | 'script' | 'challenge' | 'show' | 'setup'
+      'cluster' | 'script' | 'challenge' | 'show' | 'setup' | 'edition'
     >,
-    Pick<SceneSource, 'setup'> {
+    Pick<SceneSource, 'setup' | 'edition'> {
   /** The optional parts of the figure to draw. No default is filled in, because that would change stored scenes. */
   readonly show?: readonly string[];
   readonly cluster: Required<SceneSource['cluster']>;
@@ -341,8 +345,17 @@ export interface Challenge
   readonly budget: { readonly actions: number | null; readonly time: string | null };
 }
 
-/** Gives a scene that is written in TypeScript its type. It validates nothing at run time. */
-export const defineScene = (scene: SceneSource): SceneSource => scene;
+/** Declares a built-in scene, without validating it. Tests check these against every change, so they use the newest edition. */
+export const defineScene = (scene: Omit<SceneSource, 'edition'>): SceneSource => ({
+  ...scene,
+  edition: NEWEST_EDITION,
+});
+
+/** The last edition before scenes could name one. It must never change, or stored scenes would play differently. */
+export const DEFAULT_SCENE_EDITION = 5;
+
+/** A scene's sentences and answers describe one run, so a correction to the engine must not change that run. */
+export const editionOf = ({ edition }: Scene): number => edition ?? DEFAULT_SCENE_EDITION;
 
 /** How many commands a scene gives by itself. In a run of a challenge, all later ones are the student's. */
 export const commandsOfScript = ({ steer, script }: Scene): number =>

@@ -4,6 +4,7 @@
 import * as v from 'valibot';
 import { CLIENTS_MAX, STORES_AT_START } from '../sim/cluster-config.ts';
 import { whole } from '../lab/commands/atoms.ts';
+import { FIRST_EDITION, NEWEST_EDITION } from '../tikv/editions.ts';
 import { SEED_MAX } from '../sim/recording.ts';
 import { isRecord } from '../base/plain.ts';
 import { type FieldProblem, fieldOf } from '../lab/syntax/field-path.ts';
@@ -360,11 +361,24 @@ const challenge = v.strictObject({
   wrong: v.optional(attempts, []),
 });
 
+const edition = v.pipe(
+  v.unknown(),
+  v.check(
+    (given) => typeof given !== 'number' || given <= NEWEST_EDITION,
+    () =>
+      t('is newer than this version of Loom. Use a newer version, or write {newest}', {
+        newest: NEWEST_EDITION,
+      }),
+  ),
+  whole(FIRST_EDITION, NEWEST_EDITION),
+);
+
 export const SceneSchema = v.strictObject({
   format: v.literal(SCENE_FORMAT),
   id: slug,
   title: words(80),
   minutes: v.optional(v.nullable(whole(1, 120)), null),
+  edition: v.exactOptional(edition),
   seed: whole(0, SEED_MAX),
   cluster: v.strictObject(
     {

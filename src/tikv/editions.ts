@@ -5,5 +5,5 @@
 /** The engine without any corrections. */
 export const FIRST_EDITION = 1;
 
-/** The edition of scenes, of new clusters, and of scripts that do not name one. */
+/** The edition of the built-in scenes, of new clusters, and of scripts that do not name one. */
 export const NEWEST_EDITION: number = 6;

@@ -2,11 +2,10 @@
 // The scene's commands bypass the session that views use, so the visitor's own commands can be told apart.
 
 import { t } from '../../language/translate.ts';
-import type { Scene } from '../../scenes/scene-format.ts';
+import { editionOf, type Scene } from '../../scenes/scene-format.ts';
 import { clusterOf } from '../../scenes/scene-run.ts';
 import type { SceneLab } from '../../scenes/step-parts.ts';
 import { RECORDING_FORMAT, type Recording } from '../../sim/recording.ts';
-import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import type { PageSession } from './page-session.ts';
 import type { BrowserLab } from '../protocol/browser-lab.ts';
 import type { ConductorCalls } from '../protocol/protocol.ts';
@@ -24,12 +23,12 @@ export interface Standing {
 
 export type SceneSession = ReturnType<typeof newSceneSession>;
 
-/** `close` ends the thread. */
+/** `close` ends the thread. `addressEdition` is the edition that the page's address names, if any. */
 export function newSceneSession(
   session: PageSession,
   { call }: Caller<ConductorCalls>,
   close: () => void,
-  edition = NEWEST_EDITION,
+  addressEdition?: number,
 ) {
   const reach = async (expression: string, within: string | number) => {
     const answer = call.reach(expression, { within });
@@ -79,6 +78,10 @@ export function newSceneSession(
     /** The scene's cluster at its first instant, in place of what there was. */
     async begin(of: Scene): Promise<Done> {
       await session.stand();
+      // A challenge is graded, so an address must not bring back a bug that wins it.
+      const edition = (of.challenge === null ? addressEdition : undefined) ?? editionOf(of);
+      // The thread would otherwise upgrade the cluster before its first step.
+      await call.chooseEdition(String(edition));
       return call.import(beginningOf(of, edition), 'beginning');
     },
     /** A run that was recorded elsewhere, at its end, in place of what there was. */
@@ -121,8 +124,7 @@ export function labTaker(
 
 const beginningOf = (scene: Scene, edition: number): Recording => ({
   format: RECORDING_FORMAT,
-  // A challenge is graded, so an address must not bring back a bug that wins it.
-  edition: scene.challenge === null ? edition : NEWEST_EDITION,
+  edition,
   seed: scene.seed,
   cluster: clusterOf(scene),
   commands: [],

@@ -121,7 +121,7 @@ export interface ConductorCalls
    * and time is stopped at its moment.
    */
   begin(request: OpenRequest): { readonly linked: boolean };
-  /** Gives the address's `edition` to a scene's thread, which gets no `begin`. Returns the edition that is now in use. */
+  /** Sets the edition of a scene's thread, which gets no `begin`. Returns the edition that is now in use. */
   chooseEdition(text: string): number;
   /** A link to this moment, or to a past one. */
   link(past: Cut | null): LinkMade;

@@ -1,6 +1,11 @@
 // Builds a chapter's opening and closing from one list of steps, so that both get the same clicks and the same faults.
 
-import { SCENE_FORMAT, type SceneSource, type StepSource } from '../../scenes/scene-format.ts';
+import {
+  defineScene,
+  SCENE_FORMAT,
+  type SceneSource,
+  type StepSource,
+} from '../../scenes/scene-format.ts';
 
 type Side = 'opening' | 'closing';
 
@@ -22,7 +27,7 @@ interface Pair extends Required<Pick<SceneSource, 'picture'>>, Record<Side, Desi
 export const definePair = (chapter: string, pair: Pair): SceneSource[] =>
   (['opening', 'closing'] as const).map((side) => {
     const { title, cluster, requests } = pair[side];
-    return {
+    return defineScene({
       format: SCENE_FORMAT,
       id: `${chapter}-${side}`,
       title,
@@ -35,7 +40,7 @@ export const definePair = (chapter: string, pair: Pair): SceneSource[] =>
         ...{ opening, closing }[side],
         do: [...(shared.do ?? []), ...(requests?.[shared.id] ?? [])],
       })),
-    };
+    });
   });
 
 /** S1 is the first leader, whatever the seed. */

@@ -1,5 +1,6 @@
 // A new leader computes an async commit's timestamp without knowing the reads that the old leader served.
 
+import { defineScene } from '../../scenes/scene-format.ts';
 import { BANK, TWO_REGIONS } from '../scenes/accounts.ts';
 import type { TrueStory } from './true-story.ts';
 
@@ -12,7 +13,7 @@ export const changedPast: TrueStory = {
     { name: 'tikv/tikv#8468', address: 'https://github.com/tikv/tikv/pull/8468' },
     { name: 'tikv/tikv#8508', address: 'https://github.com/tikv/tikv/pull/8508' },
   ],
-  scene: {
+  scene: defineScene({
     format: 'loom/1',
     id: 'story-reader',
     title: 'The reader whose past changed',
@@ -109,5 +110,5 @@ export const changedPast: TrueStory = {
         say: 'A fresh timestamp from PD is above every read so far, including [c2’s](mark:seek). A new leader in TiKV fetches one, and refuses async prewrites until it has arrived.',
       },
     ],
-  },
+  }),
 };

@@ -1,6 +1,7 @@
 // The response to an async commit's prewrite is lost. After a split, the client forgets that the outcome is unknown,
 // and rolls back a transaction that a reader has already seen as committed.
 
+import { defineScene } from '../../scenes/scene-format.ts';
 import { ACCOUNTS, RACE_IN_BANK } from '../scenes/race-setup.ts';
 import type { TrueStory } from './true-story.ts';
 
@@ -13,7 +14,7 @@ export const failedTransfer: TrueStory = {
     { name: 'pingcap/tidb#20150', address: 'https://github.com/pingcap/tidb/pull/20150' },
     { name: 'tikv/client-go#2063', address: 'https://github.com/tikv/client-go/pull/2063' },
   ],
-  scene: {
+  scene: defineScene({
     format: 'loom/1',
     id: 'story-transfer',
     title: 'The transfer that failed, and happened',
@@ -161,5 +162,5 @@ export const failedTransfer: TrueStory = {
         },
       },
     ],
-  },
+  }),
 };

@@ -1,5 +1,6 @@
 // A store restarts and votes at once, while the old leader still trusts the lease that this store renewed.
 
+import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD, type TrueStory } from './true-story.ts';
 
 const GUARD = 'raftstore/vote-after-start';
@@ -12,7 +13,7 @@ export const forgottenPromise: TrueStory = {
     { name: 'tikv/tikv#15035', address: 'https://github.com/tikv/tikv/issues/15035' },
     { name: 'tikv/tikv#15085', address: 'https://github.com/tikv/tikv/pull/15085' },
   ],
-  scene: {
+  scene: defineScene({
     format: 'loom/1',
     id: 'story-witness',
     title: 'The witness who forgot',
@@ -147,5 +148,5 @@ export const forgottenPromise: TrueStory = {
         say: 'A store cannot know what it promised before it went down. So TiKV now ignores vote requests for one election timeout after [every start](mark:restart). By then, [the old lease](mark:lease) has ended.',
       },
     ],
-  },
+  }),
 };

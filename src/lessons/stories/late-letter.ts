@@ -1,5 +1,6 @@
 // A leader gives up a leadership transfer and trusts its lease again. Then its old MsgTimeoutNow arrives.
 
+import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD, type TrueStory } from './true-story.ts';
 
 const CUTS = ['cut s2 s1', 'cut s3 s1', 'cut c2 s1'];
@@ -8,7 +9,7 @@ export const lateLetter: TrueStory = {
   guard: null,
   clue: { step: 'stale', about: 's2' },
   reports: [{ name: 'tikv/raft-rs#234', address: 'https://github.com/tikv/raft-rs/issues/234' }],
-  scene: {
+  scene: defineScene({
     format: 'loom/1',
     id: 'story-letter',
     title: 'The letter that came late',
@@ -134,5 +135,5 @@ export const lateLetter: TrueStory = {
         say: 'The report proposes two: start a new election after giving up a transfer, or put the last index and term into [the order](mark:order) so that it goes stale. Which would you build?',
       },
     ],
-  },
+  }),
 };

@@ -1,5 +1,6 @@
 // A member of PD regains the leadership, and hands out an outdated timestamp left over from its previous term.
 
+import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD, type TrueStory } from './true-story.ts';
 
 const GUARD = 'pd/tso-stays-cleared';
@@ -8,7 +9,7 @@ export const oracle: TrueStory = {
   guard: GUARD,
   clue: { step: 'stale', about: 'c1' },
   reports: [{ name: 'tikv/pd#4885', address: 'https://github.com/tikv/pd/pull/4885' }],
-  scene: {
+  scene: defineScene({
     format: 'loom/1',
     id: 'story-oracle',
     title: 'The oracle that went back in time',
@@ -117,5 +118,5 @@ export const oracle: TrueStory = {
         say: 'The update now leaves a cleared timestamp alone. A new leader has none until its [new bound](mark:bound), a limit above all earlier timestamps, is safely on disk. So c1 would wait a moment, and then read 130.',
       },
     ],
-  },
+  }),
 };

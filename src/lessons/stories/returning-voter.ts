@@ -1,6 +1,7 @@
 // A lesson about a real TiKV bug. A removed voter's tombstone is overwritten by one that names no peer, so a late vote
 // request makes the store create that voter again.
 
+import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD, type TrueStory } from './true-story.ts';
 
 const GUARD = 'raftstore/tombstone-keeps-id';
@@ -12,7 +13,7 @@ export const returningVoter: TrueStory = {
     { name: 'tikv/tikv#10533', address: 'https://github.com/tikv/tikv/issues/10533' },
     { name: 'tikv/tikv#11457', address: 'https://github.com/tikv/tikv/pull/11457' },
   ],
-  scene: {
+  scene: defineScene({
     format: 'loom/1',
     id: 'story-voter',
     title: 'The voter who came back from the grave',
@@ -144,5 +145,5 @@ export const returningVoter: TrueStory = {
         say: 'In TiKV even an empty tombstone now names its peer. Peer ids only grow, so a message for that id or an older one creates nothing. [S3](store:s3) would not have created the old voter again.',
       },
     ],
-  },
+  }),
 };

@@ -1,6 +1,7 @@
 // A manual recovery edits the survivors' member lists without going through the Raft log. One survivor then applies an
 // older membership change from its log, and the two lists end up different.
 
+import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD, type TrueStory } from './true-story.ts';
 import { powerOf, thenWrite } from '../scenes/store-power.ts';
 
@@ -11,7 +12,7 @@ export const twoLists: TrueStory = {
   guard: GUARD,
   clue: { step: 'check', about: 's3' },
   reports: [{ name: 'tikv/tikv#6107', address: 'https://github.com/tikv/tikv/issues/6107' }],
-  scene: {
+  scene: defineScene({
     format: 'loom/1',
     id: 'story-survivors',
     title: 'Two survivors, two lists of members',
@@ -129,5 +130,5 @@ export const twoLists: TrueStory = {
         say: 'Today’s online recovery edits no list. It forces one survivor to lead, and that leader demotes the lost voters with an ordinary entry. [S2](store:s2) and [S3](store:s3) would apply all changes in the same order.',
       },
     ],
-  },
+  }),
 };

@@ -1,5 +1,6 @@
 // A leader keeps serving reads under its lease, although the other stores have merged its Region into another one.
 
+import { defineScene } from '../../scenes/scene-format.ts';
 import { STILL_PD, type TrueStory } from './true-story.ts';
 
 const GUARD = 'raftstore/merge-suspects-lease';
@@ -11,7 +12,7 @@ export const vanishedRegion: TrueStory = {
     { name: 'tikv/tikv#8034', address: 'https://github.com/tikv/tikv/issues/8034' },
     { name: 'tikv/tikv#8056', address: 'https://github.com/tikv/tikv/pull/8056' },
   ],
-  scene: {
+  scene: defineScene({
     format: 'loom/1',
     id: 'story-region',
     title: 'The Region that no longer existed',
@@ -129,5 +130,5 @@ export const vanishedRegion: TrueStory = {
         say: 'A leader must stop trusting [its lease](mark:lease) when PrepareMerge is committed, before any message tells of that. TiKV had the check, but a few steps too late. In Loom the rule is raftstore/merge-suspects-lease.',
       },
     ],
-  },
+  }),
 };

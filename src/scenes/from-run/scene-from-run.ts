@@ -115,6 +115,7 @@ function headOf(
   const picture = bank.length > 0 ? 'bank' : pictureFor(episodes);
   return {
     format: SCENE_FORMAT,
+    edition: NEWEST_EDITION,
     seed,
     cluster: {
       stores,

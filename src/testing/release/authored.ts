@@ -48,6 +48,7 @@ export const FIGURE_LESSON = `format: loom/1
 id: first-timer
 title: { en: Who asks for votes first?, zh: 谁先请求投票？ }
 minutes: 3
+edition: ${NEWEST_EDITION}
 seed: 1
 cluster: { stores: 3 }
 steer:

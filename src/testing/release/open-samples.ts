@@ -54,8 +54,8 @@ const OPENERS: Readonly<Record<string, Opener>> = {
       : replayed(accepted(readLink(text)).moment.recording),
   'loom-history/1': (text) => checkLinearizable(JSON.parse(text).entries),
   'loom-databases/1': openDatabases,
-  'loom/1': (text, samples) => openLesson(accepted(readSceneText(text)).scene, editionOf(samples)),
-  '#s=': (text, samples) => openLesson(accepted(readSceneLink(text)).scene, editionOf(samples)),
+  'loom/1': (text) => openLesson(accepted(readSceneText(text)).scene),
+  '#s=': (text) => openLesson(accepted(readSceneLink(text)).scene),
   'loom-rule/1': (text) => exerciseFields(accepted(readExerciseText(text)).exercise),
   '#x=': openExerciseLink,
   'loom-experiment/1': (text) => measured(accepted(readExperimentText(text)).experiment),
@@ -101,7 +101,7 @@ async function replayed(recording: Recording): Promise<object> {
   return { hash: conductor.hash(), marks: conductor.commands.map(({ mark }) => mark ?? null) };
 }
 
-/** Lessons and restarted traffic would run in the newest edition, so they get that of the release's recording. */
+/** Restarted traffic would run in the newest edition, so it gets that of the release's recording. */
 const editionOf = (samples: Samples): number =>
   accepted(readRecording(samples['recording.json'])).recording.edition;
 

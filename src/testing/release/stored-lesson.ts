@@ -6,30 +6,30 @@ import type { Scene } from '../../scenes/scene-format.ts';
 import { forkOf, playMoves } from '../../scenes/scene-try.ts';
 import { accepted } from './testdata.ts';
 
-export async function openLesson(scene: Scene, edition: number): Promise<object> {
-  const { hash, steps } = await playScene(scene, { edition });
+export async function openLesson(scene: Scene): Promise<object> {
+  const { hash, steps } = await playScene(scene);
   return {
     hash,
     steps: steps.length,
     answers: steps.map((step) => accepted(step).answer),
-    worlds: await playWorlds(scene, edition),
-    moves: await playHandles(scene, edition),
-    attempts: await playAttempts(scene, edition),
+    worlds: await playWorlds(scene),
+    moves: await playHandles(scene),
+    attempts: await playAttempts(scene),
   };
 }
 
-async function playWorlds(scene: Scene, edition: number): Promise<object[]> {
+async function playWorlds(scene: Scene): Promise<object[]> {
   const results: object[] = [];
   for (const [steps, { ask }] of scene.script.entries())
     for (const world of ask?.options.flatMap((option) => option.world ?? []) ?? []) {
-      const { lab, run } = await playScene(scene, { edition, steps });
+      const { lab, run } = await playScene(scene, { steps });
       const { answer } = accepted(await run.other(world));
       results.push({ answer, hash: lab.hash() });
     }
   return results;
 }
 
-async function playHandles(scene: Scene, edition: number): Promise<object[]> {
+async function playHandles(scene: Scene): Promise<object[]> {
   const results: object[] = [];
   for (const [i, { try: tried }] of scene.script.entries()) {
     if (tried === undefined) continue;
@@ -37,7 +37,7 @@ async function playHandles(scene: Scene, edition: number): Promise<object[]> {
       values.map((value) => ({ name, value })),
     );
     for (const move of moves) {
-      const { lab, steps } = await playScene(scene, { edition, steps: forkOf(scene, i) });
+      const { lab, steps } = await playScene(scene, { steps: forkOf(scene, i) });
       const refused = await playMoves(lab, tried, [move], steps.map(accepted).at(-1)?.bound ?? {});
       const meetsGoal = accepted(lab.evaluate(tried.goal?.when ?? 'false')).value;
       results.push({ refused, meetsGoal, hash: lab.hash() });
@@ -46,10 +46,10 @@ async function playHandles(scene: Scene, edition: number): Promise<object[]> {
   return results;
 }
 
-async function playAttempts(scene: Scene, edition: number): Promise<boolean[]> {
+async function playAttempts(scene: Scene): Promise<boolean[]> {
   if (scene.challenge === null) return [];
   const results: boolean[] = [];
   for (const lines of [...scene.challenge.solution, ...scene.challenge.wrong])
-    results.push((await attemptIn(await playScene(scene, { edition }), scene, lines)).solved);
+    results.push((await attemptIn(await playScene(scene), scene, lines)).solved);
   return results;
 }

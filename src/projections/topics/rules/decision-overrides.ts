@@ -27,7 +27,7 @@ function commandsAround<Type extends Command['type']>(
 }
 
 /** The edition that the cluster ran at record `n`. */
-function editionAt(asked: Asked, n: number): number {
+export function editionAt(asked: Asked, n: number): number {
   const { edition = NEWEST_EDITION, firstEdition = edition, records } = asked;
   const { before, since } = commandsAround(asked, 'upgrade', n);
   // If old records have been dropped, an upgrade may have been among them, so the first edition cannot be assumed.

@@ -4,6 +4,7 @@ import { useEffect } from 'react';
 import { ORIGINAL, type Notice } from '../../../browser/protocol/session-types.ts';
 import { t } from '../../../language/translate.ts';
 import { editionWords } from '../../../projections/topics/cluster/edition-words.ts';
+import { editionOf } from '../../../scenes/scene-format.ts';
 import { longName, nodeNames } from '../../../projections/state/format.ts';
 import { isRecovering } from '../../../projections/state/recovery.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -18,7 +19,7 @@ import { showNotice, type NoticeButton } from '../../platform/notices.ts';
 import { useOffline } from '../../platform/offline.ts';
 import { REFUSED, setViewer } from '../../state/selection/viewer-store.ts';
 import { useLiveModel, useModel, useSession, useSessionState } from '../../state/cluster/live.ts';
-import { useInScene } from '../../state/lesson/scene-store.ts';
+import { useInScene, useScene } from '../../state/lesson/scene-store.ts';
 import { recoveryWithout } from '../../actions/lost-majority.ts';
 import { Lasting } from './lasting.ts';
 import { sessionWords } from './session-words.ts';
@@ -39,7 +40,9 @@ export function ClusterNotices() {
   const isLossShown = notices.some(({ kind }) => kind === 'storage-lost');
   // Nobody expects a figure in another page to outlast a reload.
   const expectsStorage = playground === null && !isOnWall && !isEmbedded();
-  const lacks = violations.length > 0 ? editionWords(edition) : null;
+  // Lessons break safety checks on purpose, in the edition that they were written for.
+  const isLessonsEdition = useScene(({ scene }) => scene !== null && editionOf(scene) === edition);
+  const lacks = violations.length > 0 && !isLessonsEdition ? editionWords(edition) : null;
   return (
     <>
       {!isInScene && !isOnWall && !isBench && <PowerCut />}

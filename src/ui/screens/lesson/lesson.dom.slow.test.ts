@@ -14,6 +14,18 @@ const openLesson = (place = ''): Promise<DomPage> =>
   openPage(`?storage=memory${place}${ownLessonLink()}`);
 const wordsOf = (page: DomPage): string => page.text(page.css('.lesson-words'));
 
+test.each([
+  [{}, '', 5],
+  [{ edition: 6 }, '', 6],
+  [{ edition: 6 }, '&edition=4', 4],
+])('a lesson with %j and the address “%s” stays in edition %i', async (fields, query, edition) => {
+  const page = await openPage(`?storage=memory&step=1${query}${ownLessonLink(fields)}`);
+  await page.run('put bob 1', 'wait 1s');
+  const recording = await page.lab.export();
+  expect(JSON.parse(recording)).toMatchObject({ edition });
+  expect(recording).not.toContain('upgrade');
+});
+
 test('a lesson waits for each action and answer, and keeps its place in the address', async () => {
   const page = await openLesson('&step=1&say=Look');
   expect(page.texts('.lesson-count, .teacher-note')).toEqual([

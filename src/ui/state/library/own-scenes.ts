@@ -7,6 +7,7 @@ import { forClass, lacksSolution } from '../../../scenes/for-students.ts';
 import { readScene, writeScene } from '../../../scenes/scene-reader.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { BUILT_IN } from '../../../lessons/catalogue.ts';
+import { NEWEST_EDITION } from '../../../tikv/editions.ts';
 import { noRoomWords } from '../../platform/memory.ts';
 import { offersTeaching } from '../../navigation/page-meta.ts';
 import { showNotice } from '../../platform/notices.ts';
@@ -47,7 +48,9 @@ export const withOwnId = (scene: Scene): Scene =>
 export function keepScene(given: Scene): Scene {
   const ours = BUILT_IN.find(({ id }) => id === given.id);
   const builtIn = ours === undefined ? null : readScene(ours);
-  if (builtIn?.ok === true && isSame(builtIn.scene, given)) return given;
+  // A copy that an earlier release saved is still the built-in scene, although it has that release's edition.
+  const upgraded = { ...given, edition: NEWEST_EDITION };
+  if (builtIn?.ok === true && isSame(builtIn.scene, upgraded)) return given;
   const scene = withOwnId(given);
   const original = originalOf(scene);
   if (original !== undefined) return original;

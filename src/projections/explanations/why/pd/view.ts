@@ -3,7 +3,6 @@
 
 import { newRng } from '../../../../base/rng.ts';
 import { microsOf, type Settings } from '../../../../tikv/config.ts';
-import { NEWEST_EDITION } from '../../../../tikv/editions.ts';
 import { lackedBy } from '../../../../tikv/node/all-rules.ts';
 import {
   storeNode,
@@ -23,6 +22,7 @@ import { peerOn } from '../../../../tikv/raftstore/region.ts';
 import { isPdGroup, pdNode } from '../../../topics/cluster/pd-group.ts';
 import { leaderOf } from '../../../topics/cluster/questions.ts';
 import { having, newest, type Asked } from '../../../topics/journal/search.ts';
+import { editionAt } from '../../../topics/rules/decision-overrides.ts';
 import type { PdState } from '../../../state/pd.ts';
 import { linkKey, type World } from '../../../state/world.ts';
 import { lastElection } from '../causes/elections.ts';
@@ -62,7 +62,7 @@ export function probeOf(asked: Asked, region: RegionId): Probe | null {
  * view assumes that all tokens are available and that no operator got stuck.
  */
 function partsOf(asked: Asked): ViewParts {
-  const { world, edition = NEWEST_EDITION } = asked;
+  const { world } = asked;
   const { pd, settings, at: now } = world;
   const runsFor = (name: SchedulerName) => (store: StoreId) =>
     pd.schedulers.some((each) => each.name === name && each.stores.includes(store));
@@ -87,7 +87,7 @@ function partsOf(asked: Asked): ViewParts {
     limits: new StoreLimits(),
     setbacks: new Map(),
     splitAt: (region) => splitAt(asked, region),
-    broken: [...world.broken, ...lackedBy(edition)],
+    broken: [...world.broken, ...lackedBy(editionAt(asked, world.records))],
   };
 }
 

@@ -1,0 +1,36 @@
+// A lesson names the edition of the engine that it was written for.
+
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { editionOf } from '../../scenes/scene-format.ts';
+import { readSceneLink } from '../../scenes/scene-link.ts';
+import { ownLessonLink } from '../fixtures/own-lesson.ts';
+import { accepted } from './testdata.ts';
+import { NEWEST_EDITION } from '../../tikv/editions.ts';
+import { BUILT_IN } from '../../lessons/catalogue.ts';
+
+test('every built-in scene runs in the newest edition', () => {
+  const older = BUILT_IN.filter(({ edition }) => edition !== NEWEST_EDITION);
+  expect(older.map(({ id }) => id)).toEqual([]);
+});
+
+test('the manual’s examples, from which the editor starts, name the newest edition', () => {
+  const guide = readFileSync(new URL('../../manual/writing-lessons.md', import.meta.url), 'utf8');
+  const examples = guide.match(/^format: loom\/1$/gm)!;
+  expect(guide.match(/^edition: .*/gm)).toEqual(examples.map(() => `edition: ${NEWEST_EDITION}`));
+});
+
+test('a link keeps its lesson’s edition, and a lesson that names none gains no field', () => {
+  expect(accepted(readSceneLink(ownLessonLink({ edition: 3 }))).scene.edition).toBe(3);
+  const { scene } = accepted(readSceneLink(ownLessonLink()));
+  expect(scene).not.toHaveProperty('edition');
+  expect(editionOf(scene)).toBe(5);
+});
+
+test.each([
+  [99, /edition: is newer than this version of Loom/],
+  ['latest', /edition: must be a whole number from 1 to/],
+  [0, /edition: must be a whole number from 1 to/],
+])('edition %j is refused with a remedy', (edition, reason) => {
+  expect(() => ownLessonLink({ edition })).toThrow(reason);
+});
