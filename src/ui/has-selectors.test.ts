@@ -1,5 +1,6 @@
 // When the contents of a `:has()` anchor change, Chromium restyles its descendants that could be the target of any rule with
 // `:has()`. One rule that targets `*`, `div` or `span`, even on another screen, thus restyles most of the picture at each step.
+// An anchor around the whole page restyles every possible target whenever any node is added.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -31,23 +32,29 @@ function compoundsOf(selector: string): string[] {
 
 const BROAD = /^(?:(?:\*|div|span)(?:$|:)|:(?!is\(|where\())/;
 
+const PAGE_ANCHOR = /^(?:html|:root|body|#root)\b.*:has\(/;
+
 function broadSelectors(css: string): string[] {
   const selectors: string[] = [];
   parse(css).walkRules((rule) => void selectors.push(...selectorsAt(rule)));
   return selectors.filter((selector) => {
     const compounds = compoundsOf(selector);
-    return BROAD.test(compounds.pop()!) && compounds.some((each) => each.includes(':has('));
+    const isBroad = BROAD.test(compounds.pop()!);
+    return compounds.some((each) => (isBroad ? each.includes(':has(') : PAGE_ANCHOR.test(each)));
   });
 }
 
-test('no rule targets every element, div or span after :has()', () => {
+test('no rule targets every element, div or span after :has(), or anything after the page’s own :has()', () => {
   const found = filesUnder(import.meta.dirname)
     .filter((path) => path.endsWith('.css'))
     .flatMap((path) => {
       const css = readFileSync(join(import.meta.dirname, path), 'utf8');
       return broadSelectors(css).map((selector) => `${path}: ${selector}`);
     });
-  expect(found, 'Give the target a class, or move :has() onto it.').toEqual([]);
+  expect(
+    found,
+    'Give the target a class, move :has() onto it, or let it inherit a variable.',
+  ).toEqual([]);
 });
 
 test('a broad target is found in nested rules, but not if it is the anchor itself', () => {

@@ -5,7 +5,7 @@ import { textWidth } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
 import { shortClock } from '../../../projections/state/format.ts';
 import { useFrameAndLayout, useIsPast, useLive, useLiveModel } from '../../state/cluster/live.ts';
-import { setChanged } from './set-changed.ts';
+import { setChanged } from '../../drawing/set-changed.ts';
 import { around, type Extent } from './timeline-layout.ts';
 import type { Place } from './timeline-model.ts';
 

@@ -5,7 +5,7 @@ import { fitting, textWidth } from '../../../language/text-width.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import type { Box } from '../../drawing/geometry.ts';
 import { useFrameAndLayout, useLive } from '../../state/cluster/live.ts';
-import { setChanged } from './set-changed.ts';
+import { setChanged } from '../../drawing/set-changed.ts';
 import type { TimelineLayout } from './timeline-layout.ts';
 
 const TONES = {

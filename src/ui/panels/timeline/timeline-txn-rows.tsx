@@ -4,7 +4,7 @@ import { useRef, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { openTrace } from '../../actions/open-trace.ts';
 import { useFrameAndLayout, useLive } from '../../state/cluster/live.ts';
-import { setChanged } from './set-changed.ts';
+import { setChanged } from '../../drawing/set-changed.ts';
 import { px, type Rows, type TimelineLayout } from './timeline-layout.ts';
 import type { TimelineTxn, TxnBar } from './timeline-txns.ts';
 

@@ -10,7 +10,7 @@ import { transportActions } from '../../actions/table/time-actions.ts';
 import { Button } from '../../components/button.tsx';
 import { useFrameAndLayout, useLive, useSessionState } from '../../state/cluster/live.ts';
 import { useView } from '../../state/view/use-view.ts';
-import { setChanged, setText } from './set-changed.ts';
+import { setChanged, setText } from '../../drawing/set-changed.ts';
 import { SpeedMenu } from './speed-menu.tsx';
 
 /** Below this factor, a delay is only the jitter of frames. */

@@ -9,7 +9,7 @@ import { centreOf, overlaps, type Box } from '../../drawing/geometry.ts';
 import { inside, Placer } from '../../drawing/placer.ts';
 import { lengthInLetters, textWidth } from '../../../language/text-width.ts';
 import { useFrameAndLayout, useLive, type Live } from '../../state/cluster/live.ts';
-import { setChanged, setText } from './set-changed.ts';
+import { setChanged, setText } from '../../drawing/set-changed.ts';
 import { stepInRow } from './step-in-row.ts';
 import { boxOver, px, type Rows, type TimelineLayout } from './timeline-layout.ts';
 import { END_RADIUS, type WriteBar, type WritesModel } from './writes-model.ts';

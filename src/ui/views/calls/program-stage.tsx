@@ -7,6 +7,7 @@ import { clock } from '../../../projections/state/format.ts';
 import { Button } from '../../components/button.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { PictureHead } from '../../drawing/picture-head.tsx';
+import { setText } from '../../drawing/set-changed.ts';
 import { useSaying } from '../../state/selection/view-words.ts';
 import {
   useFrameAndLayout,
@@ -132,7 +133,7 @@ function Moment() {
   const ref = useRef<HTMLSpanElement>(null);
   useFrameAndLayout((now) => {
     const words = momentWords(state, isPast, now);
-    if (ref.current !== null && ref.current.textContent !== words) ref.current.textContent = words;
+    setText(ref.current, words);
   });
   return <span ref={ref} className="program-time" />;
 }

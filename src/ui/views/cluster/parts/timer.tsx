@@ -8,6 +8,7 @@ import {
   type Card,
   type TimeLeft,
 } from '../../../../projections/pictures/cluster/cards.ts';
+import { setText } from '../../../drawing/set-changed.ts';
 import { useMotion } from '../../../state/cluster/animation.ts';
 import { keepSmooth } from '../../../state/cluster/frame-loop.ts';
 import { useShown } from '../../../state/cluster/live.ts';
@@ -44,7 +45,7 @@ export function Timer({
     const hasWords = time !== null && (status === 'follower' || status === 'leader');
     // After a note, a bare time would seem to belong to that note.
     const words = hasWords ? fitting(wordings(time, notes.length === 0), 14, room) : '';
-    if (words !== label.current.textContent) label.current.textContent = words;
+    setText(label.current, words);
     const { share = 0, kind = '' } = time ?? {};
     if (share === drawn.current) return;
     keepSmooth();

@@ -4,6 +4,10 @@ export function setChanged(element: Element | null, name: string, value: string)
   if (element?.getAttribute(name) !== value) element?.setAttribute(name, value);
 }
 
+/** Reuses the text node, because replacing it would make the browser check every `:has()` rule of its ancestors. */
 export function setText(element: Element | null, text: string): void {
-  if (element !== null && element.textContent !== text) element.textContent = text;
+  if (element === null || element.textContent === text) return;
+  const { firstChild, lastChild } = element;
+  if (firstChild instanceof Text && firstChild === lastChild) firstChild.data = text;
+  else element.textContent = text;
 }
