@@ -34,7 +34,7 @@ test.each([
   { rule: 'mut:M21', judge: 'inv:M4', profile: 'held', seed: 1 },
   { rule: 'mut:M22', judge: 'inv:M10', profile: 'bank', seed: 4 },
   { rule: 'mut:M23', judge: 'inv:M5', profile: 'bank', seed: 12 },
-  { rule: 'mut:M24', judge: 'inv:M14', profile: 'garbage', seed: 2 },
+  { rule: 'mut:M24', judge: 'inv:M14', profile: 'garbage', seed: 13 },
   { rule: 'mut:M25', judge: 'inv:M3', profile: 'late', seed: 1 },
   { rule: 'mut:M26', judge: 'inv:M13', profile: 'late', seed: 3 },
   { rule: 'mut:M27', judge: 'inv:M10', profile: 'bank', seed: 7 },
