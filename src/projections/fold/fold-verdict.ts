@@ -5,7 +5,7 @@ import { newestItem } from '../state/activity.ts';
 import { lateRate, type Bottleneck } from '../state/bottleneck.ts';
 import type { Own } from '../state/copy-on-write.ts';
 import type { World } from '../state/world.ts';
-import { bottleneckOf, lastChange } from '../topics/traffic/bottleneck.ts';
+import { bottleneckOf, currentVerdict, lastChange } from '../topics/traffic/bottleneck.ts';
 import { shareOf } from '../topics/traffic/limit-from-waits.ts';
 import { trafficLoad } from '../topics/traffic/loads.ts';
 import { put } from './fold-activity.ts';
@@ -46,20 +46,24 @@ export function foldVerdict(world: Own<World>): void {
   const fresh = bottleneckOf(world);
   const old = world.verdict;
   const outageAt = fresh.limit.type === 'outage' ? fresh.at : (old?.outageAt ?? 0);
-  const isCurrent = old !== undefined && old.held.at > lastChange(world);
-  if (isCurrent && isConclusive(old.held)) {
-    const { held } = old;
+  const current = currentVerdict(world);
+  if (current !== null && isConclusive(current.held)) {
+    const { held } = current;
     const next = asHeld(world, held, fresh);
     // A limit that PD has begun to work on is no longer worth reading.
     const isOutdated = next.limit.type === 'moving' && held.limit.type !== 'keeps-up';
     const agrees =
       equalPlain(gist(held), gist(next)) && Math.abs(fresh.done - held.done) <= DRIFT * held.done;
-    const doubts = agrees ? 0 : old.doubts + 1;
+    const doubts = agrees ? 0 : current.doubts + 1;
     if (doubts < DOUBTS_MAX && !isOutdated)
-      return void (world.verdict = { ...old, doubts, outageAt });
+      return void (world.verdict = { ...current, doubts, outageAt });
   }
   const last = old?.last ?? null;
-  const before = isCurrent ? old.before : last?.wanted === world.traffic.demand.rate ? last : null;
+  const before = current
+    ? current.before
+    : last?.wanted === world.traffic.demand.rate
+      ? last
+      : null;
   world.verdict = {
     held: fresh,
     doubts: 0,

@@ -58,7 +58,7 @@ export function openWhy(live: Live, about: WhyAbout | null, step?: number): void
   const askedAt = live.source.shownAt();
   const answer = answerAbout(live, about);
   const op = kindOf(routeNow()) === 'cluster' ? operationIn(about) : null;
-  useWhy.setState({ open: { about, answer } });
+  useWhy.setState({ open: { about, answer, wasPlaying } });
   if (isOnBench(routeNow())) {
     setViewer({ selection: null, panelOpen: false });
     showSide('why');

@@ -11,12 +11,12 @@ import type { World } from '../../state/world.ts';
 import { leaderOf } from '../../topics/cluster/questions.ts';
 import { mapRegions } from '../../topics/cluster/region-map.ts';
 import { balances, evictorOf } from '../../topics/traffic/balancing.ts';
-import { capacityOf, type Spread } from '../../topics/traffic/capacity.ts';
 import { changedLoad } from '../../topics/traffic/changed-load.ts';
-import { nearlyFullStores, shareOf } from '../../topics/traffic/limit-from-waits.ts';
-import { missingStores } from '../narrator/troubles.ts';
+import { shareOf } from '../../topics/traffic/limit-from-waits.ts';
+import { nextLimits } from '../../topics/traffic/next-limits.ts';
+import { hasLossyLink, helpfulChanges } from './helpful-changes.ts';
 import type { Step } from './offer.ts';
-import { GROWTH, offerOf } from './offers.ts';
+import { offerOf } from './offers.ts';
 import { firstRepair } from './repair.ts';
 import { PARTS } from './split-offer.ts';
 
@@ -24,8 +24,6 @@ import { PARTS } from './split-offer.ts';
 const MORE = 100;
 /** Less traffic is this share of what the cluster manages, because uneven stores fill up sooner. */
 const LESS = 0.7;
-/** A step must promise this many times today's rate, because PD never spreads the work perfectly. */
-const GAIN = 1.2;
 
 const UNDIAGNOSED: readonly Limit['type'][] = [
   'stopped',
@@ -50,7 +48,7 @@ const wishing = (
 
 export function trafficStep(world: World, sender: Sender, held: Bottleneck): Step | null {
   const { client, load } = sender;
-  const { limit, done } = held;
+  const { limit } = held;
   if (world.nodes[client]?.status === 'down')
     return {
       label: t('Bring {store} back', { store: client }),
@@ -64,10 +62,14 @@ export function trafficStep(world: World, sender: Sender, held: Bottleneck): Ste
   if (limit.type === 'keeps-up') return repair ?? nextLimit(world, sender, held);
   if (UNDIAGNOSED.includes(limit.type)) return repair;
   if (repair !== null && gainsFromStore(held)) return repair;
+  return remedy(world, sender, held) ?? lessTraffic(world, sender, held);
+}
+
+/** A faulty link loses or delays requests at any rate, so less traffic may not keep up either. */
+function lessTraffic(world: World, sender: Sender, { done, limit }: Bottleneck): Step | null {
+  if (hasLossyLink(world) || (limit.type === 'slowed' && limit.links.length > 0)) return null;
   const rate = Math.floor((done * LESS) / 10) * 10;
-  return (
-    remedy(world, sender, held) ?? (rate > 0 ? changing(sender, t('Less traffic'), { rate }) : null)
-  );
+  return rate > 0 ? changing(sender, t('Less traffic'), { rate }) : null;
 }
 
 /** A store that comes back helps only if it takes work from the full ones. Among many copies, it mostly adds one more. */
@@ -92,77 +94,52 @@ function nextLimit(world: World, sender: Sender, held: Bottleneck): Step | null 
     : wishing(world, t('Kill a leader'), 'kill');
 }
 
-/** The steps that spread the load over more stores. Each is null unless it would let the cluster do clearly more. */
-function spreadingSteps(
-  world: World,
-  { load }: Sender,
-  { stores, regions, done, limit }: Bottleneck,
-): Record<'divide' | 'scatter' | 'grow' | 'readmit', Step | null> {
-  const leaders = stores.filter((store) => evictorOf(world, store) === null).length;
-  const today = { regions: regions.length, stores: stores.length, leaders };
-  // PD's balancers leave a Region alone while one of its replicas is down, and may move it behind a lossy link.
-  const isHealthy =
-    missingStores(world).length === 0 &&
-    Object.values(world.links).every(({ lossPerMillion }) => lossPerMillion === 0);
-  const helps = (spread: Partial<Spread>): boolean =>
-    isHealthy &&
-    capacityOf(world, load, { ...today, ...spread }) >= Math.min(load.rate, done * GAIN);
-  // A Region's only replica can move only to a store that may lead it, and PD keeps trying the emptiest one.
-  const canMove =
-    balances(world, 'region') && (world.pd.maxReplicas !== 1 || leaders === stores.length);
-  const canSpread =
-    (world.pd.maxReplicas === 1 ? canMove : balances(world, 'leader')) && helps({ regions: PARTS });
-  const divide = canSpread ? wishing(world, t('Split the data'), 'divide') : null;
-  const scatterLabel = divide ? t('Split and scatter the keys') : t('Scatter the keys');
-  // New stores must take Regions over, and not just get another copy of each.
-  const canGrow =
-    canMove &&
-    (world.pd.maxReplicas ?? Infinity) <= stores.length &&
-    helps({ stores: stores.length + GROWTH, leaders: leaders + GROWTH });
-  return {
-    divide,
-    scatter: canSpread ? wishing(world, scatterLabel, 'scatter') : null,
-    readmit:
-      limit.type === 'uneven' && helps({ leaders: leaders + 1 })
-        ? endEviction(world, limit.least.store)
-        : null,
-    grow: canGrow ? wishing(world, t('Add three stores'), 'grow') : null,
-  };
-}
-
 function remedy(world: World, sender: Sender, held: Bottleneck): Step | null {
   const { limit, stores, idle, regions } = held;
   const { reads, keys } = trafficOptions(sender.load);
-  const { divide, scatter, grow, readmit } = spreadingSteps(world, sender, held);
-  const spread = keys === 'all' ? divide : scatter;
-  const hasRoom = nearlyFullStores(world, held).length === 0;
+  const helps = helpfulChanges(world, sender.load, held);
+  const divide = (): Step | null =>
+    helps.moreRegions ? wishing(world, t('Split the data'), 'divide') : null;
+  const spread = (): Step | null => {
+    const split = divide();
+    if (keys === 'all' || !helps.moreRegions) return split;
+    return wishing(
+      world,
+      split ? t('Split and scatter the keys') : t('Scatter the keys'),
+      'scatter',
+    );
+  };
+  const { processors, isLatchBusy, faults } = nextLimits(world, held);
+  // No single step removes two limits. But scattered keys are written side by side, however slow each write is.
+  if (faults !== null && (limit.type !== 'latch' || hasLossyLink(world))) return null;
+  const hasRoom = processors.length === 0 && !isLatchBusy;
   switch (limit.type) {
     case 'one-leader':
     case 'hot-region':
     case 'leader-writes':
     case 'last-region':
-      return spread;
+      return spread();
     case 'one-key':
       return reads === 100 && stores.length - idle.length > 1
         ? changing(sender, t('Read from followers'), { path: 'any' })
-        : spread;
+        : spread();
     case 'replicas-full':
-      return idle.length > 0 && balances(world, 'region') ? spread : null;
+      return idle.length > 0 && balances(world, 'region') ? spread() : null;
     case 'latch':
       return hasRoom ? changing(sender, t('Scatter the keys'), { keys: 'all' }) : null;
     case 'copying':
     case 'all-full':
-      return grow;
+      return helps.moreStores ? wishing(world, t('Add three stores'), 'grow') : null;
     case 'uneven':
       return (
-        readmit ??
-        (regions.length < PARTS ? divide : null) ??
+        (helps.moreLeaders ? endEviction(world, limit.least.store) : null) ??
+        (regions.length < PARTS ? divide() : null) ??
         (balances(world, 'leader') ? null : leaderMove(world, held, limit.most))
       );
     case 'short-queue':
       return hasRoom ? longerQueues() : null;
     case 'slowed':
-      return hasRoom ? wishing(world, t('Repair the slow parts'), 'repair') : null;
+      return hasRoom || helps.repair ? wishing(world, t('Repair the slow parts'), 'repair') : null;
     default:
       return null;
   }

@@ -11,10 +11,10 @@ import { capital, counted, duration, nodeNames } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
 import { troubleSentence } from '../../topics/status/outage-words.ts';
 import { lastChange } from '../../topics/traffic/bottleneck.ts';
-import { isLatchFull } from '../../topics/traffic/limit-from-waits.ts';
 import { trafficLoad } from '../../topics/traffic/loads.ts';
+import { nextLimits } from '../../topics/traffic/next-limits.ts';
 import { about, kindOf, limitWords } from './limit-words.ts';
-import { slowButNotLimiting } from './slow-part-words.ts';
+import { otherFaultsSentence } from './slow-part-words.ts';
 import { claiming, telling, type Claim, type Told, type Words } from './told.ts';
 import { missingStores, outClaims } from './troubles.ts';
 
@@ -26,7 +26,7 @@ export function sendingWords(load: Load): Words {
   };
   return {
     what: t(
-      'Clients send {rate, plural, one {one request} other {# {kind, select, write {writes} read {reads} other {requests}}}} a second.',
+      'Clients want {rate, plural, one {one request} other {# {kind, select, write {writes} read {reads} other {requests}}}} a second.',
       { rate: load.rate, kind: kindOf(load) },
     ),
     then: reasons[trafficOptions(load).keys],
@@ -52,14 +52,39 @@ export function diagnosis(world: World, verdict: LoadVerdict, load: Load): Told 
     words.what,
     paragraph([
       words.then,
-      limit.type !== 'latch' && limit.type !== 'outage' && isLatchFull(world, held)
-        ? t('The key’s latch is a limit too, because its writes take turns.')
-        : null,
-      ...(limit.type === 'outage' ? [] : shortfallSentences(world, held)),
-      slowButNotLimiting(world, held) ?? words.aside ?? null,
+      ...(limit.type === 'outage'
+        ? []
+        : [
+            gainSentence(verdict),
+            ...shortfallSentences(world, held),
+            ...nextLimitSentences(world, held),
+          ]),
+      otherFaultsSentence(world, held) ?? words.aside ?? null,
       missing.length > 0 ? troubleSentence(world, missing) : null,
     ]),
   );
+}
+
+/** A smaller gain could be noise. */
+const CLEAR_GAIN = 1.15;
+
+/** A change can help although the cluster still falls behind. */
+const gainSentence = ({ held, before }: LoadVerdict): string | null =>
+  before !== null && held.done > before.done * CLEAR_GAIN + 1
+    ? t('That is up from {before}.', { before: about(before.done) })
+    : null;
+
+function nextLimitSentences(world: World, held: Bottleneck): (string | null)[] {
+  const { processors, isLatchBusy } = nextLimits(world, held);
+  return [
+    isLatchBusy ? t('The key’s latch is busy too, because its writes take turns.') : null,
+    processors.length > 0
+      ? t('{stores} {count, plural, one {has} other {have}} little processor time to spare, too.', {
+          stores: nodeNames(processors),
+          count: processors.length,
+        })
+      : null,
+  ];
 }
 
 function shortfallSentences(world: World, held: Bottleneck): (string | null)[] {
@@ -127,7 +152,7 @@ function keepingUp(world: World, { held, before }: LoadVerdict, load: Load): Tol
       t('The cluster keeps up.'),
       paragraph([
         t('It does the {wanted} a second that clients ask for.', { wanted }),
-        slowButNotLimiting(world, held) ?? roomSentence(world, held),
+        otherFaultsSentence(world, held) ?? roomSentence(world, held),
       ]),
     );
   const gain = t('The cluster now does about {wanted} a second, up from {before}.', {

@@ -8,7 +8,6 @@ import type { Bottleneck, Limit, LoadVerdict } from '../../state/bottleneck.ts';
 import { counted, nodeName, nodeNames } from '../../state/format.ts';
 import type { World } from '../../state/world.ts';
 import { balances, evictorOf } from '../../topics/traffic/balancing.ts';
-import { nearlyFullStores } from '../../topics/traffic/limit-from-waits.ts';
 import { stalledRegions } from '../../topics/traffic/outage.ts';
 import { breakdownOf, breakdownSentence } from '../../topics/traffic/wait-breakdown.ts';
 import { slowedWords } from './slow-part-words.ts';
@@ -80,7 +79,6 @@ export function limitWords(world: World, verdict: LoadVerdict, load: Load): Limi
           'Writes to one key take turns at {store}. Each holds the key’s latch, a short-lived lock, until Raft has committed it.',
           { store },
         ),
-        nextLimitSentence(world, held),
       );
     case 'replicas-full':
       return paced(
@@ -122,21 +120,20 @@ export function limitWords(world: World, verdict: LoadVerdict, load: Load): Limi
         held,
         t('{store}’s queue is too short.', { store }),
         t(
-          'Its processor has time to spare, but a full queue answers ServerIsBusy, and clients then wait long before they try again.',
+          'Its processor is not full, but a full queue answers ServerIsBusy, and clients then wait long before they try again.',
         ),
       );
     case 'slowed': {
       const { what, then } = slowedWords(world, limit);
-      return paced(held, what, then, nextLimitSentence(world, held));
+      return paced(held, what, then);
     }
     case 'round-trips':
       return paced(
         held,
-        t('Each request is on its way too long.'),
+        t('Round trips are the limit.'),
         t(
           'Nothing is broken, but messages and disks take time, and clients keep only so many requests under way.',
         ),
-        nextLimitSentence(world, held),
       );
     case 'unexplained': {
       const parts = breakdownOf(held.waits).slice(0, 3);
@@ -224,17 +221,6 @@ function leaderWords(
         aside: t('More Regions or stores would not help.'),
       };
   }
-}
-
-/** Ending one limit gains little if another one is just behind it. */
-function nextLimitSentence(world: World, held: Bottleneck): string | null {
-  const stores = nearlyFullStores(world, held);
-  return stores.length === 0
-    ? null
-    : t('{stores} {count, plural, one {has} other {have}} little processor time to spare, too.', {
-        stores: nodeNames(stores),
-        count: stores.length,
-      });
 }
 
 const moreStoresSentence = ({ idle }: Bottleneck): string =>

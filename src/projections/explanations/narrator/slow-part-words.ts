@@ -5,7 +5,8 @@ import type { NodeId } from '../../../tikv/ids.ts';
 import type { Bottleneck, SlowParts } from '../../state/bottleneck.ts';
 import { listed, nameIn, nodeNames } from '../../state/format.ts';
 import { linkKey, type World } from '../../state/world.ts';
-import { slowParts } from '../../topics/traffic/limit-from-waits.ts';
+import { nextLimits } from '../../topics/traffic/next-limits.ts';
+import { slowParts } from '../../topics/traffic/slow-parts.ts';
 import type { Words } from './told.ts';
 
 export function slowedWords(world: World, faults: SlowParts): Words {
@@ -23,11 +24,12 @@ export function slowedWords(world: World, faults: SlowParts): Words {
   };
 }
 
-/** A fault can take much of each request's time, and still not decide how many get done. */
-export function slowButNotLimiting(
-  world: World,
-  { limit, waits, full }: Bottleneck,
-): string | null {
+/** Mentions the faults that are not the bottleneck. One can take much of each request's time, and still limit nothing. */
+export function otherFaultsSentence(world: World, held: Bottleneck): string | null {
+  const { limit, waits, full } = held;
+  const next = limit.type === 'outage' ? null : nextLimits(world, held).faults;
+  if (next !== null)
+    return t('Requests are also held up by {parts}.', { parts: partNames(world, next) });
   const isQueued = full.length > 0 && !['slowed', 'outage', 'latch'].includes(limit.type);
   const faults = isQueued || limit.type === 'keeps-up' ? slowParts(world, waits) : null;
   if (faults === null) return null;

@@ -100,7 +100,7 @@ test.each([
     /^(?!.*about 0).*requests time out/,
     'Split the data',
   ],
-  [['lag c1 200ms', 8], /keeps up.*takes longer, because of the slow link c1–S\d/, 'More traffic'],
+  [['lag c1 200ms', 8], /keeps up.*takes longer, because of c1’s slow links/, 'More traffic'],
   [['config set cpu.queue-limit 1', MORE, 8], /queue is too short/, 'Lengthen the queues'],
   [
     ['scheduler add evict-leader s1', 'try divide', 12, 'load traffic 130/s --reads 100', 9],

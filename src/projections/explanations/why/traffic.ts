@@ -1,13 +1,11 @@
 // Why the loads are slow: their bottleneck, where their time goes, and the commands behind that.
 
 import { t } from '../../../language/translate.ts';
-import { SECOND } from '../../../tikv/ids.ts';
-import type { Limit, WaitShare } from '../../state/bottleneck.ts';
+import type { Limit } from '../../state/bottleneck.ts';
 import { instantAt, lastCommand, type Asked } from '../../topics/journal/search.ts';
-import { bottleneckOf, currentVerdict, lastChange } from '../../topics/traffic/bottleneck.ts';
+import { bottleneckOf, currentVerdict } from '../../topics/traffic/bottleneck.ts';
 import { trafficLoad } from '../../topics/traffic/loads.ts';
 import { breakdownOf } from '../../topics/traffic/wait-breakdown.ts';
-import { waitShares } from '../../topics/traffic/wait-shares.ts';
 import { withoutStop } from '../../topics/wording/line.ts';
 import { diagnosis, diagnosisAlone } from '../narrator/bottlenecks.ts';
 import { reasonOf } from './answer/brief.ts';
@@ -28,9 +26,10 @@ export function whyTraffic(asked: Asked): Explanation {
   // The answer must agree with the headline that it explains, which changes less readily than the measurement.
   const verdict = currentVerdict(world);
   const load = trafficLoad(world)?.load;
-  const { limit } = verdict && load ? verdict.held : fresh;
+  const shown = verdict && load ? verdict.held : fresh;
+  const { limit } = shown;
   const words = verdict && load ? diagnosis(world, verdict, load) : diagnosisAlone(world, fresh);
-  const { waits } = fresh;
+  const { waits } = fresh.waits.length > 0 ? fresh : shown;
   const headline =
     words?.what ??
     (limit.type === 'stopped'
@@ -51,8 +50,7 @@ export function whyTraffic(asked: Asked): Explanation {
           ? { ...reasonOf(root), lead: headline, isLeadEnough: true }
           : reasonOf({ kind: 'none', clause: withoutStop(headline) }),
       trace: null,
-      breakdown:
-        limit.type === 'stopped' ? [] : breakdownOf(waits.length > 0 ? waits : newestWaits(asked)),
+      breakdown: limit.type === 'stopped' ? [] : breakdownOf(waits),
       remarks: words?.then ? [words.then] : [],
       // A step would take the picture back to its command, away from the queues that the answer is about.
       steps: [],
@@ -60,10 +58,6 @@ export function whyTraffic(asked: Asked): Explanation {
     },
   };
 }
-
-/** An outage is diagnosed without any waits. The last second shows them, unless it began before the last change. */
-const newestWaits = ({ world }: Asked): WaitShare[] =>
-  lastChange(world) <= (world.traffic.current.second - 1) * SECOND ? waitShares(world, 1) : [];
 
 function causesOf(asked: Asked, limit: Limit): Cause[] {
   const { world } = asked;

@@ -9,6 +9,7 @@ import { runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { sampled } from '../../../testing/harness/whole-matrix.ts';
 import { SECOND } from '../../../tikv/ids.ts';
 import { diagnosisAlone } from '../../explanations/narrator/bottlenecks.ts';
+import { narrateTraffic } from '../../explanations/narrator/traffic.ts';
 import type { World } from '../../state/world.ts';
 import { leaderOf } from '../cluster/questions.ts';
 import { mapRegions } from '../cluster/region-map.ts';
@@ -18,7 +19,10 @@ const TRIALS = Number(process.env['LOOM_TRIALS'] ?? sampled(2, 14));
 const FIRST_SEED = Number(process.env['LOOM_TRIAL_SEED'] ?? 1);
 
 /** With these seeds, Loom once offered a step that could not help, or named only one of two limits. */
-const KNOWN_SEEDS = [15, 45, 120, 171, 5042, 5110];
+const KNOWN_SEEDS = [
+  15, 45, 120, 171, 5042, 5109, 5110, 6023, 6090, 6105, 6121, 6160, 6218, 6255, 6300, 7096, 7292,
+  7510,
+];
 
 test.each([...KNOWN_SEEDS, ...Array.from({ length: TRIALS }, (_, place) => FIRST_SEED + place)])(
   'removing the named cause helps, and so does the offered step, with seed %i',
@@ -64,6 +68,28 @@ test.each([
   await runAll(lab, dismissed(lab.world));
   const after = await underTraffic(lab, options);
   expect(after.done).toBeLessThan(1.05 * before.done);
+});
+
+test.each([
+  [
+    /also held up by the slow disks/,
+    ['s1', 's2', 's3'].map((store) => `disk ${store} slow 50ms`),
+    '30/s --keys one',
+  ],
+  [/c1’s slow links/, ['lag c1 600ms', 'config set client.rpc-timeout 1000'], '30/s'],
+  [/latch is busy too/, [], '200/s --keys one --reads 75'],
+])('the diagnosis matches %s', async (words, faults, options) => {
+  const lab = await busyCluster(1);
+  await runAll(lab, faults);
+  await underTraffic(lab, options);
+  expect(diagnosisAlone(lab.world, bottleneckOf(lab.world))?.then).toMatch(words);
+});
+
+test('a step that helps gets its credit, although the cluster still falls behind', async () => {
+  const lab = await busyCluster(1);
+  await underTraffic(lab, '100/s');
+  await runAll(lab, ['try divide', 'wait 20s']);
+  expect(narrateTraffic(lab.world, lab.world.at).then).toMatch(/about 75 .* up from 50\./);
 });
 
 test('no limit is named while PD pauses between its moves to a new store', async () => {

@@ -44,7 +44,12 @@ export function bottleneckOf(world: StableWorld): Bottleneck {
   if (world.traffic.demand.rate === 0) return is({ type: 'stopped' });
   const regions = stalledRegions(world);
   const silent = silentStores(world);
-  if (regions.length + silent.length > 0) return is({ type: 'outage', regions, silent });
+  if (regions.length + silent.length > 0) {
+    // An outage keeps restarting the measurement, so its waits are those of the last second.
+    const isMeasured = lastChange(world) <= whole.at - SECOND;
+    const waits = isMeasured ? waitShares(world, 1) : [];
+    return is({ type: 'outage', regions, silent }, { ...whole, waits });
+  }
   if (whole.seconds < JUDGED.least) return is({ type: 'measuring' });
 
   const moved = lastMove(world, whole);

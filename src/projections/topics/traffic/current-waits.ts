@@ -22,7 +22,7 @@ export function currentWaits(world: StableWorld, operation: Operation, now: Micr
   if (world.nodes[client]?.status === 'paused') return wholly('paused', client);
   if (waiting !== null && now < waiting.until) return backoffWaits(world, operation);
   if (waiting !== null || store === null || region === null || progress === undefined)
-    return wholly('pd', pdNode(world));
+    return wholly('pd', pdNode(world), client);
   if (progress.stage === 'answer') {
     if (progress.arrivesAt === null) return wholly('answer', store, client);
     const tried = operation.tries?.at(-1);
@@ -30,7 +30,7 @@ export function currentWaits(world: StableWorld, operation: Operation, now: Micr
     // An operation outlives an answer only if it was a refusal, after which the client looks the Region up again.
     return now < progress.arrivesAt
       ? wholly('network', store, client)
-      : wholly('pd', pdNode(world));
+      : wholly('pd', pdNode(world), client);
   }
   if (progress.stage === 'request') {
     if (progress.startsAt === null) return wholly('answer', client, store);
@@ -65,7 +65,7 @@ function refusalWaits({ store, failure }: Try): LoadWait[] {
 function backoffWaits(world: StableWorld, operation: Operation): LoadWait[] {
   const { client, to, region, waiting, tries = [] } = operation;
   const store = to ?? client;
-  if (waiting?.kind === 'pdRPC') return wholly('pd', pdNode(world));
+  if (waiting?.kind === 'pdRPC') return wholly('pd', pdNode(world), client);
   if (waiting?.kind === 'tikvDiskFull') return wholly('full', store);
   if (waiting?.kind === 'serverBusy') {
     const refused = tries.findLast(({ failure }) => failure?.type === 'ServerIsBusy');

@@ -4,13 +4,14 @@
 import { trafficOptions } from '../../../tikv/client/traffic.ts';
 import type { Load } from '../../../tikv/client/load.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
-import type { Limit, Reading, SlowParts, StoreShare, WaitShare } from '../../state/bottleneck.ts';
+import type { Limit, Reading, StoreShare, WaitShare } from '../../state/bottleneck.ts';
 import type { ReplicaCounts } from '../../state/traffic.ts';
-import { linkKey, type StableWorld } from '../../state/world.ts';
+import type { StableWorld } from '../../state/world.ts';
 import { leaderOf } from '../cluster/questions.ts';
 import { mapRegions } from '../cluster/region-map.ts';
 import { trafficLoad } from './loads.ts';
 import { measureTraffic } from './measure.ts';
+import { SLOWED, slowedWaits, slowParts } from './slow-parts.ts';
 import { ranked, totalShare, waitsAt, waitsFor } from './wait-shares.ts';
 
 /**
@@ -19,10 +20,8 @@ import { ranked, totalShare, waitsAt, waitsFor } from './wait-shares.ts';
  * name it, even if something else takes longer.
  */
 const QUEUED = 0.2;
-/** Faults are named if they take this share of the time together. Each must take a tenth of that. */
-const SLOWED = 0.3;
 /** These are shares: of a processor, of a store's work, and of all requests. */
-const NEARLY_FULL = 0.8;
+export const NEARLY_FULL = 0.8;
 const MOSTLY = 0.8;
 const NEARLY_ALL = 0.9;
 
@@ -30,13 +29,13 @@ export function limitFromWaits(world: StableWorld, reading: Reading): Limit {
   const { waits, full } = reading;
   const queued = waitsAt(waitsFor(waits, 'busy', 'cpu', 'room'), ...full);
   const latched = waitsFor(waits, 'latch');
-  if (isLatchFull(world, reading) && totalShare(latched) >= totalShare(queued))
+  // Among many keys, writes meet at a latch only because something else is slow.
+  if (keysOf(world) === 'one' && totalShare(latched) >= Math.max(QUEUED, totalShare(queued)))
     return { type: 'latch', ...mainPlace(latched) };
   if (totalShare(queued) >= QUEUED) return processorLimit(world, reading, queued);
 
   const refused = waitsFor(waits, 'room');
-  const slowed = waits.filter((wait) => isSlowed(world, wait));
-  if (totalShare(refused) >= Math.max(SLOWED, totalShare(slowed)))
+  if (totalShare(refused) >= Math.max(SLOWED, totalShare(slowedWaits(world, waits))))
     return { type: 'short-queue', store: mainPlace(refused).store };
   const faults = slowParts(world, waits);
   if (faults !== null) return { type: 'slowed', ...faults };
@@ -44,12 +43,8 @@ export function limitFromWaits(world: StableWorld, reading: Reading): Limit {
   return { type: travel > 0.5 && reading.skipped > 0 ? 'round-trips' : 'unexplained' };
 }
 
-/** Among many keys, writes meet at a latch only because something else is slow. */
-export const isLatchFull = (world: StableWorld, { waits }: Reading): boolean =>
-  keysOf(world) === 'one' && totalShare(waitsFor(waits, 'latch')) >= QUEUED;
-
 /** The traffic's options describe the requests only if no other load runs. */
-function keysOf(world: StableWorld): Required<Load>['keys'] {
+export function keysOf(world: StableWorld): Required<Load>['keys'] {
   const load = trafficLoad(world)?.load;
   return load?.rate === world.traffic.demand.rate ? trafficOptions(load).keys : 'all';
 }
@@ -60,40 +55,12 @@ function mainPlace(waits: readonly WaitShare[]): { store: NodeId; region: Region
   return { store, region: ranked(waitsAt(waits, store), ({ region }) => region)[0]?.key ?? 0 };
 }
 
-function isSlowed({ nodes: known, links }: StableWorld, { cost, nodes }: WaitShare): boolean {
-  const [from = '', to = ''] = nodes;
-  if (cost === 'disk') return known[from]?.diskFault.type === 'slow';
-  return (cost === 'network' || cost === 'answer') && links[linkKey(from, to)]?.changed === true;
-}
-
-/** The faulty disks and links that take much of the time, whether or not they are the limit. */
-export function slowParts(world: StableWorld, all: readonly WaitShare[]): SlowParts | null {
-  const slowed = all.filter((wait) => isSlowed(world, wait));
-  if (totalShare(slowed) < SLOWED) return null;
-  const named = (waits: readonly WaitShare[]): NodeId[][] =>
-    ranked(waits, ({ nodes }) => nodes.toSorted().join(' '))
-      .filter(({ share }) => share >= SLOWED / 10)
-      .map(({ key }) => key)
-      .toSorted()
-      .map((key) => key.split(' '));
-  return {
-    disks: named(waitsFor(slowed, 'disk')).flat(),
-    links: named(waitsFor(slowed, 'network', 'answer')).map(([a = '', b = '']) => [a, b]),
-  };
-}
-
 export function shareOf(world: StableWorld, { regions }: Reading, store: NodeId): StoreShare {
   const held = mapRegions(world).filter(
     ({ id, stores }) => regions.includes(id) && stores.includes(store),
   );
   const led = held.filter(({ id }) => leaderOf(world, id)?.store === store);
   return { store, leads: led.length, holds: held.length };
-}
-
-/** The stores whose processors would soon be the limit if requests came any faster. */
-export function nearlyFullStores(world: StableWorld, { stores, seconds }: Reading): NodeId[] {
-  const measured = measureTraffic(world, seconds).stores;
-  return stores.filter((store) => (measured[store]?.busy ?? 0) >= NEARLY_FULL);
 }
 
 /** Copying an entry costs half as much as serving a request. */

@@ -9,16 +9,13 @@ import { forkPoint } from '../../../lab/fork.ts';
 import { startInMemory } from '../../../lab/in-memory.ts';
 import type { Step } from '../../../projections/explanations/actions/offer.ts';
 import { trafficStep } from '../../../projections/explanations/actions/traffic-step.ts';
-import type { Bottleneck } from '../../../projections/state/bottleneck.ts';
+import type { Bottleneck, SlowParts } from '../../../projections/state/bottleneck.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { bottleneckOf } from '../../../projections/topics/traffic/bottleneck.ts';
 import { changedLoad } from '../../../projections/topics/traffic/changed-load.ts';
-import {
-  isLatchFull,
-  nearlyFullStores,
-} from '../../../projections/topics/traffic/limit-from-waits.ts';
 import { trafficLoad } from '../../../projections/topics/traffic/loads.ts';
 import { measureTraffic } from '../../../projections/topics/traffic/measure.ts';
+import { nextLimits } from '../../../projections/topics/traffic/next-limits.ts';
 import { TRAFFIC_CLUSTER } from '../../../projections/topics/traffic/traffic-cluster.ts';
 import { must } from '../../../base/assert.ts';
 import { memoryHosts } from '../../../sim/memory-hosts.ts';
@@ -97,6 +94,11 @@ function scenarioOf(seed: number): Scenario {
   };
 }
 
+const repairsOf = ({ disks, links }: SlowParts): string[] => [
+  ...disks.map((store) => `disk ${store} ok`),
+  ...links.flatMap(([a, b]) => [`latency ${a} ${b} 30ms`, `loss ${a} ${b} 0%`]),
+];
+
 /** The lines that take away just what the diagnosis names. */
 function removalOf(world: World, diagnosis: Bottleneck): string[] {
   const { limit } = diagnosis;
@@ -105,8 +107,13 @@ function removalOf(world: World, diagnosis: Bottleneck): string[] {
   const scatter = [
     printCommand({ type: 'load', client, load: changedLoad(load, { keys: 'all' }) }),
   ];
-  // Loom names a processor as a second cause if it has little time to spare.
-  const second = nearlyFullStores(world, diagnosis).length > 0 ? free : [];
+  // The diagnosis also names the limits that are just behind the bottleneck.
+  const { processors, isLatchBusy, faults } = nextLimits(world, diagnosis);
+  const second = [
+    ...(processors.length > 0 ? free : []),
+    ...(isLatchBusy ? scatter : []),
+    ...(faults === null ? [] : repairsOf(faults)),
+  ];
   switch (limit.type) {
     case 'stopped':
     case 'measuring':
@@ -121,17 +128,13 @@ function removalOf(world: World, diagnosis: Bottleneck): string[] {
     case 'latch':
       return [...scatter, ...second];
     case 'short-queue':
-      return ['config set cpu.queue-limit 1000'];
+      return ['config set cpu.queue-limit 1000', ...second];
     case 'slowed':
-      return [
-        ...limit.disks.map((store) => `disk ${store} ok`),
-        ...limit.links.flatMap(([a, b]) => [`latency ${a} ${b} 30ms`, `loss ${a} ${b} 0%`]),
-        ...second,
-      ];
+      return [...repairsOf(limit), ...second];
     case 'round-trips':
       return [...Object.keys(world.nodes).map((node) => `lag ${node} 11ms`), ...second];
     default:
-      return isLatchFull(world, diagnosis) ? [...free, ...scatter] : free;
+      return [...free, ...second];
   }
 }
 

@@ -121,11 +121,14 @@ test('a queue, Typical time and the headline open one breakdown, which leads to 
     expect(page.texts(LEGEND)[0]).toMatch(/^S1’s queue [89]\d%$/);
     // A replay without the load would have no traffic to compare.
     expect(page.texts('.why-what-if')).toEqual([]);
+    expect(page.texts('.why-paused')).toEqual([]);
     await page.press('{Escape}');
     expect(page.document.activeElement).toBe(page.find(name));
   }
 
+  await page.run('run');
   await page.click('Why?', { within: page.css('.headline-links') });
+  expect(page.texts('.why-paused')).toEqual(['Time is paused while this is open.']);
   expect(page.texts(LEGEND)[0]).toMatch(/^S1’s queue/);
   await page.click('Trace a slow request');
   const { slowest } = (await page.lab.state()).traffic.seconds.at(-1)!;

@@ -23,7 +23,7 @@ import { WholeLines } from '../../components/whole-lines.tsx';
 import { unbroken } from '../../drawing/words.ts';
 import { useWhyMarks } from '../../state/selection/why-marks.ts';
 import { useWhy, type OpenWhy } from '../../state/selection/why-store.ts';
-import { useSession } from '../../state/cluster/live.ts';
+import { useSession, useSessionState } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { voiceAt, voiceOfAct } from '../../state/lesson/scene-voice.ts';
 import { BriefLead } from './brief-lead.tsx';
@@ -42,8 +42,9 @@ export function WhyPanel() {
   return open && <Answer key={JSON.stringify(open.about)} open={open} />;
 }
 
-function Answer({ open: { about, answer } }: { readonly open: OpenWhy }) {
+function Answer({ open: { about, answer, wasPlaying } }: { readonly open: OpenWhy }) {
   const { brief } = answer;
+  const { playing } = useSessionState();
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus({ preventScroll: true }), []);
   return (
@@ -71,6 +72,9 @@ function Answer({ open: { about, answer } }: { readonly open: OpenWhy }) {
             />
           )}
         </BriefLead>
+        {about.type === 'traffic' && wasPlaying && !playing && (
+          <p className="why-paused">{t('Time is paused while this is open.')}</p>
+        )}
         <MainRule answer={answer} />
         {brief.steps.length > 0 && <Steps brief={brief} />}
         {reasonsBelow(answer).length + answer.chain.length > 0 && (

@@ -11,6 +11,8 @@ export interface OpenWhy {
   /** What was asked about. It is not selected, because opening Why clears the selection. */
   readonly about: WhyAbout;
   readonly answer: WhyAnswer;
+  /** Whether opening Why paused time, which then resumes when it closes. */
+  readonly wasPlaying: boolean;
 }
 
 export const useWhy = create<{ readonly open: OpenWhy | null }>()(() => ({ open: null }));

@@ -51,7 +51,7 @@ test('where work costs nothing, there are no bars, and the tiles come back', asy
   expect(await shownAfter('load uniform 29/s')).toBe(false);
   expect(await shownAfter('load uniform 30/s')).toBe(true);
   expect(trafficText(trafficPicture(lab.world))).toEqual([
-    'Clients send reads and writes of random keys, 30 a second',
+    'Clients want reads and writes of random keys, 30 a second',
   ]);
   expect(await shownAfter('load stop')).toBe(false);
   expect(await shownAfter('load traffic 1/s')).toBe(true);
@@ -79,6 +79,9 @@ test('a store that began to work within this second is not called idle', async (
   expect(await workAfter('wait 4s', 'load traffic 30/s')).toBe('idle, idle, idle');
   expect(await workAfter('wait 700ms')).toBe('starts copying, starts copying, starts serving');
   expect(await workAfter('wait 1s')).toBe('copying, copying, serving');
+  expect(await workAfter('load stop', 'wait 3300ms', 'get ann', 'wait 300ms')).toBe(
+    'idle, idle, nearly idle',
+  );
 });
 
 test('writes that wait for a key and skipped requests are in the text form, with or without costs', async () => {

@@ -1,6 +1,7 @@
 // Puts traffic measurements into words for the picture, for print and for screen readers.
 
 import { paragraph, t } from '../../../../language/translate.ts';
+import { SECOND, type Micros } from '../../../../tikv/ids.ts';
 import { nodeName, series, shown } from '../../../state/format.ts';
 import type { StoreCounts } from '../../../state/traffic.ts';
 import { loadWords } from '../../../topics/clients/request-words.ts';
@@ -75,20 +76,25 @@ export function workRemarks(
   return wordings.map((words) => ({ kind: hasBar ? 'work' : 'rate', words, tone: 'plain' }));
 }
 
+/** Less processor time than this is a stray request, not the start of a load. */
+const LITTLE_WORK: Micros = SECOND / 10;
+
 /**
  * Returns labels for a store that was idle in the last full second. It may have started working since, so this checks
  * the current second's counts before it says “idle”.
  */
 function afterIdleSecond(current: StoreCounts | undefined): string[] {
-  if (current?.serving) return [t('starts serving'), t('serving')];
-  return current?.copying ? [t('starts copying'), t('copying')] : [t('idle')];
+  const { serving = 0, copying = 0 } = current ?? {};
+  if (serving + copying === 0) return [t('idle')];
+  if (serving + copying < LITTLE_WORK) return [t('nearly idle')];
+  return serving > 0 ? [t('starts serving'), t('serving')] : [t('starts copying'), t('copying')];
 }
 
 export function senderWords({ client, status, load, isRunning }: Sender): string {
   if (status === 'paused') return t('{client} is paused, and sends nothing', { client });
   if (status !== 'up') return t('{client} is down, and sends nothing', { client });
   return load !== null && isRunning
-    ? t('Clients send {load}', { load: loadWords(load) })
+    ? t('Clients want {load}', { load: loadWords(load) })
     : t('Clients send no traffic');
 }
 

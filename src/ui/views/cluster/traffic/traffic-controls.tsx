@@ -80,7 +80,7 @@ export const TrafficControls = memo(function TrafficControls(props: Props): Reac
         data-lines={lines}
         data-stopped={!isRunning || undefined}
       >
-        <SenderName client={client}>{isRunning ? t('Clients send') : t('Clients sent')}</SenderName>
+        <SenderName client={client}>{isRunning ? t('Clients want') : t('Clients sent')}</SenderName>
         {fields}
         {power}
       </div>
@@ -99,7 +99,7 @@ export const TrafficControls = memo(function TrafficControls(props: Props): Reac
       <Window
         open={isOpen}
         onClose={() => setOpen(false)}
-        title={isRunning ? t('Clients send') : t('Clients sent')}
+        title={isRunning ? t('Clients want') : t('Clients sent')}
         className="traffic-sheet"
         closes={t('Close')}
       >
