@@ -8,6 +8,7 @@ import type { World } from '../state/world.ts';
 import { bottleneckOf, currentVerdict, lastChange } from '../topics/traffic/bottleneck.ts';
 import { shareOf } from '../topics/traffic/limit-from-waits.ts';
 import { trafficLoad } from '../topics/traffic/loads.ts';
+import { slowParts } from '../topics/traffic/slow-parts.ts';
 import { put } from './fold-activity.ts';
 
 /** A conclusive diagnosis gives way after this many seconds of other ones. */
@@ -18,12 +19,13 @@ const DRIFT = 0.1;
 const isConclusive = ({ limit: { type } }: Bottleneck): boolean =>
   type !== 'measuring' && type !== 'moving' && type !== 'outage';
 
-const gist = (diagnosis: Bottleneck): unknown[] => [
+const gist = (world: World, diagnosis: Bottleneck): unknown[] => [
   diagnosis.limit,
   diagnosis.idle,
   diagnosis.refused > 0,
   diagnosis.failed > 0,
   lateRate(diagnosis) > 0,
+  slowParts(world, diagnosis.waits) !== null,
 ];
 
 /** Equally busy stores take turns at being the busiest, so the ones on the screen stay while what it says of them is true. */
@@ -53,7 +55,8 @@ export function foldVerdict(world: Own<World>): void {
     // A limit that PD has begun to work on is no longer worth reading.
     const isOutdated = next.limit.type === 'moving' && held.limit.type !== 'keeps-up';
     const agrees =
-      equalPlain(gist(held), gist(next)) && Math.abs(fresh.done - held.done) <= DRIFT * held.done;
+      equalPlain(gist(world, held), gist(world, next)) &&
+      Math.abs(fresh.done - held.done) <= DRIFT * held.done;
     const doubts = agrees ? 0 : current.doubts + 1;
     if (doubts < DOUBTS_MAX && !isOutdated)
       return void (world.verdict = { ...current, doubts, outageAt });

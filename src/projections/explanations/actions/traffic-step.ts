@@ -139,7 +139,9 @@ function remedy(world: World, sender: Sender, held: Bottleneck): Step | null {
     case 'short-queue':
       return hasRoom ? longerQueues() : null;
     case 'slowed':
-      return hasRoom || helps.repair ? wishing(world, t('Repair the slow parts'), 'repair') : null;
+      return hasRoom || helps.repair
+        ? wishing(world, t('Repair the faulty parts'), 'repair')
+        : null;
     default:
       return null;
   }

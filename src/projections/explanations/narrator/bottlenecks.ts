@@ -71,7 +71,7 @@ const CLEAR_GAIN = 1.15;
 /** A change can help although the cluster still falls behind. */
 const gainSentence = ({ held, before }: LoadVerdict): string | null =>
   before !== null && held.done > before.done * CLEAR_GAIN + 1
-    ? t('That is up from {before}.', { before: about(before.done) })
+    ? t('Before, the cluster managed {before}.', { before: about(before.done) })
     : null;
 
 function nextLimitSentences(world: World, held: Bottleneck): (string | null)[] {
@@ -170,7 +170,7 @@ function keepingUp(world: World, { held, before }: LoadVerdict, load: Load): Tol
     held.regions.length < 2 ||
     (!hasGrown && held.regions.length <= before.regions.length)
   )
-    return tell(t('The cluster keeps up.'), gain);
+    return tell(t('The cluster keeps up.'), paragraph([gain, otherFaultsSentence(world, held)]));
   const replicas = world.pd.maxReplicas ?? count;
   return tell(
     t('{number} stores share the work.', { number: capital(counted(count)) }),

@@ -28,8 +28,13 @@ export function slowedWords(world: World, faults: SlowParts): Words {
 export function otherFaultsSentence(world: World, held: Bottleneck): string | null {
   const { limit, waits, full } = held;
   const next = limit.type === 'outage' ? null : nextLimits(world, held).faults;
-  if (next !== null)
-    return t('Requests are also held up by {parts}.', { parts: partNames(world, next) });
+  if (next !== null) {
+    const parts = partNames(world, next);
+    const isAmongStores = next.links.flat().every((node) => held.stores.includes(node));
+    return limit.type === 'latch' && isAmongStores
+      ? t('Each write holds the latch longer because of {parts}.', { parts })
+      : t('Requests are also held up by {parts}.', { parts });
+  }
   const isQueued = full.length > 0 && !['slowed', 'outage', 'latch'].includes(limit.type);
   const faults = isQueued || limit.type === 'keeps-up' ? slowParts(world, waits) : null;
   if (faults === null) return null;

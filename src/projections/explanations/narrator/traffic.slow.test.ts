@@ -101,6 +101,19 @@ test.each([
     'Split the data',
   ],
   [['lag c1 200ms', 8], /keeps up.*takes longer, because of c1’s slow links/, 'More traffic'],
+  [
+    [
+      'disk s1 slow 200ms',
+      'disk s2 slow 200ms',
+      'disk s3 slow 200ms',
+      'load traffic 30/s --keys one',
+      9,
+      NEXT,
+      12,
+    ],
+    /holds the latch longer because of the slow disks.*keeps up.*up from.*takes longer, because of the slow disks/,
+    'More traffic',
+  ],
   [['config set cpu.queue-limit 1', MORE, 8], /queue is too short/, 'Lengthen the queues'],
   [
     ['scheduler add evict-leader s1', 'try divide', 12, 'load traffic 130/s --reads 100', 9],

@@ -72,7 +72,7 @@ test.each([
 
 test.each([
   [
-    /also held up by the slow disks/,
+    /latch longer because of the slow disks/,
     ['s1', 's2', 's3'].map((store) => `disk ${store} slow 50ms`),
     '30/s --keys one',
   ],
@@ -85,11 +85,28 @@ test.each([
   expect(diagnosisAlone(lab.world, bottleneckOf(lab.world))?.then).toMatch(words);
 });
 
+test.each([1, 2, 3])(
+  'requests that were lost before a repair are not blamed on it, with seed %i',
+  async (seed) => {
+    const lab = await busyCluster(seed);
+    await runAll(lab, [`loss c1 ${leaderOf(lab.world, 1)?.store} 20%`, 'load traffic 100/s']);
+    await runAll(lab, [`wait ${8 + seed}s`, 'try repair']);
+    const limits = new Set();
+    for (let second = 0; second < 12; second++) {
+      await runAll(lab, ['wait 1s']);
+      limits.add(bottleneckOf(lab.world).limit.type);
+    }
+    expect([...limits]).toEqual(['measuring', 'one-leader']);
+  },
+);
+
 test('a step that helps gets its credit, although the cluster still falls behind', async () => {
   const lab = await busyCluster(1);
   await underTraffic(lab, '100/s');
   await runAll(lab, ['try divide', 'wait 20s']);
-  expect(narrateTraffic(lab.world, lab.world.at).then).toMatch(/about 75 .* up from 50\./);
+  expect(narrateTraffic(lab.world, lab.world.at).then).toMatch(
+    /about 75 .* Before, the cluster managed 50\./,
+  );
 });
 
 test('no limit is named while PD pauses between its moves to a new store', async () => {

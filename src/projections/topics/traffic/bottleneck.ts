@@ -1,6 +1,7 @@
 // The one diagnosis of what limits the loads. It judges five seconds, because short queues come and go by chance, but none
 // from before the last change. The fold calls it, so it has no sentences and uses no `untilChange`.
 
+import { microsOf } from '../../../tikv/config.ts';
 import { SECOND, type Micros } from '../../../tikv/ids.ts';
 import {
   FULL,
@@ -68,8 +69,10 @@ export function bottleneckOf(world: StableWorld): Bottleneck {
       return is({ type: 'moving' });
     if (whole.at - since < PD_ACTS_WITHIN) return is({ type: 'measuring' });
   }
-  // A short measurement is more likely than a long one to point nowhere.
-  const isEarly = limit.type === 'unexplained' && reading.seconds < JUDGED.most;
+  // A short measurement is more likely to point nowhere. So is one with requests that were lost before a repair.
+  const timeout = reading.timedOut > 0 ? microsOf(world.settings['client.rpc-timeout']) : 0;
+  const hasOldLosses = reading.at - reading.seconds * SECOND < lastChange(world) + timeout;
+  const isEarly = limit.type === 'unexplained' && (reading.seconds < JUDGED.most || hasOldLosses);
   return is(isEarly ? { type: 'measuring' } : limit, reading);
 }
 

@@ -128,7 +128,7 @@ test('a queue, Typical time and the headline open one breakdown, which leads to 
 
   await page.run('run');
   await page.click('Why?', { within: page.css('.headline-links') });
-  expect(page.texts('.why-paused')).toEqual(['Time is paused while this is open.']);
+  expect(page.texts('.why-paused')).toEqual(['Time is paused while you read.']);
   expect(page.texts(LEGEND)[0]).toMatch(/^S1’s queue/);
   await page.click('Trace a slow request');
   const { slowest } = (await page.lab.state()).traffic.seconds.at(-1)!;
@@ -156,5 +156,5 @@ test('in a challenge, the breakdown shows the bottleneck and blames nothing on t
   expect(page.texts('.traffic-skipped')).toEqual([expect.stringMatching(/^\d+ a second skipped$/)]);
   await page.click(/^S\d: \d\d wait: where/);
   expect(page.texts(LEGEND)[0]).toMatch(/^S\d’s queue/);
-  expect(page.css('.why-panel').textContent).not.toMatch(/\byou\b|What if/i);
+  expect(page.css('.why-panel').textContent).not.toMatch(/\byou\b(?! read)|What if/i);
 });

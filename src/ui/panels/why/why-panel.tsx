@@ -73,7 +73,7 @@ function Answer({ open: { about, answer, wasPlaying } }: { readonly open: OpenWh
           )}
         </BriefLead>
         {about.type === 'traffic' && wasPlaying && !playing && (
-          <p className="why-paused">{t('Time is paused while this is open.')}</p>
+          <p className="why-paused">{t('Time is paused while you read.')}</p>
         )}
         <MainRule answer={answer} />
         {brief.steps.length > 0 && <Steps brief={brief} />}
