@@ -133,9 +133,10 @@ test('the workbench draws each figure for the visitor’s own cluster', async ({
     );
     await expect(page).toHaveURL(new RegExp(`bench=${name}`));
     const answer = await page.evaluate((line) => window.lab.run(line), `figure ${name}`);
-    expect(answer).toMatchObject({
-      text: expect.stringContaining((await verdictOf(page).textContent()) ?? ''),
-    });
+    // The workbench's Race names the transaction, as its table does. The console names the client, as lessons do.
+    const shown = (await verdictOf(page).textContent()) ?? '';
+    const verdict = name === 'race' ? shown.replace(/^A /, 'c1 ') : shown;
+    expect(answer).toMatchObject({ text: expect.stringContaining(verdict) });
   }
 });
 
