@@ -247,10 +247,13 @@ for (const kind of ['embed', 'present&storage=memory'])
     await openDeck(iframe(`${kind}&schedule=w1(x)+c1`, 'data-src'));
     const press = (key: string) => page.keyboard.press(key);
     const shows = (text: string) => expect(frame(page).getByText(text)).toBeVisible();
+    // If the slide returns before reveal.js has unloaded its frame, the blank page can arrive last and stay.
+    const unloaded = () => expect.poll(() => page.frames()[1]?.url()).toBe('about:blank');
     await press('PageDown');
     await shows('What will each step get?');
     await press('PageUp');
     await expect(slide(page)).toHaveText('Before');
+    await unloaded();
     await press('PageDown');
     for (const step of [0, 1, 2]) {
       await shows(`Step ${step} of 2`);
@@ -261,6 +264,7 @@ for (const kind of ['embed', 'present&storage=memory'])
     await shows('Every crash');
     await press('PageDown');
     await expect(slide(page)).toHaveText('After');
+    await unloaded();
     await press('PageUp');
     await shows('Every crash');
   });
