@@ -134,7 +134,8 @@ async function afterMinutes(browser: Browser, keys: string): Promise<Figure[]> {
   };
   await untilTimeRuns('a reload', async () => {
     await page.reload();
-    await page.locator(CONTROLS).waitFor();
+    // A locator looks only twice a second by then, which would add to the time.
+    await page.waitForFunction((controls) => document.querySelector(controls), CONTROLS);
   });
   await run(page, 'wait 20s');
   const past = Math.round(await now(page)) - 10_000;
