@@ -1,13 +1,13 @@
 // The one step for each diagnosis of the traffic: a remedy that can work in this cluster, or the next limit to find.
 
 import { t } from '../../../language/translate.ts';
-import { RATE_MAX, type Load } from '../../../tikv/client/load.ts';
+import { RATE_MAX, UNANSWERED_MAX, type Load } from '../../../tikv/client/load.ts';
 import { trafficOptions } from '../../../tikv/client/traffic.ts';
 import { settingsFrom } from '../../../tikv/config.ts';
-import type { NodeId } from '../../../tikv/ids.ts';
+import { SECOND, type NodeId } from '../../../tikv/ids.ts';
 import type { Bottleneck, Limit, StoreShare } from '../../state/bottleneck.ts';
 import { nodeName } from '../../state/format.ts';
-import type { World } from '../../state/world.ts';
+import { linkKey, type World } from '../../state/world.ts';
 import { leaderOf } from '../../topics/cluster/questions.ts';
 import { mapRegions } from '../../topics/cluster/region-map.ts';
 import { balances, evictorOf } from '../../topics/traffic/balancing.ts';
@@ -61,22 +61,29 @@ export function trafficStep(world: World, sender: Sender, held: Bottleneck): Ste
   if (world.traffic.demand.rate !== load.rate) return repair;
   if (limit.type === 'keeps-up') return repair ?? nextLimit(world, sender, held);
   if (UNDIAGNOSED.includes(limit.type)) return repair;
-  if (repair !== null && gainsFromStore(held)) return repair;
+  if (repair !== null && gainsFromStore(world, held)) return repair;
   return remedy(world, sender, held) ?? lessTraffic(world, sender, held);
 }
 
-/** A faulty link loses or delays requests at any rate, so less traffic may not keep up either. */
-function lessTraffic(world: World, sender: Sender, { done, limit }: Bottleneck): Step | null {
-  if (hasLossyLink(world) || (limit.type === 'slowed' && limit.links.length > 0)) return null;
-  const rate = Math.floor((done * LESS) / 10) * 10;
+function lessTraffic(world: World, sender: Sender, { done, stores }: Bottleneck): Step | null {
+  // A link loses the same share of the requests at any rate.
+  if (hasLossyLink(world)) return null;
+  // A Region behind a slow link reaches its limit of open requests long before the others do.
+  const latencies = stores.map((store) => world.links[linkKey(sender.client, store)]?.latency ?? 0);
+  const overSlowestLink = (UNANSWERED_MAX * SECOND) / (2 * Math.max(1, ...latencies));
+  const rate = Math.floor((Math.min(done, overSlowestLink) * LESS) / 10) * 10;
   return rate > 0 ? changing(sender, t('Less traffic'), { rate }) : null;
 }
 
 /** A store that comes back helps only if it takes work from the full ones. Among many copies, it mostly adds one more. */
-const gainsFromStore = ({ limit: { type }, stores, regions }: Bottleneck): boolean =>
-  (type === 'all-full' && regions.length > stores.length) ||
-  type === 'replicas-full' ||
-  (type === 'copying' && stores.length <= 2);
+function gainsFromStore(world: World, { limit, stores, regions }: Bottleneck): boolean {
+  if (limit.type === 'replicas-full')
+    return mapRegions(world).some(
+      ({ id, voters }) => id === limit.region && voters.some((voter) => !stores.includes(voter)),
+    );
+  const canLead = regions.length > stores.length;
+  return canLead && (limit.type === 'all-full' || (limit.type === 'copying' && stores.length <= 2));
+}
 
 function nextLimit(world: World, sender: Sender, held: Bottleneck): Step | null {
   const { load } = sender;
@@ -109,9 +116,10 @@ function remedy(world: World, sender: Sender, held: Bottleneck): Step | null {
       'scatter',
     );
   };
-  const { processors, isLatchBusy, faults } = nextLimits(world, held);
+  const { processors, isLatchBusy, isQueueShort, faults } = nextLimits(world, held);
   // No single step removes two limits. But scattered keys are written side by side, however slow each write is.
   if (faults !== null && (limit.type !== 'latch' || hasLossyLink(world))) return null;
+  if (isQueueShort) return null;
   const hasRoom = processors.length === 0 && !isLatchBusy;
   switch (limit.type) {
     case 'one-leader':

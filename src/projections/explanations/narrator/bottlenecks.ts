@@ -75,8 +75,9 @@ const gainSentence = ({ held, before }: LoadVerdict): string | null =>
     : null;
 
 function nextLimitSentences(world: World, held: Bottleneck): (string | null)[] {
-  const { processors, isLatchBusy } = nextLimits(world, held);
+  const { processors, isLatchBusy, isQueueShort } = nextLimits(world, held);
   return [
+    isQueueShort ? t('The queues are also too short.') : null,
     isLatchBusy ? t('The key’s latch is busy too, because its writes take turns.') : null,
     processors.length > 0
       ? t('{stores} {count, plural, one {has} other {have}} little processor time to spare, too.', {

@@ -163,6 +163,10 @@ function readWaits(
   let remaining = elapsed;
   for (const hop of hops) if ((remaining -= latency(...hop)) < 0) return wholly('network', ...hop);
   if (replica.applied < replica.commit || hops.length === 0) return applyWaits(replica);
+  // A follower answers only once the entries that it got earlier are on its disk.
+  const follower = world.replicas[witness ?? '']?.[region];
+  if (follower !== undefined && follower.persistedIndex < follower.log.lastIndex)
+    return wholly('disk', follower.store);
   // The check is late, because of jitter or because one of its messages was lost.
   return hops.map((nodes) => ({ cost: 'network', nodes, weight: 1 / hops.length }));
 }

@@ -19,7 +19,7 @@ import { ranked, totalShare, waitsAt, waitsFor } from './wait-shares.ts';
  * somewhere else, and shortening any other wait would only lengthen the queue. So this share of the time is enough to
  * name it, even if something else takes longer.
  */
-const QUEUED = 0.2;
+export const QUEUED = 0.2;
 /** These are shares: of a processor, of a store's work, and of all requests. */
 export const NEARLY_FULL = 0.8;
 const MOSTLY = 0.8;

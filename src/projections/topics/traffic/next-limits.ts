@@ -4,7 +4,7 @@
 import type { NodeId } from '../../../tikv/ids.ts';
 import type { Bottleneck, Limit, SlowParts } from '../../state/bottleneck.ts';
 import type { StableWorld } from '../../state/world.ts';
-import { keysOf, NEARLY_FULL } from './limit-from-waits.ts';
+import { keysOf, NEARLY_FULL, QUEUED } from './limit-from-waits.ts';
 import { measureTraffic } from './measure.ts';
 import { slowParts } from './slow-parts.ts';
 import { totalShare, waitsFor } from './wait-shares.ts';
@@ -14,6 +14,8 @@ export interface NextLimits {
   readonly processors: readonly NodeId[];
   /** Whether writes to the load's one key already wait for its latch. */
   readonly isLatchBusy: boolean;
+  /** Whether clients also lose much time to a queue that refuses them. */
+  readonly isQueueShort: boolean;
   /** The faults that slow down the writes at a full latch, or that add to the timeouts behind a full queue. */
   readonly faults: SlowParts | null;
 }
@@ -34,6 +36,7 @@ export function nextLimits(world: StableWorld, bottleneck: Bottleneck): NextLimi
       : [],
     isLatchBusy:
       !isLatch && keysOf(world) === 'one' && totalShare(waitsFor(waits, 'latch')) >= LATCH_BUSY,
+    isQueueShort: limit.type === 'slowed' && totalShare(waitsFor(waits, 'room')) >= QUEUED,
     faults: mayHideFaults ? (slowParts(world, waits) ?? slowCommits(world, bottleneck)) : null,
   };
 }

@@ -94,6 +94,8 @@ function scenarioOf(seed: number): Scenario {
   };
 }
 
+const LONG_QUEUES = 'config set cpu.queue-limit 1000';
+
 const repairsOf = ({ disks, links }: SlowParts): string[] => [
   ...disks.map((store) => `disk ${store} ok`),
   ...links.flatMap(([a, b]) => [`latency ${a} ${b} 30ms`, `loss ${a} ${b} 0%`]),
@@ -108,9 +110,10 @@ function removalOf(world: World, diagnosis: Bottleneck): string[] {
     printCommand({ type: 'load', client, load: changedLoad(load, { keys: 'all' }) }),
   ];
   // The diagnosis also names the limits that are just behind the bottleneck.
-  const { processors, isLatchBusy, faults } = nextLimits(world, diagnosis);
+  const { processors, isLatchBusy, isQueueShort, faults } = nextLimits(world, diagnosis);
   const second = [
     ...(processors.length > 0 ? free : []),
+    ...(isQueueShort ? [LONG_QUEUES] : []),
     ...(isLatchBusy ? scatter : []),
     ...(faults === null ? [] : repairsOf(faults)),
   ];
@@ -128,7 +131,7 @@ function removalOf(world: World, diagnosis: Bottleneck): string[] {
     case 'latch':
       return [...scatter, ...second];
     case 'short-queue':
-      return ['config set cpu.queue-limit 1000', ...second];
+      return [LONG_QUEUES, ...second];
     case 'slowed':
       return [...repairsOf(limit), ...second];
     case 'round-trips':
