@@ -14,6 +14,7 @@ import { balances, evictorOf } from '../../topics/traffic/balancing.ts';
 import { changedLoad } from '../../topics/traffic/changed-load.ts';
 import { shareOf } from '../../topics/traffic/limit-from-waits.ts';
 import { nextLimits } from '../../topics/traffic/next-limits.ts';
+import { missingStores } from '../narrator/troubles.ts';
 import { hasLossyLink, helpfulChanges } from './helpful-changes.ts';
 import type { Step } from './offer.ts';
 import { offerOf } from './offers.ts';
@@ -81,7 +82,9 @@ function gainsFromStore(world: World, { limit, stores, regions }: Bottleneck): b
     return mapRegions(world).some(
       ({ id, voters }) => id === limit.region && voters.some((voter) => !stores.includes(voter)),
     );
-  const canLead = regions.length > stores.length;
+  const canLead =
+    regions.length > stores.length &&
+    missingStores(world).some((store) => evictorOf(world, store) === null);
   return canLead && (limit.type === 'all-full' || (limit.type === 'copying' && stores.length <= 2));
 }
 

@@ -21,7 +21,7 @@ const FIRST_SEED = Number(process.env['LOOM_TRIAL_SEED'] ?? 1);
 /** With these seeds, Loom once offered a step that could not help, or named only one of two limits. */
 const KNOWN_SEEDS = [
   15, 45, 120, 171, 5042, 5109, 5110, 6023, 6090, 6105, 6121, 6160, 6218, 6255, 6300, 7096, 7292,
-  7510, 8006, 8036, 8153, 9049, 9092,
+  7510, 8006, 8036, 8153, 9049, 9092, 10155,
 ];
 
 test.each([...KNOWN_SEEDS, ...Array.from({ length: TRIALS }, (_, place) => FIRST_SEED + place)])(
