@@ -55,8 +55,8 @@ export function diagnosis(world: World, verdict: LoadVerdict, load: Load): Told 
       ...(limit.type === 'outage'
         ? []
         : [
-            gainSentence(verdict),
             ...shortfallSentences(world, held),
+            gainSentence(verdict),
             ...nextLimitSentences(world, held),
           ]),
       otherFaultsSentence(world, held) ?? words.aside ?? null,
