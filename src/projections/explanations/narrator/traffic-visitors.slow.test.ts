@@ -18,6 +18,8 @@ import { FIRST_TRAFFIC } from '../../topics/traffic/traffic-cluster.ts';
 
 const VISITORS = Number(process.env['LOOM_VISITORS'] ?? sampled(3, 12));
 const FIRST_SEED = Number(process.env['LOOM_VISITOR_SEED'] ?? 1);
+/** These visitors cut a link under a write, or kill a store under follower reads. */
+const KNOWN_SEEDS = [13, 48, 115];
 const CLICKS = 10;
 
 function anyLine(world: World, rng: Rng): string {
@@ -74,7 +76,7 @@ async function takeStep(
     .toBe(true);
 }
 
-test.each(Array.from({ length: VISITORS }, (_, place) => FIRST_SEED + place))(
+test.each([...KNOWN_SEEDS, ...Array.from({ length: VISITORS }, (_, place) => FIRST_SEED + place)])(
   'visitor %i sees only what the journal confirms, and each remedy helps',
   async (seed) => {
     const visit = await trafficVisit(seed);

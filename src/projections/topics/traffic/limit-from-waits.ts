@@ -85,6 +85,9 @@ function processorLimit(world: StableWorld, reading: Reading, queued: readonly W
     const isShared = servers.length > 1;
     if (isShared && servers.every((each) => busy(each) >= NEARLY_FULL))
       return { type: 'replicas-full', region };
+    // Followers copy every write. Without any, the waits do not say why the leader is busier than they are.
+    if (isLeader && isShared && total((each) => measured[each]?.copied) === 0)
+      return { type: 'unexplained' };
     const hot = keys === 'all' && regions.length > 1 ? 'hot-region' : HOT[keys];
     if (isLeader) return { type: isShared ? 'leader-writes' : hot, store, region };
   }

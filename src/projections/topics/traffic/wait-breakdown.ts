@@ -40,7 +40,7 @@ const mainStores = (waits: readonly WaitShare[], total: number): NodeId[] =>
 
 function labelOf(cost: LoadCost, stores: readonly NodeId[]): string {
   if (cost === 'latch') return t('waiting for a key');
-  if (cost === 'answer') return t('waiting for lost messages');
+  if (cost === 'answer') return t('waiting for undelivered messages');
   if (stores.length === 0 || stores.length > NAMED_MAX) return costLabel(cost);
   if (cost === 'busy')
     return t('{count, plural, one {{stores}’s queue} other {the queues of {stores}}}', {

@@ -1,10 +1,12 @@
 // Finds the loads' writes that wait for a key, from the journal's records. The projection goes by a write's own stage.
 // This check models the latch instead: a write waits while an earlier write of its key is unanswered at the same store.
 
+import { sameId } from '../../../sim/record-id.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { isOfLoad, type JournalFacts } from './journal-facts.ts';
 
 interface Write {
+  readonly sent: JournalRecord['id'];
   readonly client: string;
   readonly store: string;
   readonly key: string;
@@ -22,10 +24,10 @@ export class KeyWaitCounts {
   #status: JournalFacts['status'] = new Map();
   #now = 0;
 
-  take({ at, id: { node }, event }: JournalRecord, facts: JournalFacts): void {
+  take({ at, id, event }: JournalRecord, facts: JournalFacts): void {
     this.#now = at;
     this.#status = facts.status;
-    if (event.type === 'client/routed') this.#routed.set(node, event.op);
+    if (event.type === 'client/routed') this.#routed.set(id.node, event.op);
     if (event.type === 'client/op-ended' || event.type === 'client/backed-off')
       for (const write of this.#writes.values()) if (write.op === event.op) write.op = null;
     if (event.type === 'node/killed' || event.type === 'node/destroyed')
@@ -37,12 +39,16 @@ export class KeyWaitCounts {
       const write = this.#writes.get(`${event.client} ${event.request}`);
       if (write) write.startsAt = event.type === 'cpu/served' ? at : Infinity;
     }
+    if (event.type === 'network/lost')
+      for (const [call, { sent }] of this.#writes)
+        if (sameId(sent, event.sent)) this.#writes.delete(call);
     if (event.type !== 'network/sent') return;
     const { from, to, message, arrivesAt } = event;
     if (message.type === 'kv-response') this.#writes.delete(`${to} ${message.id}`);
     if (message.type !== 'kv-request' || message.request.type !== 'raw-put') return;
     const op = this.#routed.get(from) ?? 0;
     this.#writes.set(`${from} ${message.id}`, {
+      sent: id,
       client: from,
       store: to,
       key: message.request.key,
