@@ -4,7 +4,8 @@
 import * as v from 'valibot';
 import { CLIENTS_MAX, STORES_AT_START } from '../sim/cluster-config.ts';
 import { whole } from '../lab/commands/atoms.ts';
-import { FIRST_EDITION, NEWEST_EDITION } from '../tikv/editions.ts';
+import { edition as knownEdition } from '../lab/commands/settings.ts';
+import { NEWEST_EDITION } from '../tikv/editions.ts';
 import { SEED_MAX } from '../sim/recording.ts';
 import { isRecord } from '../base/plain.ts';
 import { type FieldProblem, fieldOf } from '../lab/syntax/field-path.ts';
@@ -370,7 +371,7 @@ const edition = v.pipe(
         newest: NEWEST_EDITION,
       }),
   ),
-  whole(FIRST_EDITION, NEWEST_EDITION),
+  knownEdition,
 );
 
 export const SceneSchema = v.strictObject({

@@ -60,7 +60,7 @@ export function trafficStep(world: World, sender: Sender, held: Bottleneck): Ste
   const repair = firstRepair(world);
   // A change to this load may do nothing about another one.
   if (world.traffic.demand.rate !== load.rate) return repair;
-  if (limit.type === 'keeps-up') return repair ?? nextLimit(world, sender, held);
+  if (limit.type === 'keeps-up') return repair ?? harderStep(world, sender, held);
   if (UNDIAGNOSED.includes(limit.type)) return repair;
   if (repair !== null && gainsFromStore(world, held)) return repair;
   return remedy(world, sender, held) ?? lessTraffic(world, sender, held);
@@ -88,7 +88,8 @@ function gainsFromStore(world: World, { limit, stores, regions }: Bottleneck): b
   return canLead && (limit.type === 'all-full' || (limit.type === 'copying' && stores.length <= 2));
 }
 
-function nextLimit(world: World, sender: Sender, held: Bottleneck): Step | null {
+/** The cluster keeps up, so this step puts more strain on it. */
+function harderStep(world: World, sender: Sender, held: Bottleneck): Step | null {
   const { load } = sender;
   if (world.settings['cpu.request-time'] === 0) return null;
   const isSpread = held.regions.length > 1 && trafficOptions(load).path === 'leader';

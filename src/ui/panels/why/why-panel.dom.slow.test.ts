@@ -156,5 +156,6 @@ test('in a challenge, the breakdown shows the bottleneck and blames nothing on t
   expect(page.texts('.traffic-skipped')).toEqual([expect.stringMatching(/^\d+ a second skipped$/)]);
   await page.click(/^S\d: \d\d wait: where/);
   expect(page.texts(LEGEND)[0]).toMatch(/^S\d’s queue/);
-  expect(page.css('.why-panel').textContent).not.toMatch(/\byou\b(?! read)|What if/i);
+  const answer = page.css('.why-panel').textContent.replace('Time is paused while you read.', '');
+  expect(answer).not.toMatch(/\byou\b|What if/i);
 });

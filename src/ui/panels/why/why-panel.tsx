@@ -1,7 +1,7 @@
 // The Why panel. It shows the question, a one-sentence answer, where the time went and the main steps. The full chain
 // of causes is collapsed below them.
 
-import { useEffect, useRef, type SyntheticEvent } from 'react';
+import { useEffect, useRef, type ReactNode, type SyntheticEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import { seconds } from '../../../projections/state/format.ts';
 import {
@@ -44,7 +44,6 @@ export function WhyPanel() {
 
 function Answer({ open: { about, answer, wasPlaying } }: { readonly open: OpenWhy }) {
   const { brief } = answer;
-  const { playing } = useSessionState();
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus({ preventScroll: true }), []);
   return (
@@ -72,9 +71,7 @@ function Answer({ open: { about, answer, wasPlaying } }: { readonly open: OpenWh
             />
           )}
         </BriefLead>
-        {about.type === 'traffic' && wasPlaying && !playing && (
-          <p className="why-paused">{t('Time is paused while you read.')}</p>
-        )}
+        {about.type === 'traffic' && wasPlaying && <PausedNote />}
         <MainRule answer={answer} />
         {brief.steps.length > 0 && <Steps brief={brief} />}
         {reasonsBelow(answer).length + answer.chain.length > 0 && (
@@ -93,6 +90,11 @@ function Answer({ open: { about, answer, wasPlaying } }: { readonly open: OpenWh
       <WhatIfNot brief={brief} />
     </section>
   );
+}
+
+function PausedNote(): ReactNode {
+  const { playing } = useSessionState();
+  return playing ? null : <p className="why-paused">{t('Time is paused while you read.')}</p>;
 }
 
 function Steps({ brief }: { readonly brief: Brief }) {
