@@ -17,10 +17,14 @@ const runsCluster = (step: Step): boolean => step.do.length > 0 || step.until !=
 
 /**
  * A prediction is asked before its evidence exists, so its step goes on to run the cluster. A question whose step runs
- * nothing is about what the student has already seen, and so is the question of a case.
+ * nothing is about what the student has already seen, and so is the question of a case or a true story.
  */
-export function isPrediction({ scene, isCase }: LessonTask, question: string): boolean {
-  if (isCase === true) return false;
+export function isPrediction(
+  { id: lesson, scene, isOwn, isCase }: LessonTask,
+  question: string,
+): boolean {
+  // Built-in lessons are rewritten while their hand-ins live on, so their steps must not decide a grade.
+  if (!isOwn) return isCase !== true && !lesson.startsWith('story-');
   const asking = scene.script.filter(({ ask }) => ask !== null);
   const step = asking.find(({ id }) => id === question);
   // A question that only an earlier revision of the lesson asked is treated like the ones that replaced it.

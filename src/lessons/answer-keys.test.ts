@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { must } from '../base/assert.ts';
 import { digestOf } from '../base/hash.ts';
 import { ASSIGNMENT_FORMAT, readAssignment, type Library } from '../grading/assignment.ts';
+import { scoreIn } from '../grading/gradebook.ts';
 import { lessonRevisionOf, withAnswers } from '../grading/lesson-revision.ts';
 import { emptySheet, packSheet, unpackSheet, withWork } from '../grading/sheet.ts';
 import { resultsCsv } from '../grading/tables.ts';
@@ -82,6 +83,16 @@ test.each<[string, LessonWork, RegExp]>([
 ])('work that names %s', async (_, work, row) => {
   const file = writeWork({ assignment: 'a', by: 'Ann', tasks: { [`lesson:${ID}`]: work } });
   expect(resultsCsv(await graded(markerOf(assignment, library), { 'a.json': file }))).toMatch(row);
+});
+
+test('an old prediction keeps its credit, whatever the steps of today’s lesson do', async () => {
+  const script = changed.script.map((step) => ({ ...step, do: [], until: null }));
+  const still: Library = { ...LIBRARY, revisions: () => [{ ...changed, script }] };
+  const again = assigned(ID, still);
+  const made = { ...must(again.ok ? again.assignment : null, ID), predictions: 'made' } as const;
+  const file = writeWork({ assignment: 'a', by: 'Ann', tasks: { [`lesson:${ID}`]: FINISHED } });
+  const { rows } = await graded(markerOf(made, still), { 'a.json': file });
+  expect(rows.map(scoreIn)).toEqual([100]);
 });
 
 test('new work names its revision, and only its first answers count', () => {

@@ -1,7 +1,6 @@
 // The blocks that plans are made of, and the ones that all revisions of the plans share.
 
 import { t } from '../language/translate.ts';
-import type { Chapter } from './road.ts';
 
 /** Time that belongs to no task. */
 interface Talk {
@@ -12,12 +11,24 @@ interface Talk {
   readonly question?: () => string;
 }
 
-export interface Block {
-  readonly kind: 'welcome' | 'present' | 'practice' | 'break' | 'review' | 'homework';
-  /** Each is a scene's id, `rule:ID` or `experiment:ID`. */
-  readonly tasks?: readonly string[];
-  /** The talk comes after the block's tasks. */
-  readonly talk?: Talk;
+/** A task's name is a scene's id, `rule:ID` or `experiment:ID`. */
+export type Block =
+  | {
+      readonly kind: 'welcome' | 'present' | 'practice' | 'break' | 'review';
+      /** Each task has the minutes that the plan allows it, so that rewriting a lesson cannot move a schedule. */
+      readonly tasks?: Readonly<Record<string, number>>;
+      /** The talk comes after the block's tasks. */
+      readonly talk?: Talk;
+    }
+  | { readonly kind: 'homework'; readonly tasks: readonly string[]; readonly talk?: never };
+
+/** A meeting's assignment has its id, and the tasks that the teacher does not present. */
+export interface Meeting {
+  readonly id: string;
+  readonly title: () => string;
+  readonly blocks: readonly Block[];
+  /** These are the blocks of the earlier revisions, oldest first. */
+  readonly retired: readonly (readonly Block[])[];
 }
 
 export const discuss = (minutes: number, question: () => string): Talk => ({ minutes, question });
@@ -44,7 +55,7 @@ export const REVIEW: Block = {
   ),
 };
 
-export const QUESTIONS: Readonly<Record<Chapter['id'], () => string>> = {
+export const QUESTIONS = {
   leaders: () => t('What would go wrong if all stores had the same election timeout?'),
   log: () => t('Why does a write wait for a majority, and not for every store?'),
   majorities: () => t('What does a client on the smaller side of a partition see?'),

@@ -88,7 +88,7 @@ test('every built-in question is a prediction, except in cases and true stories'
     const task = taskAt(place);
     if (task?.kind !== 'lesson') continue;
     for (const { id } of answerKeysOf(task.id).flat())
-      expect(isPrediction(task, id), task.id).toBe(!/^(?:case|story)-/.test(task.id));
+      expect(isPrediction(task, id), task.id).toBe(!['challenge', 'story'].includes(place.kind));
   }
 });
 

@@ -1,11 +1,12 @@
 // The plans add up, teach in order, and keep the assignments that hand-ins name.
 
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { must } from '../base/assert.ts';
 import { assignmentData, readAssignment, type Assignment } from '../grading/assignment.ts';
 import { blocksOf } from '../grading/blocks.ts';
+import { mainText } from '../language/authored.ts';
 import { LIBRARY } from './library.ts';
-import { meetingNamed, MEETINGS, PLANS } from './plans.ts';
+import { meetingNamed, MEETINGS, PLANS, type Meeting } from './plans.ts';
 import { assignmentOf, plannedRevisions, scheduleOf } from './schedule.ts';
 import { placeOfTask } from './tasks.ts';
 
@@ -102,4 +103,49 @@ test('each revision keeps its tasks, seeds and points', () => {
       "six-weeks-6 2 made: txn-same-key block 1, txn-client-dies block 1, leave-a-lock points 3 block 1, lock points 3 block 1, wrong-total points 3 block 1",
     ]
   `);
+});
+
+function scheduleLine(meeting: Meeting, assignment: Assignment): string {
+  const slots = scheduleOf(meeting, assignment).map(({ kind, to, tasks }) =>
+    kind === 'present' ? `${kind} ${to} (${tasks.map(({ id }) => id).join(' ')})` : `${kind} ${to}`,
+  );
+  return `${meeting.id} ${assignment.revision ?? 1} ${mainText(assignment.title)}: ${slots.join(', ')}`;
+}
+
+const scheduleLines = (): string[] =>
+  MEETINGS.flatMap((meeting) =>
+    plannedRevisions(meeting.id).map((revision) => scheduleLine(meeting, revision)),
+  );
+
+test('each revision keeps its title, its presented lessons and its minutes', () => {
+  expect(scheduleLines()).toMatchInlineSnapshot(`
+    [
+      "raft-90 1 Raft in 90 minutes: welcome 5, present 15 (elect lose-the-leader), practice 30, present 38 (partition), practice 45, break 50, practice 80, review 90",
+      "raft-90 2 Raft in 90 minutes: welcome 5, present 14 (leaders-opening elect lose-the-leader), practice 25, present 33 (log-opening write-done log-closing), practice 53, break 58, present 69 (majorities-opening two-stores partition majorities-closing), practice 80, review 90",
+      "tikv-90 1 TiKV in 90 minutes: welcome 5, present 17 (lose-the-leader write-done), practice 31, present 43 (store-joins hot-region), break 48, practice 71, practice 80, review 90",
+      "tikv-90 2 TiKV in 90 minutes: welcome 5, present 10 (lose-the-leader log-opening), practice 20, present 34 (regions-opening one-map first-split growth-opening client-map), practice 52, break 57, present 64 (transactions-opening txn-two-keys), practice 80, review 90",
+      "six-weeks-1 1 Week 1: Leaders: present 17 (elect lose-the-leader), homework 17",
+      "six-weeks-1 2 Week 1: Leaders: present 21 (leaders-opening elect lose-the-leader leaders-closing), homework 21",
+      "six-weeks-2 1 Week 2: The log: present 17 (write-done power-cut), homework 17",
+      "six-weeks-2 2 Week 2: The log: present 21 (log-opening write-done power-cut log-closing), homework 21",
+      "six-weeks-3 1 Week 3: Majorities: present 17 (two-stores partition), homework 17",
+      "six-weeks-3 2 Week 3: Majorities: present 21 (majorities-opening two-stores partition majorities-closing), homework 21",
+      "six-weeks-4 1 Week 4: Keys and Regions: present 16 (one-map first-split), homework 16",
+      "six-weeks-4 2 Week 4: Keys and Regions: present 20 (regions-opening one-map first-split regions-closing), homework 20",
+      "six-weeks-5 1 Week 5: A growing cluster: present 18 (client-map store-joins), homework 18",
+      "six-weeks-5 2 Week 5: A growing cluster: present 22 (growth-opening client-map store-joins growth-closing), homework 22",
+      "six-weeks-6 1 Week 6: Transactions: present 19 (txn-two-keys versions-seek), homework 19",
+      "six-weeks-6 2 Week 6: Transactions: present 23 (transactions-opening txn-two-keys versions-seek transactions-closing), homework 23",
+    ]
+  `);
+});
+
+test('a schedule stays when its lessons get other estimates', () => {
+  const before = scheduleLines();
+  const { revisions } = LIBRARY;
+  const longer = vi
+    .spyOn(LIBRARY, 'revisions')
+    .mockImplementation((id) => revisions(id).map((scene) => ({ ...scene, minutes: 30 })));
+  onTestFinished(() => longer.mockRestore());
+  expect(scheduleLines()).toEqual(before);
 });

@@ -1,18 +1,11 @@
-// The ready-made plans for teachers. They name tasks, and leave each task's minutes to the task. (teaching.md#plans)
+// The ready-made plans for teachers. They are plain data, so that a change to the road changes no plan. (teaching.md#plans)
 
 import { t } from '../language/translate.ts';
-import { BREAK, discuss, QUESTIONS, REVIEW, WELCOME, type Block } from './plan-blocks.ts';
-import { FIRST_RAFT, FIRST_TIKV, firstWeekOf } from './retired-plans.ts';
-import { bookendId, CHAPTERS, type Chapter } from './road.ts';
+import { BREAK, discuss, QUESTIONS, REVIEW, WELCOME, type Meeting } from './plan-blocks.ts';
+import { FIRST_RAFT, FIRST_TIKV } from './retired-plans.ts';
+import { SIX_WEEKS } from './plan-weeks.ts';
 
-/** A meeting's assignment has its id, and the tasks that the teacher does not present. */
-export interface Meeting {
-  readonly id: string;
-  readonly title: () => string;
-  readonly blocks: readonly Block[];
-  /** These are the blocks of the earlier revisions, oldest first. */
-  readonly retired: readonly (readonly Block[])[];
-}
+export type { Meeting };
 
 export interface Plan {
   readonly id: string;
@@ -27,18 +20,18 @@ const RAFT: Meeting = {
   retired: [FIRST_RAFT],
   blocks: [
     WELCOME,
-    { kind: 'present', tasks: ['leaders-opening', 'elect', 'lose-the-leader'] },
+    { kind: 'present', tasks: { 'leaders-opening': 2, elect: 4, 'lose-the-leader': 3 } },
     {
       kind: 'practice',
-      tasks: ['split-vote', 'no-winner'],
+      tasks: { 'split-vote': 3, 'no-winner': 5 },
       talk: discuss(3, () =>
         t('A shorter election timeout replaces a dead leader sooner. Why not make it 1 ms?'),
       ),
     },
-    { kind: 'present', tasks: ['log-opening', 'write-done', 'log-closing'] },
+    { kind: 'present', tasks: { 'log-opening': 2, 'write-done': 4, 'log-closing': 2 } },
     {
       kind: 'practice',
-      tasks: ['power-cut', 'who-can-win', 'lose-a-write'],
+      tasks: { 'power-cut': 3, 'who-can-win': 4, 'lose-a-write': 10 },
       talk: discuss(3, () =>
         t(
           'Which rule did you switch off to lose a write, and what does it cost to keep that rule?',
@@ -48,11 +41,11 @@ const RAFT: Meeting = {
     BREAK,
     {
       kind: 'present',
-      tasks: ['majorities-opening', 'two-stores', 'partition', 'majorities-closing'],
+      tasks: { 'majorities-opening': 2, 'two-stores': 3, partition: 4, 'majorities-closing': 2 },
     },
     {
       kind: 'practice',
-      tasks: ['stop-writes', 'two-leaders'],
+      tasks: { 'stop-writes': 3, 'two-leaders': 5 },
       talk: discuss(3, () =>
         t('Two stores both believe that they lead. Why can only one of them confirm a write?'),
       ),
@@ -67,22 +60,32 @@ const TIKV: Meeting = {
   retired: [FIRST_TIKV],
   blocks: [
     WELCOME,
-    { kind: 'present', tasks: ['lose-the-leader', 'log-opening'] },
-    { kind: 'practice', tasks: ['write-done', 'stop-writes'], talk: discuss(3, QUESTIONS.log) },
+    { kind: 'present', tasks: { 'lose-the-leader': 3, 'log-opening': 2 } },
+    {
+      kind: 'practice',
+      tasks: { 'write-done': 4, 'stop-writes': 3 },
+      talk: discuss(3, QUESTIONS.log),
+    },
     {
       kind: 'present',
-      tasks: ['regions-opening', 'one-map', 'first-split', 'growth-opening', 'client-map'],
+      tasks: {
+        'regions-opening': 2,
+        'one-map': 4,
+        'first-split': 2,
+        'growth-opening': 2,
+        'client-map': 4,
+      },
     },
     {
       kind: 'practice',
-      tasks: ['store-joins', 'hot-region', 'keep-up', 'keep-up-2'],
+      tasks: { 'store-joins': 4, 'hot-region': 4, 'keep-up': 3, 'keep-up-2': 3 },
       talk: discuss(4, QUESTIONS.growth),
     },
     BREAK,
-    { kind: 'present', tasks: ['transactions-opening', 'txn-two-keys'] },
+    { kind: 'present', tasks: { 'transactions-opening': 2, 'txn-two-keys': 5 } },
     {
       kind: 'practice',
-      tasks: ['txn-client-dies', 'leave-a-lock'],
+      tasks: { 'txn-client-dies': 5, 'leave-a-lock': 8 },
       talk: discuss(3, () =>
         t('A slow client looks like a dead one. Why is it safe to roll back its transaction?'),
       ),
@@ -90,44 +93,6 @@ const TIKV: Meeting = {
     REVIEW,
   ],
 };
-
-const HOMEWORK: Readonly<Record<Chapter['id'], readonly string[]>> = {
-  leaders: ['split-vote', 'experiment:election-range', 'rule:vote-again', 'no-winner'],
-  log: ['who-can-win', 'rule:vote', 'figure-8', 'rule:commit', 'lose-a-write'],
-  majorities: ['stop-writes', 'two-leaders', 'lease', 'new-leader-read', 'rule:read', 'read-old'],
-  regions: [
-    'two-of-three-lost',
-    'force-snapshot',
-    'range-or-hash',
-    'experiment:hot-keys',
-    'keep-up',
-  ],
-  growth: [
-    'split-under-a-write',
-    'store-dies',
-    'removed',
-    'story-voter',
-    'replace-store',
-    'hot-region',
-    'keep-up-2',
-    'keep-up-3',
-  ],
-  transactions: ['txn-same-key', 'txn-client-dies', 'leave-a-lock', 'rule:lock', 'wrong-total'],
-};
-
-const weekOf = (chapter: Chapter, index: number): Meeting => ({
-  id: `six-weeks-${index + 1}`,
-  title: () => t('Week {number}: {title}', { number: index + 1, title: chapter.title() }),
-  retired: [firstWeekOf(chapter)],
-  blocks: [
-    {
-      kind: 'present',
-      tasks: [bookendId(chapter, 'opening'), ...chapter.stops, bookendId(chapter, 'closing')],
-      talk: discuss(10, QUESTIONS[chapter.id]),
-    },
-    { kind: 'homework', tasks: HOMEWORK[chapter.id] },
-  ],
-});
 
 const workshop = (meeting: Meeting, about: () => string): Plan => ({
   id: meeting.id,
@@ -143,7 +108,7 @@ export const PLANS: readonly Plan[] = [
     id: 'six-weeks',
     title: () => t('Six weeks'),
     about: () => t('For a course: a chapter and its homework each week.'),
-    meetings: CHAPTERS.map(weekOf),
+    meetings: SIX_WEEKS,
   },
 ];
 

@@ -1,28 +1,31 @@
-// The earlier revisions of the plans. They still grade the hand-ins that were made with them, and still give a teacher's
+// The earlier revisions of the workshops. They still grade the hand-ins that were made with them, and still give a teacher's
 // edited copy its schedule. Add revisions here, but never change the tasks of one.
 
 import { t } from '../language/translate.ts';
 import { BREAK, discuss, QUESTIONS, REVIEW, WELCOME, type Block } from './plan-blocks.ts';
-import type { Chapter } from './road.ts';
 
 export const FIRST_RAFT: readonly Block[] = [
   WELCOME,
-  { kind: 'present', tasks: ['elect', 'lose-the-leader'], talk: discuss(3, QUESTIONS.leaders) },
+  {
+    kind: 'present',
+    tasks: { elect: 4, 'lose-the-leader': 3 },
+    talk: discuss(3, QUESTIONS.leaders),
+  },
   {
     kind: 'practice',
-    tasks: ['write-done', 'power-cut', 'who-can-win'],
+    tasks: { 'write-done': 4, 'power-cut': 3, 'who-can-win': 4 },
     talk: discuss(4, QUESTIONS.log),
   },
-  { kind: 'present', tasks: ['partition'], talk: discuss(4, QUESTIONS.majorities) },
+  { kind: 'present', tasks: { partition: 4 }, talk: discuss(4, QUESTIONS.majorities) },
   {
     kind: 'practice',
-    tasks: ['two-leaders'],
+    tasks: { 'two-leaders': 5 },
     talk: discuss(2, () => t('Why do two leaders do no harm?')),
   },
   BREAK,
   {
     kind: 'practice',
-    tasks: ['case-lost-write', 'lose-a-write', 'rule:vote'],
+    tasks: { 'case-lost-write': 6, 'lose-a-write': 10, 'rule:vote': 10 },
     talk: discuss(4, () => t('Which rules protect a confirmed write?')),
   },
   REVIEW,
@@ -30,49 +33,31 @@ export const FIRST_RAFT: readonly Block[] = [
 
 export const FIRST_TIKV: readonly Block[] = [
   WELCOME,
-  { kind: 'present', tasks: ['lose-the-leader', 'write-done'], talk: discuss(5, QUESTIONS.log) },
+  {
+    kind: 'present',
+    tasks: { 'lose-the-leader': 3, 'write-done': 4 },
+    talk: discuss(5, QUESTIONS.log),
+  },
   {
     kind: 'practice',
-    tasks: ['one-map', 'first-split', 'client-map'],
+    tasks: { 'one-map': 4, 'first-split': 2, 'client-map': 4 },
     talk: discuss(4, QUESTIONS.regions),
   },
-  { kind: 'present', tasks: ['store-joins', 'hot-region'], talk: discuss(4, QUESTIONS.growth) },
+  {
+    kind: 'present',
+    tasks: { 'store-joins': 4, 'hot-region': 4 },
+    talk: discuss(4, QUESTIONS.growth),
+  },
   BREAK,
   {
     kind: 'practice',
-    tasks: ['txn-two-keys', 'versions-seek', 'txn-same-key', 'txn-client-dies'],
+    tasks: { 'txn-two-keys': 5, 'versions-seek': 4, 'txn-same-key': 4, 'txn-client-dies': 5 },
     talk: discuss(5, QUESTIONS.transactions),
   },
   {
     kind: 'practice',
-    tasks: ['replace-store'],
+    tasks: { 'replace-store': 4 },
     talk: discuss(5, () => t('Why does PD wait before it replaces a silent store?')),
   },
   REVIEW,
-];
-
-const FIRST_HOMEWORK: Readonly<Record<Chapter['id'], readonly string[]>> = {
-  leaders: [
-    'split-vote',
-    'experiment:election-range',
-    'no-winner',
-    'two-leaders',
-    'rule:vote-again',
-  ],
-  log: ['who-can-win', 'figure-8', 'lose-a-write', 'rule:vote', 'rule:commit'],
-  majorities: ['lease', 'new-leader-read', 'stop-writes', 'read-old', 'rule:read'],
-  regions: [
-    'range-or-hash',
-    'experiment:hot-keys',
-    'two-of-three-lost',
-    'force-snapshot',
-    'story-witness',
-  ],
-  growth: ['split-under-a-write', 'merge', 'away-for-long', 'store-dies', 'removed', 'story-voter'],
-  transactions: ['txn-same-key', 'txn-client-dies', 'leave-a-lock', 'wrong-total', 'rule:lock'],
-};
-
-export const firstWeekOf = ({ id, stops }: Chapter): readonly Block[] => [
-  { kind: 'present', tasks: stops, talk: discuss(10, QUESTIONS[id]) },
-  { kind: 'homework', tasks: FIRST_HOMEWORK[id] },
 ];

@@ -14,11 +14,13 @@ import { t } from '../language/translate.ts';
 import { LIBRARY } from './library.ts';
 import type { Block } from './plan-blocks.ts';
 import { meetingNamed, type Meeting } from './plans.ts';
-import { familyOf, ITEMS } from './road.ts';
-import { taskAt, totalMinutes } from './tasks.ts';
+import type { ItemKind } from './road.ts';
+import { taskAt, taskMinutes } from './tasks.ts';
 
 interface Part extends Omit<Block, 'tasks'> {
   readonly tasks: readonly Task[];
+  /** The minutes that the plan allows its tasks, by their keys. Read them with `minutesFor`. */
+  readonly allowed?: ReadonlyMap<string, number>;
   /** Only practice and homework have a block, which numbers their tasks as the students' list does. */
   readonly block?: TaskBlock;
 }
@@ -39,20 +41,35 @@ export const BLOCK_NAMES: Readonly<Record<Block['kind'], () => string>> = {
 };
 
 function taskNamed(name: string): Task {
-  const whole = name.includes(':') ? name : `scene:${name}`;
-  const place = ITEMS.find((item) => `${familyOf(item)}:${item.id}` === whole);
+  const [id = name, kind = 'lesson'] = name.split(':').toReversed();
   // An opening or a closing has nothing to grade, but a teacher can present it.
   return (
-    (place && taskAt(place)) ??
+    taskAt({ id, kind: kind as ItemKind, chapter: null, stop: null, after: null }) ??
     sceneTask(must(LIBRARY.revisions(name).at(-1), `the task ${name}`), false)
   );
 }
 
-const partsOf = ({ blocks, retired }: Meeting, revision: number): Part[] =>
-  (retired[revision - 1] ?? blocks).map((block) => ({
+function partOf(block: Block): Part {
+  if (block.kind === 'homework') return { ...block, tasks: block.tasks.map(taskNamed) };
+  const timed = Object.entries(block.tasks ?? {}).map(
+    ([name, minutes]) => [taskNamed(name), minutes] as const,
+  );
+  return {
     ...block,
-    tasks: block.tasks?.map(taskNamed) ?? [],
-  }));
+    tasks: timed.map(([task]) => task),
+    allowed: new Map(timed.map(([task, minutes]) => [keyOf(task), minutes])),
+  };
+}
+
+const partsOf = ({ blocks, retired }: Meeting, revision: number): Part[] =>
+  (retired[revision - 1] ?? blocks).map(partOf);
+
+/** Homework, and a task that the teacher added to a block, take the task's own estimate. */
+const minutesFor = ({ allowed }: Part, task: Task): number =>
+  allowed?.get(keyOf(task)) ?? taskMinutes(task);
+
+export const minutesOfTasks = (part: Part): number =>
+  part.tasks.reduce((sum, task) => sum + minutesFor(part, task), 0);
 
 const isAssigned = ({ kind }: Part): boolean => kind === 'practice' || kind === 'homework';
 
@@ -129,7 +146,7 @@ export function scheduleOf(meeting: Meeting, assignment = assignmentOf(meeting))
   let to = 0;
   return adapted(partsOf(meeting, revisionNumber(assignment)), assignment).map((part) => {
     const from = to;
-    if (part.kind !== 'homework') to += totalMinutes(part.tasks) + (part.talk?.minutes ?? 0);
+    if (part.kind !== 'homework') to += minutesOfTasks(part) + (part.talk?.minutes ?? 0);
     return { ...part, from, to };
   });
 }

@@ -5,8 +5,7 @@ import type { Task } from '../../../grading/assignment.ts';
 import type { TaskBlock } from '../../../grading/blocks.ts';
 import { t } from '../../../language/translate.ts';
 import { placeOf } from '../../../lessons/road.ts';
-import { BLOCK_NAMES, type Slot } from '../../../lessons/schedule.ts';
-import { totalMinutes } from '../../../lessons/tasks.ts';
+import { BLOCK_NAMES, minutesOfTasks, type Slot } from '../../../lessons/schedule.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { LESSON_SLIDE } from '../../navigation/route.ts';
@@ -54,7 +53,7 @@ function mainSlides(slot: Slot, reviews: readonly ReviewSlide[]): Slide[] {
       );
     case 'practice':
     case 'homework':
-      return block === undefined ? [] : [{ id, kind, block, minutes: totalMinutes(tasks) }];
+      return block === undefined ? [] : [{ id, kind, block, minutes: minutesOfTasks(slot) }];
     case 'break':
       return [{ id, kind, minutes: to - from }];
     case 'review':
