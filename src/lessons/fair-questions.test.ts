@@ -19,6 +19,8 @@ import { answerKeysOf } from './answer-keys.ts';
 import { LIBRARY } from './library.ts';
 import { MEETINGS, PLANS, type Meeting } from './plans.ts';
 import { CHAPTERS, familyOf, ITEMS, type ItemPlace } from './road.ts';
+import { plannedRevisions } from './schedule.ts';
+import { placeOfTask } from './tasks.ts';
 import { CHINESE } from '../testing/fixtures/chinese.ts';
 
 type Texts = Readonly<Record<string, Readonly<Record<string, string>>>>;
@@ -133,14 +135,11 @@ test.each<Group>([
   expectAtMost(50, [tasks.flat()]);
 });
 
-const nameOf = (item: ItemPlace): string =>
-  familyOf(item) === 'scene' ? item.id : `${item.kind}:${item.id}`;
-
 /** Only a plan's first revision grades predictions. plan-grades.slow.test.ts limits what guessing earns in the current one. */
-const gradedIn = ({ retired: [blocks = []] }: Meeting): ItemPlace[] =>
-  ITEMS.filter((item) =>
-    blocks.some(({ kind, tasks }) => kind !== 'present' && tasks?.includes(nameOf(item))),
-  );
+const gradedIn = ({ id }: Meeting): ItemPlace[] =>
+  plannedRevisions(id)
+    .filter(({ predictions }) => predictions !== 'made')
+    .flatMap(({ tasks }) => tasks.flatMap((task) => placeOfTask(task) ?? []));
 
 test.each(PLANS)(
   'one place earns at most half of the marks for questions in $id',
