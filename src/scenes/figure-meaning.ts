@@ -72,7 +72,7 @@ function figureIn(picture: Picture | null): Figure | null {
 }
 
 export const knownParts = (picture: Picture | null): string[] =>
-  Object.keys(figureIn(picture)?.parts ?? {});
+  Object.keys(figureIn(picture)?.parts ?? named(picture).shows ?? {});
 
 function partsWrong(scene: Scene, step: Step, path: FieldPath): Problem {
   const known = knownParts(pictureOf(scene, step));

@@ -2,6 +2,7 @@
 
 import type { Pool } from '../base/thread-pool.ts';
 import { drawFrames, drawRun, recordSchedule } from './pictures/run-picture.ts';
+import { drawTurns } from './pictures/turn-picture.ts';
 import { findCrashPoints, playCrash, type Crash, type CrashResult } from './runs/crashes.ts';
 import { playOrders } from './runs/play-orders.ts';
 import type { RunPlan } from './runs/prepared-cluster.ts';
@@ -9,6 +10,7 @@ import type { RunPlan } from './runs/prepared-cluster.ts';
 export const SCHEDULE_JOBS = {
   schedulePicture: drawRun,
   scheduleFrames: drawFrames,
+  scheduleTurns: drawTurns,
   scheduleRecording: recordSchedule,
   orders: playOrders,
   crashPoints: findCrashPoints,

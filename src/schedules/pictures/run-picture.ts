@@ -62,27 +62,30 @@ export async function drawRun({ plan, crash, folds = {} }: RunAsk): Promise<RunP
   };
 }
 
+/** What the step at `index` has just done. A step that sent no request has only its row's words. */
+export function wordsAfter(player: SchedulePlayer, index: number): Words {
+  if (player.results[index]?.ops.length !== 0) return stepWords(player, index);
+  const { rows, stepAt } = scheduleTable(player, {});
+  const row = rows[stepAt.indexOf(index)];
+  return { what: row ? rowText(row) : '', then: null };
+}
+
 /** The run before its first step, after each one, and with its verdict. Each picture shows only what has happened by then. */
 export async function drawFrames(plan: RunPlan): Promise<RunPicture[]> {
   const player = await SchedulePlayer.start(plan);
   const { lab, results } = player;
   const frames: RunPicture[] = [];
-  const add = (wordsFor: (table: ScheduleTable) => Words): void => {
+  const add = ({ what, then }: Words): void => {
     const table = scheduleTable(player, {});
-    const { what, then } = wordsFor(table);
     frames.push({ table, words: { what, then, op: null }, outcome: null, broken: [] });
   };
-  add(() => ({ what: t('What will each step get?'), then: null }));
+  add({ what: t('What will each step get?'), then: null });
   for (;;) {
     const index = player.next;
     const given = lab.conductor.commands.length;
     if (!(await player.playNext())) break;
-    if (results[index]?.ops.length === 0)
-      add(({ rows, stepAt }) => {
-        const row = rows[stepAt.indexOf(index)];
-        return { what: row ? rowText(row) : '', then: null };
-      });
-    else if (lab.conductor.commands.length > given) add(() => stepWords(player, index));
+    if (results[index]?.ops.length === 0 || lab.conductor.commands.length > given)
+      add(wordsAfter(player, index));
   }
   return [...frames, pictureOf(judgeRun(player))];
 }

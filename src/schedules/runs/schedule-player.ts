@@ -123,11 +123,17 @@ export class SchedulePlayer {
     return new SchedulePlayer(this.plan, await copy(), programs, results);
   }
 
-  #programOf({ txn }: ScheduleStep): Program {
+  #programOf({ txn }: Pick<ScheduleStep, 'txn'>): Program {
     return must(
       this.#programs.find((program) => program.txn === txn),
       'a program',
     );
+  }
+
+  standingOf(txn: number): 'running' | 'waiting' | 'failed' {
+    const { state, open } = this.#programOf({ txn });
+    if (state !== 'running') return 'failed';
+    return open === null ? 'running' : 'waiting';
   }
 
   get next(): number {

@@ -9,7 +9,7 @@ import type { Step } from '../../topics/attempts/attempt.ts';
 import { accountOf } from '../../topics/attempts/attempts.ts';
 import { operation } from '../../topics/cluster/questions.ts';
 import { wholeHistory, type KeyHistory } from '../../topics/attempts/key-histories.ts';
-import { unitsOf, type Unit } from '../../topics/attempts/units.ts';
+import { newestOverlap, unitsOf, type Unit } from '../../topics/attempts/units.ts';
 import { JUDGED_MAX, verdictOf, type Verdict } from '../../topics/attempts/verdict.ts';
 import { versionsNow } from '../../topics/transactions/key-home.ts';
 import { tsWord } from '../../topics/transactions/txn-words.ts';
@@ -26,6 +26,8 @@ export interface TableAsk {
   readonly older?: number;
   /** Whether a step is unfolded, by `Step.n`. Only the newest read that met a lock is unfolded by default. */
   readonly folds?: Readonly<Record<number, boolean>>;
+  /** Only the newest transactions that overlap are shown, and the earlier ones are not mentioned. */
+  readonly isNewestOnly?: boolean;
   /** Only the transaction with this start timestamp is shown, unfolded. */
   readonly only?: number;
   /** This takes the place of the verdict on the newest transactions. Null hides that. */
@@ -52,7 +54,9 @@ const STEPS_SHOWN = 60;
 export function stepsTable(world: World, now: Micros, ask: TableAsk = {}): StepsTable {
   const { only, older = 0, keysShown = KEYS_SHOWN } = ask;
   const all = unitsOf(world);
-  const own = all.filter(({ isSetup, attempts }) => !isSetup || attempts.some(isAsked));
+  const own = (ask.isNewestOnly ? newestOverlap(all) : all).filter(
+    ({ isSetup, attempts }) => !isSetup || attempts.some(isAsked),
+  );
   const units =
     only === undefined
       ? own.filter(({ fate }, place) => fate === 'open' || place >= own.length - JUDGED_MAX - older)

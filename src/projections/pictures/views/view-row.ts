@@ -17,6 +17,8 @@ interface Name {
   readonly about?: () => string;
   /** The words that a lesson may point at as `mark:word`, which highlights elements with `data-names="mark:word"`. */
   readonly marks?: Readonly<Record<string, () => string>>;
+  /** The words that a lesson may list under `show`, in a picture that is not a figure. */
+  readonly shows?: Readonly<Record<string, () => string>>;
   /** The places for a try's handles, in a picture that is not a figure. */
   readonly handles?: readonly string[];
 }

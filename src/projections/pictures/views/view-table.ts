@@ -198,6 +198,8 @@ export const VIEWS = {
       title: t('Transactions: send your own, step by step'),
     }),
     tab: { icon: 'lock', digit: 7 },
+    shows: { newest: () => t('only the newest transactions that overlap') },
+    marks: { newest: () => t('the row of the newest step') },
   },
   map: {
     ...OF_KEYS,

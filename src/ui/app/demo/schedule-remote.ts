@@ -14,7 +14,7 @@ import { planFrom } from '../../../schedules/schedule-link.ts';
 import { MODES } from '../../../sim/mark.ts';
 import { changeSchedule, openSchedule, writtenAt } from '../../actions/schedule-address.ts';
 import { routeNow } from '../../navigation/navigate.ts';
-import { errorText } from '../../screens/schedule/use-newest.ts';
+import { errorText } from '../../views/schedule/use-newest.ts';
 import { wallPlace } from '../../screens/schedule/wall-steps.ts';
 import { settled } from '../../state/settled.ts';
 

@@ -14,12 +14,12 @@ import { wallClock } from '../../clock/wall-clock.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { stepsLayout } from '../../views/steps/steps-layout.ts';
 import { titleOf } from './schedule-bars.tsx';
-import { ScheduleSheet } from './schedule-sheet.tsx';
+import { ScheduleSheet } from '../../views/schedule/schedule-sheet.tsx';
 import { Headline } from './schedule-words.tsx';
 import { Squares } from './squares.tsx';
-import { errorText } from './use-newest.ts';
+import { errorText } from '../../views/schedule/use-newest.ts';
 import type { OpenSchedule } from './use-open-schedule.ts';
-import type { ScheduleRun } from './use-schedule-run.ts';
+import type { ScheduleRun } from '../../views/schedule/use-schedule-run.ts';
 
 /** The picture has a slide's size, and grows for a table that needs more. */
 const SLIDE = { width: 1280, height: 720 };

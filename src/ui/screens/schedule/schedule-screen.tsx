@@ -19,13 +19,13 @@ import { TalkControls } from '../present/talk-controls.tsx';
 import { watchSchedule } from './leave-schedule.ts';
 import { ExampleMenu, ModeButtons } from './schedule-bars.tsx';
 import { ScheduleShare } from './schedule-share.tsx';
-import { ScheduleSheet } from './schedule-sheet.tsx';
+import { ScheduleSheet } from '../../views/schedule/schedule-sheet.tsx';
 import { ScheduleText, useTypedText } from './schedule-text.tsx';
 import { ScheduleWall } from './schedule-wall.tsx';
 import { Headline, NextSteps, wordsWithout } from './schedule-words.tsx';
 import { Squares } from './squares.tsx';
-import { hasSteps, useOpenSchedule } from './use-open-schedule.ts';
-import { useScheduleRun } from './use-schedule-run.ts';
+import { useOpenSchedule } from './use-open-schedule.ts';
+import { hasSteps, useScheduleRun } from '../../views/schedule/use-schedule-run.ts';
 
 interface Props {
   readonly route: ScheduleRoute;

@@ -13,7 +13,7 @@ import { copyScheduleLink, linkTo, saveScheduleRun } from './leave-schedule.ts';
 import { titleOf } from './schedule-bars.tsx';
 import { SchedulePicture, type Pictured } from './schedule-picture.tsx';
 import type { OpenSchedule } from './use-open-schedule.ts';
-import { areSquaresDone, type ScheduleRun } from './use-schedule-run.ts';
+import { areSquaresDone, type ScheduleRun } from '../../views/schedule/use-schedule-run.ts';
 
 interface Props {
   readonly route: ScheduleRoute;

@@ -19,7 +19,8 @@ import { changeSchedule } from '../../actions/schedule-address.ts';
 import { Ticked } from '../../components/ticked.tsx';
 import { FIELDS } from '../../navigation/keys.ts';
 import { leaveNote, noteLeft, routeNow, useNavigation } from '../../navigation/navigate.ts';
-import { hasSteps, type OpenSchedule } from './use-open-schedule.ts';
+import type { OpenSchedule } from './use-open-schedule.ts';
+import { hasSteps } from '../../views/schedule/use-schedule-run.ts';
 
 export interface TypedText {
   /** The text in the field if it is wrong, and so is not the one in the address. */

@@ -11,12 +11,12 @@ import { useScreenKind, useSize } from '../../components/use-size.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { ROW_GAP } from '../../views/steps/steps-layout.ts';
 import { ModeButtons, titleOf } from './schedule-bars.tsx';
-import { ScheduleSheet } from './schedule-sheet.tsx';
+import { ScheduleSheet } from '../../views/schedule/schedule-sheet.tsx';
 import { Headline, wordsWithout } from './schedule-words.tsx';
 import { Squares } from './squares.tsx';
-import { useNewest } from './use-newest.ts';
-import { hasSteps, useOpenSchedule } from './use-open-schedule.ts';
-import { useScheduleRun } from './use-schedule-run.ts';
+import { useNewest } from '../../views/schedule/use-newest.ts';
+import { useOpenSchedule } from './use-open-schedule.ts';
+import { hasSteps, useScheduleRun } from '../../views/schedule/use-schedule-run.ts';
 import { LAST_STEP, turnWall, useWallSteps } from './wall-steps.ts';
 
 /** The wall is laid out for at least this room, and then scaled to its real size. */

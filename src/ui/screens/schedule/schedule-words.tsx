@@ -18,9 +18,9 @@ import { Button } from '../../components/button.tsx';
 import { Phrased } from '../../components/phrased.tsx';
 import { Ticked } from '../../components/ticked.tsx';
 import { watchSchedule } from './leave-schedule.ts';
-import type { Answered } from './use-newest.ts';
-import { hasSteps, type OpenSchedule } from './use-open-schedule.ts';
-import type { ScheduleRun } from './use-schedule-run.ts';
+import type { Answered } from '../../views/schedule/use-newest.ts';
+import type { OpenSchedule } from './use-open-schedule.ts';
+import { hasSteps, type ScheduleRun } from '../../views/schedule/use-schedule-run.ts';
 
 /** The words while there is no picture. */
 export function wordsWithout(

@@ -20,8 +20,6 @@ export interface OpenSchedule {
 const NO_STEPS: Schedule = { start: [], steps: [] };
 const UNREADABLE: WrittenPlan = { text: '', mode: 'optimistic', edition: NEWEST_EDITION };
 
-export const hasSteps = ({ schedule }: RunPlan): boolean => schedule.steps.length > 0;
-
 export function useOpenSchedule({ source, mode }: ScheduleRoute): OpenSchedule {
   return useMemo(() => {
     const written = writtenAt({ screen: 'schedule', source, mode });

@@ -26,9 +26,12 @@ export function useLiveParts(table: StepsTable, tools: LiveTools, adders: ReactN
   const draft = useSteps((steps) => (steps.draft?.does === 'scan' ? null : steps.draft));
   const { canAct } = tools;
   const keys = table.stacks.map(({ key }) => key);
+  const newest = table.rows.findLast(({ type, step }) => step !== undefined && type !== 'planned');
   return {
     table,
-    row: (look) => <LiveRow key={keyOfRow(look.row)} {...look} {...tools} />,
+    row: (look) => (
+      <LiveRow key={keyOfRow(look.row)} {...look} {...tools} isNewest={look.row === newest} />
+    ),
     clientHead: (client, style) => (
       <ClientHead key={client} client={client} canAct={canAct} style={style} />
     ),
@@ -48,7 +51,10 @@ export function useLiveParts(table: StepsTable, tools: LiveTools, adders: ReactN
   };
 }
 
-function LiveRow({ canAct, ...look }: RowLook & LiveTools): ReactNode {
+function LiveRow({
+  canAct,
+  ...look
+}: RowLook & LiveTools & { readonly isNewest: boolean }): ReactNode {
   const live = useLive();
   const { op, undo } = look.row;
   const onWhy =

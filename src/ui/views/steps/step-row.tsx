@@ -14,6 +14,7 @@ interface Props extends RowLook, Omit<ComponentProps<'li'>, 'style'> {
   readonly onFold?: OnFold | undefined;
   /** Its words become a button that does this. */
   readonly onWhy?: (() => void) | undefined;
+  readonly isNewest?: boolean;
   /** This comes before its words. */
   readonly lead?: ReactNode;
 }
@@ -21,6 +22,7 @@ interface Props extends RowLook, Omit<ComponentProps<'li'>, 'style'> {
 export function StepRow({
   row,
   isNamed,
+  isNewest,
   onFold,
   onWhy,
   lead,
@@ -39,7 +41,7 @@ export function StepRow({
       data-tone={row.tone}
       data-part={row.isPart || undefined}
       data-marked={row.isMarked}
-      data-names={row.client === null ? undefined : `client:${row.client}`}
+      data-names={namesOf(row, isNewest).join(' ') || undefined}
       {...item}
     >
       {lead}
@@ -82,6 +84,13 @@ export function StepRow({
     </li>
   );
 }
+
+/** A lesson's highlights find a row by these. */
+const namesOf = ({ client, txn }: Row, isNewest = false): string[] => [
+  ...(client === null ? [] : [`client:${client}`]),
+  ...(txn === '' ? [] : [`txn:${txn}`]),
+  ...(isNewest ? ['mark:newest'] : []),
+];
 
 /** The first row of a step keeps its element when the step unfolds, and so the focus stays on its arrow. */
 export const keyOfRow = ({ id, fold, step }: Row): string =>

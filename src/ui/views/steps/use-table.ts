@@ -6,10 +6,12 @@ import {
   type StepsTable,
   type TableAsk,
 } from '../../../projections/pictures/steps/steps-table.ts';
+import { partsOf } from '../../../scenes/scene-picture.ts';
 import { useStageModel } from '../../state/cluster/live.ts';
 import {
   isPremisePlaying,
   isQuestionOpen,
+  stepShown,
   useScene,
   type SceneState,
 } from '../../state/lesson/scene-store.ts';
@@ -23,6 +25,11 @@ export const hidesVerdict = (scene: SceneState): boolean =>
 const isAtPremise = ({ scene, steps, touched }: SceneState): boolean =>
   !touched && Boolean(scene?.script[steps.length]?.ask) && !scene?.script[steps.length - 1]?.ask;
 
+const showsNewestOnly = (state: SceneState): boolean =>
+  state.scene !== null &&
+  !state.touched &&
+  partsOf(state.scene, stepShown(state)).includes('newest');
+
 /** `ask` must keep its identity from render to render. */
 export function useTable(ask: TableAsk): StepsTable {
   const scene = useScene();
@@ -31,6 +38,7 @@ export function useTable(ask: TableAsk): StepsTable {
       stepsTable(world, now, {
         ...ask,
         keys: [...(scene.scene === null ? missingAccounts(world) : []), ...(ask.keys ?? [])],
+        isNewestOnly: showsNewestOnly(scene),
         ...(hidesVerdict(scene) && { verdict: null }),
         voiceAt: (at, command) => voiceAt(scene, at, command),
       }),

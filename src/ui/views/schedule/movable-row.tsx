@@ -9,8 +9,8 @@ import { isEnding, type Schedule } from '../../../schedules/notation/schedule.ts
 import { showSchedule } from '../../actions/schedule-address.ts';
 import { Icon } from '../../components/icon.tsx';
 import { Menu, MenuItem } from '../../components/menu.tsx';
-import { StepRow, type OnFold } from '../../views/steps/step-row.tsx';
-import type { RowLook } from '../../views/steps/table-parts.ts';
+import { StepRow, type OnFold } from '../steps/step-row.tsx';
+import type { RowLook } from '../steps/table-parts.ts';
 import { movedOnePlace, type StepDrag } from './use-step-drag.ts';
 
 interface Props extends RowLook {

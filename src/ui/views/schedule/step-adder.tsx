@@ -17,7 +17,7 @@ import {
 } from '../../../schedules/notation/schedule.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu, MenuItem } from '../../components/menu.tsx';
-import { Field, Prompt } from '../../views/steps/prompt-form.tsx';
+import { Field, Prompt } from '../steps/prompt-form.tsx';
 
 const KINDS = {
   read: 'eye',

@@ -14,13 +14,14 @@ import type { ScheduleTable } from '../../../schedules/pictures/schedule-table.t
 import { ALL_CLIENTS } from '../../../sim/cluster-config.ts';
 import { Button } from '../../components/button.tsx';
 import { typeScale, useScreenKind, useSize, type Size } from '../../components/use-size.ts';
-import { keyOfRow, StepRow, type OnFold } from '../../views/steps/step-row.tsx';
-import { StepsColumns } from '../../views/steps/steps-columns.tsx';
-import { stepsLayout } from '../../views/steps/steps-layout.ts';
-import { StepsList } from '../../views/steps/steps-list.tsx';
-import { SCROLLBAR, type TableParts } from '../../views/steps/table-parts.ts';
+import { keyOfRow, StepRow, type OnFold } from '../steps/step-row.tsx';
+import { StepsColumns } from '../steps/steps-columns.tsx';
+import { stepsLayout } from '../steps/steps-layout.ts';
+import { StepsList } from '../steps/steps-list.tsx';
+import { SCROLLBAR, type TableParts } from '../steps/table-parts.ts';
 import { MovableRow } from './movable-row.tsx';
 import { AddButton, AddPrompt, chooseKey, type Adder, type Adding } from './step-adder.tsx';
+import { TURN_FEET_HEIGHT, turnFeet, type TurnChoice } from './turn-buttons.tsx';
 import { asShown, useStepDrag } from './use-step-drag.ts';
 
 interface Props {
@@ -33,6 +34,8 @@ interface Props {
   /** Without this, no step can be moved. */
   readonly onEdit?: ((schedule: Schedule) => void) | undefined;
   readonly canAdd?: boolean;
+  /** With this, each column ends in a button that gives its transaction's next step. */
+  readonly turns?: TurnChoice | undefined;
   /** It has columns if they fit, even in a window as narrow as a phone. */
   readonly isWide?: boolean;
   /** On a wall, it shrinks or grows until the tallest of these tables fits, because nobody can scroll there. */
@@ -71,11 +74,12 @@ function numbersFor(schedule: Schedule): {
 function scaleFor(
   table: ScheduleTable,
   { width, height }: Size,
-  { fits, canAdd }: Props,
+  { fits, canAdd, turns }: Props,
 ): number | null {
   const across = width / (stepsLayout(table, 0).width + SCROLLBAR);
   const tallest = Math.max(...[table, ...(fits ?? [])].map((each) => stepsLayout(each, 0).height));
-  const down = height / (tallest + (canAdd ? 2 : 1) * BAR);
+  const feet = turns ? TURN_FEET_HEIGHT : canAdd ? BAR : 0;
+  const down = height / (tallest + BAR + feet);
   // It grows only as far as its columns keep room for whole labels.
   const roomy = width / (width / across + table.clients.length * COLUMN_SLACK);
   if (fits !== undefined) return Math.min(WALL_SCALE_MAX, across, Math.max(1, roomy), down);
@@ -100,16 +104,18 @@ export function ScheduleSheet(props: Props): ReactNode {
   const scale = drag.dragged === null ? wanted : atRest;
   const scrolls = scale !== null && drag.dragged === null;
   const { table, canAdd } = props;
+  const takesTurns = props.turns !== undefined;
   // The rows that the headline is about may be out of sight. A crash's are the last ones.
   useLayoutEffect(() => {
     const view = scroller.current;
+    if (takesTurns) return view?.scrollTo({ top: view.scrollHeight });
     if (view === null || !scrolls || view.matches(':focus-within')) return;
     if (hasFault(table)) view.scrollTo({ top: view.scrollHeight });
     else if (canAdd)
       [...view.querySelectorAll('.step-row:is([data-tone=fault], [data-marked])')]
         .at(-1)
         ?.scrollIntoView({ block: 'nearest' });
-  }, [table, canAdd, scrolls]);
+  }, [table, canAdd, scrolls, takesTurns]);
   const box = size &&
     scale !== null && { width: size.width / scale, height: size.height / scale, scale: `${scale}` };
   return (
@@ -133,7 +139,7 @@ export function ScheduleSheet(props: Props): ReactNode {
 }
 
 function useParts(props: Props, drag: ReturnType<typeof useStepDrag>): TableParts {
-  const { schedule, table = NO_ROWS, roles, onFold, onWhy, onEdit, canAdd } = props;
+  const { schedule, table = NO_ROWS, roles, onFold, onWhy, onEdit, canAdd, turns } = props;
   const [adding, setAdding] = useState<Adding | null>(null);
   useFocusAfter(adding);
   const { txns, next } = numbersFor(schedule);
@@ -198,7 +204,7 @@ function useParts(props: Props, drag: ReturnType<typeof useStepDrag>): TablePart
         : null,
     feet:
       adder === undefined
-        ? null
+        ? turnFeet(turns, txnAt)
         : {
             // A prompt that belongs to no column appears under the first.
             column: (client, style) =>

@@ -34,6 +34,8 @@ const useFound = create<Found>()(() => nothingFor(''));
 
 export interface OrderSquares extends Pick<Found, 'rows' | 'error'> {
   readonly list: OrderList;
+  /** Each of these modes has a row. */
+  readonly offered: readonly Mode[];
   /** These modes have run or will run. */
   readonly modes: readonly Mode[];
   readonly ask: (mode: Mode) => void;
@@ -62,14 +64,18 @@ async function runMissing(
 }
 
 /** While `isWanted` is false, the threads are left to other work. */
-export function useOrderSquares(plan: RunPlan, isWanted: boolean): OrderSquares {
+export function useOrderSquares(
+  plan: RunPlan,
+  isWanted: boolean,
+  offered: readonly Mode[] = MODES,
+): OrderSquares {
   const { schedule, mode, edition, without } = plan;
   const programs = JSON.stringify([printSchedule(serialForm(schedule)), edition, without]);
   const stored = useFound();
   const { rows, asked, error } = stored.programs === programs ? stored : nothingFor(programs);
   // oxlint-disable-next-line react-hooks/exhaustive-deps -- The list depends only on the programs.
   const list = useMemo(() => listOrders(schedule), [programs]);
-  const others = list.orders.length > ALL_MODES_MAX ? asked : MODES;
+  const others = list.orders.length > ALL_MODES_MAX ? asked : offered;
   const modes = [...new Set([mode, ...others])];
   const wanted = modes.join();
   useEffect(() => {
@@ -86,6 +92,7 @@ export function useOrderSquares(plan: RunPlan, isWanted: boolean): OrderSquares 
     list,
     rows,
     error,
+    offered,
     modes,
     ask: (added) => useFound.setState({ asked: [...asked, added] }),
   };

@@ -6,10 +6,10 @@ import { busiestWriter, txnsOf } from '../../../schedules/notation/schedule.ts';
 import type { RunAsk, RunPicture } from '../../../schedules/pictures/run-picture.ts';
 import type { Crash } from '../../../schedules/runs/crashes.ts';
 import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
+import type { Mode } from '../../../sim/mark.ts';
 import type { ScheduleRoute } from '../../actions/schedule-address.ts';
-import type { OnFold } from '../../views/steps/step-row.tsx';
+import type { OnFold } from '../steps/step-row.tsx';
 import { useNewest, type Answered } from './use-newest.ts';
-import { hasSteps } from './use-open-schedule.ts';
 import {
   useCrashSquares,
   useOrderSquares,
@@ -31,6 +31,8 @@ export interface ScheduleRun {
   };
 }
 
+export const hasSteps = ({ schedule }: RunPlan): boolean => schedule.steps.length > 0;
+
 /** Whether the squares that are shown have all run, or never will. */
 export function areSquaresDone({ plan, shown, orders, crashes }: ScheduleRun): boolean {
   if (shown?.ask.plan !== plan) return false;
@@ -42,11 +44,12 @@ export function areSquaresDone({ plan, shown, orders, crashes }: ScheduleRun): b
 
 const draw = (ask: RunAsk): Promise<RunPicture> => experimentThreads().work('schedulePicture', ask);
 
-/** Without `wantsSquares`, no other order or crash is run. */
+/** Without `wantsSquares`, no other order or crash is run. The orders run in these `modes`, or else in all. */
 export function useScheduleRun(
   plan: RunPlan,
   crashes: ScheduleRoute['crashes'],
   wantsSquares = true,
+  modes?: readonly Mode[],
 ): ScheduleRun {
   const showsCrashes = crashes !== undefined;
   const txn =
@@ -65,7 +68,7 @@ export function useScheduleRun(
     plan,
     shown,
     onFold: (step, isOpen) => change({ ...ask, folds: { ...ask.folds, [step]: isOpen } }),
-    orders: useOrderSquares(plan, isDrawn && !showsCrashes),
+    orders: useOrderSquares(plan, isDrawn && !showsCrashes, modes),
     crashes: {
       ...useCrashSquares(plan, txn, isDrawn && showsCrashes),
       isShown: showsCrashes,

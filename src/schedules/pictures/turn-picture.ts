@@ -1,0 +1,87 @@
+// A run in which a person chooses whose step comes next: its picture so far, and what each transaction has left to do.
+
+import { t } from '../../language/translate.ts';
+import type { Words } from '../../projections/explanations/narrator/told.ts';
+import { indexesOf, inOrder, orderOf, serialForm } from '../notation/orders.ts';
+import { programsOf, txnsOf, type Schedule } from '../notation/schedule.ts';
+import { ownValues } from '../notation/step-values.ts';
+import { judgeRun } from '../runs/outcome.ts';
+import type { RunPlan } from '../runs/prepared-cluster.ts';
+import { SchedulePlayer } from '../runs/schedule-player.ts';
+import { pictureOf, wordsAfter, type RunPicture } from './run-picture.ts';
+import { plannedLabel, scheduleTable } from './schedule-table.ts';
+
+export interface TurnAsk {
+  readonly plan: RunPlan;
+  /** Who was chosen at each turn so far, written like an order: `010`. */
+  readonly given: string;
+}
+
+export interface ProgramLeft {
+  readonly txn: number;
+  /** The labels of the steps that have not had their turn. */
+  readonly steps: readonly string[];
+  readonly state: 'ready' | 'waiting' | 'failed' | 'done';
+}
+
+export interface TurnPicture extends RunPicture {
+  /** The plan's schedule, with the chosen steps first. The table's `stepAt` refers to it. */
+  readonly schedule: Schedule;
+  /** In the order of `txnsOf`, so a program's place is its digit in `given`. */
+  readonly programs: readonly ProgramLeft[];
+  /** The whole order, once every transaction has ended. */
+  readonly order: string | null;
+}
+
+/** Without transactions a commit does nothing, so it follows its program's last step and takes no turn. */
+function stepsChosen({ schedule, mode }: RunPlan, given: string): string[] {
+  const left = programsOf(schedule);
+  return given.split('').flatMap((who) => {
+    const program = left[Number(who)] ?? [];
+    const count = mode === 'none' && program[1]?.does === 'commit' ? 2 : 1;
+    return program.splice(0, count).map(() => who);
+  });
+}
+
+export async function drawTurns({ plan, given }: TurnAsk): Promise<TurnPicture> {
+  const chosen = stepsChosen(plan, given);
+  const rest = orderOf(serialForm(plan.schedule)).split('');
+  for (const who of chosen) rest.splice(rest.indexOf(who), 1);
+  const order = [...chosen, ...rest].join('');
+  const schedule = inOrder(plan.schedule, order);
+  const player = await SchedulePlayer.start({ ...plan, schedule });
+  const due = indexesOf(schedule, chosen.join(''));
+  let words: Words = { what: t('Whose step comes first?'), then: null };
+  for (;;) {
+    const index = player.nextOf(due);
+    if (!(await player.playNext({ index }))) break;
+    const isSilent = plan.mode === 'none' && schedule.steps[index]?.does === 'commit';
+    if (index >= 0 && !isSilent) words = wordsAfter(player, index);
+  }
+  const programs = txnsOf(schedule).map((txn) => programLeft(player, txn));
+  if (programs.every(({ state }) => state === 'done' || state === 'failed'))
+    return { ...pictureOf(judgeRun(player)), schedule, programs, order };
+  return {
+    table: scheduleTable(player, { endsEarly: true }),
+    words: { ...words, op: null },
+    outcome: null,
+    broken: [],
+    schedule,
+    programs,
+    order: null,
+  };
+}
+
+function programLeft(player: SchedulePlayer, txn: number): ProgramLeft {
+  const { schedule, mode } = player.plan;
+  const own = ownValues(schedule);
+  const left = [...schedule.steps.entries()].filter(
+    ([index, step]) => step.txn === txn && player.results[index] === undefined,
+  );
+  const steps = left
+    .filter(([, { does }], place) => place === 0 || mode !== 'none' || does !== 'commit')
+    .map(([index, step]) => plannedLabel(step, own.get(index)));
+  const standing = player.standingOf(txn);
+  if (standing !== 'running') return { txn, steps, state: standing };
+  return { txn, steps, state: left.length > 0 ? 'ready' : 'done' };
+}

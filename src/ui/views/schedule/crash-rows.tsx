@@ -1,0 +1,88 @@
+// A square for each crash of one commit. Its row says who dies, and its column says when.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { commitMoment } from '../../../projections/topics/transactions/commit-step-words.ts';
+import {
+  LEFT_WORDS,
+  noCrashWords,
+  pointWords,
+  victimWords,
+} from '../../../schedules/pictures/grid-words.ts';
+import type { Crash, CrashResult } from '../../../schedules/runs/crashes.ts';
+import { openByArrow } from './square-keys.ts';
+import type { ScheduleRun } from './use-schedule-run.ts';
+
+const LEFT_TONES: Readonly<Record<CrashResult['left'], string>> = {
+  all: 'right',
+  nothing: 'failed',
+  half: 'wrong',
+};
+
+interface Props {
+  readonly crashes: ScheduleRun['crashes'];
+  /** Only the crashes that pass this test show their result. By default, all do. */
+  readonly isRevealed?: ((crash: Crash) => boolean) | undefined;
+}
+
+export function CrashRows({ crashes, isRevealed }: Props): ReactNode {
+  const { grid, txn, picked, pick, error } = crashes;
+  if (grid === null)
+    return error === null && <p className="squares-note">{t('Starting the runs')}</p>;
+  if (grid.points.length === 0) return <p className="squares-note">{noCrashWords(txn)}</p>;
+  const { points, victims, squares } = grid;
+  return (
+    <div className="crash-rows">
+      <table role="grid" aria-label={t('Every crash')} onKeyDown={openByArrow}>
+        <thead>
+          <tr role="row">
+            <th>{t('Who dies')}</th>
+            {points.map((point, column) => (
+              <th
+                key={column}
+                title={point.type === 'commit' ? commitMoment(point.step) : undefined}
+              >
+                {pointWords(point)}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {victims.map((victim, row) => (
+            <tr key={row} role="row">
+              <th scope="row">{victimWords(victim)}</th>
+              {points.map((point, column) => {
+                const crash = { txn, point, victim };
+                const isHidden = isRevealed?.(crash) === false;
+                const result = isHidden ? undefined : squares[row]?.[column];
+                const isPicked = picked?.point === point && picked.victim === victim;
+                return (
+                  <td key={column}>
+                    <button
+                      type="button"
+                      className="square crash-square"
+                      data-outcome={result && LEFT_TONES[result.left]}
+                      aria-current={isPicked}
+                      tabIndex={isPicked || (!picked && row + column === 0) ? 0 : -1}
+                      onClick={() => pick(crash)}
+                    >
+                      {result ? (
+                        <b>{LEFT_WORDS[result.left]()}</b>
+                      ) : isHidden ? (
+                        t('Kill it here')
+                      ) : (
+                        <span className="unseen">{t('not run yet')}</span>
+                      )}{' '}
+                      {result &&
+                        (result.answer === 'unknown' ? t('(unconfirmed)') : t('(confirmed)'))}
+                    </button>
+                  </td>
+                );
+              })}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </div>
+  );
+}

@@ -1,0 +1,163 @@
+// A row for each mode, with a square for each order of a schedule's steps.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { series } from '../../../projections/state/format.ts';
+import { inOrder, orderOf } from '../../../schedules/notation/orders.ts';
+import { printSchedule } from '../../../schedules/notation/print-schedule.ts';
+import {
+  countOutcomes,
+  countWords,
+  MODE_TITLES,
+  ordersTitle,
+  OUTCOME_WORDS,
+} from '../../../schedules/pictures/grid-words.ts';
+import { OUTCOMES, type ScheduleOutcome } from '../../../schedules/runs/outcome.ts';
+import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
+import type { Mode } from '../../../sim/mark.ts';
+import { Button } from '../../components/button.tsx';
+import { useScreenKind, useSize } from '../../components/use-size.ts';
+import { openByArrow } from './square-keys.ts';
+import type { OrderSquares } from './use-squares.ts';
+
+/** Smaller squares would have no room for their signs. */
+const SQUARE_MIN = 14;
+/** The modes' names and the counts take this much of a wide row. */
+const BESIDE_SQUARES = 380;
+
+interface Props {
+  /** Its order and mode have the marked square. */
+  readonly plan: RunPlan;
+  readonly orders: OrderSquares;
+  readonly onOpen: (mode: Mode, order: string) => void;
+  /** The counts are beside the squares, even in a window as narrow as a phone. */
+  readonly isWide?: boolean | undefined;
+}
+
+export const OutcomeLegend = (): ReactNode => (
+  <p className="squares-legend">
+    {OUTCOMES.map((outcome) => (
+      <span key={outcome}>
+        <i className="square" data-outcome={outcome} aria-hidden="true" />
+        {OUTCOME_WORDS[outcome]()}
+      </span>
+    ))}
+  </p>
+);
+
+export function OrderRows({ isWide, ...props }: Props): ReactNode {
+  const [ref, size] = useSize<HTMLDivElement>();
+  const phone = useScreenKind().phone && !isWide;
+  const { list, error, offered } = props.orders;
+  const room = (size?.width ?? Infinity) - (phone ? 0 : BESIDE_SQUARES);
+  const isBar = list.orders.length * SQUARE_MIN > room;
+  return (
+    <div
+      ref={ref}
+      className="order-rows"
+      role="grid"
+      aria-label={ordersTitle(list)}
+      data-bars={isBar || undefined}
+      onKeyDown={openByArrow}
+    >
+      {offered.map((mode) => (
+        <OrderRow key={mode} {...props} mode={mode} isBar={isBar} isStopped={error !== null} />
+      ))}
+    </div>
+  );
+}
+
+function OrderRow({
+  plan,
+  orders,
+  onOpen,
+  mode,
+  isBar,
+  isStopped,
+}: Props & {
+  readonly mode: Mode;
+  readonly isBar: boolean;
+  readonly isStopped: boolean;
+}): ReactNode {
+  const { list, rows, modes, ask } = orders;
+  const row = rows[mode] ?? [];
+  const counts = countOutcomes(row);
+  const done = OUTCOMES.reduce((sum, outcome) => sum + counts[outcome], 0);
+  const isChosen = mode === plan.mode;
+  const current = list.orders.indexOf(orderOf(plan.schedule));
+  const textOf = (place: number): string =>
+    printSchedule(inOrder(plan.schedule, list.orders[place] ?? ''));
+  const open = (place: number): void => onOpen(mode, list.orders[place] ?? '');
+  const title = MODE_TITLES[mode]();
+  const squares = (): ReactNode =>
+    list.orders.map((order, place) => {
+      const outcome = row[place];
+      const words = outcome === undefined ? t('not run yet') : OUTCOME_WORDS[outcome]();
+      return (
+        <button
+          key={order}
+          type="button"
+          className="square"
+          data-outcome={outcome}
+          title={textOf(place)}
+          aria-label={t('{mode}, order {number}: {outcome}', {
+            mode: title,
+            number: place + 1,
+            outcome: words,
+          })}
+          aria-current={isChosen && place === current}
+          tabIndex={isChosen && place === Math.max(0, current) ? 0 : -1}
+          onClick={() => open(place)}
+        />
+      );
+    });
+  // Each click on a part of the bar opens its next order.
+  const openNext = (outcome: ScheduleOutcome): void => {
+    const later = row.indexOf(outcome, current + 1);
+    open(later < 0 ? row.indexOf(outcome) : later);
+  };
+  const bar = (): ReactNode =>
+    OUTCOMES.filter((outcome) => counts[outcome] > 0).map((outcome) => (
+      <button
+        key={outcome}
+        type="button"
+        className="square-share"
+        style={{ flexBasis: `${(100 * counts[outcome]) / list.orders.length}%` }}
+        data-outcome={outcome}
+        title={t('Show the next of these orders')}
+        aria-label={t('{mode}, {count, plural, one {# order} other {# orders}}: {outcome}', {
+          mode: title,
+          count: counts[outcome],
+          outcome: OUTCOME_WORDS[outcome](),
+        })}
+        aria-current={isChosen && row[current] === outcome}
+        onClick={() => openNext(outcome)}
+      />
+    ));
+  const [verdict, ...costs] = countWords(counts, list.isSample);
+  return (
+    <div role="row" data-chosen={isChosen || undefined}>
+      <span role="rowheader">{title}</span>
+      <span role="gridcell" className="order-squares">
+        {isBar ? bar() : squares()}
+      </span>
+      <span role="gridcell" className="order-counts">
+        {done === list.orders.length ? (
+          <>
+            <b data-tone={counts.wrong > 0 ? 'fault' : list.isSample ? 'plain' : 'commit'}>
+              {verdict}
+            </b>
+            {costs.length > 0 &&
+              ` · ${series(costs.map((cost) => cost.replaceAll(' ', '\u00a0')))}`}
+          </>
+        ) : modes.includes(mode) || isStopped ? (
+          t('{done, number} of {planned, number} done', { done, planned: list.orders.length })
+        ) : (
+          <Button look="text" aria-description={title} onClick={() => ask(mode)}>
+            {t('Run these too')}
+          </Button>
+        )}
+      </span>
+    </div>
+  );
+}

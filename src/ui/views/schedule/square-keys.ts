@@ -1,0 +1,26 @@
+// Moves through a grid of squares with the arrow keys.
+
+import type { KeyboardEvent } from 'react';
+
+const ARROWS: Readonly<Record<string, readonly [rows: number, columns: number]>> = {
+  ArrowUp: [-1, 0],
+  ArrowDown: [1, 0],
+  ArrowLeft: [0, -1],
+  ArrowRight: [0, 1],
+};
+
+/** All squares share one tab stop. An arrow key opens the next square in its direction. */
+export function openByArrow(event: KeyboardEvent<HTMLElement>): void {
+  const [down, right] = ARROWS[event.key] ?? [];
+  if (down === undefined || right === undefined) return;
+  const rows = [...event.currentTarget.querySelectorAll('[role="row"]')]
+    .map((row) => [...row.querySelectorAll('button')])
+    .filter((buttons) => buttons.length > 0);
+  const row = rows.findIndex((buttons) => buttons.some((button) => button === event.target));
+  const column = rows[row]?.findIndex((button) => button === event.target) ?? 0;
+  const beside = rows[row + down] ?? [];
+  const next = beside[Math.min(column + right, beside.length - 1)];
+  event.preventDefault();
+  next?.focus();
+  if (next?.classList.contains('square')) next.click();
+}

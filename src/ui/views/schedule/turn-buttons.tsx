@@ -1,0 +1,85 @@
+// The buttons with which you choose whose step comes next, each above the rest of its transaction's program.
+
+import type { CSSProperties, ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { series } from '../../../projections/state/format.ts';
+import { nameOfTxn } from '../../../schedules/notation/schedule.ts';
+import type { ProgramLeft } from '../../../schedules/pictures/turn-picture.ts';
+import { Button } from '../../components/button.tsx';
+import type { TableParts } from '../steps/table-parts.ts';
+
+export interface TurnChoice {
+  readonly programs: readonly ProgramLeft[];
+  /** `who` is the program's place in `programs`. */
+  readonly give: (who: number) => void;
+}
+
+/** A button and two lines under it take this much of the table's height. */
+export const TURN_FEET_HEIGHT = 88;
+
+export function turnFeet(
+  turns: TurnChoice | undefined,
+  txnAt: (client: string) => number,
+): TableParts['feet'] {
+  if (turns === undefined) return null;
+  const { programs } = turns;
+  return {
+    column: (client, style) => (
+      <TurnButton
+        key={client}
+        turns={turns}
+        who={programs.findIndex(({ txn }) => txn === txnAt(client))}
+        style={style}
+      />
+    ),
+    adders: null,
+    list: (
+      <div className="turn-list">
+        {programs.map(({ txn }, who) => (
+          <TurnButton key={txn} turns={turns} who={who} />
+        ))}
+      </div>
+    ),
+  };
+}
+
+function labelOf({ txn, steps: [step = ''], state }: ProgramLeft): string {
+  const name = nameOfTxn(txn);
+  switch (state) {
+    case 'ready':
+      return t('{name}: {step}', { name, step });
+    case 'waiting':
+      return t('{name} is waiting', { name });
+    case 'failed':
+      return t('{name} has failed', { name });
+    case 'done':
+      return t('{name} is done', { name });
+  }
+}
+
+interface Props {
+  readonly turns: TurnChoice;
+  readonly who: number;
+  readonly style?: CSSProperties;
+}
+
+function TurnButton({ turns: { programs, give }, who, style }: Props): ReactNode {
+  const program = programs[who];
+  if (program === undefined) return null;
+  const isReady = program.state === 'ready';
+  const later = program.steps.slice(Number(isReady));
+  return (
+    <div className="turn-foot" style={style}>
+      {/* It is never `disabled`, because it would lose the focus. */}
+      <Button
+        look={isReady ? 'primary' : 'plain'}
+        aria-disabled={!isReady}
+        data-turn={who}
+        onClick={() => isReady && give(who)}
+      >
+        {labelOf(program)}
+      </Button>
+      <p>{later.length > 0 && t('Then: {steps}', { steps: series(later) })}</p>
+    </div>
+  );
+}

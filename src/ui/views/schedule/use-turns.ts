@@ -1,0 +1,43 @@
+// A run in which you choose whose step comes next. A worker plays all the turns again after each choice, so Undo needs no state.
+
+import { useMemo, useState } from 'react';
+import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
+import type { TurnAsk, TurnPicture } from '../../../schedules/pictures/turn-picture.ts';
+import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
+import type { TurnChoice } from './turn-buttons.tsx';
+import { useNewest, type Answered } from './use-newest.ts';
+
+export interface Turns {
+  /** The choices so far. */
+  readonly given: string;
+  /** For a moment after a choice, this still belongs to the one before it. */
+  readonly shown: Answered<TurnAsk, TurnPicture> | null;
+  /** The `turns` of a `ScheduleSheet`. It is undefined until there is a picture. */
+  readonly choice: TurnChoice | undefined;
+  readonly undo: () => void;
+  readonly restart: () => void;
+}
+
+const draw = (ask: TurnAsk): Promise<TurnPicture> => experimentThreads().work('scheduleTurns', ask);
+
+/** `plan` must keep its identity from render to render. Another plan starts over. */
+export function useTurns(plan: RunPlan): Turns {
+  const [chosen, choose] = useState<TurnAsk>({ plan, given: '' });
+  const ask = useMemo(() => (chosen.plan === plan ? chosen : { plan, given: '' }), [chosen, plan]);
+  const { given } = ask;
+  const answered = useNewest(ask, draw);
+  const shown = answered?.ask.plan === plan ? answered : null;
+  const programs = shown?.answer?.programs;
+  const give = (who: number): void => {
+    // Quick clicks can get ahead of the picture, but not beyond the end of a program.
+    const ahead = given.slice(shown?.ask.given.length).split(`${who}`).length - 1;
+    if (ahead < (programs?.[who]?.steps.length ?? 0)) choose({ plan, given: `${given}${who}` });
+  };
+  return {
+    given,
+    shown,
+    choice: programs && { programs, give },
+    undo: () => choose({ plan, given: given.slice(0, -1) }),
+    restart: () => choose({ plan, given: '' }),
+  };
+}
