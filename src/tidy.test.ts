@@ -28,7 +28,10 @@ const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
     below: ['storm', 'scenes', 'lab', 'projections', 'language', 'sim', 'tikv', 'base'],
     packages: ['yaml', 'valibot'],
   },
-  schedules: { below: ['lab', 'projections', 'language', 'sim', 'tikv', 'base'], packages: [] },
+  schedules: {
+    below: ['scenes', 'lab', 'projections', 'language', 'sim', 'tikv', 'base'],
+    packages: ['yaml', 'valibot'],
+  },
   experiments: {
     below: ['schedules', 'scenes', 'lab', 'projections', 'language', 'sim', 'tikv', 'base'],
     packages: ['yaml', 'valibot', 'd3'],
@@ -36,6 +39,7 @@ const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
   grading: {
     below: [
       'experiments',
+      'schedules',
       'exercises',
       'scenes',
       'lab',
@@ -48,13 +52,23 @@ const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
     packages: ['yaml', 'valibot', 'fflate', 'papaparse', 'postal-mime', 'entities'],
   },
   lessons: {
-    below: ['grading', 'experiments', 'exercises', 'scenes', 'lab', 'language', 'base'],
+    below: [
+      'grading',
+      'experiments',
+      'schedules',
+      'exercises',
+      'scenes',
+      'lab',
+      'language',
+      'base',
+    ],
     packages: [],
   },
   browser: {
     below: [
       'grading',
       'experiments',
+      'schedules',
       'exercises',
       'storm',
       'scenes',

@@ -38,7 +38,7 @@ export const languagesOf = (texts: readonly Text[]): string[] => [
 const originalId = (id: string): string => /^my-(.+?)(?:-older-\d+)?$/.exec(id)?.[1] ?? id;
 
 /** The same as `inLanguage`, with Loom's translation where the author has none and the text is a built-in's. */
-export function ownedText(kind: 'scene' | 'experiment', id: string, text: Text): string {
+export function ownedText(kind: 'scene' | 'experiment' | 'puzzle', id: string, text: Text): string {
   const words = inLanguage(text);
   const isTranslated = codeFor(text, languageNow().locale) !== undefined;
   return isTranslated ? words : translatedText(`${kind}:${originalId(id)}`, words);

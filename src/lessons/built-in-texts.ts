@@ -1,8 +1,9 @@
-// The English texts of the built-in lessons and experiments, which a language's file translates under `texts`.
+// The English texts of the built-in lessons, experiments and puzzles, which a language's file translates under `texts`.
 
 import { textsOfExperiment } from '../experiments/experiment-file.ts';
 import { mainText, type Text } from '../language/authored.ts';
 import { textsOfScene } from '../scenes/scene-texts.ts';
+import { PUZZLES, textsOfPuzzle } from '../schedules/puzzles/built-in.ts';
 import { EXPERIMENT_SOURCES } from './experiments/sources.ts';
 import { LIBRARY } from './library.ts';
 
@@ -15,7 +16,7 @@ const toTranslate = (texts: readonly Text[]): string[] => [
 ];
 
 /**
- * The texts of each `scene:ID` and `experiment:ID`, once each and in the order of reading. A challenge's earlier revisions
+ * The texts of each `scene:ID`, `experiment:ID` and `puzzle:ID`, once each and in the order of reading. A challenge's earlier revisions
  * come last, because the gradebook still shows them.
  */
 export function builtInTexts(): Record<string, string[]> {
@@ -27,5 +28,9 @@ export function builtInTexts(): Record<string, string[]> {
     `experiment:${file.id}`,
     toTranslate(textsOfExperiment({ file })),
   ]);
-  return Object.fromEntries([...scenes, ...experiments]) as Record<string, string[]>;
+  const puzzles = PUZZLES.map((puzzle) => [
+    `puzzle:${puzzle.id}`,
+    toTranslate(textsOfPuzzle(puzzle)),
+  ]);
+  return Object.fromEntries([...scenes, ...experiments, ...puzzles]) as Record<string, string[]>;
 }

@@ -31,7 +31,7 @@ test.each<[string, Mode, string]>([
   const plan = planOf(exampleNamed(id)!.text, mode);
   expect((await checkRun(plan))[0]).toBe(outcome);
   expect(await playOrders({ plan, orders: ['111000'] })).toEqual([
-    { outcome: 'right', broken: [] },
+    { outcome: 'right', broken: [], waited: [], failed: [], hasDeadlock: false },
   ]);
 });
 

@@ -4,7 +4,7 @@ import type { Pool } from '../base/thread-pool.ts';
 import { drawFrames, drawRun, recordSchedule } from './pictures/run-picture.ts';
 import { drawTurns } from './pictures/turn-picture.ts';
 import { findCrashPoints, playCrash, type Crash, type CrashResult } from './runs/crashes.ts';
-import { playOrders } from './runs/play-orders.ts';
+import { playOrders, playSerialOrders } from './runs/play-orders.ts';
 import type { RunPlan } from './runs/prepared-cluster.ts';
 
 export const SCHEDULE_JOBS = {
@@ -13,6 +13,7 @@ export const SCHEDULE_JOBS = {
   scheduleTurns: drawTurns,
   scheduleRecording: recordSchedule,
   orders: playOrders,
+  serialOrders: playSerialOrders,
   crashPoints: findCrashPoints,
   crash: async (job: { readonly plan: RunPlan; readonly crash: Crash }): Promise<CrashResult> =>
     (await playCrash(job.plan, job.crash)).result,

@@ -103,8 +103,10 @@ test(
       const opened = orders.map((order) =>
         planOf(printSchedule(inOrder(schedule, order)), plan.mode),
       );
-      for (const [place, order] of orders.entries())
-        expect(await drawRun({ plan: opened[place]! })).toMatchObject(squares.get(order)!);
+      for (const [place, order] of orders.entries()) {
+        const { outcome, broken } = squares.get(order)!;
+        expect(await drawRun({ plan: opened[place]! })).toMatchObject({ outcome, broken });
+      }
       await expectReplay({ plan: opened[0]! });
     }
   },

@@ -194,7 +194,8 @@ function checkPrograms({ steps }: Pieces, keys: readonly Bytes[], plain: string)
   }
 }
 
-function namesRead(step: ScheduleStep, keys: readonly Bytes[]): Bytes[] {
+/** The names that a step gives a value for its transaction's later expressions. */
+export function namesRead(step: ScheduleStep, keys: readonly Bytes[]): Bytes[] {
   if (step.does === 'scan') return [COUNT, ...keys.filter((key) => isInRange(key, step))];
   return step.does === 'read' || step.does === 'lock' ? [step.key] : [];
 }

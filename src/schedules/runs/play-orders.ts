@@ -1,8 +1,11 @@
 // Plays some of a schedule's orders in this thread. Only their outcomes are kept, because any of them can be played again.
 
 import { must } from '../../base/assert.ts';
+import type { Pair } from '../../projections/state/txn-log.ts';
+import { accountOf } from '../../projections/topics/attempts/attempts.ts';
 import { indexesOf } from '../notation/orders.ts';
-import { brokenChecks, judgeRun, type ScheduleOutcome } from './outcome.ts';
+import { txnsOf } from '../notation/schedule.ts';
+import { brokenChecks, endValues, judgeRun, type ScheduleOutcome } from './outcome.ts';
 import type { RunPlan } from './prepared-cluster.ts';
 import { SchedulePlayer } from './schedule-player.ts';
 
@@ -10,6 +13,17 @@ export interface OrderResult {
   readonly outcome: ScheduleOutcome;
   /** The ids of the safety checks that failed. */
   readonly broken: readonly string[];
+  /** The numbers of the transactions that waited for a lock, and of those that failed. */
+  readonly waited: readonly number[];
+  readonly failed: readonly number[];
+  readonly hasDeadlock: boolean;
+}
+
+/** A run in which the transactions follow one another. */
+export interface SerialResult extends Pick<OrderResult, 'failed'> {
+  /** What each step of a transaction that did not fail has read, by the step's index. */
+  readonly values: readonly (readonly Pair[] | null)[];
+  readonly end: readonly Pair[];
 }
 
 interface Order {
@@ -40,8 +54,47 @@ async function playFrom(player: SchedulePlayer, orders: readonly Order[]): Promi
     const group = orders.filter((_, place) => nexts[place] === index);
     if (await own.playNext({ index })) await playFrom(own, group);
     else {
-      const result = { outcome: judgeRun(own).outcome, broken: brokenChecks(own) };
+      const result = resultOf(own);
       for (const order of group) order.result = result;
     }
   }
+}
+
+function txnsThat({ plan, results }: SchedulePlayer, flag: 'hasWaited' | 'hasFailed'): number[] {
+  return txnsOf({ steps: plan.schedule.steps.filter((_, index) => results[index]?.[flag]) });
+}
+
+function resultOf(player: SchedulePlayer): OrderResult {
+  const steps = accountOf(player.lab.world).attempts.flatMap((attempt) => attempt.steps);
+  return {
+    outcome: judgeRun(player).outcome,
+    broken: brokenChecks(player),
+    waited: txnsThat(player, 'hasWaited'),
+    failed: txnsThat(player, 'hasFailed'),
+    hasDeadlock: steps.some(({ parts }) => parts.some(({ type }) => type === 'deadlock')),
+  };
+}
+
+const permutationsOf = (items: readonly number[]): number[][] =>
+  items.length === 0
+    ? [[]]
+    : items.flatMap((first, place) =>
+        permutationsOf(items.toSpliced(place, 1)).map((rest) => [first, ...rest]),
+      );
+
+/** Plays the transactions one after the other, in each of their orders. */
+export async function playSerialOrders(plan: RunPlan): Promise<SerialResult[]> {
+  const { steps } = plan.schedule;
+  const runs: SerialResult[] = [];
+  for (const txns of permutationsOf(txnsOf(plan.schedule))) {
+    const indexes = txns.flatMap((txn) => [...steps.keys()].filter((i) => steps[i]?.txn === txn));
+    const player = await SchedulePlayer.start(plan);
+    while (await player.playNext({ index: player.nextOf(indexes) }));
+    const failed = txnsThat(player, 'hasFailed');
+    const values = steps.map(({ txn }, index) =>
+      failed.includes(txn) ? null : (player.results[index]?.values ?? null),
+    );
+    runs.push({ values, end: endValues(player), failed });
+  }
+  return runs;
 }

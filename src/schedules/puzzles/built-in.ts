@@ -1,0 +1,26 @@
+// The built-in puzzles, read like any teacher's file.
+
+import { assert } from '../../base/assert.ts';
+import type { Text } from '../../language/authored.ts';
+import { PUZZLE_FILES } from './built-in-files.ts';
+import { PUZZLE_FORMAT, type Puzzle } from './puzzle.ts';
+import { readPuzzle } from './read-puzzle.ts';
+
+/** A later edition must not change the grade of a hand-in. */
+const EDITION = 6;
+
+/** The easiest comes first. */
+export const PUZZLES: readonly Puzzle[] = PUZZLE_FILES.map((file) => {
+  const read = readPuzzle({ format: PUZZLE_FORMAT, edition: EDITION, ...file });
+  assert(read.ok, 'a built-in puzzle can be read');
+  return read.puzzle;
+});
+
+export const puzzleNamed = (id: string): Puzzle | undefined =>
+  PUZZLES.find((puzzle) => puzzle.id === id);
+
+/** Every text that people read, as its author wrote it. */
+export const textsOfPuzzle = ({ title, story, roles, harm, hints, afterword }: Puzzle): Text[] =>
+  [title, story, ...roles, harm, ...hints.break, ...hints.fix, afterword].filter(
+    (text) => text !== null,
+  );

@@ -1,0 +1,159 @@
+// What a fix makes of a puzzle's schedule, whether it is allowed, and the list of all that are.
+
+import { must } from '../../base/assert.ts';
+import { stepIds } from '../notation/edit-schedule.ts';
+import { namesRead } from '../notation/read-schedule.ts';
+import {
+  isChange,
+  isEnding,
+  keysOf,
+  programsOf,
+  txnsOf,
+  type ScheduleStep,
+} from '../notation/schedule.ts';
+import { literalOf, ownValues, unknownNames } from '../notation/step-values.ts';
+import type { RunPlan } from '../runs/prepared-cluster.ts';
+import { FIXES_MAX, type Puzzle, type PuzzleFix } from './puzzle.ts';
+
+export const isLockable = ({ does }: ScheduleStep): boolean => does === 'read' || does === 'lock';
+
+/** A transaction's beginning and end stay where they are. */
+export const isMovable = (step: ScheduleStep): boolean => !isEnding(step) && step.does !== 'begin';
+
+function idsOf({ schedule }: Puzzle, isMeant: (step: ScheduleStep) => boolean): string[] {
+  return stepIds(schedule).filter((_, index) => isMeant(must(schedule.steps[index], 'a step')));
+}
+
+/** The fix that changes nothing. */
+export const unchangedFix = (puzzle: Puzzle): PuzzleFix => ({
+  mode: puzzle.mode,
+  locked: idsOf(puzzle, ({ does }) => does === 'lock'),
+  programs: programsOf(puzzle.schedule).map((program) => [...program.keys()]),
+});
+
+export const isReordered = (places: readonly number[]): boolean =>
+  places.some((place, index) => place !== index);
+
+/** The ids of the reads whose lock the fix adds or removes. */
+export function toggledReads(puzzle: Puzzle, { locked }: PuzzleFix): string[] {
+  const before = unchangedFix(puzzle).locked;
+  return idsOf(puzzle, isLockable).filter((id) => locked.includes(id) !== before.includes(id));
+}
+
+export const toggleLock = (fix: PuzzleFix, id: string): PuzzleFix => ({
+  ...fix,
+  locked: fix.locked.includes(id)
+    ? fix.locked.filter((other) => other !== id)
+    : [...fix.locked, id].toSorted(),
+});
+
+/** The first name that a step computes from and that none of the earlier steps has read. */
+export function unreadName(
+  { schedule }: Puzzle,
+  earlier: readonly ScheduleStep[],
+  step: ScheduleStep,
+): string | undefined {
+  if (!isChange(step)) return undefined;
+  const read = earlier.flatMap((each) => namesRead(each, keysOf(schedule)));
+  return [step.value ?? '', step.condition ?? '']
+    .flatMap((expression) => unknownNames(expression, (key) => read.includes(key)))
+    .at(0)?.name;
+}
+
+/** Whether a program can go on with the step at `next`, after those at `places`. */
+function canFollow(
+  puzzle: Puzzle,
+  program: readonly ScheduleStep[],
+  places: readonly number[],
+  next: number,
+): boolean {
+  const step = program[next];
+  const displaced = program[places.length];
+  if (step === undefined || displaced === undefined || places.includes(next)) return false;
+  const mayMove = puzzle.allowed.moves && isMovable(step) && isMovable(displaced);
+  const earlier = places.flatMap((place) => program[place] ?? []);
+  return (next === places.length || mayMove) && unreadName(puzzle, earlier, step) === undefined;
+}
+
+export function isAllowed(puzzle: Puzzle, fix: PuzzleFix): boolean {
+  const { allowed, schedule } = puzzle;
+  const programs = programsOf(schedule);
+  const reads = idsOf(puzzle, isLockable);
+  return (
+    allowed.modes.includes(fix.mode) &&
+    fix.locked.every((id) => reads.includes(id)) &&
+    (allowed.locks || toggledReads(puzzle, fix).length === 0) &&
+    fix.programs.length === programs.length &&
+    programs.every((program, who) => {
+      const places = fix.programs[who] ?? [];
+      return (
+        places.length === program.length &&
+        places.every((next, count) => canFollow(puzzle, program, places.slice(0, count), next))
+      );
+    })
+  );
+}
+
+/** The programs with a fix's changes, one after the other. The fix must be allowed. */
+export function planOfPuzzle(puzzle: Puzzle, fix: PuzzleFix = unchangedFix(puzzle)): RunPlan {
+  const { schedule, edition } = puzzle;
+  const ids = stepIds(schedule);
+  const own = ownValues(schedule);
+  const hasMoves = fix.programs.some(isReordered);
+  const changed = (id: string): ScheduleStep => {
+    const index = ids.indexOf(id);
+    const step = must(schedule.steps[index], 'a step of the puzzle');
+    if (step.does === 'read' || step.does === 'lock')
+      return { ...step, does: fix.locked.includes(id) ? 'lock' : 'read' };
+    // A write without a value gets one from its place, and has to keep that value when it moves.
+    const value = own.get(index);
+    return hasMoves && isChange(step) && value ? { ...step, value: literalOf(value) } : step;
+  };
+  const steps = idsInFix(puzzle, fix).map(changed);
+  return { schedule: { ...schedule, steps }, mode: fix.mode, edition };
+}
+
+/** For each step of `planOfPuzzle`, its id in the puzzle's own schedule. */
+export const idsInFix = ({ schedule }: Puzzle, { programs }: PuzzleFix): string[] =>
+  txnsOf(schedule).flatMap((txn, who) => programs[who]?.map((place) => `${txn}.${place}`) ?? []);
+
+/** A program's allowed orders. It stops after more than `FIXES_MAX`. */
+function arrangementsOf(puzzle: Puzzle, program: readonly ScheduleStep[]): number[][] {
+  const found: number[][] = [];
+  const extend = (places: number[]): void => {
+    if (places.length === program.length) found.push(places);
+    for (const next of program.keys())
+      if (found.length <= FIXES_MAX && canFollow(puzzle, program, places, next))
+        extend([...places, next]);
+  };
+  extend([]);
+  return found;
+}
+
+/** Every allowed fix, those with the fewest changes first. Null if there are more than `FIXES_MAX`. */
+export function listFixes(puzzle: Puzzle): PuzzleFix[] | null {
+  const { allowed, schedule } = puzzle;
+  const reads = allowed.locks ? idsOf(puzzle, isLockable) : [];
+  let fixes = allowed.modes.map((mode): PuzzleFix => ({ ...unchangedFix(puzzle), mode }));
+  for (const id of reads) {
+    if (fixes.length * 2 > FIXES_MAX) return null;
+    fixes = fixes.flatMap((fix) => [fix, toggleLock(fix, id)]);
+  }
+  for (const [who, program] of programsOf(schedule).entries()) {
+    const arrangements = arrangementsOf(puzzle, program);
+    if (fixes.length * arrangements.length > FIXES_MAX) return null;
+    fixes = fixes.flatMap((fix) =>
+      arrangements.map((places) => ({ ...fix, programs: fix.programs.with(who, places) })),
+    );
+  }
+  const counts = new Map(fixes.map((fix) => [fix, countChanges(puzzle, fix)]));
+  return fixes.toSorted((a, b) => (counts.get(a) ?? 0) - (counts.get(b) ?? 0));
+}
+
+/** A move counts once for each step that it passes. */
+export function countChanges(puzzle: Puzzle, fix: PuzzleFix): number {
+  const passed = fix.programs.flatMap((places) =>
+    places.flatMap((place, index) => places.slice(index).filter((later) => later < place)),
+  );
+  return Number(fix.mode !== puzzle.mode) + toggledReads(puzzle, fix).length + passed.length;
+}

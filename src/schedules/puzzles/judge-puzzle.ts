@@ -1,0 +1,192 @@
+// Judges an answer by running it, and searches for one to prove that a puzzle can be solved. (puzzles.md#what-counts-as-a-fix)
+
+import * as v from 'valibot';
+import { must } from '../../base/assert.ts';
+import { thisThread } from '../../base/thread-pool.ts';
+import { t } from '../../language/translate.ts';
+import { SCHEDULE_JOBS, type ScheduleThreads } from '../jobs.ts';
+import { stepIds } from '../notation/edit-schedule.ts';
+import { listOrders, orderOf } from '../notation/orders.ts';
+import { runEveryOrder } from '../run-many.ts';
+import type { OrderResult, SerialResult } from '../runs/play-orders.ts';
+import type { RunPlan } from '../runs/prepared-cluster.ts';
+import { idsInFix, isAllowed, isReordered, listFixes, planOfPuzzle } from './fixes.ts';
+import {
+  goalsOf,
+  happensIn,
+  PuzzleFixSchema,
+  type Hazard,
+  type Puzzle,
+  type PuzzleAnswer,
+  type PuzzleFix,
+} from './puzzle.ts';
+
+interface JudgeOptions {
+  /** Without this, everything runs in the calling thread. */
+  readonly threads?: ScheduleThreads;
+  /** After an abort, the result means nothing. */
+  readonly signal?: { readonly aborted: boolean };
+}
+
+const THIS_THREAD: ScheduleThreads = thisThread(SCHEDULE_JOBS);
+
+export interface PuzzleVerdict {
+  readonly isBroken: boolean;
+  readonly isFixed: boolean;
+}
+
+/** An order or a fix that is malformed or not allowed earns nothing. */
+export async function judgeAnswer(
+  puzzle: Puzzle,
+  { order, fix }: PuzzleAnswer,
+  options: JudgeOptions = {},
+): Promise<PuzzleVerdict> {
+  const read = v.safeParse(PuzzleFixSchema, fix);
+  return {
+    isBroken: await breaksPuzzle(puzzle, order, options),
+    isFixed: read.success && (await findFlaw(puzzle, read.output, options)) === null,
+  };
+}
+
+export const isOrderOf = ({ schedule }: Puzzle, order: unknown): order is string =>
+  typeof order === 'string' && order.split('').toSorted().join('') === orderOf(schedule);
+
+export async function breaksPuzzle(
+  puzzle: Puzzle,
+  order: string | null,
+  { threads = THIS_THREAD }: JudgeOptions = {},
+): Promise<boolean> {
+  if (!isOrderOf(puzzle, order)) return false;
+  const results = await threads.work('orders', { plan: planOfPuzzle(puzzle), orders: [order] });
+  return results.some((result) => happensIn(result, puzzle.breaksWith));
+}
+
+export interface BadOrder {
+  readonly order: string;
+  readonly hazard: Hazard;
+}
+
+/** Why a fix does not count. */
+export type FixFlaw =
+  | { readonly type: 'not-allowed' | 'other-work' }
+  | ({ readonly type: 'order' } & BadOrder);
+
+/** Null if the fix counts. The `suspects` run first, because an order that beat one fix often beats the next. */
+export async function findFlaw(
+  puzzle: Puzzle,
+  fix: PuzzleFix,
+  { suspects = [], ...options }: JudgeOptions & { readonly suspects?: readonly string[] } = {},
+): Promise<FixFlaw | null> {
+  if (!isAllowed(puzzle, fix)) return { type: 'not-allowed' };
+  const plan = planOfPuzzle(puzzle, fix);
+  const goals = goalsOf(puzzle);
+  for (const suspect of suspects) {
+    const bad = await findOrder(plan, [suspect], goals, options);
+    if (bad !== null) return { type: 'order', ...bad };
+  }
+  if (!(await keepsWork(puzzle, fix, options))) return { type: 'other-work' };
+  const bad = await findOrder(plan, listOrders(plan.schedule).orders, goals, options);
+  return bad && { type: 'order', ...bad };
+}
+
+/** The first of the orders in which one of the hazards happens. Which one that is does not depend on the threads. */
+async function findOrder(
+  plan: RunPlan,
+  orders: readonly string[],
+  hazards: readonly Hazard[],
+  { threads = THIS_THREAD, signal }: JudgeOptions,
+): Promise<BadOrder | null> {
+  const results = new Map<string, OrderResult>();
+  let found: BadOrder | null = null;
+  let passed = 0;
+  await runEveryOrder(plan, orders, {
+    threads,
+    signal: {
+      get aborted(): boolean {
+        return found !== null || signal?.aborted === true;
+      },
+    },
+    onResult: (arrived, result) => {
+      results.set(arrived, result);
+      for (; found === null && results.has(orders[passed] ?? ''); passed++) {
+        const order = must(orders[passed], 'an order');
+        const next = must(results.get(order), 'its result');
+        const hazard = hazards.find((each) => happensIn(next, each));
+        if (hazard !== undefined) found = { order, hazard };
+      }
+    },
+  });
+  return found;
+}
+
+/** Run one after the other, in any order, the fixed programs must read and leave what the puzzle's own do. */
+export async function keepsWork(
+  puzzle: Puzzle,
+  fix: PuzzleFix,
+  { threads = THIS_THREAD }: JudgeOptions = {},
+): Promise<boolean> {
+  const plan = planOfPuzzle(puzzle, fix);
+  // A mode or a lock changes only what happens when transactions overlap.
+  if (!fix.programs.some(isReordered)) return true;
+  const ids = stepIds(puzzle.schedule);
+  const summary = (runs: readonly SerialResult[], own: readonly string[]): string =>
+    JSON.stringify(
+      runs.map(({ values, end, failed }) => [
+        ids.map((id) => values[own.indexOf(id)]),
+        end,
+        failed,
+      ]),
+    );
+  const [before, after] = await Promise.all([
+    threads.work('serialOrders', { ...plan, schedule: puzzle.schedule }),
+    threads.work('serialOrders', plan),
+  ]);
+  return summary(before, ids) === summary(after, idsInFix(puzzle, fix));
+}
+
+export interface PuzzleCheck extends PuzzleAnswer {
+  /** What the search could not find, in words. It is empty if the puzzle can be broken and fixed. */
+  readonly problems: readonly string[];
+}
+
+/** Finds a breaking order, and a fix with as few changes as possible. */
+export async function checkPuzzle(
+  puzzle: Puzzle,
+  options: JudgeOptions & { readonly onProgress?: (tried: number, total: number) => void } = {},
+): Promise<PuzzleCheck> {
+  const plan = planOfPuzzle(puzzle);
+  const { orders } = listOrders(plan.schedule);
+  const broken = await findOrder(plan, orders, [puzzle.breaksWith], options);
+  if (broken === null) {
+    const problem = t(
+      '{count, plural, one {Its only order does not break} other {None of its # orders breaks}} this puzzle. Start from a weaker mode, or choose another way to break it.',
+      { count: orders.length },
+    );
+    return { order: null, fix: null, problems: [problem] };
+  }
+  const fixes = must(listFixes(puzzle), 'a puzzle within the limits');
+  const isFix = fixTester(puzzle, options, [broken.order]);
+  for (const [tried, fix] of fixes.entries()) {
+    if (options.signal?.aborted) break;
+    options.onProgress?.(tried, fixes.length);
+    if (await isFix(fix)) return { order: broken.order, fix, problems: [] };
+  }
+  const problem = t(
+    'No combination of the allowed changes fixes this puzzle. Allow more changes, or drop a goal.',
+  );
+  return { order: broken.order, fix: null, problems: [problem] };
+}
+
+/** Tests one fix after another, and begins each with the orders that beat the earlier ones. */
+export function fixTester(
+  puzzle: Puzzle,
+  options: JudgeOptions = {},
+  firstSuspects: readonly string[] = [],
+): (fix: PuzzleFix) => Promise<boolean> {
+  let suspects = firstSuspects;
+  return async (fix) => {
+    const flaw = await findFlaw(puzzle, fix, { ...options, suspects });
+    if (flaw?.type === 'order') suspects = [...new Set([flaw.order, ...suspects])];
+    return flaw === null;
+  };
+}

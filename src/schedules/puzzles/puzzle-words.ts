@@ -1,0 +1,75 @@
+// A puzzle's texts in the reader's language, and the words for its goals and for a fix.
+
+import { ownedText, type Text } from '../../language/authored.ts';
+import { paragraph, t } from '../../language/translate.ts';
+import { listed, shown } from '../../projections/state/format.ts';
+import { stepIds } from '../notation/edit-schedule.ts';
+import { nameOfTxn, programsOf, txnsOf } from '../notation/schedule.ts';
+import { MODE_TITLES } from '../pictures/grid-words.ts';
+import { plannedLabel } from '../pictures/schedule-table.ts';
+import { isAllowed, isMovable, isReordered, planOfPuzzle, toggledReads } from './fixes.ts';
+import type { Hazard, Puzzle, PuzzleFix } from './puzzle.ts';
+
+export const puzzleText = ({ id }: Pick<Puzzle, 'id'>, text: Text): string =>
+  ownedText('puzzle', id, text);
+
+export const puzzleTitle = (puzzle: Pick<Puzzle, 'id' | 'title'>): string =>
+  puzzleText(puzzle, puzzle.title);
+
+/** That a hazard happens, as a sentence. */
+export function hazardWords({ kind, txn }: Hazard): string {
+  if (kind === 'wrong') return t('The result is wrong.');
+  if (kind === 'deadlock') return t('The transactions deadlock.');
+  if (txn === undefined)
+    return kind === 'wait' ? t('A transaction has to wait.') : t('A transaction fails.');
+  const name = nameOfTxn(txn);
+  return kind === 'wait' ? t('{name} has to wait.', { name }) : t('{name} fails.', { name });
+}
+
+/** What the student has to bring about. */
+export const harmWords = (puzzle: Puzzle): string =>
+  puzzle.harm === null ? hazardWords(puzzle.breaksWith) : puzzleText(puzzle, puzzle.harm);
+
+/** That a hazard never happens, as an item of a checklist. */
+export function goalWords({ kind, txn }: Hazard): string {
+  if (kind === 'wrong') return t('No order is wrong');
+  if (kind === 'deadlock') return t('No deadlock');
+  if (txn === undefined) return kind === 'wait' ? t('Nobody waits') : t('Nobody fails');
+  const name = nameOfTxn(txn);
+  return kind === 'wait' ? t('{name} never waits', { name }) : t('{name} never fails', { name });
+}
+
+export const otherWorkWords = (): string =>
+  t(
+    'Even when they run one after the other, these programs read or leave other values than before.',
+  );
+
+/** A fix's changes, one sentence each. It takes any fix, also one from a forged hand-in. */
+export function fixWords(puzzle: Puzzle, fix: PuzzleFix): string {
+  if (!isAllowed(puzzle, fix)) return t('This puzzle does not allow these changes.');
+  const { schedule } = puzzle;
+  const ids = stepIds(schedule);
+  const toggled = toggledReads(puzzle, fix);
+  const programs = programsOf(planOfPuzzle(puzzle, fix).schedule);
+  const changes = txnsOf(schedule).flatMap((txn, who) => {
+    const name = nameOfTxn(txn);
+    const keysThatWere = (does: 'read' | 'lock'): string[] =>
+      schedule.steps.flatMap((step, index) =>
+        step.txn === txn && step.does === does && toggled.includes(ids[index] ?? '')
+          ? shown(step.key)
+          : [],
+      );
+    const [added, removed] = [keysThatWere('read'), keysThatWere('lock')];
+    const steps = programs[who]?.filter(isMovable).map((step) => plannedLabel(step)) ?? [];
+    return [
+      added.length > 0 && t('{name} locks {keys} as it reads.', { name, keys: listed(added) }),
+      removed.length > 0 &&
+        t('{name} reads {keys} without a lock.', { name, keys: listed(removed) }),
+      isReordered(fix.programs[who] ?? []) &&
+        t('{name}’s new order is: {steps}.', { name, steps: steps.join(' → ') }),
+    ].filter((sentence) => sentence !== false);
+  });
+  if (fix.mode !== puzzle.mode)
+    changes.unshift(t('The mode is “{mode}”.', { mode: MODE_TITLES[fix.mode]() }));
+  return changes.length === 0 ? t('Nothing is changed.') : paragraph(changes);
+}

@@ -1,0 +1,216 @@
+// Reads a `loom-puzzle/1` file, and writes one. A file holds no solution, because a search finds one. (puzzles.md#the-file)
+
+import * as v from 'valibot';
+import { stringify } from 'yaml';
+import { editionProblem, refuse, type Read } from '../../lab/recording/recording-format.ts';
+import {
+  atCharacter,
+  fieldOf,
+  problemWords,
+  type FieldPath,
+  type FieldProblem,
+} from '../../lab/syntax/field-path.ts';
+import { readShape } from '../../lab/syntax/schema-problem.ts';
+import { t } from '../../language/translate.ts';
+import { series } from '../../projections/state/format.ts';
+import { anyCase, slug, text, words } from '../../scenes/field-schemas.ts';
+import { LONGEST } from '../../scenes/scene-text.ts';
+import { readYaml, type YamlRead } from '../../scenes/yaml-text.ts';
+import { MODES } from '../../sim/mark.ts';
+import { NEWEST_EDITION } from '../../tikv/editions.ts';
+import { listOrders, serialForm } from '../notation/orders.ts';
+import { printSchedule } from '../notation/print-schedule.ts';
+import { readSchedule } from '../notation/read-schedule.ts';
+import { nameOfTxn, TEXT_MAX, TRANSACTIONS_MAX, txnsOf } from '../notation/schedule.ts';
+import { listFixes } from './fixes.ts';
+import {
+  FIXES_MAX,
+  printHazard,
+  PUZZLE_FORMAT,
+  PUZZLE_ORDERS_MAX,
+  type Hazard,
+  type Puzzle,
+} from './puzzle.ts';
+
+export const TITLE_MAX = 100;
+export const STORY_MAX = 500;
+export const HARM_MAX = 120;
+const ALIASES_MAX = 20;
+
+/** A single item is short for a list of one. */
+const listOf = <Item extends v.GenericSchema>(item: Item, most: number) =>
+  v.optional(
+    v.pipe(
+      v.unknown(),
+      v.transform((given): unknown[] => (Array.isArray(given) ? given : [given])),
+      v.array(item),
+      v.maxLength(most, () => t('has more than {most} items. Remove some', { most })),
+    ),
+    [],
+  );
+
+const mode = anyCase(
+  v.picklist(MODES, () => t('must be one of these modes: {modes}', { modes: series(MODES) })),
+);
+
+function hazardOf(spelled: string): Hazard | null {
+  const kind = (['wrong', 'deadlock', 'failure', 'wait'] as const).find((each) => each === spelled);
+  if (kind !== undefined) return { kind };
+  const [, txn, verb] = /^t(\d{1,9}) +(waits|fails)$/.exec(spelled) ?? [];
+  return verb ? { kind: verb === 'waits' ? 'wait' : 'failure', txn: Number(txn) } : null;
+}
+
+const notAHazard = (): string =>
+  t('must be `wrong`, `deadlock`, `failure` or `wait`, or name a transaction, as in `T2 waits`');
+
+const hazard = v.pipe(
+  anyCase(v.string(notAHazard)),
+  v.transform(hazardOf),
+  v.custom<Hazard>((found) => found !== null, notAHazard),
+);
+
+const hints = listOf(words(300), 5);
+
+const FILE_SCHEMA = v.strictObject({
+  format: v.literal(PUZZLE_FORMAT),
+  id: slug,
+  title: words(TITLE_MAX),
+  story: words(STORY_MAX),
+  roles: listOf(words(40), TRANSACTIONS_MAX),
+  schedule: text(TEXT_MAX),
+  mode,
+  edition: v.optional(v.number(), NEWEST_EDITION),
+  break: v.optional(hazard, 'wrong'),
+  harm: v.nullish(words(HARM_MAX), null),
+  avoid: listOf(hazard, 12),
+  allow: v.strictObject({
+    modes: v.pipe(
+      v.optional(v.unknown(), []),
+      v.transform((given) => (given === true ? [...MODES] : given === false ? [] : given)),
+      listOf(mode, MODES.length),
+    ),
+    locks: v.optional(v.boolean(), false),
+    moves: v.optional(v.boolean(), false),
+  }),
+  hints: v.optional(v.strictObject({ break: hints, fix: hints }), {}),
+  afterword: v.nullish(words(600), null),
+});
+
+export type PuzzleRead = Read<{ readonly puzzle: Puzzle }> & {
+  readonly path?: FieldPath;
+  /** This is the reason without its place, for a form. */
+  readonly problem?: string;
+};
+
+/** Never throws for what it is given. It runs nothing: `checkPuzzle` says whether the puzzle can be solved. */
+export function readPuzzle(data: unknown): PuzzleRead {
+  const refuseField = (path: FieldPath, message: string): PuzzleRead => ({
+    ...refuse(problemWords({ path, message }, data)),
+    path,
+    problem: message,
+  });
+  const format = fieldOf(data, 'format');
+  if (format !== PUZZLE_FORMAT) return refuseField([], formatProblem(format));
+  const shape = readShape(FILE_SCHEMA, data);
+  if (!shape.ok) return refuseField(shape.problem.path, shape.problem.message);
+  const { format: _, break: breaksWith, allow, schedule: written, ...fields } = shape.value;
+  const read = readSchedule(written, { isPrinted: true });
+  if (!read.ok) return refuseField(['schedule'], atCharacter(read.reason, read.from));
+  const modes = MODES.filter((each) => each === fields.mode || allow.modes.includes(each));
+  const schedule = serialForm(read.schedule);
+  const puzzle: Puzzle = { ...fields, schedule, breaksWith, allowed: { ...allow, modes } };
+  const problem = meaningProblem(puzzle);
+  return problem === null ? { ok: true, puzzle } : refuseField(problem.path, problem.message);
+}
+
+const formatProblem = (format: unknown): string =>
+  typeof format === 'string' && /^loom-puzzle\/\d+$/.test(format)
+    ? t('A newer version of Loom made this puzzle. Open it with that version.')
+    : t('This is not a puzzle. A puzzle begins with format: {format}', { format: PUZZLE_FORMAT });
+
+function meaningProblem(puzzle: Puzzle): FieldProblem | null {
+  const { schedule, breaksWith, avoid, allowed, roles } = puzzle;
+  const edition = editionProblem(puzzle.edition);
+  if (edition !== null) return { path: ['edition'], message: edition };
+  const txns = txnsOf(schedule);
+  if (txns.length < 2)
+    return {
+      path: ['schedule'],
+      message: t('A puzzle needs two transactions or more, as in r1(x) w1(x) r2(x) w2(x).'),
+    };
+  if (listOrders(schedule).total > PUZZLE_ORDERS_MAX)
+    return {
+      path: ['schedule'],
+      message: t(
+        'A puzzle has at most {most, number} orders, because a fix is tested in all of them. Remove a step or a transaction.',
+        { most: PUZZLE_ORDERS_MAX },
+      ),
+    };
+  if (roles.length > txns.length)
+    return { path: ['roles'], message: t('must have at most one role for each transaction.') };
+  for (const [place, { txn }] of [breaksWith, ...avoid].entries())
+    if (txn !== undefined && !txns.includes(txn))
+      return {
+        path: place === 0 ? ['break'] : ['avoid', place - 1],
+        message: t('The schedule has no {name}. Use one of: {names}.', {
+          name: nameOfTxn(txn),
+          names: series(txns.map(nameOfTxn)),
+        }),
+      };
+  if (allowed.modes.length === 1 && !allowed.locks && !allowed.moves)
+    return {
+      path: ['allow'],
+      message: t('A fix needs something to change. Allow another mode, locks or moves.'),
+    };
+  if (listFixes(puzzle) === null)
+    return {
+      path: ['allow'],
+      message: t(
+        'These changes have more than {most, number} combinations, which are too many to search. Allow fewer changes, or remove a step.',
+        { most: FIXES_MAX },
+      ),
+    };
+  return null;
+}
+
+/** Whether a text means to be a puzzle. An assignment that holds one does not. */
+export const isPuzzleText = (saved: string): boolean =>
+  /format"?\s*:\s*["'“‘]?loom-puzzle\//i.test(saved) &&
+  !/format"?\s*:\s*["'“‘]?loom-assignment\//i.test(saved);
+
+/** Reads YAML or JSON. Each error has its line. */
+export function readPuzzleText(saved: string): YamlRead<{ readonly puzzle: Puzzle }> {
+  if (saved.length > LONGEST)
+    return refuse(
+      t('The puzzle has {length} characters, and Loom reads at most {most}.', {
+        length: saved.length,
+        most: LONGEST,
+      }),
+    );
+  return readYaml<{ readonly puzzle: Puzzle }>(saved, t('A puzzle'), readPuzzle, ALIASES_MAX);
+}
+
+/** The file's fields as plain data, from which `readPuzzle` makes the same puzzle. */
+export function puzzleData(puzzle: Puzzle): Readonly<Record<string, unknown>> {
+  const { id, title, story, roles, harm, avoid, allowed, afterword } = puzzle;
+  const halves = Object.entries(puzzle.hints).filter(([, texts]) => texts.length > 0);
+  return {
+    format: PUZZLE_FORMAT,
+    id,
+    title,
+    story,
+    ...(roles.length > 0 && { roles }),
+    schedule: printSchedule(puzzle.schedule),
+    mode: puzzle.mode,
+    edition: puzzle.edition,
+    break: printHazard(puzzle.breaksWith),
+    ...(harm !== null && { harm }),
+    ...(avoid.length > 0 && { avoid: avoid.map(printHazard) }),
+    allow: { modes: allowed.modes, locks: allowed.locks, moves: allowed.moves },
+    ...(halves.length > 0 && { hints: Object.fromEntries(halves) }),
+    ...(afterword !== null && { afterword }),
+  };
+}
+
+export const writePuzzleText = (puzzle: Puzzle): string =>
+  stringify(puzzleData(puzzle), { lineWidth: 0, aliasDuplicateObjects: false });

@@ -1,0 +1,59 @@
+// Teachers' puzzles, made here or opened from a file. Each is kept in this browser as the text that it came in.
+
+import type { Read } from '../../../lab/recording/recording-format.ts';
+import { t } from '../../../language/translate.ts';
+import { puzzleTitle } from '../../../schedules/puzzles/puzzle-words.ts';
+import type { Puzzle } from '../../../schedules/puzzles/puzzle.ts';
+import { readPuzzleText } from '../../../schedules/puzzles/read-puzzle.ts';
+import { noRoomWords } from '../../platform/memory.ts';
+import { showNotice } from '../../platform/notices.ts';
+import { storedCollection, type Entry } from '../../platform/stored-collection.ts';
+
+export interface OwnPuzzle {
+  readonly puzzle: Puzzle;
+  readonly text: string;
+}
+
+export const storedPuzzles = storedCollection<OwnPuzzle>('puzzle', (text, name) => {
+  const read = readPuzzleText(text);
+  return read.ok ? { ok: true, value: { puzzle: read.puzzle, text } } : { ...read, name };
+});
+
+export const useOwnPuzzles = (): OwnPuzzle[] =>
+  storedPuzzles.use(({ entries }) => entries).map(({ value }) => value);
+
+const entryNamed = (id: string): Entry<OwnPuzzle> | undefined =>
+  storedPuzzles.use.getState().entries.find(({ value }) => value.puzzle.id === id);
+
+export const ownPuzzleNamed = (id: string): OwnPuzzle | undefined => entryNamed(id)?.value;
+
+/** A new version replaces the one with the same id, which the user can take back. */
+export function keepPuzzle(text: string): Read<{ readonly puzzle: Puzzle }> {
+  const read = readPuzzleText(text);
+  if (!read.ok) return read;
+  const old = ownPuzzleNamed(read.puzzle.id);
+  if (storedPuzzles.put(text, { name: read.puzzle.id }).refusal !== null)
+    showNotice({
+      topic: 'lesson',
+      text: t('This puzzle is not stored. {reason}', { reason: noRoomWords() }),
+    });
+  else if (old !== undefined && old.text !== text)
+    offerUndo(
+      t('This replaced your earlier version of “{title}”', { title: puzzleTitle(old.puzzle) }),
+      old,
+    );
+  return read;
+}
+
+export function removePuzzle(own: OwnPuzzle): void {
+  const entry = entryNamed(own.puzzle.id);
+  if (entry !== undefined) storedPuzzles.remove([entry]);
+  offerUndo(t('Removed the puzzle “{title}”', { title: puzzleTitle(own.puzzle) }), own);
+}
+
+const offerUndo = (text: string, old: OwnPuzzle): void =>
+  showNotice({
+    topic: 'lesson',
+    text,
+    buttons: [{ label: t('Undo'), run: () => void keepPuzzle(old.text) }],
+  });
