@@ -12,14 +12,13 @@ import { expect, test, type Page } from './support/test.ts';
 
 const FAST = 'host=one&storage=memory';
 
-/** What is true after each chapter's opening, and false after its closing. */
-const HARMS: Readonly<Record<Chapter['id'], string>> = {
+/** What is true after each chapter's opening, and false after its closing. The last two chapters close with schedules. */
+const HARMS: Readonly<Partial<Record<Chapter['id'], string>>> = {
   leaders: "client('c1').last.value != '100' || !client('c1').last.ok",
   log: "client('c1').last.ok && client('c2').last.value != '70'",
   majorities: "client('c1').last.ok && client('c1').last.value != client('c2').last.value",
   regions: 'stores().some(s => cpu(s.id, 1).queue > 10)',
   growth: 'stores().some(s => cpu(s.id, 3).busy == 0)',
-  transactions: "client('c2').last.sum != 200",
 };
 
 async function expectTrue(page: Page, condition: string): Promise<void> {
@@ -52,7 +51,7 @@ const HANDS: Readonly<Record<string, Hand>> = {
     page.touchscreen.tap(...(await pointOf(page, action, turn % 2 ? 0.25 : 0.75))),
 };
 
-const SAMPLE = ['log by mouse', 'transactions by keyboard', 'majorities by touch'];
+const SAMPLE = ['log by mouse', 'leaders by keyboard', 'majorities by touch'];
 
 /** It returns the headline of the outcome. */
 async function play(page: Page, id: string, hand: Hand): Promise<string> {
@@ -81,14 +80,15 @@ for (const [name, hand] of Object.entries(HANDS))
     test.use({ hasTouch, viewport });
     for (const chapter of CHAPTERS) {
       const title = `${chapter.id} by ${name}`;
-      if (!isWholeMatrix && !SAMPLE.includes(title)) continue;
+      const condition = HARMS[chapter.id];
+      if (condition === undefined || (!isWholeMatrix && !SAMPLE.includes(title))) continue;
       test(`${title}: only the simple design comes to harm`, async ({ page }) => {
         const harm = await play(page, bookendId(chapter, 'opening'), hand);
-        await expectTrue(page, HARMS[chapter.id]);
+        await expectTrue(page, condition);
         const outcome = await play(page, bookendId(chapter, 'closing'), hand);
         await expect(outcomesOf(page)).toHaveText([harm, outcome]);
         for (const each of await outcomesOf(page).all()) await expect(each).toBeInViewport();
-        await expectTrue(page, `!(${HARMS[chapter.id]})`);
+        await expectTrue(page, `!(${condition})`);
       });
     }
   });

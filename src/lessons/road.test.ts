@@ -35,9 +35,11 @@ test('every built-in scene, rule and experiment appears exactly once, and the li
   expect(idsOf('experiment')).toEqual([...EXPERIMENT_SOURCES.map(({ id }) => id), 'bank']);
 });
 
-test('twelve stops are numbered in order, and each asks a question', () => {
+test('fourteen stops are numbered in order, and each asks a question', () => {
   const stops = BUILT_IN.filter(({ id }) => placeOf(id)?.stop);
-  expect(stops.map(({ id }) => placeOf(id)?.stop)).toEqual([1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12]);
+  expect(stops.map(({ id }) => placeOf(id)?.stop)).toEqual([
+    1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14,
+  ]);
   expect(stops.filter(({ script }) => !script.some(({ ask }) => ask))).toEqual([]);
 });
 

@@ -15,7 +15,14 @@ export type ItemKind = DeeperKind | Bookend | 'drill';
 
 export interface Chapter {
   /** The name of its fold in an address, as in `?course=leaders`. */
-  readonly id: 'leaders' | 'log' | 'majorities' | 'regions' | 'growth' | 'transactions';
+  readonly id:
+    | 'leaders'
+    | 'log'
+    | 'majorities'
+    | 'regions'
+    | 'growth'
+    | 'transactions'
+    | 'isolation';
   readonly title: () => string;
   readonly about: () => string;
   readonly stops: readonly [string, string];
@@ -95,28 +102,34 @@ export const CHAPTERS: readonly Chapter[] = [
   },
   {
     id: 'transactions',
-    title: () => t('Transactions'),
+    title: () => t('All or nothing'),
     about: () => t('Many keys change together, or not at all.'),
-    stops: ['txn-two-keys', 'versions-seek'],
+    stops: ['txn-two-keys', 'txn-client-dies'],
+    deeper: {
+      lesson: ['txn-unknown', 'txn-split', 'txn-async', 'txn-async-recovery'],
+      experiment: ['commit-paths', 'bank'],
+      rule: ['lock', 'commit-key'],
+      challenge: ['leave-a-lock'],
+      story: ['story-transfer'],
+    },
+  },
+  {
+    id: 'isolation',
+    title: () => t('Two at once'),
+    about: () => t('Each transaction reads its own snapshot.'),
+    stops: ['versions-seek', 'txn-same-key'],
     deeper: {
       lesson: [
         'txn-timestamps',
-        'txn-same-key',
         'txn-reader',
-        'txn-client-dies',
-        'txn-unknown',
         'txn-lock-first',
         'txn-deadlock',
         'txn-skew',
-        'txn-split',
-        'txn-async',
-        'txn-async-recovery',
         'read-nearby',
       ],
-      experiment: ['commit-paths', 'bank'],
-      rule: ['conflict', 'lock', 'commit-key'],
-      challenge: ['leave-a-lock', 'case-wrong-total', 'wrong-total'],
-      story: ['story-transfer', 'story-reader', 'story-oracle'],
+      rule: ['conflict'],
+      challenge: ['case-wrong-total', 'wrong-total'],
+      story: ['story-reader', 'story-oracle'],
     },
   },
 ];

@@ -39,6 +39,7 @@ export function figureProblem(scene: Scene): Problem {
         'action',
         'on',
       ]) ??
+      scheduleMissing(scene, step, path) ??
       partsWrong(scene, step, path) ??
       marksWrong(pictureOf(scene, step), step, path) ??
       inWorlds() ??
@@ -73,6 +74,14 @@ function figureIn(picture: Picture | null): Figure | null {
 
 export const knownParts = (picture: Picture | null): string[] =>
   Object.keys(figureIn(picture)?.parts ?? named(picture).shows ?? {});
+
+function scheduleMissing(scene: Scene, step: Step, path: FieldPath): Problem {
+  if (pictureOf(scene, step) !== 'schedule' || step.schedule !== undefined) return null;
+  const message = t(
+    "This picture needs a schedule. Add `schedule: '{ text: lost-update }'` to the step.",
+  );
+  return { path, message };
+}
 
 function partsWrong(scene: Scene, step: Step, path: FieldPath): Problem {
   const known = knownParts(pictureOf(scene, step));

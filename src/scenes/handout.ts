@@ -19,7 +19,7 @@ import { traced } from '../projections/explanations/why/traced.ts';
 import { playScene } from './play-scene.ts';
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { figureOf, type Picture } from '../projections/pictures/views/names.ts';
-import type { Scene } from './scene-format.ts';
+import type { Scene, StepSchedule } from './scene-format.ts';
 import { askOf, partsOf, pictureOf } from './scene-picture.ts';
 import { failureWords, type StepDone } from './scene-run.ts';
 import { sayerOf, stepWords } from './scene-words.ts';
@@ -40,6 +40,7 @@ export interface HandoutQuestion {
   readonly picture: Picture | null;
   /** If the picture is a figure, what it shows then. */
   readonly figure: readonly string[] | null;
+  readonly schedule: StepSchedule | undefined;
   /** If the picture is `trace`, the trace that it shows then. */
   readonly trace: Trace | null;
   /** If the picture is `inside`, what it shows then. */
@@ -94,6 +95,7 @@ export async function handoutOf(scene: Scene): Promise<Read<{ readonly handout: 
       world: lab.world,
       picture,
       figure: figure && figureText(figure, lab.figureRun(), asked, true),
+      schedule: scene.script[i - 1]?.schedule,
       trace: subject && (traced(moment, subject)?.trace ?? null),
       inside: picture === 'inside' ? await insideAt(lab, before.highlight) : null,
     });

@@ -16,6 +16,7 @@ import {
   type RuleSource,
   type SceneSource,
   type StepAction,
+  type StepSchedule,
   type StepSource,
   type TryGoal,
   type TrySource,
@@ -94,6 +95,14 @@ const step: Says<StepSource> = {
   picture: () => t('a picture for this step, in place of the lesson’s'),
   show: () => t('the figure’s parts for this step, in place of the lesson’s'),
   try: () => t('something to hold in the figure, once the step is played'),
+  schedule: () => t('a schedule of transactions, which takes the place of the picture'),
+};
+
+const schedule: Says<StepSchedule> = {
+  text: () => t('the name of an example, such as `lost-update`, or a schedule in its notation'),
+  mode: () => t('its mode. `optimistic` if you leave it out'),
+  show: () => t('`run`, `turns`, `orders`, `crash` or `crashes`. `run` if you leave it out'),
+  compare: () => t('more modes, each of which gets a row in `orders`'),
 };
 
 const action: Says<StepAction> = {
@@ -211,6 +220,7 @@ export const SCENE_FIELDS = {
   try: trial,
   handle,
   tryGoal,
+  schedule,
   challenge,
   goal,
   reason,
@@ -240,6 +250,7 @@ const PARTS: Readonly<Record<string, keyof typeof SCENE_FIELDS>> = {
   try: 'try',
   handles: 'handle',
   goal: 'tryGoal',
+  schedule: 'schedule',
 };
 
 export function fieldsUnder(parent: string): Readonly<Record<string, () => string>> {

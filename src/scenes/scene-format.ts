@@ -45,6 +45,7 @@
 //       say: S3 did ask first. But S2 did not vote for it, because S3 does not have joe.
 //   challenge: { task: …, goals: […], allow: […], solution: […] }
 
+import type { Mode } from '../sim/mark.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
 import type { Micros } from '../tikv/ids.ts';
 import type { Text } from '../language/authored.ts';
@@ -129,6 +130,23 @@ export interface StepSource {
   readonly picture?: Picture;
   readonly show?: readonly string[];
   readonly try?: TrySource;
+  /** The step's picture is this schedule, which runs on clusters of its own. */
+  readonly schedule?: StepSchedule;
+}
+
+/**
+ * With `turns`, the student chooses whose step comes next, and with `crash`, who dies and when. `orders` and `crashes`
+ * show every such run.
+ */
+export const SCHEDULE_SHOWS = ['run', 'turns', 'orders', 'crash', 'crashes'] as const;
+
+export interface StepSchedule {
+  /** The name of an example, or a schedule in its notation. */
+  readonly text: string;
+  readonly mode: Mode;
+  readonly show: (typeof SCHEDULE_SHOWS)[number];
+  /** `orders` has a row for each of these modes too. */
+  readonly compare?: readonly Mode[];
 }
 
 /**
@@ -305,9 +323,9 @@ export interface Step
   extends
     Omit<
       Whole<StepSource, 'until' | 'title'>,
-      'ask' | 'action' | 'picture' | 'show' | 'try' | 'setup'
+      'ask' | 'action' | 'picture' | 'show' | 'try' | 'setup' | 'schedule'
     >,
-    Pick<StepSource, 'action' | 'picture' | 'show' | 'setup'> {
+    Pick<StepSource, 'action' | 'picture' | 'show' | 'setup' | 'schedule'> {
   readonly ask: Ask | null;
   readonly try?: Try;
 }

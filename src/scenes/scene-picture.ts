@@ -11,7 +11,7 @@ import {
 import type { Scene, Step } from './scene-format.ts';
 
 export const pictureOf = (scene: Scene, step: Step | undefined): Picture | null =>
-  step?.picture ?? scene.picture;
+  step?.schedule === undefined ? (step?.picture ?? scene.picture) : 'schedule';
 
 /** This step if it has a figure, or else the nearest one that has. Of two that are equally near, the earlier wins. */
 export function figureStepFor(scene: Scene, step: Step | undefined): Step | undefined {

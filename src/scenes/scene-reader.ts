@@ -6,6 +6,7 @@ import { CLIENTS_MAX, STORES_AT_START } from '../sim/cluster-config.ts';
 import { whole } from '../lab/commands/atoms.ts';
 import { edition as knownEdition } from '../lab/commands/settings.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
+import { MODES } from '../sim/mark.ts';
 import { SEED_MAX } from '../sim/recording.ts';
 import { isRecord } from '../base/plain.ts';
 import { type FieldProblem, fieldOf } from '../lab/syntax/field-path.ts';
@@ -30,7 +31,7 @@ import {
 import { figureProblem } from './figure-meaning.ts';
 import { answerExpression, answerProblem } from './scene-answer.ts';
 import { namesRead, orderBindings } from './scene-bindings.ts';
-import { SCENE_FORMAT, type Scene } from './scene-format.ts';
+import { SCENE_FORMAT, SCHEDULE_SHOWS, type Scene } from './scene-format.ts';
 import { meaningProblem } from './scene-meaning.ts';
 
 export type SceneRead =
@@ -131,6 +132,7 @@ const setup = v.exactOptional(lines.wrapped);
 
 const HANDLES_MAX = 8;
 const VALUES_MAX = 40;
+const SCHEDULE_MAX = 2000;
 
 const handleValue = v.union([v.number(), text(100)], () => t('must be a number or a word'));
 
@@ -178,6 +180,24 @@ const action = v.pipe(
   v.transform((given) => (isText(given) ? { label: given } : given)),
   v.strictObject({ label: words(40), on: v.exactOptional(text(80)) }),
 );
+
+const mode = anyCase(
+  v.picklist(MODES, () => t('must be one of: {words}', { words: series(MODES) })),
+);
+
+const schedule = v.strictObject({
+  text: text(SCHEDULE_MAX),
+  mode: v.optional(mode, 'optimistic'),
+  show: v.optional(
+    anyCase(
+      v.picklist(SCHEDULE_SHOWS, () =>
+        t('must be one of: {words}', { words: series(SCHEDULE_SHOWS) }),
+      ),
+    ),
+    'run',
+  ),
+  compare: v.exactOptional(v.array(mode, () => t('must be a list of modes, such as [none]'))),
+});
 
 const plain = {
   id: slug,
@@ -276,6 +296,7 @@ const step = v.strictObject({
   ask: v.optional(v.nullable(ask), null),
   action: v.exactOptional(action),
   try: v.exactOptional(trial),
+  schedule: v.exactOptional(schedule),
 });
 
 const goal = { text: words(120), when: line };

@@ -93,6 +93,7 @@ import './screens/experiments/frame/chart-frame.css';
 import './screens/experiments/experiments.css';
 import './screens/schedule/schedule.css';
 import './views/schedule/schedule-sheet.css';
+import './views/schedule/schedule-view.css';
 import './views/schedule/squares.css';
 import './screens/schedule/schedule-wall.css';
 import './screens/schedule/schedule-picture.css';

@@ -1,7 +1,8 @@
-// Each chapter opens with a simple design that the student breaks, and closes with the same clicks against TiKV's.
+// Each chapter opens with a simple design that the student breaks, and closes with the same attack on TiKV's.
 
 import type { SceneSource } from '../../scenes/scene-format.ts';
 import { GROWTH } from './growth.ts';
+import { ISOLATION } from './isolation.ts';
 import { LEADERS } from './leaders.ts';
 import { LOG } from './log.ts';
 import { MAJORITIES } from './majorities.ts';
@@ -16,4 +17,5 @@ export const OPENINGS: readonly SceneSource[] = [
   REGIONS,
   GROWTH,
   TRANSACTIONS,
+  ISOLATION,
 ].flat();

@@ -15,10 +15,7 @@ type Outcome = Pick<StepSource, 'until' | 'bind' | 'expect' | 'highlight' | 'tit
 /** A side's fields replace the shared ones. */
 type SharedStep = Omit<StepSource, 'ask' | 'try' | 'title' | 'say'> & Record<Side, Outcome>;
 
-interface Design extends Pick<SceneSource, 'title' | 'cluster'> {
-  /** How its clients make their requests, by step, if that is the design. These lines follow the step's own. */
-  readonly requests?: Readonly<Record<string, readonly string[]>>;
-}
+type Design = Pick<SceneSource, 'title' | 'cluster'>;
 
 interface Pair extends Required<Pick<SceneSource, 'picture'>>, Record<Side, Design> {
   readonly steps: readonly SharedStep[];
@@ -26,7 +23,7 @@ interface Pair extends Required<Pick<SceneSource, 'picture'>>, Record<Side, Desi
 
 export const definePair = (chapter: string, pair: Pair): SceneSource[] =>
   (['opening', 'closing'] as const).map((side) => {
-    const { title, cluster, requests } = pair[side];
+    const { title, cluster } = pair[side];
     return defineScene({
       format: SCENE_FORMAT,
       id: `${chapter}-${side}`,
@@ -38,13 +35,12 @@ export const definePair = (chapter: string, pair: Pair): SceneSource[] =>
       script: pair.steps.map(({ opening, closing, ...shared }) => ({
         ...shared,
         ...{ opening, closing }[side],
-        do: [...(shared.do ?? []), ...(requests?.[shared.id] ?? [])],
       })),
     });
   });
 
 /** S1 is the first leader, whatever the seed. */
-const firstTimers = (stores: number): Record<string, string> =>
+export const firstTimers = (stores: number): Record<string, string> =>
   stores === 1 ? { s1: '1s' } : { s1: '1s', s2: '1900ms', s3: '1900ms' };
 
 /** A request counts as unanswered after three seconds. Its client would keep trying for much longer. */

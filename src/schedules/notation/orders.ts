@@ -23,6 +23,10 @@ export function orderOf(schedule: Schedule): string {
   return schedule.steps.map(({ txn }) => txns.indexOf(txn)).join('');
 }
 
+/** Whether the text gives each of the schedule's steps exactly one turn. */
+export const isOrderOf = (schedule: Schedule, order: string): boolean =>
+  order.split('').toSorted().join('') === orderOf(serialForm(schedule));
+
 /** The index among the schedule's steps of each step of an order. */
 export function indexesOf(schedule: Schedule, order: string): number[] {
   const programs = txnsOf(schedule).map((txn) =>

@@ -68,6 +68,10 @@ export const VIEW_PARTS: Readonly<Record<ViewName, ViewParts>> = {
     later(() => import('./steps/steps-view.tsx'), 'StepsView'),
     { Text: later(() => import('./steps/steps-text.tsx'), 'StepsText') },
   ),
+  schedule: plain(
+    later(() => import('./schedule/schedule-view.tsx'), 'ScheduleView'),
+    { Text: later(() => import('./schedule/schedule-view-text.tsx'), 'ScheduleViewText') },
+  ),
   map: ofKeys(
     MapText,
     later(() => import('./keys/map-view.tsx'), 'MapView'),

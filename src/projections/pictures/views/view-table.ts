@@ -201,6 +201,11 @@ export const VIEWS = {
     shows: { newest: () => t('only the newest transactions that overlap') },
     marks: { newest: () => t('the row of the newest step') },
   },
+  schedule: {
+    namedIn: 'lessons',
+    manual: 'writing-lessons.md#schedules',
+    about: () => t('the step’s `schedule`'),
+  },
   map: {
     ...OF_KEYS,
     about: () => t('all keys in order'),

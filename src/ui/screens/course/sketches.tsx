@@ -177,6 +177,7 @@ const SKETCHES: Readonly<Record<Chapter['id'], () => ReactNode>> = {
   regions: Regions,
   growth: Growth,
   transactions: Transactions,
+  isolation: Transactions,
 };
 
 export function Sketch({ chapter }: { readonly chapter: Chapter['id'] }) {

@@ -17,6 +17,8 @@ export function useEndedClosing(): Scene | null {
   const isPast = useIsPast();
   return useScene(({ scene, steps, phase, touched, pointed }) => {
     if (scene === null || scene.id !== source || placeOf(scene.id)?.kind !== 'closing') return null;
+    // A schedule's squares are a comparison of their own.
+    if (scene.script.at(-1)?.schedule !== undefined) return null;
     const hasEnded = phase === 'standing' && steps.length === scene.script.length;
     return hasEnded && !touched && !isPast && pointed.length === 0 ? scene : null;
   });

@@ -306,6 +306,8 @@ function Parts() {
   const scene = useInScene();
   const timeline = useViewer((viewer) => viewer.timelineOpen);
   const events = useViewer((viewer) => viewer.panelOpen);
+  // A schedule runs on clusters of its own, so the lesson's cluster has nothing to show.
+  if (useScene(pictureShown) === 'schedule' && !timeline && !events) return null;
   return (
     <div className="learn-parts">
       {scene && (

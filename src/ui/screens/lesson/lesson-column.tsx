@@ -18,6 +18,7 @@ import { listenToPages } from './page-keys.ts';
 import { optionKeys } from '../../actions/lesson/sayings.ts';
 import { answer, backTo, nextStep, playWorld } from '../../actions/lesson/scene-player.ts';
 import { useScene, type SceneState } from '../../state/lesson/scene-store.ts';
+import { useAwaitsOrder } from '../../state/lesson/found-orders.ts';
 import { useOpenTask } from '../../state/lesson/task-store.ts';
 import { EarlierSteps } from './earlier-steps.tsx';
 import { LinkNote } from './link-note.tsx';
@@ -32,6 +33,7 @@ import { useDoing } from '../../state/lesson/step-doing.ts';
 export function LessonColumn() {
   const state = useScene();
   const { scene, steps } = state;
+  const awaitsOrder = useAwaitsOrder();
   useEffect(() => listenToPages(), []);
   if (scene === null) return null;
   return (
@@ -46,7 +48,7 @@ export function LessonColumn() {
       <LinkNote />
       <Said {...state} />
       <CloseTools />
-      <LessonTurns state={state} isQuiet={worldOfOwnAnswer(state) !== undefined} />
+      <LessonTurns state={state} isQuiet={awaitsOrder || worldOfOwnAnswer(state) !== undefined} />
     </section>
   );
 }

@@ -18,7 +18,7 @@ function footWords(state: SceneState): string {
   return steps.length === scene?.script.length ? '' : t('Time is paused while you read.');
 }
 
-/** `isQuiet`: the words above have a black button of their own. */
+/** `isQuiet`: the words above or the picture have a black button of their own. */
 export function LessonTurns({ state, isQuiet }: { state: SceneState; isQuiet: boolean }) {
   const { scene, steps, phase, hastens, asking, predicted, touched, failure, world } = state;
   const onward = useRef<HTMLButtonElement>(null);

@@ -1,0 +1,62 @@
+// Two withdrawals run at once, in an order that the student chooses. Without transactions, one can be lost. On TiKV none is,
+// but two transactions that write different keys can still be wrong together.
+
+import { defineScene, type SceneSource } from '../../scenes/scene-format.ts';
+
+const opening = defineScene({
+  format: 'loom/1',
+  id: 'isolation-opening',
+  title: 'Read, then write',
+  seed: 1,
+  cluster: { stores: 3 },
+  script: [
+    {
+      id: 'order',
+      schedule: { text: 'lost-update', mode: 'none', show: 'turns' },
+      title: 'Two withdrawals run at once.',
+      say: 'ann has 100. T1 takes out 30, and T2 takes out 20. Each reads the balance, and then writes the new one. You choose whose step comes next. Make the bank forget a withdrawal.',
+    },
+    {
+      id: 'lost',
+      schedule: { text: 'lost-update', mode: 'none', show: 'run' },
+      title: 'One withdrawal is lost.',
+      say: 'Both read 100, so the second write erased the first. The bank paid out 50, but ann has more than 50 left. And nothing even crashed.',
+    },
+  ],
+});
+
+const closing = defineScene({
+  format: 'loom/1',
+  id: 'isolation-closing',
+  title: 'Snapshot isolation',
+  seed: 1,
+  cluster: { stores: 3 },
+  script: [
+    {
+      id: 'same-order',
+      schedule: { text: 'lost-update', mode: 'optimistic', show: 'run' },
+      title: 'The same order loses nothing on TiKV.',
+      say: 'Both withdrawals read 100 again, now in transactions. The second commit is rejected, so that cash machine pays nothing until it has started over.',
+    },
+    {
+      id: 'every-order',
+      schedule: { text: 'lost-update', mode: 'optimistic', show: 'orders', compare: ['none'] },
+      title: 'No order loses a withdrawal.',
+      say: 'Each square is a real run of one order. Without transactions, most go wrong. With optimistic ones, none does: if the two overlap, one fails. Pick a square to see its run.',
+    },
+    {
+      id: 'doctors',
+      schedule: { text: 'write-skew', mode: 'optimistic', show: 'run' },
+      title: 'A snapshot does not prevent everything.',
+      say: 'Two doctors are on call (1). Each goes home (0) only if the other stays. Both snapshots say that the other stays, and they write different keys, so both commit. Nobody is on call. This is write skew.',
+    },
+    {
+      id: 'lock-reads',
+      schedule: { text: 'write-skew', mode: 'lock-reads', show: 'orders', compare: ['optimistic'] },
+      title: 'Lock the reads that must stay true.',
+      say: 'TiKV checks only the keys that a transaction writes or locks. If each doctor locks what they read, no order goes wrong, but one may have to wait or start over.',
+    },
+  ],
+});
+
+export const ISOLATION: readonly SceneSource[] = [opening, closing];

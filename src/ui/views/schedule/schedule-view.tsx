@@ -1,0 +1,208 @@
+// The picture of a lesson's step that has a schedule: its table, with the turns or the squares that the step asks for.
+// (writing-lessons.md#schedules)
+
+import { useEffect, useMemo, useState, type ComponentProps, type ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import type { Words } from '../../../projections/explanations/narrator/told.ts';
+import { editionOf, type StepSchedule } from '../../../scenes/scene-format.ts';
+import { exampleNamed } from '../../../schedules/examples.ts';
+import { inOrder, isOrderOf } from '../../../schedules/notation/orders.ts';
+import { ordersTitle } from '../../../schedules/pictures/grid-words.ts';
+import type { RunPicture } from '../../../schedules/pictures/run-picture.ts';
+import type { Crash } from '../../../schedules/runs/crashes.ts';
+import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
+import { planFrom } from '../../../schedules/schedule-link.ts';
+import { MODES } from '../../../sim/mark.ts';
+import { exampleOf } from '../../actions/schedule-address.ts';
+import { Button } from '../../components/button.tsx';
+import { Ticked } from '../../components/ticked.tsx';
+import { typeScale } from '../../components/use-size.ts';
+import type { ViewProps } from '../../drawing/view-props.ts';
+import { noteWrongOrder, useFoundOrder } from '../../state/lesson/found-orders.ts';
+import { isQuestionOpen, stepShown, useScene } from '../../state/lesson/scene-store.ts';
+import { CrashRows } from './crash-rows.tsx';
+import { OrderRows, OutcomeLegend } from './order-rows.tsx';
+import { ScheduleSheet } from './schedule-sheet.tsx';
+import type { Answered } from './use-newest.ts';
+import { useScheduleRun } from './use-schedule-run.ts';
+import { useTurns } from './use-turns.ts';
+
+export function ScheduleView({ width, height, scale }: ViewProps): ReactNode {
+  const asked = useScene((state) => (stepShown(state) ?? state.scene?.script[0])?.schedule);
+  const edition = useScene(({ scene }) => scene && editionOf(scene));
+  // The table and the squares follow the page's type by themselves.
+  const zoom = scale / typeScale();
+  const size = { width: width * typeScale(), height: height * typeScale(), scale: `${zoom}` };
+  return (
+    <div className="schedule-view" style={size}>
+      {asked === undefined || edition === null ? (
+        <Caption what={t('Only a lesson’s step with a schedule has this picture.')} />
+      ) : (
+        <StepPicture asked={asked} edition={edition} />
+      )}
+    </div>
+  );
+}
+
+function StepPicture({
+  asked,
+  edition,
+}: {
+  readonly asked: StepSchedule;
+  readonly edition: number;
+}): ReactNode {
+  const { text, mode, show } = asked;
+  const read = useMemo(
+    () => planFrom({ ok: true, text: exampleNamed(text)?.text ?? text, mode, edition }),
+    [text, mode, edition],
+  );
+  if (!read.ok)
+    return <Caption what={t('Loom could not open this schedule.')} then={read.reason} />;
+  const Picture = show === 'turns' ? TurnsPicture : RunsPicture;
+  return <Picture asked={asked} plan={read.plan} />;
+}
+
+interface PictureProps {
+  readonly asked: StepSchedule;
+  readonly plan: RunPlan;
+}
+
+function TurnsPicture({ asked, plan }: PictureProps): ReactNode {
+  const { given, shown, choice, undo, restart } = useTurns(plan);
+  const { outcome = null, order = null, schedule = plan.schedule } = shown?.answer ?? {};
+  useEffect(() => {
+    if (outcome === 'wrong' && order !== null) noteWrongOrder(asked.text, order);
+  }, [asked.text, outcome, order]);
+  const isHarmless = outcome !== null && outcome !== 'wrong';
+  return (
+    <>
+      <Sheet plan={plan} schedule={schedule} table={shown?.answer?.table} turns={choice} />
+      <Caption
+        {...wordsOf(shown)}
+        {...(isHarmless && { then: t('Nothing went wrong in this order. Try another.') })}
+        isWrong={outcome === 'wrong'}
+      >
+        <Button look="small" icon="undo" disabled={given === ''} onClick={undo}>
+          {t('Undo')}
+        </Button>
+        <Button
+          look={isHarmless ? 'primary small' : 'small'}
+          icon="restart"
+          disabled={given === ''}
+          onClick={restart}
+        >
+          {t('Start again')}
+        </Button>
+      </Caption>
+    </>
+  );
+}
+
+/** The plan in the order that the student has found, or in that of the square that they have picked since. */
+function useChosenPlan({ asked, plan }: PictureProps): readonly [RunPlan, (plan: RunPlan) => void] {
+  const found = useFoundOrder(asked.text);
+  const first = useMemo(
+    () =>
+      found !== null && isOrderOf(plan.schedule, found)
+        ? { ...plan, schedule: inOrder(plan.schedule, found) }
+        : plan,
+    [plan, found],
+  );
+  const [picked, pick] = useState<{ readonly asked: StepSchedule; readonly plan: RunPlan }>();
+  return [picked?.asked === asked ? picked.plan : first, (other) => pick({ asked, plan: other })];
+}
+
+function RunsPicture(props: PictureProps): ReactNode {
+  const { show, mode, compare = [] } = props.asked;
+  const [plan, choose] = useChosenPlan(props);
+  const modes = MODES.filter((each) => each === mode || compare.includes(each));
+  const hasCrashes = show === 'crash' || show === 'crashes';
+  const run = useScheduleRun(plan, hasCrashes || undefined, show !== 'run', modes);
+  const { shown, orders, crashes } = run;
+  const [tried, setTried] = useState<readonly Crash[]>([]);
+  const pick = (crash: Crash | undefined): void => {
+    if (crash !== undefined) setTried([...tried, crash]);
+    crashes.pick(crash);
+  };
+  const wasTried = ({ point, victim }: Crash): boolean =>
+    tried.some((crash) => crash.point === point && crash.victim === victim);
+  const { what, then } = wordsOf(shown);
+  const isSecret = useScene(isQuestionOpen);
+  const error = hasCrashes ? crashes.error : orders.error;
+  // The step's words explain its own run, so only another run gets its reason here.
+  const isOwnRun = !shown?.error && !shown?.ask.crash && show !== 'orders';
+  return (
+    <>
+      <Sheet plan={shown?.ask.plan ?? plan} table={shown?.answer?.table} onFold={run.onFold} />
+      {hasCrashes && shown?.answer && !shown.ask.crash ? (
+        <Caption what={t('Without a crash, it commits as usual.')} />
+      ) : (
+        <Caption
+          what={isSecret ? '' : what}
+          then={isSecret || isOwnRun ? null : then}
+          isWrong={shown?.answer?.outcome === 'wrong'}
+        />
+      )}
+      {show !== 'run' && (
+        <section className="squares" aria-label={t('Other runs')}>
+          {error !== null && (
+            <p role="alert">{t('The runs stopped: {problem}', { problem: error })}</p>
+          )}
+          {hasCrashes ? (
+            <CrashRows
+              crashes={{ ...crashes, pick }}
+              isRevealed={show === 'crash' ? wasTried : undefined}
+            />
+          ) : (
+            <>
+              <div className="squares-head">
+                <b>{ordersTitle(orders.list)}</b>
+                <OutcomeLegend />
+              </div>
+              <OrderRows
+                plan={plan}
+                orders={orders}
+                onOpen={(other, order) =>
+                  choose({ ...plan, mode: other, schedule: inOrder(plan.schedule, order) })
+                }
+              />
+            </>
+          )}
+        </section>
+      )}
+    </>
+  );
+}
+
+type SheetProps = Pick<ComponentProps<typeof ScheduleSheet>, 'table' | 'turns' | 'onFold'> & {
+  readonly plan: RunPlan;
+  readonly schedule?: RunPlan['schedule'];
+};
+
+const Sheet = ({ plan, schedule = plan.schedule, ...rest }: SheetProps): ReactNode => (
+  <ScheduleSheet schedule={schedule} roles={exampleOf(schedule)?.roles()} {...rest} />
+);
+
+function wordsOf(shown: Answered<unknown, RunPicture> | null): Words {
+  if (shown?.answer) return shown.answer.words;
+  return shown?.error
+    ? { what: t('Loom could not run this schedule.'), then: shown.error }
+    : { what: t('The cluster is starting.'), then: null };
+}
+
+interface CaptionProps {
+  readonly what: string;
+  readonly then?: string | null;
+  readonly isWrong?: boolean;
+  /** These buttons stand beside the words. */
+  readonly children?: ReactNode;
+}
+
+const Caption = ({ what, then, isWrong, children }: CaptionProps): ReactNode => (
+  <div className="schedule-caption">
+    <p aria-live="polite">
+      <b data-tone={isWrong ? 'fault' : undefined}>{what}</b> {then && <Ticked>{then}</Ticked>}
+    </p>
+    {children}
+  </div>
+);
