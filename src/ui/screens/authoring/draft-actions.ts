@@ -10,7 +10,7 @@ import { beginTalk } from '../../actions/lesson/talk.ts';
 import { offerFile } from '../../actions/say-done.ts';
 import { navigate, replaceRoute, revisit, useNavigation } from '../../navigation/navigate.ts';
 import type { Place } from '../../navigation/route.ts';
-import { showNotice } from '../../platform/notices.ts';
+import { closeNotice, showNotice } from '../../platform/notices.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { keepScene, withOwnId } from '../../state/library/own-scenes.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
@@ -35,7 +35,9 @@ export function showMistake(view: EditorView): void {
   view.focus();
 }
 
-const tell = (text: string): void => showNotice({ topic: 'lesson', text });
+const TOPIC = 'editor';
+
+const tell = (text: string): void => showNotice({ topic: TOPIC, text });
 
 /** Answers a button that needs a lesson without mistakes. */
 export function askToFix(view: EditorView): void {
@@ -82,6 +84,8 @@ export function addQuestion(view: EditorView, index: number, fields: Partial<Ste
 export function present(view: EditorView): void {
   const { scene, phase } = statusOf(view);
   if (scene === null || phase === 'fails') return askToFix(view);
+  // What the editor told its author is not for the room.
+  closeNotice(TOPIC);
   const editor = useNavigation.getState();
   // A talk cannot show a challenge, so it ends with the last step.
   openScene({ ...keepScene(scene), challenge: null });

@@ -60,6 +60,17 @@ test('the step at the cursor is played and gets a question, and a talk returns t
   expect(parameter(page, 'teachers')).toBe('write');
 });
 
+test('a warning about a save does not follow the author into the talk', async () => {
+  const page = await openDraft(LESSON);
+  const save = page.find('Save');
+  viewOf(page).dispatch({ changes: { from: LESSON.length, insert: '\n' } });
+  save.click();
+  await page.settle();
+  expect(page.text()).toContain('before Loom had finished checking it');
+  await page.click('Present', { within: page.css('.editor') });
+  expect(page.text()).not.toContain('before Loom had finished checking it');
+});
+
 test('copying a built-in lesson again opens the earlier copy', async () => {
   const page = await openPage('?teachers&storage=memory', {
     localStorage: { 'loom.scene.1': JSON.stringify({ ...QUIZ, id: 'my-two-stores' }) },
