@@ -17,6 +17,8 @@ export type Block =
       readonly kind: 'welcome' | 'present' | 'practice' | 'break' | 'review';
       /** Each task has the minutes that the plan allows it, so that rewriting a lesson cannot move a schedule. */
       readonly tasks?: Readonly<Record<string, number>>;
+      /** A welcome with a primer explains Regions, leaders and PD, for a plan that has no lessons on them. */
+      readonly hasPrimer?: true;
       /** The talk comes after the block's tasks. */
       readonly talk?: Talk;
     }

@@ -19,6 +19,7 @@ import { taskAt, taskMinutes } from './tasks.ts';
 
 interface Part extends Omit<Block, 'tasks'> {
   readonly tasks: readonly Task[];
+  readonly hasPrimer?: true;
   /** The minutes that the plan allows its tasks, by their keys. Read them with `minutesFor`. */
   readonly allowed?: ReadonlyMap<string, number>;
   /** Only practice and homework have a block, which numbers their tasks as the students' list does. */
@@ -65,7 +66,7 @@ const partsOf = ({ blocks, retired }: Meeting, revision: number): Part[] =>
   (retired[revision - 1] ?? blocks).map(partOf);
 
 /** Homework, and a task that the teacher added to a block, take the task's own estimate. */
-const minutesFor = ({ allowed }: Part, task: Task): number =>
+export const minutesFor = ({ allowed }: Part, task: Task): number =>
   allowed?.get(keyOf(task)) ?? taskMinutes(task);
 
 export const minutesOfTasks = (part: Part): number =>

@@ -15,7 +15,7 @@ interface LabelProps extends At {
   readonly children: ReactNode;
 }
 
-const Label = ({ x, y, look, children }: LabelProps) => (
+export const Label = ({ x, y, look, children }: LabelProps) => (
   <text x={x} y={y} data-look={look}>
     {children}
   </text>

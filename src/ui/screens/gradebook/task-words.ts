@@ -11,9 +11,13 @@ import { placeOfTask, taskMinutes, totalMinutes } from '../../../lessons/tasks.t
 const kindName = ({ kind }: Task): string => placeLabel({ kind, stop: null });
 
 /** With null for `place`, the note names only the task's kind, and has no stop number to confuse with the task's own. */
-export function taskNote(task: Task, place = placeOfTask(task)): string {
+export function taskNote(
+  task: Task,
+  place = placeOfTask(task),
+  minutes = taskMinutes(task),
+): string {
   const label = place === null ? kindName(task) : placeLabel(place);
-  return t('{label} · {minutes} min', { label, minutes: taskMinutes(task) });
+  return t('{label} · {minutes} min', { label, minutes });
 }
 
 export const totalWords = (tasks: readonly Task[]): string =>

@@ -6,8 +6,8 @@ import { taskTitle } from '../../../grading/own-rule.ts';
 import { inLanguage, type Text } from '../../../language/authored.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import { PLANS, type Meeting } from '../../../lessons/plans.ts';
-import { BLOCK_NAMES, scheduleOf, type Slot } from '../../../lessons/schedule.ts';
-import { totalMinutes } from '../../../lessons/tasks.ts';
+import { BLOCK_NAMES, minutesFor, scheduleOf, type Slot } from '../../../lessons/schedule.ts';
+import { placeOfTask, totalMinutes } from '../../../lessons/tasks.ts';
 import { sayerOf } from '../../../scenes/scene-words.ts';
 import { presentPlan } from '../../actions/lesson/talk-slides.ts';
 import { Button } from '../../components/button.tsx';
@@ -17,7 +17,14 @@ import { printPage } from '../../platform/embedding.ts';
 import { DeskPage, TeachBar } from '../bars/desk-page.tsx';
 import { usePlanned } from '../gradebook/assignments-store.ts';
 import { taskNote } from '../gradebook/task-words.ts';
-import { firstSlideOf, lessonSlideOf } from '../workshop/slides.ts';
+import {
+  firstSlideOf,
+  introSlidesOf,
+  lessonSlideOf,
+  slideName,
+  summarySlideOf,
+  type Slide,
+} from '../workshop/slides.ts';
 import { ForTeachers } from './for-teachers.tsx';
 import { PlanCard } from './plan-card.tsx';
 
@@ -64,6 +71,7 @@ export function RunSheet(): ReactNode {
 
 function Schedule({ meeting }: { meeting: Meeting }): ReactNode {
   const assignment = usePlanned(meeting);
+  const schedule = scheduleOf(meeting, assignment);
   return (
     <section>
       <h1>{assignmentTitle(assignment)}</h1>
@@ -75,8 +83,8 @@ function Schedule({ meeting }: { meeting: Meeting }): ReactNode {
           </tr>
         </thead>
         <tbody>
-          {scheduleOf(meeting, assignment).map((slot) => (
-            <SlotRow key={firstSlideOf(slot)} meeting={meeting} slot={slot} />
+          {schedule.map((slot) => (
+            <SlotRow key={firstSlideOf(slot)} meeting={meeting} schedule={schedule} slot={slot} />
           ))}
         </tbody>
       </table>
@@ -84,13 +92,27 @@ function Schedule({ meeting }: { meeting: Meeting }): ReactNode {
   );
 }
 
-function SlotRow({ meeting, slot }: { meeting: Meeting; slot: Slot }): ReactNode {
+interface SlotProps {
+  readonly meeting: Meeting;
+  readonly schedule: readonly Slot[];
+  readonly slot: Slot;
+}
+
+function SlotRow({ meeting, schedule, slot }: SlotProps): ReactNode {
   const { kind, from, to, tasks, block, talk } = slot;
   const link = (slide: string, words: string): ReactNode => (
     <button type="button" onClick={() => presentPlan(meeting.id, slide)}>
       {words}
     </button>
   );
+  const slideLine = (slide: Slide): ReactNode => (
+    <p key={slide.id}>
+      <b>{link(slide.id, slideName(slide))}</b>
+      <small>{t('One slide')}</small>
+    </p>
+  );
+  // A welcome's advice is about the slide that comes before the introduction.
+  const intro = slot === schedule[0] && introSlidesOf(schedule).map(slideLine);
   return (
     <tr>
       <th scope="row">
@@ -98,6 +120,7 @@ function SlotRow({ meeting, slot }: { meeting: Meeting; slot: Slot }): ReactNode
         {link(firstSlideOf(slot), BLOCK_NAMES[kind]())}
       </th>
       <td>
+        {kind !== 'welcome' && intro}
         {tasks.map((task, i) => (
           <p key={keyOf(task)}>
             <b>
@@ -105,7 +128,7 @@ function SlotRow({ meeting, slot }: { meeting: Meeting; slot: Slot }): ReactNode
                 ? `${block.tasks[i]?.number}. ${taskTitle(task)}`
                 : link(lessonSlideOf(task), taskTitle(task))}
             </b>
-            <small>{taskNote(task)}</small>
+            <small>{taskNote(task, placeOfTask(task), minutesFor(slot, task))}</small>
             <span>{teachersNotes(task)}</span>
           </p>
         ))}
@@ -119,6 +142,8 @@ function SlotRow({ meeting, slot }: { meeting: Meeting; slot: Slot }): ReactNode
             <small>{t('{minutes} min', { minutes: talk.minutes })}</small>
           </p>
         )}
+        {kind === 'welcome' && intro}
+        {slot === schedule.at(-1) && slideLine(summarySlideOf(schedule))}
       </td>
     </tr>
   );

@@ -3,10 +3,13 @@
 import type { ReactNode } from 'react';
 import { assignmentTitle, type Assignment } from '../../../grading/assignment.ts';
 import { t } from '../../../language/translate.ts';
+import { minutesOfTasks } from '../../../lessons/schedule.ts';
 import { ReviewSlideView } from '../review/review-slide-view.tsx';
 import { CountdownView } from './countdown-view.tsx';
 import { Fitted, SlideFrame } from '../present/slide-frame.tsx';
+import { IntroSlide, PrimerSlide } from './intro-slides.tsx';
 import { slideName, type Slide } from './slides.ts';
+import { SummarySlide } from './summary-slide.tsx';
 import { TaskSlide } from './task-slide.tsx';
 import { WelcomeSlide } from './welcome-slide.tsx';
 
@@ -22,10 +25,16 @@ export function SlideView({ slide, assignment }: Props): ReactNode {
   switch (slide.kind) {
     case 'welcome':
       return <WelcomeSlide assignment={assignment} />;
+    case 'intro':
+      return <IntroSlide title={slideName(slide)} />;
+    case 'primer':
+      return <PrimerSlide title={slideName(slide)} />;
+    case 'summary':
+      return <SummarySlide schedule={slide.schedule} />;
     case 'lesson':
       return <SlideFrame title={slideName(slide)} />;
     case 'practice':
-      return <TaskSlide slide={slide}>{countdown(slide.minutes)}</TaskSlide>;
+      return <TaskSlide slide={slide}>{countdown(minutesOfTasks(slide.slot))}</TaskSlide>;
     case 'homework':
       return <TaskSlide slide={slide} />;
     case 'discussion':

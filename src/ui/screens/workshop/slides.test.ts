@@ -2,7 +2,10 @@
 
 import { expect, test } from 'vitest';
 import { assignmentFragment } from '../../../grading/assignment-link.ts';
-import { MEETINGS } from '../../../lessons/plans.ts';
+import { mainText } from '../../../language/authored.ts';
+import { LIBRARY } from '../../../lessons/library.ts';
+import { summaryOf } from '../../../lessons/plan-summary.ts';
+import { meetingNamed, MEETINGS } from '../../../lessons/plans.ts';
 import { assignmentOf, plannedRevisions, scheduleOf } from '../../../lessons/schedule.ts';
 import { print } from '../../navigation/address.ts';
 import { routeNow } from '../../navigation/navigate.ts';
@@ -24,6 +27,34 @@ test.each(MEETINGS)('the slides of $id number the tasks that their address opens
     joinPlan(new URL(invitationTo(assignment, SITE).link).searchParams.get('join')!);
     expect(print(routeNow())).toBe(assignmentFragment(assignment));
   }
+});
+
+test.each(MEETINGS)('each revision of $id begins with TiKV, and ends with a summary', (meeting) => {
+  for (const assignment of plannedRevisions(meeting.id)) {
+    const schedule = scheduleOf(meeting, assignment);
+    const slides = slidesOf(schedule, []);
+    expect(slides.slice(0, 2).map(({ id }) => id)).toEqual(['welcome', 'intro']);
+    expect(slides.at(-1)).toMatchObject({ id: 'end', kind: 'summary' });
+    const summary = summaryOf(schedule);
+    expect(summary).not.toEqual([]);
+    for (const { points } of summary) {
+      expect(points).not.toEqual([]);
+      // A placeholder has a value only in a run.
+      expect(points.join()).not.toContain('{{');
+    }
+  }
+});
+
+test('a summary gives away no homework', () => {
+  const week = meetingNamed('six-weeks-6')!;
+  const summary = summaryOf(scheduleOf(week, plannedRevisions(week.id)[1]));
+  const principlesIn = (id: string) =>
+    LIBRARY.revisions(id)
+      .at(-1)!
+      .script.flatMap(({ ask }) => (ask?.rule ? [mainText(ask.rule)] : []));
+  expect(summary.flatMap(({ points }) => points)).toEqual(
+    ['txn-two-keys', 'versions-seek'].flatMap(principlesIn),
+  );
 });
 
 test('a slide that is gone leads to the start of the plan, or of its review', () => {

@@ -5,16 +5,17 @@ import type { Task } from '../../../grading/assignment.ts';
 import type { TaskBlock } from '../../../grading/blocks.ts';
 import { t } from '../../../language/translate.ts';
 import { placeOf } from '../../../lessons/road.ts';
-import { BLOCK_NAMES, minutesOfTasks, type Slot } from '../../../lessons/schedule.ts';
+import { BLOCK_NAMES, type Slot } from '../../../lessons/schedule.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { LESSON_SLIDE } from '../../navigation/route.ts';
 import type { ReviewSlide } from '../review/use-review-slides.ts';
 
 export type Slide = { readonly id: string } & (
-  | { readonly kind: 'welcome' | 'end' }
+  | { readonly kind: 'welcome' | 'intro' | 'primer' | 'end' }
+  | { readonly kind: 'summary'; readonly schedule: readonly Slot[] }
   | { readonly kind: 'lesson'; readonly scene: Scene }
-  | { readonly kind: 'practice' | 'homework'; readonly block: TaskBlock; readonly minutes: number }
+  | { readonly kind: 'practice' | 'homework'; readonly block: TaskBlock; readonly slot: Slot }
   | { readonly kind: 'discussion'; readonly question: () => string }
   | { readonly kind: 'break'; readonly minutes: number }
   | { readonly kind: 'review'; readonly review: ReviewSlide }
@@ -53,7 +54,7 @@ function mainSlides(slot: Slot, reviews: readonly ReviewSlide[]): Slide[] {
       );
     case 'practice':
     case 'homework':
-      return block === undefined ? [] : [{ id, kind, block, minutes: minutesOfTasks(slot) }];
+      return block === undefined ? [] : [{ id, kind, block, slot }];
     case 'break':
       return [{ id, kind, minutes: to - from }];
     case 'review':
@@ -66,11 +67,24 @@ function discussionOf(slot: Slot): Slide[] {
   return question ? [{ id: discussionSlideOf(slot), kind: 'discussion', question }] : [];
 }
 
+/** These follow the welcome, which stays on the wall while people arrive. */
+export const introSlidesOf = (schedule: readonly Slot[]): Slide[] => [
+  { id: 'intro', kind: 'intro' },
+  ...(schedule[0]?.hasPrimer ? [{ id: 'primer', kind: 'primer' } as const] : []),
+];
+
+export const summarySlideOf = (schedule: readonly Slot[]): Slide => ({
+  id: END.id,
+  kind: 'summary',
+  schedule,
+});
+
 /** A week of a course has no minutes for a welcome, but its students also need to know how to open the assignment. */
 export const slidesOf = (schedule: readonly Slot[], reviews: readonly ReviewSlide[]): Slide[] => [
   WELCOME,
+  ...introSlidesOf(schedule),
   ...schedule.flatMap((slot) => [...mainSlides(slot, reviews), ...discussionOf(slot)]),
-  END,
+  summarySlideOf(schedule),
 ];
 
 export const slidesOfReview = (reviews: readonly ReviewSlide[]): Slide[] => [
@@ -95,11 +109,17 @@ const lessonName = (scene: Scene): string =>
     ? t('The simple design · {title}', { title: sceneTitle(scene) })
     : sceneTitle(scene);
 
-export function slideName(slide: Slide): string {
-  if (slide.kind === 'lesson') return lessonName(slide.scene);
-  if (slide.kind === 'discussion') return t('Discussion');
-  return slide.kind === 'end' ? t('The end') : BLOCK_NAMES[slide.kind]();
-}
+const SLIDE_NAMES = {
+  ...BLOCK_NAMES,
+  intro: () => t('What is TiKV?'),
+  primer: () => t('Regions, leaders and timestamps'),
+  discussion: () => t('Discussion'),
+  summary: () => t('Summary'),
+  end: () => t('The end'),
+};
+
+export const slideName = (slide: Slide): string =>
+  slide.kind === 'lesson' ? lessonName(slide.scene) : SLIDE_NAMES[slide.kind]();
 
 /** Returns the numbers of a block's tasks, as in “1–3, 7”. An edited assignment can leave gaps. */
 export function numbersOf({ tasks }: TaskBlock): string {

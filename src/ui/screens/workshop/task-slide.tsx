@@ -3,6 +3,7 @@
 import type { CSSProperties, ReactNode } from 'react';
 import { taskTitle } from '../../../grading/own-rule.ts';
 import { t } from '../../../language/translate.ts';
+import { minutesFor } from '../../../lessons/schedule.ts';
 import { taskNote, totalWords } from '../gradebook/task-words.ts';
 import { Fitted, SlideFrame } from '../present/slide-frame.tsx';
 import { numbersOf, type Slide } from './slides.ts';
@@ -50,7 +51,10 @@ export function TaskSlide({ slide, children }: Props): ReactNode {
               <li key={number}>
                 <b>{number}</b>
                 <p>
-                  {taskTitle(task)} {!isCrowded && <small>{taskNote(task, null)}</small>}
+                  {taskTitle(task)}{' '}
+                  {!isCrowded && (
+                    <small>{taskNote(task, null, minutesFor(slide.slot, task))}</small>
+                  )}
                 </p>
               </li>
             ))}

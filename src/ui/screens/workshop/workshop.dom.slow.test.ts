@@ -18,6 +18,22 @@ test('the first slide’s address opens the plan’s assignment', async () => {
   expect(student.window.location.hash).toBe(assignmentFragment(plannedRevisions('raft-90')[1]!));
 });
 
+test('a plan says what TiKV is after its welcome, and ends with the principles of its stops', async () => {
+  let page = await openSlide('welcome');
+  await page.press('{PageDown}');
+  expect(page.texts('h1, .slide-intro b')).toEqual([
+    'What is TiKV?',
+    'TiKV',
+    'key',
+    'store',
+    'client',
+  ]);
+
+  page = await openSlide('end');
+  expect(page.texts('.slide-summary h2')).toEqual(['Leaders', 'The log', 'Majorities']);
+  expect(page.texts('.slide-summary li')).toContain('A majority of the votes makes a leader.');
+});
+
 test('a countdown obeys its keys and buttons, never turns the slide, and is reset with the plan', async () => {
   let page = await openSlide('break');
   const shown = () => page.texts('.slide-countdown > p').join(' ');
@@ -58,7 +74,7 @@ test('keys and buttons turn the slides, and the outline keeps the place', async 
     '5',
     '17:00',
   ]);
-  expect(page.texts('.workshop-place')).toEqual(['10/20 · Practice']);
+  expect(page.texts('.workshop-place')).toEqual(['11/21 · Practice']);
   for (const [act, input, slide] of [
     ['press', ' ', 'discuss-practice-2'],
     ['press', '{ArrowRight}', 'break'],
@@ -72,7 +88,7 @@ test('keys and buttons turn the slides, and the outline keeps the place', async 
   }
 
   await page.click('End the talk');
-  expect(page.text(page.css('[aria-current=true]'))).toMatch(/^11 Discussion Which rule/);
+  expect(page.text(page.css('[aria-current=true]'))).toMatch(/^12 Discussion Which rule/);
   await page.press('{F5}');
   expect(page.text(page.css('.slide-statement'))).toMatch(/^Which rule/);
 });

@@ -1,0 +1,105 @@
+// The pictures of a plan's first slides, in the style of the road's sketches. The slides' sentences say all that they
+// show, so a screen reader skips them.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { Label } from '../course/sketches.tsx';
+
+const STORES = ['S1', 'S2', 'S3'];
+const ACCOUNTS = ['ann', 'bob'];
+
+const Frame = ({ children }: { readonly children: ReactNode }): ReactNode => (
+  <svg className="sketch" viewBox="0 0 300 230" aria-hidden="true">
+    {children}
+  </svg>
+);
+
+const Machine = ({ x, name }: { readonly x: number; readonly name: string }): ReactNode => (
+  <>
+    <rect x={x} y={12} width={88} height={32} rx={16} data-look="box" />
+    <Label x={x + 44} y={28}>
+      {name}
+    </Label>
+  </>
+);
+
+/** Draws the three stores, with `contents` in each. */
+const Stores = ({ contents }: { readonly contents: (store: number) => ReactNode }): ReactNode =>
+  STORES.map((name, i) => (
+    <g key={name} transform={`translate(${2 + i * 102} 96)`}>
+      <rect width={92} height={130} rx={6} data-look="box" />
+      <Label x={46} y={15}>
+        {t('Store {id}', { id: name })}
+      </Label>
+      {contents(i)}
+    </g>
+  ));
+
+const pairOf = (account: string): string => `${account} = 100`;
+
+export const StoresSketch = (): ReactNode => (
+  <Frame>
+    <Machine x={4} name={t('Client {name}', { name: 'c1' })} />
+    <path d="M48 49v42m-3.5-6 3.5 6 3.5-6" />
+    <text x={57} y={69} data-look="beside">
+      {t('reads and writes')}
+    </text>
+    <Stores
+      contents={() =>
+        ACCOUNTS.map((account, row) => (
+          <g key={account} transform={`translate(6 ${30 + row * 49})`}>
+            <rect width={80} height={44} rx={3} data-look="cloth" />
+            <Label x={40} y={22} look="key">
+              {pairOf(account)}
+            </Label>
+          </g>
+        ))
+      }
+    />
+  </Frame>
+);
+
+/** The Regions have their leaders on different stores, as in the lessons on transactions. */
+export const RegionsSketch = (): ReactNode => (
+  <Frame>
+    <Machine x={55} name={t('Client {name}', { name: 'c1' })} />
+    {/* Untranslated: PD has this name in every language. */}
+    <Machine x={208} name="PD" />
+    <path d="M203 28h-55m6-3.5-6 3.5 6 3.5" data-look="moves" />
+    <Label x={176} y={5} look="moves">
+      {t('timestamp')}
+    </Label>
+    <path d="M86 49 54 91m.9-6.9L54 91l6.4-2.7M112 49l32 42m-.9-6.9.9 6.9-6.4-2.7" />
+    <Stores
+      contents={(store) =>
+        ACCOUNTS.map((account, row) => (
+          <Replica key={account} account={account} row={row} isLeader={row === store} />
+        ))
+      }
+    />
+  </Frame>
+);
+
+interface ReplicaProps {
+  readonly account: string;
+  readonly row: number;
+  readonly isLeader: boolean;
+}
+
+function Replica({ account, row, isLeader }: ReplicaProps): ReactNode {
+  const region = row + 1;
+  return (
+    <g transform={`translate(6 ${30 + row * 49})`} data-look={isLeader ? 'on-leader' : undefined}>
+      <rect width={80} height={44} rx={3} data-look={isLeader ? 'leader' : 'cloth'} />
+      <Label x={40} y={9}>
+        {t('Region {region}', { region })}
+      </Label>
+      <Label x={40} y={22} look="key">
+        {pairOf(account)}
+      </Label>
+      <Label x={40} y={35} look="role">
+        {isLeader ? t('leader') : t('copy (context: of a Region)')}
+      </Label>
+    </g>
+  );
+}

@@ -1,0 +1,37 @@
+// A plan's last slide, which shows each chapter of the meeting with what it taught.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { isBrief, summaryOf } from '../../../lessons/plan-summary.ts';
+import type { Slot } from '../../../lessons/schedule.ts';
+import { Sketch } from '../course/sketches.tsx';
+import { Fitted, SlideFrame } from '../present/slide-frame.tsx';
+
+export function SummarySlide({ schedule }: { readonly schedule: readonly Slot[] }): ReactNode {
+  const chapters = summaryOf(schedule);
+  return (
+    <SlideFrame title={t('What we saw today')}>
+      <Fitted>
+        <div
+          className="slide-summary"
+          data-chapters={chapters.length}
+          data-brief={isBrief(chapters.length) || undefined}
+        >
+          {chapters.map(({ chapter, points }) => (
+            <section key={chapter.id}>
+              <header>
+                <Sketch chapter={chapter.id} />
+                <h2>{chapter.title()}</h2>
+              </header>
+              <ul>
+                {points.map((point) => (
+                  <li key={point}>{point}</li>
+                ))}
+              </ul>
+            </section>
+          ))}
+        </div>
+      </Fitted>
+    </SlideFrame>
+  );
+}
