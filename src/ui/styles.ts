@@ -97,6 +97,8 @@ import './views/schedule/schedule-view.css';
 import './views/schedule/squares.css';
 import './screens/schedule/schedule-wall.css';
 import './screens/schedule/schedule-picture.css';
+import './screens/puzzle/puzzle.css';
+import './screens/puzzle-maker/puzzle-maker.css';
 import './screens/bars/desk-page.css';
 import './screens/handouts/handouts.css';
 import './components/yaml-editor.css';

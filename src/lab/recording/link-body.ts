@@ -32,6 +32,7 @@ const CONTENTS = {
   exercise: () => t('the exercise'),
   experiment: () => t('the experiment'),
   schedule: () => t('the schedule'),
+  puzzle: () => t('the puzzle'),
   assignment: () => t('the assignment'),
   'hand-in': () => t('the hand-in'),
   sheet: () => t('the sheet'),

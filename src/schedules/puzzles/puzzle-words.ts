@@ -39,6 +39,17 @@ export function goalWords({ kind, txn }: Hazard): string {
   return kind === 'wait' ? t('{name} never waits', { name }) : t('{name} never fails', { name });
 }
 
+export function allowedWords({ allowed: { modes, locks, moves } }: Puzzle): string {
+  const changes = [
+    modes.length > 1 ? t('choose another mode') : [],
+    locks ? t('lock a read') : [],
+    moves ? t('move a step within its program') : [],
+  ].flat();
+  return t('You can {changes}. Loom tests each change in every order.', {
+    changes: listed(changes, 'or'),
+  });
+}
+
 export const otherWorkWords = (): string =>
   t(
     'Even when they run one after the other, these programs read or leave other values than before.',

@@ -53,6 +53,7 @@ const ScheduleScreen = later(
   () => import('../screens/schedule/schedule-screen.tsx'),
   'ScheduleScreen',
 );
+const PuzzlePage = later(() => import('../screens/puzzle/puzzle-page.tsx'), 'PuzzlePage');
 const RuleTask = later(() => import('../screens/homework/rule-task.tsx'), 'RuleTask');
 const OddsScreen = later(() => import('../screens/experiments/odds/odds-screen.tsx'), 'OddsScreen');
 const ExperimentTask = later(
@@ -132,6 +133,8 @@ function pageOf(route: Route): ReactNode {
       return <ExperimentPage source={route.source} />;
     case 'schedule':
       return <ScheduleScreen route={route} />;
+    case 'puzzle':
+      return <PuzzlePage source={route.source} />;
     case 'assignment':
       return <Homework body={route.body} />;
     case 'task':

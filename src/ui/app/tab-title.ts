@@ -47,6 +47,8 @@ async function nameOf(route: Route): Promise<string | null> {
       const found = await experimentAt(route.source);
       return found.ok ? found.experiment.title : null;
     }
+    case 'puzzle':
+      return (await import('../actions/puzzle-address.ts')).puzzleTitleAt(route.source);
     case 'assignment':
     case 'task':
       return (await import('../screens/homework/homework-store.ts')).homeworkTitle(route);

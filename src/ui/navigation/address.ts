@@ -23,7 +23,7 @@ export const ROUTE_PARAMETERS = new Set([
     ' ',
   ),
   ...'bench replica traffic bank odds watch tools present trace why what-if help'.split(' '),
-  ...'slides review slide join schedule mode crashes'.split(' '),
+  ...'slides review slide join schedule mode crashes puzzle'.split(' '),
 ]);
 
 /** Splits a query string into its `name=value` pairs, without decoding them. */
@@ -55,6 +55,8 @@ function linkedScreen(search: string, link: string): Route | null {
       return { screen: 'experiment', source: link };
     case '#t=':
       return scheduleScreen(query, link);
+    case '#p=':
+      return { screen: 'puzzle', source: link };
     case '#a=':
       return task === null
         ? { screen: 'assignment', body: link.slice(3) }
@@ -84,6 +86,8 @@ function namedScreen(query: URLSearchParams, hash: string): Route {
   if (experiment !== null) return { screen: 'experiment', source: experiment };
   const schedule = query.get('schedule');
   if (schedule !== null) return scheduleScreen(query, schedule);
+  const puzzle = query.get('puzzle');
+  if (puzzle !== null) return { screen: 'puzzle', source: puzzle };
   const plan = query.get('join');
   if (plan !== null) return { screen: 'join', plan };
   if (query.has('slides') || query.has('review')) return slidesScreen(query);
@@ -225,6 +229,10 @@ function written(route: Route): Written {
         ? { parameters: { mode, crashes, step }, link: source }
         : { parameters: { schedule: source || true, mode, crashes, step } };
     }
+    case 'puzzle':
+      return route.source.startsWith('#p=')
+        ? { link: route.source }
+        : { parameters: { puzzle: route.source || true } };
     case 'odds':
       return { parameters: { odds: route.outcome ?? true }, link: route.link };
     case 'watch': {

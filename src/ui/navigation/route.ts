@@ -88,6 +88,8 @@ type Screen =
       readonly step?: number | undefined;
       readonly crashes?: true | number | undefined;
     }
+  /** `source` is a puzzle's name, the path of its file, or its `#p=` link. An empty one stands for the first puzzle. */
+  | { readonly screen: 'puzzle'; readonly source: string }
   /**
    * Shows how likely an outcome of a run is. `link` is the `#m=` link that encodes the run. A run that is too long for
    * a link exists only in this tab's memory.
@@ -167,6 +169,7 @@ const KINDS: Readonly<Record<Route['screen'], RouteKind>> = {
   rule: 'page',
   experiment: 'page',
   schedule: 'page',
+  puzzle: 'page',
   assignment: 'page',
   work: 'page',
   odds: 'page',

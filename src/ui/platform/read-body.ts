@@ -42,7 +42,7 @@ function resolved(path: string): URL | null {
 /** A file that a teacher has put beside Loom. `shown` is its path, for messages. */
 export async function fetchBeside(
   path: string,
-  what: 'lesson' | 'exercise' | 'experiment',
+  what: 'lesson' | 'exercise' | 'experiment' | 'puzzle',
 ): Promise<Read<{ readonly text: string; readonly shown: string }>> {
   if (location.protocol === 'file:')
     return refuse(
@@ -55,7 +55,7 @@ export async function fetchBeside(
   if (address?.origin !== location.origin)
     return refuse(
       t(
-        '{what, select, lesson {A lesson} exercise {An exercise} other {An experiment}} must be on the same server as Loom. Put its file there, or open it from your computer.',
+        '{what, select, lesson {A lesson} exercise {An exercise} puzzle {A puzzle} other {An experiment}} must be on the same server as Loom. Put its file there, or open it from your computer.',
         { what },
       ),
     );
@@ -65,7 +65,7 @@ export async function fetchBeside(
     const response = await fetch(address);
     const missing = refuse(
       t(
-        'There is no {what, select, lesson {lesson} exercise {exercise} other {experiment}} at {path} on this server.',
+        'There is no {what, select, lesson {lesson} exercise {exercise} puzzle {puzzle} other {experiment}} at {path} on this server.',
         { what, path: shown },
       ),
     );

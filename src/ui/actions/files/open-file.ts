@@ -1,5 +1,5 @@
-// Opens a file as what its text says that it is: a lesson, a hand-in, an experiment, a rule exercise, a schedule, a recording
-// or a script.
+// Opens a file as what its text says that it is: a lesson, a hand-in, an experiment, a puzzle, a rule exercise, a schedule,
+// a recording or a script.
 
 import type { Done } from '../../../browser/protocol/session-types.ts';
 import { isExperimentText } from '../../../experiments/experiment-text.ts';
@@ -9,6 +9,7 @@ import { looksLikeSchedule } from '../../../lab/console/schedule-shape.ts';
 import { refuse } from '../../../lab/recording/recording-format.ts';
 import { t } from '../../../language/translate.ts';
 import { readSchedule } from '../../../schedules/notation/read-schedule.ts';
+import { isPuzzleText } from '../../../schedules/puzzles/read-puzzle.ts';
 import { navigate } from '../../navigation/navigate.ts';
 import { readChosen } from '../../platform/file-text.ts';
 import { closeNotice, noticesNow } from '../../platform/notices.ts';
@@ -19,6 +20,7 @@ import { keepSceneText, readRun } from '../lesson/open-address.ts';
 import { openHandIn, openScene } from '../lesson/scene-player.ts';
 import { openExperimentText } from '../open-experiment.ts';
 import { openRecording } from '../open-recording.ts';
+import { openPuzzleText } from '../puzzle-address.ts';
 import { leaveForSchedule } from '../schedule-ways.ts';
 
 type Opener = (text: string) => Done | Promise<Done>;
@@ -49,6 +51,7 @@ function openerOf(text: string): Opener | null {
   if (isHandInFile(text)) return openRun;
   if (isAssignmentText(text)) return refuseAssignment;
   if (isExperimentText(text)) return openExperimentText;
+  if (isPuzzleText(text)) return openPuzzleText;
   if (/format["']?\s*:\s*["'“‘]?loom-rule\/|^rule:/m.test(text)) return openExercise;
   return /^[ \t]*script:|"script"\s*:\s*\[/m.test(text) ? openSceneText : null;
 }

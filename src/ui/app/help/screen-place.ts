@@ -71,6 +71,8 @@ export function placeFor({ route, view, scene, isWhyOpen, isPlayground }: Shown)
       return TEACHERS['hand-ins'];
     case 'schedule':
       return 'transactions.md#schedules';
+    case 'puzzle':
+      return 'puzzles.md';
     case 'odds':
       return 'odds.md';
     case 'work':

@@ -1,10 +1,14 @@
 // A puzzle on the schedule's screen: first you break it, and then you fix it. (puzzles.md)
 
-import type { ReactNode } from 'react';
+import { useState, type ReactNode } from 'react';
 import { puzzleTitle } from '../../../schedules/puzzles/puzzle-words.ts';
 import type { Puzzle, PuzzleAnswer } from '../../../schedules/puzzles/puzzle.ts';
 import type { Way } from '../../actions/lesson/item-list.ts';
 import { LearnBar } from '../bars/learn-bar.tsx';
+import { useStoppedCluster } from '../schedule/use-stopped-cluster.ts';
+import { BreakHalf } from './break-half.tsx';
+import { FixHalf } from './fix-half.tsx';
+import { storageNameOf, useAttempt } from './use-attempt.ts';
 
 interface Props {
   readonly puzzle: Puzzle;
@@ -15,8 +19,32 @@ interface Props {
   readonly back: Way;
   /** It is offered once the puzzle is fixed. */
   readonly onward?: Way | undefined;
+  /** It is shown before the title. */
+  readonly group?: string;
+  /** These are more buttons for the bar. */
+  readonly children?: ReactNode;
 }
 
-export function PuzzleScreen({ puzzle, back }: Props): ReactNode {
-  return <LearnBar back={back} title={puzzleTitle(puzzle)} />;
+export function PuzzleScreen({ back, group, children, ...props }: Props): ReactNode {
+  useStoppedCluster();
+  return (
+    <div className="plot-screen">
+      <LearnBar back={back} group={group} title={puzzleTitle(props.puzzle)}>
+        {children}
+      </LearnBar>
+      <Halves key={storageNameOf(props.puzzle)} {...props} />
+    </div>
+  );
+}
+
+function Halves({ onward, ...props }: Omit<Props, 'back'>): ReactNode {
+  // A host may read its puzzle again for each render, which must not start the runs again.
+  const [puzzle] = useState(props.puzzle);
+  const [attempt, change] = useAttempt(puzzle, props.answer);
+  const half = { ...props, puzzle, attempt, change };
+  return attempt.half === 'break' ? (
+    <BreakHalf {...half} />
+  ) : (
+    <FixHalf {...half} onward={onward} />
+  );
 }

@@ -42,15 +42,26 @@ export function ExampleMenu({ open }: { readonly open: OpenSchedule }): ReactNod
   );
 }
 
-export const ModeButtons = ({ mode }: { readonly mode: Mode }): ReactNode => (
+interface ModeProps {
+  readonly mode: Mode;
+  readonly modes?: readonly Mode[];
+  /** Without this, a choice changes the open schedule. */
+  readonly onChoose?: (mode: Mode) => void;
+}
+
+export const ModeButtons = ({
+  mode,
+  modes = MODES,
+  onChoose = (chosen) => changeSchedule({ mode: chosen }),
+}: ModeProps): ReactNode => (
   <div className="schedule-modes" role="group" aria-label={t('Mode')}>
-    {MODES.map((each) => (
+    {modes.map((each) => (
       <Button
         key={each}
         look="small"
         hint={MODE_WORDS[each]()[1]}
         aria-pressed={each === mode}
-        onClick={() => changeSchedule({ mode: each })}
+        onClick={() => onChoose(each)}
       >
         {MODE_TITLES[each]()}
       </Button>

@@ -13,10 +13,10 @@ import { Button } from '../../components/button.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { FIELDS, isInside, listenToKeys, withCommandKey } from '../../navigation/keys.ts';
 import { replaceRoute, useNavigation } from '../../navigation/navigate.ts';
-import { useLive, useSessionState } from '../../state/cluster/live.ts';
 import { LearnBar } from '../bars/learn-bar.tsx';
 import { TalkControls } from '../present/talk-controls.tsx';
 import { watchSchedule } from './leave-schedule.ts';
+import { MakePuzzleButton } from './make-puzzle-button.tsx';
 import { ExampleMenu, ModeButtons } from './schedule-bars.tsx';
 import { ScheduleShare } from './schedule-share.tsx';
 import { ScheduleSheet } from '../../views/schedule/schedule-sheet.tsx';
@@ -25,6 +25,7 @@ import { ScheduleWall } from './schedule-wall.tsx';
 import { Headline, NextSteps, wordsWithout } from './schedule-words.tsx';
 import { Squares } from './squares.tsx';
 import { useOpenSchedule } from './use-open-schedule.ts';
+import { useStoppedCluster } from './use-stopped-cluster.ts';
 import { hasSteps, useScheduleRun } from '../../views/schedule/use-schedule-run.ts';
 
 interface Props {
@@ -32,12 +33,7 @@ interface Props {
 }
 
 export function ScheduleScreen({ route }: Props): ReactNode {
-  const { session } = useLive();
-  const { playing, playground } = useSessionState();
-  // The visitor's own cluster would run on unseen, and take processor time from the runs.
-  useEffect(() => {
-    if (playing && !playground) session.stop();
-  }, [session, playing, playground]);
+  useStoppedCluster();
   return route.present ? (
     <ScheduleWall route={route} Controls={TalkControls} />
   ) : (
@@ -81,6 +77,7 @@ function ScheduleDesk({ route }: Props): ReactNode {
             onClick={undoScheduleChange}
           />
         )}
+        {picture && <MakePuzzleButton open={open} />}
         <ScheduleShare route={route} open={open} run={run} />
         {!phone && picture && (
           <Button look="plain" icon="stage" onClick={present}>

@@ -1,4 +1,4 @@
-// The lessons and exercises of one's own, which this browser keeps.
+// The lessons, exercises and puzzles of one's own, which this browser keeps.
 
 import { useEffect, useState } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -22,6 +22,7 @@ import { checkPersistence, usePersistence } from '../../platform/persistence.ts'
 import { showLessonLink } from '../../actions/lesson/share.ts';
 import { Rows } from '../course/rows.tsx';
 import { openEditor } from '../../state/library/editor-store.ts';
+import { OwnPuzzles } from './own-puzzle-rows.tsx';
 import { SaveForClass } from './save-for-class.tsx';
 import { DraftRows, OwnTitle, SaveAndRemove, UnreadableRows, type Say } from './stored-rows.tsx';
 import { canStore, noRoomWords } from '../../platform/memory.ts';
@@ -66,6 +67,7 @@ export function OwnLessons({ said, say, forget }: Props) {
           <OwnLesson key={scene.id} scene={scene} stored={!unstored.includes(scene)} say={say} />
         ))}
         <OwnExercises />
+        <OwnPuzzles />
         <DraftRows edit={phone ? null : openEditor} say={say} />
         <UnreadableRows say={say} />
         <li className="own-none">{t('You have none yet.')}</li>

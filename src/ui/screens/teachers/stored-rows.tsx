@@ -7,6 +7,7 @@ import { sentence } from '../../components/sentence.tsx';
 import { joined } from '../../state/library/joined.ts';
 import { storedRules } from '../../state/library/rule-work.ts';
 import { storedExercises } from '../../state/library/own-exercises.ts';
+import { storedPuzzles } from '../../state/library/own-puzzles.ts';
 import { storedScenes } from '../../state/library/stored-scenes.ts';
 import type { Collection } from '../../platform/stored-collection.ts';
 import { offerFile } from '../../actions/say-done.ts';
@@ -116,6 +117,7 @@ export function UnreadableRows({ say }: { say: Say }) {
     <>
       <UnreadableIn list={storedScenes} file="unreadable-lesson.json" say={say} />
       <UnreadableIn list={storedExercises} file="unreadable-exercise.yaml" say={say} />
+      <UnreadableIn list={storedPuzzles} file="unreadable-puzzle.yaml" say={say} />
       <UnreadableIn list={storedRules} file="unreadable-rule.json" say={say} />
       <UnreadableIn list={joined} file="unreadable-assignment.json" say={say} />
       {progress !== null && (

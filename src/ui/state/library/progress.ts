@@ -180,6 +180,10 @@ export function noteExperiment(id: string, isRight: boolean | null): void {
   if (isRight !== null) note(`missed.${id}.${isRight ? 0 : 1}`);
 }
 
+/** A puzzle counts as begun once it is broken, and as done once it is fixed. */
+export const notePuzzle = (id: string, isFixed: boolean): void =>
+  note(isFixed ? `done.${id}` : `begun.${id}`);
+
 export const noteSolved = (id: string, actions: number): void => note(`solved.${id}.${actions}`);
 
 export const noteHints = (id: string, count: number): void => note(`hints.${id}.${count}`);

@@ -20,9 +20,9 @@ export interface Turns {
 
 const draw = (ask: TurnAsk): Promise<TurnPicture> => experimentThreads().work('scheduleTurns', ask);
 
-/** `plan` must keep its identity from render to render. Another plan starts over. */
-export function useTurns(plan: RunPlan): Turns {
-  const [chosen, choose] = useState<TurnAsk>({ plan, given: '' });
+/** `plan` must keep its identity from render to render. Another plan starts over. It begins after the turns in `first`. */
+export function useTurns(plan: RunPlan, first = ''): Turns {
+  const [chosen, choose] = useState<TurnAsk>({ plan, given: first });
   const ask = useMemo(() => (chosen.plan === plan ? chosen : { plan, given: '' }), [chosen, plan]);
   const { given } = ask;
   const answered = useNewest(ask, draw);

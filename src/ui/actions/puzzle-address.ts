@@ -1,0 +1,91 @@
+// Finds the puzzle that an address names, and passes a puzzle on as a link or a file.
+
+import type { Done } from '../../browser/protocol/session-types.ts';
+import { refuse, type Read } from '../../lab/recording/recording-format.ts';
+import { t } from '../../language/translate.ts';
+import { series } from '../../projections/state/format.ts';
+import { MADE_MAX } from '../../scenes/scene-link.ts';
+import { puzzleNamed, PUZZLES } from '../../schedules/puzzles/built-in.ts';
+import {
+  PUZZLE_MARK,
+  puzzleFragment,
+  readPuzzleLink,
+} from '../../schedules/puzzles/puzzle-link.ts';
+import { puzzleTitle } from '../../schedules/puzzles/puzzle-words.ts';
+import type { Puzzle } from '../../schedules/puzzles/puzzle.ts';
+import { readPuzzleText, writePuzzleText } from '../../schedules/puzzles/read-puzzle.ts';
+import { print } from '../navigation/address.ts';
+import { navigate, useNavigation } from '../navigation/navigate.ts';
+import { copy } from '../platform/copy.ts';
+import { showNotice } from '../platform/notices.ts';
+import { addressOf } from '../platform/public-address.ts';
+import { fetchBeside } from '../platform/read-body.ts';
+import { keepPuzzle } from '../state/library/own-puzzles.ts';
+import { offerFile } from './say-done.ts';
+
+export type FoundPuzzle = Read<{ readonly puzzle: Puzzle }>;
+
+async function find(source: string): Promise<FoundPuzzle> {
+  if (source.startsWith(PUZZLE_MARK)) return readPuzzleLink(source);
+  if (/[/.]/.test(source)) {
+    const file = await fetchBeside(source, 'puzzle');
+    if (!file.ok) return file;
+    const read = readPuzzleText(file.text);
+    return read.ok
+      ? read
+      : refuse(t('{name}: {reason}', { name: file.shown, reason: read.reason }));
+  }
+  const puzzle = source === '' ? PUZZLES[0] : puzzleNamed(source);
+  if (puzzle !== undefined) return { ok: true, puzzle };
+  return refuse(
+    t('There is no puzzle `{name}`. Use one of: {names}.', {
+      name: source.slice(0, 40),
+      names: series(PUZZLES.map(({ id }) => id)),
+    }),
+  );
+}
+
+/** The page and the tab's title both ask, and a file is fetched only once for them. */
+let last: { readonly key: string; readonly found: Promise<FoundPuzzle> } | null = null;
+
+export function puzzleAt(source: string): Promise<FoundPuzzle> {
+  const key = `${useNavigation.getState().visit}/${source}`;
+  if (last?.key !== key) last = { key, found: find(source) };
+  return last.found;
+}
+
+export const puzzleTitleAt = (source: string): Promise<string | null> =>
+  puzzleAt(source).then((found) => (found.ok ? puzzleTitle(found.puzzle) : null));
+
+const sourceOf = (puzzle: Puzzle): string =>
+  PUZZLES.includes(puzzle) ? puzzle.id : puzzleFragment(puzzle);
+
+export const openPuzzle = (puzzle: Puzzle): void =>
+  navigate({ screen: 'puzzle', source: sourceOf(puzzle) });
+
+export function openPuzzleText(text: string): Done {
+  const kept = keepPuzzle(text);
+  if (kept.ok) openPuzzle(kept.puzzle);
+  return kept;
+}
+
+/** A `typed` file is saved as it is, with its comments. */
+export const savePuzzle = (puzzle: Puzzle, typed?: string): void =>
+  offerFile(typed ?? writePuzzleText(puzzle), `${puzzle.id}.yaml`, 'application/yaml');
+
+export function copyPuzzleLink(puzzle: Puzzle): void {
+  const source = sourceOf(puzzle);
+  const save = (): void => savePuzzle(puzzle);
+  if (source.length > MADE_MAX)
+    return showNotice({
+      topic: 'copy',
+      text: t('This puzzle is too long for a link. Share it as a file.'),
+      buttons: [{ label: t('Save as a file'), run: save }],
+    });
+  void copy({
+    text: addressOf(print({ screen: 'puzzle', source })),
+    title: t('Link to this puzzle'),
+    about: t('This link opens the puzzle unsolved. It holds no solution.'),
+    link: { save },
+  });
+}

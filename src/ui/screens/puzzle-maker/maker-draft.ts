@@ -1,0 +1,65 @@
+// The form that makes a puzzle from a schedule, and the file that its fields amount to.
+
+import { digestOf } from '../../../base/hash.ts';
+import { printSchedule } from '../../../schedules/notation/print-schedule.ts';
+import { txnsOf, type Schedule } from '../../../schedules/notation/schedule.ts';
+import { puzzleNamed } from '../../../schedules/puzzles/built-in.ts';
+import { printHazard, PUZZLE_FORMAT, type Hazard } from '../../../schedules/puzzles/puzzle.ts';
+import { readPuzzle, type PuzzleRead } from '../../../schedules/puzzles/read-puzzle.ts';
+import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
+import type { Mode } from '../../../sim/mark.ts';
+
+export interface PuzzleTexts {
+  readonly title: string;
+  readonly story: string;
+  readonly harm: string;
+  readonly roles: readonly string[];
+}
+
+/** These fields decide whether the puzzle can be solved. Hazards are spelled as in a file. */
+export interface PuzzleRules {
+  readonly breaksWith: string;
+  readonly avoid: readonly string[];
+  readonly modes: readonly Mode[];
+  readonly locks: boolean;
+  readonly moves: boolean;
+}
+
+export const hazardsIn = (schedule: Schedule): Hazard[] => [
+  { kind: 'wrong' },
+  { kind: 'deadlock' },
+  { kind: 'failure' },
+  { kind: 'wait' },
+  ...txnsOf(schedule).flatMap((txn): Hazard[] => [
+    { kind: 'failure', txn },
+    { kind: 'wait', txn },
+  ]),
+];
+
+/** A title that is not all Latin would lose letters in an id, so it gets a digest instead. */
+function idOf(title: string): string {
+  const words = title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
+  const name = words.join('-');
+  if (!/^[a-z][a-z0-9-]{0,36}$/.test(name)) return `puzzle-${digestOf(title).slice(0, 6)}`;
+  return puzzleNamed(name) === undefined ? name : `my-${name}`;
+}
+
+export function readDraft(plan: RunPlan, rules: PuzzleRules, texts: PuzzleTexts): PuzzleRead {
+  const { breaksWith, avoid, ...allow } = rules;
+  // The schedule may have lost a transaction since a goal named it.
+  const offered = hazardsIn(plan.schedule).map(printHazard);
+  return readPuzzle({
+    format: PUZZLE_FORMAT,
+    id: idOf(texts.title),
+    title: texts.title.trim(),
+    story: texts.story.trim(),
+    roles: texts.roles,
+    schedule: printSchedule(plan.schedule),
+    mode: plan.mode,
+    edition: plan.edition,
+    break: breaksWith,
+    harm: texts.harm.trim() || null,
+    avoid: avoid.filter((hazard) => offered.includes(hazard)),
+    allow,
+  });
+}

@@ -1,0 +1,275 @@
+// “Make a puzzle”: gives the open schedule a story, a goal and its allowed changes, while a search tries to solve it.
+
+import { useEffect, useMemo, useState, type ReactNode } from 'react';
+import { create } from 'zustand';
+import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
+import { asWork } from '../../../browser/protocol/pending-work.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import type { ScheduleExample } from '../../../schedules/examples.ts';
+import { serialForm } from '../../../schedules/notation/orders.ts';
+import { printSchedule } from '../../../schedules/notation/print-schedule.ts';
+import { MODE_TITLES } from '../../../schedules/pictures/grid-words.ts';
+import { checkPuzzle, type PuzzleCheck } from '../../../schedules/puzzles/judge-puzzle.ts';
+import { fixWords, goalWords, hazardWords } from '../../../schedules/puzzles/puzzle-words.ts';
+import { printHazard, type Puzzle } from '../../../schedules/puzzles/puzzle.ts';
+import {
+  HARM_MAX,
+  STORY_MAX,
+  TITLE_MAX,
+  writePuzzleText,
+  type PuzzleRead,
+} from '../../../schedules/puzzles/read-puzzle.ts';
+import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
+import { MODES } from '../../../sim/mark.ts';
+import { copyPuzzleLink, openPuzzle, savePuzzle } from '../../actions/puzzle-address.ts';
+import { Button } from '../../components/button.tsx';
+import { Ticked } from '../../components/ticked.tsx';
+import { Window } from '../../components/window.tsx';
+import { navigate } from '../../navigation/navigate.ts';
+import { offersTeaching } from '../../navigation/page-meta.ts';
+import { keepPuzzle } from '../../state/library/own-puzzles.ts';
+import { errorText } from '../../views/schedule/use-newest.ts';
+import { hazardsIn, readDraft, type PuzzleRules, type PuzzleTexts } from './maker-draft.ts';
+
+interface Props {
+  readonly plan: RunPlan;
+  /** An example lends its story. */
+  readonly example: ScheduleExample | undefined;
+  readonly onClose: () => void;
+}
+
+/** The form outlasts its dialog, so that a teacher can change the schedule or play the puzzle, and come back. */
+const useDraft = create<{ readonly typed: Partial<PuzzleTexts>; readonly rules: PuzzleRules }>()(
+  () => ({
+    typed: {},
+    rules: { breaksWith: 'wrong', avoid: [], modes: MODES, locks: true, moves: false },
+  }),
+);
+
+/** The search does not depend on the texts, so typing does not start it again. */
+const ANY_TEXTS: PuzzleTexts = { title: 'x', story: 'x', harm: '', roles: [] };
+
+interface Search {
+  readonly of: PuzzleRead;
+  readonly progress?: { readonly tried: number; readonly total: number };
+  readonly found?: PuzzleCheck;
+  readonly error?: string;
+}
+
+function useSearch(of: PuzzleRead): Search {
+  const [search, setSearch] = useState<Search>({ of });
+  useEffect(() => {
+    if (!of.ok) return undefined;
+    const left = new AbortController();
+    const { signal } = left;
+    const report = (news: Omit<Search, 'of'>): void =>
+      void (signal.aborted || setSearch({ of, ...news }));
+    const onProgress = (tried: number, total: number): void =>
+      report({ progress: { tried, total } });
+    asWork('orders', checkPuzzle(of.puzzle, { threads: experimentThreads(), signal, onProgress }))
+      .then((found) => report({ found }))
+      .catch((thrown: unknown) => report({ error: errorText(thrown) }));
+    return () => left.abort();
+  }, [of]);
+  return search.of === of ? search : { of };
+}
+
+function statusOf({ of, progress, found, error }: Search): [words: string, tone?: string] {
+  if (!of.ok) return [of.problem ?? of.reason, 'fault'];
+  if (error !== undefined) return [t('The runs stopped: {problem}', { problem: error }), 'fault'];
+  if (found?.fix)
+    return [
+      paragraph([
+        t('It can be broken and fixed. Here is a fix with the fewest changes.'),
+        fixWords(of.puzzle, found.fix),
+      ]),
+      'commit',
+    ];
+  if (found !== undefined) return [paragraph(found.problems), 'fault'];
+  return [
+    progress === undefined
+      ? t('Searching for an order that breaks it…')
+      : t('It can be broken. Searching for a fix: {tried, number} of {total, number} tried…', progress),
+  ];
+}
+
+const toggled = <Item,>(items: readonly Item[], item: Item): Item[] =>
+  items.includes(item) ? items.filter((each) => each !== item) : [...items, item];
+
+interface CheckProps {
+  readonly words: string;
+  readonly isOn: boolean;
+  /** It is on, and cannot be switched off. */
+  readonly isGiven?: boolean;
+  readonly onToggle: () => void;
+}
+
+const Check = ({ words, isOn, isGiven = false, onToggle }: CheckProps): ReactNode => (
+  <label>
+    <input type="checkbox" checked={isOn || isGiven} disabled={isGiven} onChange={onToggle} />
+    {words}
+  </label>
+);
+
+export function PuzzleMaker({ plan, example, onClose }: Props): ReactNode {
+  const { typed, rules } = useDraft();
+  const texts: PuzzleTexts = {
+    title: example?.title() ?? '',
+    story: example?.story() ?? '',
+    harm: '',
+    roles: example?.roles() ?? [],
+    ...typed,
+  };
+  const search = useSearch(useMemo(() => readDraft(plan, rules, ANY_TEXTS), [plan, rules]));
+  const hasTexts = texts.title.trim() !== '' && texts.story.trim() !== '';
+  const isSolvable = Boolean(search.found?.fix);
+  const [status, tone] = statusOf(search);
+  const type = (change: Partial<PuzzleTexts>): void =>
+    useDraft.setState({ typed: { ...typed, ...change } });
+  const action = (words: string, act: (puzzle: Puzzle) => void, look = ''): ReactNode => {
+    const finish = (): void => {
+      const read = readDraft(plan, rules, texts);
+      if (read.ok && keepPuzzle(writePuzzleText(read.puzzle)).ok) act(read.puzzle);
+    };
+    return (
+      <Button look={look} disabled={!hasTexts || !isSolvable} onClick={finish}>
+        {words}
+      </Button>
+    );
+  };
+  return (
+    <Window
+      open
+      className="puzzle-maker"
+      title={t('Make a puzzle')}
+      about={t('Students get {schedule} in the mode “{mode}”.', {
+        schedule: printSchedule(serialForm(plan.schedule)),
+        mode: MODE_TITLES[plan.mode](),
+      })}
+      closes={t('Close')}
+      onClose={onClose}
+    >
+      <form onSubmit={(event) => event.preventDefault()}>
+        <label className="field">
+          {t('Title')}
+          <input
+            className="input"
+            value={texts.title}
+            maxLength={TITLE_MAX}
+            onChange={({ target }) => type({ title: target.value })}
+          />
+        </label>
+        <label className="field">
+          {t('Story (context: of a puzzle)')}
+          <textarea
+            className="input"
+            rows={2}
+            value={texts.story}
+            maxLength={STORY_MAX}
+            onChange={({ target }) => type({ story: target.value })}
+          />
+        </label>
+        <RuleFields plan={plan} rules={rules}>
+          <label className="field">
+            {t('The same in the story’s words (optional)')}
+            <input
+              className="input"
+              value={texts.harm}
+              maxLength={HARM_MAX}
+              placeholder={t('Money is lost.')}
+              onChange={({ target }) => type({ harm: target.value })}
+            />
+          </label>
+        </RuleFields>
+        <p className="puzzle-maker-status" role="status" data-tone={tone}>
+          <Ticked>
+            {paragraph([
+              status,
+              isSolvable && !hasTexts ? t('It still needs a title and a story.') : null,
+            ])}
+          </Ticked>
+        </p>
+      </form>
+      <div className="dialog-actions">
+        {offersTeaching() &&
+          action(t('Add to an assignment'), () =>
+            navigate({ screen: 'teachers', page: 'assignments' }),
+          )}
+        {action(t('Save as a file'), savePuzzle)}
+        {action(t('Copy a link'), copyPuzzleLink)}
+        {action(t('Play it'), openPuzzle, 'primary')}
+      </div>
+    </Window>
+  );
+}
+
+interface RuleProps {
+  readonly plan: RunPlan;
+  readonly rules: PuzzleRules;
+  /** This field goes beside the choice of what breaks the puzzle. */
+  readonly children: ReactNode;
+}
+
+function RuleFields({ plan, rules, children }: RuleProps): ReactNode {
+  const set = (change: Partial<PuzzleRules>): void =>
+    useDraft.setState({ rules: { ...rules, ...change } });
+  const hazards = hazardsIn(plan.schedule).map((each) => [printHazard(each), each] as const);
+  return (
+    <>
+      <div className="puzzle-maker-pair">
+        <label className="field">
+          {t('An order breaks it if')}
+          <select
+            className="select"
+            value={rules.breaksWith}
+            onChange={({ target }) => set({ breaksWith: target.value })}
+          >
+            {hazards.map(([name, hazard]) => (
+              <option key={name} value={name}>
+                {hazardWords(hazard)}
+              </option>
+            ))}
+          </select>
+        </label>
+        {children}
+      </div>
+      <fieldset>
+        <legend>{t('A fix has to meet these goals')}</legend>
+        {hazards.map(([name, hazard]) => (
+          <Check
+            key={name}
+            words={goalWords(hazard)}
+            isOn={rules.avoid.includes(name)}
+            isGiven={hazard.kind === 'wrong' || name === rules.breaksWith}
+            onToggle={() => set({ avoid: toggled(rules.avoid, name) })}
+          />
+        ))}
+      </fieldset>
+      <fieldset>
+        <legend>{t('Students may choose these modes')}</legend>
+        {MODES.map((mode) => (
+          <Check
+            key={mode}
+            words={MODE_TITLES[mode]()}
+            isOn={rules.modes.includes(mode)}
+            isGiven={mode === plan.mode}
+            onToggle={() => set({ modes: toggled(rules.modes, mode) })}
+          />
+        ))}
+      </fieldset>
+      <fieldset>
+        <legend>{t('Students may change the programs')}</legend>
+        <Check
+          words={t('Lock or unlock a read')}
+          isOn={rules.locks}
+          onToggle={() => set({ locks: !rules.locks })}
+        />
+        <Check
+          words={t('Move a step within its program')}
+          isOn={rules.moves}
+          onToggle={() => set({ moves: !rules.moves })}
+        />
+      </fieldset>
+    </>
+  );
+}

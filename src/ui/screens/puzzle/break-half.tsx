@@ -1,0 +1,133 @@
+// The first half of a puzzle: the student chooses whose step comes next, until the harm is done.
+
+import { useCallback, useEffect, useEffectEvent, useMemo, type ReactNode } from 'react';
+import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import type { Words } from '../../../projections/explanations/narrator/told.ts';
+import type { TurnPicture } from '../../../schedules/pictures/turn-picture.ts';
+import { planOfPuzzle } from '../../../schedules/puzzles/fixes.ts';
+import { breaksPuzzle } from '../../../schedules/puzzles/judge-puzzle.ts';
+import { harmWords, puzzleText } from '../../../schedules/puzzles/puzzle-words.ts';
+import { Button } from '../../components/button.tsx';
+import { Icon } from '../../components/icon.tsx';
+import { FIELDS, isInside, listenToKeys, withCommandKey } from '../../navigation/keys.ts';
+import { ScheduleSheet } from '../../views/schedule/schedule-sheet.tsx';
+import { useNewest } from '../../views/schedule/use-newest.ts';
+import { useTurns, type Turns } from '../../views/schedule/use-turns.ts';
+import {
+  HalfSwitch,
+  Hints,
+  ModeNote,
+  PuzzleHeadline,
+  rolesOf,
+  RunLinks,
+  wordsWithoutRun,
+  type HalfProps,
+} from './half-parts.tsx';
+
+/** A transaction's number gives its next step. */
+function useTurnKeys({ choice, undo }: Turns): void {
+  const onKey = useEffectEvent((event: KeyboardEvent): (() => void) | null => {
+    if (isInside(event, `${FIELDS}, [role=dialog], [role=menu]`) || event.altKey) return null;
+    if (event.ctrlKey || event.metaKey) return event.key === 'z' ? undo : null;
+    const who = choice?.programs.findIndex(
+      ({ txn, state }) => `${txn}` === event.key && state === 'ready',
+    );
+    return who === undefined || who < 0 ? null : () => choice?.give(who);
+  });
+  useEffect(() => listenToKeys('schedule', onKey), []);
+}
+
+/** `isBroken` is null until a whole order has been judged. */
+function wordsOf({ words }: TurnPicture, given: string, isBroken: boolean | null): Words {
+  if (given === '')
+    return {
+      what: words.what,
+      then: t('You are the scheduler. Each click gives one transaction its next step.'),
+    };
+  if (isBroken === null) return words;
+  return {
+    what: isBroken ? t('You broke it.') : t('That order does not break it.'),
+    then: paragraph([words.what, words.then]),
+  };
+}
+
+export function BreakHalf(props: HalfProps): ReactNode {
+  const { puzzle, answer, onAnswer, attempt, change } = props;
+  const plan = useMemo(() => planOfPuzzle(puzzle), [puzzle]);
+  const turns = useTurns(plan, attempt.given);
+  const { given, shown } = turns;
+  useTurnKeys(turns);
+  useEffect(() => change({ given }), [change, given]);
+  const picture = shown?.answer ?? null;
+  const order = picture?.order ?? null;
+  const judge = useCallback(
+    (whole: string) => breaksPuzzle(puzzle, whole, { threads: experimentThreads() }),
+    [puzzle],
+  );
+  const judged = useNewest(order, judge);
+  const isBroken = judged?.ask === order ? judged.answer : null;
+  const keep = useEffectEvent(() => order !== answer.order && onAnswer({ ...answer, order }));
+  useEffect(() => void (isBroken === true && keep()), [isBroken, order]);
+  const error = shown?.error ?? judged?.error;
+  const words =
+    shown === null || picture === null || error
+      ? wordsWithoutRun(error)
+      : wordsOf(picture, shown.ask.given, isBroken);
+  return (
+    <main className="schedule-main puzzle-main" aria-busy={shown?.ask.given !== given}>
+      <div className="schedule-words">
+        <div className="puzzle-brief">
+          <p className="schedule-story">{puzzleText(puzzle, puzzle.story)}</p>
+          <p className="puzzle-goal" data-met={isBroken === true || undefined}>
+            <Icon name={isBroken ? 'check' : 'target'} />
+            <span>
+              <small>{isBroken ? t('You made this happen') : t('Make this happen')}</small>{' '}
+              <b>{harmWords(puzzle)}</b>
+            </span>
+          </p>
+        </div>
+        <PuzzleHeadline words={words} isSolved={isBroken === true} />
+        <div className="schedule-next">
+          {isBroken !== null && (
+            <Button
+              look="primary"
+              onClick={isBroken ? () => change({ half: 'fix' }) : turns.restart}
+            >
+              {isBroken ? t('Now fix it') : t('Try another order')}
+            </Button>
+          )}
+          {isBroken !== true && <Hints {...props} />}
+          {picture !== null && order !== null && (
+            <RunLinks ask={{ plan: { ...plan, schedule: picture.schedule } }} op={picture.words.op} />
+          )}
+        </div>
+      </div>
+      <div className="schedule-head">
+        <HalfSwitch {...props} />
+        <ModeNote mode={plan.mode} />
+        <div className="schedule-modes">
+          <Button
+            look="small"
+            icon="undo"
+            hint={t('Take back the last step')}
+            shortcut={withCommandKey('Z')}
+            aria-disabled={given === ''}
+            onClick={turns.undo}
+          >
+            {t('Undo')}
+          </Button>
+          <Button look="small" icon="restart" aria-disabled={given === ''} onClick={turns.restart}>
+            {t('Start again')}
+          </Button>
+        </div>
+      </div>
+      <ScheduleSheet
+        schedule={picture?.schedule ?? plan.schedule}
+        table={picture?.table}
+        roles={rolesOf(puzzle)}
+        turns={turns.choice}
+      />
+    </main>
+  );
+}

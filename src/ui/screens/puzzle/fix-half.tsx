@@ -1,0 +1,196 @@
+// The second half of a puzzle: each change is tested in every order, and the table shows an order that beats it.
+
+import { useEffect, useEffectEvent, useMemo, useState, type ReactNode } from 'react';
+import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
+import { paragraph, t } from '../../../language/translate.ts';
+import type { Words } from '../../../projections/explanations/narrator/told.ts';
+import { inOrder, orderOf } from '../../../schedules/notation/orders.ts';
+import { ordersTitle } from '../../../schedules/pictures/grid-words.ts';
+import type { RunAsk, RunPicture } from '../../../schedules/pictures/run-picture.ts';
+import { countChanges, unchangedFix } from '../../../schedules/puzzles/fixes.ts';
+import { isOrderOf } from '../../../schedules/puzzles/judge-puzzle.ts';
+import {
+  allowedWords,
+  hazardWords,
+  otherWorkWords,
+  puzzleText,
+} from '../../../schedules/puzzles/puzzle-words.ts';
+import type { Puzzle, PuzzleFix } from '../../../schedules/puzzles/puzzle.ts';
+import type { Way } from '../../actions/lesson/item-list.ts';
+import { Button } from '../../components/button.tsx';
+import { FIELDS, isInside, listenToKeys, withCommandKey } from '../../navigation/keys.ts';
+import { OrderRows, OutcomeLegend } from '../../views/schedule/order-rows.tsx';
+import { ScheduleSheet } from '../../views/schedule/schedule-sheet.tsx';
+import { useNewest } from '../../views/schedule/use-newest.ts';
+import { ModeButtons } from '../schedule/schedule-bars.tsx';
+import { GoalList } from './goal-list.tsx';
+import {
+  HalfSwitch,
+  Hints,
+  ModeNote,
+  PuzzleHeadline,
+  rolesOf,
+  RunLinks,
+  wordsWithoutRun,
+  type HalfProps,
+} from './half-parts.tsx';
+import { ProgramEditor } from './program-editor.tsx';
+import { useFixTest, type FixTest } from './use-fix-test.ts';
+
+const draw = (ask: RunAsk): Promise<RunPicture> => experimentThreads().work('schedulePicture', ask);
+
+/** `run` explains the `order` in the table, once that has been drawn. */
+function wordsOf(puzzle: Puzzle, test: FixTest, order: string, run: Words | undefined): Words {
+  const about = run ? paragraph([run.what, run.then]) : null;
+  if (test.error !== null) return wordsWithoutRun(test.error);
+  if (test.isFixed) return { what: t('You fixed it.'), then: about };
+  if (test.doesWork === false)
+    return { what: t('That changes what the programs do.'), then: otherWorkWords() };
+  if (test.beatenBy === undefined) return { what: t('Trying every order…'), then: about };
+  const missed = test.goals.find(({ missedBy }) => missedBy.includes(order))?.hazard;
+  if (missed === undefined) return { what: t('This order is fine, but others are not.'), then: about };
+  if (countChanges(puzzle, test.fix) === 0)
+    return { what: t('Make every order safe.'), then: allowedWords(puzzle) };
+  // A run's own words are about its worst outcome, which need not be the wait that this goal forbids.
+  const isExplained = missed.kind !== 'wait' || test.results.get(order)?.outcome === 'waited';
+  return {
+    what: t('This order beats your fix.'),
+    then: paragraph([isExplained ? null : hazardWords(missed), about]),
+  };
+}
+
+/** Changes the fix, and takes changes back. */
+function useEdits({ attempt: { fix }, change }: HalfProps): {
+  readonly edit: (next: PuzzleFix) => void;
+  readonly undo: (() => void) | undefined;
+} {
+  const [earlier, setEarlier] = useState<readonly PuzzleFix[]>([]);
+  const last = earlier.at(-1);
+  const undo =
+    last &&
+    ((): void => {
+      setEarlier(earlier.slice(0, -1));
+      change({ fix: last });
+    });
+  const onKey = useEffectEvent((event: KeyboardEvent) =>
+    event.key === 'z' && (event.ctrlKey || event.metaKey) && !isInside(event, FIELDS)
+      ? (undo ?? null)
+      : null,
+  );
+  useEffect(() => listenToKeys('schedule', onKey), []);
+  const edit = (next: PuzzleFix): void => {
+    if (JSON.stringify(next) === JSON.stringify(fix)) return;
+    setEarlier([...earlier, fix]);
+    change({ fix: next });
+  };
+  return { edit, undo };
+}
+
+export function FixHalf(props: HalfProps & { readonly onward: Way | undefined }): ReactNode {
+  const { puzzle, answer, onAnswer, attempt, onward } = props;
+  const { fix } = attempt;
+  const { modes } = puzzle.allowed;
+  const own = isOrderOf(puzzle, answer.order) ? answer.order : orderOf(puzzle.schedule);
+  const test = useFixTest(puzzle, fix, own);
+  const { plan, isFixed } = test;
+  const { edit, undo } = useEdits(props);
+  const [picked, setPicked] = useState<{ readonly fix: PuzzleFix; readonly order: string }>();
+  const open = (order: string): void => setPicked({ fix, order });
+  const order = picked?.fix === fix ? picked.order : (test.beatenBy ?? own);
+  const ask = useMemo(
+    (): RunAsk => ({ plan: { ...plan, schedule: inOrder(plan.schedule, order) } }),
+    [plan, order],
+  );
+  const shown = useNewest(ask, draw);
+  const picture = shown?.answer ?? undefined;
+  const isDrawn = shown?.ask === ask;
+  const keep = useEffectEvent(
+    () => JSON.stringify(fix) !== JSON.stringify(answer.fix) && onAnswer({ ...answer, fix }),
+  );
+  useEffect(() => void (isFixed && keep()), [isFixed]);
+  const words = shown?.error
+    ? wordsWithoutRun(shown.error)
+    : wordsOf(puzzle, test, order, isDrawn ? picture?.words : undefined);
+  return (
+    <main className="schedule-main puzzle-main" data-half="fix" aria-busy={!isDrawn}>
+      <div className="schedule-words">
+        <div className="puzzle-brief">
+          {!isFixed && <p className="schedule-story">{puzzleText(puzzle, puzzle.story)}</p>}
+          <GoalList test={test} order={order} onOpen={open} />
+        </div>
+        <PuzzleHeadline words={words} isSolved={isFixed} />
+        <div className="schedule-next">
+          {isFixed && puzzle.afterword !== null && (
+            <p className="schedule-story puzzle-afterword">{puzzleText(puzzle, puzzle.afterword)}</p>
+          )}
+          {answer.fix !== null && onward && (
+            <Button look={isFixed ? 'primary' : ''} onClick={onward.go}>
+              {onward.words}
+            </Button>
+          )}
+          {!isFixed && <Hints {...props} />}
+          {isDrawn && picture && <RunLinks ask={ask} op={picture.words.op} />}
+        </div>
+      </div>
+      <div className="schedule-head">
+        <HalfSwitch {...props} />
+        {modes.length > 1 ? (
+          <ModeButtons mode={fix.mode} modes={modes} onChoose={(mode) => edit({ ...fix, mode })} />
+        ) : (
+          <ModeNote mode={fix.mode} />
+        )}
+        <div className="schedule-modes">
+          <Button
+            look="bare small"
+            icon="undo"
+            hint={t('Undo')}
+            shortcut={withCommandKey('Z')}
+            aria-disabled={undo === undefined}
+            onClick={undo}
+          />
+          <Button
+            look="bare small"
+            icon="restart"
+            hint={t('Start again')}
+            aria-disabled={countChanges(puzzle, fix) === 0}
+            onClick={() => edit(unchangedFix(puzzle))}
+          />
+        </div>
+      </div>
+      {(puzzle.allowed.locks || puzzle.allowed.moves) && (
+        <ProgramEditor puzzle={puzzle} fix={fix} schedule={plan.schedule} onChange={edit} />
+      )}
+      <ScheduleSheet
+        schedule={(shown?.ask ?? ask).plan.schedule}
+        table={picture?.table}
+        roles={rolesOf(puzzle)}
+      />
+      <OrderSquaresOfFix test={test} ask={ask} onOpen={open} />
+    </main>
+  );
+}
+
+interface SquaresProps {
+  readonly test: FixTest;
+  readonly ask: RunAsk;
+  readonly onOpen: (order: string) => void;
+}
+
+function OrderSquaresOfFix({ test, ask, onOpen }: SquaresProps): ReactNode {
+  const { list, results, error, fix } = test;
+  const modes = [fix.mode];
+  const rows = { [fix.mode]: list.orders.map((order) => results.get(order)?.outcome) };
+  return (
+    <section className="squares" aria-label={t('Other runs')}>
+      <div className="squares-head">
+        <b>{ordersTitle(list)}</b>
+        <OutcomeLegend />
+      </div>
+      <OrderRows
+        plan={ask.plan}
+        orders={{ list, rows, error, modes, offered: modes, ask: () => undefined }}
+        onOpen={(_, order) => onOpen(order)}
+      />
+    </section>
+  );
+}

@@ -1,0 +1,65 @@
+// A fix's goals, each checked off once every order has met it.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import { goalWords } from '../../../schedules/puzzles/puzzle-words.ts';
+import { printHazard } from '../../../schedules/puzzles/puzzle.ts';
+import { Button } from '../../components/button.tsx';
+import { Icon } from '../../components/icon.tsx';
+import type { FixTest } from './use-fix-test.ts';
+
+interface Props {
+  readonly test: FixTest;
+  /** The order in the table. */
+  readonly order: string;
+  readonly onOpen: (order: string) => void;
+}
+
+export function GoalList({ test, order, onOpen }: Props): ReactNode {
+  const openNext = (orders: readonly string[]): void => {
+    const sorted = orders.toSorted();
+    onOpen(sorted.find((each) => each > order) ?? sorted[0] ?? order);
+  };
+  return (
+    <ul className="puzzle-goals" aria-label={t('Goals')}>
+      {test.goals.map(({ hazard, missedBy }) => (
+        <Goal
+          key={printHazard(hazard)}
+          words={goalWords(hazard)}
+          isMet={missedBy.length > 0 ? false : test.isDone || null}
+        >
+          {missedBy.length > 0 && (
+            <Button
+              look="text"
+              hint={t('Show the next of these orders')}
+              onClick={() => openNext(missedBy)}
+            >
+              {t('{count, plural, one {# order misses this} other {# orders miss this}}', {
+                count: missedBy.length,
+              })}
+            </Button>
+          )}
+        </Goal>
+      ))}
+      {test.doesWork === false && <Goal words={t('The work stays the same')} isMet={false} />}
+    </ul>
+  );
+}
+
+interface GoalProps {
+  readonly words: string;
+  /** It is null while that is not known. */
+  readonly isMet: boolean | null;
+  readonly children?: ReactNode;
+}
+
+const Goal = ({ words, isMet, children }: GoalProps): ReactNode => (
+  <li data-met={isMet ?? undefined}>
+    <Icon name={isMet === null ? 'clock' : isMet ? 'check' : 'close'} />
+    <span>{words}</span>{' '}
+    <span className="unseen">
+      {isMet === null ? t('being tested') : isMet ? t('met (context: a goal)') : t('not met')}
+    </span>{' '}
+    {children}
+  </li>
+);

@@ -1,0 +1,141 @@
+// What both halves of a puzzle show: the switch between them, the headline, the hints and the ways into the cluster.
+
+import type { ReactNode } from 'react';
+import { t } from '../../../language/translate.ts';
+import type { Words } from '../../../projections/explanations/narrator/told.ts';
+import { MODE_WORDS } from '../../../projections/pictures/steps/step-words.ts';
+import { txnsOf } from '../../../schedules/notation/schedule.ts';
+import { MODE_TITLES } from '../../../schedules/pictures/grid-words.ts';
+import type { RunAsk } from '../../../schedules/pictures/run-picture.ts';
+import { puzzleText } from '../../../schedules/puzzles/puzzle-words.ts';
+import type { Puzzle, PuzzleAnswer, PuzzleHalf } from '../../../schedules/puzzles/puzzle.ts';
+import type { Mode } from '../../../sim/mark.ts';
+import { Button } from '../../components/button.tsx';
+import { Phrased } from '../../components/phrased.tsx';
+import { Ticked } from '../../components/ticked.tsx';
+import { useRoute } from '../../navigation/navigate.ts';
+import { watchSchedule } from '../schedule/leave-schedule.ts';
+import type { ChangeAttempt, PuzzleAttempt } from './use-attempt.ts';
+
+export interface HalfProps {
+  readonly puzzle: Puzzle;
+  readonly answer: PuzzleAnswer;
+  readonly onAnswer: (answer: PuzzleAnswer) => void;
+  readonly attempt: PuzzleAttempt;
+  readonly change: ChangeAttempt;
+}
+
+/** The table looks a role up by its transaction's number. */
+export function rolesOf(puzzle: Puzzle): string[] {
+  const roles: string[] = [];
+  for (const [who, txn] of txnsOf(puzzle.schedule).entries())
+    roles[txn - 1] = puzzleText(puzzle, puzzle.roles[who] ?? '');
+  return roles;
+}
+
+/** The second half shows a breaking order, so it opens only once the student has found one. */
+export function HalfSwitch({ answer, attempt, change }: HalfProps): ReactNode {
+  const isClosed = answer.order === null;
+  const button = (half: PuzzleHalf, words: string, isSolved: boolean): ReactNode => {
+    const isLocked = half === 'fix' && isClosed;
+    return (
+      <Button
+        look="small"
+        icon={isSolved ? 'check' : isLocked ? 'lock' : undefined}
+        hint={isLocked ? t('Break it first') : undefined}
+        aria-description={isSolved ? t('Solved') : undefined}
+        aria-pressed={attempt.half === half}
+        aria-disabled={isLocked}
+        onClick={() => isLocked || change({ half })}
+      >
+        {words}
+      </Button>
+    );
+  };
+  return (
+    <div className="schedule-modes puzzle-halves" role="group" aria-label={t('Puzzle')}>
+      {button('break', t('1. Break it'), !isClosed)}
+      {button('fix', t('2. Fix it'), answer.fix !== null)}
+    </div>
+  );
+}
+
+export const ModeNote = ({ mode }: { readonly mode: Mode }): ReactNode => (
+  <p className="puzzle-mode">
+    <b>{MODE_TITLES[mode]()}</b> {MODE_WORDS[mode]()[1]}
+  </p>
+);
+
+interface HeadlineProps {
+  readonly words: Words;
+  readonly isSolved: boolean;
+}
+
+export const PuzzleHeadline = ({ words, isSolved }: HeadlineProps): ReactNode => (
+  <div className="schedule-headline puzzle-headline" data-solved={isSolved || undefined}>
+    <div aria-live="polite">
+      <h1>
+        <Phrased text={words.what} />
+      </h1>
+      {words.then && (
+        <p>
+          <Ticked>{words.then}</Ticked>
+        </p>
+      )}
+    </div>
+  </div>
+);
+
+export function Hints({ puzzle, attempt: { half, hints }, change }: HalfProps): ReactNode {
+  const all = puzzle.hints[half];
+  const open = all.slice(0, hints[half]);
+  if (all.length === 0) return null;
+  return (
+    <div className="puzzle-hints">
+      <div aria-live="polite">
+        {open.map((hint, place) => (
+          <p key={place} className="schedule-story" data-tone="cloth">
+            {puzzleText(puzzle, hint)}
+          </p>
+        ))}
+      </div>
+      <div className="headline-links">
+        <Button
+          look="text"
+          onClick={() =>
+            change({ hints: { ...hints, [half]: (open.length + 1) % (all.length + 1) } })
+          }
+        >
+          {open.length === all.length
+            ? t('Hide the hints')
+            : open.length === 0
+              ? t('Show a hint')
+              : t('Show another hint')}
+        </Button>
+      </div>
+    </div>
+  );
+}
+
+/** An assignment's task stays on its own screen. */
+export function RunLinks({ ask, op }: { readonly ask: RunAsk; readonly op: number | null }): ReactNode {
+  const isOwnPage = useRoute(({ screen }) => screen === 'puzzle');
+  if (!isOwnPage) return null;
+  return (
+    <div className="headline-links">
+      {op !== null && (
+        <Button look="text" onClick={() => void watchSchedule(ask, { op, shows: 'why' })}>
+          {t('Why?')}
+        </Button>
+      )}
+      <Button look="text" onClick={() => void watchSchedule(ask)}>
+        {t('Watch this run in the cluster')}
+      </Button>
+    </div>
+  );
+}
+
+export const wordsWithoutRun = (error: string | null | undefined): Words =>
+  error
+    ? { what: t('Loom could not run this schedule.'), then: error }
+    : { what: t('The cluster is starting.'), then: null };

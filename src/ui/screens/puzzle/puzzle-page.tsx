@@ -1,0 +1,155 @@
+// The page at a puzzle's address. It keeps the visitor's answer in this browser, and leads on to the next puzzle.
+
+import { useEffect, useState, type ReactNode } from 'react';
+import * as v from 'valibot';
+import { t } from '../../../language/translate.ts';
+import { placeOf, puzzleProgressId } from '../../../lessons/road.ts';
+import { PUZZLES } from '../../../schedules/puzzles/built-in.ts';
+import { puzzleTitle } from '../../../schedules/puzzles/puzzle-words.ts';
+import {
+  NO_ANSWER,
+  PuzzleAnswerSchema,
+  type Puzzle,
+  type PuzzleAnswer,
+} from '../../../schedules/puzzles/puzzle.ts';
+import { listOf, wayTo, type Way } from '../../actions/lesson/item-list.ts';
+import {
+  copyPuzzleLink,
+  openPuzzle,
+  puzzleAt,
+  savePuzzle,
+  type FoundPuzzle,
+} from '../../actions/puzzle-address.ts';
+import { Button } from '../../components/button.tsx';
+import { Menu, MenuItem, MenuLine } from '../../components/menu.tsx';
+import { Ticked } from '../../components/ticked.tsx';
+import { useScreenKind } from '../../components/use-size.ts';
+import { navigate, openList } from '../../navigation/navigate.ts';
+import { recall, remember } from '../../platform/memory.ts';
+import { notePuzzle, useProgress } from '../../state/library/progress.ts';
+import { LearnBar } from '../bars/learn-bar.tsx';
+import { PuzzleScreen } from './puzzle-screen.tsx';
+import { storageNameOf } from './use-attempt.ts';
+
+const toCourse = (): Way => ({ words: t('Course'), go: openList });
+
+export function PuzzlePage({ source }: { readonly source: string }): ReactNode {
+  const [found, setFound] = useState<FoundPuzzle | null>(null);
+  useEffect(() => void puzzleAt(source).then(setFound), [source]);
+  if (found === null) return null;
+  if (found.ok) return <OpenPuzzle puzzle={found.puzzle} />;
+  return (
+    <div className="plot-screen">
+      <LearnBar back={toCourse()} title={t('Puzzle')} />
+      <main className="schedule-main">
+        <div className="schedule-words">
+          <div className="schedule-headline">
+            <h1>{t('Loom could not open this puzzle.')}</h1>
+            <p>
+              <Ticked>{found.reason}</Ticked>
+            </p>
+          </div>
+          <div className="schedule-next">
+            <Button look="primary" onClick={() => navigate({ screen: 'puzzle', source: '' })}>
+              {t('Open the first puzzle')}
+            </Button>
+          </div>
+        </div>
+      </main>
+    </div>
+  );
+}
+
+function wayAfter(place: number): Way {
+  const next = PUZZLES[place + 1];
+  if (place < 0) return wayTo(t('Try Loom’s own puzzles'), { screen: 'puzzle', source: '' });
+  return next === undefined
+    ? wayTo(t('Back to the course'), { screen: 'course' })
+    : { words: t('Next puzzle'), go: () => openPuzzle(next) };
+}
+
+function OpenPuzzle({ puzzle }: { readonly puzzle: Puzzle }): ReactNode {
+  const key = `puzzle-answer.${storageNameOf(puzzle)}`;
+  const [answer, setAnswer] = useState(() =>
+    v.parse(v.fallback(PuzzleAnswerSchema, NO_ANSWER), recall('localStorage', key)),
+  );
+  const place = PUZZLES.indexOf(puzzle);
+  const onRoad = place < 0 ? null : placeOf(puzzle.id, 'puzzle');
+  const keep = (newer: PuzzleAnswer): void => {
+    setAnswer(newer);
+    remember('localStorage', key, newer);
+    if (place >= 0) notePuzzle(puzzleProgressId(puzzle.id), newer.fix !== null);
+  };
+  return (
+    <PuzzleScreen
+      puzzle={puzzle}
+      answer={answer}
+      onAnswer={keep}
+      back={onRoad === null ? toCourse() : listOf(onRoad, { screen: 'puzzle' })}
+      onward={wayAfter(place)}
+      group={
+        place < 0
+          ? t('Puzzle')
+          : t('Puzzle {number} of {count}', { number: place + 1, count: PUZZLES.length })
+      }
+    >
+      <PuzzleMenus puzzle={puzzle} />
+    </PuzzleScreen>
+  );
+}
+
+/** A phone has room for only one menu. */
+function PuzzleMenus({ puzzle }: { readonly puzzle: Puzzle }): ReactNode {
+  const { phone } = useScreenKind();
+  const { lessons } = useProgress();
+  const sharing = (
+    <>
+      <MenuItem icon="link" onSelect={() => copyPuzzleLink(puzzle)}>
+        {t('Copy a link')}
+      </MenuItem>
+      <MenuItem icon="download" onSelect={() => savePuzzle(puzzle)}>
+        {t('Save as a file')}
+      </MenuItem>
+    </>
+  );
+  return (
+    <>
+      <Menu
+        align="end"
+        opener={
+          <Button look={phone ? 'bare' : 'plain'} icon="list" aria-label={t('Puzzles')}>
+            {!phone && t('Puzzles')}
+          </Button>
+        }
+      >
+        {PUZZLES.map((each) => {
+          const isSolved = lessons[puzzleProgressId(each.id)]?.done === true;
+          return (
+            <MenuItem
+              key={each.id}
+              icon={isSolved ? 'check' : 'target'}
+              aside={isSolved ? t('Solved') : ''}
+              onSelect={() => openPuzzle(each)}
+            >
+              {puzzleTitle(each)}
+            </MenuItem>
+          );
+        })}
+        {phone && <MenuLine />}
+        {phone && sharing}
+      </Menu>
+      {!phone && (
+        <Menu
+          align="end"
+          opener={
+            <Button look="plain" icon="upload">
+              {t('Share')}
+            </Button>
+          }
+        >
+          {sharing}
+        </Menu>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,85 @@
+// Runs every order of a fix on the page's threads. Another fix, or leaving the screen, cancels the work.
+
+import { useEffect, useMemo, useState } from 'react';
+import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
+import { asWork } from '../../../browser/protocol/pending-work.ts';
+import { listOrders, type OrderList } from '../../../schedules/notation/orders.ts';
+import { planOfPuzzle } from '../../../schedules/puzzles/fixes.ts';
+import { keepsWork } from '../../../schedules/puzzles/judge-puzzle.ts';
+import {
+  goalsOf,
+  happensIn,
+  type Hazard,
+  type Puzzle,
+  type PuzzleFix,
+} from '../../../schedules/puzzles/puzzle.ts';
+import { runEveryOrder } from '../../../schedules/run-many.ts';
+import type { OrderResult } from '../../../schedules/runs/play-orders.ts';
+import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
+import { errorText } from '../../views/schedule/use-newest.ts';
+
+interface Found {
+  readonly fix: PuzzleFix;
+  /** They are in the order in which they arrived. */
+  readonly results: ReadonlyMap<string, OrderResult>;
+  /** It is null until the programs have run one after the other. */
+  readonly doesWork: boolean | null;
+  readonly error: string | null;
+}
+
+export interface FixTest extends Found {
+  readonly plan: RunPlan;
+  readonly list: OrderList;
+  readonly isDone: boolean;
+  /** Each goal, with the orders that miss it so far. */
+  readonly goals: readonly { readonly hazard: Hazard; readonly missedBy: readonly string[] }[];
+  /** The first order that was found to miss a goal. */
+  readonly beatenBy: string | undefined;
+  readonly isFixed: boolean;
+}
+
+const nothingFor = (fix: PuzzleFix): Found => ({
+  fix,
+  results: new Map(),
+  doesWork: null,
+  error: null,
+});
+
+/** The student's own breaking order runs `first`, so that it is the one shown for as long as it beats the fix. */
+export function useFixTest(puzzle: Puzzle, fix: PuzzleFix, first: string): FixTest {
+  const plan = useMemo(() => planOfPuzzle(puzzle, fix), [puzzle, fix]);
+  const list = useMemo(() => listOrders(puzzle.schedule), [puzzle]);
+  const [newest, setNewest] = useState(() => nothingFor(fix));
+  useEffect(() => {
+    const left = new AbortController();
+    const options = { threads: experimentThreads(), signal: left.signal };
+    let sum = nothingFor(fix);
+    const add = (more: Partial<Found>): void => {
+      sum = { ...sum, ...more };
+      if (!left.signal.aborted) setNewest(sum);
+    };
+    const run = (orders: readonly string[]): Promise<void> =>
+      runEveryOrder(plan, orders, {
+        ...options,
+        onResult: (order, result) => add({ results: new Map(sum.results).set(order, result) }),
+      });
+    const test = async (): Promise<void> => {
+      await run([first]);
+      if (!left.signal.aborted) add({ doesWork: await keepsWork(puzzle, fix, options) });
+      await run(list.orders.filter((order) => order !== first));
+    };
+    asWork('orders', test()).catch((thrown: unknown) => add({ error: errorText(thrown) }));
+    return () => left.abort();
+  }, [puzzle, fix, plan, list, first]);
+  const found = newest.fix === fix ? newest : nothingFor(fix);
+  const arrived = [...found.results];
+  const goals = goalsOf(puzzle).map((hazard) => ({
+    hazard,
+    missedBy: arrived.flatMap(([order, result]) => (happensIn(result, hazard) ? order : [])),
+  }));
+  const [beatenBy] =
+    arrived.find(([, result]) => goals.some(({ hazard }) => happensIn(result, hazard))) ?? [];
+  const isDone = found.results.size === list.orders.length && found.doesWork !== null;
+  const isFixed = isDone && beatenBy === undefined && found.doesWork === true;
+  return { ...found, plan, list, isDone, goals, beatenBy, isFixed };
+}

@@ -1,0 +1,12 @@
+// Stops the visitor's own cluster, which would run on unseen and take processor time from a schedule's runs.
+
+import { useEffect } from 'react';
+import { useLive, useSessionState } from '../../state/cluster/live.ts';
+
+export function useStoppedCluster(): void {
+  const { session } = useLive();
+  const { playing, playground } = useSessionState();
+  useEffect(() => {
+    if (playing && !playground) session.stop();
+  }, [session, playing, playground]);
+}
