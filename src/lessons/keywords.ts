@@ -122,10 +122,20 @@ const EXPERIMENTS: ById = {
   bank: () => t('bank, transfer, two-phase commit, 2PC'),
 };
 
+const PUZZLES: ById = {
+  'lost-deposit': () => t('lost update, race condition, isolation level, game'),
+  'last-seat': () => t('lost update, SELECT FOR UPDATE, check then act, overselling'),
+  'quiet-audit': () => t('read skew, non-repeatable read, read-only transaction'),
+  'crossed-transfers': () => t('deadlock, lock ordering'),
+  'on-call': () => t('write skew, doctors, SELECT FOR UPDATE'),
+  'double-booking': () => t('phantom, gap lock, predicate lock, materializing conflicts'),
+};
+
 export const KEYWORDS: Readonly<Record<Family, ById>> = {
   scene: SCENES,
   rule: RULES,
   experiment: EXPERIMENTS,
+  puzzle: PUZZLES,
 };
 
 /** The terms are separated by commas. */

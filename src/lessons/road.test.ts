@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { builtInExercises } from '../exercises/catalog.ts';
+import { PUZZLES } from '../schedules/puzzles/built-in.ts';
 import { BUILT_IN, SCENE_GROUPS } from './catalogue.ts';
 import { EXPERIMENT_SOURCES } from './experiments/sources.ts';
 import { KEYWORDS, keywordsOf } from './keywords.ts';
@@ -22,7 +23,7 @@ import { taskAt } from './tasks.ts';
 const idsOf = (family: Family): string[] =>
   ITEMS.filter((item) => familyOf(item) === family).map(({ id }) => id);
 
-test('every built-in scene, rule and experiment appears exactly once, and the lists have the road’s order', () => {
+test('every built-in scene, rule, experiment and puzzle appears exactly once, and the lists have the road’s order', () => {
   const scenes = idsOf('scene');
   expect(new Set(scenes).size).toBe(scenes.length);
   expect(BUILT_IN.map(({ id }) => id)).toEqual(scenes);
@@ -33,6 +34,7 @@ test('every built-in scene, rule and experiment appears exactly once, and the li
   expect(idsOf('rule').toSorted()).toEqual(rules.toSorted());
   expect(LIBRARY.rules.map(({ id }) => id)).toEqual(idsOf('rule'));
   expect(idsOf('experiment')).toEqual([...EXPERIMENT_SOURCES.map(({ id }) => id), 'bank']);
+  expect(idsOf('puzzle')).toEqual(PUZZLES.map(({ id }) => id));
 });
 
 test('fourteen stops are numbered in order, and each asks a question', () => {

@@ -4,7 +4,14 @@
 import { t } from '../language/translate.ts';
 
 /** The kinds under “Go deeper”, in their order there. */
-export const DEEPER_KINDS = ['lesson', 'experiment', 'rule', 'challenge', 'story'] as const;
+export const DEEPER_KINDS = [
+  'puzzle',
+  'lesson',
+  'experiment',
+  'rule',
+  'challenge',
+  'story',
+] as const;
 
 export type DeeperKind = (typeof DEEPER_KINDS)[number];
 
@@ -119,6 +126,14 @@ export const CHAPTERS: readonly Chapter[] = [
     about: () => t('Each transaction reads its own snapshot.'),
     stops: ['versions-seek', 'txn-same-key'],
     deeper: {
+      puzzle: [
+        'lost-deposit',
+        'last-seat',
+        'quiet-audit',
+        'crossed-transfers',
+        'on-call',
+        'double-booking',
+      ],
       lesson: [
         'txn-timestamps',
         'txn-reader',
@@ -210,11 +225,11 @@ export const ROAD: readonly ItemPlace[] = ITEMS.filter(
   (item) => item.stop !== null || isBookend(item),
 );
 
-/** Scenes, rules and experiments each have names of their own. */
-export type Family = 'scene' | 'rule' | 'experiment';
+/** Scenes, rules, experiments and puzzles each have names of their own. */
+export type Family = 'scene' | 'rule' | 'experiment' | 'puzzle';
 
 export const familyOf = ({ kind }: ItemPlace): Family =>
-  kind === 'rule' || kind === 'experiment' ? kind : 'scene';
+  kind === 'rule' || kind === 'experiment' || kind === 'puzzle' ? kind : 'scene';
 
 /** Null for an item that does not come with Loom, such as a teacher's own lesson. */
 export const placeOf = (id: string, family: Family = 'scene'): ItemPlace | null =>
@@ -223,7 +238,10 @@ export const placeOf = (id: string, family: Family = 'scene'): ItemPlace | null 
 /** An experiment's progress is stored like a lesson's, under a name that no lesson can have. */
 export const experimentProgressId = (id: string): string => `experiment:${id}`;
 
+export const puzzleProgressId = (id: string): string => `puzzle:${id}`;
+
 const KIND_NAMES: Readonly<Record<ItemKind, () => string>> = {
+  puzzle: () => t('Puzzle'),
   lesson: () => t('Lesson'),
   experiment: () => t('Experiment'),
   rule: () => t('Write the rule'),

@@ -15,6 +15,8 @@ export function taskAt(place: ItemPlace): Task | null {
       const read = experiment && experimentTask(experiment, false);
       return read?.ok ? read.task : null;
     }
+    case 'puzzle':
+      return null;
     case 'scene': {
       const scene = LIBRARY.revisions(place.id).at(-1);
       if (scene === undefined) return null;

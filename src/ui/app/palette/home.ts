@@ -14,7 +14,7 @@ export interface Around {
 export function homeOf(route: Route, { hasCluster, isChallenge }: Around): Home {
   const { screen, present } = route;
   if (screen === 'course' || screen === 'operators' || screen === 'teachers') return 'page';
-  if (screen === 'schedule' && present !== true) return 'page';
+  if (screen === 'puzzle' || (screen === 'schedule' && present !== true)) return 'page';
   if (!hasCluster || kindOf(route) === 'page' || (present === true && !isChallenge)) return null;
   if (isOnBench(route)) return 'bench';
   // A challenge, a task and the editor have controls of their own, which a stray key must not take away.

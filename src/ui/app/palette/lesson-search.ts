@@ -1,4 +1,4 @@
-// Finds lessons, challenges, stories, drills, experiments, rule exercises and classic schedules by any word in them.
+// Finds lessons, challenges, stories, drills, experiments, rule exercises, puzzles and classic schedules by any word in them.
 
 import { findExercise } from '../../../exercises/catalog.ts';
 import type { Exercise } from '../../../exercises/exercise.ts';
@@ -15,7 +15,7 @@ import {
 import type { Scene, SceneSource } from '../../../scenes/scene-format.ts';
 import { sceneText, sceneTitle } from '../../../scenes/scene-words.ts';
 import { SCHEDULE_EXAMPLES, type ScheduleExample } from '../../../schedules/examples.ts';
-import { experimentOf, sceneOf, titleOf } from '../../screens/course/items.ts';
+import { experimentOf, puzzleOf, sceneOf, titleOf } from '../../screens/course/items.ts';
 import type { Searchable } from '../search/text-search.ts';
 
 export interface Lesson extends Searchable {
@@ -68,6 +68,12 @@ const exerciseWords = ({ title, intro, prompt, facts, hints, mistakes }: Exercis
 function wordsAt(place: ItemPlace): Words {
   const scene = sceneOf(place);
   if (scene !== null) return sceneWords(scene);
+  const puzzle = puzzleOf(place);
+  if (puzzle !== null) {
+    const texts = [puzzle.story, puzzle.harm, puzzle.afterword];
+    const text = paragraph(texts.map((each) => ownedText('puzzle', place.id, each)));
+    return { title: titleOf(place), text };
+  }
   const exercise = familyOf(place) === 'rule' ? findExercise(place.id) : null;
   return exercise === null
     ? {

@@ -61,6 +61,7 @@ const ICONS: Readonly<Record<Lesson['kind'], IconName>> = {
   opening: 'kill',
   closing: 'flag',
   drill: 'disk',
+  puzzle: 'lock',
   schedule: 'lock',
 };
 

@@ -18,6 +18,11 @@ export const deeperIn = (chapter: Chapter): ItemPlace[] =>
 
 const HEADS: Readonly<Record<DeeperKind, () => { icon: IconName; title: string; about: string }>> =
   {
+    puzzle: () => ({
+      icon: 'lock',
+      title: t('Puzzles'),
+      about: t('You are the scheduler. Break it, then fix it.'),
+    }),
     lesson: () => ({
       icon: 'book',
       title: t('Lessons'),
@@ -46,6 +51,7 @@ const HEADS: Readonly<Record<DeeperKind, () => { icon: IconName; title: string; 
   };
 
 const COLUMNS: readonly (readonly DeeperKind[])[] = [
+  ['puzzle'],
   ['lesson'],
   ['experiment', 'rule'],
   ['challenge', 'story'],

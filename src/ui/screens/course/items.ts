@@ -9,12 +9,13 @@ import { EXPERIMENT_SOURCES } from '../../../lessons/experiments/sources.ts';
 import { familyOf, isBookend, ITEMS, type ItemPlace } from '../../../lessons/road.ts';
 import type { SceneSource } from '../../../scenes/scene-format.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
+import { PUZZLE_FILES } from '../../../schedules/puzzles/built-in-files.ts';
 
 export const STOPS: readonly ItemPlace[] = ITEMS.filter(({ stop }) => stop !== null);
 
 export const DRILLS: readonly ItemPlace[] = ITEMS.filter(({ kind }) => kind === 'drill');
 
-/** Rules and experiments have no scene. */
+/** Rules, experiments and puzzles have no scene. */
 export const sceneOf = (place: ItemPlace): SceneSource | null =>
   familyOf(place) === 'scene' ? (BUILT_IN.find(({ id }) => id === place.id) ?? null) : null;
 
@@ -22,12 +23,17 @@ export const sceneOf = (place: ItemPlace): SceneSource | null =>
 export const experimentOf = ({ id, kind }: ItemPlace): { readonly title: string } | null =>
   EXPERIMENT_SOURCES.find((each) => kind === 'experiment' && each.id === id) ?? null;
 
+export const puzzleOf = ({ id, kind }: ItemPlace): (typeof PUZZLE_FILES)[number] | null =>
+  PUZZLE_FILES.find((each) => kind === 'puzzle' && each.id === id) ?? null;
+
 export function titleOf(place: ItemPlace): string {
   switch (familyOf(place)) {
     case 'scene':
       return sceneTitle(must(sceneOf(place), 'a scene of the road'));
     case 'rule':
       return must(findExercise(place.id), 'a rule of the road').title;
+    case 'puzzle':
+      return ownedText('puzzle', place.id, must(puzzleOf(place), 'a puzzle of the road').title);
     case 'experiment': {
       const experiment = experimentOf(place);
       return experiment === null

@@ -2,7 +2,13 @@
 
 import { t } from '../../../language/translate.ts';
 import { answerKeysOf } from '../../../lessons/answer-keys.ts';
-import { bookendId, experimentProgressId, ROAD, type ItemPlace } from '../../../lessons/road.ts';
+import {
+  bookendId,
+  experimentProgressId,
+  puzzleProgressId,
+  ROAD,
+  type ItemPlace,
+} from '../../../lessons/road.ts';
 import type { RuleWork } from '../../state/library/rule-work.ts';
 import type { Progress } from '../../state/library/progress.ts';
 import { minutesOf, sceneOf, STOPS } from './items.ts';
@@ -34,6 +40,8 @@ export function markOf(place: ItemPlace, { progress, rules }: Earned): Mark {
     return solved === null ? { kind: 'open', tries } : { kind: 'solved', actions: null };
   }
   if (kind === 'experiment') return experimentMark(experimentProgressId(id), progress);
+  if (kind === 'puzzle')
+    return progress.lessons[puzzleProgressId(id)]?.done ? { kind: 'solved', actions: null } : OPEN;
   const scene = sceneOf(place);
   if (scene === null) return OPEN;
   if (scene.challenge !== undefined) {
@@ -124,6 +132,8 @@ export function noteOf(place: ItemPlace, earned: Earned): string {
 
 function openNote(place: ItemPlace, tries: number, earned: Earned): string {
   if (tries > 0) return t('{tries, plural, one {# try} other {# tries}}', { tries });
+  if (place.kind === 'puzzle' && puzzleProgressId(place.id) in earned.progress.lessons)
+    return t('Not fixed yet');
   const needed = STOPS.find(({ stop }) => stop === place.after);
   if (needed !== undefined && markOf(needed, earned).kind === 'open')
     return t('After stop {stop}', { stop: needed.stop ?? 0 });

@@ -11,6 +11,8 @@ export function openItem(place: ItemPlace, live: Live): void {
       return navigate({ screen: 'scene', source: place.id });
     case 'rule':
       return navigate({ screen: 'rule', name: place.id });
+    case 'puzzle':
+      return navigate({ screen: 'puzzle', source: place.id });
     case 'experiment':
       return place.id === 'bank'
         ? goToBank(live)

@@ -68,7 +68,7 @@ export function BreakHalf(props: HalfProps): ReactNode {
   const judged = useNewest(order, judge);
   const isBroken = judged?.ask === order ? judged.answer : null;
   const keep = useEffectEvent(() => order !== answer.order && onAnswer({ ...answer, order }));
-  useEffect(() => void (isBroken === true && keep()), [isBroken, order]);
+  useEffect(() => void (isBroken === true && keep()), [isBroken]);
   const error = shown?.error ?? judged?.error;
   const words =
     shown === null || picture === null || error
@@ -99,7 +99,10 @@ export function BreakHalf(props: HalfProps): ReactNode {
           )}
           {isBroken !== true && <Hints {...props} />}
           {picture !== null && order !== null && (
-            <RunLinks ask={{ plan: { ...plan, schedule: picture.schedule } }} op={picture.words.op} />
+            <RunLinks
+              ask={{ plan: { ...plan, schedule: picture.schedule } }}
+              op={picture.words.op}
+            />
           )}
         </div>
       </div>

@@ -48,7 +48,8 @@ function wordsOf(puzzle: Puzzle, test: FixTest, order: string, run: Words | unde
     return { what: t('That changes what the programs do.'), then: otherWorkWords() };
   if (test.beatenBy === undefined) return { what: t('Trying every order…'), then: about };
   const missed = test.goals.find(({ missedBy }) => missedBy.includes(order))?.hazard;
-  if (missed === undefined) return { what: t('This order is fine, but others are not.'), then: about };
+  if (missed === undefined)
+    return { what: t('This order is fine, but others are not.'), then: about };
   if (countChanges(puzzle, test.fix) === 0)
     return { what: t('Make every order safe.'), then: allowedWords(puzzle) };
   // A run's own words are about its worst outcome, which need not be the wait that this goal forbids.
@@ -121,7 +122,9 @@ export function FixHalf(props: HalfProps & { readonly onward: Way | undefined })
         <PuzzleHeadline words={words} isSolved={isFixed} />
         <div className="schedule-next">
           {isFixed && puzzle.afterword !== null && (
-            <p className="schedule-story puzzle-afterword">{puzzleText(puzzle, puzzle.afterword)}</p>
+            <p className="schedule-story puzzle-afterword">
+              {puzzleText(puzzle, puzzle.afterword)}
+            </p>
           )}
           {answer.fix !== null && onward && (
             <Button look={isFixed ? 'primary' : ''} onClick={onward.go}>

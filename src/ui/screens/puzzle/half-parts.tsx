@@ -118,7 +118,13 @@ export function Hints({ puzzle, attempt: { half, hints }, change }: HalfProps): 
 }
 
 /** An assignment's task stays on its own screen. */
-export function RunLinks({ ask, op }: { readonly ask: RunAsk; readonly op: number | null }): ReactNode {
+export function RunLinks({
+  ask,
+  op,
+}: {
+  readonly ask: RunAsk;
+  readonly op: number | null;
+}): ReactNode {
   const isOwnPage = useRoute(({ screen }) => screen === 'puzzle');
   if (!isOwnPage) return null;
   return (

@@ -92,7 +92,9 @@ function ProgramStep({ puzzle, fix, onChange, id, step, label, who, place }: Ste
         icon={way < 0 ? (phone ? 'up' : 'left') : phone ? 'down' : 'right'}
         iconSize={14}
         aria-label={words}
-        hint={canMove ? words : t('A step stays before the commit, and after the reads that it uses.')}
+        hint={
+          canMove ? words : t('A step stays before the commit, and after the reads that it uses.')
+        }
         aria-disabled={!canMove}
         onClick={() => canMove && onChange(moved)}
       />

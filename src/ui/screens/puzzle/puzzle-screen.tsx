@@ -42,9 +42,5 @@ function Halves({ onward, ...props }: Omit<Props, 'back'>): ReactNode {
   const [puzzle] = useState(props.puzzle);
   const [attempt, change] = useAttempt(puzzle, props.answer);
   const half = { ...props, puzzle, attempt, change };
-  return attempt.half === 'break' ? (
-    <BreakHalf {...half} />
-  ) : (
-    <FixHalf {...half} onward={onward} />
-  );
+  return attempt.half === 'break' ? <BreakHalf {...half} /> : <FixHalf {...half} onward={onward} />;
 }

@@ -42,10 +42,13 @@ function Home() {
 }
 
 /** The screen that a watched run came from, and the way back to it. */
-const useOrigin = (): readonly [name: string, back: string] =>
-  useRoute((now) => now.screen === 'watch' && now.from.screen === 'schedule')
+function useOrigin(): readonly [name: string, back: string] {
+  const from = useRoute((now) => now.screen === 'watch' && now.from.screen);
+  if (from === 'puzzle') return [t('Puzzle'), t('Back to the puzzle')];
+  return from === 'schedule'
     ? [t('Schedule'), t('Back to the schedule')]
     : [t('Chart'), t('Back to the chart')];
+}
 
 function DeskBar() {
   const { narrow: isNarrow } = useScreenKind();
