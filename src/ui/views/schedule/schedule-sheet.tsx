@@ -108,8 +108,8 @@ export function ScheduleSheet(props: Props): ReactNode {
   // The rows that the headline is about may be out of sight. A crash's are the last ones.
   useLayoutEffect(() => {
     const view = scroller.current;
-    if (takesTurns) return view?.scrollTo({ top: view.scrollHeight });
-    if (view === null || !scrolls || view.matches(':focus-within')) return;
+    if (takesTurns) view?.scrollTo({ top: view.scrollHeight });
+    if (takesTurns || view === null || !scrolls || view.matches(':focus-within')) return;
     if (hasFault(table)) view.scrollTo({ top: view.scrollHeight });
     else if (canAdd)
       [...view.querySelectorAll('.step-row:is([data-tone=fault], [data-marked])')]
