@@ -27,13 +27,13 @@ export function readAssignmentText(
     readAssignment(data, library, open),
   );
   if (!read.ok) return read;
-  // A scene that is written out may have cuts with which it has been played and graded. An experiment never has.
-  const hasExperiment = read.assignment.tasks.some(
-    (task) => task.kind === 'experiment' && task.isOwn,
+  // A scene that is written out may have cuts with which it has been played and graded. An experiment or a puzzle never has.
+  const refusesCuts = read.assignment.tasks.some(
+    (task) => (task.kind === 'experiment' || task.kind === 'puzzle') && task.isOwn,
   );
   const lines = text.split('\n');
   const cut = read.cuts?.find(
-    ({ line }) => hasExperiment || /^(?:title|about)\s*:.*#\S/.test(lines[line - 1] ?? ''),
+    ({ line }) => refusesCuts || /^(?:title|about)\s*:.*#\S/.test(lines[line - 1] ?? ''),
   );
   return cut === undefined
     ? { ok: true, assignment: read.assignment }
@@ -42,9 +42,9 @@ export function readAssignmentText(
 
 export function writeAssignmentText(assignment: Assignment): string {
   const { tasks, ...head } = assignmentData(assignment);
-  // In an exercise or an experiment, an empty list is not the same as a missing one.
+  // Only in a scene is an empty list the same as a missing one.
   const short = tasks.map((task) =>
-    'rule' in task || 'experiment' in task ? task : withoutDefaults(task),
+    'lesson' in task || 'challenge' in task ? withoutDefaults(task) : task,
   );
   return stringify(
     { ...(withoutDefaults(head) as object), tasks: short },

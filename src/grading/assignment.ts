@@ -1,5 +1,5 @@
-// An assignment: challenges, rule exercises, lessons with questions and experiments, which a student hands in together.
-// (homework.md#the-assignments-file)
+// An assignment: challenges, rule exercises, puzzles, lessons with questions and experiments, which a student hands in
+// together. (homework.md#the-assignments-file)
 
 import * as v from 'valibot';
 import { closestWord } from '../base/closest-word.ts';
@@ -23,6 +23,8 @@ import { readScene } from '../scenes/scene-reader.ts';
 import { readSceneText } from '../scenes/scene-text.ts';
 import { inLanguages } from '../scenes/field-schemas.ts';
 import { sceneTitle } from '../scenes/scene-words.ts';
+import type { Puzzle } from '../schedules/puzzles/puzzle.ts';
+import { puzzleData } from '../schedules/puzzles/read-puzzle.ts';
 import {
   experimentForStudents,
   experimentTask,
@@ -32,6 +34,7 @@ import {
 } from './experiment-task.ts';
 import { nameWords } from './files/people.ts';
 import type { AnswerKey } from './lesson-revision.ts';
+import { puzzleForStudents, puzzleTask, readOwnPuzzle, type PuzzleTask } from './puzzle-task.ts';
 
 export const ASSIGNMENT_FORMAT = 'loom-assignment/1';
 export const TASKS_MAX = 30;
@@ -87,7 +90,7 @@ interface OwnRule {
   readonly workName: string;
 }
 
-export type Task = ChallengeTask | LessonTask | RuleTask | ExperimentTask;
+export type Task = ChallengeTask | LessonTask | RuleTask | ExperimentTask | PuzzleTask;
 
 export interface Assignment {
   readonly id: string;
@@ -116,9 +119,10 @@ export interface Library {
   readonly challengeIds: readonly string[];
   readonly rules: readonly RuleTask[];
   /** Reads a teacher's exercise from the text of its file, or from its fields. */
-  ownRule(given: unknown): Read<{ readonly task: RuleTask }>;
+  readonly ownRule: (given: unknown) => Read<{ readonly task: RuleTask }>;
   readonly experimentIds: readonly string[];
   experiment(id: string): Experiment | null;
+  readonly puzzles: readonly Puzzle[];
 }
 
 /** The text of a teacher's own file, by its name; null if there is none. */
@@ -248,6 +252,7 @@ const TaskSchema = v.strictObject(
     lesson: content,
     rule: content,
     experiment: content,
+    puzzle: content,
     seed: v.optional(either('name', 'fixed')),
     answers: v.optional(either('shown', 'hidden')),
     points: v.optional(v.pipe(v.number(notPoints), v.check(isPoints, notPoints))),
@@ -335,6 +340,7 @@ const READERS = {
   lesson: readSceneTask,
   rule: readRule,
   experiment: readExperimentTask,
+  puzzle: readPuzzleTask,
 };
 
 function readTask(
@@ -346,7 +352,7 @@ function readTask(
   if (kind === undefined || more !== undefined)
     return refuse(
       t(
-        'A task has exactly one of challenge, rule, lesson and experiment. Start each with a hyphen.',
+        'A task has exactly one of challenge, rule, puzzle, lesson and experiment. Start each with a hyphen.',
       ),
     );
   const read = READERS[kind as Task['kind']](what, library, open);
@@ -361,23 +367,35 @@ function readTask(
   return { ok: true, task: { ...task, ...(seed && { seed }), ...(answers && { answers }) } };
 }
 
-function readRule(what: unknown, library: Library, open: OpenFile): Read<{ readonly task: Task }> {
-  if (typeof what === 'object' && what !== null) return library.ownRule(what);
-  const { rules } = library;
-  const name = String(what).toLowerCase();
-  const rule = rules.find(({ id }, i) => name === id || name === `${i + 1}`);
-  if (rule !== undefined) return { ok: true, task: rule };
-  const shown = String(what).slice(0, 200);
+/** Reads a task that is not built in: the file that `what` names, or its contents. `unknown` words a name without a file. */
+function readOwnTask(
+  what: unknown,
+  open: OpenFile,
+  readOwn: (given: unknown) => Read<{ readonly task: Task }>,
+  unknown: (name: string) => string,
+): Read<{ readonly task: Task }> {
+  if (typeof what === 'object') return readOwn(what);
+  const name = String(what).slice(0, 200);
   const file = typeof what === 'string' ? open(what) : null;
-  if (file === null)
-    return refuse(
-      t(
-        'There is no built-in rule exercise or file {name}. Put its file with the assignment’s, or use one of: {known}.',
-        { name: shown, known: series(rules.map(({ id }) => id)) },
-      ),
-    );
-  const read = library.ownRule(file);
-  return read.ok ? read : refuse(t('{file}: {reason}', { file: shown, reason: read.reason }));
+  if (file === null) return refuse(unknown(name));
+  const read = readOwn(file);
+  return read.ok ? read : refuse(t('{file}: {reason}', { file: name, reason: read.reason }));
+}
+
+/** Written-out contents name nothing that is built in. */
+const builtInName = (what: unknown): string =>
+  typeof what === 'object' ? '' : String(what).toLowerCase();
+
+function readRule(what: unknown, library: Library, open: OpenFile): Read<{ readonly task: Task }> {
+  const { rules } = library;
+  const rule = rules.find(({ id }, i) => [id, `${i + 1}`].includes(builtInName(what)));
+  if (rule !== undefined) return { ok: true, task: rule };
+  return readOwnTask(what, open, library.ownRule, (name) =>
+    t(
+      'There is no built-in rule exercise or file {name}. Put its file with the assignment’s, or use one of: {known}.',
+      { name, known: series(rules.map(({ id }) => id)) },
+    ),
+  );
 }
 
 function readExperimentTask(
@@ -385,20 +403,29 @@ function readExperimentTask(
   library: Library,
   open: OpenFile,
 ): Read<{ readonly task: Task }> {
-  if (typeof what === 'object' && what !== null) return readOwnExperiment(what);
-  const name = String(what).slice(0, 200);
-  const builtIn = library.experiment(name.toLowerCase());
+  const builtIn = library.experiment(builtInName(what));
   if (builtIn !== null) return experimentTask(builtIn, false);
-  const file = typeof what === 'string' ? open(what) : null;
-  if (file === null)
-    return refuse(
-      t(
-        'There is no built-in experiment or file {name}. Put its file with the assignment’s, or use one of: {known}.',
-        { name, known: series(library.experimentIds) },
-      ),
-    );
-  const read = readOwnExperiment(file);
-  return read.ok ? read : refuse(t('{file}: {reason}', { file: name, reason: read.reason }));
+  return readOwnTask(what, open, readOwnExperiment, (name) =>
+    t(
+      'There is no built-in experiment or file {name}. Put its file with the assignment’s, or use one of: {known}.',
+      { name, known: series(library.experimentIds) },
+    ),
+  );
+}
+
+function readPuzzleTask(
+  what: unknown,
+  { puzzles }: Library,
+  open: OpenFile,
+): Read<{ readonly task: Task }> {
+  const builtIn = puzzles.find(({ id }) => id === builtInName(what));
+  if (builtIn !== undefined) return { ok: true, task: puzzleTask(builtIn, false) };
+  return readOwnTask(what, open, readOwnPuzzle, (name) =>
+    t(
+      'There is no built-in puzzle or file {name}. Put its file with the assignment’s, or use one of: {known}.',
+      { name, known: series(puzzles.map(({ id }) => id)) },
+    ),
+  );
 }
 
 function readSceneTask(
@@ -457,7 +484,7 @@ function idOfTitle(title: string, library: Library): string | null {
   return library.sceneIds.find(hasTitle) ?? null;
 }
 
-/** What `readAssignment` reads. Own scenes, exercises and experiments are inside it, so it needs no other file. */
+/** What `readAssignment` reads. A teacher's own tasks are inside it, so it needs no other file. */
 export function assignmentData({
   id,
   revision,
@@ -481,6 +508,7 @@ const taskData = (task: Task): object => ({
 
 function contentData(task: Task): object {
   if (task.kind === 'rule') return { rule: task.own?.file ?? task.own?.forStudents ?? task.id };
+  if (task.kind === 'puzzle') return { puzzle: task.isOwn ? puzzleData(task.puzzle) : task.id };
   const whole = task.kind === 'experiment' ? task.experiment.file : packScene(task.scene);
   const named = { [task.kind]: task.isOwn ? whole : task.id };
   if (task.kind === 'challenge') return task.seed === 'fixed' ? { ...named, seed: 'fixed' } : named;
@@ -493,6 +521,7 @@ export function studentsCopy(assignment: Assignment, { scoresItself = false } = 
     if (task.kind === 'rule') return { ...task, own: task.own && { ...task.own, file: null } };
     if (!task.isOwn) return task;
     if (task.kind === 'experiment') return experimentForStudents(task, scoresItself);
+    if (task.kind === 'puzzle') return puzzleForStudents(task);
     if (task.kind === 'challenge') return { ...task, scene: forStudents(task.scene, 'hidden') };
     const answers = scoresItself ? 'shown' : task.answers;
     return { ...task, answers, scene: forStudents(task.scene, answers) };

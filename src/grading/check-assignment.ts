@@ -9,6 +9,7 @@ import { attemptWith, checkScene } from '../scenes/check-scene.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import { failureWords } from '../scenes/scene-run.ts';
 import type { Finding } from '../scenes/scene-warnings.ts';
+import { checkPuzzle } from '../schedules/puzzles/judge-puzzle.ts';
 import {
   questionCount,
   type Assignment,
@@ -17,6 +18,7 @@ import {
 } from './assignment.ts';
 import type { ExperimentTask } from './experiment-task.ts';
 import { seededScene } from './names.ts';
+import type { PuzzleTask } from './puzzle-task.ts';
 
 export const SEEDS_TRIED = 20;
 /** Waiting for nothing to happen takes longer than solving, so fewer seeds are tried for that. */
@@ -46,6 +48,14 @@ export async function checkExperimentTask({
     ok: true,
     says: t('runs at every point with {seeds, plural, one {# seed} other {# seeds}}', { seeds }),
   };
+}
+
+export async function checkPuzzleTask({ puzzle, isOwn }: PuzzleTask): Promise<TaskFinding[]> {
+  if (!isOwn) return [{ ok: true, says: t('a built-in puzzle') }];
+  const { problems } = await checkPuzzle(puzzle);
+  return problems.length === 0
+    ? [{ ok: true, says: t('it can be broken and fixed') }]
+    : problems.map((says) => ({ ok: false, says }));
 }
 
 export async function checkSceneTask(

@@ -10,11 +10,13 @@ import {
   isRun,
   type Diagnosis,
   type ExperimentDiagnosis,
+  type PuzzleDiagnosis,
   type RuleJudgment,
   type RunDiagnosis,
   type State,
 } from './diagnosis.ts';
 import { guessWords, optionWords, type ExperimentVerdict } from './experiment-work.ts';
+import { fixVerdictWords, HALVES, halvesSolved, orderVerdictWords } from './puzzle-work.ts';
 
 /** Gives a student's first name, where no classmate has it. */
 export type Shorten = (student: string) => string;
@@ -42,6 +44,11 @@ const EXPERIMENT_WORDS: Readonly<Record<ExperimentVerdict, () => string>> = {
   'no-guess': () => t('no guess'),
 };
 
+function halvesWords({ isBroken, isFixed }: PuzzleDiagnosis): string {
+  if (isBroken) return isFixed ? t('broke it, fixed it') : t('only broke it');
+  return isFixed ? t('only fixed it') : t('neither half');
+}
+
 function countGoals(run: RunDiagnosis): { met: number; all: number } {
   const goals = goalsMet(run);
   return { met: goals.filter(Boolean).length, all: goals.length };
@@ -64,6 +71,8 @@ export function briefWords(diagnosis: Diagnosis, short: Shorten): string {
       return t('{right} of {all} right', { right: diagnosis.right, all: diagnosis.questions });
     case 'experiment':
       return EXPERIMENT_WORDS[diagnosis.verdict]();
+    case 'puzzle':
+      return halvesWords(diagnosis);
     case 'copied':
       return t('from {author}', { author: short(diagnosis.author) });
     case 'other-seed':
@@ -133,6 +142,11 @@ function reasonWords(diagnosis: Diagnosis): string | null {
       return diagnosis.verdict === 'right' ? null : inLanguage(diagnosis.note);
     case 'experiment':
       return givenWords(diagnosis);
+    case 'puzzle':
+      return paragraph([
+        diagnosis.isBroken ? null : orderVerdictWords(diagnosis),
+        diagnosis.isFixed ? null : fixVerdictWords(diagnosis),
+      ]);
     case 'copied':
       return t('The hand-in has the name {signature} on it, so it does not count.', {
         signature: diagnosis.signature,
@@ -195,12 +209,14 @@ function attemptWords({ scene, attempt }: RunDiagnosis): string | null {
   return t('Not reached: {goals}.', { goals });
 }
 
-/** `2 of 3` goals of a run or right answers; empty for anything else. */
+/** `2 of 3` goals of a run, right answers or halves of a puzzle; empty for anything else. */
 export function goalWords(diagnosis: Diagnosis): string {
   if (diagnosis.kind === 'lesson')
     return t('{met} of {all}', { met: diagnosis.right, all: diagnosis.questions });
   if (diagnosis.kind === 'experiment')
     return t('{met} of {all}', { met: Number(diagnosis.verdict === 'right'), all: 1 });
+  if (diagnosis.kind === 'puzzle')
+    return t('{met} of {all}', { met: halvesSolved(diagnosis), all: HALVES });
   if (!isRun(diagnosis)) return '';
   const { met, all } = countGoals(diagnosis);
   return t('{met} of {all}', { met, all });

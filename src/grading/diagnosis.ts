@@ -2,13 +2,16 @@
 
 import type { Scene } from '../scenes/scene-format.ts';
 import type { Text } from '../language/authored.ts';
+import type { PuzzleVerdict } from '../schedules/puzzles/judge-puzzle.ts';
+import type { Puzzle } from '../schedules/puzzles/puzzle.ts';
 import { keyOf, type Task } from './assignment.ts';
 import type { AskingExperiment } from './experiment-task.ts';
 import type { ExperimentVerdict } from './experiment-work.ts';
 import type { Unread } from './files/unread.ts';
 import type { Grade, Result } from './grade.ts';
 import type { AnswerKey } from './lesson-revision.ts';
-import type { ExperimentWork, LessonWork } from './work.ts';
+import { HALVES, halvesSolved } from './puzzle-work.ts';
+import type { ExperimentWork, LessonWork, PuzzleWork } from './work.ts';
 
 /** A run that was held against its challenge. */
 export interface RunDiagnosis extends Omit<Grade, 'result'> {
@@ -52,6 +55,10 @@ export interface ExperimentDiagnosis extends ExperimentWork {
   readonly verdict: ExperimentVerdict;
 }
 
+export interface PuzzleDiagnosis extends PuzzleWork, PuzzleVerdict {
+  readonly puzzle: Puzzle;
+}
+
 /** A run whose seed does not follow from the name on the hand-in. */
 export interface OtherSeed {
   readonly kind: 'other-seed';
@@ -79,6 +86,7 @@ export type Diagnosis =
   | RuleDiagnosis
   | LessonDiagnosis
   | ExperimentDiagnosis
+  | PuzzleDiagnosis
   | OtherSeed
   | Problem
   /** The hand-in has the name of `author` on it, spelled as `signature`. */
@@ -130,6 +138,8 @@ export function stateOf(diagnosis: Diagnosis): State {
       return diagnosis.verdict === 'right' ? 'solved' : 'attempted';
     case 'lesson':
       return diagnosis.credited === diagnosis.questions ? 'solved' : 'attempted';
+    case 'puzzle':
+      return halvesSolved(diagnosis) === HALVES ? 'solved' : 'attempted';
     case 'copied':
     case 'other-seed':
       return 'copied';
@@ -151,11 +161,12 @@ export function stateOf(diagnosis: Diagnosis): State {
   }
 }
 
-/** From 0 to 1. Only a lesson earns a part. */
-export const creditOf = (diagnosis: Diagnosis): number =>
-  diagnosis.kind === 'lesson'
-    ? diagnosis.credited / diagnosis.questions
-    : Number(stateOf(diagnosis) === 'solved');
+/** From 0 to 1. Only a lesson or a puzzle earns a part. */
+export function creditOf(diagnosis: Diagnosis): number {
+  if (diagnosis.kind === 'lesson') return diagnosis.credited / diagnosis.questions;
+  if (diagnosis.kind === 'puzzle') return halvesSolved(diagnosis) / HALVES;
+  return Number(stateOf(diagnosis) === 'solved');
+}
 
 export const isRun = (diagnosis: Diagnosis | undefined): diagnosis is RunDiagnosis =>
   diagnosis !== undefined && 'attempt' in diagnosis;

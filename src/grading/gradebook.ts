@@ -90,6 +90,9 @@ export const creditIn = ({ best }: Cell): number => (best === null ? 0 : creditO
 export const hasWorkIn = ({ entries }: Row): boolean =>
   entries.some(({ problem }) => problem === null);
 
+export const hasReadableWork = ({ cells }: Row): boolean =>
+  cells.some(({ best }) => best !== null && stateOf(best.diagnosis) !== 'unreadable');
+
 export const solvedIn = ({ cells }: Row): number =>
   cells.filter((cell) => stateIn(cell) === 'solved').length;
 
@@ -224,18 +227,19 @@ interface Diagnosed {
 
 const cellsOf = (found: readonly Diagnosed[]): Cell[] => found.map(({ cell }) => cell);
 
-/** A rule's text, a lesson's answers, or a guess with its answer; null for anything else. */
+/** A rule's text, a lesson's answers, a guess with its answer, or an order with its fix; null for anything else. */
 function contentOf(diagnosis: Diagnosis | undefined): string | null {
   if (diagnosis?.kind === 'rule') return diagnosis.text;
   if (diagnosis?.kind === 'experiment') return canonicalJson([diagnosis.guess, diagnosis.answer]);
+  if (diagnosis?.kind === 'puzzle') return canonicalJson([diagnosis.order, diagnosis.fix]);
   return diagnosis?.kind === 'lesson' ? canonicalJson(diagnosis.answers) : null;
 }
 
 /** Equal for concerns that say the same, whatever the language. */
 const identityOf = (concern: Concern): string =>
   JSON.stringify(concern, (field, value: unknown) => {
-    // A scene or an experiment is large, and its task's id already names it.
-    if (field === 'scene' || field === 'experiment') return undefined;
+    // A scene, an experiment or a puzzle is large, and its task's id already names it.
+    if (field === 'scene' || field === 'experiment' || field === 'puzzle') return undefined;
     return typeof value === 'function' ? inEnglish(value as () => string) : value;
   });
 

@@ -3,7 +3,13 @@
 import { ENGLISH, inEnglish, languageNow, t } from '../language/translate.ts';
 import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
 import type { Assignment, Task } from './assignment.ts';
-import { checkExperimentTask, checkSceneTask, type TaskFinding } from './check-assignment.ts';
+import { judgeAnswer } from '../schedules/puzzles/judge-puzzle.ts';
+import {
+  checkExperimentTask,
+  checkPuzzleTask,
+  checkSceneTask,
+  type TaskFinding,
+} from './check-assignment.ts';
 import { Grader, type Breathe } from './grade.ts';
 import { questionsOf, type Judges } from './marks.ts';
 import { checkExercise } from '../exercises/check-exercise.ts';
@@ -22,6 +28,7 @@ export function judgesOf(build: string, breathe: Breathe = () => undefined): Jud
       return grader.grade(moment, breathe);
     },
     questions: questionsOf,
+    puzzle: judgeAnswer,
     async rule(task, text) {
       const judged = await judgeRule(exerciseOfTask(task), text);
       const note = (): string => {
@@ -44,6 +51,7 @@ export async function checkTask(
   roster: readonly string[] = [],
 ): Promise<TaskFinding[]> {
   if (task.kind === 'experiment') return [await checkExperimentTask(task)];
+  if (task.kind === 'puzzle') return checkPuzzleTask(task);
   if (task.kind !== 'rule') return checkSceneTask(assignment, task, roster);
   if (task.own === null) return [{ ok: true, says: t('a built-in rule exercise') }];
   const checks = await checkExercise(

@@ -1,6 +1,6 @@
-// Marks one student's work: runs are replayed with the seed that the name gives, rules are judged again, and answers are
-// compared with what the lesson's cluster does, or with the key of the revision that they answer. An experiment's
-// file has its answer, so nothing runs for it.
+// Marks one student's work: runs are replayed with the seed that the name gives, rules are judged again, a puzzle's order
+// and fix are run, and answers are compared with what the lesson's cluster does, or with the key of the revision that
+// they answer. An experiment's file has its answer, so nothing runs for it.
 
 import { must } from '../base/assert.ts';
 import { t } from '../language/translate.ts';
@@ -10,6 +10,8 @@ import { playScene } from '../scenes/play-scene.ts';
 import type { Scene } from '../scenes/scene-format.ts';
 import { sayerOf } from '../scenes/scene-words.ts';
 import type { StepDone } from '../scenes/scene-run.ts';
+import type { PuzzleVerdict } from '../schedules/puzzles/judge-puzzle.ts';
+import type { Puzzle, PuzzleAnswer } from '../schedules/puzzles/puzzle.ts';
 import { FIRST_EDITION } from '../tikv/editions.ts';
 import { reworded } from '../experiments/experiment-file.ts';
 import {
@@ -34,7 +36,9 @@ import type { Grade } from './grade.ts';
 import { creditedAnswers, rightAnswers } from './lesson-credit.ts';
 import { earlierKeyOf, lessonRevisionOf, type KeyedQuestion } from './lesson-revision.ts';
 import { seededScene, seedFor } from './names.ts';
-import type { LessonWork, RuleWork, RunWork, TaskWork, Work } from './work.ts';
+import type { PuzzleTask } from './puzzle-task.ts';
+import { fixKey } from './puzzle-work.ts';
+import type { LessonWork, PuzzleWork, RuleWork, RunWork, TaskWork, Work } from './work.ts';
 
 /** What playing a lesson shows about one of its questions. It has no words, so it outlives a change of language. */
 export interface PlayedQuestion extends Omit<KeyedQuestion, 'right'> {
@@ -57,6 +61,7 @@ export interface Question {
 export interface Judges {
   run(scene: Scene, moment: Moment): Promise<Grade>;
   rule(task: RuleTask, text: string): Promise<RuleJudgment>;
+  puzzle(puzzle: Puzzle, answer: PuzzleAnswer): Promise<PuzzleVerdict>;
   questions(scene: Scene): Promise<readonly PlayedQuestion[]>;
 }
 
@@ -116,6 +121,7 @@ export class Marker {
   readonly library: Library;
   readonly #judges: Judges;
   readonly #rules = new Map<string, Promise<RuleJudgment>>();
+  readonly #puzzles = new Map<Puzzle, Map<string, Promise<PuzzleVerdict>>>();
   readonly #questions = new Map<Scene, Promise<readonly PlayedQuestion[]>>();
 
   /** `others` are the assignment's other revisions. Each grades the work that was made with it. */
@@ -173,6 +179,7 @@ export class Marker {
   ): Promise<Diagnosis> {
     if (task.kind === 'challenge' && work.kind === 'challenge') return this.#run(task, work, by);
     if (task.kind === 'rule' && work.kind === 'rule') return this.#rule(task, work);
+    if (task.kind === 'puzzle' && work.kind === 'puzzle') return this.#puzzle(task, work);
     if (task.kind === 'lesson' && work.kind === 'lesson') return this.#lesson(gradedBy, task, work);
     if (task.kind === 'experiment' && work.kind === 'experiment')
       return { ...work, experiment: task.experiment, verdict: verdictOn(task.experiment, work) };
@@ -206,6 +213,21 @@ export class Marker {
     const judging = this.#rules.get(key) ?? this.#judges.rule(task, text);
     this.#rules.set(key, judging);
     return { ...(await judging), kind: 'rule', text, tries };
+  }
+
+  /** A class has many orders but few fixes, and only a fix takes long. So the halves are judged apart, each one once. */
+  async #puzzle({ puzzle }: PuzzleTask, work: PuzzleWork): Promise<Diagnosis> {
+    const { isBroken } = await this.#judgeOnce(puzzle, { order: work.order, fix: null });
+    const { isFixed } = await this.#judgeOnce(puzzle, { order: null, fix: work.fix });
+    return { ...work, puzzle, isBroken, isFixed };
+  }
+
+  #judgeOnce(puzzle: Puzzle, answer: PuzzleAnswer): Promise<PuzzleVerdict> {
+    const known = this.#puzzles.get(puzzle) ?? new Map<string, Promise<PuzzleVerdict>>();
+    const key = JSON.stringify([answer.order, fixKey(answer.fix)]);
+    const judging = known.get(key) ?? this.#judges.puzzle(puzzle, answer);
+    this.#puzzles.set(puzzle, known.set(key, judging));
+    return judging;
   }
 
   async #lesson(gradedBy: Assignment, task: LessonTask, work: LessonWork): Promise<Diagnosis> {

@@ -34,6 +34,7 @@ const library: Library = {
   rules: [],
   ownRule: readOwnRule,
   experimentIds: [],
+  puzzles: [],
   experiment: () => null,
 };
 const readWith = (file: string | null) =>

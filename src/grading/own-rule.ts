@@ -21,6 +21,7 @@ import { readExerciseText } from '../exercises/exercise-text.ts';
 import type { Exercise, Outcomes } from '../exercises/exercise.ts';
 import { everyCase } from '../exercises/outcomes.ts';
 import { reworded } from '../experiments/experiment-file.ts';
+import { puzzleTitle } from '../schedules/puzzles/puzzle-words.ts';
 
 /** `given`: the text of a file, or what was read from one. */
 export function readOwnRule(given: unknown): Read<{ readonly task: RuleTask }> {
@@ -81,6 +82,7 @@ export function ownFile(data: unknown): ExerciseFile {
 
 export function taskTitle(task: Task): string {
   if (task.kind === 'experiment') return reworded(task.experiment).title;
+  if (task.kind === 'puzzle') return puzzleTitle(task.puzzle);
   if (task.kind !== 'rule') return sceneTitle(task.scene);
   return task.own === null ? exerciseOfTask(task).title : inLanguage(task.own.title);
 }

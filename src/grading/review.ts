@@ -3,8 +3,16 @@
 
 import type { Assignment } from './assignment.ts';
 import { stateOf } from './diagnosis.ts';
-import { gradebookOf, hasWorkIn, type Gradebook, type Outcome, type Row } from './gradebook.ts';
+import {
+  gradebookOf,
+  hasReadableWork,
+  hasWorkIn,
+  type Gradebook,
+  type Outcome,
+  type Row,
+} from './gradebook.ts';
 import type { PlayedQuestion } from './marks.ts';
+import { puzzleTally, type PuzzleTally } from './puzzle-tally.ts';
 import { answeredQuestions, type ReviewedQuestion } from './review-questions.ts';
 import { replaysOf, type ReviewedRun } from './review-runs.ts';
 
@@ -17,6 +25,7 @@ export interface Review {
   readonly answered: number;
   /** The question that the most people missed comes first. */
   readonly questions: readonly ReviewedQuestion[];
+  readonly puzzles: readonly PuzzleTally[];
   readonly replays: readonly ReviewedRun[];
 }
 
@@ -45,6 +54,7 @@ export function reviewOf(
       .filter(({ missed }) => missed > 0)
       .toSorted((a, b) => b.missed - a.missed || a.answers.length - b.answers.length)
       .slice(0, QUESTIONS_MAX),
+    puzzles: tasks.flatMap((task) => (task.kind === 'puzzle' ? puzzleTally(rows, task) : [])),
     replays: replaysOf(rows, tasks, REPLAYS_MAX),
   };
 }
@@ -58,9 +68,6 @@ function peopleIn({ assignment, rows, waiting }: Gradebook): Row[] {
   );
   return [...rows, ...guests.rows, ...guests.waiting];
 }
-
-const hasReadableWork = ({ cells }: Row): boolean =>
-  cells.some(({ best }) => best !== null && stateOf(best.diagnosis) !== 'unreadable');
 
 /** Work on another revision of the assignment counts for the tasks that it shares with this one. */
 function mostUsedRevision({ assignment, revisions }: Gradebook, rows: readonly Row[]): Assignment {

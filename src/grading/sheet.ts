@@ -6,7 +6,7 @@ import { keyOf, pointsOf, type Assignment, type Task } from './assignment.ts';
 import { creditedAnswers, judgedSoFar } from './lesson-credit.ts';
 import { readWork, workData, type TaskWork, type Work } from './work.ts';
 
-/** How far a task is: goals that were met, or answers that earn credit. A teacher's Loom works it out again. */
+/** How far a task is: goals that were met, a puzzle's halves, or answers that earn credit. A teacher's Loom works it out again. */
 export type Standing = readonly [reached: number, of: number];
 
 export interface Sheet {
@@ -33,8 +33,8 @@ export function withWork(sheet: Sheet, key: string, work: TaskWork, standing: St
   const kept = sheet.work.tasks[key];
   const hasMoved =
     kept?.kind === 'lesson' && work.kind === 'lesson' && kept.revision !== work.revision;
-  // Work on an experiment already holds the first guess and answer, so it replaces what was kept.
-  const replaces = hasMoved || kept?.kind === 'experiment';
+  // Work on an experiment or a puzzle already holds all that still counts, so it replaces what was kept.
+  const replaces = hasMoved || kept?.kind === 'experiment' || kept?.kind === 'puzzle';
   if (before !== undefined && before[0] > standing[0] && !replaces) return sheet;
   return {
     ...sheet,
@@ -77,11 +77,12 @@ export function percentOf(
   return Math.min(earned < possible ? 99 : 100, Math.round((100 * earned) / possible));
 }
 
-/** A lesson earns a share for each credited answer. Any other task counts only once it is solved. */
+/** A lesson earns a share for each credited answer, and a puzzle for each half. Any other task counts only once it is solved. */
 export function scoreOf({ tasks }: Assignment, { standings, earlierScore = 0 }: Sheet): number {
   const credits = tasks.map((task) => {
     const [reached, of] = standings[keyOf(task)] ?? [0, 1];
-    return { task, credit: task.kind === 'lesson' ? reached / of : Number(reached >= of) };
+    const earnsShares = task.kind === 'lesson' || task.kind === 'puzzle';
+    return { task, credit: earnsShares ? reached / of : Number(reached >= of) };
   });
   return Math.max(earlierScore, percentOf(credits));
 }

@@ -2,6 +2,7 @@
 
 import { inEnglish, paragraph, t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
+import { fixWords } from '../schedules/puzzles/puzzle-words.ts';
 import { hasPoints, keyOf, pointsOf, revisionNumber, type Task } from './assignment.ts';
 import { concernNote, someOf } from './concern.ts';
 import {
@@ -29,6 +30,7 @@ import {
   type Row,
 } from './gradebook.ts';
 import { taskTitle } from './own-rule.ts';
+import { orderWords } from './puzzle-work.ts';
 
 function resultIn(cell: Cell): string {
   const state = stateIn(cell);
@@ -59,6 +61,7 @@ export function rowNote({ concerns, unknown }: Row, short: Shorten): string {
 // Untranslated: programs find the columns by these names.
 function givenHeadings(task: Task): string[] {
   const title = inEnglish(() => taskTitle(task));
+  if (task.kind === 'puzzle') return [`${title} (order)`, `${title} (fix)`];
   return task.kind === 'experiment' ? [`${title} (guess)`, `${title} (answer)`] : [];
 }
 
@@ -73,6 +76,13 @@ const revisionCell = (book: Gradebook, row: Row): string[] =>
 
 function givenCells(row: Row, task: Task): string[] {
   const best = cellFor(row, task)?.best;
+  if (best?.diagnosis.kind === 'puzzle') {
+    const { puzzle, order, fix } = best.diagnosis;
+    return [
+      order === null ? '' : orderWords(puzzle, order),
+      fix === null ? '' : fixWords(puzzle, fix),
+    ];
+  }
   if (best?.diagnosis.kind !== 'experiment') return givenHeadings(task).fill('');
   const { experiment, guess, answer } = best.diagnosis;
   return [guessWords(experiment, guess), optionWords(experiment, answer)];

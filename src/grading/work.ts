@@ -1,4 +1,4 @@
-// What a student hands in for an assignment: runs, rules, guesses and answers under one name. Nothing in it says what is solved.
+// What a student hands in for an assignment: runs, rules, fixes, guesses and answers under one name. Nothing in it says what is solved.
 //
 //   https://…/?by=Mia%20Park#w=1.<the same JSON as in the file, deflated, base64url>.<checksum>
 
@@ -15,6 +15,7 @@ import {
   refuse,
   type Read,
 } from '../lab/recording/recording-format.ts';
+import { PuzzleFixSchema, type PuzzleAnswer } from '../schedules/puzzles/puzzle.ts';
 import { reading, unread, type Reading } from './files/unread.ts';
 import { NAME_MAX, type HandIn } from './hand-in.ts';
 
@@ -54,6 +55,10 @@ export interface ExperimentWork {
   readonly answer: string | null;
 }
 
+export interface PuzzleWork extends PuzzleAnswer {
+  readonly kind: 'puzzle';
+}
+
 /** One damaged task does not cost a student the others. */
 interface DamagedWork {
   readonly kind: 'damaged';
@@ -61,7 +66,7 @@ interface DamagedWork {
   readonly recording: unknown;
 }
 
-export type TaskWork = RunWork | RuleWork | LessonWork | ExperimentWork | DamagedWork;
+export type TaskWork = RunWork | RuleWork | LessonWork | ExperimentWork | PuzzleWork | DamagedWork;
 
 export interface Work {
   /** The assignment's id; null: the hand-in of a single challenge. */
@@ -117,6 +122,12 @@ const TaskSchema = v.variant('kind', [
     kind: v.literal('experiment'),
     guess: v.pipe(v.array(v.nullable(v.pipe(v.number(), v.finite()))), v.maxLength(COLUMNS_MAX)),
     answer: v.nullable(short),
+  }),
+  // A malformed half does not cost a student the other one.
+  v.object({
+    kind: v.literal('puzzle'),
+    order: v.fallback(v.nullable(short), null),
+    fix: v.fallback(v.nullable(PuzzleFixSchema), null),
   }),
 ]);
 

@@ -1,9 +1,10 @@
-// The built-in scenes, rule exercises and experiments, as assignments name them.
+// The built-in scenes, rule exercises, experiments and puzzles, as assignments name them.
 
 import { readOwnRule } from '../grading/own-rule.ts';
 import type { Scene } from '../scenes/scene-format.ts';
 import type { Library } from '../grading/assignment.ts';
 import { readScene } from '../scenes/scene-reader.ts';
+import { PUZZLES } from '../schedules/puzzles/built-in.ts';
 import { answerKeysOf } from './answer-keys.ts';
 import { BUILT_IN } from './catalogue.ts';
 import { RETIRED } from './challenges/retired.ts';
@@ -35,4 +36,5 @@ export const LIBRARY: Library = {
   ownRule: readOwnRule,
   experimentIds: EXPERIMENT_IDS,
   experiment: builtInExperiment,
+  puzzles: PUZZLES,
 };

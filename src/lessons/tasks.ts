@@ -2,6 +2,7 @@
 
 import { builtInTask, questionCount, type Task } from '../grading/assignment.ts';
 import { experimentTask } from '../grading/experiment-task.ts';
+import { puzzleTask } from '../grading/puzzle-task.ts';
 import { LIBRARY } from './library.ts';
 import { familyOf, isBookend, placeOf, type ItemPlace } from './road.ts';
 
@@ -15,8 +16,10 @@ export function taskAt(place: ItemPlace): Task | null {
       const read = experiment && experimentTask(experiment, false);
       return read?.ok ? read.task : null;
     }
-    case 'puzzle':
-      return null;
+    case 'puzzle': {
+      const puzzle = LIBRARY.puzzles.find(({ id }) => id === place.id);
+      return puzzle === undefined ? null : puzzleTask(puzzle, false);
+    }
     case 'scene': {
       const scene = LIBRARY.revisions(place.id).at(-1);
       if (scene === undefined) return null;
@@ -34,7 +37,7 @@ export const placeOfTask = (task: Task): ItemPlace | null =>
   isOwnTask(task) ? null : placeOf(task.id, 'scene' in task ? 'scene' : task.kind);
 
 /** Only a scene can give its own estimate, so any other task gets that of its kind. */
-const USUAL_MINUTES = { lesson: 5, experiment: 5, challenge: 10, rule: 10 } as const;
+const USUAL_MINUTES = { lesson: 5, experiment: 5, puzzle: 5, challenge: 10, rule: 10 } as const;
 
 /** A chapter's opening or closing has at most four steps and no question. */
 const BOOKEND_MINUTES = 2;

@@ -40,6 +40,7 @@ export function startJudges(): JudgePool {
     judges: {
       run: (scene, moment) => inThread((call) => call.gradeRun(scene, moment)),
       rule: (task, text) => inThread((call) => call.markRule(task, text)),
+      puzzle: (puzzle, answer) => inThread((call) => call.markPuzzle(puzzle, answer)),
       questions: (scene) => inThread((call) => call.questionsOf(scene)),
     },
     size: Math.min(WORKERS_MAX, Math.max(1, navigator.hardwareConcurrency - 1)),

@@ -41,6 +41,7 @@ export interface Tested {
 export interface ReplayCalls {
   gradeRun: Judges['run'];
   markRule: Judges['rule'];
+  markPuzzle: Judges['puzzle'];
   questionsOf: Judges['questions'];
   filmOf(scene: StudentRun['scene'], run: StudentRun | null): Film | null;
   checkTask: typeof checkTask;
@@ -131,6 +132,7 @@ export function replayTable(): Answering<ReplayCalls> {
     stopReproduction: () => void (isStopped = true),
     gradeRun: async (...args) => (await judges()).run(...args),
     markRule: async (...args) => (await judges()).rule(...args),
+    markPuzzle: async (...args) => (await judges()).puzzle(...args),
     questionsOf: async (...args) => (await judges()).questions(...args),
     filmOf: async (scene, run) =>
       (await import('../../grading/review-film.ts')).filmOf(scene, run, rareBreaths()),

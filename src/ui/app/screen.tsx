@@ -10,6 +10,7 @@ import {
   isOnBench,
   isExercise,
   isExperimentTask,
+  isPuzzleTask,
   kindOf,
   type Route,
   type RouteTo,
@@ -55,6 +56,7 @@ const ScheduleScreen = later(
 );
 const PuzzlePage = later(() => import('../screens/puzzle/puzzle-page.tsx'), 'PuzzlePage');
 const RuleTask = later(() => import('../screens/homework/rule-task.tsx'), 'RuleTask');
+const PuzzleTask = later(() => import('../screens/homework/puzzle-task.tsx'), 'PuzzleTaskScreen');
 const OddsScreen = later(() => import('../screens/experiments/odds/odds-screen.tsx'), 'OddsScreen');
 const ExperimentTask = later(
   () => import('../screens/homework/experiment-task.tsx'),
@@ -139,6 +141,7 @@ function pageOf(route: Route): ReactNode {
       return <Homework body={route.body} />;
     case 'task':
       if (isExperimentTask(route)) return <ExperimentTask body={route.body} task={route.task} />;
+      if (isPuzzleTask(route)) return <PuzzleTask body={route.body} task={route.task} />;
       return isExercise(route) ? <RuleTask body={route.body} task={route.task} /> : null;
     case 'first':
     case 'bench':

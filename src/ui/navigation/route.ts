@@ -181,6 +181,9 @@ export const isExercise = (route: Route): boolean =>
 export const isExperimentTask = (route: Route): boolean =>
   route.screen === 'task' && route.task.startsWith('experiment:');
 
+export const isPuzzleTask = (route: Route): boolean =>
+  route.screen === 'task' && route.task.startsWith('puzzle:');
+
 /** The id of a slide that presents a lesson is this prefix followed by the lesson's id. */
 export const LESSON_SLIDE = 'lesson-';
 
@@ -193,7 +196,8 @@ export function sourceIn(route: Route): string | undefined {
 
 export function kindOf(route: Route): RouteKind {
   if (sourceIn(route) !== undefined) return 'scene';
-  return isExercise(route) || isExperimentTask(route) ? 'page' : KINDS[route.screen];
+  const isPage = isExercise(route) || isExperimentTask(route) || isPuzzleTask(route);
+  return isPage ? 'page' : KINDS[route.screen];
 }
 
 export const isOnBench = ({ screen, tools }: Route): boolean =>

@@ -13,10 +13,15 @@ export const Share = ({ part, of }: { part: number; of: number }): ReactNode => 
 interface Props {
   readonly question: string;
   readonly lines: readonly TallyLine[];
+  /** A full bar stands for this many people. By default, that is the sum of the lines. */
+  readonly total?: number;
 }
 
-export function AnswerChart({ question, lines }: Props): ReactNode {
-  const total = lines.reduce((sum, { count }) => sum + count, 0);
+export function AnswerChart({
+  question,
+  lines,
+  total = lines.reduce((sum, { count }) => sum + count, 0),
+}: Props): ReactNode {
   return (
     <table className="tally">
       <caption>{question}</caption>

@@ -10,6 +10,7 @@ import { LIBRARY } from '../../../lessons/library.ts';
 import { isSuperseded } from '../../../lessons/plan-copies.ts';
 import type { Meeting } from '../../../lessons/plans.ts';
 import { assignmentOf } from '../../../lessons/schedule.ts';
+import { isPuzzleText } from '../../../schedules/puzzles/read-puzzle.ts';
 import { isAssignmentText } from '../../../grading/assignment-link.ts';
 import { readAssignmentText, writeAssignmentText } from '../../../grading/assignment-text.ts';
 import {
@@ -29,6 +30,7 @@ import {
 import { readClassAssignment, readOpeningAssignment } from '../../../grading/class-assignment.ts';
 import { isClassFile } from '../../../grading/files/markup.ts';
 import { readOwnExperiment } from '../../../grading/experiment-task.ts';
+import { readOwnPuzzle } from '../../../grading/puzzle-task.ts';
 import { openingAddress } from '../../navigation/page-meta.ts';
 import { storedCollection, type Contents } from '../../platform/stored-collection.ts';
 import { noRoomWords, parseJson } from '../../platform/memory.ts';
@@ -114,16 +116,19 @@ export async function textOf(file: File): Promise<Read<{ readonly text: string }
   return problem === null ? readFileText(await bytesOfFile(file)) : refuse(problem);
 }
 
-/** Adds a task for each file, or replaces the one with its id. Returns null unless all the files are experiments. */
-export async function withExperimentFiles(
+const isTaskText = (text: string): boolean => isExperimentText(text) || isPuzzleText(text);
+
+/** Adds a task for each file, or replaces the one with its id. Returns null unless each file is an experiment or a puzzle. */
+export async function withTaskFiles(
   tasks: readonly Task[],
   files: readonly File[],
 ): Promise<Read<{ readonly tasks: readonly Task[] }> | null> {
   const texts = (await Promise.all(files.map(textOf))).map((read) => (read.ok ? read.text : ''));
-  if (texts.some(isClassFile) || !texts.every(isExperimentText)) return null;
+  if (texts.some(isClassFile) || !texts.every(isTaskText)) return null;
   const byKey = new Map(tasks.map((task) => [keyOf(task), task]));
   for (const [i, { name }] of files.entries()) {
-    const read = readOwnExperiment(texts[i]);
+    const text = texts[i] ?? '';
+    const read = isPuzzleText(text) ? readOwnPuzzle(text) : readOwnExperiment(text);
     if (!read.ok) return refuse(`${name}: ${read.reason}`);
     const { task } = read;
     const withheld = withheldProblem([task]);

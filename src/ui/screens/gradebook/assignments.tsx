@@ -5,6 +5,7 @@ import { shallow } from 'zustand/shallow';
 import { startReplays } from '../../../browser/page/replays.ts';
 import { withoutTask, withTask } from '../../../grading/arrange-tasks.ts';
 import { ruleTask, taskTitle } from '../../../grading/own-rule.ts';
+import { puzzleTask } from '../../../grading/puzzle-task.ts';
 import { inLanguage, retyped, trimmed } from '../../../language/authored.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import { hasTestedSeeds, isSuperseded } from '../../../lessons/plan-copies.ts';
@@ -31,6 +32,7 @@ import type { Finding } from '../../../scenes/scene-warnings.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { useOwnExercises } from '../../state/library/own-exercises.ts';
+import { ownPuzzleNamed, useOwnPuzzles } from '../../state/library/own-puzzles.ts';
 import { useOwnScenes } from '../../state/library/own-scenes.ts';
 import { DeskPage, TeachBar } from '../bars/desk-page.tsx';
 import {
@@ -40,7 +42,7 @@ import {
   openAssignmentFiles,
   removeAssignment,
   useAssignments,
-  withExperimentFiles,
+  withTaskFiles,
 } from './assignments-store.ts';
 import { FileButton } from './file-button.tsx';
 import { useGradebook } from './gradebook-store.ts';
@@ -74,7 +76,7 @@ export function Assignments() {
   };
   const change = (changes: Partial<Assignment>): void => replace({ ...draft, ...changes });
   const open = async (files: File[]) => {
-    const added = await withExperimentFiles(draft.tasks, files);
+    const added = await withTaskFiles(draft.tasks, files);
     if (added !== null) {
       setSaid(added.ok ? t('Added to your own tasks, below.') : added.reason);
       if (added.ok) change({ tasks: added.tasks });
@@ -305,11 +307,13 @@ function useOffered(known: readonly Task[]): Task[] {
     () => exercises.map(ruleTask).filter((task) => task.own?.file !== null),
     [exercises],
   );
+  const puzzles = useOwnPuzzles();
   const offered: Task[] = [
     ...own
       .filter((scene) => !lacksSolution(scene) && !hidesAnswers(scene))
       .map((scene) => sceneTask(scene, true)),
     ...rules,
+    ...puzzles.map(({ puzzle }) => puzzleTask(puzzle, true)),
     ...ITEMS.flatMap((place) => taskAt(place) ?? []),
     ...known,
   ].filter((task) => task.kind !== 'lesson' || questionCount(task.scene) > 0);
@@ -318,8 +322,14 @@ function useOffered(known: readonly Task[]): Task[] {
   );
 }
 
+/** After it is unchecked, such a task is taken from the teacher's library again, which may have a newer version. */
+function comesFromLibrary(task: Task): boolean {
+  if (task.kind === 'experiment' || !isOwnTask(task)) return false;
+  return task.kind !== 'puzzle' || ownPuzzleNamed(task.id) !== undefined;
+}
+
 function Picker({ tasks, findings, change }: PickerProps) {
-  // An unchecked task keeps its block and points. An experiment from a file would otherwise leave the list altogether.
+  // An unchecked task keeps its block and points. An experiment or a puzzle from a file would otherwise leave the list altogether.
   const [unchecked, setUnchecked] = useState<readonly Task[]>([]);
   const [filter, setFilter] = useState('');
   const [onlyChecked, setOnlyChecked] = useState(false);
@@ -329,8 +339,7 @@ function Picker({ tasks, findings, change }: PickerProps) {
   const put = (task: Task, next: Task): void => change(tasks.with(tasks.indexOf(task), next));
   const toggle = (task: Task): void => {
     if (!tasks.includes(task)) return change(withTask(tasks, task));
-    // A teacher's own lesson or rule is taken from the library again, which may have a newer version.
-    if (task.kind === 'experiment' || !isOwnTask(task)) setUnchecked([...unchecked, task]);
+    if (!comesFromLibrary(task)) setUnchecked([...unchecked, task]);
     return change(withoutTask(tasks, task));
   };
   return (
@@ -384,7 +393,7 @@ function Picker({ tasks, findings, change }: PickerProps) {
         </fieldset>
       ))}
       <p className="desk-note">
-        {t('To add an experiment of your own, choose “Open a file” above.')}
+        {t('To add an experiment or a puzzle from a file, choose “Open a file” above.')}
       </p>
     </div>
   );

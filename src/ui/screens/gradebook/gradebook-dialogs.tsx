@@ -1,13 +1,13 @@
 // The gradebook's dialogs: the roster, the platform's table, one student, one cell, and how the class answered a task.
 
 import { t } from '../../../language/translate.ts';
-import { keyOf, type LessonTask } from '../../../grading/assignment.ts';
-import type { ExperimentTask } from '../../../grading/experiment-task.ts';
+import { keyOf } from '../../../grading/assignment.ts';
 import { concernNote, concernWords } from '../../../grading/concern.ts';
 import { noteWords } from '../../../grading/diagnosis-words.ts';
 import { locationWords } from '../../../grading/files/place.ts';
 import { scoreIn, type Cell, type Gradebook, type Row } from '../../../grading/gradebook.ts';
 import { questionOf, wordedQuestions } from '../../../grading/marks.ts';
+import { puzzleTally } from '../../../grading/puzzle-tally.ts';
 import { cellWords } from '../../../grading/tables.ts';
 import { tallyOf } from '../../../grading/tally.ts';
 import { taskTitle } from '../../../grading/own-rule.ts';
@@ -18,8 +18,10 @@ import { ExperimentAnswer } from './experiment-answer.tsx';
 import { decide, useBusy, useGradebook } from './gradebook-store.ts';
 import { LessonAnswers } from './lesson-answers.tsx';
 import { MarkButton } from './marks-table.tsx';
-import { canReplay, replay, show, useOpened, type Opened } from './open-cell.ts';
+import { canReplay, replay, show, useOpened, type Opened, type TalliedTask } from './open-cell.ts';
 import { PlatformForm } from './platform-table.tsx';
+import { FixesChart, HalvesChart } from './puzzle-charts.tsx';
+import { PuzzleHalves } from './puzzle-halves.tsx';
 import { RosterForm } from './roster-form.tsx';
 
 function titleOf(book: Gradebook, opened: Opened): string {
@@ -103,16 +105,19 @@ function OneCell({ book: { short }, cell }: { book: Gradebook; cell: Cell }) {
   const questions = useGradebook((state) => state.questions.get(cell.task.id));
   const { best, look } = cell;
   const work = best?.entry.work?.tasks[keyOf(cell.task)];
+  // The details below say more than these kinds' notes.
+  const hasDetails = best?.diagnosis.kind === 'experiment' || best?.diagnosis.kind === 'puzzle';
   return (
     <>
       <p>
         <strong>{t('{text}.', { text: cellWords(cell, short) })}</strong>{' '}
         {look?.kind === 'same-run' && concernWords(look.concern, short).text}{' '}
-        {best && best.diagnosis.kind !== 'experiment' && noteWords(best.diagnosis)}
+        {best && !hasDetails && noteWords(best.diagnosis)}
       </p>
       {cell.task.kind === 'experiment' && work?.kind === 'experiment' && (
         <ExperimentAnswer task={cell.task} work={work} />
       )}
+      {best?.diagnosis.kind === 'puzzle' && <PuzzleHalves diagnosis={best.diagnosis} />}
       {work?.kind === 'rule' && (
         <>
           <pre>{work.text}</pre>
@@ -145,8 +150,17 @@ function OneCell({ book: { short }, cell }: { book: Gradebook; cell: Cell }) {
   );
 }
 
-function ClassAnswers({ book, task }: { book: Gradebook; task: LessonTask | ExperimentTask }) {
+function ClassAnswers({ book, task }: { book: Gradebook; task: TalliedTask }) {
   const played = useGradebook((state) => state.questions.get(task.id));
+  if (task.kind === 'puzzle') {
+    const tally = puzzleTally(book.rows, task);
+    return (
+      <>
+        <HalvesChart tally={tally} />
+        <FixesChart tally={tally} />
+      </>
+    );
+  }
   const questions =
     task.kind === 'experiment' ? [questionOf(task)] : played && wordedQuestions(task.scene, played);
   if (questions === undefined) return <p>{t('The answers appear once hand-ins are checked.')}</p>;

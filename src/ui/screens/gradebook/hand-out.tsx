@@ -37,6 +37,9 @@ const secrecyWords = ({ tasks }: Assignment): string =>
     tasks.some((task) => task.kind === 'rule' && isOwnTask(task))
       ? t('A determined student can work out your own exercise’s rule from the file or the link.')
       : null,
+    tasks.some((task) => task.kind === 'puzzle' && task.isOwn)
+      ? t('A determined student can have Loom search for your own puzzle’s solution.')
+      : null,
   ]);
 
 export function HandOut({ assignment }: Props): ReactNode {

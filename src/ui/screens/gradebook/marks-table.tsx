@@ -23,11 +23,12 @@ import { Icon } from '../../components/icon.tsx';
 import { sentence } from '../../components/sentence.tsx';
 import { Share } from './answer-chart.tsx';
 import { useBusy, useGradebook } from './gradebook-store.ts';
-import { openCell, show } from './open-cell.ts';
+import { isTallied, openCell, show } from './open-cell.ts';
 
 const GROUPS: Readonly<Record<Task['kind'], () => string>> = {
   challenge: () => t('Challenges'),
   rule: () => t('Rules'),
+  puzzle: () => t('Puzzles'),
   experiment: () => t('Experiments'),
   lesson: () => t('Lesson questions'),
 };
@@ -38,6 +39,7 @@ const ROWS_AT_ONCE = 300;
 const SELF_REPORTED: Readonly<Record<Task['kind'], () => string | undefined>> = {
   challenge: () => undefined,
   rule: () => t('The rule was judged again. The number of tries is self-reported.'),
+  puzzle: () => undefined,
   lesson: () => t('Answers are self-reported.'),
   experiment: () => t('Answers are self-reported.'),
 };
@@ -180,7 +182,7 @@ function RevisionTable({ book, phone }: TableProps): ReactNode {
         {more}
         {tasks.map(
           (task) =>
-            'answers' in task && (
+            isTallied(task) && (
               <Button key={keyOf(task)} look="plain" onClick={() => show({ kind: 'class', task })}>
                 {t('The class on “{task}”', { task: taskTitle(task) })}
               </Button>
@@ -208,7 +210,7 @@ function RevisionTable({ book, phone }: TableProps): ReactNode {
             <th scope="col">{t('Student')}</th>
             {ordered.map((task) => (
               <th key={keyOf(task)} scope="col" data-gap={startsGroup(task)}>
-                {'answers' in task ? (
+                {isTallied(task) ? (
                   <button
                     type="button"
                     title={t('How the class answered')}
@@ -338,7 +340,7 @@ export function Legend({ book }: { book: Gradebook }) {
           ))}
         </p>
       )}
-      <p className="marks-hint">{t('Click a cell to open the run.')}</p>
+      <p className="marks-hint">{t('Click a cell to open the work.')}</p>
     </div>
   );
 }

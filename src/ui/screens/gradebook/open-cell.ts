@@ -1,8 +1,7 @@
-// What a cell of the gradebook opens: its run, or a dialog with its rule, its answers or the reason for its flag.
+// What a cell of the gradebook opens: its run, or a dialog with its rule, its answers, its order and fix, or the reason for its flag.
 
 import { create } from 'zustand';
-import { keyOf, type LessonTask, type Task } from '../../../grading/assignment.ts';
-import type { ExperimentTask } from '../../../grading/experiment-task.ts';
+import { keyOf, type Task } from '../../../grading/assignment.ts';
 import { revisionOf } from '../../../grading/challenge-revision.ts';
 import { isRun } from '../../../grading/diagnosis.ts';
 import type { Entry } from '../../../grading/entry.ts';
@@ -10,10 +9,16 @@ import type { Cell, Outcome, Row } from '../../../grading/gradebook.ts';
 import type { HandIn } from '../../../grading/hand-in.ts';
 import { openHandIn } from '../../actions/lesson/scene-player.ts';
 
+/** The gradebook counts how the class answered these tasks. */
+export type TalliedTask = Exclude<Task, { readonly kind: 'challenge' | 'rule' }>;
+
+export const isTallied = (task: Task): task is TalliedTask =>
+  task.kind !== 'challenge' && task.kind !== 'rule';
+
 export type Opened =
   | { readonly kind: 'cell'; readonly row: Row; readonly cell: Cell }
   | { readonly kind: 'row'; readonly row: Row }
-  | { readonly kind: 'class'; readonly task: LessonTask | ExperimentTask }
+  | { readonly kind: 'class'; readonly task: TalliedTask }
   | { readonly kind: 'platform' }
   | { readonly kind: 'roster' };
 

@@ -43,6 +43,7 @@ import { useOpenTask, type OpenTask } from '../../state/lesson/task-store.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
 import { hintsOf, useProgress } from '../../state/library/progress.ts';
 import { keepWork, loadHomework, useHomework } from './homework-store.ts';
+import { recheckPuzzle } from './puzzle-progress.ts';
 import { freePredictions, isBlockDone, taskAfter } from './task-progress.ts';
 
 /** Whose work each visit's scene holds. Back must not add one student's run to the sheet of the next. */
@@ -63,14 +64,15 @@ export async function followHomework(
   if (route.screen === 'assignment') {
     // The page may have been closed before a verdict.
     for (const task of tasks) if (task.kind === 'lesson') settle(task);
+    for (const task of tasks) if (task.kind === 'puzzle') void recheckPuzzle(task);
     return;
   }
   const task = tasks.find((each) => keyOf(each) === route.task);
   if (assignment === null || sheet === null || task === undefined || platform === 'finished')
     return redirect({ screen: 'assignment', body: route.body });
   stopOnLeaving(visit, describeTask(assignment, task));
-  // An experiment's screen reports the guess and the answer itself.
-  if (task.kind === 'experiment') return;
+  // The screens of experiments and puzzles report the student's work themselves.
+  if (task.kind === 'experiment' || task.kind === 'puzzle') return;
   if (task.kind === 'rule') return stopOnLeaving(visit, watchRule(task, lendExercise(task)));
   const { by } = sheet.work;
   const before = opened.get(visit);

@@ -71,6 +71,7 @@ function adviceAfter(block: TaskBlock, blocks: readonly TaskBlock[], sheet: Shee
 const KINDS: Readonly<Record<Task['kind'], () => string>> = {
   challenge: () => t('Challenge. Your best run counts.'),
   rule: () => t('Rule. Test it as often as you like.'),
+  puzzle: () => t('Puzzle. Breaking it earns one half, and fixing it the other.'),
   lesson: () => t('Lesson. Your first answers count.'),
   experiment: () => t('Experiment. Any guess is fine, and your first answer counts.'),
 };

@@ -58,7 +58,8 @@ export function progressWords(assignment: Assignment, task: Task, sheet: Sheet |
   }
   if (isSolved(standing))
     return keyOf(task) in sheet.work.tasks ? t('Solved') : t('Solved in another browser');
-  return task.kind === 'rule'
+  if (task.kind === 'puzzle' && reached > 0) return t('Half solved');
+  return task.kind === 'rule' || task.kind === 'puzzle'
     ? t('Not solved yet')
     : t('{reached} of {count, plural, one {# goal} other {# goals}}', { reached, count: of - 1 });
 }

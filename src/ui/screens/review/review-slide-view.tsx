@@ -7,6 +7,7 @@ import { closeNotice } from '../../platform/notices.ts';
 import { adoptAssignment, useBusy } from '../gradebook/gradebook-store.ts';
 import { useDrops } from '../gradebook/inbox.tsx';
 import { HandInSlide } from './hand-in-slide.tsx';
+import { PuzzleSlide } from './puzzle-slide.tsx';
 import { AllRightSlide, QuestionSlide } from './question-slide.tsx';
 import { ReplaySlide } from './replay-slide.tsx';
 import type { ReviewSlide } from './use-review-slides.ts';
@@ -29,6 +30,8 @@ export function ReviewSlideView({ slide, assignment }: Props): ReactNode {
     case 'question':
     case 'answer':
       return <QuestionSlide question={slide.question} isRevealed={slide.kind === 'answer'} />;
+    case 'puzzle':
+      return <PuzzleSlide tally={slide.tally} />;
     case 'replay':
       return <ReplaySlide replay={slide.replay} />;
   }

@@ -2,6 +2,7 @@
 
 import { useEffect, useMemo } from 'react';
 import type { Assignment } from '../../../grading/assignment.ts';
+import type { PuzzleTally } from '../../../grading/puzzle-tally.ts';
 import type { ReviewedQuestion } from '../../../grading/review-questions.ts';
 import type { ReviewedRun } from '../../../grading/review-runs.ts';
 import { reviewOf, type Review } from '../../../grading/review.ts';
@@ -14,16 +15,19 @@ export type ReviewSlide = { readonly id: string } & (
   | { readonly kind: 'hand-in'; readonly review: Review; readonly isKept: boolean }
   | { readonly kind: 'all-right' }
   | { readonly kind: 'question' | 'answer'; readonly question: ReviewedQuestion }
+  | { readonly kind: 'puzzle'; readonly tally: PuzzleTally }
   | { readonly kind: 'replay'; readonly replay: ReviewedRun }
 );
 
 function slidesOf(review: Review, isKept: boolean): ReviewSlide[] {
-  const { answered, questions, replays } = review;
+  const { answered, questions, puzzles, replays } = review;
   const slides: ReviewSlide[] = [{ id: 'hand-in', kind: 'hand-in', review, isKept }];
   if (answered > 0 && questions.length === 0) slides.push({ id: 'all-right', kind: 'all-right' });
   for (const [i, question] of questions.entries())
     for (const kind of ['question', 'answer'] as const)
       slides.push({ id: `${kind}-${i + 1}`, kind, question });
+  for (const tally of puzzles)
+    slides.push({ id: `puzzle-${tally.task.id}`, kind: 'puzzle', tally });
   for (const [i, replay] of replays.entries())
     slides.push({ id: `replay-${i + 1}`, kind: 'replay', replay });
   return slides;

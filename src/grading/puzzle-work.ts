@@ -1,0 +1,34 @@
+// A student's order and fix for a puzzle: when two fixes are the same, and how both halves read.
+
+import { canonicalJson } from '../lab/recording/recording-format.ts';
+import { t } from '../language/translate.ts';
+import { inOrder } from '../schedules/notation/orders.ts';
+import { printStep } from '../schedules/notation/print-schedule.ts';
+import { isOrderOf, type PuzzleVerdict } from '../schedules/puzzles/judge-puzzle.ts';
+import type { Puzzle, PuzzleAnswer, PuzzleFix } from '../schedules/puzzles/puzzle.ts';
+
+/** Each half earns half of a task's points. */
+export const HALVES = 2;
+
+export const halvesSolved = ({ isBroken, isFixed }: PuzzleVerdict): number =>
+  Number(isBroken) + Number(isFixed);
+
+/** The order in which a student locked the reads makes no difference. */
+export const fixKey = (fix: PuzzleFix | null): string =>
+  canonicalJson(fix && { ...fix, locked: [...new Set(fix.locked)].toSorted() });
+
+/** `r1(x) r2(x) w1(x) c1 w2(x) c2`. A hand-in may hold any text as its order, and that is never shown. */
+export const orderWords = (puzzle: Puzzle, order: string): string =>
+  isOrderOf(puzzle, order)
+    ? inOrder(puzzle.schedule, order).steps.map(printStep).join(' ')
+    : t('This is not an order of the puzzle’s steps.');
+
+export function orderVerdictWords({ order, isBroken }: PuzzleAnswer & PuzzleVerdict): string {
+  if (order === null) return t('The hand-in has no order that Loom can read.');
+  return isBroken ? t('The order breaks the puzzle.') : t('The order does not break the puzzle.');
+}
+
+export function fixVerdictWords({ fix, isFixed }: PuzzleAnswer & PuzzleVerdict): string {
+  if (fix === null) return t('The hand-in has no fix that Loom can read.');
+  return isFixed ? t('The fix works in every order.') : t('The fix does not work.');
+}

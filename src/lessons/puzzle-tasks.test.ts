@@ -1,0 +1,152 @@
+// Puzzles as homework: what a teacher may set, what students can read, and how an order and a fix are graded.
+
+import { expect, test, vi } from 'vitest';
+import { assignmentFragment, readAssignmentBody } from '../grading/assignment-link.ts';
+import { readAssignmentText, writeAssignmentText } from '../grading/assignment-text.ts';
+import type { AssignmentRead } from '../grading/assignment.ts';
+import { readTable } from '../grading/files/table.ts';
+import { checkTask, judgesOf } from '../grading/judges.ts';
+import { Marker } from '../grading/marks.ts';
+import type { PuzzleTask } from '../grading/puzzle-task.ts';
+import { reviewOf } from '../grading/review.ts';
+import { emptySheet, packSheet, scoreOf, unpackSheet, withWork } from '../grading/sheet.ts';
+import { gradebookCsv, resultsCsv } from '../grading/tables.ts';
+import { workData } from '../grading/work.ts';
+import { assignmentWith } from '../testing/fixtures/class.ts';
+import { graded } from '../testing/fixtures/graded.ts';
+import {
+  BREAKING_ORDER,
+  LOCKING_FIX,
+  OWN_PUZZLE,
+  SERIAL_ORDER,
+} from '../testing/fixtures/own-puzzle.ts';
+import { LIBRARY } from './library.ts';
+
+const week = assignmentWith([{ puzzle: OWN_PUZZLE }]);
+const KEY = 'puzzle:likes';
+
+/** Reads an assignment of this one puzzle, beside which there is a file `mine.yaml`. */
+function reading(puzzle: string, mine = JSON.stringify(OWN_PUZZLE)): AssignmentRead {
+  const text = `format: loom-assignment/1\nid: week-1\ntitle: Week 1\ntasks:\n  - puzzle: ${puzzle}`;
+  return readAssignmentText(text, LIBRARY, (name) => (name === 'mine.yaml' ? mine : null));
+}
+
+function taskIn(read: AssignmentRead): PuzzleTask {
+  if (!read.ok) throw new Error(read.reason);
+  return read.assignment.tasks[0] as PuzzleTask;
+}
+
+const reasonOf = (read: AssignmentRead): string => (read.ok ? '' : read.reason);
+
+// The class shares its judgments, as it does in a gradebook.
+const judge = vi.fn(judgesOf('').puzzle);
+const marker = new Marker(week, LIBRARY, { ...judgesOf(''), puzzle: judge });
+
+/** Each student hands in these fields as their work on the puzzle. */
+function bookOf(works: Readonly<Record<string, object>>): ReturnType<typeof graded> {
+  const files = Object.entries(works).map(([by, work]) => {
+    const tasks = { [KEY]: { kind: 'puzzle', ...work } };
+    return [`${by}.json`, JSON.stringify({ ...workData(emptySheet(week, by).work), tasks })];
+  });
+  return graded(marker, Object.fromEntries(files));
+}
+
+test('a puzzle is built in, in a file or written out, and a mistake has its place', () => {
+  expect(taskIn(reading('Last-Seat'))).toMatchObject({ id: 'last-seat', isOwn: false });
+  expect(taskIn(reading('mine.yaml'))).toEqual(week.tasks[0]);
+  expect(taskIn(readAssignmentText(writeAssignmentText(week), LIBRARY))).toEqual(week.tasks[0]);
+  expect(reasonOf(reading('last-sat'))).toMatch(/no built-in puzzle or file last-sat.*last-seat/);
+  expect(reasonOf(reading('mine.yaml', JSON.stringify({ ...OWN_PUZZLE, mode: 'x' })))).toMatch(
+    /mine\.yaml: .*mode.*must be one of/,
+  );
+  expect(reasonOf(reading('last-seat\n    answers: shown'))).toContain('Remove `answers`');
+});
+
+test('the students’ copy lacks only the afterword, which explains the fix', () => {
+  const sent = taskIn(readAssignmentBody(assignmentFragment(week).slice(3), LIBRARY));
+  expect(sent.puzzle).toEqual({ ...taskIn(reading('mine.yaml')).puzzle, afterword: null });
+});
+
+test('a teacher’s puzzle has to be breakable and fixable', async () => {
+  const check = (changes: object) =>
+    checkTask(week, taskIn(reading('mine.yaml', JSON.stringify({ ...OWN_PUZZLE, ...changes }))));
+  expect(await check({})).toEqual([{ ok: true, says: 'it can be broken and fixed' }]);
+  expect(await check({ mode: 'lock-reads' })).toMatchObject([{ ok: false }]);
+  expect(await check({ avoid: ['failure', 'wait'] })).toMatchObject([{ ok: false }]);
+});
+
+test('a sheet earns half for each half, also through a learning platform', () => {
+  const work = { kind: 'puzzle', order: BREAKING_ORDER, fix: null } as const;
+  const half = withWork(emptySheet(week, 'Bo'), KEY, work, [1, 2]);
+  const whole = withWork(half, KEY, { ...work, fix: LOCKING_FIX }, [2, 2]);
+  expect([half, whole].map((sheet) => scoreOf(week, sheet))).toEqual([50, 100]);
+  expect(unpackSheet(packSheet(whole, 4096), null)).toEqual(whole);
+});
+
+test('each half earns half, and the tables have the order and the fix', async () => {
+  const book = await bookOf({
+    Ann: { order: BREAKING_ORDER, fix: LOCKING_FIX },
+    Bo: { order: BREAKING_ORDER, fix: null },
+    Cy: { order: SERIAL_ORDER, fix: { ...LOCKING_FIX, mode: 'optimistic', locked: [] } },
+  });
+  const rows = readTable(gradebookCsv(book)).map(({ cells }) => [2, 4, 7, 8].map((i) => cells[i]));
+  const order = 'r1(likes) r2(likes) w1(likes=likes+1) c1 w2(likes=likes+1) c2';
+  expect(rows).toEqual([
+    ['score (%)', 'Two likes', 'Two likes (order)', 'Two likes (fix)'],
+    [
+      '100',
+      'Solved: broke it, fixed it',
+      order,
+      expect.stringMatching(/^T1 locks likes.*T2 locks/),
+    ],
+    ['50', 'Not solved: only broke it', order, ''],
+    ['0', 'Not solved: neither half', expect.any(String), expect.stringMatching(/optimistic/i)],
+  ]);
+  expect(readTable(resultsCsv(book))[3]?.cells.join()).toBe(
+    'Cy,Not solved,0 of 2,,0,,,The order does not break the puzzle. The fix does not work.,Cy.json,puzzle:likes',
+  );
+});
+
+const scoreFor = async (work: object): Promise<string | undefined> =>
+  readTable(gradebookCsv(await bookOf({ Ann: work })))[1]?.cells[2];
+
+test.each([SERIAL_ORDER, '01001', '010012', '=1+1', '0'.repeat(5000), 10011, undefined])(
+  'forged order %# earns nothing, and costs the fix nothing',
+  async (order) => {
+    expect(await scoreFor({ order, fix: LOCKING_FIX, isBroken: true })).toBe('50');
+  },
+);
+
+test.each([
+  ['locks too little', { ...LOCKING_FIX, locked: ['1.0'] }],
+  ['has a forbidden mode', { ...LOCKING_FIX, mode: 'lock-reads' }],
+  ['has an unknown mode', { ...LOCKING_FIX, mode: 'serializable' }],
+  ['locks a write', { ...LOCKING_FIX, locked: ['1.0', '2.0', '2.1'] }],
+  ['deletes a write', { ...LOCKING_FIX, programs: LOCKING_FIX.programs.with(1, [0, 2]) }],
+  ['deletes a transaction', { ...LOCKING_FIX, programs: [[0, 1, 2]] }],
+  ['is only a claim', true],
+])('a fix that %s earns nothing, and costs the order nothing', async (_, fix) => {
+  expect(await scoreFor({ order: BREAKING_ORDER, fix, isFixed: true })).toBe('50');
+});
+
+test('a class’s equal halves are judged once, and the review counts them without names', async () => {
+  const fixes = [
+    { ...LOCKING_FIX, mode: 'read-committed' },
+    LOCKING_FIX,
+    { ...LOCKING_FIX, locked: ['2.0', '1.0'] },
+    { ...LOCKING_FIX, locked: ['Zoe'] },
+  ];
+  const works = Array.from({ length: 100 }, (_, i) => [
+    `Student ${i}`,
+    { order: i < 90 ? BREAKING_ORDER : 'Zoe', fix: fixes[i % 4] },
+  ]);
+  judge.mockClear();
+  const review = reviewOf(await bookOf(Object.fromEntries(works)), new Map());
+  expect(judge.mock.calls.length).toBeLessThanOrEqual(5);
+  expect(review.puzzles).toMatchObject([{ people: 100, broke: 90, fixed: 75 }]);
+  expect(review.puzzles[0]?.fixes.map(({ fix, count }) => [fix.mode, count])).toEqual([
+    ['pessimistic', 50],
+    ['read-committed', 25],
+  ]);
+  expect(JSON.stringify(review)).not.toMatch(/Zoe|Student/);
+});

@@ -1,0 +1,50 @@
+// Copies a puzzle's solved halves to the sheet, and checks stored ones again, because a teacher may have changed the puzzle.
+
+import { startJudges } from '../../../browser/page/judge-pool.ts';
+import { keyOf } from '../../../grading/assignment.ts';
+import type { PuzzleTask } from '../../../grading/puzzle-task.ts';
+import { HALVES } from '../../../grading/puzzle-work.ts';
+import type { Standing } from '../../../grading/sheet.ts';
+import type { PuzzleWork, TaskWork } from '../../../grading/work.ts';
+import type { PuzzleAnswer } from '../../../schedules/puzzles/puzzle.ts';
+import { keepWork, useHomework } from './homework-store.ts';
+
+/** For each piece of work that this page has seen, the halves of it that are solved. */
+const solvedHalves = new WeakMap<PuzzleWork, Promise<PuzzleAnswer | null>>();
+
+const standingOf = ({ order, fix }: PuzzleAnswer): Standing => [
+  Number(order !== null) + Number(fix !== null),
+  HALVES,
+];
+
+const workOn = (task: PuzzleTask): TaskWork | undefined =>
+  useHomework.getState().sheet?.work.tasks[keyOf(task)];
+
+/** The puzzle's screen reports only halves that it has run. */
+export function keepAnswer(task: PuzzleTask, { order, fix }: PuzzleAnswer): void {
+  const work = { kind: 'puzzle', order, fix } as const;
+  solvedHalves.set(work, Promise.resolve(work));
+  keepWork(task, work, standingOf(work));
+}
+
+/**
+ * Corrects the standing on a teacher's own puzzle, and returns the halves that are still solved. The work itself stays,
+ * because the teacher may take the change back. It returns null if there is nothing to check, or if the check fails.
+ */
+export function recheckPuzzle(task: PuzzleTask): Promise<PuzzleAnswer | null> {
+  const work = workOn(task);
+  if (work?.kind !== 'puzzle' || !task.isOwn) return Promise.resolve(null);
+  const checking = solvedHalves.get(work) ?? judgeAgain(task, work).catch(() => null);
+  solvedHalves.set(work, checking);
+  return checking;
+}
+
+async function judgeAgain(task: PuzzleTask, work: PuzzleWork): Promise<PuzzleAnswer> {
+  const { judges, end } = startJudges();
+  const { isBroken, isFixed } = await judges.puzzle(task.puzzle, work).finally(end);
+  const solved = { order: isBroken ? work.order : null, fix: isFixed ? work.fix : null };
+  const standing = standingOf(solved);
+  const [before] = useHomework.getState().sheet?.standings[keyOf(task)] ?? [];
+  if (workOn(task) === work && standing[0] !== before) keepWork(task, work, standing);
+  return solved;
+}

@@ -1,0 +1,48 @@
+// A puzzle as a task of the open assignment. Each half goes to the sheet as soon as it is solved.
+
+import { useEffect, useState, type ReactNode } from 'react';
+import { keyOf } from '../../../grading/assignment.ts';
+import type { PuzzleTask } from '../../../grading/puzzle-task.ts';
+import { NO_ANSWER, type PuzzleAnswer } from '../../../schedules/puzzles/puzzle.ts';
+import { listOf, useWayAfterTask } from '../../actions/lesson/item-list.ts';
+import { useNavigation } from '../../navigation/navigate.ts';
+import type { RouteTo } from '../../navigation/route.ts';
+import { PuzzleScreen } from '../puzzle/puzzle-screen.tsx';
+import { useHomework, useTask } from './homework-store.ts';
+import { keepAnswer, recheckPuzzle } from './puzzle-progress.ts';
+
+export function PuzzleTaskScreen({
+  body,
+  task: key,
+}: Pick<RouteTo<'task'>, 'body' | 'task'>): ReactNode {
+  const task = useTask(body, key);
+  const visit = useNavigation((navigation) => navigation.visit);
+  return task?.kind === 'puzzle' && <OpenPuzzleTask key={visit} task={task} />;
+}
+
+function OpenPuzzleTask({ task }: { readonly task: PuzzleTask }): ReactNode {
+  const answer = useSolvedHalves(task);
+  const onward = useWayAfterTask();
+  if (onward === null) return null;
+  return (
+    <PuzzleScreen
+      puzzle={task.puzzle}
+      answer={answer}
+      onAnswer={(newer) => keepAnswer(task, newer)}
+      back={listOf(null, { screen: 'task' })}
+      onward={onward}
+    />
+  );
+}
+
+/** The sheet's halves count as solved until a new check says otherwise. */
+function useSolvedHalves(task: PuzzleTask): PuzzleAnswer {
+  const kept = useHomework(({ sheet }) => sheet?.work.tasks[keyOf(task)]);
+  const [checked, setChecked] = useState<{ work: unknown; solved: PuzzleAnswer | null }>();
+  useEffect(
+    () => void recheckPuzzle(task).then((solved) => setChecked({ work: kept, solved })),
+    [task, kept],
+  );
+  if (kept?.kind !== 'puzzle') return NO_ANSWER;
+  return (checked?.work === kept ? checked.solved : null) ?? kept;
+}

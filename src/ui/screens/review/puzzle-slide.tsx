@@ -1,0 +1,82 @@
+// The slide for a puzzle: how many people broke it and fixed it, and the fix that most of them found.
+
+import { useEffect, useState, type ReactNode } from 'react';
+import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
+import { beginWork } from '../../../browser/protocol/pending-work.ts';
+import type { PuzzleTally } from '../../../grading/puzzle-tally.ts';
+import { t } from '../../../language/translate.ts';
+import { checkPuzzle } from '../../../schedules/puzzles/judge-puzzle.ts';
+import { fixWords, puzzleText, puzzleTitle } from '../../../schedules/puzzles/puzzle-words.ts';
+import type { Puzzle, PuzzleFix } from '../../../schedules/puzzles/puzzle.ts';
+import { HalvesChart } from '../gradebook/puzzle-charts.tsx';
+import { Fitted, SlideFrame } from '../present/slide-frame.tsx';
+
+export function PuzzleSlide({ tally }: { readonly tally: PuzzleTally }): ReactNode {
+  const { puzzle } = tally.task;
+  const [common] = tally.fixes;
+  return (
+    <SlideFrame title={puzzleTitle(puzzle)}>
+      <div className="slide-split review-question review-puzzle">
+        <Fitted>
+          <div className="review-words">
+            <p>{puzzleText(puzzle, puzzle.story)}</p>
+            {tally.people > 0 && <HalvesChart tally={tally} />}
+          </div>
+        </Fitted>
+        {common === undefined ? (
+          <SearchedFix puzzle={puzzle} />
+        ) : (
+          <FixWords
+            puzzle={puzzle}
+            heading={t(
+              'The most common fix, from {count, plural, one {# person} other {# people}}',
+              {
+                count: common.count,
+              },
+            )}
+            words={fixWords(puzzle, common.fix)}
+          />
+        )}
+      </div>
+    </SlideFrame>
+  );
+}
+
+interface FixProps {
+  readonly puzzle: Puzzle;
+  readonly heading: string;
+  readonly words: string;
+}
+
+/** The key makes the type fit again when a search ends. */
+const FixWords = ({ puzzle, heading, words }: FixProps): ReactNode => (
+  <Fitted key={words}>
+    <div className="review-words">
+      <h2>{heading}</h2>
+      <p className="review-point">{words}</p>
+      {puzzle.afterword !== null && <p>{puzzleText(puzzle, puzzle.afterword)}</p>}
+    </div>
+  </Fitted>
+);
+
+/** A puzzle's file has no solution, so Loom searches for one if nobody in the class found any. */
+function SearchedFix({ puzzle }: { readonly puzzle: Puzzle }): ReactNode {
+  const [found, setFound] = useState<{ puzzle: Puzzle; fix: PuzzleFix | null } | null>(null);
+  useEffect(() => {
+    const search = new AbortController();
+    const { signal } = search;
+    const end = beginWork('schedule');
+    void checkPuzzle(puzzle, { threads: experimentThreads(), signal })
+      .catch(() => ({ fix: null }))
+      .then(({ fix }) => signal.aborted || setFound({ puzzle, fix }))
+      .finally(end);
+    return () => search.abort();
+  }, [puzzle]);
+  const words = (): string => {
+    if (found?.puzzle !== puzzle) return t('Searching for a fix.');
+    return found.fix === null
+      ? t('Loom found no fix. How would you fix it?')
+      : fixWords(puzzle, found.fix);
+  };
+  return <FixWords puzzle={puzzle} heading={t('A fix with the fewest changes')} words={words()} />;
+}
