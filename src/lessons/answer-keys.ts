@@ -74,6 +74,8 @@ export const KEY_ROWS: readonly KeyRow[] = [
   ['power-cut', { dark: 'ann both none' }],
   ['txn-lock-first', { checks: 'committing reading never', locks: 'new old error' }],
   ['read-nearby', { follower: 'same instant half', 'held-back': 'leader nearby nobody' }],
+  ['txn-client-dies', { undone: 'undone finished stuck', late: 'refused half both' }],
+  ['versions-seek', { snapshot: 'old new error', seek: '70 40 nothing' }],
 ];
 
 /** Oldest first; empty if no built-in lesson with this id asks anything. */

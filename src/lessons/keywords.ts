@@ -63,7 +63,7 @@ const SCENES: ById = {
     t('stale read, safe-ts, resolved-ts, safe timestamp, DataIsNotReady, local read'),
   'txn-two-keys': () => t('two-phase commit, 2PC, Percolator, prewrite, atomicity, ACID'),
   'versions-seek': () =>
-    t('MVCC, multi-version concurrency control, snapshot read, garbage collection, GC'),
+    t('MVCC, multi-version concurrency control, snapshot isolation, snapshot read, read skew'),
   'txn-timestamps': () => t('snapshot isolation, MVCC, TSO, timestamp oracle, start_ts, commit_ts'),
   'txn-same-key': () =>
     t('optimistic transaction, write conflict, lost update, first committer wins'),

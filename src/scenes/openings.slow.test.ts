@@ -19,9 +19,6 @@ const FAILING_CHECKS: Readonly<Record<string, string>> = {
   'majorities-opening': 'state-machine-safety',
 };
 
-/** The lines of a transfer and of its reader, which are the design in the last chapter. */
-const REQUEST = /^(c2: )?(put|batch-get|begin|commit|move|read)\b/;
-
 async function judged(scene: Scene) {
   const monitor = new InvariantMonitor();
   const played = await playScene(scene, {
@@ -31,16 +28,17 @@ async function judged(scene: Scene) {
   return { ...played, failing };
 }
 
-describe.each(CHAPTERS.map(({ id }) => id))('%s', (chapter) => {
+/** The other chapters close with schedules, which lessons/openings/schedules.slow.test.ts runs. */
+const PAIRED = CHAPTERS.map(({ id }) => id).filter(
+  (id) => sceneNamed(`${id}-closing`).script[0]?.schedule === undefined,
+);
+
+describe.each(PAIRED)('%s', (chapter) => {
   const opening = sceneNamed(`${chapter}-opening`);
   const closing = sceneNamed(`${chapter}-closing`);
 
   test('both designs get the same few clicks and faults, and few words', () => {
-    const deeds = ({ script }: Scene) =>
-      script.map((step) => [
-        step.action,
-        step.do.filter((line) => chapter !== 'transactions' || !REQUEST.test(line)),
-      ]);
+    const deeds = ({ script }: Scene) => script.map((step) => [step.action, step.do]);
     expect(deeds(closing)).toEqual(deeds(opening));
     for (const { script } of [opening, closing]) {
       expect(script.length).toBeLessThanOrEqual(4);
@@ -60,6 +58,14 @@ describe.each(CHAPTERS.map(({ id }) => id))('%s', (chapter) => {
       expect(played.failing).toEqual(check ? expect.arrayContaining([check]) : []);
     }
   });
+});
+
+test.each([1, 2, 3, 4, 5])('two separate writes lose money with seed %i', async (seed) => {
+  const scene = { ...sceneNamed('transactions-opening'), seed };
+  const played = await judged(scene);
+  expect((await checkScene(scene, played)).filter(({ ok }) => !ok)).toEqual([]);
+  expect(played.lab.evaluate("client('c2').last.sum")).toMatchObject({ value: 170 });
+  expect(played.failing).toEqual([]);
 });
 
 test('restarting S1 does not bring back the write that the log’s opening loses', async () => {

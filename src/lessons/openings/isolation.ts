@@ -36,7 +36,7 @@ const closing = defineScene({
       id: 'same-order',
       schedule: { text: 'lost-update', mode: 'optimistic', show: 'run' },
       title: 'The same order loses nothing on TiKV.',
-      say: 'Both withdrawals read 100 again, now in transactions. The second commit is rejected, so that cash machine pays nothing until it has started over.',
+      say: 'Both withdrawals read 100 again, now in transactions. The second commit is rejected, so that withdrawal pays nothing until it has started over.',
     },
     {
       id: 'every-order',
@@ -48,7 +48,7 @@ const closing = defineScene({
       id: 'doctors',
       schedule: { text: 'write-skew', mode: 'optimistic', show: 'run' },
       title: 'A snapshot does not prevent everything.',
-      say: 'Two doctors are on call (1). Each goes home (0) only if the other stays. Both snapshots say that the other stays, and they write different keys, so both commit. Nobody is on call. This is write skew.',
+      say: 'Two doctors are on call (1). Each goes home (0) only if the other stays. Each transaction’s snapshot says that the other stays. They write different keys, so both commit. Nobody is on call. This is write skew.',
     },
     {
       id: 'lock-reads',

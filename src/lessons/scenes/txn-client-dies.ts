@@ -1,28 +1,57 @@
-// A lesson in which a client dies during a transfer, first before the commit point and then after it. The next reader
-// rolls the first transfer back, and finishes the second.
+// A client dies before the commit point, and the next reader removes its locks. A client that was only slow loses its
+// locks in the same way, and that is safe because its commit is then rejected.
 
 import { defineScene } from '../../scenes/scene-format.ts';
-import { ACCOUNTS_APART, linesOf, RACE_IN_BANK } from './race-setup.ts';
+import { ACCOUNTS_IN_TABLE, newestStamp, SETTLED } from './table-setup.ts';
+
+const WRITE_BOTH = ['try step write ann 70', 'try step write bob 130'];
+
+/** A commit is held before its locks, between them, and then before it commits the primary. */
+const LOCK_BOTH = Array.from({ length: 3 }, () => 'try step commit --step');
+
+const readBob = (name: string): string[] => [`c2: begin as ${name}`, 'c2: get bob'];
+
+const EXPIRED = 'locks().length == 2 && locks().every(l => l.expired)';
+const NEEDS_LOCK =
+  'A store commits a key only if the transaction’s lock is still on it. c2 removed the primary’s lock first, so [the commit](mark:newest) is refused, and no money moves.';
+
+const UNCHANGED = "['ann', 'bob'].every(k => versions(k).at(0).value == '100')";
+const HAS_READ = "client('c2').open.length == 0 && locks().length == 0";
 
 export const txnClientDies = defineScene({
   format: 'loom/1',
   id: 'txn-client-dies',
   title: 'What if the client dies halfway?',
-  minutes: 5,
+  minutes: 4,
   seed: 3,
-  ...RACE_IN_BANK,
-  show: ['keys', 'expiry'],
+  ...ACCOUNTS_IN_TABLE,
   script: [
-    ...ACCOUNTS_APART,
+    {
+      id: 'writes',
+      do: WRITE_BOTH,
+      bind: { $first: newestStamp('ann') },
+      highlight: ['key:ann', 'key:bob'],
+      title: 'c1 prepares a transfer, A.',
+      say: 'Time runs down this table. [ann](key:ann) and [bob](key:bob) have had 100 since @{{$first}}. That is a timestamp: a number from PD that only grows. A’s new values are still inside c1.',
+    },
+    {
+      id: 'locks',
+      action: { label: 'Let c1 lock both keys' },
+      do: LOCK_BOTH,
+      expect: ["txn('A').held == 'before-primary-commit' && txn('A').primary == 'ann'"],
+      highlight: ['lock:ann', 'lock:bob'],
+      title: 'The commit begins with locks.',
+      say: 'TiKV calls this phase the prewrite. [ann](lock:ann) is the primary, and is not committed yet. Each lock lasts about three seconds.',
+    },
     {
       id: 'dies',
-      do: ['kill c1 at before-primary-commit', 'c1: move 30 ann bob'],
-      until:
-        "!client('c1').up && lock('ann') != null && lock('ann').expired && lock('bob').expired",
+      action: { label: 'Kill c1' },
+      do: ['kill c1'],
+      until: EXPIRED,
       within: '10s',
       highlight: ['lock:ann', 'lock:bob'],
       title: 'c1 dies, and its locks stay.',
-      say: 'To move 30, c1’s transaction A had locked [ann](lock:ann) and [bob](lock:bob). Nobody renews these locks, so after three seconds they have expired.',
+      say: 'The locks on [ann](lock:ann) and [bob](lock:bob) have expired by now, but they are still there.',
     },
     {
       id: 'undone',
@@ -34,13 +63,13 @@ export const txnClientDies = defineScene({
             id: 'finished',
             text: 'It is finished',
             note: 'Both accounts were ready',
-            why: 'They were ready, but ann was never committed. c2 [asks there](mark:ask), cannot know whether c1 wanted to go on, and removes the locks.',
+            why: 'They were ready, but the primary, ann, was never committed, and its lock has expired. So c2 rolls A back, and reads 100.',
           },
           {
             id: 'stuck',
             text: 'It stays locked',
             note: 'Only its client can unlock it',
-            why: 'A lock has a lifetime. Once it has expired, a client that meets it may [ask the primary](mark:ask) and clean up. ann is not committed, so c2 removes both locks.',
+            why: 'Any client that meets an expired lock may clean up. c2 asks the primary, ann, which is not committed. So c2 rolls A back, and reads 100.',
           },
         ],
         answer:
@@ -48,84 +77,69 @@ export const txnClientDies = defineScene({
         rule: 'If the primary is not committed and its lock has expired, the transaction never happened.',
         decidedBy: { rule: 'txn/lock-expired', holds: true },
       },
-      do: ['c2: begin as B', 'c2: get bob', 'c2: commit'],
-      until: "lock('ann') == null && lock('bob') == null",
+      action: { label: 'Let c2 read bob' },
+      do: readBob('B'),
+      until: HAS_READ,
       within: '10s',
-      expect: ["['ann', 'bob'].every(k => versions(k).at(0).value == '100')"],
-      highlight: ['mark:ask'],
-      title: 'It is undone.',
-      say: 'c2 finds the lock on bob, and [asks the primary](mark:ask), ann. That is not committed, and its lock has expired. So c2 removes both locks, and the total is still 200.',
+      expect: [UNCHANGED],
+      title: 'It is undone. The reader frees the locks.',
+      say: 'c2 meets the lock on bob, and asks the primary, ann. Her lock has expired without a commit. So c2 rolls A back, and reads 100.',
     },
     {
-      id: 'dies-later',
-      do: ['restart c1', 'kill c1 at before-secondary-commit', 'c1: move 30 ann bob'],
-      until: "!client('c1').up",
+      id: 'slow',
+      action: { label: 'Restart c1 to retry' },
+      setup: ['c2: commit', 'restart c1', 'wait 1s'],
+      do: [...WRITE_BOTH, ...LOCK_BOTH],
+      until: EXPIRED,
       within: '10s',
-      expect: ["versions('ann').at(0).value == '70'", "lock('bob') != null"],
-      highlight: ['key:ann', 'lock:bob'],
-      title: 'This time c1 dies a moment later.',
-      say: 'c1 came back and tried again, in transaction C. When it died, [ann](key:ann) was committed, and [bob was still locked](lock:bob).',
+      expect: ["client('c1').up && txn('C').held == 'before-primary-commit'"],
+      show: ['newest'],
+      highlight: ['lock:ann', 'lock:bob'],
+      title: 'This time c1 is only slow.',
+      say: 'Its new transfer, C, has locked [ann](lock:ann) and [bob](lock:bob). Then c1 stalled until both locks expired.',
     },
     {
-      id: 'finished',
+      id: 'mistaken',
+      action: { label: 'Let c2 read bob' },
+      do: readBob('D'),
+      until: HAS_READ,
+      within: '10s',
+      expect: [UNCHANGED, "client('c1').up"],
+      show: ['newest'],
+      title: 'A slow client looks like a dead one.',
+      say: 'So c2 rolls C back too, and c1 knows nothing about it.',
+    },
+    {
+      id: 'late',
       ask: {
-        question: 'c2 reads bob again. What happens this time?',
+        question: 'c1 wakes up, and commits ann. What happens?',
         options: [
           {
-            id: 'undone',
-            text: 'c2 undoes the transfer',
-            note: 'Its client is dead',
-            why: 'Too late for that: c2 [learns](mark:ask) that ann is committed, and another client may already have read her new balance. So c2 commits bob too.',
+            id: 'half',
+            text: 'Only ann pays',
+            note: 'bob is no longer locked',
+            why: NEEDS_LOCK,
           },
-          { id: 'finished', text: 'c2 finishes the transfer', note: 'ann is committed' },
-        ],
-        answer: "versions('bob').at(0).value == '130' ? 'finished' : 'undone'",
-        rule: 'If the primary is committed, the others must follow.',
-        decidedBy: 'txn/primary-decides',
-      },
-      do: ['c2: begin as D', 'c2: get bob', 'c2: commit'],
-      until: "lock('bob') == null",
-      within: '10s',
-      expect: ["versions('bob').at(0).value == '130'"],
-      highlight: ['mark:ask', 'key:bob'],
-      title: 'c2 finishes it.',
-      say: 'The lock on bob names its primary, so c2 [asks ann](mark:ask), which is committed. c2 then commits [bob](key:bob), for a client that will never come back.',
-      try: {
-        say: 'Slide c1’s death to the earliest moment at which the money still moves.',
-        from: 'dies-later',
-        handles: [
           {
-            name: '$step',
-            values: [
-              'before-locks',
-              'between-locks',
-              'before-primary-commit',
-              'before-answer',
-              'before-secondary-commit',
-            ],
-            start: 'before-secondary-commit',
-            label: [
-              'Dies before locking',
-              'Dies with one lock',
-              'Dies with both locks',
-              'Dies as ann commits',
-              'Dies before bob commits',
-            ],
+            id: 'both',
+            text: 'The money moves',
+            note: 'c1 was alive all along',
+            why: NEEDS_LOCK,
           },
+          { id: 'refused', text: 'c1 is refused', note: 'ann is no longer locked' },
         ],
-        do: [
-          'restart c1',
-          'kill c1 at {{$step}}',
-          'c1: move 30 ann bob',
-          "wait until {!client('c1').up && (locks().every(l => l.expired) || versions('ann').at(0).value == '70')}",
-          ...linesOf('c2', ['begin as D', 'read ann bob', 'commit']),
-          "wait until {client('c2').open.length == 0 && locks().length == 0}",
-        ],
-        goal: {
-          when: "$step == 'before-answer' && key('bob').value == '130'",
-          say: 'Once ann, the primary, is committed, the transfer is final, even if c1 never finds out.',
-        },
+        answer: `${UNCHANGED} ? 'refused' : versions('bob').at(0).value == '100' ? 'half' : 'both'`,
+        rule: 'The primary is either committed or rolled back, whichever comes first.',
       },
+      action: { label: 'Let c1 commit ann' },
+      do: ['continue --all'],
+      until: SETTLED,
+      within: '10s',
+      expect: ["client('c1').last.ok == false"],
+      show: ['newest'],
+      highlight: ['mark:newest'],
+      title: 'c1 is refused.',
+      say: 'Its lock on the primary is gone, so [the commit](mark:newest) fails, and no money moves. That is why a reader may safely take a slow client for dead.',
     },
   ],
 });

@@ -33,12 +33,14 @@ export const txnTwoKeys = defineScene({
       do: [
         'config set coprocessor.region-max-keys 24',
         'config set coprocessor.region-split-keys 16',
+        'transfer-leader r1 s2',
       ],
+      until: `leader('r1') == 's2' && ${ALL_APPLIED} && quiet()`,
       bind: { $left: "key('ann').region" },
-      expect: ["$left != 1 && key('bob').region == 1"],
+      expect: ["$left != 1 && key('bob').region == 1", "leader($left) == 's1'"],
       highlight: ['region:r{{$left}}', 'region:r1'],
-      title: 'Two keys, two logs.',
-      say: '[ann’s Region](region:r{{$left}}) and [bob’s Region](region:r1) each have their own log, so no single entry can change both keys.',
+      title: 'Two keys, two leaders.',
+      say: 'S1 leads [ann’s Region](region:r{{$left}}), and S2 now leads [bob’s](region:r1). Each Region has its own log, so no single store and no single entry can change both keys.',
     },
     {
       id: 'locked',

@@ -174,12 +174,14 @@ function useParts(props: Props, drag: ReturnType<typeof useStepDrag>): TablePart
         />
       );
     },
-    clientHead: (client, style) => (
-      <div key={client} className="step-head" style={style}>
-        <b className="step-name">{nameOfTxn(txnAt(client))}</b>
-        <span className="ellipsis">{namesNodes ? client : roles?.[txnAt(client) - 1]}</span>
-      </div>
-    ),
+    // The second column of a lone transaction is only there to add steps to.
+    clientHead: (client, style) =>
+      (adder || txnsOf(schedule).includes(txnAt(client))) && (
+        <div key={client} className="step-head" style={style}>
+          <b className="step-name">{nameOfTxn(txnAt(client))}</b>
+          <span className="ellipsis">{namesNodes ? client : roles?.[txnAt(client) - 1]}</span>
+        </div>
+      ),
     keyHead: ({ key, leader }, style) => (
       <div key={key} className="step-head step-key-head" style={style}>
         {adder ? (

@@ -1,0 +1,31 @@
+// What the stops with the table of steps share: accounts that are there from the start, and two conditions.
+
+import type { SceneSource } from '../../scenes/scene-format.ts';
+import { BANK } from './accounts.ts';
+
+/** Every request has its answer, and no lock is left. */
+export const SETTLED = 'ops().every(o => o.ended) && locks().length == 0';
+
+/** The timestamp of the key's newest version, as the pictures number it. */
+export const newestStamp = (key: string): string => `position(versions('${key}').at(0).commitTs)`;
+
+/** The table draws no transaction that is named `setup`. */
+export const hundredEach = (...keys: readonly string[]): string[] => [
+  'begin as setup',
+  ...keys.map((key) => `put ${key} 100`),
+  'commit',
+  `wait until {${SETTLED} && quiet()}`,
+];
+
+/** ann and bob have 100 each. S1 leads her Region, and S2 leads his. */
+export const ACCOUNTS_IN_TABLE = {
+  ...BANK,
+  picture: 'steps',
+  setup: [
+    ...hundredEach('ann', 'bob'),
+    'split bob --txn',
+    'wait until {regions().length == 2 && regions().every(r => r.leader != null) && quiet()}',
+    'transfer-leader r1 s2',
+    "wait until {leader('r1') == 's2' && quiet()}",
+  ],
+} as const satisfies Partial<SceneSource>;
