@@ -108,7 +108,7 @@ test('a plan’s assignment can be edited, and its run sheet follows', async ({ 
 });
 
 test('a workshop’s run sheet fits one page, and presents its lessons', async ({ page }) => {
-  for (const plan of ['tikv-90', 'raft-90']) {
+  for (const plan of ['transactions-90', 'tikv-90', 'raft-90']) {
     await page.goto(`/${CHEAP}&teachers=run-sheet&plan=${plan}`);
     await expect(page.getByRole('rowheader').last()).toHaveText('80–90 Review');
     for (const format of ['A4', 'Letter'])

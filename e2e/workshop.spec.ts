@@ -7,7 +7,7 @@ import type { Assignment } from '../src/grading/assignment.ts';
 import { classContent } from '../src/grading/class-file.ts';
 import { emptySheet } from '../src/grading/sheet.ts';
 import { writeWork } from '../src/grading/work.ts';
-import { meetingNamed } from '../src/lessons/plans.ts';
+import { meetingNamed, MEETINGS } from '../src/lessons/plans.ts';
 import { ITEMS } from '../src/lessons/road.ts';
 import { assignmentOf, scheduleOf } from '../src/lessons/schedule.ts';
 import { taskAt } from '../src/lessons/tasks.ts';
@@ -119,6 +119,55 @@ for (const plan of ['raft-90', 'tikv-90'])
     expect(await page.evaluate(() => document.fullscreenElement !== null)).toBe(true);
     await page.goBack();
     await expect(page.getByRole('heading', { name: 'For teachers' })).toBeVisible();
+  });
+
+test('Page Down alone runs transactions-90 from its class file to its summary', async ({
+  page,
+}) => {
+  test.slow();
+  const plan = 'transactions-90';
+  const errors: Error[] = [];
+  page.on('pageerror', (error) => errors.push(error));
+  await page.goto(`${await fileWith(assignmentOf(meetingNamed(plan)!))}?slides=${plan}&present`);
+  await expect(page.getByRole('main')).toContainText('Open the class file');
+  const { places, text } = await pressUntil(page, 'PageDown', 'end');
+  const isLesson = (place: string): boolean => place.startsWith('lesson-');
+  expect(places.filter(isLesson)).toEqual(lessonPlaces(plan));
+  expect(places.filter((place) => !isLesson(place)).join(' ')).toBe(
+    'welcome intro primer practice-1 discuss-practice-1 break ' +
+      'practice-2 discuss-practice-2 practice-3 discuss-practice-3 review end',
+  );
+  expect(text).toMatch(/What is TiKV.*Regions.*The lost deposit.*Who is on call/s);
+  await expect(page.getByRole('heading', { level: 2 })).toHaveText([
+    'All or nothing',
+    'Two at once',
+  ]);
+  expect(await axeFindings(page)).toEqual([]);
+  expect(errors).toEqual([]);
+});
+
+for (const viewport of [
+  { width: 1280, height: 720 },
+  { width: 1366, height: 660 },
+])
+  test(`the first slides and each summary fit ${viewport.width}×${viewport.height}`, async ({
+    page,
+  }) => {
+    test.slow();
+    await page.setViewportSize(viewport);
+    const slides = [
+      'transactions-90&slide=intro',
+      'transactions-90&slide=primer',
+      ...MEETINGS.map(({ id }) => `${id}&slide=end`),
+    ];
+    for (const language of ['en', 'zh'])
+      for (const slide of slides) {
+        await page.goto(`/${CHEAP}&lang=${language}&present&slides=${slide}`);
+        const last = page.locator('.slide-fitted :is(p, li)').last();
+        await expect(last, slide).toBeInViewport({ ratio: 0.99 });
+        const size = await last.evaluate((line) => parseFloat(getComputedStyle(line).fontSize));
+        expect(size, slide).toBeGreaterThanOrEqual(19);
+      }
   });
 
 test('Esc and a reload keep the step and the countdown', async ({ page }) => {

@@ -37,5 +37,5 @@ test('a file wins over a plan of the same name, and a folder does not', () => {
 });
 
 test.each([assignmentIn, sceneNamed])('an unknown name gets the list of plans', (read) => {
-  expect(() => read('six-weeks')).toThrow('raft-90, tikv-90, six-weeks-1');
+  expect(() => read('six-weeks')).toThrow('raft-90, tikv-90, transactions-90, six-weeks-1');
 });

@@ -135,13 +135,15 @@ test.each<Group>([
   expectAtMost(50, [tasks.flat()]);
 });
 
-/** Only a plan's first revision grades predictions. plan-grades.slow.test.ts limits what guessing earns in the current one. */
+/** Only an unweighted revision grades predictions. plan-grades.slow.test.ts limits what guessing earns in the others. */
+const gradesPredictions = ({ beganUnweighted }: Meeting): boolean => beganUnweighted === true;
+
 const gradedIn = ({ id }: Meeting): ItemPlace[] =>
   plannedRevisions(id)
     .filter(({ predictions }) => predictions !== 'made')
     .flatMap(({ tasks }) => tasks.flatMap((task) => placeOfTask(task) ?? []));
 
-test.each(PLANS)(
+test.each(PLANS.filter(({ meetings }) => meetings.some(gradesPredictions)))(
   'one place earns at most half of the marks for questions in $id',
   ({ meetings }) => {
     const asking = meetings.flatMap(gradedIn).filter((item) => ASKING.includes(item));
@@ -149,9 +151,12 @@ test.each(PLANS)(
   },
 );
 
-test.each(MEETINGS)('one place earns at most half of the assignment $id', (meeting) => {
-  expectAtMost(50, gradedIn(meeting).map(questionsOf));
-});
+test.each(MEETINGS.filter(gradesPredictions))(
+  'one place earns at most half of the assignment $id',
+  (meeting) => {
+    expectAtMost(50, gradedIn(meeting).map(questionsOf));
+  },
+);
 
 test.each(ASKING.filter((item) => questionsOf(item).length > 1))(
   'one place is right in as few questions of $id as its options allow',

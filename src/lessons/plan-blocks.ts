@@ -11,7 +11,7 @@ interface Talk {
   readonly question?: () => string;
 }
 
-/** A task's name is a scene's id, `rule:ID` or `experiment:ID`. */
+/** A task's name is a scene's id, `rule:ID`, `experiment:ID` or `puzzle:ID`. */
 export type Block =
   | {
       readonly kind: 'welcome' | 'present' | 'practice' | 'break' | 'review';
@@ -31,19 +31,25 @@ export interface Meeting {
   readonly blocks: readonly Block[];
   /** These are the blocks of the earlier revisions, oldest first. */
   readonly retired: readonly (readonly Block[])[];
+  /** Its first revision has no points and no blocks, and credits only right answers. */
+  readonly beganUnweighted?: true;
 }
 
 export const discuss = (minutes: number, question: () => string): Talk => ({ minutes, question });
 
 const advice = (minutes: number, words: () => string): Talk => ({ minutes, words });
 
-export const WELCOME: Block = {
+const howToStart = (): string =>
+  t(
+    'Send the class file beforehand. The first slide says how to start: wait until everybody has entered a name and sees the tasks.',
+  );
+
+export const WELCOME: Block = { kind: 'welcome', talk: advice(5, howToStart) };
+
+export const WELCOME_WITH_PRIMER: Block = {
   kind: 'welcome',
-  talk: advice(5, () =>
-    t(
-      'Send the class file beforehand. The first slide says how to start: wait until everybody has entered a name and sees the tasks.',
-    ),
-  ),
+  hasPrimer: true,
+  talk: advice(7, howToStart),
 };
 
 export const BREAK: Block = { kind: 'break', talk: { minutes: 5 } };
@@ -64,4 +70,7 @@ export const QUESTIONS = {
   regions: () => t('Why does a split copy no data?'),
   growth: () => t('When does adding a store not help?'),
   transactions: () => t('At which moment is a transaction committed?'),
+  slowClient: () =>
+    t('A slow client looks like a dead one. Why is it safe to roll back its transaction?'),
+  isolation: () => t('Which mistakes does a snapshot prevent, and which one still needs a lock?'),
 };

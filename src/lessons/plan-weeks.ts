@@ -23,6 +23,7 @@ const week = (
   title: () => t('Week {number}: {title}', { number, title: topic() }),
   retired: revisions.slice(0, -1).map(blocksOfWeek),
   blocks: revisions.slice(-1).flatMap(blocksOfWeek),
+  beganUnweighted: true,
 });
 
 export const SIX_WEEKS: readonly Meeting[] = [
@@ -135,6 +136,28 @@ export const SIX_WEEKS: readonly Meeting[] = [
       },
       question: QUESTIONS.transactions,
       homework: ['txn-same-key', 'txn-client-dies', 'leave-a-lock', 'rule:lock', 'wrong-total'],
+    },
+    {
+      present: {
+        'transactions-opening': 2,
+        'txn-two-keys': 5,
+        'txn-client-dies': 4,
+        'transactions-closing': 3,
+        'isolation-opening': 3,
+        'versions-seek': 5,
+        'txn-same-key': 4,
+        'isolation-closing': 4,
+      },
+      question: QUESTIONS.isolation,
+      homework: [
+        'leave-a-lock',
+        'rule:lock',
+        'txn-lock-first',
+        'puzzle:lost-deposit',
+        'puzzle:quiet-audit',
+        'puzzle:crossed-transfers',
+        'puzzle:on-call',
+      ],
     },
   ]),
 ];

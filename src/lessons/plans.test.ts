@@ -7,12 +7,13 @@ import { blocksOf } from '../grading/blocks.ts';
 import { mainText } from '../language/authored.ts';
 import { LIBRARY } from './library.ts';
 import { meetingNamed, MEETINGS, PLANS, type Meeting } from './plans.ts';
+import { ROAD, type ItemPlace } from './road.ts';
 import { assignmentOf, plannedRevisions, scheduleOf } from './schedule.ts';
 import { placeOfTask } from './tasks.ts';
 
 const named = (id: string) => must(meetingNamed(id), 'a meeting');
 
-test.each(['raft-90', 'tikv-90'])('%s takes 90 minutes', (id) => {
+test.each(['raft-90', 'tikv-90', 'transactions-90'])('%s takes 90 minutes', (id) => {
   for (const revision of plannedRevisions(id))
     expect(scheduleOf(named(id), revision).at(-1)?.to).toBe(90);
 });
@@ -21,6 +22,15 @@ test.each(MEETINGS)('the assignment of $id can be stored, and hides no scene’s
   const assignment = assignmentOf(meeting);
   expect(readAssignment(assignmentData(assignment), LIBRARY)).toEqual({ ok: true, assignment });
   expect(LIBRARY.sceneIds).not.toContain(meeting.id);
+});
+
+test('transactions-90 has all of the two chapters, and nothing from the earlier ones', () => {
+  const tasks = scheduleOf(named('transactions-90')).flatMap((slot) => slot.tasks);
+  const places = tasks.map((task) => must(placeOfTask(task), task.id));
+  const isAboutTransactions = ({ chapter }: ItemPlace): boolean =>
+    chapter?.id === 'transactions' || chapter?.id === 'isolation';
+  expect(places.filter(isAboutTransactions)).toEqual(places);
+  expect(places.filter((place) => ROAD.includes(place))).toEqual(ROAD.filter(isAboutTransactions));
 });
 
 test.each(PLANS)('$id has no task before the stop that it needs', ({ meetings }) => {
@@ -32,21 +42,24 @@ test.each(PLANS)('$id has no task before the stop that it needs', ({ meetings })
   }
 });
 
-test.each(MEETINGS)('$id shows a problem first, and ends each block in a challenge', (meeting) => {
-  const slots = scheduleOf(meeting);
-  const assigned = slots.filter(({ block }) => block !== undefined);
-  expect(assigned.map(({ block }) => block)).toEqual(blocksOf(assignmentOf(meeting)));
-  for (const { kind, tasks, talk } of assigned) {
-    expect(tasks.at(-1)?.kind).toBe('challenge');
-    expect(talk?.question !== undefined).toBe(kind === 'practice');
-  }
-  for (const { tasks } of slots.filter(({ kind }) => kind === 'present'))
-    expect(tasks.map((task) => placeOfTask(task)?.kind)).toContain('opening');
-  const stops = slots.flatMap(({ tasks }) =>
-    tasks.flatMap((task) => placeOfTask(task)?.stop ?? []),
-  );
-  expect(stops).toEqual(stops.toSorted((a, b) => a - b));
-});
+test.each(MEETINGS)(
+  '$id shows a problem first, and ends each block in a challenge or a puzzle',
+  (meeting) => {
+    const slots = scheduleOf(meeting);
+    const assigned = slots.filter(({ block }) => block !== undefined);
+    expect(assigned.map(({ block }) => block)).toEqual(blocksOf(assignmentOf(meeting)));
+    for (const { kind, tasks, talk } of assigned) {
+      expect(['challenge', 'puzzle']).toContain(tasks.at(-1)?.kind);
+      expect(talk?.question !== undefined).toBe(kind === 'practice');
+    }
+    for (const { tasks } of slots.filter(({ kind }) => kind === 'present'))
+      expect(tasks.map((task) => placeOfTask(task)?.kind)).toContain('opening');
+    const stops = slots.flatMap(({ tasks }) =>
+      tasks.flatMap((task) => placeOfTask(task)?.stop ?? []),
+    );
+    expect(stops).toEqual(stops.toSorted((a, b) => a - b));
+  },
+);
 
 test('a block keeps its place when another is removed, and an added one comes last', () => {
   const raft = named('raft-90');
@@ -89,6 +102,7 @@ test('each revision keeps its tasks, seeds and points', () => {
       "raft-90 2 made: split-vote block 1, no-winner points 3 block 1, power-cut block 2, who-can-win block 2, lose-a-write seed fixed points 3 block 2, stop-writes points 3 block 3, two-leaders points 3 block 3",
       "tikv-90 1 right: one-map, first-split, client-map, txn-two-keys, versions-seek, txn-same-key, txn-client-dies, replace-store",
       "tikv-90 2 made: write-done block 1, stop-writes points 3 block 1, store-joins block 2, hot-region block 2, keep-up points 3 block 2, keep-up-2 points 3 block 2, txn-client-dies block 3, leave-a-lock points 3 block 3",
+      "transactions-90 1 made: txn-client-dies block 1, leave-a-lock points 3 block 1, lost-deposit points 3 block 2, last-seat points 3 block 2, quiet-audit points 3 block 3, on-call points 3 block 3",
       "six-weeks-1 1 right: split-vote, election-range, no-winner, two-leaders, vote-again",
       "six-weeks-1 2 made: split-vote block 1, election-range block 1, vote-again points 3 block 1, no-winner points 3 block 1",
       "six-weeks-2 1 right: who-can-win, figure-8, lose-a-write seed fixed, vote, commit",
@@ -101,6 +115,7 @@ test('each revision keeps its tasks, seeds and points', () => {
       "six-weeks-5 2 made: split-under-a-write block 1, store-dies block 1, removed block 1, story-voter block 1, replace-store points 3 block 1, hot-region block 1, keep-up-2 points 3 block 1, keep-up-3 points 3 block 1",
       "six-weeks-6 1 right: txn-same-key, txn-client-dies, leave-a-lock, wrong-total, lock",
       "six-weeks-6 2 made: txn-same-key block 1, txn-client-dies block 1, leave-a-lock points 3 block 1, lock points 3 block 1, wrong-total points 3 block 1",
+      "six-weeks-6 3 made: leave-a-lock points 3 block 1, lock points 3 block 1, txn-lock-first block 1, lost-deposit points 3 block 1, quiet-audit points 3 block 1, crossed-transfers points 3 block 1, on-call points 3 block 1",
     ]
   `);
 });
@@ -124,6 +139,7 @@ test('each revision keeps its title, its presented lessons and its minutes', () 
       "raft-90 2 Raft in 90 minutes: welcome 5, present 14 (leaders-opening elect lose-the-leader), practice 25, present 33 (log-opening write-done log-closing), practice 53, break 58, present 69 (majorities-opening two-stores partition majorities-closing), practice 80, review 90",
       "tikv-90 1 TiKV in 90 minutes: welcome 5, present 17 (lose-the-leader write-done), practice 31, present 43 (store-joins hot-region), break 48, practice 71, practice 80, review 90",
       "tikv-90 2 TiKV in 90 minutes: welcome 5, present 10 (lose-the-leader log-opening), practice 20, present 34 (regions-opening one-map first-split growth-opening client-map), practice 52, break 57, present 64 (transactions-opening txn-two-keys), practice 80, review 90",
+      "transactions-90 1 Transactions in 90 minutes: welcome 7, present 14 (transactions-opening txn-two-keys), practice 29, present 48 (transactions-closing isolation-opening versions-seek txn-same-key isolation-closing), break 53, practice 66, practice 80, review 90",
       "six-weeks-1 1 Week 1: Leaders: present 17 (elect lose-the-leader), homework 17",
       "six-weeks-1 2 Week 1: Leaders: present 21 (leaders-opening elect lose-the-leader leaders-closing), homework 21",
       "six-weeks-2 1 Week 2: The log: present 17 (write-done power-cut), homework 17",
@@ -136,6 +152,7 @@ test('each revision keeps its title, its presented lessons and its minutes', () 
       "six-weeks-5 2 Week 5: A growing cluster: present 22 (growth-opening client-map store-joins growth-closing), homework 22",
       "six-weeks-6 1 Week 6: Transactions: present 19 (txn-two-keys versions-seek), homework 19",
       "six-weeks-6 2 Week 6: Transactions: present 23 (transactions-opening txn-two-keys versions-seek transactions-closing), homework 23",
+      "six-weeks-6 3 Week 6: Transactions: present 40 (transactions-opening txn-two-keys txn-client-dies transactions-closing isolation-opening versions-seek txn-same-key isolation-closing), homework 40",
     ]
   `);
 });

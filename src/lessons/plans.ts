@@ -1,7 +1,15 @@
 // The ready-made plans for teachers. They are plain data, so that a change to the road changes no plan. (teaching.md#plans)
 
 import { t } from '../language/translate.ts';
-import { BREAK, discuss, QUESTIONS, REVIEW, WELCOME, type Meeting } from './plan-blocks.ts';
+import {
+  BREAK,
+  discuss,
+  QUESTIONS,
+  REVIEW,
+  WELCOME,
+  WELCOME_WITH_PRIMER,
+  type Meeting,
+} from './plan-blocks.ts';
 import { FIRST_RAFT, FIRST_TIKV } from './retired-plans.ts';
 import { SIX_WEEKS } from './plan-weeks.ts';
 
@@ -18,6 +26,7 @@ const RAFT: Meeting = {
   id: 'raft-90',
   title: () => t('Raft in 90 minutes'),
   retired: [FIRST_RAFT],
+  beganUnweighted: true,
   blocks: [
     WELCOME,
     { kind: 'present', tasks: { 'leaders-opening': 2, elect: 4, 'lose-the-leader': 3 } },
@@ -58,6 +67,7 @@ const TIKV: Meeting = {
   id: 'tikv-90',
   title: () => t('TiKV in 90 minutes'),
   retired: [FIRST_TIKV],
+  beganUnweighted: true,
   blocks: [
     WELCOME,
     { kind: 'present', tasks: { 'lose-the-leader': 3, 'log-opening': 2 } },
@@ -86,9 +96,48 @@ const TIKV: Meeting = {
     {
       kind: 'practice',
       tasks: { 'txn-client-dies': 5, 'leave-a-lock': 8 },
+      talk: discuss(3, QUESTIONS.slowClient),
+    },
+    REVIEW,
+  ],
+};
+
+const TRANSACTIONS: Meeting = {
+  id: 'transactions-90',
+  title: () => t('Transactions in 90 minutes'),
+  retired: [],
+  blocks: [
+    WELCOME_WITH_PRIMER,
+    { kind: 'present', tasks: { 'transactions-opening': 2, 'txn-two-keys': 5 } },
+    {
+      kind: 'practice',
+      tasks: { 'txn-client-dies': 4, 'leave-a-lock': 8 },
+      talk: discuss(3, QUESTIONS.slowClient),
+    },
+    {
+      kind: 'present',
+      tasks: {
+        'transactions-closing': 3,
+        'isolation-opening': 3,
+        'versions-seek': 5,
+        'txn-same-key': 4,
+        'isolation-closing': 4,
+      },
+    },
+    BREAK,
+    {
+      kind: 'practice',
+      tasks: { 'puzzle:lost-deposit': 5, 'puzzle:last-seat': 5 },
       talk: discuss(3, () =>
-        t('A slow client looks like a dead one. Why is it safe to roll back its transaction?'),
+        t(
+          'Two transactions want the same key. When is it better to wait, and when to fail and try again?',
+        ),
       ),
+    },
+    {
+      kind: 'practice',
+      tasks: { 'puzzle:quiet-audit': 5, 'puzzle:on-call': 6 },
+      talk: discuss(3, QUESTIONS.isolation),
     },
     REVIEW,
   ],
@@ -104,10 +153,13 @@ const workshop = (meeting: Meeting, about: () => string): Plan => ({
 export const PLANS: readonly Plan[] = [
   workshop(RAFT, () => t('For newcomers: elections, the log and partitions.')),
   workshop(TIKV, () => t('For engineers: Raft, Regions, traffic and transactions.')),
+  workshop(TRANSACTIONS, () =>
+    t('For a database course: commits and isolation. It needs no Raft.'),
+  ),
   {
     id: 'six-weeks',
     title: () => t('Six weeks'),
-    about: () => t('For a course: a chapter and its homework each week.'),
+    about: () => t('For a course: a topic and its homework each week.'),
     meetings: SIX_WEEKS,
   },
 ];

@@ -74,19 +74,19 @@ export const minutesOfTasks = (part: Part): number =>
 
 const isAssigned = ({ kind }: Part): boolean => kind === 'practice' || kind === 'homework';
 
-/** Nobody solves a challenge or a rule by guessing, so those tasks carry most of the score. */
+/** Nobody solves a challenge, a rule or a puzzle by guessing, so those tasks carry most of the score. */
 const weighted = (task: Task): Task =>
-  task.kind === 'challenge' || task.kind === 'rule' ? { ...task, points: 3 } : task;
+  ['challenge', 'rule', 'puzzle'].includes(task.kind) ? { ...task, points: 3 } : task;
 
 function assignmentAt(meeting: Meeting, revision: number): Assignment {
   const head = { id: meeting.id, title: meeting.title(), about: null, pass: null };
   const parts = partsOf(meeting, revision).filter(isAssigned);
-  // The first revision has no points and no blocks, and credits only right answers.
-  if (revision === 1) return { ...head, tasks: parts.flatMap(({ tasks }) => tasks) };
+  if (revision === 1 && meeting.beganUnweighted)
+    return { ...head, tasks: parts.flatMap(({ tasks }) => tasks) };
   const tasks = parts.flatMap((part, i) =>
     part.tasks.map((task) => ({ ...weighted(task), block: i + 1 })),
   );
-  return { ...head, revision, predictions: 'made', tasks };
+  return { ...head, ...(revision > 1 && { revision }), predictions: 'made', tasks };
 }
 
 /** Returns the current revision of the meeting's assignment. */

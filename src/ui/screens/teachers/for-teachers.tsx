@@ -47,7 +47,7 @@ export function ForTeachers() {
       title={t('For teachers')}
       about={t('Your students need only a browser. There is nothing to install, and no account.')}
     >
-      <div className="road-sheet">
+      <div className="road-sheet plan-list">
         {PLANS.map((plan) => (
           <PlanCard key={plan.id} plan={plan}>
             <Button

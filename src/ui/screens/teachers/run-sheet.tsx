@@ -9,6 +9,7 @@ import { PLANS, type Meeting } from '../../../lessons/plans.ts';
 import { BLOCK_NAMES, minutesFor, scheduleOf, type Slot } from '../../../lessons/schedule.ts';
 import { placeOfTask, totalMinutes } from '../../../lessons/tasks.ts';
 import { sayerOf } from '../../../scenes/scene-words.ts';
+import { puzzleText } from '../../../schedules/puzzles/puzzle-words.ts';
 import { presentPlan } from '../../actions/lesson/talk-slides.ts';
 import { Button } from '../../components/button.tsx';
 import { useRoute } from '../../navigation/navigate.ts';
@@ -149,8 +150,10 @@ function SlotRow({ meeting, schedule, slot }: SlotProps): ReactNode {
   );
 }
 
-/** These are a challenge's hints, or the rules that a lesson's questions teach. */
+/** These are a challenge's hints, the hints for a puzzle's fix, or the rules that a lesson's questions teach. */
 function teachersNotes(task: Task): string {
+  if (task.kind === 'puzzle')
+    return paragraph(task.puzzle.hints.fix.map((hint) => puzzleText(task.puzzle, hint)));
   if (!('scene' in task)) return '';
   const { challenge, script } = task.scene;
   const texts: readonly Text[] =

@@ -1,0 +1,60 @@
+// Grades hand-ins of “Transactions in 90 minutes”, whose puzzles are judged by running the answers.
+
+import { beforeAll, expect, test } from 'vitest';
+import { must } from '../base/assert.ts';
+import { keyOf } from '../grading/assignment.ts';
+import { scoreIn } from '../grading/gradebook.ts';
+import type { PuzzleTask } from '../grading/puzzle-task.ts';
+import { emptySheet } from '../grading/sheet.ts';
+import { workData, writeWork, type Work } from '../grading/work.ts';
+import { orderOf } from '../schedules/notation/orders.ts';
+import { unchangedFix } from '../schedules/puzzles/fixes.ts';
+import { Players } from '../testing/fixtures/class.ts';
+import { graded, markerOf } from '../testing/fixtures/graded.ts';
+import { meetingNamed } from './plans.ts';
+import { assignmentOf } from './schedule.ts';
+
+const PLAN = assignmentOf(must(meetingNamed('transactions-90'), 'the plan'));
+const PUZZLES = PLAN.tasks.filter((task) => task.kind === 'puzzle');
+const marker = markerOf(PLAN);
+
+let solved: Work['tasks'];
+
+beforeAll(async () => {
+  // The first student gets the first six tasks right.
+  solved = (await new Players(PLAN).workOf('Ann', 0)).work.tasks;
+}, 300_000);
+
+async function scoreOf(tasks: object): Promise<number | undefined> {
+  const file = JSON.stringify({ ...workData(emptySheet(PLAN, 'Ann').work), tasks });
+  return (await graded(marker, { 'ann.json': file })).rows.map(scoreIn)[0];
+}
+
+/** Returns work that has only these answers to the puzzles. */
+const answering = (answer: (task: PuzzleTask) => object | undefined): object =>
+  Object.fromEntries(PUZZLES.map((task) => [keyOf(task), { kind: 'puzzle', ...answer(task) }]));
+
+test('a full hand-in earns everything, and its puzzles earn 12 of the 16 points', async () => {
+  const file = writeWork({ ...emptySheet(PLAN, 'Ann').work, tasks: solved });
+  expect((await graded(marker, { 'ann.json': file })).rows.map(scoreIn)).toEqual([100]);
+  expect(await scoreOf(answering((task) => solved[keyOf(task)]))).toBe(75);
+});
+
+test.each<[string, Parameters<typeof answering>[0]]>([
+  ['only claim success', () => ({ order: null, fix: null, isBroken: true, isFixed: true })],
+  [
+    'run one transaction after the other, and change nothing',
+    ({ puzzle }) => ({ order: orderOf(puzzle.schedule), fix: unchangedFix(puzzle) }),
+  ],
+  [
+    'leave out a step of the order, and delete the second program',
+    (task) => {
+      const work = solved[keyOf(task)];
+      const fix = unchangedFix(task.puzzle);
+      const order = work?.kind === 'puzzle' ? work.order?.slice(0, -1) : null;
+      return { order, fix: { ...fix, programs: fix.programs.with(1, []) } };
+    },
+  ],
+])('puzzle answers that %s earn nothing', async (_, answer) => {
+  expect(await scoreOf(answering(answer))).toBe(0);
+});
