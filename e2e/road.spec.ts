@@ -24,8 +24,8 @@ test('the road fits its window with few controls, and its folds and doors have a
   await expect(page).toHaveTitle('Course · Loom');
   await expect(button(page, /^Start: break a simple design/)).toBeVisible();
   const controls = page.locator('button, a[href], input, select, summary, [tabindex="0"]');
-  await expect(page.locator('[data-bookend] button')).toHaveCount(12);
-  expect(await controls.filter({ visible: true }).count()).toBeLessThanOrEqual(30 + 12);
+  await expect(page.locator('[data-bookend] button')).toHaveCount(14);
+  expect(await controls.filter({ visible: true }).count()).toBeLessThanOrEqual(33 + 14);
   expect([await overflow(page), await smallTexts(page)]).toEqual([0, []]);
   await page.setViewportSize({ width: 1280, height: 720 });
   await expect.poll(() => overflow(page)).toBe(0);
@@ -35,7 +35,7 @@ test('the road fits its window with few controls, and its folds and doors have a
   const entries = await page.evaluate(() => history.length);
   await button(page, 'Go deeper').first().click();
   await expect(itemRow(page, 'Can a returning store cause trouble?')).toContainText('After stop 4');
-  await button(page, 'Go deeper').last().click();
+  await page.getByRole('region', { name: 'All or nothing' }).getByText('Go deeper').click();
   await expect(page).toHaveURL(/\?course=transactions&/);
   await expect(page.locator('.road-sheet')).toHaveCount(1);
   await expect(itemRow(page, 'Move money')).toBeInViewport();
@@ -85,7 +85,7 @@ test('a wrong first answer is only seen, also after a reload, and a retake earns
   await page.reload();
   await answer(RIGHT);
   await openCourse(page);
-  await expect(itemRow(page, title)).toContainText('Seen, one answer missed');
+  await expect(itemRow(page, title)).toContainText('Seen, 1 missed');
   await expect(page.getByText('1 seen, 0 with every answer right')).toBeVisible();
 
   await itemRow(page, title).click();
@@ -93,7 +93,7 @@ test('a wrong first answer is only seen, also after a reload, and a retake earns
   await page.locator(END).click();
   await expect(page).toHaveTitle('What if the network splits in two? · Loom');
   await openCourse(page);
-  await expect(itemRow(page, title)).toContainText('Answered correctly');
+  await expect(itemRow(page, title)).toContainText('All correct');
   await expect(button(page, /^Continue: break a simple design/)).toBeVisible();
 });
 
@@ -158,11 +158,7 @@ test('a returning student keeps every mark, and goes on in the chapter that they
   await page.evaluate((text) => localStorage.setItem('loom.progress', text), RELEASED_PROGRESS);
   await page.reload();
   await expect(page.getByText('3 seen, 0 with every answer right')).toBeVisible();
-  await expect(itemRow(page, 'Seen, one answer missed').locator('.road-disc')).toHaveText([
-    '1',
-    '2',
-    '4',
-  ]);
+  await expect(itemRow(page, 'Seen, 1 missed').locator('.road-disc')).toHaveText(['1', '2', '4']);
   await button(page, /^Continue with stop 3/).click();
   await expect(page).toHaveURL(/scene=write-done&/);
   expect(await page.evaluate(() => localStorage.getItem('loom.progress'))).toBe(RELEASED_PROGRESS);

@@ -1,4 +1,4 @@
-// The rule for every step of the road's twelve stops: what a step highlights is in its picture, its words have the same
+// The rule for every step of the road's stops: what a step highlights is in its picture, its words have the same
 // mark, and any picture but the cluster's has a verdict, except while a question is open.
 
 import { selectorOf } from '../../src/ui/views/highlights/mark-places.ts';

@@ -109,7 +109,7 @@ export const CHAPTERS: readonly Chapter[] = [
   },
   {
     id: 'transactions',
-    title: () => t('All or nothing'),
+    title: () => t('All or nothing (context: chapter)'),
     about: () => t('Many keys change together, or not at all.'),
     stops: ['txn-two-keys', 'txn-client-dies'],
     deeper: {
@@ -122,7 +122,7 @@ export const CHAPTERS: readonly Chapter[] = [
   },
   {
     id: 'isolation',
-    title: () => t('Two at once'),
+    title: () => t('Two at once (context: chapter)'),
     about: () => t('Each transaction reads its own snapshot.'),
     stops: ['versions-seek', 'txn-same-key'],
     deeper: {

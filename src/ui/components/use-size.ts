@@ -62,8 +62,8 @@ function kindNow() {
   const height = innerHeight / type;
   return {
     phone: isPhoneNow(),
-    /** The road runs down the page, because three chapters do not fit side by side. */
-    verticalRoad: width < 1200,
+    /** The road runs down the page, because four chapters do not fit side by side. */
+    verticalRoad: width < 1260,
     /** Bars use short labels, and columns give up their margins. */
     narrow: width < 1240,
     /** A lesson’s words, its picture and its events fit side by side. */

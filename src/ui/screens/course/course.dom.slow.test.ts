@@ -21,8 +21,8 @@ test('the course shows the best marks, and continues with the first unseen stop'
   const page = await openPage('?course=leaders&storage=memory', { localStorage });
   expect(page.texts('.road-tally')).toEqual(['3 seen, 1 with every answer right']);
   expect(page.texts('.road-words small').slice(0, 5)).toEqual([
-    'Answered correctly',
-    'Seen, 2 answers missed',
+    'All correct',
+    'Seen, 2 missed',
     'Next · 4 min',
     'Seen',
     '3 min',

@@ -48,7 +48,7 @@ test('a rule counts its tries until it is solved', () => {
 
 test('the road leads to the lowest unseen stop, then to missed answers, then to the workbench', () => {
   const onward = (progress: Partial<Progress>) => onwardOf(earned(progress));
-  const ids = STOPS.map(({ id }) => id);
+  const ids = [...STOPS.map(({ id }) => id), 'isolation-opening', 'isolation-closing'];
   const right = Object.fromEntries(ids.map((id) => [id, 0]));
   expect(onward(seen('lease'))).toMatchObject({ kind: 'start', place: { id: 'leaders-opening' } });
   expect(onward(seen('elect', 'partition'))).toMatchObject({
@@ -81,6 +81,75 @@ test.each<[string, string, Partial<Progress>]>([
   ['going past a closing', 'write-done', begun('write-done', ...LEADERS)],
 ])('after %s, the road goes on with %s', (_, id, progress) => {
   expect(onwardOf(earned(progress))).toMatchObject({ place: { id } });
+});
+
+/** Release 1.0.0 had this road of six chapters. `txn-client-dies` and `txn-same-key` were under Go deeper. */
+const RELEASED_ROAD = Object.entries({
+  leaders: ['elect', 'lose-the-leader'],
+  log: ['write-done', 'power-cut'],
+  majorities: ['two-stores', 'partition'],
+  regions: ['one-map', 'first-split'],
+  growth: ['client-map', 'store-joins'],
+  transactions: ['txn-two-keys', 'versions-seek'],
+}).flatMap(([chapter, stops]) => [`${chapter}-opening`, ...stops, `${chapter}-closing`]);
+
+const RELEASED_STOPS = RELEASED_ROAD.filter((id) => !/-(?:opening|closing)$/.test(id));
+
+/** The scenes to which Continue leads, for a student who plays each one to its end. */
+function wayFrom(...done: string[]): string[] {
+  const onward = onwardOf(earned(seen(...done)));
+  return onward.kind === 'continue' ? [onward.place.id, ...wayFrom(...done, onward.place.id)] : [];
+}
+
+test.each<[string, string[], string]>([
+  ['the road', RELEASED_ROAD, 'txn-client-dies isolation-opening txn-same-key isolation-closing'],
+  [
+    'only its stops',
+    RELEASED_STOPS,
+    'txn-client-dies isolation-opening txn-same-key isolation-closing',
+  ],
+  [
+    'it and txn-client-dies',
+    [...RELEASED_ROAD, 'txn-client-dies'],
+    'isolation-opening txn-same-key isolation-closing',
+  ],
+  [
+    'it and txn-same-key',
+    [...RELEASED_ROAD, 'txn-same-key'],
+    'txn-client-dies isolation-opening isolation-closing',
+  ],
+  [
+    'it and both',
+    [...RELEASED_ROAD, 'txn-client-dies', 'txn-same-key'],
+    'isolation-opening isolation-closing',
+  ],
+  [
+    'all but its closing',
+    RELEASED_ROAD.slice(0, -1),
+    'txn-client-dies transactions-closing isolation-opening txn-same-key isolation-closing',
+  ],
+  [
+    'it up to stop 11',
+    RELEASED_ROAD.slice(0, -2),
+    'txn-client-dies transactions-closing isolation-opening versions-seek txn-same-key isolation-closing',
+  ],
+])('a student of 1.0.0 who finished %s is led through what is new', (_, done, way) => {
+  expect(wayFrom(...done).join(' ')).toBe(way);
+});
+
+test.each([
+  ['versions-seek', ['read', 'collect']],
+  ['txn-two-keys', ['locked', 'commit-point', 'total']],
+  ['txn-client-dies', ['undone', 'finished']],
+  ['txn-same-key', ['second']],
+  ['txn-timestamps', ['reads', 'later']],
+])('%s keeps the marks that 1.0.0 gave for its questions of that time', (id, steps) => {
+  const lessons = (done: boolean): Progress['lessons'] => ({ [id]: { answered: steps, done } });
+  expect([
+    note(id, earned({ lessons: lessons(false) })),
+    note(id, earned({ lessons: lessons(true), missed: { [id]: 1 } })),
+    note(id, earned({ lessons: lessons(true), missed: { [id]: 0 } })),
+  ]).toEqual(['Seen', 'Seen, one answer missed', 'Answered correctly']);
 });
 
 test('no two items have the same title', () => {

@@ -65,6 +65,9 @@ export type Onward =
   | { readonly kind: 'start' | 'continue' | 'retake'; readonly place: ItemPlace }
   | { readonly kind: 'workbench' };
 
+/** Release 1.0.0 had these in an earlier chapter, so their marks do not show that somebody went past this one's opening. */
+const MOVED_TO_ISOLATION: ReadonlySet<string> = new Set(['versions-seek', 'txn-same-key']);
+
 /** An unseen stop always waits. An opening or a closing does not call back somebody who has skipped it or gone past it. */
 function isWaiting(place: ItemPlace, earned: Earned): boolean {
   const { stop, kind, chapter } = place;
@@ -72,7 +75,10 @@ function isWaiting(place: ItemPlace, earned: Earned): boolean {
   const { lessons, missed } = earned.progress;
   const isBegun = ({ id }: ItemPlace): boolean => id in lessons || missed?.[id] !== undefined;
   const ahead = ROAD[ROAD.indexOf(place) + 1]?.chapter;
-  if (isBegun(place) || ROAD.some((each) => each.chapter === ahead && isBegun(each))) return false;
+  const isPassed = ROAD.some(
+    (each) => each.chapter === ahead && isBegun(each) && !MOVED_TO_ISOLATION.has(each.id),
+  );
+  if (isBegun(place) || isPassed) return false;
   return kind === 'opening' || lessons[bookendId(chapter, 'opening')]?.done === true;
 }
 
@@ -128,6 +134,15 @@ export function noteOf(place: ItemPlace, earned: Earned): string {
     case 'open':
       return openNote(place, mark.tries, earned);
   }
+}
+
+/** A stop of the winding road has room for few words. */
+export function shortNoteOf(place: ItemPlace, earned: Earned): string {
+  const mark = markOf(place, earned);
+  if (mark.kind === 'correct') return t('All correct');
+  return mark.kind === 'seen' && mark.missed !== null
+    ? t('Seen, {count} missed', { count: mark.missed })
+    : noteOf(place, earned);
 }
 
 function openNote(place: ItemPlace, tries: number, earned: Earned): string {

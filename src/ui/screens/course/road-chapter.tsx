@@ -1,17 +1,16 @@
 // One chapter of the road: its card, its two stops between its opening and its closing, and its fold.
 
-import { useId, type CSSProperties } from 'react';
+import { useId } from 'react';
 import { rich, t } from '../../../language/translate.ts';
 import { placeLabel, ROAD, type Chapter, type ItemPlace } from '../../../lessons/road.ts';
 import { Icon } from '../../components/icon.tsx';
-import { lengthInLetters } from '../../../language/text-width.ts';
 import { Phrased } from '../../components/phrased.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { navigate, replaceRoute, routeNow, useRoute } from '../../navigation/navigate.ts';
 import { deeperIn, DeeperSheet } from './deeper-sheet.tsx';
 import { Emphasized } from '../../components/emphasized.tsx';
 import { minutesOf, titleOf } from './items.ts';
-import { leadOf, markOf, noteOf, onwardOf, type Earned } from './marks.ts';
+import { leadOf, markOf, noteOf, onwardOf, shortNoteOf, type Earned } from './marks.ts';
 import { Sketch } from './sketches.tsx';
 
 interface Props {
@@ -101,7 +100,7 @@ function StopWords({ place, earned, isNext }: WordsProps) {
   const title = titleOf(place);
   const minutes = minutesOf(place) ?? 0;
   const note = () => {
-    if (!isNext) return noteOf(place, earned);
+    if (!isNext) return (verticalRoad ? noteOf : shortNoteOf)(place, earned);
     if (!verticalRoad)
       return <Emphasized parts={rich('<strong>Next</strong> · {minutes} min', { minutes })} />;
     return onwardOf(earned).kind === 'start'
@@ -110,7 +109,7 @@ function StopWords({ place, earned, isNext }: WordsProps) {
   };
   return (
     <>
-      <strong style={{ '--letters': lengthInLetters(title) } as CSSProperties}>
+      <strong>
         <Phrased text={title} />
       </strong>{' '}
       <span className="unseen">{placeLabel(place)}</span>{' '}

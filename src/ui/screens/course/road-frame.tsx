@@ -10,14 +10,13 @@ interface Props {
 }
 
 export function RoadFrame({ isDoor = false, children }: Props) {
-  const { phone, verticalRoad, threeColumns, lowPanel } = useScreenKind();
+  const { phone, verticalRoad, threeColumns } = useScreenKind();
   return (
     <div
       className="road-page"
       data-shape={verticalRoad ? 'vertical' : 'winding'}
       data-phone={phone || undefined}
       data-narrow={(!verticalRoad && !threeColumns) || undefined}
-      data-low={(!verticalRoad && lowPanel) || undefined}
     >
       <RoadBar isDoor={isDoor} />
       <main className={isDoor ? 'road-scroll door' : 'road-scroll road'}>{children}</main>

@@ -1,4 +1,4 @@
-// The road: twelve stops in six chapters, with two doors at its end.
+// The road: its chapters in two rows, with two doors at its end.
 
 import { useLayoutEffect, useRef } from 'react';
 import { t } from '../../../language/translate.ts';
@@ -16,12 +16,16 @@ import { TeachersLessons } from './teachers-lessons.tsx';
 import { useEarned } from './use-earned.ts';
 import { YourAssignments } from './your-assignments.tsx';
 
-const ROWS = [CHAPTERS.slice(0, 3), CHAPTERS.slice(3)];
+/** road.css has as many columns. The doors take the last place of the second row. */
+const COLUMNS = 4;
+const ROWS = [CHAPTERS.slice(0, COLUMNS), CHAPTERS.slice(COLUMNS)];
+const SECOND_ROW = ROAD.findIndex(({ chapter }) => chapter === CHAPTERS[COLUMNS]);
 
 export function Road() {
   const earned = useEarned();
   const next = nextOnRoad(earned);
   const reached = next === null ? ROAD.length : ROAD.indexOf(next);
+  const { verticalRoad } = useScreenKind();
   useScrollToWhatMatters();
   return (
     <RoadFrame>
@@ -30,32 +34,15 @@ export function Road() {
       <TeachersLessons />
       <div className="road-way">
         {ROWS.map((chapters, i) => (
-          <div key={i} className="road-row" data-turned={reached >= ROAD.length / 2 || undefined}>
+          <div key={i} className="road-row" data-turned={reached >= SECOND_ROW || undefined}>
             {chapters.map((chapter) => (
               <RoadChapter key={chapter.id} chapter={chapter} earned={earned} reached={reached} />
             ))}
+            {!verticalRoad && i === ROWS.length - 1 && <Doors />}
           </div>
         ))}
       </div>
-      <nav
-        className="road-doors"
-        aria-label={offersTeaching() ? t('Operators and teachers') : t('For operators')}
-      >
-        <Door
-          screen="operators"
-          icon="disk"
-          title={t('For operators')}
-          about={t('{count} drills for what you will be paged for', { count: DRILLS.length })}
-        />
-        {offersTeaching() && (
-          <Door
-            screen="teachers"
-            icon="stage"
-            title={t('For teachers')}
-            about={t('Handouts, homework, grades and your own lessons')}
-          />
-        )}
-      </nav>
+      {verticalRoad && <Doors />}
     </RoadFrame>
   );
 }
@@ -79,6 +66,28 @@ function useScrollToWhatMatters(): void {
     } else if (before === null && verticalRoad) reveal('.road-stop[aria-current]');
   }, [fold, verticalRoad]);
 }
+
+const Doors = () => (
+  <nav
+    className="road-doors"
+    aria-label={offersTeaching() ? t('Operators and teachers') : t('For operators')}
+  >
+    <Door
+      screen="operators"
+      icon="disk"
+      title={t('For operators')}
+      about={t('{count} drills for what you will be paged for', { count: DRILLS.length })}
+    />
+    {offersTeaching() && (
+      <Door
+        screen="teachers"
+        icon="stage"
+        title={t('For teachers')}
+        about={t('Handouts, homework, grades and your own lessons')}
+      />
+    )}
+  </nav>
+);
 
 interface DoorProps {
   readonly screen: 'operators' | 'teachers';

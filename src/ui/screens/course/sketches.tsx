@@ -170,6 +170,27 @@ const Transactions = () => (
   </>
 );
 
+/** Two transactions read one key at the same moment, and each gets the version of its own snapshot. */
+const Isolation = () => (
+  <>
+    <Label x={95} y={10} look="key">
+      ann
+    </Label>
+    <rect x={65} y={24} width={60} height={37} rx={4} data-look="cloth" />
+    <rect x={65} y={65} width={60} height={37} rx={4} data-look="written" />
+    <Label x={95} y={42.5} look="money">
+      100
+    </Label>
+    <Label x={95} y={83.5} look="money">
+      70
+    </Label>
+    <path d="M65 42.5c-36 0-42 2-42 24m-4.5-7 4.5 7 4.5-7" data-look="moves" />
+    <path d="M125 83.5h17m-7-4.5 7 4.5-7 4.5" data-look="moves" />
+    <Store x={1} y={70} name="A" />
+    <Store x={145} y={70} name="B" />
+  </>
+);
+
 const SKETCHES: Readonly<Record<Chapter['id'], () => ReactNode>> = {
   leaders: Leaders,
   log: Log,
@@ -177,7 +198,7 @@ const SKETCHES: Readonly<Record<Chapter['id'], () => ReactNode>> = {
   regions: Regions,
   growth: Growth,
   transactions: Transactions,
-  isolation: Transactions,
+  isolation: Isolation,
 };
 
 export function Sketch({ chapter }: { readonly chapter: Chapter['id'] }) {
