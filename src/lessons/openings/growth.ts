@@ -30,13 +30,13 @@ export const GROWTH = definePair('growth', {
       bind: { $wanted: 'traffic(1).wanted' },
       expect: [PILES_UP],
       opening: {
-        title: 'Three stores cannot keep up.',
-        say: 'Writes pile up, so you buy more computers. We switched off moving data between stores.',
+        title: 'Writes pile up, and clients skip some.',
+        say: 'You buy more computers. We switched off moving data between stores.',
       },
       closing: {
         highlight: ['pd'],
-        title: 'Three stores cannot keep up.',
-        say: 'Writes pile up again. This time, [PD](pd) may move replicas.',
+        title: 'The same writes pile up again.',
+        say: 'You buy the same computers. This time, [PD](pd) may move replicas.',
       },
     },
     {

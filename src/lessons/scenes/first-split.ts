@@ -55,7 +55,7 @@ export const firstSplit = defineScene({
       bind: { $new: "key('abe').region" },
       expect: ['regions().length == 2', '$new == 1001', "!seen('raft/snapshot-sent')"],
       highlight: ['region:r{{$new}}', 'region:r1'],
-      title: 'None. Every key stays put.',
+      title: 'None. No key leaves its store.',
       say: 'A split is one log entry. It tells each store where the new [Region {{$new}}](region:r{{$new}}) ends and [Region 1](region:r1) begins.',
     },
     {

@@ -41,7 +41,7 @@ test.each<[Selection, string[]]>([
     ['Link | S3 to S2', 'msg_type | MsgRequestVoteResponse', 'region_epoch.conf_ver | 1'],
   ],
   [{ type: 'operation', op: 6 }, ['put a 3', 'waits for | 1.2 s']],
-  [{ type: 'region', region: 1 }, ['start_key | −∞', 'conf_ver | 1']],
+  [{ type: 'region', region: 1 }, ['start_key | −∞', 'epoch.conf_ver | 1']],
   [{ type: 'key', key: 'a', space: 'raw' }, ['Raw key a', 'Region | Region 1']],
   [{ type: 'link', from: 's1', to: 's2' }, ['loss | 0% | 0%']],
 ])('the facts of %j', (selection, lines) => {
@@ -143,7 +143,12 @@ test('a split shows in the Region’s borders and epoch, and in PD’s counts', 
   const lab = await labOf(1, { settings: { 'schedule.leader-schedule-limit': 0 } });
   await runAll(lab, ['wait 3s', 'split m', 'wait 3s']);
   expect(linesOf(lab.world, { type: 'region', region: 1 }, 0)).toEqual(
-    expect.arrayContaining(['start_key | m', 'end_key | +∞', 'conf_ver | 1', 'version | 2']),
+    expect.arrayContaining([
+      'start_key | m',
+      'end_key | +∞',
+      'epoch.conf_ver | 1',
+      'epoch.version | 2',
+    ]),
   );
   expect(ofNode(lab, 'pd1')).toContain('S2 | Up | 0 | 2');
 });

@@ -45,8 +45,8 @@ export function regionFacts(world: World, id: RegionId): Facts | null {
     ...(operator === null ? [] : [field(operator.plan.desc, progressWords(operator))]),
     field('start_key', from ?? '−∞'),
     field('end_key', to ?? '+∞'),
-    protoField('conf_ver', commas(region.epoch.confVer)),
-    protoField('version', commas(region.epoch.version)),
+    protoField('epoch.conf_ver', commas(region.epoch.confVer)),
+    protoField('epoch.version', commas(region.epoch.version)),
     field('commit', commas(commitOf(world, id))),
     field('applied', commas(applied)),
   ];

@@ -21,7 +21,7 @@ test('a selection has its thing’s numbers, and a name among them selects that 
 
   expect(facts().join()).not.toContain('membership change');
   await page.click('Explain these fields');
-  expect(facts().join()).toContain('conf_ver 1 Grows with every membership change');
+  expect(facts().join()).toContain('epoch.conf_ver 1 Grows with every membership change');
 
   await page.click(page.css('.stage'));
   expect(page.texts('.selection')).toEqual([]);
