@@ -11,6 +11,7 @@ import {
   cluesIn,
   oddOneOut,
   PLACES,
+  VISIBLE,
   WIDTHS,
   type Question,
   type Strategy,
@@ -57,9 +58,12 @@ function questionsIn(texts: Texts, item: ItemPlace): Question[] {
 
 const questionsOf = (item: ItemPlace): Question[] => questionsIn({}, item);
 
+/** How many of the questions a strategy gets right, on average. */
+const hitsOf = (strategy: Strategy, questions: readonly Question[]): number =>
+  questions.reduce((sum, { options }) => sum + chanceOf(strategy, options), 0);
+
 const percentOf = (strategy: Strategy, questions: readonly Question[]): number =>
-  questions.reduce((sum, { options }) => sum + 100 * chanceOf(strategy, options), 0) /
-  (questions.length || 1);
+  (100 * hitsOf(strategy, questions)) / (questions.length || 1);
 
 /** Each task weighs the same, as in the gradebook. Where a place does not exist, the student takes the last option. */
 function percentAt(place: number, tasks: readonly (readonly Question[])[]): number {
@@ -89,6 +93,46 @@ const STRATEGIES = [
   })),
 ];
 
+const ANY_OPTION: Strategy = (options) => options;
+
+const FIXED_PLACES = { first: byPlace(0), second: byPlace(1), last: byPlace(-1) };
+
+const HABITS: Readonly<Record<string, Strategy>> = {
+  ...FIXED_PLACES,
+  ...Object.fromEntries(
+    WIDTHS.map((width, i) => [`longest ${i}`, byLength('longest', width, VISIBLE)]),
+  ),
+};
+
+const bestPlaceHits = (questions: readonly Question[]): number =>
+  Math.max(...Object.values(FIXED_PLACES).map((strategy) => hitsOf(strategy, questions)));
+
+/** The same questions, with their right options in every combination of places. */
+const arrangementsOf = (questions: readonly Question[]): Question[][] =>
+  questions.reduce<Question[][]>(
+    (lists, question) =>
+      lists.flatMap((list) =>
+        question.options.map((_, right) => [
+          ...list,
+          {
+            ...question,
+            options: question.options.map((each, i) => ({ ...each, isRight: i === right })),
+          },
+        ]),
+      ),
+    [[]],
+  );
+
+/** A habit may beat chance by ten points. With few questions, it may instead reach the next whole question. */
+function habitsThatPay(questions: readonly Question[]): string[] {
+  const chance = hitsOf(ANY_OPTION, questions);
+  const most = Math.max(Math.ceil(chance - 1e-9), chance + questions.length / 10);
+  return Object.entries(HABITS).flatMap(([name, strategy]) => {
+    const hits = hitsOf(strategy, questions);
+    return hits > most ? `${name}: ${hits} of ${questions.length}, and chance is ${chance}` : [];
+  });
+}
+
 describe.each<[string, Texts]>([
   ['English', {}],
   ['Chinese', CHINESE.texts],
@@ -96,7 +140,7 @@ describe.each<[string, Texts]>([
   const tasks = ASKING.map((item) => questionsIn(texts, item));
 
   test('every way of guessing scores within ten points of chance', () => {
-    const chance = percentOf((options) => options, tasks.flat());
+    const chance = percentOf(ANY_OPTION, tasks.flat());
     const gains = STRATEGIES.map(({ name, strategy }) => ({
       name,
       points: percentOf(strategy, tasks.flat()) - chance,
@@ -104,10 +148,33 @@ describe.each<[string, Texts]>([
     expect(gains.filter(({ points }) => Math.abs(points) > 10)).toEqual([]);
   });
 
+  test.each(CHAPTERS)('no habit earns more than about chance in the chapter $id', (chapter) => {
+    const items = ASKING.filter((item) => item.chapter === chapter);
+    const asked = (among: readonly ItemPlace[]): Question[] =>
+      among.flatMap((item) => questionsIn(texts, item));
+    expect({
+      stops: habitsThatPay(asked(items.filter(({ stop }) => stop !== null))),
+      whole: habitsThatPay(asked(items)),
+    }).toEqual({ stops: [], whole: [] });
+  });
+
   test('no built-in gets a warning about its options', () => {
     expect(tasks.flatMap(cluesIn)).toEqual([]);
   });
 });
+
+test.each(CHAPTERS)(
+  'no order of options would make the stops of $id harder to guess',
+  ({ stops }) => {
+    const questions = ASKING.filter(({ id, stop }) => stop !== null && stops.includes(id)).flatMap(
+      questionsOf,
+    );
+    expect(bestPlaceHits(questions)).toBe(
+      Math.min(...arrangementsOf(questions).map(bestPlaceHits)),
+    );
+    expect(bestPlaceHits(questions)).toBeLessThan(questions.length);
+  },
+);
 
 test('“No” is right about as often as “Yes”', () => {
   const right = ASKING.flatMap(questionsOf).flatMap(({ options }) =>

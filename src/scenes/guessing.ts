@@ -67,7 +67,7 @@ interface Gap {
 
 const ANY: Gap = { letters: 1, factor: 1 };
 /** “Yes” and “No”, or “One” and “Three”, look equally long. */
-const VISIBLE: Gap = { letters: 4, factor: 1.1 };
+export const VISIBLE: Gap = { letters: 4, factor: 1.1 };
 const GLARING: Gap = { letters: 15, factor: 1.5 };
 
 export function byLength(extreme: Extreme, measure: Measure, gap = ANY): Strategy {

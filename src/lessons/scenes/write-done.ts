@@ -50,12 +50,12 @@ export const writeDone = defineScene({
             text: 'Once the leader has it',
             why: 'A single copy could die with S1. So S1 waits until [a majority](mark:majority) has [joe](entry:{{$joe}}) on disk. Then it calls the entry [committed](mark:committed), and answers c1.',
           },
-          { id: 'two', text: 'Once two stores have it' },
           {
             id: 'three',
             text: 'Once all three have it',
             why: 'Waiting for all would let one slow store delay every write. Once [a majority](mark:majority) has [joe](entry:{{$joe}}) on disk, S1 calls the entry [committed](mark:committed), and answers c1.',
           },
+          { id: 'two', text: 'Once two stores have it' },
         ],
         answer:
           "['none', 'one', 'two', 'three'].at(stores().filter(s => peer(s.id).persisted >= region('r1').commit).length)",
