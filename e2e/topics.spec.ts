@@ -11,7 +11,7 @@ const openStep = (page: Page, scene: string, step: number) =>
 const MARKED = [
   ['first-split', 2, 'mark:cut', ['cut before dee']],
   ['txn-async', 5, 'mark:checks', ['c2 found the lock', 'c2 found the lock']],
-  ['txn-timestamps', 4, 'mark:records', ['commit_ts 6', 'commit_ts 6']],
+  ['txn-async', 1, 'mark:records', ['commit_ts 3', 'commit_ts 3']],
   ['txn-async-recovery', 7, 'lock:eve', ['no lock']],
   ['follower-read', 3, 'mark:read-index', ['read index']],
   ['follower-read', 4, 'mark:read', ['waits for entry 8']],

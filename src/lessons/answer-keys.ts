@@ -76,6 +76,7 @@ export const KEY_ROWS: readonly KeyRow[] = [
   ['read-nearby', { follower: 'same instant half', 'held-back': 'leader nearby nobody' }],
   ['txn-client-dies', { undone: 'undone finished stuck', late: 'refused half both' }],
   ['versions-seek', { snapshot: 'old new error', seek: '70 40 nothing' }],
+  ['txn-timestamps', { reads: 'old new', later: 'new old', collect: 'two three four' }],
 ];
 
 /** Oldest first; empty if no built-in lesson with this id asks anything. */

@@ -64,7 +64,8 @@ const SCENES: ById = {
   'txn-two-keys': () => t('two-phase commit, 2PC, Percolator, prewrite, atomicity, ACID'),
   'versions-seek': () =>
     t('MVCC, multi-version concurrency control, snapshot isolation, snapshot read, read skew'),
-  'txn-timestamps': () => t('snapshot isolation, MVCC, TSO, timestamp oracle, start_ts, commit_ts'),
+  'txn-timestamps': () =>
+    t('TSO, timestamp oracle, start_ts, commit_ts, garbage collection, GC, safe point'),
   'txn-same-key': () =>
     t('optimistic transaction, write conflict, lost update, first committer wins'),
   'txn-reader': () => t('lock resolution, CheckTxnStatus, min_commit_ts, repeatable read'),

@@ -1,9 +1,16 @@
 // Write skew: two transactions are each correct, but together break a constraint. Locking the keys they read fixes it.
 
 import { defineScene } from '../../scenes/scene-format.ts';
-import { ALL_DONE, linesOf, startOfC2, WAIT_FOR_C2 } from './race-setup.ts';
+import { linesOf } from './race-setup.ts';
+import { ACCOUNTS_IN_TABLE, SETTLED } from './table-setup.ts';
 
-const READ_BOTH = ['get amy', 'get ben'];
+const bothOnDuty = (name: string): string[] => [
+  ...linesOf('c1', [`begin as ${name}`, 'put amy on', 'put ben on', 'commit']),
+  `wait until {${SETTLED} && quiet()}`,
+];
+
+const WHO_STAYS =
+  "versions('amy').at(0).value == 'off' && versions('ben').at(0).value == 'off' ? 'nobody' : 'one'";
 
 export const txnSkew = defineScene({
   format: 'loom/1',
@@ -11,119 +18,123 @@ export const txnSkew = defineScene({
   title: 'Can two correct transactions be wrong together?',
   minutes: 5,
   seed: 3,
-  cluster: {
-    stores: 3,
-    clients: 2,
-    config: { 'network.jitter': 0, 'disk.fsync-jitter': 0 },
-    accounts: ['amy', 'ben'],
-  },
-  picture: 'race',
-  show: ['keys'],
-  steer: [{ electionTimeout: { s1: '1100ms', s2: '1900ms', s3: '1900ms' } }],
+  ...ACCOUNTS_IN_TABLE,
+  cluster: { ...ACCOUNTS_IN_TABLE.cluster, accounts: [] },
+  setup: bothOnDuty('setup'),
+  show: ['newest'],
   script: [
     {
       id: 'on-duty',
-      do: ['begin as setup', 'put amy on', 'put ben on', 'commit'],
-      until: "txn('setup').phase == 'done' && quiet()",
-      within: '15s',
-      highlight: ['key:amy', 'key:ben'],
+      do: linesOf('c1', ['begin as Amy', 'get ben']),
+      until: 'settled()',
+      within: '5s',
+      expect: ["client('c1').last.value == 'on'"],
+      highlight: ['mark:newest'],
       title: 'One doctor must stay on duty.',
-      say: '[Amy](key:amy) and [Ben](key:ben) are doctors, and both are on duty. The hospital’s rule is that at least one of them must stay.',
+      say: 'Amy and Ben are on duty, and both want to go home. Each runs a transaction that first checks on the other. Amy [sees that Ben is on](mark:newest).',
     },
     {
       id: 'both-look',
-      do: [
-        ...linesOf('c1', ['begin as A', ...READ_BOTH]),
-        ...linesOf('c2', ['begin as B', ...READ_BOTH]),
-      ],
-      until: 'op(7).ended && op(10).ended',
+      action: { label: 'Let Ben read amy' },
+      do: linesOf('c2', ['begin as Ben', 'get amy']),
+      until: 'settled()',
       within: '5s',
-      expect: ["op(7).value == 'on' && op(9).value == 'on'"],
-      highlight: ['mark:reads'],
+      expect: ["client('c2').last.value == 'on'"],
+      highlight: ['mark:newest'],
       title: 'Each sees the other on duty.',
-      say: 'Both want to go home. Amy runs transaction A on c1, and Ben runs B on c2. After these [reads](mark:reads), it seems fine to leave.',
+      say: 'Ben [sees that Amy is on](mark:newest). So it seems fine for either of them to leave.',
+    },
+    {
+      id: 'amy-leaves',
+      action: { label: 'Let Amy commit “off”' },
+      do: linesOf('c1', ['put amy off', 'commit']),
+      until: 'settled()',
+      within: '10s',
+      expect: ["versions('amy').at(0).value == 'off'"],
+      highlight: ['key:amy'],
+      title: 'Amy goes home.',
+      say: '[amy](key:amy) is off now. What Ben has read is out of date, but he does not know that.',
     },
     {
       id: 'nobody',
       ask: {
-        question: 'Each signs off, in a transaction of its own. Who is on duty then?',
+        question: 'Ben signs off too. Who is on duty then?',
         options: [
           { id: 'nobody', text: 'Neither of them', note: 'Both transactions commit' },
           {
             id: 'one',
             text: 'One of them',
             note: 'The second transaction fails',
-            why: 'A transaction fails if a key that it writes has changed. One writes [amy](key:amy) and the other [ben](key:ben), so neither sees a conflict.',
+            why: 'A commit checks only the keys that it writes. Ben writes [ben](key:ben), and he has only read [amy](key:amy), so nothing conflicts. This is called write skew.',
           },
         ],
-        answer:
-          "versions('amy').at(0).value == 'off' && versions('ben').at(0).value == 'off' ? 'nobody' : 'one'",
+        answer: WHO_STAYS,
         rule: 'Only writes to the same key conflict. A key that was only read can still change.',
         decidedBy: 'txn/write-conflict',
       },
-      do: ['c1: put amy off', 'c1: commit', 'c2: put ben off', 'c2: commit'],
-      until: "txn('A').phase == 'done' && txn('B').phase == 'done'",
+      action: { label: 'Let Ben commit “off”' },
+      do: linesOf('c2', ['put ben off', 'commit']),
+      until: 'settled()',
       within: '10s',
       highlight: ['key:amy', 'key:ben'],
       title: 'Nobody.',
-      say: 'One wrote [amy](key:amy) and the other [ben](key:ben), so no check failed. Each transaction was correct on its own. This is called write skew. TiKV allows it, because it does not check keys that were only read.',
-      try: {
-        say: 'Drag c2’s start to replay this with Ben only looking. When does he see that Amy has left?',
-        from: 'both-look',
-        handles: [startOfC2(0)],
-        do: [
-          ...linesOf('c1', ['begin as A', ...READ_BOTH, 'put amy off', 'commit']),
-          WAIT_FOR_C2,
-          ...linesOf('c2', ['begin as B', ...READ_BOTH]),
-          `wait until {${ALL_DONE}}`,
-        ],
-        goal: {
-          when: "ops('c2').some(o => o.key == 'amy' && o.value == 'off')",
-          say: 'Ben began after Amy’s commit, so he knows that he must stay. Write skew needs transactions that overlap.',
-        },
-      },
+      say: 'Amy wrote [amy](key:amy) and Ben wrote [ben](key:ben), so nothing conflicts. Each was correct alone. This is called write skew. TiKV allows it, because a commit does not check keys that were only read.',
     },
     {
       id: 'again',
-      do: [...linesOf('c1', ['begin as reset', 'put amy on', 'put ben on', 'commit'])],
-      until: "txn('reset').phase == 'done'",
+      action: { label: 'Start over, with locks' },
+      setup: bothOnDuty('setup2'),
+      do: [
+        ...linesOf('c1', ['begin as Amy', 'get ben', 'lock ben']),
+        ...linesOf('c2', ['begin as Ben', 'get amy', 'lock amy']),
+      ],
+      until: 'settled()',
       within: '10s',
+      expect: ['locks().length == 0', "['amy', 'ben'].every(k => versions(k).at(0).value == 'on')"],
       highlight: ['key:amy', 'key:ben'],
-      title: 'Both come back.',
-      say: '[Amy](key:amy) and [Ben](key:ben) are on duty again. This time each also locks what it has read.',
+      title: 'The next day, both are on duty again.',
+      say: 'This time Amy also asks to lock [ben](key:ben), which she has read, and Ben to lock [amy](key:amy). Nothing is locked yet: their commits will do that.',
+    },
+    {
+      id: 'amy-locks',
+      action: { label: 'Let Amy commit “off”' },
+      do: linesOf('c1', ['put amy off', 'commit']),
+      until: 'settled() && locks().length == 0',
+      within: '10s',
+      bind: { $left: "position(versions('amy').at(0).commitTs)" },
+      expect: ["versions('amy').at(0).value == 'off'"],
+      highlight: ['key:amy'],
+      title: 'Amy goes home again.',
+      say: '[amy](key:amy) changes to off at {{$left}}. As before, Ben has already read that she is on.',
     },
     {
       id: 'remedy',
       ask: {
-        question: 'Each locks both names and signs off. Who is on duty now?',
+        question: 'Ben signs off too. Who is on duty now?',
         options: [
           {
             id: 'nobody',
             text: 'Neither of them',
-            why: 'Now both transactions touch both keys, so they conflict, and one of them [fails](mark:refused).',
+            why: 'Ben’s commit must lock amy now, so it checks amy as if he wrote it. amy changed after he started, so [his commit fails](mark:newest).',
           },
           { id: 'one', text: 'One of them' },
         ],
-        answer:
-          "versions('amy').at(0).value == 'off' && versions('ben').at(0).value == 'off' ? 'nobody' : 'one'",
+        answer: WHO_STAYS,
         rule: 'A read that must stay true is locked, as if it were written.',
         decidedBy: { rule: 'txn/write-conflict', holds: true },
       },
-      do: [
-        ...linesOf('c1', ['begin as C', ...READ_BOTH]),
-        ...linesOf('c2', ['begin as D', ...READ_BOTH]),
-        ...linesOf('c1', ['lock amy ben', 'put amy off', 'commit']),
-        ...linesOf('c2', ['lock amy ben', 'put ben off', 'commit']),
-      ],
-      until: ALL_DONE,
+      action: { label: 'Let Ben commit “off”' },
+      do: linesOf('c2', ['put ben off', 'commit']),
+      until: 'settled()',
       within: '10s',
       expect: [
-        "txn('C').phase == 'failed'",
-        "['amy', 'ben'].filter(k => versions(k).at(0).value == 'on').length == 1",
+        "!client('c2').last.ok",
+        "versions('ben').at(0).value == 'on'",
+        "$left > position(txn('Ben').startTs)",
       ],
-      highlight: ['mark:refused'],
-      title: 'One of them.',
-      say: 'Ben’s transaction, D, locks both keys first. It does not change amy, but its lock counts as a write. So Amy’s [check fails](mark:refused), and she stays on duty.',
+      highlight: ['mark:newest'],
+      title: 'Ben is.',
+      say: 'His commit must lock amy, which changed after he started. So [it fails](mark:newest). If he tries again, he reads that Amy has left, and stays.',
     },
   ],
 });

@@ -36,7 +36,7 @@ test.each([
   ['two-phase commit', 'txn-two-keys'],
   ['percolator', 'txn-two-keys'],
   ['mvcc', 'versions-seek'],
-  ['garbage collection', 'versions-seek'],
+  ['garbage collection', 'txn-timestamps'],
   ['write skew', 'txn-skew'],
   ['optimistic', 'txn-lock-first'],
   ['lost update', 'txn-same-key'],
@@ -54,7 +54,7 @@ test.each([
   ['grave', 'story-voter'],
   ['log matching', 'fit'],
   ['stop 2', 'lose-the-leader'],
-  ['stop 12', 'versions-seek'],
+  ['stop 13', 'versions-seek'],
   ['only dead or cut off', 'two-stores'],
 ])('%s finds %s first', (query, id) => {
   expect(found(query).slice(0, 1)).toEqual([id]);

@@ -209,7 +209,7 @@ test('each member of PD shows its own state, and can be selected', async () => {
 
 test.for([
   ['first-split', 5, /Region 1001 new 16 keys limit 24.*Region 1 14 keys limit 24/],
-  ['txn-timestamps', 4, /^c1 writes ann and bob.*ann 70 Commit record start_ts 4 → commit_ts 6/],
+  ['txn-async', 1, /ann 100 Commit record start_ts 1 → commit_ts 3/],
 ] as const)('the lesson %s draws the numbers of its topic', async ([scene, step, numbers]) => {
   const page = await openStep(scene, step);
 

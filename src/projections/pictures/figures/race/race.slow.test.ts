@@ -11,8 +11,10 @@ import { memoryHosts } from '../../../../sim/memory-hosts.ts';
 import type { JournalRecord, LoomEvent } from '../../../../sim/record.ts';
 import { replay } from '../../../../sim/replay.ts';
 import { runStorm } from '../../../../storm/profiles/kinds.ts';
+import { RACE_SCENES } from '../../../../testing/fixtures/race-scenes.ts';
 import {
   atEachMove,
+  sceneOf,
   scenesWith,
   type Shown,
 } from '../../../../testing/harness/drivers/figure-runs.ts';
@@ -98,32 +100,31 @@ function check({ where, run, ask, journal }: Shown): string[] {
 /** Each handle changes something, and these are the outcomes that it leads to. */
 const OUTCOMES: Readonly<Record<string, readonly string[]>> = {
   'txn-same-key': ['committed', 'wasted'],
-  'txn-reader': ['read'],
+  'race-reader': ['read'],
   'txn-client-dies': ['died'],
   'txn-unknown': ['unknown'],
   'txn-lock-first': ['committed', 'waited', 'wasted'],
-  'txn-deadlock': ['committed', 'deadlock', 'waited'],
-  'txn-skew': ['read'],
+  'race-deadlock': ['committed', 'deadlock', 'waited'],
+  'race-skew': ['read'],
   'story-transfer': ['failed', 'torn'],
 };
 
-test.each(scenesWith('race').map((scene) => [scene.id, scene] as const))(
-  '%s agrees with its journal wherever its handle is',
-  async (id, scene) => {
-    const kinds = new Set<string>();
-    const verdicts = new Set<string>();
-    await atEachMove(scene, 'race', (shown) => {
-      expect(shown.refused, shown.where).toBeNull();
-      const found = check(shown);
-      for (const kind of found) kinds.add(kind);
-      verdicts.add(JSON.stringify(RACE.verdict(RACE.facts(shown.run, shown.ask))));
-      const violations = new InvariantMonitor().observe(shown.journal);
-      expect(violations.length > 0, shown.where).toBe(found.includes('torn'));
-    });
-    expect([...kinds].toSorted()).toEqual(OUTCOMES[id]);
-    expect(verdicts.size).toBeGreaterThan(1);
-  },
-);
+test.each(
+  [...scenesWith('race'), ...RACE_SCENES.map(sceneOf)].map((scene) => [scene.id, scene] as const),
+)('%s agrees with its journal wherever its handle is', async (id, scene) => {
+  const kinds = new Set<string>();
+  const verdicts = new Set<string>();
+  await atEachMove(scene, 'race', (shown) => {
+    expect(shown.refused, shown.where).toBeNull();
+    const found = check(shown);
+    for (const kind of found) kinds.add(kind);
+    verdicts.add(JSON.stringify(RACE.verdict(RACE.facts(shown.run, shown.ask))));
+    const violations = new InvariantMonitor().observe(shown.journal);
+    expect(violations.length > 0, shown.where).toBe(found.includes('torn'));
+  });
+  expect([...kinds].toSorted()).toEqual(OUTCOMES[id]);
+  expect(verdicts.size).toBeGreaterThan(1);
+});
 
 test.each(everyNth(3, ['bank', 'late', 'garbage'] as const))(
   'a %s storm has sound facts and words',

@@ -12,11 +12,9 @@ import {
   sceneOf,
   scenesWith,
 } from '../../../../testing/harness/drivers/figure-runs.ts';
-import { txnDeadlock } from '../../../../lessons/scenes/txn-deadlock.ts';
 import { txnLockFirst } from '../../../../lessons/scenes/txn-lock-first.ts';
-import { txnReader } from '../../../../lessons/scenes/txn-reader.ts';
 import { txnSameKey } from '../../../../lessons/scenes/txn-same-key.ts';
-import { txnSkew } from '../../../../lessons/scenes/txn-skew.ts';
+import { RACE_DEADLOCK, RACE_READER, RACE_SKEW } from '../../../../testing/fixtures/race-scenes.ts';
 import { byHand } from '../../../../testing/harness/drivers/by-hand.ts';
 
 const spaced = (text: string): string => text.replaceAll('\u00a0', ' ').trim();
@@ -62,7 +60,7 @@ test('checking at the end wastes work, and locking first waits', async () => {
 });
 
 test('a wait becomes a deadlock, and the deadlock ends', async () => {
-  expect(Object.values(await stepsOf(txnDeadlock)).map(({ verdict }) => verdict)).toEqual([
+  expect(Object.values(await stepsOf(RACE_DEADLOCK)).map(({ verdict }) => verdict)).toEqual([
     'At the start, ann = 100 and bob = 100.',
     'ann and bob are locked, so no other transaction can change them.',
     'c1 waits for the lock on bob.',
@@ -72,7 +70,7 @@ test('a wait becomes a deadlock, and the deadlock ends', async () => {
 });
 
 test('a client that waits for its first lock closes no cycle', async () => {
-  const { tried } = await playTry(sceneOf(txnDeadlock), 3, [{ name: '$late', value: 0.5 }]);
+  const { tried } = await playTry(sceneOf(RACE_DEADLOCK), 3, [{ name: '$late', value: 0.5 }]);
   expect(wordsOf(tried.run, { region: 1, show: ['keys'], highlight: [] }).verdict).toBe(
     'c2 waits 0.19 s, but holds no lock yet. So nobody waits for it: no cycle.',
   );
@@ -89,7 +87,7 @@ test('without the check for conflicts, both commit and one withdrawal is lost', 
 });
 
 test('the reader’s timestamp lies between the refused commit and the next', async () => {
-  const { released } = await stepsOf(txnReader);
+  const { released } = await stepsOf(RACE_READER);
   expect(released?.text).toMatch(/commit timestamp 6.*commit timestamp 9.*\nc2.*start timestamp 7/);
 });
 
@@ -140,8 +138,8 @@ test('outside a lesson, every key that a transfer has locked gets a lane', async
 });
 
 test('a round is not blamed for the write skew of an earlier one', async () => {
-  const steps = await stepsOf(txnSkew);
-  expect(steps['remedy']?.verdict).toMatch(/^c1 throws away .* Now amy = on and ben = off\.$/);
+  const steps = await stepsOf(RACE_SKEW);
+  expect(steps['remedy']?.verdict).toMatch(/^c2 throws away .* Now amy = off and ben = on\.$/);
 });
 
 test('a lost update is named', async () => {
