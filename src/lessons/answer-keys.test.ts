@@ -19,6 +19,7 @@ const RELEASED = [
   [50, '4e6e181c'],
   [56, 'b74e9fc8'],
   [57, 'a3d3f787'],
+  [60, '1530ada3'],
 ] as const;
 
 test('every released revision of a lesson is still there to grade by', () => {

@@ -58,13 +58,13 @@ export const txnClientDies = defineScene({
       ask: {
         question: 'Now c2 reads bob. What becomes of the transfer?',
         options: [
-          { id: 'undone', text: 'It is undone', note: 'Nobody has committed it' },
           {
             id: 'finished',
             text: 'It is finished',
             note: 'Both accounts were ready',
             why: 'They were ready, but the primary, ann, was never committed, and its lock has expired. So c2 rolls A back, and reads 100.',
           },
+          { id: 'undone', text: 'It is undone', note: 'Nobody has committed it' },
           {
             id: 'stuck',
             text: 'It stays locked',

@@ -51,6 +51,7 @@ export const txnSameKey = defineScene({
       ask: {
         question: 'Now B writes 150 and commits. What happens?',
         options: [
+          { id: 'refused', text: 'B is rejected', note: 'ann changed meanwhile' },
           {
             id: 'lost',
             text: 'ann has 150',
@@ -72,7 +73,6 @@ export const txnSameKey = defineScene({
               ],
             },
           },
-          { id: 'refused', text: 'B is rejected', note: 'ann changed meanwhile' },
         ],
         answer: "txn('B').phase == 'done' ? 'lost' : 'refused'",
         rule: 'An optimistic transaction fails if a key that it writes has changed since it began.',

@@ -131,7 +131,6 @@ export const versionsSeek = defineScene({
       ask: {
         question: 'Which value does a read of ann at {{$asked}} get?',
         options: [
-          { id: '70', text: '70', note: 'It came just before' },
           {
             id: '40',
             text: '40',
@@ -144,6 +143,7 @@ export const versionsSeek = defineScene({
             note: 'No row has that timestamp',
             why: '[Seek](mark:seek) needs no exact match. It lands on [the next row](mark:found), and because the newest come first, that is the newest version before {{$asked}}.',
           },
+          { id: '70', text: '70', note: 'It came just before' },
         ],
         answer: "client('c1').last.pairs[0][1]",
         rule: 'A read sees the newest version that was committed at or before its timestamp.',
