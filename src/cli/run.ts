@@ -313,6 +313,7 @@ const SUBCOMMAND_FOR: ReadonlyMap<string, string> = new Map([
   ['loom-experiment', 'experiment'],
   ['loom-assignment', 'assign'],
   ['loom-rule', 'check'],
+  ['loom-puzzle', 'puzzle'],
 ]);
 
 function readSource(plan: Plan): Source {

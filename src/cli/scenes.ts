@@ -22,6 +22,7 @@ import { ExitError, readOptions } from './exit-error.ts';
 import { experimentChecks } from './experiment.ts';
 import { OperationLog } from './operations.ts';
 import { say } from './program.ts';
+import { puzzleChecks } from './puzzle.ts';
 import { readAuthored } from './read-file.ts';
 import { exerciseFile } from './rule.ts';
 
@@ -83,6 +84,8 @@ export function labelOf({ ok, isAdvice }: Finding): string {
 async function checksOf(name: string): Promise<readonly Check[]> {
   const ofExperiment = await experimentChecks(name);
   if (ofExperiment !== null) return ofExperiment;
+  const ofPuzzle = await puzzleChecks(name);
+  if (ofPuzzle !== null) return ofPuzzle;
   const file = exerciseFile(name);
   if (file !== null) {
     say(`${file.exercise.title} (${file.exercise.name})`);

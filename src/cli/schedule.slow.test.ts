@@ -3,27 +3,15 @@
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, test, vi } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import { runCrashes, runOrders, runSchedule } from '../package/library.ts';
-import { ExitError } from './exit-error.ts';
-import type { Main } from './program.ts';
+import { outputOf } from '../testing/harness/drivers/command-output.ts';
 import { runFile } from './run.ts';
 import { scheduleCommand } from './schedule.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'loom-schedule-'));
 
 afterAll(() => rmSync(folder, { recursive: true }));
-
-async function outputOf(main: Main, args: string[]) {
-  const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
-  const { code, message } = await main(args).then(
-    (exit) => ({ code: exit ?? 0, message: '' }),
-    (error: unknown) => (error instanceof ExitError ? error : Promise.reject(error)),
-  );
-  const out = write.mock.calls.map(([text]) => text).join('');
-  write.mockRestore();
-  return { code, out, message };
-}
 
 const loom = (...args: string[]) => outputOf(scheduleCommand, args);
 

@@ -126,7 +126,7 @@ function marked(text: string, from: number, to: number): string {
   return `${heading}\n${lead}${visible(shown)}\n${' '.repeat(lengthInLetters(lead))}${carets}`;
 }
 
-const safeLines = (text: string): string => text.split('\n').map(escapeControls).join('\n');
+export const safeLines = (text: string): string => text.split('\n').map(escapeControls).join('\n');
 
 /** JSON itself escapes only the control characters below the space. */
 const safeJson = (data: unknown): string =>

@@ -14,6 +14,7 @@ import { EXPERIMENT_USAGE, experimentCommand } from './experiment.ts';
 import { FILM_USAGE, makeFilm } from './film.ts';
 import { ODDS_USAGE, oddsCommand } from './odds.ts';
 import { runProgram, say, type Main } from './program.ts';
+import { PUZZLE_USAGE, puzzleCommand } from './puzzle.ts';
 import { judgeAnswer, RULE_USAGE } from './rule.ts';
 import { RUN_USAGE, runFile } from './run.ts';
 import { runScene } from './scenes.ts';
@@ -90,7 +91,8 @@ export const SUBCOMMANDS: readonly Subcommand[] = [
   solve it. Its wrong ways must not, and neither must doing nothing.
 
   For an assignment, each challenge’s solution must also work with many seeds. For an experiment,
-  every run must reach the end, and the results must bear out its conclusions.`,
+  every run must reach the end, and the results must bear out its conclusions. For a puzzle, a
+  search must find an order that breaks it, and a fix.`,
     main: checkAny,
   },
   {
@@ -139,6 +141,12 @@ loom grade ASSIGNMENT FOLDER [--roster FILE] [--out FILE] [--give FILE=STUDENT] 
     summary: 'Plays a schedule of transactions, in one order or in all of them.',
     usage: SCHEDULE_USAGE,
     main: scheduleCommand,
+  },
+  {
+    name: 'puzzle',
+    summary: 'Shows a puzzle about transactions, and tries your answer to it.',
+    usage: PUZZLE_USAGE,
+    main: puzzleCommand,
   },
   {
     name: 'experiment',

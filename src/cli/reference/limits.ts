@@ -14,6 +14,7 @@ import { LINK_LENGTH_MAX } from '../../lab/recording/link-body.ts';
 import { MADE_MAX as MOMENT_LINK_MAX } from '../../lab/recording/moment-link.ts';
 import { LINES_MAX } from '../../lab/recording/script.ts';
 import * as schedule from '../../schedules/notation/schedule.ts';
+import { FIXES_MAX, PUZZLE_ORDERS_MAX } from '../../schedules/puzzles/puzzle.ts';
 import { LONGEST_WAIT } from '../../scenes/scene-format.ts';
 import { KEYS_MAX, SCAN_PAIRS_MAX, WITHIN_MAX } from '../../lab/syntax/argument-limits.ts';
 import { ENDED_KEPT } from '../../projections/state/clients.ts';
@@ -81,6 +82,8 @@ const LIMITS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     'Steps in a schedule, without the implied commits': countText(schedule.STEPS_MAX),
     'A key, a value or an expression in a schedule': characters(schedule.PIECE_MAX),
     'A schedule’s text': characters(schedule.TEXT_MAX),
+    'Orders of a puzzle': countText(PUZZLE_ORDERS_MAX),
+    'Combinations of a puzzle’s allowed changes': countText(FIXES_MAX),
   },
   'Files and links': {
     'A file': bytesText(input.FILE_BYTES_MAX),

@@ -29,7 +29,7 @@ export const PUZZLE_FILES = [
       'Only seat 7 is left. Ann and Bob each check that it is free, and then take it. Every write locks its key.',
     roles: ['sells to Ann', 'sells to Bob'],
     schedule:
-      "seat7='free' r1(seat7) w1(seat7='Ann' if seat7=='free') c1 r2(seat7) w2(seat7='Bob' if seat7=='free') c2",
+      "seat7='free' r1(seat7) w1(seat7='Ann' if seat7 == 'free') c1 r2(seat7) w2(seat7='Bob' if seat7 == 'free') c2",
     mode: 'pessimistic',
     harm: 'Seat 7 is sold twice.',
     avoid: ['failure'],
@@ -98,7 +98,7 @@ export const PUZZLE_FILES = [
       'Amy and Dee are on call (1), and each may go home (0) if another doctor stays. Amy goes through the whole roster, and even locks Dee’s entry. Dee only checks on Amy.',
     roles: ['Amy leaves', 'Dee leaves'],
     schedule:
-      'amy=1 ben=0 cal=0 dee=1 r1(amy) r1(ben) r1(cal) l1(dee) w1(amy=0 if amy+ben+cal+dee>1) c1 r2(amy) w2(dee=0 if amy==1) c2',
+      'amy=1 ben=0 cal=0 dee=1 r1(amy) r1(ben) r1(cal) l1(dee) w1(amy=0 if amy+ben+cal+dee > 1) c1 r2(amy) w2(dee=0 if amy == 1) c2',
     mode: 'pessimistic',
     harm: 'Both doctors go home.',
     avoid: ['deadlock'],
@@ -123,7 +123,7 @@ export const PUZZLE_FILES = [
       'Ann and Bob want the only meeting room. Each scans the bookings, which are the keys from a to m, looks up the room’s number, and books it if the scan found nothing.',
     roles: ['books for Ann', 'books for Bob'],
     schedule:
-      'room=12 s1(a..m) r1(room) i1(ann=room if count==0) c1 s2(a..m) r2(room) i2(bob=room if count==0) c2',
+      'room=12 s1(a..m) r1(room) i1(ann=room if count == 0) c1 s2(a..m) r2(room) i2(bob=room if count == 0) c2',
     mode: 'lock-reads',
     harm: 'Room 12 is booked twice.',
     avoid: ['failure'],

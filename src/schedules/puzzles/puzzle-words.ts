@@ -50,6 +50,8 @@ export function allowedWords({ allowed: { modes, locks, moves } }: Puzzle): stri
   });
 }
 
+export const notAllowedWords = (): string => t('This puzzle does not allow these changes.');
+
 export const otherWorkWords = (): string =>
   t(
     'Even when they run one after the other, these programs read or leave other values than before.',
@@ -57,7 +59,7 @@ export const otherWorkWords = (): string =>
 
 /** A fix's changes, one sentence each. It takes any fix, also one from a forged hand-in. */
 export function fixWords(puzzle: Puzzle, fix: PuzzleFix): string {
-  if (!isAllowed(puzzle, fix)) return t('This puzzle does not allow these changes.');
+  if (!isAllowed(puzzle, fix)) return notAllowedWords();
   const { schedule } = puzzle;
   const ids = stepIds(schedule);
   const toggled = toggledReads(puzzle, fix);

@@ -2,6 +2,7 @@
 
 import * as v from 'valibot';
 import { stringify } from 'yaml';
+import { must } from '../../base/assert.ts';
 import { editionProblem, refuse, type Read } from '../../lab/recording/recording-format.ts';
 import {
   atCharacter,
@@ -65,13 +66,13 @@ const notAHazard = (): string =>
 
 const hazard = v.pipe(
   anyCase(v.string(notAHazard)),
-  v.transform(hazardOf),
-  v.custom<Hazard>((found) => found !== null, notAHazard),
+  v.check((spelled) => hazardOf(spelled) !== null, notAHazard),
+  v.transform((spelled) => must(hazardOf(spelled), 'a hazard')),
 );
 
 const hints = listOf(words(300), 5);
 
-const FILE_SCHEMA = v.strictObject({
+export const PuzzleSchema = v.strictObject({
   format: v.literal(PUZZLE_FORMAT),
   id: slug,
   title: words(TITLE_MAX),
@@ -111,7 +112,7 @@ export function readPuzzle(data: unknown): PuzzleRead {
   });
   const format = fieldOf(data, 'format');
   if (format !== PUZZLE_FORMAT) return refuseField([], formatProblem(format));
-  const shape = readShape(FILE_SCHEMA, data);
+  const shape = readShape(PuzzleSchema, data);
   if (!shape.ok) return refuseField(shape.problem.path, shape.problem.message);
   const { format: _, break: breaksWith, allow, schedule: written, ...fields } = shape.value;
   const read = readSchedule(written, { isPrinted: true });

@@ -64,7 +64,7 @@ function txnsThat({ plan, results }: SchedulePlayer, flag: 'hasWaited' | 'hasFai
   return txnsOf({ steps: plan.schedule.steps.filter((_, index) => results[index]?.[flag]) });
 }
 
-function resultOf(player: SchedulePlayer): OrderResult {
+export function resultOf(player: SchedulePlayer): OrderResult {
   const steps = accountOf(player.lab.world).attempts.flatMap((attempt) => attempt.steps);
   return {
     outcome: judgeRun(player).outcome,

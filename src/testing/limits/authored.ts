@@ -128,6 +128,10 @@ export const AUTHORED: Trials = {
     expression: schedule((n) => `w1(x=${'1+1'.padEnd(n, '0')})`),
   },
   'A schedule’s text': { text: schedule((n) => 'r1(x)'.padEnd(n)) },
+  'Orders of a puzzle':
+    'No schedule has exactly this many. `read-puzzle.test.ts` tries a larger one.',
+  'Combinations of a puzzle’s allowed changes':
+    'No puzzle has one more than this. `read-puzzle.test.ts` tries larger ones.',
   'Lines that the lists in one line give': {
     run: run((n) => {
       const rows = must(

@@ -19,6 +19,8 @@ import {
 import { knownHandles, knownMarks, knownParts } from '../../scenes/figure-meaning.ts';
 import { SceneSchema } from '../../scenes/scene-reader.ts';
 import { HIGHLIGHTS, refProblem } from '../../scenes/scene-refs.ts';
+import { PUZZLES } from '../../schedules/puzzles/built-in.ts';
+import { PuzzleSchema } from '../../schedules/puzzles/read-puzzle.ts';
 import { RULE_NAMES } from '../../sim/broken-rules.ts';
 import { ALL_RULES } from '../../tikv/node/all-rules.ts';
 import { TEACHERS_PAGES } from '../../ui/navigation/route.ts';
@@ -55,12 +57,14 @@ const fieldNames = (): string[] => [
   ...under('field lesson', schemaNames(SceneSchema)),
   ...under('field exercise', schemaNames(ExerciseSchema)),
   ...under('field experiment', schemaNames(FILE_SCHEMA)),
+  ...under('field puzzle', schemaNames(PuzzleSchema)),
   ...under('field assignment', schemaNames(AssignmentSchema)),
 ];
 
 const builtInNames = (): string[] => [
   ...BUILT_IN.map(({ id, challenge }) => `${challenge ? 'challenge' : 'lesson'} ${id}`),
   ...under('experiment', LIBRARY.experimentIds),
+  ...PUZZLES.map(({ id }) => `puzzle ${id}`),
   ...CHAPTERS.map(({ id }) => `chapter ${id}`),
   ...[...PLANS, ...MEETINGS].map(({ id }) => `plan ${id}`),
   ...LIBRARY.rules.map(({ id }) => `exercise ${id}`),

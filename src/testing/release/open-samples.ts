@@ -28,6 +28,9 @@ import { runExperiment } from '../../package/experiments.ts';
 import { readSceneLink } from '../../scenes/scene-link.ts';
 import { readSceneText } from '../../scenes/scene-text.ts';
 import { recordingOfScript } from '../../scenes/script-recording.ts';
+import { checkPuzzle } from '../../schedules/puzzles/judge-puzzle.ts';
+import { readPuzzleLink } from '../../schedules/puzzles/puzzle-link.ts';
+import { readPuzzleText } from '../../schedules/puzzles/read-puzzle.ts';
 import { endValues, playToEnd } from '../../schedules/runs/outcome.ts';
 import { planFrom, readScheduleLink } from '../../schedules/schedule-link.ts';
 import { checkLinearizable } from '../../sim/judges/linearizable.ts';
@@ -61,6 +64,8 @@ const OPENERS: Readonly<Record<string, Opener>> = {
   'loom-experiment/1': (text) => measured(accepted(readExperimentText(text)).experiment),
   '#e=': (text) => measured(accepted(readExperimentLink(text)).experiment),
   '#t=': openScheduleLink,
+  'loom-puzzle/1': (text) => checkPuzzle(accepted(readPuzzleText(text)).puzzle),
+  '#p=': (text) => checkPuzzle(accepted(readPuzzleLink(text)).puzzle),
   'loom-hand-in/1': challengeMarks,
   'loom-assignment/1': (text) => tasksOf(assignmentIn(text)),
   '#a=': (text) =>

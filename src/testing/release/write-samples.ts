@@ -21,11 +21,14 @@ import { playScene } from '../../scenes/play-scene.ts';
 import { writeSceneLink } from '../../scenes/scene-link.ts';
 import { readSceneText, writeSceneText } from '../../scenes/scene-text.ts';
 import { recordingOfScript } from '../../scenes/script-recording.ts';
+import { puzzleFragment } from '../../schedules/puzzles/puzzle-link.ts';
+import { writePuzzleText } from '../../schedules/puzzles/read-puzzle.ts';
 import { scheduleFragment } from '../../schedules/schedule-link.ts';
 import { operationHistoryOf, operationHistoryText } from '../../sim/judges/operation-history.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
 import { assignmentWith, linkOf, Players } from '../fixtures/class.ts';
 import { OWN_EXPERIMENT } from '../fixtures/own-experiment.ts';
+import { puzzleWith } from '../fixtures/own-puzzle.ts';
 import { firstVisit } from '../harness/drivers/visitor.ts';
 import { CHALLENGE_LESSON, EXERCISE, FIGURE_LESSON, LESSON, SCRIPT } from './authored.ts';
 import { writeCheckpoint, writeDatabases, writeTraffic } from './stored-cluster.ts';
@@ -81,6 +84,8 @@ export async function writeSamples(): Promise<Samples> {
       mode: 'pessimistic',
       edition: NEWEST_EDITION,
     }),
+    'puzzle.yaml': writePuzzleText(puzzleWith()),
+    'puzzle-link.txt': puzzleFragment(puzzleWith()),
     'script.txt': SCRIPT,
     'busy-recording.json': accepted(await recordingOfScript(SCRIPT)).recording,
     'plan-work.json': await planWork(),

@@ -1,0 +1,188 @@
+// `loom puzzle`: shows a puzzle, tries an answer to it, or searches for one. It also checks puzzles for `loom check`.
+
+import { closestWord } from '../base/closest-word.ts';
+import type { Check } from '../exercises/check-exercise.ts';
+import type { Read } from '../lab/recording/recording-format.ts';
+import { scheduleResults } from '../package/schedule-results.ts';
+import { columns } from '../package/schedule-tables.ts';
+import { suggestion } from '../projections/state/format.ts';
+import { inOrder, listOrders } from '../schedules/notation/orders.ts';
+import { printSchedule, printStep } from '../schedules/notation/print-schedule.ts';
+import { nameOfTxn, programsOf, txnsOf } from '../schedules/notation/schedule.ts';
+import { puzzleNamed, PUZZLES } from '../schedules/puzzles/built-in.ts';
+import { planOfPuzzle } from '../schedules/puzzles/fixes.ts';
+import { breaksPuzzle, checkPuzzle, findFlaw } from '../schedules/puzzles/judge-puzzle.ts';
+import { PUZZLE_MARK, readPuzzleLink } from '../schedules/puzzles/puzzle-link.ts';
+import {
+  fixWords,
+  goalWords,
+  harmWords,
+  hazardWords,
+  otherWorkWords,
+  puzzleText,
+  puzzleTitle,
+} from '../schedules/puzzles/puzzle-words.ts';
+import { goalsOf, type Puzzle, type PuzzleFix } from '../schedules/puzzles/puzzle.ts';
+import { isPuzzleText, readPuzzleText } from '../schedules/puzzles/read-puzzle.ts';
+import { printOrder, readFix, readOrder } from '../schedules/puzzles/typed-answer.ts';
+import type { RunPlan } from '../schedules/runs/prepared-cluster.ts';
+import { MODES } from '../sim/mark.ts';
+import { ExitError, parseOptions } from './exit-error.ts';
+import { say } from './program.ts';
+import { Progress } from './progress.ts';
+import { readAuthored } from './read-file.ts';
+import { safeLines } from './schedule.ts';
+
+export const PUZZLE_USAGE = `loom puzzle [NAME|FILE|LINK] [--order TURNS] [--mode MODE] [--fix PROGRAMS] [--solve]
+
+  NAME|FILE|LINK  a built-in puzzle, a file or a link. Without one, lists the built-in puzzles.
+  --order TURNS   tries to break it: whose step comes next, as in 1,2,1,2. The remaining steps follow.
+  --mode MODE     tries to fix it with this mode
+  --fix PROGRAMS  tries to fix it with these programs, as in "l1(x) w1(x=x+1)". The others stay.
+  --solve         searches for an order that breaks it, and for a fix
+
+  The exit code is 1 if the order does not break the puzzle, the fix does not fix it, or the search fails.`;
+
+const OPTIONS = {
+  order: { type: 'string' },
+  mode: { type: 'string' },
+  fix: { type: 'string' },
+  solve: { type: 'boolean' },
+} as const;
+
+/** A puzzle's texts come from its author, so no control character reaches the terminal. */
+const print = (...blocks: (string | null)[]): void =>
+  // People search this output, and would not type a no-break space.
+  say(safeLines(blocks.filter(Boolean).join('\n\n')).replaceAll('\u00a0', ' '));
+
+function orRefuse<Found>(place: string, read: Read<Found>): Found {
+  if (!read.ok) throw new ExitError(2, safeLines(`${place}: ${read.reason}`));
+  return read;
+}
+
+function puzzleFrom(name: string): Puzzle {
+  const builtIn = puzzleNamed(name);
+  if (builtIn !== undefined) return builtIn;
+  const mark = name.indexOf(PUZZLE_MARK);
+  if (mark >= 0) return orRefuse('The link', readPuzzleLink(name.slice(mark))).puzzle;
+  const file = readAuthored(name);
+  if (file !== null) return orRefuse(name, readPuzzleText(orRefuse(name, file).text)).puzzle;
+  const ids = PUZZLES.map(({ id }) => id);
+  const meant = suggestion(closestWord(name, ids), ids);
+  throw new ExitError(2, safeLines(`There is no puzzle or file ${name}. ${meant}`));
+}
+
+export async function puzzleCommand(args: string[]): Promise<void> {
+  if (args.length === 0) return say(columns(PUZZLES.map((each) => [each.id, puzzleTitle(each)])));
+  const { values: given, positionals } = parseOptions(args, OPTIONS, PUZZLE_USAGE);
+  const [name, more] = positionals;
+  if (name === undefined || more !== undefined)
+    throw new ExitError(2, `Name one puzzle.\n\n${PUZZLE_USAGE}`);
+  const puzzle = puzzleFrom(name);
+  const order =
+    given.order === undefined ? null : orRefuse('--order', readOrder(puzzle, given.order)).order;
+  const fix = fixFrom(puzzle, given);
+  if (given.solve && (order !== null || fix !== null))
+    throw new ExitError(2, 'Use --solve or give an answer, not both.');
+  print(`${puzzleTitle(puzzle)}\n${puzzleText(puzzle, puzzle.story)}`, taskOf(puzzle));
+  const problems = [
+    order === null ? null : await tryOrder(puzzle, order),
+    fix === null ? null : await tryFix(puzzle, fix),
+    given.solve ? await solve(puzzle) : null,
+  ].filter(Boolean);
+  if (problems.length > 0) throw new ExitError(1, problems.join('\n'));
+}
+
+function fixFrom(puzzle: Puzzle, given: { mode?: string; fix?: string }): PuzzleFix | null {
+  if (given.mode === undefined && given.fix === undefined) return null;
+  const { modes } = puzzle.allowed;
+  const mode = MODES.find((each) => each === (given.mode ?? puzzle.mode));
+  if (mode === undefined || !modes.includes(mode))
+    throw new ExitError(2, `--mode: This puzzle allows only ${modes.join(', ')}.`);
+  return orRefuse('--fix', readFix(puzzle, mode, given.fix)).fix;
+}
+
+function taskOf(puzzle: Puzzle): string {
+  const { schedule, mode, allowed } = puzzle;
+  const txns = txnsOf(schedule);
+  const changes = [
+    allowed.modes.length > 1 && `choose a mode (${allowed.modes.join(', ')})`,
+    allowed.locks && 'lock or unlock a read',
+    allowed.moves && 'move a step within its program',
+  ];
+  const rows = [
+    ['Start', printSchedule({ ...schedule, steps: [] })],
+    ...programsOf(schedule).map((steps, who) => [
+      nameOfTxn(txns[who] ?? 0),
+      steps.map(printStep).join(' '),
+    ]),
+    ['Mode', mode],
+    ['Break it', harmWords(puzzle)],
+    ['Fix it', `${goalsOf(puzzle).map(goalWords).join('. ')}.`],
+    ['You may', changes.filter(Boolean).join('; ')],
+  ];
+  return columns(rows.filter(([, words]) => words !== ''));
+}
+
+async function runOf(plan: RunPlan, order: string): Promise<string> {
+  const schedule = inOrder(plan.schedule, order);
+  const { table, verdict } = await scheduleResults({ ...plan, schedule });
+  return `${table}\n\n${verdict.headline}\n${verdict.reason}`.trimEnd();
+}
+
+/** Like the two functions after it, this returns what went wrong, or null. */
+async function tryOrder(puzzle: Puzzle, order: string): Promise<string | null> {
+  const isBroken = await breaksPuzzle(puzzle, order);
+  const run = await runOf(planOfPuzzle(puzzle), order);
+  print(`\nOrder: ${printOrder(puzzle, order)}`, run, isBroken ? 'You broke it.' : null);
+  return isBroken ? null : 'That order does not break it.';
+}
+
+async function tryFix(puzzle: Puzzle, fix: PuzzleFix): Promise<string | null> {
+  print(`\nFix: ${fixWords(puzzle, fix)}`);
+  const flaw = await findFlaw(puzzle, fix);
+  if (flaw === null) {
+    const { total } = listOrders(puzzle.schedule);
+    const afterword = puzzle.afterword && puzzleText(puzzle, puzzle.afterword);
+    print(`\nYou fixed it. All ${total} orders meet the goals.`, afterword);
+    return null;
+  }
+  if (flaw.type !== 'order') return otherWorkWords();
+  print(`\n${await runOf(planOfPuzzle(puzzle, fix), flaw.order)}`);
+  return `The order ${printOrder(puzzle, flaw.order)} beats this fix. ${hazardWords(flaw.hazard)}`;
+}
+
+async function solve(puzzle: Puzzle): Promise<string | null> {
+  const checks = await search(puzzle);
+  const saidBy = (areOk: boolean): string =>
+    checks.flatMap(({ ok, says }) => (ok === areOk ? says : [])).join('\n');
+  print(`\n${saidBy(true)}`);
+  return saidBy(false) || null;
+}
+
+async function search(puzzle: Puzzle): Promise<Check[]> {
+  const progress = new Progress();
+  const { order, fix, problems } = await checkPuzzle(puzzle, {
+    onProgress: (tried, total) => progress.show(() => `${tried} of ${total} fixes`),
+  });
+  progress.clear();
+  const found = [
+    order && `The order ${printOrder(puzzle, order)} breaks it.`,
+    fix && `It can be fixed. ${fixWords(puzzle, fix)}`,
+  ];
+  return [
+    ...found.flatMap((says) => (says ? { ok: true, says: safeLines(says) } : [])),
+    ...problems.map((says) => ({ ok: false, says })),
+  ];
+}
+
+/** This is the part of `loom check` for puzzles. It returns null if the name means something else. */
+export async function puzzleChecks(name: string): Promise<Check[] | null> {
+  // Standard input can be read only once, and may hold a scene.
+  const file = name === '-' ? null : readAuthored(name);
+  const isPuzzle = file?.ok === true ? isPuzzleText(file.text) : puzzleNamed(name) !== undefined;
+  if (!isPuzzle) return null;
+  const puzzle = puzzleFrom(name);
+  print(`${puzzleTitle(puzzle)} (${puzzle.id})`);
+  return search(puzzle);
+}

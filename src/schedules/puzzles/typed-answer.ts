@@ -1,0 +1,75 @@
+// An answer as people type it: an order as the transactions' numbers, and a fix as its programs in the notation.
+
+import { refuse, type Read } from '../../lab/recording/recording-format.ts';
+import { t } from '../../language/translate.ts';
+import type { Mode } from '../../sim/mark.ts';
+import { orderOf } from '../notation/orders.ts';
+import { printStep } from '../notation/print-schedule.ts';
+import { readSchedule } from '../notation/read-schedule.ts';
+import { nameOfTxn, programsOf, txnsOf, type ScheduleStep } from '../notation/schedule.ts';
+import { isAllowed, unchangedFix } from './fixes.ts';
+import { notAllowedWords } from './puzzle-words.ts';
+import type { Puzzle, PuzzleFix } from './puzzle.ts';
+
+export function printOrder({ schedule }: Puzzle, order: string): string {
+  const txns = txnsOf(schedule);
+  return Array.from(order, (who) => txns[Number(who)]).join(',');
+}
+
+/** Reads `1,2,1`, `T1 T2 T1` or `121`. The steps that it leaves out follow, one transaction after the other. */
+export function readOrder({ schedule }: Puzzle, typed: string): Read<{ readonly order: string }> {
+  const txns = txnsOf(schedule);
+  const isShort = txns.every((txn) => txn < 10);
+  const turns = typed.match(isShort ? /[^\sT,]/gi : /[^\sT,]+/gi) ?? [];
+  const left = orderOf(schedule).split('');
+  const given: string[] = [];
+  for (const [place, turn] of turns.entries()) {
+    const at = left.indexOf(`${txns.indexOf(Number(turn))}`);
+    if (at < 0)
+      return refuse(
+        t(
+          'Turn {number} is `{turn}`, which is not a transaction with a step left. Write an order as in {example}.',
+          { number: place + 1, turn, example: [...txns, ...txns].join(',') },
+        ),
+      );
+    given.push(...left.splice(at, 1));
+  }
+  return { ok: true, order: [...given, ...left].join('') };
+}
+
+/** A locking read is the same step as a plain one, and spaces in an expression mean nothing. */
+const identityOf = (step: ScheduleStep): string =>
+  printStep(step.does === 'lock' ? { ...step, does: 'read' } : step).replaceAll(' ', '');
+
+/** A program that `typed` leaves out stays as it is. */
+export function readFix(
+  puzzle: Puzzle,
+  mode: Mode,
+  typed: string | undefined,
+): Read<{ readonly fix: PuzzleFix }> {
+  const read = typed === undefined ? null : readSchedule(typed, { isPrinted: true });
+  if (read?.ok === false) return read;
+  const txns = txnsOf(puzzle.schedule);
+  let { locked, programs } = unchangedFix(puzzle);
+  for (const steps of read === null ? [] : programsOf(read.schedule)) {
+    const txn = steps[0]?.txn ?? 0;
+    const who = txns.indexOf(txn);
+    const own = programsOf(puzzle.schedule)[who]?.map(identityOf) ?? [];
+    const places: number[] = [];
+    for (const step of steps)
+      places.push(own.findIndex((each, at) => each === identityOf(step) && !places.includes(at)));
+    if (places.includes(-1) || places.length < own.length)
+      return refuse(
+        t('{name} must have exactly the puzzle’s steps. A fix can only lock or move them.', {
+          name: nameOfTxn(txn),
+        }),
+      );
+    programs = programs.with(who, places);
+    locked = [
+      ...locked.filter((id) => !id.startsWith(`${txn}.`)),
+      ...steps.flatMap(({ does }, at) => (does === 'lock' ? `${txn}.${places[at]}` : [])),
+    ].toSorted();
+  }
+  const fix = { mode, locked, programs };
+  return isAllowed(puzzle, fix) ? { ok: true, fix } : refuse(notAllowedWords());
+}

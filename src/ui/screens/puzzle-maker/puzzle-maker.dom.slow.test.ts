@@ -1,0 +1,52 @@
+import { expect, test } from 'vitest';
+import type { DomPage } from '../../../testing/dom/dom-page.ts';
+import { openPage, reload } from '../../../testing/dom/open-page.ts';
+import { OWN_PUZZLE } from '../../../testing/fixtures/own-puzzle.ts';
+
+const headline = (page: DomPage) => page.text(page.css('.schedule-headline h1'));
+const status = (page: DomPage) => page.text(page.css('.puzzle-maker-status'));
+
+test('a teacher makes a puzzle that only a move fixes, saves it and plays it', async () => {
+  let page = await openPage('?storage=memory&schedule=deadlock&mode=pessimistic');
+  await page.click('Make a puzzle');
+  expect(status(page)).toMatch(/^None of its 20 orders breaks this puzzle/);
+  await page.fill(page.css('.puzzle-maker select'), 'deadlock');
+  await page.click('Nobody fails');
+  expect(status(page)).toMatch(/^No combination of the allowed changes/);
+  expect(page.find('Play it')).toHaveProperty('disabled', true);
+  await page.click('Move a step within its program');
+  expect(status(page)).toMatch(/^It can be broken and fixed.*new order/);
+  await page.fill('Title', '<b>两个职员</b>');
+  await page.click('Save as a file');
+  expect(page.downloads.at(-1)?.name).toMatch(/^puzzle-\w{6}\.yaml$/);
+
+  await page.click('Play it');
+  page = await reload(page);
+  expect(page.document.title).toBe('<b>两个职员</b> · Loom');
+  for (const key of '12121') await page.press(key);
+  expect(headline(page)).toBe('You broke it.');
+  await page.click('Now fix it');
+  await page.click('T2: move “Write bob = 2” later');
+  expect(headline(page)).toBe('You fixed it.');
+  await page.click('Undo');
+  expect(headline(page)).toBe('Make every order safe.');
+}, 240_000);
+
+test('a dropped puzzle opens and is stored, and a wrong one says where it is wrong', async () => {
+  const page = await openPage('?storage=memory&teachers');
+  await page.dropFiles({ 'bad.yaml': JSON.stringify({ ...OWN_PUZZLE, mode: 'fast' }) });
+  expect(page.text()).toMatch(/Line 1, column \d+: mode: must be one of these modes/);
+  await page.dropFiles({ 'good.yaml': JSON.stringify(OWN_PUZZLE) });
+  expect(headline(page)).toBe('Whose step comes first?');
+  page.window.history.back();
+  await page.settle();
+  await page.click('Remove Two likes');
+  expect(page.text('Your own lessons')).not.toContain('Two likes');
+  await page.click('Undo');
+  expect(page.text('Your own lessons')).toContain('Two likes');
+});
+
+test('an unknown name lists the puzzles', async () => {
+  const page = await openPage('?storage=memory&puzzle=nope');
+  expect(page.text()).toMatch(/There is no puzzle nope. Use one of: lost-deposit/);
+});

@@ -1,0 +1,31 @@
+// @ci
+import { expect, test } from 'vitest';
+import type { DomPage } from '../../../testing/dom/dom-page.ts';
+import { queryOf } from '../../../testing/dom/learner-page.ts';
+import { openPage, reload } from '../../../testing/dom/open-page.ts';
+
+const headline = (page: DomPage) => page.text(page.css('.schedule-headline h1'));
+
+test('a puzzle is broken and fixed, keeps its place, and is marked on the road', async () => {
+  let page = await openPage('?storage=memory&puzzle=last-seat');
+  await page.click('2. Fix it');
+  await page.click('T1: Read seat7');
+  await page.press('1');
+  await page.click('Undo');
+  await page.press('2');
+  page = await reload(page);
+  for (const key of '1122') await page.press(key);
+  expect(headline(page)).toBe('You broke it.');
+
+  await page.click('Now fix it');
+  await page.click('T1: lock as it reads seat7');
+  expect(headline(page)).toBe('This order beats your fix.');
+  expect(page.text('Goals')).toMatch(/No order is wrong not met \d+ orders.*Nobody fails met/);
+  await page.click('T2: lock as it reads seat7');
+  expect(headline(page)).toBe('You fixed it.');
+
+  await page.click('Next puzzle');
+  expect(queryOf(page)).toBe('puzzle=quiet-audit');
+  await page.click('Course');
+  expect(page.text('Puzzles')).toMatch(/The lost deposit The last seat Solved The quiet audit/);
+});
