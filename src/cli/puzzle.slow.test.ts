@@ -16,15 +16,23 @@ const loom = (...args: string[]) => outputOf(puzzleCommand, args);
 
 test('it lists the puzzles, and shows one without its solution or its control characters', async () => {
   expect((await loom()).out).toMatch(/^lost-deposit +The lost deposit\n/);
-  const { out } = await loom(`https://example.org/${puzzleFragment(puzzleWith({ story: 'A\x1b[2J' }))}`);
-  expect(out).toMatch(/T2 +r2\(likes\) w2\(likes=likes\+1\) c2\n.*No order is wrong. Nobody fails./s);
+  const { out } = await loom(
+    `https://example.org/${puzzleFragment(puzzleWith({ story: 'A\x1b[2J' }))}`,
+  );
+  expect(out).toMatch(
+    /T2 +r2\(likes\) w2\(likes=likes\+1\) c2\n.*No order is wrong. Nobody fails./s,
+  );
   expect(out).not.toContain('\x1b');
 });
 
 test.each<[string[], number, string]>([
   [['last-seat', '--order', '12'], 0, 'You broke it.'],
   [['last-seat', '--order', '111'], 1, 'That order does not break it.'],
-  [['last-seat', '--mode', 'optimistic'], 1, 'The order 1,1,2,1,2,2 beats this fix. A transaction fails.'],
+  [
+    ['last-seat', '--mode', 'optimistic'],
+    1,
+    'The order 1,1,2,1,2,2 beats this fix. A transaction fails.',
+  ],
   [['last-seat', '--mode', 'lock-reads'], 2, 'allows only read-committed, optimistic, pessimistic'],
   [['last-seat', '--fix', 'l1(seat7)'], 2, 'T1 must have exactly the puzzle’s steps'],
   [['quiet-audit', '--mode', 'pessimistic', '--fix', 'r2(ann) l2(bob)'], 1, 'beats this fix'],

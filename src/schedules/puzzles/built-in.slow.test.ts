@@ -122,7 +122,8 @@ const programsIn = (puzzle: Puzzle, fix: PuzzleFix): string[] =>
 /** What each afterword says about the fix. */
 const AFTERWORDS: Record<string, (mode: string, programs: string[]) => boolean> = {
   'lost-deposit': (mode) => mode === 'optimistic' || mode === 'lock-reads',
-  'last-seat': (mode, programs) => mode !== 'optimistic' && programs.every((each) => each[0] === 'l'),
+  'last-seat': (mode, programs) =>
+    mode !== 'optimistic' && programs.every((each) => each[0] === 'l'),
   'quiet-audit': (mode, [, audit]) =>
     (mode === 'optimistic' || mode === 'pessimistic') && !audit!.includes('l2'),
   'crossed-transfers': (mode, [one, two]) =>

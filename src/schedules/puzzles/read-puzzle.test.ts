@@ -20,7 +20,9 @@ test.each([...PUZZLES, puzzleWith({ break: 't2 WAITS', title: { en: 'Likes', zh:
 );
 
 test('the order in which a teacher wrote the steps does not give a breaking order away', () => {
-  expect(puzzleWith({ schedule: 'r1(x) r2(x) w1(x) w2(x)' })).toEqual(puzzleWith({ schedule: 'r1(x) w1(x) r2(x) w2(x)' }));
+  expect(puzzleWith({ schedule: 'r1(x) r2(x) w1(x) w2(x)' })).toEqual(
+    puzzleWith({ schedule: 'r1(x) w1(x) r2(x) w2(x)' }),
+  );
 });
 
 test.each<[object, string]>([

@@ -4,7 +4,10 @@ import { vi } from 'vitest';
 import type { ExitError } from '../../../cli/exit-error.ts';
 import type { Main } from '../../../cli/program.ts';
 
-export async function outputOf(main: Main, args: string[]): Promise<{ code: number; out: string; message: string }> {
+export async function outputOf(
+  main: Main,
+  args: string[],
+): Promise<{ code: number; out: string; message: string }> {
   const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
   const { code, message } = await main(args).then(
     (exit) => ({ code: exit ?? 0, message: '' }),
@@ -15,4 +18,3 @@ export async function outputOf(main: Main, args: string[]): Promise<{ code: numb
   write.mockRestore();
   return { code, out, message };
 }
-
