@@ -51,7 +51,7 @@ test('buttons, names and notes keep clear of the picture’s lines', async ({ pa
   await expectApart(page, '.step-target button', '.cluster-tear, .wire');
   await open(page, 'regions-closing', 3);
   await expectInside(page, '.design-picture .region-name', '.design-picture .store-frame');
-  await open(page, 'versions-seek', 6);
+  await open(page, 'txn-timestamps', 7);
   await expectApart(page, '.keys-stays', '.keys-read-line');
   const [line] = await boxesOf(page, '.keys-read-line');
   const lastRow = (await boxesOf(page, '.keys-row')).at(-1)!;

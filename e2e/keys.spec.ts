@@ -124,18 +124,19 @@ test('Keys in free play, and the lessons about keys', async ({ page }) => {
   expect(await axeFindings(page)).toEqual([]);
 
   // The bars would answer the open question.
-  await open('versions-seek', 2);
-  await expect(page.locator('.keys-row')).toHaveCount(7);
+  await open('versions-seek', 8);
+  await expect(page.locator('.keys-row')).toHaveCount(10);
   await expect(page.locator('.keys-bar')).toHaveCount(0);
-  await open('versions-seek', 6);
-  await expect(found).toHaveText(['ann @7']);
-  await expect(page.locator('.keys-row[data-state="not-kept"] code')).toHaveText([
-    'ann @5',
-    'ann @3',
-  ]);
-  expect(await axeFindings(page)).toEqual([]);
+  await open('versions-seek', 9);
+  await expect(found).toHaveText(['ann @9']);
   await read.press('ArrowDown');
   await expect(found).toHaveText(['bob @9']);
+  await open('txn-timestamps', 7);
+  await expect(page.locator('.keys-row[data-state="not-kept"] code')).toHaveText([
+    'bob @6',
+    'bob @3',
+  ]);
+  expect(await axeFindings(page)).toEqual([]);
   await read.dragTo(page.locator('.keys-axis span', { hasText: /^6$/ }));
   await expect(page.getByText('Rejected: older than the safe point.')).toBeVisible();
   expect(await scrolls(page)).toBe(false);

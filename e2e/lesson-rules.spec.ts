@@ -41,12 +41,12 @@ test('a principle shows its decision after the answer, and what ran with the rul
   expect(title.y).toBeGreaterThanOrEqual(chip.y + chip.height);
 
   await page.setViewportSize({ width: 390, height: 760 });
-  await openLesson(page, 'versions-seek&step=6');
+  await openLesson(page, 'txn-timestamps&step=7');
   // Playwright's own click would scroll the column first.
   await page.getByText('The principle').dispatchEvent('click');
   const gapAboveButton = async (): Promise<number> => {
     const words = (await page.locator('.lesson-rule > span').boundingBox())!;
-    const next = (await page.getByRole('button', { name: 'Read ann at 6' }).boundingBox())!;
+    const next = (await page.getByRole('button', { name: 'Read bob at 7' }).boundingBox())!;
     return next.y - words.y - words.height;
   };
   await expect.poll(gapAboveButton).toBeGreaterThanOrEqual(0);

@@ -113,3 +113,35 @@ test('a lesson, a talk and an embed draw both real runs without the opening, and
     );
   }
 });
+
+test.describe(() => {
+  test.use({ hasTouch: true, viewport: { width: 390, height: 760 } });
+  test('on a phone, you order the withdrawals and choose a crash by touch', async ({ page }) => {
+    const caption = page.locator('.schedule-caption');
+    await page.goto(`/?scene=isolation-opening&${FAST}`);
+    for (const name of [/^T1: Read/, /^T2: Read/, /^T2: Write/, /^T1: Write/])
+      await page.getByRole('button', { name }).tap();
+    await expect(caption).toContainText('Lost update: T1 overwrote T2’s change.');
+    await expect(caption).toBeInViewport();
+    await page.goto(`/?scene=isolation-closing&${FAST}`);
+    await expect(caption).toHaveText('T1 fails, so nothing is lost.');
+    await page.goto(`/?scene=transactions-closing&${FAST}`);
+    await page.getByRole('button', { name: 'Kill it here' }).nth(3).tap();
+    await expect(caption).toContainText('T1’s client dies, and all of T1 survives.');
+  });
+});
+
+test('a lesson, a talk and an embed let the keyboard pick a square, and go on with Page Down', async ({
+  page,
+}) => {
+  for (const mode of ['', 'present&', 'embed&']) {
+    await page.goto(`/?${mode}scene=transactions-closing&${FAST}`);
+    await page.getByRole('button', { name: 'Kill it here' }).first().press('ArrowRight');
+    await expect(page.locator('.schedule-caption')).toContainText('nothing of T1 is left');
+    await expect(page.locator('.crash-square b')).toHaveText(['nothing']);
+    if (mode === '') expect(await axeFindings(page)).toEqual([]);
+    await page.keyboard.press('PageDown');
+    await expect(page.locator('.crash-square b')).toHaveCount(20);
+    await expect(page.locator('.crash-square').last()).toBeInViewport();
+  }
+});

@@ -208,10 +208,10 @@ test('a talk takes the headline’s step with Enter, or with its button', async 
 });
 
 test('a step’s words leave when the next step starts', async ({ page }) => {
-  await openLoom(page, `?${fast}&scene=txn-client-dies&step=4`);
+  await openLoom(page, `?${fast}&scene=txn-client-dies&step=2`);
   const words = page.locator('.present-words');
-  await expect(words).toContainText('undone');
+  await expect(words).toContainText('prewrite');
   await page.evaluate(() => window.lab.run('speed 1ms'));
   await page.keyboard.press('PageDown');
-  await expect(words).toHaveText('c1 asks to move 30 from ann to bob.');
+  await expect(words).toHaveText('The lesson killed c1.');
 });

@@ -71,7 +71,7 @@ export const MOMENTS: Readonly<Record<Pictured, Moment>> = {
   election: inLesson('elect', 5),
   majority: inLesson('four-stores', 6),
   timestamps: inLesson('lose-pd-leader', 5),
-  race: inLesson('txn-same-key', 5),
+  race: inLesson('txn-same-key', 6),
   merge: inLesson('merge', 8),
   freshness: inLesson('read-nearby', 4),
   ring: onBench('region', [...RAW_KEYS, 'put zoe 100', 'wait 48ms']),
@@ -107,7 +107,7 @@ export const MOMENTS: Readonly<Record<Pictured, Moment>> = {
     return demo.loom.locator('.schedule-main');
   },
   map: inLesson('one-map', 5),
-  versions: inLesson('versions-seek', 4),
+  versions: inLesson('versions-seek', 9),
   'range-or-hash': inLesson('range-or-hash', 5),
   'client-map': inLesson('client-map', 6),
   spacetime: async (demo) => {

@@ -40,7 +40,7 @@ export const txnTwoKeys = defineScene({
       expect: ["$left != 1 && key('bob').region == 1", "leader($left) == 's1'"],
       highlight: ['region:r{{$left}}', 'region:r1'],
       title: 'Two keys, two leaders.',
-      say: 'S1 leads [ann’s Region](region:r{{$left}}), and S2 now leads [bob’s](region:r1). Each Region has its own log, so no single store and no single entry can change both keys.',
+      say: 'S1 leads [ann’s Region](region:r{{$left}}), and S2 now leads [bob’s](region:r1). Each Region has its own log, so no single entry can change both keys.',
     },
     {
       id: 'locked',

@@ -38,7 +38,7 @@ test.each([
   ['mvcc', 'versions-seek'],
   ['garbage collection', 'txn-timestamps'],
   ['write skew', 'txn-skew'],
-  ['optimistic', 'txn-lock-first'],
+  ['optimistic', 'txn-same-key'],
   ['lost update', 'txn-same-key'],
   ['async commit', 'txn-async'],
   ['hotspot', 'hot-region'],

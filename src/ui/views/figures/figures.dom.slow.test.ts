@@ -91,12 +91,12 @@ test('Majority counts the failures to spare, and a card’s button switches its 
 });
 
 test('Race shows the loser starting over', async () => {
-  const page = await openStep('txn-same-key', 5);
+  const page = await openStep('txn-same-key', 6);
 
   expect(
     missing(
       page,
-      'ann 100 70 40',
+      'ann 100 110 160',
       'locked by A locked by C',
       'Fails',
       'Throws away 0.77 s',

@@ -9,7 +9,6 @@ import type { Lab } from '../../../lab/lab.ts';
 import type { SceneSource } from '../../../scenes/scene-format.ts';
 import { oneMap } from '../../../lessons/scenes/one-map.ts';
 import { rangeOrHash } from '../../../lessons/scenes/range-or-hash.ts';
-import { versionsSeek } from '../../../lessons/scenes/versions-seek.ts';
 import {
   endedOperations,
   orderedMap,
@@ -106,7 +105,11 @@ describe('versions', () => {
   };
 
   test('show what garbage collection removed, and every read finds what a client gets', async () => {
-    const lab = await played(versionsSeek, 6);
+    const lab = await startInMemory();
+    await run(lab, 'begin', 'put ann 100', 'put bob 100', 'commit');
+    for (const pair of ['ann 90', 'ann 70', 'bob 80', 'ann 40', 'ann 25'])
+      await run(lab, 'begin', `put ${pair}`, 'commit');
+    await run(lab, 'read ann at 10', 'gc to 8');
     expect(lines(lab)).toEqual([
       'ann @13=25',
       'ann @11=40',

@@ -21,7 +21,6 @@ test.each([
   ['majorities-opening', ['ann = 70', 'ann = 50']],
   ['majorities-closing', ['No answer', 'ann = 50']],
   ['transactions-opening', ['Done: ann = 70', '70 + 100 = 170']],
-  ['transactions-closing', ['70 + 130 = 200']],
 ])('the last picture of %s shows its outcome in large type', async (id, answers) => {
   const { clients } = await lastPicture(id);
   expect(clients.flatMap(({ isLarge, steps }) => (isLarge ? steps[0]?.words : []))).toEqual(

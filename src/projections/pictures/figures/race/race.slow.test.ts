@@ -101,7 +101,7 @@ function check({ where, run, ask, journal }: Shown): string[] {
 const OUTCOMES: Readonly<Record<string, readonly string[]>> = {
   'txn-same-key': ['committed', 'wasted'],
   'race-reader': ['read'],
-  'txn-client-dies': ['died'],
+  'race-death': ['died'],
   'txn-unknown': ['unknown'],
   'txn-lock-first': ['committed', 'waited', 'wasted'],
   'race-deadlock': ['committed', 'deadlock', 'waited'],

@@ -13,8 +13,12 @@ import {
   scenesWith,
 } from '../../../../testing/harness/drivers/figure-runs.ts';
 import { txnLockFirst } from '../../../../lessons/scenes/txn-lock-first.ts';
-import { txnSameKey } from '../../../../lessons/scenes/txn-same-key.ts';
-import { RACE_DEADLOCK, RACE_READER, RACE_SKEW } from '../../../../testing/fixtures/race-scenes.ts';
+import {
+  RACE_DEADLOCK,
+  RACE_READER,
+  RACE_SKEW,
+  RACE_UNCHECKED,
+} from '../../../../testing/fixtures/race-scenes.ts';
 import { byHand } from '../../../../testing/harness/drivers/by-hand.ts';
 
 const spaced = (text: string): string => text.replaceAll('\u00a0', ' ').trim();
@@ -77,12 +81,7 @@ test('a client that waits for its first lock closes no cycle', async () => {
 });
 
 test('without the check for conflicts, both commit and one withdrawal is lost', async () => {
-  const world =
-    txnSameKey.script[3]?.ask?.options.find(({ id }) => id === 'lost')?.world?.script ?? [];
-  const steps = await stepsOf({
-    ...txnSameKey,
-    script: [...txnSameKey.script.slice(0, 3), ...world],
-  });
+  const steps = await stepsOf(RACE_UNCHECKED);
   expect(steps['forgotten']?.verdict).toBe('c1 and c2 commit without a conflict. Now ann = 70.');
 });
 
