@@ -45,7 +45,7 @@ const EXPERIMENT_WORDS: Readonly<Record<ExperimentVerdict, () => string>> = {
 };
 
 function halvesWords({ isBroken, isFixed }: PuzzleDiagnosis): string {
-  if (isBroken) return isFixed ? t('broke it, fixed it') : t('only broke it');
+  if (isBroken) return isFixed ? t('both halves') : t('only broke it');
   return isFixed ? t('only fixed it') : t('neither half');
 }
 

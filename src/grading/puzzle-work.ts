@@ -24,11 +24,11 @@ export const orderWords = (puzzle: Puzzle, order: string): string =>
     : t('This is not an order of the puzzle’s steps.');
 
 export function orderVerdictWords({ order, isBroken }: PuzzleAnswer & PuzzleVerdict): string {
-  if (order === null) return t('The hand-in has no order that Loom can read.');
+  if (order === null) return t('The hand-in has no order.');
   return isBroken ? t('The order breaks the puzzle.') : t('The order does not break the puzzle.');
 }
 
 export function fixVerdictWords({ fix, isFixed }: PuzzleAnswer & PuzzleVerdict): string {
-  if (fix === null) return t('The hand-in has no fix that Loom can read.');
+  if (fix === null) return t('The hand-in has no fix.');
   return isFixed ? t('The fix works in every order.') : t('The fix does not work.');
 }

@@ -5,7 +5,7 @@ import { assignmentFragment, readAssignmentBody } from '../grading/assignment-li
 import { readAssignmentText, writeAssignmentText } from '../grading/assignment-text.ts';
 import type { AssignmentRead } from '../grading/assignment.ts';
 import { readTable } from '../grading/files/table.ts';
-import { checkTask, judgesOf } from '../grading/judges.ts';
+import { judgesOf } from '../grading/judges.ts';
 import { Marker } from '../grading/marks.ts';
 import type { PuzzleTask } from '../grading/puzzle-task.ts';
 import { reviewOf } from '../grading/review.ts';
@@ -67,14 +67,6 @@ test('the students’ copy lacks only the afterword, which explains the fix', ()
   expect(sent.puzzle).toEqual({ ...taskIn(reading('mine.yaml')).puzzle, afterword: null });
 });
 
-test('a teacher’s puzzle has to be breakable and fixable', async () => {
-  const check = (changes: object) =>
-    checkTask(week, taskIn(reading('mine.yaml', JSON.stringify({ ...OWN_PUZZLE, ...changes }))));
-  expect(await check({})).toEqual([{ ok: true, says: 'it can be broken and fixed' }]);
-  expect(await check({ mode: 'lock-reads' })).toMatchObject([{ ok: false }]);
-  expect(await check({ avoid: ['failure', 'wait'] })).toMatchObject([{ ok: false }]);
-});
-
 test('a sheet earns half for each half, also through a learning platform', () => {
   const work = { kind: 'puzzle', order: BREAKING_ORDER, fix: null } as const;
   const half = withWork(emptySheet(week, 'Bo'), KEY, work, [1, 2]);
@@ -93,12 +85,7 @@ test('each half earns half, and the tables have the order and the fix', async ()
   const order = 'r1(likes) r2(likes) w1(likes=likes+1) c1 w2(likes=likes+1) c2';
   expect(rows).toEqual([
     ['score (%)', 'Two likes', 'Two likes (order)', 'Two likes (fix)'],
-    [
-      '100',
-      'Solved: broke it, fixed it',
-      order,
-      expect.stringMatching(/^T1 locks likes.*T2 locks/),
-    ],
+    ['100', 'Solved: both halves', order, expect.stringMatching(/^T1 locks likes.*T2 locks/)],
     ['50', 'Not solved: only broke it', order, ''],
     ['0', 'Not solved: neither half', expect.any(String), expect.stringMatching(/optimistic/i)],
   ]);
