@@ -102,6 +102,8 @@ test('a film holds each headline, and a caption speaks alone', async ({ page, ba
   await demo.see('ops().at(-1).ended');
   expect(shown.size).toBeGreaterThan(1);
   expect(held).toEqual([...shown]);
+  expect(demo.subtitles.map(({ words }) => words)).toEqual(held.flatMap((words) => [words, '']));
+  expect(demo.captions).toEqual([]);
   await expect(demo.loom.locator('.actor')).toContainText('c1');
   await demo.say('A majority has it.');
   await expect(demo.sentence).toHaveCSS('opacity', '0');

@@ -91,10 +91,10 @@ export async function makeFilm(args: string[]): Promise<void> {
     await play(script, demo, name);
     if (take instanceof Stopwatch) return say(timetable(demo, take.now()));
     const { look } = await take.end();
-    const { chapters, captions } = demo;
+    const { chapters, captions, subtitles } = demo;
     const footage = {
       chapters,
-      captions,
+      captions: subtitles,
       pictures: take.pictures,
       length: take.now(),
       isExact: look.exact,

@@ -90,21 +90,30 @@ async function centerOf(locator: Locator): Promise<Point> {
   return { x: box.x + box.width / 2, y: box.y + box.height / 2 };
 }
 
-async function find(stage: Stage, name: string): Promise<Locator> {
+async function locate(stage: Stage, name: string): Promise<Locator> {
   const { loom } = stage;
   const selector = await stage.remote('selector', name);
   const named = (exact: boolean): Locator =>
     (['button', 'tab', 'menuitem', 'link'] as const)
       .map((role) => loom.getByRole(role, { name, exact }))
       .reduce((all, one) => all.or(one));
-  const found = selector === null ? named((await named(true).count()) > 0) : loom.locator(selector);
-  await found
-    .first()
-    .waitFor({ timeout: FIND_MS })
-    .catch(() => {
-      throw new Error(
-        `There is no “${name}” to click. Large type has no buttons: open with present=0 to get them.`,
-      );
-    });
-  return found.first();
+  return selector === null ? named((await named(true).count()) > 0) : loom.locator(selector);
+}
+
+/** Whether this is the name of a button that large type leaves out. */
+export async function isLeftOut(stage: Stage, name: string): Promise<boolean> {
+  await stage.remote('settle');
+  if ((await stage.loom.locator('.present, .schedule-wall').count()) === 0) return false;
+  if ((await stage.remote('selector', name)) !== null) return false;
+  return (await (await locate(stage, name)).count()) === 0;
+}
+
+async function find(stage: Stage, name: string): Promise<Locator> {
+  const found = (await locate(stage, name)).first();
+  await found.waitFor({ timeout: FIND_MS }).catch(() => {
+    throw new Error(
+      `There is no “${name}” to click. Give a button's name as the page shows it, or a thing such as store:s1.`,
+    );
+  });
+  return found;
 }

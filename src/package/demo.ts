@@ -6,9 +6,9 @@ import type { RunAnswer, UntilAnswer } from '../lab/verbs/answers.ts';
 import { DEMO_VIEWS, isLarge, type DemoView } from '../projections/pictures/views/names.ts';
 import type { Mode } from '../sim/mark.ts';
 import { addressOf, serveOwnLesson } from './demo-address.ts';
-import { Cursor } from './cursor.ts';
+import { Cursor, isLeftOut } from './cursor.ts';
 import './page.ts';
-import { Stage } from './stage.ts';
+import { SENTENCE, Stage } from './stage.ts';
 import { Take } from './take.ts';
 
 const POLL_MS = 60;
@@ -47,6 +47,8 @@ export class Demo {
   /** `at` is in milliseconds since the first `open`. */
   readonly chapters: { at: number; title: string }[] = [];
   readonly captions: { at: number; words: string }[] = [];
+  /** The captions, and the headlines at which a film has paused. */
+  readonly subtitles: { at: number; words: string }[] = [];
   readonly #address: string;
   readonly #pace: number;
   readonly #setup: Setup;
@@ -214,10 +216,12 @@ export class Demo {
     throwIf(await this.#stage.remote('point', things));
   }
 
-  /** Moves a cursor to a locator, to a thing such as `store:s1`, or to the button with this name, and clicks. */
+  /** Moves a cursor to a locator, to a thing such as `store:s1`, or to the button with this name, and clicks. A button that large type lacks is pressed unseen. */
   async click(target: Locator | string): Promise<void> {
     await this.#endCaption();
-    await this.#cursor.click(this.#stage, target, this.#isHurried ? Infinity : this.#pace);
+    if (typeof target === 'string' && (await isLeftOut(this.#stage, target)))
+      await this.unseen(() => this.#clickOnOrdinaryPage(target));
+    else await this.#cursor.click(this.#stage, target, this.#isHurried ? Infinity : this.#pace);
     // The click may have started a lesson's step.
     if (this.#isExact) await this.#play();
   }
@@ -271,11 +275,9 @@ export class Demo {
     }
   }
 
-  /** What Loom itself says about the picture: the lesson's sentence, or the headline of a schedule or in large type. */
+  /** What Loom itself says about the picture: a lesson's sentence, or the headline. It is hidden while the screen shows neither. */
   get sentence(): Locator {
-    return this.page
-      .frameLocator('iframe')
-      .locator('.present-words, .lesson-words, .schedule-headline [aria-live]');
+    return this.page.frameLocator('iframe').locator(SENTENCE).first();
   }
 
   /** The present value of an expression, such as `leader('r1')`. */
@@ -307,6 +309,15 @@ export class Demo {
     return this.#isUnseen || this.#pace === Infinity;
   }
 
+  async #clickOnOrdinaryPage(name: string): Promise<void> {
+    await this.#stage.remote('present', false);
+    try {
+      await this.#cursor.click(this.#stage, name, Infinity);
+    } finally {
+      await this.#stage.remote('present', true);
+    }
+  }
+
   /** Moves time to the very event that makes the condition true. */
   async #reach(condition: string, within: number | string): Promise<UntilAnswer> {
     await this.#endCaption();
@@ -333,8 +344,11 @@ export class Demo {
       const headline = await stage.headline();
       // A number that counts on makes no new headline.
       const gist = headline.replaceAll(/\b\d[\d.,]*/g, '');
-      if (gist !== '' && gist !== this.#lastGist)
+      if (gist !== '' && gist !== this.#lastGist) {
+        this.subtitles.push({ at: this.#take.now(), words: headline });
         await this.rest(secondsToRead(headline, HEADLINE_SECONDS));
+        this.subtitles.push({ at: this.#take.now(), words: '' });
+      }
       this.#lastGist = gist;
     }
     await stage.voice('all');
@@ -351,8 +365,14 @@ export class Demo {
     }
   }
 
+  #noteCaption(words: string): void {
+    const caption = { at: this.#take.now(), words };
+    this.captions.push(caption);
+    this.subtitles.push(caption);
+  }
+
   async #caption(words: string): Promise<void> {
-    this.captions.push({ at: this.#take.now(), words });
+    this.#noteCaption(words);
     await this.#write(words);
   }
 
@@ -374,7 +394,7 @@ export class Demo {
     await this.#endCaption();
     await this.#stage.remote('settle');
     const words = (await this.sentence.allInnerTexts()).join(' ').replaceAll(/\s+/g, ' ');
-    this.captions.push({ at: this.#take.now(), words });
+    this.#noteCaption(words);
     await this.rest(secondsToRead(words));
   }
 

@@ -60,6 +60,20 @@ type Voice = 'all' | 'headline' | 'none';
 const SILENT =
   '[data-voice=none] .present-words, [data-voice=headline] .present:not([data-phase]) .present-words p';
 
+/** Where each screen shows Loom's own words. */
+const SHOWN_WORDS = [
+  '.present-words',
+  '.lesson-words',
+  '.schedule-headline [aria-live]',
+  '.first-visit-head',
+  '.headline-words',
+  '.bench-headline',
+  '.program-status + .job-headline',
+].join(', ');
+
+/** This always matches, so that no script waits for a sentence that is not on the screen. */
+export const SENTENCE = `${SHOWN_WORDS}, #unshown-sentence`;
+
 /** A caption gets the first of these sizes that fits the band. They begin at that of Loom's largest headline. */
 const CAPTION_SIZES = [48, 42, 36, 30, 24];
 
@@ -98,6 +112,7 @@ export class Stage {
     await loom.addStyleTag({
       content: `${unseen} { display: none !important } ${SILENT} { opacity: 0 }`,
     });
+    await loom.evaluate(keepUnshownSentence, SHOWN_WORDS);
     await page.evaluate(borrowStyles);
     return new Stage(page, loom, look);
   }
@@ -165,6 +180,22 @@ export class Stage {
 function forgetVisits(): void {
   localStorage.removeItem('loom.tools');
   sessionStorage.clear();
+}
+
+/** While the screen has no sentence, a hidden element has the headline, if there is one. This runs in Loom's frame. */
+function keepUnshownSentence(shown: string): void {
+  const hidden = document.createElement('p');
+  hidden.id = 'unshown-sentence';
+  hidden.hidden = true;
+  const update = (): void => {
+    if (document.querySelector(shown) !== null) return hidden.remove();
+    const words = document.querySelector('[data-headline]')?.getAttribute('data-headline') ?? '';
+    if (hidden.textContent !== words) hidden.textContent = words;
+    if (!hidden.isConnected) document.body.append(hidden);
+  };
+  const changes = { childList: true, subtree: true, attributeFilter: ['data-headline'] };
+  new MutationObserver(update).observe(document.body, changes);
+  update();
 }
 
 /** The stage uses Loom's fonts and colors. This runs in the page. */

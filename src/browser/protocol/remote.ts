@@ -30,6 +30,8 @@ export interface StepMove {
 export interface Remote {
   /** Resolves with null once the view is drawn, or with the reason why it cannot be shown. */
   view(view: DemoView, keys: readonly string[]): Promise<string | null>;
+  /** Switches large type on or off, and resolves once the page is drawn. */
+  present(isOn: boolean): Promise<void>;
   /** Null if neither a scene nor a schedule is open. */
   scene(): ScenePlace | Promise<ScenePlace> | null;
   /** What the Page Down key does in a talk. */

@@ -144,7 +144,13 @@ function SpokenHeadline() {
   });
   useEffect(() => every(SAMPLE_EVERY_MS, () => sample()), []);
   return (
-    <div role="status" aria-live="polite" aria-label={t('Latest events')}>
+    <div
+      role="status"
+      aria-live="polite"
+      aria-label={t('Latest events')}
+      // A demo reads this while a panel takes the headline's place.
+      data-headline={paragraph([what, then])}
+    >
       {said.words}
     </div>
   );

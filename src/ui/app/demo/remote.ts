@@ -47,6 +47,10 @@ export function remoteOf(home: Live): Remote {
       await settled();
       return problem;
     },
+    present(isOn) {
+      setMode({ present: isOn });
+      return settled();
+    },
     scene: () => (isInSchedule() ? schedulePlace() : scenePlace()),
     onward: () => (isInSchedule() ? void turnWall('next') : onward(live)),
     refusal: () => refusalOf(live),
