@@ -1,6 +1,7 @@
 // A wish as its console line.
 // Untranslated file: it writes console lines.
 
+import { bytesOf } from '../../base/bytes.ts';
 import type { HandStep, StepWish, Wish } from '../../projections/explanations/actions/offer.ts';
 import { by, printRequest } from './clients.ts';
 import { wordOf } from '../../projections/topics/wording/line-word.ts';
@@ -13,13 +14,15 @@ function stepWords(step: HandStep): string[] {
   return ('value' in step ? [step.key, step.value] : [step.key]).map(wordOf);
 }
 
-const printStep = ({ client, step, way }: StepWish): string =>
+const printStep = ({ client, step, way, name, formula }: StepWish): string =>
   [
     `${by(client)}try step ${step.does}`,
     ...stepWords(step),
     ...(way.mode ? ['--mode', way.mode] : []),
     ...(way.asyncCommit ? ['--async'] : []),
     ...(way.onePc ? ['--one-phase'] : []),
+    ...(name ? ['--as', name] : []),
+    ...(formula ? ['--formula', wordOf(bytesOf(formula))] : []),
   ].join(' ');
 
 export function printWish(wish: Wish): string {

@@ -9,6 +9,7 @@ import {
 import { listed } from '../../projections/state/format.ts';
 import { MODES, STEP_KINDS } from '../../sim/mark.ts';
 import type { NodeId } from '../../tikv/ids.ts';
+import { TXN_NAME } from '../syntax/argument-limits.ts';
 import type { Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
 import { key } from './verb.ts';
@@ -26,7 +27,27 @@ export function readStepWish(args: Args, client: NodeId): StepWish {
     ...(args.flag('async') && { asyncCommit: true }),
     ...(args.flag('one-phase') && { onePc: true }),
   };
-  return { type: 'step', client, step: readStep(args), way };
+  const name = readName(args);
+  const formula = args.option('formula')?.text;
+  return {
+    type: 'step',
+    client,
+    step: readStep(args),
+    way,
+    ...(name && { name }),
+    ...(formula && { formula }),
+  };
+}
+
+function readName(args: Args): string | undefined {
+  const name = args.option('as', { type: 'free', what: 'name' });
+  if (name === null || TXN_NAME.test(name.text)) return name?.text;
+  throw new LineProblem(
+    t('`{word}` is not a transaction name. Use a letter, then letters, digits and hyphens: t1', {
+      word: name.text,
+    }),
+    name,
+  );
 }
 
 function readStep(args: Args): HandStep {

@@ -60,7 +60,7 @@ function readWish(args: Args, client: NodeId): Wish {
 
 export const TRY: Verb = {
   usage:
-    'try write [--restart] | try split [KEY] | try split REGION | try move [AMOUNT FROM TO] | try conflict | try kill | try store | try prepare | try load | try zone NODE ZONE | try tie|cut|abandon|reader|snapshot|divide|scatter|grow|repair | try put|get|read|delete|scan|cas|begin|lock … | try step read|lock|delete KEY [--mode MODE] [--async] [--one-phase] | try step write|insert KEY VALUE | try step scan [FROM [TO]] | try step commit [--step] | try step rollback',
+    'try write [--restart] | try split [KEY] | try split REGION | try move [AMOUNT FROM TO] | try conflict | try kill | try store | try prepare | try load | try zone NODE ZONE | try tie|cut|abandon|reader|snapshot|divide|scatter|grow|repair | try put|get|read|delete|scan|cas|begin|lock … | try step read|lock|delete KEY [--mode MODE] [--async] [--one-phase] [--as NAME] | try step write|insert KEY VALUE [--formula TEXT] | try step scan [FROM [TO]] | try step commit [--step] | try step rollback',
   what: () =>
     paragraph([
       t(
@@ -68,6 +68,9 @@ export const TRY: Verb = {
       ),
       t(
         'step does what a button in Transactions does, and then settles. The first step begins a transaction in the mode none, read-committed, optimistic, pessimistic or lock-reads. write also takes +10 or -10.',
+      ),
+      t(
+        '--as names the transaction. With --formula, the table shows how a value was computed, such as 100*2.',
       ),
     ]),
   example: 'try write',

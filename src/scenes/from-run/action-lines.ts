@@ -27,7 +27,7 @@ export function typedLine(command: Command, names: Names): string | null {
 
 /** The wishes that would give this action's commands now. A wish's `try` line does its own setup, unseen. */
 export function wishesBehind(world: World, action: readonly TimedCommand[]): Wish[] {
-  const step = stepWishOf(action);
+  const step = stepWishOf(world, action);
   if (step !== null) return [step];
   const fits = (wish: Wish): boolean => {
     const offer = offerOf(world, wish);

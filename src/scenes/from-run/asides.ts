@@ -1,9 +1,11 @@
 // The narrator follows only the newest action. These sentences tell what else has changed since a lesson's previous step.
 
 import { t } from '../../language/translate.ts';
+import { answerWords } from '../../projections/explanations/narrator/statements.ts';
 import { nameIn, nodeName } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
 import { endedSentence } from '../../projections/topics/clients/outcome-words.ts';
+import { stepAround } from '../../projections/topics/clients/step-requests.ts';
 import { pdLeader } from '../../projections/topics/cluster/pd-group.ts';
 import { leaderOf, operation } from '../../projections/topics/cluster/questions.ts';
 import { mapRegions } from '../../projections/topics/cluster/region-map.ts';
@@ -19,7 +21,10 @@ export function untoldOutcomes(rehearsal: Rehearsal, since: Micros): string[] {
     const asked = op === null || action === newest ? null : operation(world, op);
     if (!asked?.outcome || (asked.endedAt ?? 0) <= since) return [];
     const isTold = claims.some((claim) => claim.type === 'op' && claim.op === op);
-    return isTold ? [] : endedSentence(asked.client, { ...asked, outcome: asked.outcome });
+    // A step of a transaction has several requests, and one sentence.
+    if (isTold || (stepAround(world, op)?.asked.op ?? op) !== op) return [];
+    const words = asked.txnTs === undefined ? null : answerWords(world, asked);
+    return words?.what ?? endedSentence(asked.client, { ...asked, outcome: asked.outcome });
   });
 }
 

@@ -1,18 +1,18 @@
-// The button with which a lesson's audience repeats an action of the run. No label names a key, which could be any text.
+// The button with which a lesson's audience repeats an action of the run.
 
 import { clipped } from '../../base/printable.ts';
 import { t } from '../../language/translate.ts';
-import { STAGED } from '../../projections/explanations/actions/offer.ts';
+import { STAGED, type StepWish } from '../../projections/explanations/actions/offer.ts';
 import { offerOf } from '../../projections/explanations/actions/offers.ts';
-import { STEP_VERBS } from '../../projections/pictures/steps/step-words.ts';
 import { capital, nameIn } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
 import { commandMark } from '../../projections/topics/commands/all.ts';
 import type { Command } from '../../sim/command.ts';
 import { isUnseen } from '../../sim/mark.ts';
-import { askedIn } from '../../sim/recording.ts';
-import type { ClientRequest } from '../../tikv/client/request.ts';
+import { askedIn, type TimedCommand } from '../../sim/recording.ts';
+import { literalText } from '../literal-text.ts';
 import type { Episode } from './episodes.ts';
+import { changeButtonLabel, requestLabel, stepButtonLabel } from './request-labels.ts';
 
 const LONGEST_LABEL = 39;
 
@@ -22,19 +22,29 @@ export function buttonOf({
   wish,
   before,
 }: Episode): { readonly label: string; readonly on?: string } | null {
-  if (wish?.type === 'step') return { label: STEP_VERBS[wish.step.does]() };
-  const asked = askedIn(commands.filter((each) => !isUnseen(each))).map(({ command }) => command);
+  const seen = commands.filter((each) => !isUnseen(each));
+  if (wish?.type === 'step') return { label: fitted(stepLabelOf(wish, seen)) };
+  const asked = askedIn(seen).map(({ command }) => command);
   const command = asked.find(({ type }) => type === 'request') ?? asked[0];
   if (command === undefined) return null;
   const staged = wish && STAGED.some((type) => type === wish.type) ? offerOf(before, wish) : null;
-  const label = clipped(
-    staged?.ok ? staged.hint : labelOf(command, asked.length > 1, before),
-    LONGEST_LABEL,
-  );
+  const label = fitted(staged?.ok ? staged.hint : labelOf(command, asked.length > 1, before));
   const isPower = asked.length === 1 && (command.type === 'kill' || command.type === 'restart');
   return isPower && before.nodes[command.node]?.kind === 'store'
     ? { label, on: `store:${command.node}` }
     : { label };
+}
+
+const fitted = (label: string): string => clipped(literalText(label), LONGEST_LABEL);
+
+function stepLabelOf(wish: StepWish, commands: readonly TimedCommand[]): string {
+  const { client, step } = wish;
+  if ('by' in step && commands[0]?.mark?.step?.does === 'read')
+    return changeButtonLabel(client, step.key, step.by);
+  const requests = commands.flatMap(({ command }) =>
+    command.type === 'request' ? command.request : [],
+  );
+  return stepButtonLabel(wish, requests);
 }
 
 /** The timeline's marks serve as labels, except where they are too terse. */
@@ -43,9 +53,13 @@ function labelOf(command: Command, isOneOfSeveral: boolean, world: World): strin
   if (mark.kind === 'mend' && isOneOfSeveral) return t('Repair the cluster');
   switch (command.type) {
     case 'request':
-      return requestLabel(command.request, isOneOfSeveral);
+      return isOneOfSeveral && command.request.type === 'move'
+        ? t('Two at once')
+        : requestLabel(command.client, command.request);
     case 'continue-commit':
-      return command.toEnd ? t('Finish the commit') : t('Next step');
+      return command.toEnd
+        ? t('{client} finishes its commit', { client: command.client })
+        : t('{client} continues its commit', { client: command.client });
     case 'power-cut':
       return t('Cut the power');
     case 'partition':
@@ -90,34 +104,5 @@ function changeLabel(type: Extract<Command, { type: 'pd' | 'admin' }>['request']
       return t('Retire a store');
     default:
       return t('Change the cluster');
-  }
-}
-
-function requestLabel({ type }: ClientRequest, isOneOfSeveral: boolean): string {
-  switch (type) {
-    case 'move':
-      return isOneOfSeveral ? t('Two at once') : t('Move money');
-    case 'put':
-    case 'txn-put':
-    case 'insert':
-    case 'cas':
-      return t('Write a key');
-    case 'get':
-    case 'txn-get':
-    case 'read':
-    case 'scan':
-    case 'txn-scan':
-      return t('Read');
-    case 'delete':
-    case 'txn-delete':
-      return t('Delete a key');
-    case 'begin':
-      return t('Begin a transaction');
-    case 'commit':
-      return t('Commit');
-    case 'rollback':
-      return t('Roll back');
-    default:
-      return t('Send a request');
   }
 }

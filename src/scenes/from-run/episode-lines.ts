@@ -3,6 +3,7 @@
 
 import { printCommand } from '../../lab/commands/print-command.ts';
 import { printWish } from '../../lab/commands/print-wish.ts';
+import { printDuration } from '../../lab/syntax/print-duration.ts';
 import { STAGED } from '../../projections/explanations/actions/offer.ts';
 import { flightSentBy } from '../../projections/state/flights.ts';
 import { placeOf, timestampAt } from '../../projections/state/mvcc.ts';
@@ -41,6 +42,27 @@ export function setupLines(commands: readonly TimedCommand[], end: Micros): stri
     return pause > 0 && !isQueued ? [line, `wait until ${done}`] : [line];
   });
   return converts ? [...lines, 'try prepare'] : lines;
+}
+
+const MILLISECOND: Micros = 1000;
+
+/**
+ * A schedule's opening names Regions, leaders and timestamps, which hold only at its own moments. So a lesson repeats such an
+ * opening to the millisecond, from time zero.
+ */
+export const isTimedOpening = ({ unseen }: Episode): boolean =>
+  unseen.some(({ command }) => command.type === 'admin') &&
+  unseen.every(({ at, command }) => at % MILLISECOND === 0 && isVisitorsCommand(command));
+
+export function timedLines(commands: readonly TimedCommand[], end: Micros): string[] {
+  const waitLine = (pause: Micros): string[] => (pause > 0 ? [`wait ${printDuration(pause)}`] : []);
+  return [
+    ...commands.flatMap(({ at, command }, i) => [
+      ...waitLine(at - (commands[i - 1]?.at ?? 0)),
+      printCommand(command),
+    ]),
+    ...waitLine(Math.min(end - (commands.at(-1)?.at ?? 0), LONGEST_PAUSE)),
+  ];
 }
 
 /** If the action picks a message in flight, this waits until the lesson has one like it. */

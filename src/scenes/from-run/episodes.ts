@@ -1,14 +1,19 @@
 // Replays a run, and divides it into episodes: the opening, and then each action with what came of it before the next one.
 
 import { must } from '../../base/assert.ts';
+import type { Bytes } from '../../base/bytes.ts';
 import type { Wish } from '../../projections/explanations/actions/offer.ts';
 import { keepWorld } from '../../projections/state/copy-on-write.ts';
 import type { World } from '../../projections/state/world.ts';
+import { openUnit, unitsOf } from '../../projections/topics/attempts/units.ts';
+import { isSettled } from '../../projections/topics/clients/standing.ts';
+import { mapRegions } from '../../projections/topics/cluster/region-map.ts';
+import { heldLocks } from '../../projections/topics/transactions/transaction.ts';
 import { partsOf, type RunAction } from '../../sim/actions.ts';
 import { startOf } from '../../sim/key.ts';
 import { arriveAt, keyAt, type Place } from '../../sim/rebase.ts';
 import { planOf, type Recording, type TimedCommand } from '../../sim/recording.ts';
-import { SECOND, type Micros } from '../../tikv/ids.ts';
+import { SECOND, type Micros, type RegionId } from '../../tikv/ids.ts';
 import { wishesBehind } from './action-lines.ts';
 import { Rehearsal } from './rehearsal.ts';
 import { distance, situationOf, type Situation } from './situation.ts';
@@ -22,7 +27,11 @@ export interface Episode {
   readonly wish: Wish | undefined;
   /** The run's world at the action, which says what the ids in its commands stand for. */
   readonly before: World;
+  /** The action is one of the Transactions tab's, after which time waits for the visitor. */
+  readonly isByHand: boolean;
   readonly outcome: Situation;
+  /** Where each of the run's Regions begins at the episode's end. */
+  readonly startKeys: ReadonlyMap<RegionId, Bytes>;
   /** The time from the last command to the next episode. */
   readonly lasted: Micros;
   /** After this much of that time, the situation no longer changed. */
@@ -71,18 +80,68 @@ export async function episodesOf(recording: Recording): Promise<Episode[]> {
       lasted: conductor.now - began,
       settledAfter: settledAt - began,
     };
-    const finished = to === all.length ? await finish(run, began) : null;
-    const episode = { unseen, commands, wish, before, ...(finished ?? ending) };
-    const refused = commands.length + unseen.length === 0 ? episodes.pop() : undefined;
-    episodes.push(refused === undefined ? episode : prolonged(refused, episode));
+    const isByHand = wish?.type === 'step' || isTableAction(commands, all.slice(0, actsAt));
+    const isCutShort = to === all.length && !(isByHand && isSettled(world));
+    const finished = isCutShort ? await finish(run, began) : null;
+    const startKeys = new Map(mapRegions(world).map(({ id, region }) => [id, region.startKey]));
+    const episode = {
+      unseen,
+      commands,
+      wish,
+      before,
+      isByHand,
+      startKeys,
+      ...(finished ?? ending),
+    };
+    const last = episodes.at(-1);
+    if (last !== undefined && commands.length + unseen.length === 0)
+      episodes.splice(-1, 1, prolonged(last, episode));
+    else if (last !== undefined && isReadFor(last, episode))
+      episodes.splice(-1, 1, joined(last, episode));
+    else episodes.push(episode);
   }
   return episodes;
 }
+
+/** A held commit goes on, or a client dies or returns in a run that has steps by hand. */
+function isTableAction(action: readonly TimedCommand[], earlier: readonly TimedCommand[]): boolean {
+  const command = action[0]?.command;
+  if (command?.type === 'continue-commit') return true;
+  return (
+    (command?.type === 'kill' || command?.type === 'restart') &&
+    earlier.some(
+      (each) =>
+        each.mark?.step && each.command.type === 'request' && each.command.client === command.node,
+    )
+  );
+}
+
+/** One press of `+10` is recorded as a read and a write. If the read had to wait, the write took a second press. */
+function isReadFor(read: Episode, { wish, before, unseen }: Episode): boolean {
+  if (read.wish?.type !== 'step' || wish?.type !== 'step' || unseen.length > 0) return false;
+  if (!('by' in wish.step) || read.wish.client !== wish.client) return false;
+  const step = openUnit(unitsOf(before), wish.client)?.attempts.at(-1)?.steps.at(-1);
+  if (step?.does !== 'read' || step.keys[0] !== wish.step.key) return false;
+  const { key } = wish.step;
+  const answers = step.parts.flatMap((part) => (part.type === 'asked' ? part.status : []));
+  const isTaken = heldLocks(read.before).some((lock) => lock.key === key && !lock.isExpired);
+  const hasWaited =
+    answers.includes('alive') || (step.isLocking && isTaken && !answers.includes('committed'));
+  return Number(step.expression) === wish.step.by && !hasWaited;
+}
+
+const joined = (read: Episode, write: Episode): Episode => ({
+  ...write,
+  unseen: read.unseen,
+  commands: [...read.commands, ...write.commands],
+  before: read.before,
+});
 
 /** An action that was refused did nothing, so its time belongs to the episode before it. */
 const prolonged = (earlier: Episode, later: Episode): Episode => ({
   ...earlier,
   outcome: later.outcome,
+  startKeys: later.startKeys,
   lasted: earlier.lasted + later.lasted,
   settledAfter: earlier.lasted + later.settledAfter,
 });

@@ -9,12 +9,18 @@ import type { StepSource } from '../scene-format.ts';
 import { STEPS_MAX } from '../scene-reader.ts';
 import { waitFor } from '../step-parts.ts';
 import { newLeaders, untoldOutcomes } from './asides.ts';
-import { actionLines, messageWaits, setupLines } from './episode-lines.ts';
+import {
+  actionLines,
+  isTimedOpening,
+  messageWaits,
+  setupLines,
+  timedLines,
+} from './episode-lines.ts';
 import type { Episode } from './episodes.ts';
 import type { Rehearsal } from './rehearsal.ts';
 import { CLOSE_ENOUGH, distance, situationOf, type Situation } from './situation.ts';
 import { handoverLines, steerings } from './steering.ts';
-import { actionStep, outcomeStep, restingStep } from './step-texts.ts';
+import { actionStep, openingStep, outcomeStep, pauseStep, restingStep } from './step-texts.ts';
 import { findStops } from './stops.ts';
 
 /** The lesson so far, and its cluster after the last step. */
@@ -52,11 +58,14 @@ const RECORDS_MAX = 600_000;
 
 export class Reenactment {
   readonly #episodes: readonly Episode[];
+  readonly #isAboutSteps: boolean;
   readonly #onProgress: OnProgress | undefined;
   #records = 0;
   #round = 0;
 
-  constructor(episodes: readonly Episode[], onProgress?: OnProgress) {
+  /** With `isAboutSteps`, the lesson's picture shows transactions and no stores. */
+  constructor(episodes: readonly Episode[], isAboutSteps: boolean, onProgress?: OnProgress) {
+    this.#isAboutSteps = isAboutSteps;
     this.#episodes = episodes;
     this.#onProgress = onProgress;
   }
@@ -140,7 +149,9 @@ export class Reenactment {
     const lines = await act(scout, episode, steering, isOpening);
     if (!lines.ok) return lines;
     const later = this.#episodes.length - this.#episodes.indexOf(episode);
-    const turns = isOpening ? 0 : Math.min(TURNS_MAX, STEPS_MAX - draft.script.length - later - 1);
+    // The table draws a statement as one row, so its turning points would add nothing.
+    const isWhole = isOpening || (this.#isAboutSteps && isStatement(episode));
+    const turns = isWhole ? 0 : Math.min(TURNS_MAX, STEPS_MAX - draft.script.length - later - 1);
     const found = await findStops(scout, episode, turns);
     this.#records += scout.lab.world.records - draft.rehearsal.lab.world.records;
     if (found.distance >= toBeat) return null;
@@ -149,6 +160,7 @@ export class Reenactment {
     await act(rehearsal, episode, steering, isOpening);
     const began = lab.conductor.now;
     const steps: StepSource[] = [];
+    const laterStep = episode.isByHand ? pauseStep : outcomeStep;
     let toldAt = draft.rehearsal.lab.conductor.now;
     for (const { until, within } of found.stops) {
       const problem = await waitFor(lab, until, within);
@@ -156,8 +168,9 @@ export class Reenactment {
       const wait = until === null ? {} : { until, within };
       const outcomes = untoldOutcomes(rehearsal, toldAt);
       toldAt = lab.conductor.now;
-      if (isOpening) steps.push({ ...restingStep('start', rehearsal, outcomes), ...wait });
-      else if (steps.length > 0) steps.push({ ...outcomeStep(rehearsal, outcomes), ...wait });
+      if (isOpening)
+        steps.push({ ...openingStep(rehearsal, outcomes, this.#isAboutSteps), ...wait });
+      else if (steps.length > 0) steps.push({ ...laterStep(rehearsal, outcomes), ...wait });
       else {
         const setup = [...draft.pending, ...lines.setup];
         steps.push({
@@ -185,6 +198,10 @@ interface Attempt {
   readonly steering: readonly string[];
   readonly toBeat: number;
 }
+
+const isStatement = ({ commands, isByHand }: Episode): boolean =>
+  !isByHand &&
+  commands.every(({ command }) => command.type === 'request' && command.request.type !== 'move');
 
 const distanceOf = (draft: Read<Draft>): number => (draft.ok ? draft.distance : Infinity);
 
@@ -215,7 +232,8 @@ async function act(
   };
   const { unseen, commands, lasted } = episode;
   const end = commands[0]?.at ?? (unseen.at(-1)?.at ?? 0) + lasted;
-  const first = [...steering, ...setupLines(unseen, end), ...messageWaits(episode)];
+  const linesOf = isOpening && isTimedOpening(episode) ? timedLines : setupLines;
+  const first = [...steering, ...linesOf(unseen, end), ...messageWaits(episode)];
   const refused = await runAll(first, true);
   if (refused !== null) return refused;
   const lines = actionLines(episode, lab.world);

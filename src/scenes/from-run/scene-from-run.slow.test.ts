@@ -35,12 +35,12 @@ test('four clicks become four actions and two turning points, and any action can
   const { warnings, ...made } = result;
   const { title, script } = made.scene;
   expect(warnings).toEqual([]);
-  expect(title).toBe('Write a key, split a Region, move money, kill S2');
+  expect(title).toBe('c1 writes zoe = 100, split a Region, c1 moves 30 from ann to zoe, kill S2');
   expect(script.map((step) => [step.id, ...step.do, step.title])).toEqual([
     ['start', 'Three computers keep the same data.'],
-    ['write-a-key', 'try put zoe 100', 'A write counts once most disks have it.'],
+    ['c1-writes-zoe', 'try put zoe 100', 'A write counts once most disks have it.'],
     ['split-a-region', 'try split joe', 'Two Regions, each with its own leader.'],
-    ['move-money', 'try move 30 ann zoe', 'Both keys are locked.'],
+    ['c1-moves-from-ann-to-zoe', 'try move 30 ann zoe', 'Both keys are locked.'],
     ['finished', 'Both changed. No money is lost.'],
     ['kill-s2', 'kill s2', 'S2, a leader, is down.'],
     ['taken-over', 'Nothing is lost.'],

@@ -2,20 +2,23 @@
 // the visitor's pauses, so it is another run, which reenact.ts steers to the same outcome.
 
 import { assert, must } from '../../base/assert.ts';
-import { textOf } from '../../base/bytes.ts';
+import { textOf, type Bytes } from '../../base/bytes.ts';
+import type { Lab } from '../../lab/lab.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { problemWords } from '../../lab/syntax/field-path.ts';
 import { mainText } from '../../language/authored.ts';
 import { t } from '../../language/translate.ts';
-import type { Picture } from '../../projections/pictures/views/names.ts';
+import { familyOf, type ViewName } from '../../projections/pictures/views/names.ts';
 import { series } from '../../projections/state/format.ts';
 import { actionsOf } from '../../sim/actions.ts';
 import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { Recording } from '../../sim/recording.ts';
 import { replayTo, type Cut } from '../../sim/replay.ts';
-import { isRaw } from '../../tikv/client/request.ts';
 import { NEWEST_EDITION } from '../../tikv/editions.ts';
+import type { RegionId } from '../../tikv/ids.ts';
+import { isTimedOpening } from './episode-lines.ts';
 import { episodesOf, type Episode } from './episodes.ts';
+import { pictureFor, regionHighlight } from './lesson-picture.ts';
 import { Reenactment, type OnProgress } from './reenact.ts';
 import { Rehearsal } from './rehearsal.ts';
 import { differences, situationOf, type Aspect } from './situation.ts';
@@ -40,11 +43,15 @@ export interface LessonOptions {
   readonly title?: string;
   /** The lesson leaves out the actions after this moment. */
   readonly until?: Cut | null;
+  /** The view that the author is looking at. */
+  readonly view?: ViewName | undefined;
+  /** The Region that the author has chosen for a figure, by its id in the run. */
+  readonly region?: RegionId | null;
 }
 
 export async function sceneFromRun(
   run: Recording,
-  { id, title, until }: LessonOptions,
+  { id, title, until, view, region }: LessonOptions,
   onProgress?: OnProgress,
 ): Promise<Read<MadeScene>> {
   const recording = until ? await recordingUntil(run, until) : run;
@@ -53,14 +60,15 @@ export async function sceneFromRun(
   const episodes = await episodesOf(recording);
   const miscount = countProblem(episodes.length - 1);
   if (miscount !== null) return refuse(miscount);
-  const head = { ...headOf(recording, episodes), id };
+  const head = { ...headOf(recording, episodes, view), id };
   const blank = read({ ...head, title: id, script: [{ id, say: id }] });
   if (!blank.ok) return blank;
   const plan = { edition: NEWEST_EDITION, seed: head.seed, cluster: clusterOf(blank.scene) };
   const rehearsal = await Rehearsal.start(plan);
   const unopened = await new SceneRun(blank.scene, rehearsal.lab).begin();
   if (unopened !== null) return refuse(failureWords(unopened));
-  const draft = await new Reenactment(episodes, onProgress).search(rehearsal);
+  const isAboutSteps = head.picture === 'steps' || head.picture === 'race';
+  const draft = await new Reenactment(episodes, isAboutSteps, onProgress).search(rehearsal);
   if (!draft.ok) return draft;
   const { setup, script } = draft;
   const made = read({
@@ -70,11 +78,29 @@ export async function sceneFromRun(
     script: withUniqueIds(script),
   });
   if (!made.ok) return made;
-  const { hash } = await playScene(made.scene);
+  const { outcome, startKeys } = must(episodes.at(-1), 'an episode');
+  const isFigure = familyOf(head.picture ?? null) === 'figure';
+  const startKey = isFigure ? startKeys.get(region ?? 0) : undefined;
+  const { hash, scene } = await playAndHighlight(made.scene, startKey);
   assert(hash === draft.rehearsal.lab.hash(), 'a lesson plays as it was rehearsed');
-  const { outcome } = must(episodes.at(-1), 'an episode');
   const warnings = differences(situationOf(draft.rehearsal), outcome).flatMap(warningAbout);
-  return { ...made, warnings: [...new Set(warnings)] };
+  return { ok: true, scene, warnings: [...new Set(warnings)] };
+}
+
+/** Plays the lesson. With a key, each step then highlights that key's Region, which makes a figure draw it. */
+async function playAndHighlight(
+  scene: Scene,
+  startKey: Bytes | undefined,
+): Promise<{ readonly hash: string; readonly scene: Scene }> {
+  const highlights: string[][] = [];
+  let running: Lab | null = null;
+  const { hash } = await playScene(scene, {
+    onRecord: (lab) => (running = lab),
+    told: () =>
+      highlights.push(running && startKey !== undefined ? regionHighlight(running, startKey) : []),
+  });
+  const script = scene.script.map((step, i) => ({ ...step, highlight: highlights[i] ?? [] }));
+  return { hash, scene: { ...scene, script } };
 }
 
 async function recordingUntil(run: Recording, cut: Cut): Promise<Recording> {
@@ -109,10 +135,12 @@ function read(source: SceneSource): Read<{ readonly scene: Scene }> {
 function headOf(
   { seed, cluster }: Recording,
   episodes: readonly Episode[],
+  view: ViewName | undefined,
 ): Omit<SceneSource, 'id' | 'title' | 'script'> {
   const { stores, clients, settings, broken = [], accounts = [] } = cluster;
   const bank = bankAccounts(episodes);
-  const picture = bank.length > 0 ? 'bank' : pictureFor(episodes);
+  const opening = must(episodes[0], 'an opening');
+  const isEmpty = opening.outcome.leaders.ofRegions.length === 0 || isTimedOpening(opening);
   return {
     format: SCENE_FORMAT,
     edition: NEWEST_EDITION,
@@ -124,8 +152,8 @@ function headOf(
       mutations: broken,
       accounts: bank.length > 0 ? bank : accounts.map(textOf),
     },
-    ...(episodes[0]?.outcome.leaders.ofRegions.length === 0 && { start: 'empty' }),
-    ...(picture !== null && { picture }),
+    ...(isEmpty && { start: 'empty' }),
+    picture: pictureFor(episodes, view, bank.length > 0),
   };
 }
 
@@ -147,25 +175,7 @@ function bankAccounts([opening, ...actions]: readonly Episode[]): string[] {
   return onlyMoves ? accounts.map(textOf) : [];
 }
 
-/** Large cards have room for this many stores. */
-const CARDS_MAX = 5;
-
-function pictureFor(episodes: readonly Episode[]): Picture | null {
-  const commands = episodes.flatMap((episode) => episode.commands.map(({ command }) => command));
-  if (commands.some((each) => each.type === 'load' && each.load.kind === 'traffic')) return 'load';
-  if (episodes.some(({ wish }) => wish?.type === 'step')) return 'steps';
-  if (episodes.some(({ before }) => before.geography.distances.length > 0)) return 'zones';
-  const isSmall = episodes.every(
-    ({ before, outcome }) =>
-      Object.keys(before.replicas).length <= CARDS_MAX && outcome.leaders.ofRegions.length <= 1,
-  );
-  const isPlain = commands.every((each) =>
-    each.type === 'request' ? isRaw(each.request) : !['pd', 'join'].includes(each.type),
-  );
-  return isSmall && isPlain ? 'cards' : 'cluster';
-}
-
-/** Lists as many of the actions as fit: “Write a key, split a Region, kill S1”. */
+/** Lists as many of the actions as fit: “c1 writes ann = 1, split a Region, kill S1”. */
 function titleOf(script: readonly StepSource[]): string {
   const labels = [
     ...new Set(script.flatMap(({ action }) => (action ? mainText(action.label) : []))),
@@ -201,6 +211,7 @@ function warningAbout(aspect: Aspect): string[] {
     case 'violations':
       return [t('The safety checks come to another result in the lesson than in your run.')];
     case 'nodes':
+    case 'steps':
     case 'answers':
     case 'locks':
       return [t('A request ends differently in the lesson than in your run.')];

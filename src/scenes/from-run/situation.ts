@@ -6,6 +6,7 @@ import type { Told } from '../../projections/explanations/narrator/told.ts';
 import type { KeyVersions } from '../../projections/state/mvcc.ts';
 import { isSetupOp } from '../../projections/state/samples.ts';
 import type { World } from '../../projections/state/world.ts';
+import { unitsOf } from '../../projections/topics/attempts/units.ts';
 import { pdLeader } from '../../projections/topics/cluster/pd-group.ts';
 import { hasLoad, leaderOf } from '../../projections/topics/cluster/questions.ts';
 import { mapRegions } from '../../projections/topics/cluster/region-map.ts';
@@ -17,10 +18,11 @@ import type { Rehearsal } from './rehearsal.ts';
 
 /** A difference in one aspect counts more than differences in all the later ones. */
 const WEIGHTS = {
-  keys: 256,
-  violations: 128,
-  nodes: 64,
-  regions: 32,
+  keys: 512,
+  violations: 256,
+  nodes: 128,
+  regions: 64,
+  steps: 32,
   answers: 16,
   replicas: 8,
   leaders: 4,
@@ -58,6 +60,7 @@ export function situationOf(rehearsal: Rehearsal, told: Told = rehearsal.told())
       Boolean(world.clients[id]?.load),
     ]),
     regions: regions.map(({ region }) => region.startKey),
+    steps: conductor.commands.some(({ mark }) => mark?.step) && !hadLoad ? stepsIn(world) : null,
     answers: answersIn(world, hadLoad),
     replicas: regions.map(({ voters }) => voters.toSorted()),
     leaders: {
@@ -82,6 +85,19 @@ function committedPair({ key, writes, values }: KeyVersions): [Bytes, Bytes][] {
   const long = values.find(({ startTs }) => startTs === newest.startTs);
   return [[key, newest.shortValue ?? long?.value ?? '']];
 }
+
+/** What the table of steps shows, without its timestamps. */
+const stepsIn = (world: World): unknown => [
+  unitsOf(world)
+    .filter(({ isSetup }) => !isSetup)
+    .map(({ fate, attempts }) => [
+      fate,
+      attempts.flatMap(({ steps }) =>
+        steps.map(({ does, values, failure, endN }) => [does, values, !failure, endN === null]),
+      ),
+    ]),
+  heldLocks(world).map(({ isExpired }) => isExpired),
+];
 
 /** For each client, how many of the visitor's requests are open, and how the last one ended. */
 function answersIn(world: World, hadLoad: boolean): unknown {

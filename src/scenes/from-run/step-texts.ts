@@ -13,6 +13,7 @@ import { LONGEST_SAY } from '../scene-reader.ts';
 import { buttonOf } from './buttons.ts';
 import { isReload, type Episode } from './episodes.ts';
 import type { Rehearsal } from './rehearsal.ts';
+import { emptyTableWords, expiryWords, verdictSentences } from './table-words.ts';
 
 export const LONGEST_TITLE = 80;
 
@@ -43,7 +44,8 @@ export function actionStep(
       .toLowerCase()
       .match(/[a-z][a-z\d]*/g)
       ?.join('-')
-      .slice(0, 36) ?? told.kind;
+      .slice(0, 36)
+      .replace(/-$/, '') ?? told.kind;
   const step = { id, action, do: lines };
   if (episode.commands.some(isReload))
     return {
@@ -65,14 +67,35 @@ export function actionStep(
       : undefined;
   return {
     ...step,
-    ...textsOf({ what: told.what, then: paragraph([deed?.text ?? null, told.then]) }, asides),
+    ...textsOf(
+      { what: told.what, then: paragraph([deed?.text ?? null, told.then]) },
+      asides,
+      verdictSentences(rehearsal.lab.world, told),
+    ),
   };
+}
+
+export function openingStep(
+  rehearsal: Rehearsal,
+  asides: readonly string[],
+  isAboutSteps: boolean,
+): StepSource {
+  const words = isAboutSteps ? emptyTableWords(rehearsal.lab.world) : null;
+  return words
+    ? { id: 'start', ...textsOf(words, asides) }
+    : restingStep('start', rehearsal, asides);
+}
+
+/** A step for the time that the visitor let pass in the Transactions tab. */
+export function pauseStep(rehearsal: Rehearsal, asides: readonly string[]): StepSource {
+  const words = expiryWords(rehearsal.lab.world);
+  return words ? { id: 'expired', ...textsOf(words, asides) } : outcomeStep(rehearsal, asides);
 }
 
 /** A step in which only time passes. */
 export function outcomeStep(rehearsal: Rehearsal, asides: readonly string[]): StepSource {
   const told = rehearsal.told();
-  return { id: told.kind, ...textsOf(told, asides) };
+  return { id: told.kind, ...textsOf(told, asides, verdictSentences(rehearsal.lab.world, told)) };
 }
 
 /** A step that follows unseen lines. It describes the cluster, because the latest news would be about those lines. */
@@ -95,12 +118,18 @@ export function restingStep(
 /** Matches a word that a lesson would read as a placeholder or a mark. Only the visitor's keys and values look like that. */
 const MARKUP = /\S*(?:\{\{|\}\}|\]\()\S*/g;
 
-/** Each such word is bound to a name, which keeps it text. */
+/** The cut leaves room for the names, and for what the author adds. */
+const SAY_MAX = LONGEST_SAY - LONGEST_TITLE;
+
+/** Each such word is bound to a name, which keeps it text. The verdict's reason is left out if it does not fit. */
 function textsOf(
   { what, then: reason }: Words,
   asides: readonly string[],
+  verdict: readonly string[] = [],
 ): Pick<StepSource, 'title' | 'say' | 'bind'> {
-  const then = paragraph([reason, ...asides]);
+  const told = [reason, ...asides.filter((aside) => !reason?.includes(aside))];
+  const whole = paragraph([...told, ...verdict]);
+  const then = whole.length <= SAY_MAX ? whole : paragraph([...told, ...verdict.slice(0, 1)]);
   const bind: Record<string, string> = {};
   const literal = (text: string): string =>
     text.replace(MARKUP, (word) => {
@@ -108,8 +137,7 @@ function textsOf(
       bind[name] = `'${word.replace(/['\\]/g, '\\$&')}'`;
       return `{{${name}}}`;
     });
-  // The cut leaves room for the names, and for what the author adds.
-  const say = (text: string): string => literal(clipped(text, LONGEST_SAY - LONGEST_TITLE));
+  const say = (text: string): string => literal(clipped(text, SAY_MAX));
   const title = literal(what);
   return then && title.length <= LONGEST_TITLE
     ? { title, say: say(then), bind }

@@ -1,39 +1,64 @@
 // Finds the step of a transaction behind a recorded action. Its marks have the mode and the expression, which its requests lack.
 
+import type { Bytes } from '../../base/bytes.ts';
 import {
   BALANCE,
   CHANGE,
   type HandStep,
   type StepWish,
 } from '../../projections/explanations/actions/offer.ts';
+import { offerOf } from '../../projections/explanations/actions/offers.ts';
+import type { World } from '../../projections/state/world.ts';
 import { keysNamed } from '../../projections/topics/transactions/stages.ts';
 import type { StepMark } from '../../sim/mark.ts';
 import type { TimedCommand } from '../../sim/recording.ts';
 import type { ClientRequest } from '../../tikv/client/request.ts';
 
-/** Null if the action is not a step. */
-export function stepWishOf(action: readonly TimedCommand[]): StepWish | null {
+/** The wish that gives the same step in this world, under the same name. Null if the action is not a step. */
+export function stepWishOf(world: World, action: readonly TimedCommand[]): StepWish | null {
   const own = action.flatMap(({ command, mark }) =>
     mark?.step && command.type === 'request' ? { ...command, mark: mark.step } : [],
   );
-  if (own[0] === undefined) return null;
-  const { client, request, mark } = own[0];
-  const step = stepOf(
-    mark,
-    own.map((each) => each.request),
-  );
+  const [first] = own;
+  const mark = own.at(-1)?.mark;
+  if (first === undefined || mark === undefined) return null;
+  const { client, request } = first;
+  const requests = own.map((each) => each.request);
+  const step = stepOf(mark, requests);
+  if (step === null) return null;
+  const { mode, group: name, expression } = mark;
   const way = request.type === 'begin' && {
-    mode: mark.mode,
+    mode,
     ...(request.asyncCommit && { asyncCommit: request.asyncCommit }),
     ...(request.onePc && { onePc: request.onePc }),
   };
-  return step && { type: 'step', client, step, way: way || {} };
+  const plain: StepWish = { type: 'step', client, step, way: way || {} };
+  const offer = offerOf(world, plain);
+  const isSame = offer.ok && offer.step?.group === name && offer.step.mode === mode;
+  const named = isSame ? plain : { ...plain, way: { ...plain.way, mode }, name };
+  if (expression === undefined || !('value' in step)) return named;
+  if (step.does === 'write' && CHANGE.test(expression)) {
+    const change: StepWish = {
+      ...named,
+      step: { does: 'write', key: step.key, by: Number(expression) },
+    };
+    if (first.mark.does === 'read' || addsUpTo(world, change, writtenIn(requests))) return change;
+  }
+  return { ...named, formula: expression };
 }
 
-function stepOf(
-  { does, expression }: StepMark,
-  requests: readonly ClientRequest[],
-): HandStep | null {
+const writtenIn = (requests: readonly ClientRequest[]): Bytes | undefined =>
+  requests.find((each) => 'value' in each)?.value;
+
+/** `+10` adds to the transaction's own last write, whereas a schedule adds to its last read. */
+function addsUpTo(world: World, wish: StepWish, value: Bytes | undefined): boolean {
+  const offer = offerOf(world, wish);
+  if (!offer.ok || offer.isReadFirst) return false;
+  const requests = offer.commands.flatMap((each) => (each.type === 'request' ? each.request : []));
+  return value === undefined || writtenIn(requests) === value;
+}
+
+function stepOf({ does }: StepMark, requests: readonly ClientRequest[]): HandStep | null {
   if (does === 'rollback') return { does };
   if (does === 'commit') return { does, stepwise: requests.some((each) => 'stepwise' in each) };
   if (does === 'scan') {
@@ -43,8 +68,6 @@ function stepOf(
   const [key] = requests.flatMap((each) => ('key' in each ? each.key : keysNamed(each)));
   if (key === undefined) return null;
   if (does !== 'write' && does !== 'insert') return { does, key };
-  if (does === 'write' && CHANGE.test(expression ?? ''))
-    return { does, key, by: Number(expression) };
   // If its lock was refused, the value was never sent, and any other gives the same run.
-  return { does, key, value: requests.find((each) => 'value' in each)?.value ?? BALANCE };
+  return { does, key, value: writtenIn(requests) ?? BALANCE };
 }

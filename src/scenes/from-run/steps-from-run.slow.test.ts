@@ -2,11 +2,11 @@
 
 import { expect, test } from 'vitest';
 import type { Lab } from '../../lab/lab.ts';
+import { MODES } from '../../sim/mark.ts';
 import { runAll } from '../../testing/harness/drivers/lab-of.ts';
+import { savedLesson, tableOf } from '../../testing/harness/drivers/saved-lesson.ts';
 import { firstVisit } from '../../testing/harness/drivers/visitor.ts';
-import { failuresOf } from '../check-scene.ts';
 import { demoFromRun } from './demo-from-run.ts';
-import { sceneFromRun } from './scene-from-run.ts';
 
 const RUNS = Object.entries({
   'a lost update without transactions': [
@@ -43,12 +43,113 @@ async function played(lines: readonly string[]): Promise<Lab> {
 }
 
 test.each(RUNS)('a lesson repeats %s', async (_, lines) => {
-  const made = await sceneFromRun((await played(lines)).conductor.recording(), { id: 'mine' });
-  if (!made.ok) expect.fail(made.reason);
-  const { scene, warnings } = made;
-  expect(scene.script.flatMap((step) => step.do)).toEqual(lines);
+  const run = await played(lines);
+  const { scene, table } = await savedLesson(run);
+  expect(scene.script.slice(1).map((step) => step.do.join())).toEqual(lines);
   expect(scene.picture).toBe('steps');
-  expect([...warnings, ...(await failuresOf(scene))]).toEqual([]);
+  expect(table).toBe(tableOf(run));
+});
+
+test.each(MODES)('in the mode %s, each step is a button and a slide', async (mode) => {
+  const run = await played([
+    `try step read ann --mode ${mode}`,
+    `c2: try step write bob +20 --mode ${mode}`,
+    `try step write joe 31 --mode ${mode}`,
+    `c2: try step commit --mode ${mode}`,
+    `try step read bob --mode ${mode}`,
+    `try step write ann -30 --mode ${mode}`,
+    `try step rollback --mode ${mode}`,
+  ]);
+  const { buttons, slides, table } = await savedLesson(run);
+  expect(buttons).toEqual([
+    'c1 reads ann',
+    'c2 adds 20 to bob',
+    'c1 writes joe = 31',
+    'c2 commits',
+    'c1 reads bob',
+    'c1 writes ann = 70',
+    'c1 rolls back',
+  ]);
+  expect(slides).toHaveLength(buttons.length + 1);
+  expect(slides[0]).toContain('ann = 100, bob = 70');
+  expect([slides[2], slides[3], slides[6]].join()).toMatch(/wrote.* 90.*wrote.* 31.*wrote.* 70/);
+  expect(table).toBe(tableOf(run));
+});
+
+test('a wait’s end is told once, and the last slide has the verdict', async () => {
+  const { slides } = await savedLesson(
+    await played([
+      'try step read ann --mode pessimistic',
+      'c2: try step write ann 5 --mode pessimistic',
+      'try step write ann +10',
+      'c2: try step commit',
+      'try step commit',
+    ]),
+  );
+  expect(slides[4]?.match(/110/g), slides[4]).toHaveLength(1);
+  expect(slides[5]).toContain('Lost update: A overwrote B’s change.');
+});
+
+test('a deadlock’s victim has no value on its button, because it never sent one', async () => {
+  const { buttons, slides } = await savedLesson(
+    await played([
+      'try step write ann 1 --mode pessimistic',
+      'c2: try step write bob 2 --mode pessimistic',
+      'try step write bob 3',
+      'c2: try step write ann 4',
+      'c2: try step rollback',
+    ]),
+  );
+  expect(buttons.slice(2)).toEqual(['c1 writes bob = 3', 'c2 writes ann', 'c2 rolls back']);
+  expect(slides.at(-1)).toContain('wrote 3');
+});
+
+test.each(['optimistic', 'pessimistic'])(
+  'letting a dead %s lock expire is a step',
+  async (mode) => {
+    const run = await played([
+      `try step write ann 70 --mode ${mode}`,
+      'try step write bob 130',
+      'try step commit --step',
+      'continue',
+      'continue',
+      'kill c1',
+      'wait until locks().every(l => l.expired)',
+      'wait 1s',
+      'c2: try step write bob +1 --mode lock-reads',
+    ]);
+    const { scene, slides, table } = await savedLesson(run);
+    expect(
+      scene.script.slice(6).map((step) => step.until),
+      slides.join('\n'),
+    ).toEqual([null, expect.stringContaining('expired'), null]);
+    expect(slides[7]).toContain('expired');
+    expect(table).toBe(tableOf(run));
+  },
+);
+
+test('a lesson keeps the picture that its author was looking at', async () => {
+  const run = await played(['try step write ann 1', 'try step commit']);
+  const pictures = {
+    race: 'race',
+    versions: 'versions',
+    steps: 'steps',
+    weave: 'cluster',
+  } as const;
+  for (const [view, picture] of Object.entries(pictures)) {
+    const { scene } = await savedLesson(run, { view: view as keyof typeof pictures });
+    expect(scene.picture).toBe(picture);
+  }
+});
+
+test('a figure keeps the Region that its author chose', async () => {
+  const run = await played(['wait 1s', 'put ann 1', 'split bob', 'wait 3s', 'put ann 2']);
+  const found = run.evaluate("key('ann').region");
+  const region = Number(found.ok && found.value);
+  const { scene } = await savedLesson(run, { view: 'logs', region });
+  expect(region).not.toBe(1);
+  expect(scene.script[0]?.highlight).toEqual([]);
+  expect(scene.script.at(-1)?.highlight).toEqual([`region:r${region}`]);
 });
 
 test.each(RUNS)('a demo repeats %s', async (_, lines) => {

@@ -8,13 +8,19 @@ import { hasLoad } from '../../projections/topics/cluster/questions.ts';
 import { SECOND, type Micros } from '../../tikv/ids.ts';
 import type { Episode } from './episodes.ts';
 import type { Rehearsal } from './rehearsal.ts';
-import { distance, situationOf } from './situation.ts';
+import { CLOSE_ENOUGH, distance, situationOf } from './situation.ts';
 import { conditionsMet, firstMet, roundDuration, unitOf } from './waits.ts';
 
 export interface Stop {
   /** Null if the lesson stops as soon as the action's lines have run. */
   readonly until: string | null;
   readonly within: string;
+}
+
+interface Stops {
+  readonly stops: Stop[];
+  /** How far the last one is from the run's situation. */
+  readonly distance: number;
 }
 
 interface Moment {
@@ -60,9 +66,18 @@ export async function findStops(
   rehearsal: Rehearsal,
   episode: Episode,
   turns: number,
-): Promise<{ readonly stops: Stop[]; readonly distance: number }> {
-  if (episode.commands[0]?.command.type === 'continue-commit') return nextHold(rehearsal, episode);
-  const moments = await watch(rehearsal, episode);
+): Promise<Stops> {
+  if (!episode.isByHand) return stopsAmong(await watch(rehearsal, episode), turns);
+  const settled = await settle(rehearsal, episode);
+  const away = distance(situationOf(rehearsal), episode.outcome);
+  if (away <= CLOSE_ENOUGH || turns <= 0) return { stops: [settled], distance: away };
+  // The visitor has let time pass after the step, as for a lock to expire.
+  const later = stopsAmong(await watch(rehearsal, episode), 0);
+  const stops = later.stops.filter(({ until }) => until !== null);
+  return { stops: [settled, ...stops], distance: later.distance };
+}
+
+function stopsAmong(moments: readonly Moment[], turns: number): Stops {
   const least = moments.reduce((best, each) => Math.min(best, each.distance), Infinity);
   const closest = moments.filter((each) => each.distance === least);
   const first = must(closest[0], 'a moment');
@@ -90,16 +105,15 @@ export async function findStops(
   return { stops, distance: least };
 }
 
-/** Two holds of a commit can be the same situation, so the lesson waits as the Transactions tab does. */
-async function nextHold(rehearsal: Rehearsal, { outcome }: Episode): ReturnType<typeof findStops> {
-  const { world, conductor } = rehearsal.lab;
+/** Waits as the Transactions tab does. `try step` has done so already. */
+async function settle({ lab }: Rehearsal, { wish, commands }: Episode): Promise<Stop> {
+  const { world, conductor } = lab;
+  const within = roundDuration(USUAL_WITHIN);
+  const isHeld = commands[0]?.command.type === 'continue-commit';
+  if (wish?.type === 'step' || (!isHeld && isSettled(world))) return { until: null, within };
   const settles = await conductor.advance(conductor.now + SLACK, () => isSettled(world));
   // Untranslated: it is a condition.
-  const until = settles ? 'settled()' : roundDuration(SLACK);
-  return {
-    stops: [{ until, within: roundDuration(USUAL_WITHIN) }],
-    distance: distance(situationOf(rehearsal), outcome),
-  };
+  return { until: settles ? 'settled()' : roundDuration(SLACK), within };
 }
 
 async function watch(

@@ -35,6 +35,8 @@ function* aboutRequests(world: World): Generator<string> {
   const locks = heldLocks(world);
   yield `locks().length == ${locks.length}`;
   if (locks.some(({ isExpired }) => isExpired)) yield 'locks().some(l => l.expired)';
+  if (locks.length > 1 && locks.every(({ isExpired }) => isExpired))
+    yield 'locks().every(l => l.expired)';
   for (const [name, txn] of new Map(world.transactions.list.map((each) => [each.name, each]))) {
     if (!/^[A-Z]\w*$/.test(name)) continue;
     if (txn.committedAt !== null) yield `txn('${name}').committed`;

@@ -35,6 +35,10 @@ export interface StepWish {
   readonly step: HandStep;
   /** It counts only if the step begins a transaction. */
   readonly way: { readonly mode?: Mode } & Pick<TxnMode, 'asyncCommit' | 'onePc'>;
+  /** The transaction's name, in place of the next free letter. */
+  readonly name?: string;
+  /** The table shows this in place of the written value, such as `100*2`. */
+  readonly formula?: string;
 }
 
 /** Loom chooses whatever a wish leaves out. `prepare` only converts the sample keys. */

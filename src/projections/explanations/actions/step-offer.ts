@@ -42,7 +42,7 @@ export function stepOffer(world: World, wish: StepWish): Offer {
   const unit = openUnit(units, client);
   const obstacle = clientObstacle(world, client) ?? stepObstacle(world, wish, unit);
   if (obstacle !== null) return cannot(obstacle);
-  if (!('by' in step)) return planOf(world, { ...wish, step }, units);
+  if (!('by' in step)) return planOf(world, { ...wish, step }, units, wish.formula);
   const { key, by } = step;
   const expression = by < 0 ? `${by}` : `+${by}`;
   const seen = unit && lastSeen(unit, key);
@@ -76,7 +76,7 @@ function clientObstacle(world: World, client: NodeId): string | null {
 
 function stepObstacle(
   world: World,
-  { client, step }: StepWish,
+  { client, step, name }: StepWish,
   unit: Unit | undefined,
 ): string | null {
   if ('key' in step)
@@ -86,7 +86,7 @@ function stepObstacle(
         })
       : null;
   if (step.does === 'scan') return null;
-  if (unit === undefined && !isInTransaction(world, client))
+  if (unit === undefined && name === undefined && !isInTransaction(world, client))
     return t('{client} has no open transaction. Read or write first.', { client });
   const key = step.does === 'commit' ? refusedKey(unit) : undefined;
   return key === undefined
@@ -108,12 +108,16 @@ export function refusedKey(unit: Unit | undefined): Bytes | undefined {
 
 function planOf(
   world: World,
-  { client, step, way }: StepWish & { readonly step: PlainStep },
+  { client, step, way, name: named }: StepWish & { readonly step: PlainStep },
   units: readonly Unit[],
   expression?: string,
 ): Offer {
   const { mode: wanted = 'optimistic', ...path } = way;
-  const { name = freeName(world, units), mode = wanted } = openWork(world, units, client) ?? {};
+  const open = openWork(world, units, client);
+  const name = open?.name ?? named ?? freeName(world, units);
+  // A plain `begin` cannot ask for locking reads, so a step that names its transaction may.
+  const locksReads = name === named && open?.mode === 'pessimistic' && wanted === 'lock-reads';
+  const mode = open === undefined || locksReads ? wanted : open.mode;
   const create = missingAccounts(world);
   const offer = withSetup(
     world,

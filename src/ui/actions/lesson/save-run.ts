@@ -13,9 +13,11 @@ import { isPhoneNow } from '../../components/use-size.ts';
 import { isCurrent, openHelp, useNavigation } from '../../navigation/navigate.ts';
 import { closeNotice, showNotice, updateNotice, type Notice } from '../../platform/notices.ts';
 import type { Live } from '../../state/cluster/live.ts';
+import { useScene } from '../../state/lesson/scene-store.ts';
 import { openEditor } from '../../state/library/editor-store.ts';
 import { freeSceneId, keepScene } from '../../state/library/own-scenes.ts';
-import { REFUSED } from '../../state/selection/viewer-store.ts';
+import { REFUSED, useViewer } from '../../state/selection/viewer-store.ts';
+import { viewNow } from '../../state/view/use-view.ts';
 import { cutOf } from '../act-in-past.ts';
 import { offerFile } from '../say-done.ts';
 import { sceneText } from './scene-file.ts';
@@ -63,16 +65,21 @@ async function openSaved(scene: Scene): Promise<void> {
   else openEditor(await sceneText(scene));
 }
 
-export function saveAsLesson({ session, source }: Live): Promise<void> {
+export function saveAsLesson(live: Live): Promise<void> {
+  const { session, source } = live;
   const { visit } = useNavigation.getState();
   const heads = { working: t('Making a lesson.'), refused: t('Loom could not make a lesson.') };
   return withProgress(heads, async (signal, report) => {
     const until = cutOf(source);
+    const { view: chosen, region } = useViewer.getState();
+    // A watched run opens on the cluster by itself, so that is not a choice of the author's.
+    const isChosen = chosen !== null || useScene.getState().watched === null;
+    const view = isChosen ? viewNow(live) : undefined;
     const read = readRecording(await session.exportRecording());
     if (!read.ok) return read;
     const made = await sceneOfRun(
       read.recording,
-      { id: ID_STEM, until },
+      { id: ID_STEM, until, view, region },
       (progress) => report(progressWords(progress)),
       signal,
     );

@@ -1,0 +1,55 @@
+// Chooses the picture of a lesson made from a run. It is the author's own, wherever a lesson can name that.
+
+import type { Bytes } from '../../base/bytes.ts';
+import {
+  familyOf,
+  PICTURES,
+  replacesCluster,
+  type Picture,
+  type ViewName,
+} from '../../projections/pictures/views/names.ts';
+import type { Lab } from '../../lab/lab.ts';
+import { mapRegions, regionAt } from '../../projections/topics/cluster/region-map.ts';
+import { isRaw } from '../../tikv/client/request.ts';
+import type { Episode } from './episodes.ts';
+
+/** Large cards have room for this many stores. */
+const CARDS_MAX = 5;
+
+/** Without a view, or with one that no lesson can show, the run's commands decide. */
+export function pictureFor(
+  episodes: readonly Episode[],
+  view: ViewName | undefined,
+  isBank: boolean,
+): Picture {
+  const own = PICTURES.find((name) => name === view && replacesCluster(name));
+  if (own !== undefined) return own;
+  if (isBank) return 'bank';
+  const commands = episodes.flatMap((episode) => episode.commands.map(({ command }) => command));
+  if (commands.some((each) => each.type === 'load' && each.load.kind === 'traffic')) return 'load';
+  const isOnCluster = view !== undefined && familyOf(view) === 'cluster';
+  if (!isOnCluster && episodes.some(hasStatements)) return 'steps';
+  if (episodes.some(({ before }) => before.geography.distances.length > 0)) return 'zones';
+  const isSmall = episodes.every(
+    ({ before, outcome }) =>
+      Object.keys(before.replicas).length <= CARDS_MAX && outcome.leaders.ofRegions.length <= 1,
+  );
+  const isPlain = commands.every((each) =>
+    each.type === 'request' ? isRaw(each.request) : !['pd', 'join'].includes(each.type),
+  );
+  return isSmall && isPlain ? 'cards' : 'cluster';
+}
+
+/** The visitor gave a transaction its steps, by button or in the console. */
+const hasStatements = ({ commands }: Episode): boolean =>
+  commands.some(
+    ({ command, mark }) =>
+      command.type === 'request' && command.request.type === 'begin' && mark?.role === undefined,
+  );
+
+/** Points a figure at the Region that has this key now. Until the first split, there is nothing to choose. */
+export function regionHighlight({ world }: Lab, startKey: Bytes): string[] {
+  const regions = mapRegions(world);
+  const id = regions.length > 1 ? regionAt(regions, startKey) : null;
+  return typeof id === 'number' ? [`region:r${id}`] : [];
+}

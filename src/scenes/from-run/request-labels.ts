@@ -1,0 +1,83 @@
+// The words on a lesson's button for a client's request, or for a step of a transaction: who does what, with which value.
+
+import { t } from '../../language/translate.ts';
+import type { StepWish } from '../../projections/explanations/actions/offer.ts';
+import { shown } from '../../projections/state/format.ts';
+import { touchedKeysWords } from '../../projections/topics/clients/request-words.ts';
+import type { ClientRequest } from '../../tikv/client/request.ts';
+import type { NodeId } from '../../tikv/ids.ts';
+
+/** `requests` are those that the step gave. */
+export function stepButtonLabel(
+  { client, step }: StepWish,
+  requests: readonly ClientRequest[],
+): string {
+  if (step.does === 'commit' || step.does === 'rollback' || step.does === 'scan') {
+    const request = requests.find(({ type }) => type !== 'begin');
+    return request === undefined ? '' : requestLabel(client, request);
+  }
+  const key = shown(step.key);
+  if (step.does === 'read') return t('{client} reads {key}', { client, key });
+  if (step.does === 'lock') return t('{client} locks and reads {key}', { client, key });
+  if (step.does === 'delete') return t('{client} deletes {key}', { client, key });
+  const write = requests.find((request) => 'value' in request);
+  // A write whose lock was refused never sent its value.
+  return write ? requestLabel(client, write) : t('{client} writes {key}', { client, key });
+}
+
+/** The label of a write such as `+10` that reads its key first. The sum would tell the class what that read returns. */
+export function changeButtonLabel(client: NodeId, key: string, by: number): string {
+  const words = { client, key: shown(key), amount: `${Math.abs(by)}` };
+  return by < 0
+    ? t('{client} subtracts {amount} from {key}', words)
+    : t('{client} adds {amount} to {key}', words);
+}
+
+export function requestLabel(client: NodeId, request: ClientRequest): string {
+  const key = touchedKeysWords(request);
+  switch (request.type) {
+    case 'move':
+      return t('{client} moves {amount} from {payer} to {payee}', {
+        client,
+        amount: `${request.amount}`,
+        payer: shown(request.from),
+        payee: shown(request.to),
+      });
+    case 'put':
+    case 'txn-put':
+      return t('{client} writes {key} = {value}', { client, key, value: shown(request.value) });
+    case 'cas':
+      return t('{client} tries to write {key} = {value}', {
+        client,
+        key,
+        value: shown(request.value),
+      });
+    case 'insert':
+      return t('{client} inserts {key} = {value}', { client, key, value: shown(request.value) });
+    case 'get':
+    case 'txn-get':
+    case 'batch-get':
+    case 'read':
+      return t('{client} reads {key}', { client, key });
+    case 'lock':
+      return t('{client} locks {key}', { client, key });
+    case 'scan':
+    case 'txn-scan':
+      return t('{client} scans the keys', { client });
+    case 'delete':
+    case 'txn-delete':
+    case 'batch-delete':
+    case 'delete-range':
+      return t('{client} deletes {key}', { client, key });
+    case 'begin':
+      return t('{client} begins a transaction', { client });
+    case 'commit':
+      return request.stepwise
+        ? t('{client} starts to commit', { client })
+        : t('{client} commits', { client });
+    case 'rollback':
+      return t('{client} rolls back', { client });
+    default:
+      return t('{client} sends a request', { client });
+  }
+}

@@ -1,0 +1,47 @@
+// What a lesson made from a run says about its transactions, besides the narrator's headline.
+
+import { t } from '../../language/translate.ts';
+import type { Told, Words } from '../../projections/explanations/narrator/told.ts';
+import { stepsHeadline } from '../../projections/explanations/actions/steps-headline.ts';
+import { stepsTable } from '../../projections/pictures/steps/steps-table.ts';
+import { listed, shown } from '../../projections/state/format.ts';
+import type { World } from '../../projections/state/world.ts';
+import { unitsOf } from '../../projections/topics/attempts/units.ts';
+import { verdictWords } from '../../projections/topics/attempts/verdict-words.ts';
+import { verdictOf } from '../../projections/topics/attempts/verdict.ts';
+import { keysOrCount } from '../../projections/topics/clients/request-words.ts';
+import { heldLocks } from '../../projections/topics/transactions/transaction.ts';
+
+/** The table shows no stores, so its first slide is about the keys. Null once a transaction has begun. */
+export function emptyTableWords(world: World): Words | null {
+  const { rows, stacks } = stepsTable(world, world.at);
+  if (rows.some(({ type }) => type !== 'gap' && type !== 'incident')) return null;
+  const values = stacks.flatMap(({ key, versions }) => {
+    const value = versions.at(-1)?.value ?? null;
+    return value === null ? [] : `${shown(key)} = ${shown(value)}`;
+  });
+  return {
+    what: t('No transaction has begun yet.'),
+    then: values.length === 0 ? null : t('At the start, {values}.', { values: listed(values) }),
+  };
+}
+
+/** The verdict and its reason, at the moment at which the Transactions tab would announce them. */
+export function verdictSentences(world: World, told: Told): string[] {
+  const verdict = verdictOf(world, unitsOf(world));
+  if (verdict === null || stepsHeadline(world, told) === null) return [];
+  return verdictWords(verdict).filter((sentence) => sentence !== '');
+}
+
+/** Null unless a lock has expired. The narrator would only repeat how that lock was left. */
+export function expiryWords(world: World): Words | null {
+  const expired = heldLocks(world).filter(({ isExpired }) => isExpired);
+  if (expired.length === 0) return null;
+  return {
+    what: t(
+      'Time passes. {count, plural, one {The lock on {keys} has} other {The locks on {keys} have}} expired.',
+      { count: expired.length, keys: keysOrCount(expired.map(({ key }) => key)) },
+    ),
+    then: t('An expired lock stays on its key until another client meets it.'),
+  };
+}

@@ -1,0 +1,47 @@
+// Saves a run with transactions as a lesson, and returns what its author and its class would see.
+
+import { expect } from 'vitest';
+import type { Lab } from '../../../lab/lab.ts';
+import { mainText } from '../../../language/authored.ts';
+import { stepsTable } from '../../../projections/pictures/steps/steps-table.ts';
+import { stepsText } from '../../../projections/pictures/steps/steps-text.ts';
+import { checkScene } from '../../../scenes/check-scene.ts';
+import { sceneFromRun, type LessonOptions } from '../../../scenes/from-run/scene-from-run.ts';
+import { playScene } from '../../../scenes/play-scene.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
+import { readSceneText, writeSceneText } from '../../../scenes/scene-text.ts';
+import { stepWords } from '../../../scenes/scene-words.ts';
+
+interface SavedLesson {
+  readonly scene: Scene;
+  readonly buttons: readonly string[];
+  /** Each step's title and text. */
+  readonly slides: readonly string[];
+  /** The table of steps at the lesson's end. */
+  readonly table: string;
+}
+
+export const tableOf = ({ world, conductor }: Lab): string =>
+  stepsText(stepsTable(world, conductor.now));
+
+/** Fails unless the lesson has no warnings, survives as YAML, and passes `loom check`. */
+export async function savedLesson(
+  run: Lab,
+  options: Partial<LessonOptions> = {},
+): Promise<SavedLesson> {
+  const made = await sceneFromRun(run.conductor.recording(), { id: 'mine', ...options });
+  if (!made.ok) expect.fail(made.reason);
+  const { scene, warnings } = made;
+  const text = writeSceneText(scene);
+  expect(readSceneText(text)).toEqual({ ok: true, scene, cuts: [] });
+  const played = await playScene(scene);
+  const failures = (await checkScene(scene, played)).filter(({ ok }) => !ok);
+  expect([...warnings, ...failures], text).toEqual([]);
+  const words = played.steps.flatMap((step) => (step.ok ? stepWords(scene, step) : []));
+  return {
+    scene,
+    buttons: scene.script.flatMap(({ action }) => (action ? mainText(action.label) : [])),
+    slides: words.map(({ title, say }) => `${title ?? ''} ${say}`.trim()),
+    table: tableOf(played.lab),
+  };
+}
