@@ -6,7 +6,7 @@ import { bytesOf } from '../base/bytes.ts';
 import { questionsOf, wordedQuestions } from '../grading/marks.ts';
 import { printCommand } from '../lab/commands/print-command.ts';
 import { checkScene } from '../scenes/check-scene.ts';
-import { addToStep, withEdits } from '../scenes/draft-steps.ts';
+import { addSuggestion, withEdits } from '../scenes/draft-steps.ts';
 import { sceneFromRun } from '../scenes/from-run/scene-from-run.ts';
 import { suggestQuestions, type Suggestion } from '../scenes/questions/suggest-questions.ts';
 import type { Scene, StepSource } from '../scenes/scene-format.ts';
@@ -18,13 +18,10 @@ import { everyNth, sampled } from '../testing/harness/whole-matrix.ts';
 import { SCRIPTED } from './catalogue.ts';
 
 /** Adds the question to the lesson's text, and returns the new lesson once it has passed every check. */
-async function withQuestion(
-  scene: Scene,
-  index: number,
-  { fields, right }: Suggestion,
-): Promise<Scene> {
+async function withQuestion(scene: Scene, index: number, suggestion: Suggestion): Promise<Scene> {
+  const { fields, right } = suggestion;
   const text = writeSceneText(scene);
-  const read = readSceneText(withEdits(text, addToStep(text, index, fields) ?? []));
+  const read = readSceneText(withEdits(text, addSuggestion(text, index, suggestion) ?? []));
   assert(read.ok);
   expect(read.cuts).toEqual([]);
   expect((await checkScene(read.scene)).filter(({ ok, isAdvice }) => !ok || isAdvice)).toEqual([]);

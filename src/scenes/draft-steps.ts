@@ -2,6 +2,7 @@
 // the text is left alone, so the author's comments and layout stay as they are.
 
 import { isMap, isScalar, isSeq, type ParsedNode, type YAMLMap } from 'yaml';
+import type { Suggestion } from './questions/suggest-questions.ts';
 import { SCENE_FIELDS } from './scene-fields.ts';
 import type { StepSource } from './scene-format.ts';
 import { writeFields } from './scene-layout.ts';
@@ -53,6 +54,17 @@ export function addToStep(
   return readSceneText(withEdits(text, edits)).ok ? edits : null;
 }
 
+/** Returns the edits that add a suggested question to the step at `index`, or null if the result could not be read. */
+export function addSuggestion(
+  text: string,
+  index: number,
+  { fields, previous = {} }: Pick<Suggestion, 'fields' | 'previous'>,
+): TextEdit[] | null {
+  const before = addToStep(text, index - 1, previous);
+  const own = addToStep(text, index, fields);
+  return before && own && [...before, ...own];
+}
+
 type Field = YAMLMap.Parsed['items'][number];
 
 const nameOf = ({ key }: Field): string => (isScalar(key) ? String(key.value) : '');
@@ -70,9 +82,12 @@ function addField(text: string, step: YAMLMap.Parsed, name: string, value: unkno
   const block = writeFields('script', { [name]: value }, { indent, isFlow }).slice(0, -1);
   const written = isFlow ? block.slice('{ '.length, -' }'.length) : block.replaceAll('\n', newLine);
 
-  // A lesson that was printed as JSON already has the field, with the value null.
-  const empty = step.items.find((field) => nameOf(field) === name);
-  if (empty !== undefined) return { from: empty.key.range[0], to: endOf(empty), insert: written };
+  // A field that is there already is replaced. A lesson that was printed as JSON has them all, with the value null.
+  const old = step.items.find((field) => nameOf(field) === name);
+  if (old !== undefined) {
+    const to = text.slice(0, endOf(old)).trimEnd().length;
+    return { from: old.key.range[0], to, insert: written };
+  }
 
   const earlier = ORDER.slice(0, ORDER.indexOf(name));
   const end = Math.max(...step.items.filter((field) => earlier.includes(nameOf(field))).map(endOf));

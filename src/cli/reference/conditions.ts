@@ -103,7 +103,7 @@ export const RECORDS: Readonly<Record<string, RecordKind>> = {
       ok: 'whether it succeeded. Null until it ends',
       status: '`ok`, `failed`, `undetermined`, `abandoned`, or null',
       value: 'what a read of one key returned, as text',
-      pairs: 'what a scan or `read` returned, as a list of `[key, value]`',
+      pairs: 'what a scan, `read` or `lock` returned, as a list of `[key, value]`',
       sum: 'the total of a scan’s values, or null if one is not a whole number',
       succeeded: 'whether a `cas` swapped',
       reason: 'why it did not succeed',

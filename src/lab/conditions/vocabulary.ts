@@ -392,6 +392,13 @@ function valueRead(request: ClientRequest, result: ClientResult): Bytes | null {
   return pairs[0]?.[1] ?? null;
 }
 
+/** Like a `read`, a `lock` leaves out the keys that are missing. */
+function pairsIn(result: ClientResult | null): readonly (readonly [Bytes, Bytes])[] | null {
+  if (result?.type === 'lock')
+    return result.values.flatMap(([key, value]) => (value === null ? [] : [[key, value] as const]));
+  return result !== null && 'pairs' in result ? result.pairs : null;
+}
+
 /** Keys and values as text; a number that a value spells stays a text. */
 function operationView(operation: Operation | null): Value {
   if (operation === null) return null;
@@ -412,10 +419,7 @@ function operationView(operation: Operation | null): Value {
     ok: outcome === null ? null : outcome.status === 'ok',
     status: operation.abandoned ? 'abandoned' : (outcome?.status ?? null),
     value: value === null ? null : textOf(value),
-    pairs:
-      result !== null && 'pairs' in result
-        ? result.pairs.map(([key, at]) => [textOf(key), textOf(at)])
-        : null,
+    pairs: pairsIn(result)?.map(([key, at]) => [textOf(key), textOf(at)]) ?? null,
     sum: result !== null && 'pairs' in result ? sumOf(result.pairs) : null,
     succeeded: result?.type === 'cas' ? result.succeeded : null,
     // A condition may compare the reason, so it must not depend on the reader's language.

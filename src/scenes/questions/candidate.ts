@@ -10,6 +10,7 @@ import { givenAlone } from '../../projections/topics/commands/given.ts';
 import type { Command } from '../../sim/command.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import { isDeedOf } from '../step-deeds.ts';
+import type { Principle } from './principles.ts';
 import type { StepFacts } from './step-facts.ts';
 
 export interface Choice {
@@ -17,6 +18,14 @@ export interface Choice {
   readonly text: string;
   /** A sentence that states this answer, for when it is the right one. */
   readonly verdict: string;
+  /** What is wrong with this answer, for when it is not. */
+  readonly flaw?: string;
+}
+
+export interface Explanation {
+  /** Why the right answer came about in this run. */
+  readonly reason: string | null;
+  readonly principle: Principle | null;
 }
 
 export interface Candidate {
@@ -27,10 +36,21 @@ export interface Candidate {
   readonly interest: number;
   /** The question cannot be answered without knowing each of the step's requests. */
   readonly needsRequests?: true;
+  /** The question itself says all that the step does. */
+  readonly needsNoPremise?: boolean;
+  /** Only the questions about a transaction's reads and commits have one. */
+  readonly explanation?: Explanation;
 }
 
 /** How much a class learns from a question. The editor offers the highest first. */
-export const INTEREST = { surprise: 5, election: 4, afterFault: 3, change: 2, routine: 1 } as const;
+export const INTEREST = {
+  isolation: 6,
+  surprise: 5,
+  election: 4,
+  afterFault: 3,
+  change: 2,
+  routine: 1,
+} as const;
 
 export const lengthOf = ({ before, after }: StepFacts): Micros => after.at - before.at;
 
@@ -66,10 +86,10 @@ const inSequence = (clauses: readonly string[]): string =>
 /** Returns ways to say what the step is about to do, the most complete first. A step that only waits needs no words. */
 export function premisesOf(
   { step, commands, world }: StepFacts,
-  { needsRequests }: Candidate,
+  { needsRequests, needsNoPremise }: Candidate,
 ): string[] {
   const all = commands.filter((command) => !isChance(command));
-  if (all.length === 0) return [''];
+  if (all.length === 0 || needsNoPremise) return [''];
   const told = (command: Command): string => clauseOf(command, world);
   const deeds = all.filter((command) => isDeedOf(step, printCommand(command)));
   const count = deeds.filter(({ type }) => type === 'request').length;

@@ -116,8 +116,10 @@ function valueChoices(
 
 function valueRead(
   facts: StepFacts,
-  { op, client, request, outcome: end }: Operation,
+  { op, client, request, txnTs, outcome: end }: Operation,
 ): Candidate[] {
+  // A transaction's reads have questions of their own.
+  if (txnTs !== undefined) return [];
   const isGet = request.type === 'get' || request.type === 'txn-get';
   const [bytes, ...others] = isGet ? [request.key] : request.type === 'read' ? request.keys : [];
   if (bytes === undefined || others.length > 0 || end?.status !== 'ok') return [];

@@ -6,6 +6,8 @@ import { bytesOf, textOf, type Bytes } from '../../base/bytes.ts';
 import type { Value } from '../../base/expression.ts';
 import type { Lab } from '../../lab/lab.ts';
 import { hasLoad } from '../../projections/topics/cluster/questions.ts';
+import { keysEnded } from '../../projections/topics/transactions/transaction.ts';
+import type { Transaction } from '../../projections/state/mvcc.ts';
 import type { World } from '../../projections/state/world.ts';
 import type { Command } from '../../sim/command.ts';
 import { isUnseen } from '../../sim/mark.ts';
@@ -14,6 +16,7 @@ import type { Micros, NodeId, RegionId } from '../../tikv/ids.ts';
 import { playScene } from '../play-scene.ts';
 import type { Scene, Step } from '../scene-format.ts';
 import type { StepAnswer } from '../scene-run.ts';
+import { remarksAt, type Remarks } from './spoilers.ts';
 
 export interface RegionFacts {
   readonly id: RegionId;
@@ -24,6 +27,10 @@ export interface RegionFacts {
 
 export interface Moment {
   readonly at: Micros;
+  /** How many records the journal has. */
+  readonly records: number;
+  /** The start timestamps of the transactions that can no longer go either way. */
+  readonly decided: readonly number[];
   readonly regions: readonly RegionFacts[];
   readonly pdLeader: NodeId | null;
   /** The Regions for which PD has an operator, whose goal the picture shows. */
@@ -45,6 +52,8 @@ export interface StepFacts {
   readonly commands: readonly Command[];
   readonly before: Moment;
   readonly after: Moment;
+  /** What Loom would say at the end of the previous step, and of this one. */
+  readonly remarks: readonly [previous: Remarks | null, own: Remarks | null];
   /** Every value that a key has had or that a request has tried to give it, oldest first. */
   readonly written: ReadonlyMap<Bytes, ReadonlySet<string>>;
   /** The world at the end of the step. It changes as soon as the listener returns. */
@@ -65,11 +74,18 @@ function evaluateIn(lab: Lab, expression: string): Value {
   return found.ok ? found.value : null;
 }
 
+const isDecided = (txn: Transaction): boolean =>
+  txn.committedAt !== null ||
+  ['committed', 'failed'].includes(txn.phase) ||
+  keysEnded(txn, 'rolled-back').length > 0;
+
 function momentOf(lab: Lab, written: StepFacts['written']): Moment {
   const keys = [...written.keys()].slice(-KEYS_WATCHED);
-  const { nodes, links, clients, pd } = lab.world;
+  const { nodes, links, clients, pd, transactions } = lab.world;
   return {
     at: lab.conductor.now,
+    records: lab.world.records,
+    decided: transactions.list.filter(isDecided).map(({ startTs }) => startTs),
     regions: (evaluateIn(lab, 'regions()') ?? []) as unknown as RegionFacts[],
     pdLeader: evaluateIn(lab, 'pdLeader()') as NodeId | null,
     operated: Object.values(pd.operators).map(({ plan }) => plan.regionId),
@@ -109,6 +125,7 @@ export async function watchSteps(
   let commands: Command[] = [];
   let running: Lab | null = null;
   let before: Moment | null = null;
+  let remarks: StepFacts['remarks'] = [null, null];
 
   const onRecord = (lab: Lab, record: JournalRecord): void => {
     const { event } = record;
@@ -135,8 +152,10 @@ export async function watchSteps(
     for (const [key, value] of after.values) if (value !== null) written.get(key)?.add(value);
     const step = must(scene.script[index], 'a step');
     const evaluate = (expression: string): Value => evaluateIn(lab, expression);
+    const { world } = lab;
+    remarks = [remarks[1], remarksAt(world, after.at, before?.at ?? 0)];
     if (before !== null && index > 0)
-      listener({ step, index, commands, before, after, written, world: lab.world, evaluate });
+      listener({ step, index, commands, before, after, remarks, written, world, evaluate });
     before = after;
     commands = [];
   };

@@ -1,16 +1,27 @@
 // Suggests questions that a lesson's own run can answer. Each is tried in the lesson first: the reader must accept it,
 // and its options must give a guesser no new clue.
 
-import { hexOf } from '../../base/bytes.ts';
+import { must } from '../../base/assert.ts';
+import { clipped } from '../../base/printable.ts';
 import { paragraph } from '../../language/translate.ts';
 import { guessingProblems } from '../guessing.ts';
+import { literalText } from '../literal-text.ts';
 import type { Scene, Step } from '../scene-format.ts';
 import { LONGEST_QUESTION, LONGEST_SAY, readScene } from '../scene-reader.ts';
 import type { StepAnswer } from '../scene-run.ts';
 import { sceneText, stepWords } from '../scene-words.ts';
-import { premisesOf, type Candidate } from './candidate.ts';
+import {
+  INTEREST,
+  premisesOf,
+  type Candidate,
+  type Choice,
+  type Explanation,
+} from './candidate.ts';
 import { clusterQuestions } from './cluster-questions.ts';
+import { commitQuestions } from './commit-questions.ts';
 import { dataQuestions } from './data-questions.ts';
+import { readQuestions } from './read-questions.ts';
+import { explainedWording, neutralWording, type StepWording } from './spoilers.ts';
 import { watchSteps, type StepFacts } from './step-facts.ts';
 
 export interface Suggestion {
@@ -24,9 +35,14 @@ export interface Suggestion {
         readonly why?: string;
       }[];
       readonly answer: string;
+      readonly rule?: string;
+      readonly decidedBy?: string;
     };
     readonly title?: string;
+    readonly say?: string;
   };
+  /** New words for the previous step, if those that Loom wrote could give the answer away. */
+  readonly previous?: StepWording;
   /** The id of the option that wins in this run. */
   readonly right: string;
   readonly interest: number;
@@ -35,11 +51,15 @@ export interface Suggestion {
 export interface StepSuggestions {
   /** The step's title and text, as the class reads them. */
   readonly words: string;
-  /** The most interesting question comes first. */
+  /** Questions about a transaction's reads and commits come first. Otherwise, the most interesting one does. */
   readonly questions: readonly Suggestion[];
 }
 
 const PER_STEP = 4;
+
+/** A question about the step's own statement comes before one about a statement that the step sets free. */
+const rankOf = ({ needsNoPremise, interest }: Candidate): number =>
+  needsNoPremise ? interest + INTEREST.isolation : interest;
 
 /** Returns an entry for each step that was played, which is all of them unless one fails or the time runs out. */
 export async function suggestQuestions(
@@ -49,7 +69,11 @@ export async function suggestQuestions(
   const found = new Map<number, Suggestion[]>();
   const collect = (facts: StepFacts): void => {
     if (facts.step.ask !== null) return;
-    const all = [...clusterQuestions(facts), ...dataQuestions(facts)];
+    const isRandom = facts.before.hasLoad || facts.after.hasLoad;
+    const all = [
+      isRandom ? [] : [...readQuestions(facts), ...commitQuestions(facts)],
+      [...clusterQuestions(facts), ...dataQuestions(facts)],
+    ].flatMap((group) => group.toSorted((a, b) => rankOf(b) - rankOf(a)));
     // If two requests are worded alike, a class cannot tell which one is meant.
     const clear = all.filter((one) =>
       all.every((other) => other === one || other.question !== one.question),
@@ -65,19 +89,11 @@ export async function suggestQuestions(
     .map((step, index) => {
       const { title, say } = stepWords(scene, step);
       const questions = (found.get(index) ?? [])
-        .toSorted((a, b) => b.interest - a.interest)
         .slice(0, PER_STEP)
         .flatMap((suggestion) => inFairOrder(scene, played, index, suggestion));
       return { words: paragraph([title, say]), questions };
     });
 }
-
-/**
- * A key or a value may look like a placeholder or a mark. A question cannot bind such a word to a name, because it is
- * shown before its step, so one bracket is written as the byte that it is.
- */
-const literalText = (text: string): string =>
-  text.replace(/\{(?=\{)|\}(?=\})|\](?=\()/g, (bracket) => `\\x${hexOf(bracket)}`);
 
 function worded(scene: Scene, facts: StepFacts, candidate: Candidate): Suggestion[] {
   const { choices, answer, interest } = candidate;
@@ -97,8 +113,50 @@ function worded(scene: Scene, facts: StepFacts, candidate: Candidate): Suggestio
     ...(hasTitle && id !== right.id && { why: correction(scene, facts.step, verdict) }),
   }));
   const fields = { ask: { question, options, answer }, ...(!hasTitle && { title: verdict }) };
-  return [{ fields, right: right.id, interest }];
+  const plain = { fields, right: right.id, interest };
+  const { explanation } = candidate;
+  return [explanation ? explained(scene, facts, plain, { ...explanation, choices, right }) : plain];
 }
+
+/** Gives each wrong option its reason, adds the principle, and keeps the previous step from answering the question. */
+function explained(
+  scene: Scene,
+  { index, step, remarks, world }: StepFacts,
+  plain: Suggestion,
+  {
+    reason,
+    principle,
+    choices,
+    right,
+  }: Explanation & { choices: readonly Choice[]; right: Choice },
+): Suggestion {
+  const { ask, title = sceneText(scene, step.title ?? '') } = plain.fields;
+  const verdict = title === right.verdict ? null : right.verdict;
+  // With one of TiKV's rules switched off, neither the reason nor the principle need hold.
+  const isSound = world.broken.length === 0;
+  const options = choices.map(({ id, text, flaw = null }) => {
+    const whole = paragraph([verdict, reason, flaw]);
+    const why = clipped(literalText(isSound ? whole : right.verdict), LONGEST_SAY - 1);
+    return { id, text: literalText(text), ...(id !== right.id && why !== '' && { why }) };
+  });
+  const rule = isSound && principle !== null && { ...principle, rule: principle.rule() };
+  const previous = neutralWording(must(scene.script[index - 1], 'a step'), remarks[0]);
+  return {
+    ...plain,
+    fields: {
+      ...plain.fields,
+      // Most commits succeed, so their options must not always have the same order.
+      ask: { ...ask, options: rotated(options, index % options.length), ...rule },
+      ...explainedWording(step, remarks[1]),
+    },
+    ...(Object.keys(previous).length > 0 && { previous }),
+  };
+}
+
+const rotated = <Item>(list: readonly Item[], turn: number): Item[] => [
+  ...list.slice(-turn),
+  ...list.slice(0, -turn),
+];
 
 /** An option's `why` replaces the step's text, so it repeats that text if there is room. */
 function correction(scene: Scene, { say }: Step, verdict: string): string {
@@ -119,7 +177,7 @@ function inFairOrder(
   );
   const { ask } = suggestion.fields;
   for (const turn of ask.options.keys()) {
-    const options = [...ask.options.slice(-turn), ...ask.options.slice(0, -turn)];
+    const options = rotated(ask.options, turn);
     const fields = { ...suggestion.fields, ask: { ...ask, options } };
     const script = scene.script.map((step, i) => (i === index ? { ...step, ...fields } : step));
     const read = readScene({ ...scene, script });

@@ -26,10 +26,10 @@ export function AddQuestion({ view }: { readonly view: EditorView }): ReactNode 
     else
       setRequest({ scene, near: [stepAtCursor(view) - 1, useScene.getState().steps.length - 1] });
   };
-  const choose: PickerProps['choose'] = (index, { fields }) => {
+  const choose: PickerProps['choose'] = (index, suggestion) => {
     hasAdded.current = true;
     setRequest(null);
-    addQuestion(view, index, fields);
+    addQuestion(view, index, suggestion);
   };
   return (
     <>

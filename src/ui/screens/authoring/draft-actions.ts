@@ -3,8 +3,9 @@
 import { isolateHistory } from '@codemirror/commands';
 import { EditorView } from '@codemirror/view';
 import { t } from '../../../language/translate.ts';
-import { addToStep, stepAt } from '../../../scenes/draft-steps.ts';
-import type { Scene, StepSource } from '../../../scenes/scene-format.ts';
+import { addSuggestion, stepAt } from '../../../scenes/draft-steps.ts';
+import type { Suggestion } from '../../../scenes/questions/suggest-questions.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
 import { openScene, playScene } from '../../actions/lesson/scene-player.ts';
 import { beginTalk } from '../../actions/lesson/talk.ts';
 import { offerFile } from '../../actions/say-done.ts';
@@ -62,20 +63,20 @@ export function playToCursor(view: EditorView): void {
 }
 
 /** Adds a question to the step at `index`, as one edit for Undo, and shows it in the preview. */
-export function addQuestion(view: EditorView, index: number, fields: Partial<StepSource>): void {
+export function addQuestion(view: EditorView, index: number, suggestion: Suggestion): void {
   const earlier = statusOf(view).scene?.script.slice(0, index) ?? [];
-  const changes = addToStep(view.state.doc.toString(), index, fields);
-  if (changes?.[0] === undefined)
+  const changes = addSuggestion(view.state.doc.toString(), index, suggestion);
+  if (changes === null)
     return tell(
       t(
         'Loom could not add the question to this text. Replace any curly quotes with straight ones, or shorten the lesson.',
       ),
     );
-  const { from, insert } = changes[0];
+  const { from } = changes[Object.keys(suggestion.previous ?? {}).length] ?? { from: 0 };
   view.dispatch({
     changes,
     annotations: isolateHistory.of('full'),
-    ...centered(from + insert.length),
+    ...centered(view.state.changes(changes).mapPos(from, 1)),
   });
   preview(view, { question: earlier.filter(({ ask }) => ask !== null).length + 1 });
 }

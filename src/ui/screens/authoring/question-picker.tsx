@@ -2,7 +2,7 @@
 
 import { Tabs } from 'radix-ui';
 import { useEffect, useRef, type ReactNode } from 'react';
-import { t } from '../../../language/translate.ts';
+import { paragraph, t } from '../../../language/translate.ts';
 import type { StepSuggestions, Suggestion } from '../../../scenes/questions/suggest-questions.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { focusByArrows } from '../../components/arrow-focus.ts';
@@ -76,6 +76,7 @@ export function QuestionPicker(props: PickerProps): ReactNode {
 function QuestionCard({
   fields: { ask },
   right,
+  previous,
   add,
 }: Suggestion & { readonly add: () => void }): ReactNode {
   return (
@@ -91,6 +92,13 @@ function QuestionCard({
           </span>
         ))}
       </span>
+      {previous !== undefined && (
+        <small>
+          {t('To keep the answer open, the previous step will say: “{words}”', {
+            words: paragraph([previous.title ?? null, previous.say ?? null]),
+          })}
+        </small>
+      )}
     </button>
   );
 }

@@ -1,0 +1,112 @@
+// “Does it commit?”, at the step that decides a transaction's commit, or at which that commit has to wait.
+
+import { t } from '../../language/translate.ts';
+import { answerWords } from '../../projections/explanations/narrator/statements.ts';
+import { shown } from '../../projections/state/format.ts';
+import type { Transaction } from '../../projections/state/mvcc.ts';
+import type { World } from '../../projections/state/world.ts';
+import { conflictOf } from '../../projections/topics/attempts/steps.ts';
+import { keysOrCount } from '../../projections/topics/clients/request-words.ts';
+import { clientStanding } from '../../projections/topics/clients/standing.ts';
+import { operation } from '../../projections/topics/cluster/questions.ts';
+import { conflictCause } from '../../projections/topics/transactions/conflict-words.ts';
+import { txnState } from '../../projections/topics/transactions/transaction.ts';
+import { txnName } from '../../projections/topics/transactions/txn-words.ts';
+import { INTEREST, type Candidate, type Explanation } from './candidate.ts';
+import { PRINCIPLES } from './principles.ts';
+import { isWholeStep, statementsIn, type Statement } from './statements.ts';
+import { literal, type StepFacts } from './step-facts.ts';
+
+export const commitQuestions = (facts: StepFacts): Candidate[] =>
+  statementsIn(facts)
+    // Without a transaction, a commit does nothing.
+    .filter(({ unit, step }) => step.does === 'commit' && unit.mode !== 'none')
+    .flatMap((statement) => questionAbout(facts, statement) ?? []);
+
+function questionAbout(facts: StepFacts, statement: Statement): Candidate | null {
+  const { world, before } = facts;
+  const { unit, attempt, step } = statement;
+  const txn = world.transactions.list.findLast(({ name }) => name === unit.name);
+  // The picture shows an outcome that is already decided.
+  if (txn?.startTs !== attempt.startTs || before.decided.includes(txn.startTs)) return null;
+  const isGiven = step.n >= before.records;
+  const isCommitted = txn.committedAt !== null || txn.phase === 'committed';
+  const explanation = isCommitted
+    ? whyCommitted(txn, statement, isGiven)
+    : (whyFailed(world, txn, statement) ?? (isGiven ? whyWaiting(world, txn) : null));
+  if (explanation === null) return null;
+  const words = { txn: txn.name };
+  // Untranslated: these are expressions.
+  const it = `txn(${literal(txn.name)})`;
+  const answer = `${it}.committed ? 'commits' : ['failed', 'rolled-back'].includes(${it}.phase) ? 'fails' : ${it}.phase`;
+  const isAlone = isGiven && isWholeStep(facts, statement);
+  return {
+    question: isAlone
+      ? t('{txn} asks to commit. Does it commit?', words)
+      : t('Does {txn} commit?', words),
+    choices: [
+      { id: 'commits', text: t('It commits'), verdict: t('{txn} is committed.', words) },
+      { id: 'fails', text: t('It fails'), verdict: t('{txn} did not commit.', words) },
+      { id: 'waiting', text: t('It must wait'), verdict: t('{txn} must wait.', words) },
+    ],
+    answer,
+    interest: isCommitted ? INTEREST.afterFault : INTEREST.isolation,
+    explanation,
+    needsNoPremise: isAlone,
+    needsRequests: true,
+  };
+}
+
+function whyCommitted(txn: Transaction, { step }: Statement, isGiven: boolean): Explanation {
+  const { name, buffer, keys: rows, pessimistic, path, granted = [] } = txn;
+  const words = { txn: name, keys: keysOrCount(rows.map(({ key }) => key)) };
+  if (rows.length + buffer.length === 0)
+    return { reason: t('{txn} wrote nothing.', words), principle: PRINCIPLES.readOnly };
+  if (!isGiven && path !== '1pc' && !step.parts.some(({ type }) => type === 'met'))
+    return {
+      reason: t('{txn} had its locks on {keys}, and nobody had rolled it back.', words),
+      principle: path === 'async' ? PRINCIPLES.asyncCommit : PRINCIPLES.primary,
+    };
+  if (!pessimistic)
+    return {
+      reason: t('No other transaction has changed {keys} since {txn} began.', words),
+      principle: PRINCIPLES.noConflict,
+    };
+  return {
+    reason: buffer.every(([key]) => granted.includes(key))
+      ? t('{txn} had already locked {keys}, so its commit could meet no conflict.', words)
+      : t('{txn} wrote without locking first, and its commit does not check for that.', words),
+    principle: PRINCIPLES.pessimistic,
+  };
+}
+
+function whyFailed(world: World, txn: Transaction, statement: Statement): Explanation | null {
+  if (!['failed', 'rolled-back'].includes(txnState(txn))) return null;
+  const asked = operation(world, statement.step.op);
+  const reason = (asked && answerWords(world, asked)?.then) ?? null;
+  const conflict = conflictOf(world, statement.attempt);
+  if (conflict !== null && ['written', 'only-locked'].includes(conflictCause(world, conflict)))
+    return { reason, principle: PRINCIPLES.conflict };
+  const undoing = txn.met.find(({ status }) => status === 'rolled-back');
+  if (undoing === undefined) return { reason, principle: null };
+  return {
+    reason: t('{txn}’s lock on {key} had expired, so {client} rolled it back.', {
+      txn: txn.name,
+      key: shown(undoing.key),
+      client: undoing.client,
+    }),
+    principle: PRINCIPLES.expired,
+  };
+}
+
+function whyWaiting(world: World, { client }: Transaction): Explanation | null {
+  const standing = clientStanding(world, client);
+  if (standing.type !== 'blocked') return null;
+  return {
+    reason: t('{holder} holds the lock on {key}.', {
+      holder: txnName(world, standing.lockTs),
+      key: shown(standing.key),
+    }),
+    principle: PRINCIPLES.oneLock,
+  };
+}

@@ -1,0 +1,160 @@
+// “What does it read?”, for each kind of read in a transaction: a plain one, one that locks, and a scan.
+
+import { textOf, type Bytes } from '../../base/bytes.ts';
+import { paragraph, t } from '../../language/translate.ts';
+import { MODE_WORDS } from '../../projections/pictures/steps/step-words.ts';
+import type { Operation } from '../../projections/state/clients.ts';
+import { shown } from '../../projections/state/format.ts';
+import type { World } from '../../projections/state/world.ts';
+import type { Step } from '../../projections/topics/attempts/attempt.ts';
+import { isReading } from '../../projections/topics/attempts/steps.ts';
+import type { Unit } from '../../projections/topics/attempts/units.ts';
+import { readReason } from '../../projections/topics/clients/reading-words.ts';
+import { surpriseOf } from '../../projections/topics/clients/reading.ts';
+import { clientStanding } from '../../projections/topics/clients/standing.ts';
+import { operation } from '../../projections/topics/cluster/questions.ts';
+import { txnName } from '../../projections/topics/transactions/txn-words.ts';
+import { INTEREST, type Candidate, type Choice } from './candidate.ts';
+import { PRINCIPLES, readPrinciple, type Principle } from './principles.ts';
+import { plausibleValues } from './read-values.ts';
+import { literal, type StepFacts } from './step-facts.ts';
+import { isWholeStep, statementsIn, type Statement } from './statements.ts';
+
+/** How a read has ended, or that it has not. */
+interface ReadResult {
+  readonly asked: Operation;
+  readonly key: Bytes;
+  readonly reason: string | null;
+  readonly principle: Principle;
+  readonly isSurprising: boolean;
+}
+
+export const readQuestions = (facts: StepFacts): Candidate[] =>
+  statementsIn(facts)
+    .filter(({ step }) => isReading(step) && (step.endN ?? step.n) >= facts.before.records)
+    .flatMap((statement) => {
+      const result = resultOf(facts.world, statement);
+      return result === null ? [] : questionAbout(facts, statement, result);
+    });
+
+const READS: readonly string[] = ['txn-get', 'txn-scan', 'read', 'lock'];
+
+/** Null if the read neither has a value nor depends on a lock, as when its store is down. */
+function resultOf(world: World, { unit, step }: Statement): ReadResult | null {
+  const reads = step.ops
+    .flatMap((op) => operation(world, op) ?? [])
+    .filter(({ request }) => READS.includes(request.type));
+  const [first] = reads;
+  // A scan that locks its keys gets their values from the locks, but only the scan knows which keys it has missed.
+  const isMiss = first?.request.type === 'txn-scan' && first.reading?.keys[0]?.value === null;
+  const asked = isMiss ? first : reads.at(-1);
+  if (asked === undefined) return null;
+  const read = asked.reading?.keys[0];
+  if (read !== undefined)
+    return {
+      asked,
+      key: read.key,
+      reason: readReason(world, asked),
+      principle: readPrinciple(unit.mode, asked),
+      isSurprising: surpriseOf(read) > 0,
+    };
+  const circle = step.parts.find(({ type }) => type === 'deadlock');
+  if (circle !== undefined && step.failure !== null) {
+    const reason = t('{holder} has locked {key}, and waiting for it would be a deadlock.', {
+      holder: txnName(world, circle.lockTs),
+      key: shown(circle.key),
+    });
+    return { asked, key: circle.key, reason, principle: PRINCIPLES.deadlock, isSurprising: true };
+  }
+  const standing = clientStanding(world, unit.client);
+  if (step.endN !== null || standing.type !== 'blocked') return null;
+  return {
+    asked,
+    key: standing.key,
+    reason: t('{holder} holds the lock on {key}.', {
+      holder: txnName(world, standing.lockTs),
+      key: shown(standing.key),
+    }),
+    principle: step.isLocking ? PRINCIPLES.lockingRead : PRINCIPLES.blockedRead,
+    isSurprising: true,
+  };
+}
+
+function questionAbout(facts: StepFacts, statement: Statement, result: ReadResult): Candidate {
+  const { unit, step } = statement;
+  const { asked, key, reason, principle, isSurprising } = result;
+  const words = { txn: unit.name, key: shown(key) };
+  const hasWaited = step.n < facts.before.records;
+  const found = valueExpression(asked, key);
+  const values = plausibleValues(facts, statement, key, found);
+  const choices = values.map(({ value, flaw }, i): Choice => {
+    if (value === null)
+      return {
+        id: 'none',
+        text: t('It finds none'),
+        verdict: t('{client} found no value for {key}.', { client: unit.name, key: words.key }),
+      };
+    return {
+      id: `value-${i + 1}`,
+      text: t('It reads {value}', { value: shown(value) }),
+      verdict: t('{client} read {key} = {value}.', {
+        client: unit.name,
+        key: words.key,
+        value: shown(value),
+      }),
+      ...(flaw && { flaw }),
+    };
+  });
+  const waits = { id: 'waits', text: t('It must wait'), verdict: t('{txn} must wait.', words) };
+  const refused = {
+    id: 'refused',
+    text: t('It is refused'),
+    verdict: t('{txn} is refused.', words),
+  };
+  // Only a reader that holds a lock can close a circle.
+  const mayDeadlock = step.isLocking && !hasWaited && hasLockedBefore(statement);
+  const tests = values.flatMap(({ value }, i) =>
+    value === null ? [] : `${found} == ${literal(textOf(value))} ? 'value-${i + 1}'`,
+  );
+  return {
+    question: paragraph([
+      unit.n >= facts.before.records ? beginningWords(unit) : null,
+      hasWaited ? t('What does {txn} read for {key}?', words) : readWords(step, words),
+    ]),
+    choices: [...choices, waits, ...(mayDeadlock ? [refused] : [])],
+    // Untranslated: this is an expression.
+    answer: [
+      `!op(${asked.op}).ended ? 'waits'`,
+      `!op(${asked.op}).ok ? 'refused'`,
+      ...tests,
+      `${found} ?? 'none'`,
+    ].join(' : '),
+    interest: isSurprising ? INTEREST.isolation : INTEREST.change,
+    explanation: { reason, principle },
+    // The write that follows the read of a `+10` would give that read's value away.
+    needsNoPremise: !hasWaited && (step.expression !== undefined || isWholeStep(facts, statement)),
+    needsRequests: true,
+  };
+}
+
+const hasLockedBefore = ({ attempt, step }: Statement): boolean =>
+  attempt.steps.some(({ n, parts }) => n < step.n && parts.some(({ type }) => type === 'locked'));
+
+/** The table does not have the transaction yet, and the answer depends on its mode. */
+const beginningWords = ({ client, name, mode }: Unit): string =>
+  t('{client} starts {txn} now ({mode}).', { client, txn: name, mode: MODE_WORDS[mode]()[0] });
+
+function readWords({ does, isLocking }: Step, words: { txn: string; key: string }): string {
+  if (does === 'scan') return t('{txn} scans the keys. What does it read for {key}?', words);
+  return does === 'lock' || isLocking
+    ? t('{txn} asks to lock and read {key}. What does it read?', words)
+    : t('What does {txn} read for {key}?', words);
+}
+
+function valueExpression({ op, request }: Operation, key: Bytes): string {
+  const isOneKey = request.type === 'txn-get' || ('keys' in request && request.keys.length === 1);
+  // Untranslated: these are expressions.
+  return isOneKey
+    ? `op(${op}).value`
+    : `op(${op}).pairs.find(p => p[0] == ${literal(textOf(key))})[1]`;
+}

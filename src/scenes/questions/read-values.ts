@@ -1,0 +1,59 @@
+// The values that a class could expect a transaction to read, each with the reason why it would not get that one.
+
+import { bytesOf, type Bytes } from '../../base/bytes.ts';
+import { t } from '../../language/translate.ts';
+import { shown } from '../../projections/state/format.ts';
+import { accountOf } from '../../projections/topics/attempts/attempts.ts';
+import { wholeHistory } from '../../projections/topics/attempts/key-histories.ts';
+import { commitTsOf } from '../../projections/topics/attempts/units.ts';
+import type { Statement } from './statements.ts';
+import type { StepFacts } from './step-facts.ts';
+
+interface PlausibleValue {
+  /** Null means that the key is missing. */
+  readonly value: Bytes | null;
+  /** It says where the value comes from, for a student who chose it in error. */
+  readonly flaw?: string;
+}
+
+const VALUES_MAX = 3;
+
+/** `found` is the expression for what the read got. The list is sorted, so its order tells nothing. */
+export function plausibleValues(
+  { world, evaluate }: StepFacts,
+  { attempt, step }: Statement,
+  key: Bytes,
+  found: string,
+): PlausibleValue[] {
+  const { attempts, keys } = accountOf(world);
+  const endN = step.endN ?? Infinity;
+  const versions = wholeHistory(world, key, keys.get(key)).versions.filter(({ n }) => n < endN);
+  const uncommitted = attempts
+    .filter((each) => each === attempt || commitTsOf(world, each) === null)
+    .flatMap((writer) =>
+      writer.steps
+        .filter((each) => each.isBuffered && each.n < endN && each.keys.includes(key))
+        .map(({ value = null }): PlausibleValue => {
+          if (writer === attempt || value === null) return { value };
+          const words = { txn: writer.name, value: shown(value) };
+          return { value, flaw: t('{txn} wrote {value}, but had not committed it.', words) };
+        }),
+    );
+  const snapshot = versions.findLast(({ commitTs }) => commitTs <= (attempt.startTs ?? Infinity));
+  const got = evaluate(found);
+  const isAnswered = step.endN !== null && step.failure === null;
+  const likeliestFirst: PlausibleValue[] = [
+    ...(isAnswered ? [{ value: typeof got === 'string' ? bytesOf(got) : null }] : []),
+    ...versions.slice(-1),
+    ...uncommitted.slice(-1),
+    snapshot ?? { value: null },
+    ...uncommitted.toReversed(),
+    ...versions.toReversed(),
+  ];
+  const values = likeliestFirst
+    .filter(({ value }, i) => likeliestFirst.findIndex((each) => each.value === value) === i)
+    .slice(0, VALUES_MAX);
+  return (
+    values.length === 1 && values[0]?.value !== null ? [...values, { value: null }] : values
+  ).toSorted((a, b) => ((a.value ?? '') < (b.value ?? '') ? -1 : 1));
+}

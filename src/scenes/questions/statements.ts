@@ -1,0 +1,39 @@
+// The statements that a lesson's transactions have given, for the questions about reads and commits.
+
+import type { Attempt, Step } from '../../projections/topics/attempts/attempt.ts';
+import { unitsOf, type Unit } from '../../projections/topics/attempts/units.ts';
+import { operation } from '../../projections/topics/cluster/questions.ts';
+import { isLoadOp } from '../../tikv/client/load-runner.ts';
+import type { StepFacts } from './step-facts.ts';
+
+export interface Statement {
+  readonly unit: Unit;
+  readonly attempt: Attempt;
+  readonly step: Step;
+}
+
+/** A transfer, a load and an outside program choose their own steps, so a class cannot know of those. */
+export const statementsIn = ({ world }: StepFacts): Statement[] =>
+  unitsOf(world)
+    .filter(({ isSetup, name }) => !isSetup && name !== '')
+    .flatMap((unit) =>
+      unit.attempts
+        .filter(({ origin }) => origin === 'client')
+        .flatMap((attempt) => attempt.steps.map((step) => ({ unit, attempt, step }))),
+    )
+    .filter(
+      ({ step: { op } }) =>
+        !isLoadOp(op) && (operation(world, op)?.request.type ?? 'move') !== 'move',
+    );
+
+/** Whether the lesson's step gives nothing but this statement, so that a question about it needs no premise. */
+export function isWholeStep({ world, commands }: StepFacts, { unit, step }: Statement): boolean {
+  const own = step.ops.filter((op) => operation(world, op)?.request.type !== 'begin');
+  const isOwnClient = commands.every(
+    (each) => each.type === 'request' && each.client === unit.client,
+  );
+  const requests = commands.filter(
+    (each) => each.type === 'request' && each.request.type !== 'begin',
+  );
+  return isOwnClient && requests.length === own.length;
+}
