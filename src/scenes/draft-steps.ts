@@ -2,7 +2,6 @@
 // the text is left alone, so the author's comments and layout stay as they are.
 
 import { isMap, isScalar, isSeq, type ParsedNode, type YAMLMap } from 'yaml';
-import type { Suggestion } from './questions/suggest-questions.ts';
 import { SCENE_FIELDS } from './scene-fields.ts';
 import type { StepSource } from './scene-format.ts';
 import { writeFields } from './scene-layout.ts';
@@ -52,17 +51,6 @@ export function addToStep(
     .map(([name, value]) => addField(text, step, name, value))
     .toSorted((a, b) => a.from - b.from);
   return readSceneText(withEdits(text, edits)).ok ? edits : null;
-}
-
-/** Returns the edits that add a suggested question to the step at `index`, or null if the result could not be read. */
-export function addSuggestion(
-  text: string,
-  index: number,
-  { fields, previous = {} }: Pick<Suggestion, 'fields' | 'previous'>,
-): TextEdit[] | null {
-  const before = addToStep(text, index - 1, previous);
-  const own = addToStep(text, index, fields);
-  return before && own && [...before, ...own];
 }
 
 type Field = YAMLMap.Parsed['items'][number];

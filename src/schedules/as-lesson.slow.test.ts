@@ -6,6 +6,7 @@ import { savedLesson, tableOf } from '../testing/harness/drivers/saved-lesson.ts
 import { everyNth } from '../testing/harness/whole-matrix.ts';
 import { NEWEST_EDITION } from '../tikv/editions.ts';
 import { readSchedule } from './notation/read-schedule.ts';
+import { playCrash } from './runs/crashes.ts';
 import { SchedulePlayer } from './runs/schedule-player.ts';
 
 const TEXTS = [
@@ -37,3 +38,17 @@ test.each(CASES)('%s: %s', { timeout: 60_000 }, async (mode, text) => {
   expect(scene.picture).toBe('steps');
   expect(scene.script).toHaveLength(buttons.length + 1);
 });
+
+test.each(['client', 'leader'] as const)(
+  'a crash of the %s in a commit',
+  { timeout: 120_000 },
+  async (type) => {
+    const read = readSchedule('x=1 y=2 w1(x=5) w1(y=6) c1');
+    assert(read.ok);
+    const { player } = await playCrash(
+      { schedule: read.schedule, mode: 'optimistic', edition: NEWEST_EDITION },
+      { txn: 1, point: { type: 'commit', step: 'between-locks' }, victim: { type, key: 'x' } },
+    );
+    expect((await savedLesson(player.lab)).table).toBe(tableOf(player.lab));
+  },
+);

@@ -5,10 +5,11 @@ import { answerWords } from '../../projections/explanations/narrator/statements.
 import { nameIn, nodeName } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
 import { endedSentence } from '../../projections/topics/clients/outcome-words.ts';
-import { stepAround } from '../../projections/topics/clients/step-requests.ts';
+import { isBuffering, stepAround } from '../../projections/topics/clients/step-requests.ts';
 import { pdLeader } from '../../projections/topics/cluster/pd-group.ts';
 import { leaderOf, operation } from '../../projections/topics/cluster/questions.ts';
 import { mapRegions } from '../../projections/topics/cluster/region-map.ts';
+import { txnOf } from '../../projections/topics/transactions/transaction.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { Rehearsal } from './rehearsal.ts';
 
@@ -23,7 +24,10 @@ export function untoldOutcomes(rehearsal: Rehearsal, since: Micros): string[] {
     const isTold = claims.some((claim) => claim.type === 'op' && claim.op === op);
     // A step of a transaction has several requests, and one sentence.
     if (isTold || (stepAround(world, op)?.asked.op ?? op) !== op) return [];
-    const words = asked.txnTs === undefined ? null : answerWords(world, asked);
+    const txn = txnOf(world, asked.txnTs ?? -1);
+    // The narrator says of a write that only its client knows, which holds only until the commit.
+    const isOutdated = isBuffering(asked.request) && txn?.endedAt !== null;
+    const words = txn === null || isOutdated ? null : answerWords(world, asked);
     return words?.what ?? endedSentence(asked.client, { ...asked, outcome: asked.outcome });
   });
 }

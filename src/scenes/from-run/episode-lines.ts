@@ -46,12 +46,15 @@ export function setupLines(commands: readonly TimedCommand[], end: Micros): stri
 
 const MILLISECOND: Micros = 1000;
 
+const isReadAtTimestamp = (command: Command): boolean =>
+  command.type === 'request' && command.request.type === 'read' && command.request.at !== null;
+
 /**
  * A schedule's opening names Regions, leaders and timestamps, which hold only at its own moments. So a lesson repeats such an
  * opening to the millisecond, from time zero.
  */
 export const isTimedOpening = ({ unseen }: Episode): boolean =>
-  unseen.some(({ command }) => command.type === 'admin') &&
+  unseen.some(({ command }) => command.type === 'admin' || isReadAtTimestamp(command)) &&
   unseen.every(({ at, command }) => at % MILLISECOND === 0 && isVisitorsCommand(command));
 
 export function timedLines(commands: readonly TimedCommand[], end: Micros): string[] {

@@ -169,7 +169,10 @@ export class Reenactment {
       const outcomes = untoldOutcomes(rehearsal, toldAt);
       toldAt = lab.conductor.now;
       if (isOpening)
-        steps.push({ ...openingStep(rehearsal, outcomes, this.#isAboutSteps), ...wait });
+        steps.push({
+          ...openingStep(rehearsal, outcomes, this.#isAboutSteps, this.#episodes[1]),
+          ...wait,
+        });
       else if (steps.length > 0) steps.push({ ...laterStep(rehearsal, outcomes), ...wait });
       else {
         const setup = [...draft.pending, ...lines.setup];

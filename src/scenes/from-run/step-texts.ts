@@ -13,7 +13,7 @@ import { LONGEST_SAY } from '../scene-reader.ts';
 import { buttonOf } from './buttons.ts';
 import { isReload, type Episode } from './episodes.ts';
 import type { Rehearsal } from './rehearsal.ts';
-import { emptyTableWords, expiryWords, verdictSentences } from './table-words.ts';
+import { emptyTableWords, expiryWords, hasEndedWait, verdictSentences } from './table-words.ts';
 
 export const LONGEST_TITLE = 80;
 
@@ -65,22 +65,26 @@ export function actionStep(
     told.then === null || GENERAL.has(told.kind)
       ? story.find(({ kind }) => kind === 'action')
       : undefined;
-  return {
-    ...step,
-    ...textsOf(
-      { what: told.what, then: paragraph([deed?.text ?? null, told.then]) },
-      asides,
-      verdictSentences(rehearsal.lab.world, told),
-    ),
-  };
+  const { world } = rehearsal.lab;
+  const verdict = verdictSentences(world, told);
+  // What an ordinary commit means matters less than the verdict, but the end of a wait must be told.
+  const isRoutine =
+    told.kind === 'finished' && !hasEndedWait(world, world.deeds.list.at(-1)?.at ?? 0);
+  const reason = isRoutine && verdict.length > 0 ? null : told.then;
+  const words = { what: told.what, then: paragraph([deed?.text ?? null, reason]) };
+  return { ...step, ...textsOf(words, asides, verdict) };
 }
 
+/** `first` is the lesson's first action. */
 export function openingStep(
   rehearsal: Rehearsal,
   asides: readonly string[],
   isAboutSteps: boolean,
+  first: Episode | undefined,
 ): StepSource {
-  const words = isAboutSteps ? emptyTableWords(rehearsal.lab.world) : null;
+  const words = isAboutSteps
+    ? emptyTableWords(rehearsal.lab.world, first?.wish?.type === 'step')
+    : null;
   return words
     ? { id: 'start', ...textsOf(words, asides) }
     : restingStep('start', rehearsal, asides);

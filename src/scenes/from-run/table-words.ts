@@ -2,6 +2,8 @@
 
 import { t } from '../../language/translate.ts';
 import type { Told, Words } from '../../projections/explanations/narrator/told.ts';
+import { BALANCE } from '../../projections/explanations/actions/offer.ts';
+import { missingAccounts } from '../../projections/explanations/actions/step-offer.ts';
 import { stepsHeadline } from '../../projections/explanations/actions/steps-headline.ts';
 import { stepsTable } from '../../projections/pictures/steps/steps-table.ts';
 import { listed, shown } from '../../projections/state/format.ts';
@@ -11,18 +13,24 @@ import { verdictWords } from '../../projections/topics/attempts/verdict-words.ts
 import { verdictOf } from '../../projections/topics/attempts/verdict.ts';
 import { keysOrCount } from '../../projections/topics/clients/request-words.ts';
 import { heldLocks } from '../../projections/topics/transactions/transaction.ts';
+import type { Micros } from '../../tikv/ids.ts';
 
 /** The table shows no stores, so its first slide is about the keys. Null once a transaction has begun. */
-export function emptyTableWords(world: World): Words | null {
+export function emptyTableWords(world: World, startsByHand: boolean): Words | null {
   const { rows, stacks } = stepsTable(world, world.at);
   if (rows.some(({ type }) => type !== 'gap' && type !== 'incident')) return null;
   const values = stacks.flatMap(({ key, versions }) => {
     const value = versions.at(-1)?.value ?? null;
     return value === null ? [] : `${shown(key)} = ${shown(value)}`;
   });
+  const what = t('No transaction has begun yet.');
+  if (values.length > 0)
+    return { what, then: t('At the start, {values}.', { values: listed(values) }) };
+  const missing = startsByHand ? missingAccounts(world) : [];
+  const words = { keys: listed(missing), value: BALANCE };
   return {
-    what: t('No transaction has begun yet.'),
-    then: values.length === 0 ? null : t('At the start, {values}.', { values: listed(values) }),
+    what,
+    then: missing.length > 0 ? t('The first step gives {keys} {value} each.', words) : null,
   };
 }
 
@@ -32,6 +40,12 @@ export function verdictSentences(world: World, told: Told): string[] {
   if (verdict === null || stepsHeadline(world, told) === null) return [];
   return verdictWords(verdict).filter((sentence) => sentence !== '');
 }
+
+/** Whether a transaction that was waiting at `since` has stopped waiting. */
+export const hasEndedWait = ({ transactions }: World, since: Micros): boolean =>
+  transactions.list.some(({ waited }) =>
+    waited.some((wait) => wait.since <= since && wait.until > since),
+  );
 
 /** Null unless a lock has expired. The narrator would only repeat how that lock was left. */
 export function expiryWords(world: World): Words | null {

@@ -11,6 +11,7 @@ import { touchedKeysWords } from '../../projections/topics/clients/request-words
 import { operationOfDeed, stepAround } from '../../projections/topics/clients/step-requests.ts';
 import { txnOf } from '../../projections/topics/transactions/transaction.ts';
 import type { Micros } from '../../tikv/ids.ts';
+import { hasEndedWait } from '../from-run/table-words.ts';
 import { literalText } from '../literal-text.ts';
 import type { Step } from '../scene-format.ts';
 
@@ -28,13 +29,9 @@ export interface Remarks {
 
 /** Null if the narrator explains nothing, or tells the end of a wait that began before `since`, which the class must hear. */
 export function remarksAt(world: World, now: Micros, since: Micros): Remarks | null {
-  const { list } = world.transactions;
-  if (list.length === 0) return null;
+  if (world.transactions.list.length === 0) return null;
   const { what, then } = narrate(world, now);
-  const endsWait = list.some(({ waited }) =>
-    waited.some((wait) => wait.since <= since && wait.until > since),
-  );
-  if (!then || endsWait) return null;
+  if (!then || hasEndedWait(world, since)) return null;
   const open = unitsOf(world).flatMap(({ fate, name, isSetup }) =>
     fate === 'open' && name !== '' && !isSetup ? name : [],
   );

@@ -6,9 +6,10 @@ import { runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { savedLesson } from '../../testing/harness/drivers/saved-lesson.ts';
 import { firstVisit } from '../../testing/harness/drivers/visitor.ts';
 import { checkScene } from '../check-scene.ts';
-import { addSuggestion, withEdits } from '../draft-steps.ts';
+import { withEdits } from '../draft-steps.ts';
 import type { Scene } from '../scene-format.ts';
 import { readSceneText, writeSceneText } from '../scene-text.ts';
+import { addSuggestion } from './add-suggestion.ts';
 import { suggestQuestions, type Suggestion } from './suggest-questions.ts';
 
 const SLOW = { timeout: 120_000 };

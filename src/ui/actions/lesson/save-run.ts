@@ -9,6 +9,7 @@ import { paragraph, t } from '../../../language/translate.ts';
 import type { LessonProgress } from '../../../scenes/from-run/reenact.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
+import { actionsOf } from '../../../sim/actions.ts';
 import { isPhoneNow } from '../../components/use-size.ts';
 import { isCurrent, openHelp, useNavigation } from '../../navigation/navigate.ts';
 import { closeNotice, showNotice, updateNotice, type Notice } from '../../platform/notices.ts';
@@ -70,13 +71,16 @@ export function saveAsLesson(live: Live): Promise<void> {
   const { visit } = useNavigation.getState();
   const heads = { working: t('Making a lesson.'), refused: t('Loom could not make a lesson.') };
   return withProgress(heads, async (signal, report) => {
-    const until = cutOf(source);
+    const cut = cutOf(source);
+    const isWatched = useScene.getState().watched !== null;
     const { view: chosen, region } = useViewer.getState();
     // A watched run opens on the cluster by itself, so that is not a choice of the author's.
-    const isChosen = chosen !== null || useScene.getState().watched === null;
-    const view = isChosen ? viewNow(live) : undefined;
+    const view = chosen === null && isWatched ? undefined : viewNow(live);
     const read = readRecording(await session.exportRecording());
     if (!read.ok) return read;
+    // It also opens at its first action, where a lesson would have only one step.
+    const firstAt = actionsOf(read.recording.commands)[0]?.at ?? 0;
+    const until = isWatched && cut && cut.at <= firstAt ? null : cut;
     const made = await sceneOfRun(
       read.recording,
       { id: ID_STEM, until, view, region },

@@ -3,7 +3,8 @@
 import { isolateHistory } from '@codemirror/commands';
 import { EditorView } from '@codemirror/view';
 import { t } from '../../../language/translate.ts';
-import { addSuggestion, stepAt } from '../../../scenes/draft-steps.ts';
+import { stepAt } from '../../../scenes/draft-steps.ts';
+import { addSuggestion } from '../../../scenes/questions/add-suggestion.ts';
 import type { Suggestion } from '../../../scenes/questions/suggest-questions.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { openScene, playScene } from '../../actions/lesson/scene-player.ts';

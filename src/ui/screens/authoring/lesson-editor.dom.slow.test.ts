@@ -96,17 +96,3 @@ test('a run that is saved as a lesson opens in the editor, under a free id', asy
   expect(viewOf(page).state.doc.toString()).toMatch(/id: my-run-2\n.*put joe 7/s);
   expect(page.text()).not.toContain('Making a lesson');
 });
-
-test('a saved run keeps its picture, and a question rewords the step that would answer it', async () => {
-  const page = await openPage('?bench=race&seed=1&storage=memory');
-  await page.run('wait 3s', 'c2: try step write bob 120', 'try step read bob');
-  await page.click('Share');
-  await page.click(/^Save as a lesson/);
-  const text = (): string => viewOf(page).state.doc.toString();
-  expect(text()).toMatch(/picture: race.*action: c2 writes bob = 120.*only c2 knows/s);
-
-  await page.click('Add a question');
-  await page.click(/What does B read for bob\?.*will say: “A wrote bob = 120/);
-  expect(text()).not.toContain('only c2 knows');
-  expect(page.text(page.css('.lesson'))).toContain('It must wait');
-});
