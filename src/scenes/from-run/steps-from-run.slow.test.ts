@@ -131,7 +131,7 @@ test.each(['optimistic', 'pessimistic'])(
 test('requests that were typed at once are not told as uncommitted after their commit', async () => {
   const run = await firstVisit(5);
   await runAll(run, ['begin', 'put eve 1', 'commit', 'wait 1s']);
-  expect((await savedLesson(run)).slides.at(-1)).toMatch(/^A committed(?!.*only c1 knows)/);
+  expect((await savedLesson(run)).slides.at(-1)).toMatch(/is committed(?!.*only c1 knows)/);
 });
 
 test('a lesson keeps the picture that its author was looking at', async () => {
