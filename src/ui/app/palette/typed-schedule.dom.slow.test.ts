@@ -30,7 +30,7 @@ test('the palette opens a pasted table with its columns', async () => {
 });
 
 test('the course, the teachers’ page and a file lead to schedules', async () => {
-  const page = await openPage('?course=transactions&storage=memory');
+  const page = await openPage('?course=isolation&storage=memory');
   await clickIn(page, '.road-sheet', /^Textbook schedules/);
   expect(page.window.location.search).toContain('schedule=lost-update');
   await back(page);

@@ -50,23 +50,23 @@ const HEADS: Readonly<Record<DeeperKind, () => { icon: IconName; title: string; 
     }),
   };
 
-const COLUMNS: readonly (readonly DeeperKind[])[] = [
-  ['puzzle'],
-  ['lesson'],
-  ['experiment', 'rule'],
-  ['challenge', 'story'],
-];
+/** A sheet has room for three columns, and puzzles take the first for themselves. */
+const columnsOf = ({ deeper }: Chapter): DeeperKind[][] =>
+  deeper.puzzle === undefined
+    ? [['lesson'], ['experiment', 'rule'], ['challenge', 'story']]
+    : [['puzzle'], ['lesson', 'experiment', 'rule'], ['challenge', 'story']];
 
 export function DeeperSheet({ chapter, id }: { readonly chapter: Chapter; readonly id: string }) {
   const items = deeperIn(chapter);
   const itemsOf = (kind: DeeperKind): ItemPlace[] => items.filter((item) => item.kind === kind);
-  const filled = COLUMNS.map((kinds) => kinds.filter((kind) => itemsOf(kind).length > 0)).filter(
-    (kinds) => kinds.length > 0,
-  );
+  const filled = columnsOf(chapter)
+    .map((kinds) => kinds.filter((kind) => itemsOf(kind).length > 0))
+    .filter((kinds) => kinds.length > 0);
   return (
     <section
       id={id}
       className="road-sheet"
+      data-puzzles={chapter.deeper.puzzle !== undefined || undefined}
       aria-label={t('Go deeper: {chapter}', { chapter: chapter.title() })}
     >
       {filled.map((kinds) => (
@@ -83,7 +83,7 @@ export function DeeperSheet({ chapter, id }: { readonly chapter: Chapter; readon
                   onClick={() => navigate({ screen: 'experiment', source: newExperiment.id })}
                 />
               )}
-              {kind === 'experiment' && chapter.id === 'transactions' && <SchedulesRow />}
+              {kind === 'puzzle' && <SchedulesRow />}
             </Rows>
           ))}
         </div>
