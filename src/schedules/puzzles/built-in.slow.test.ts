@@ -2,6 +2,7 @@
 // With LOOM_MATRIX=all, it tests every allowed fix of every puzzle.
 
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { MODES } from '../../sim/mark.ts';
 import { isWholeMatrix } from '../../testing/harness/whole-matrix.ts';
@@ -93,7 +94,7 @@ const HARMS: Record<string, (player: SchedulePlayer) => boolean> = {
 test(
   'exactly the breaking orders do the story’s harm, and random clicks find them as rarely as the manual says',
   async () => {
-    const manual = readFileSync(new URL('../../manual/puzzles.md', import.meta.url), 'utf8');
+    const manual = readFileSync(join(import.meta.dirname, '../../manual/puzzles.md'), 'utf8');
     const chances: number[] = [];
     for (const puzzle of PUZZLES) {
       const sums = { all: 0, broken: 0 };

@@ -26,7 +26,7 @@ test('a teacher makes a puzzle that only a move fixes, saves it and plays it', a
   for (const key of '12121') await page.press(key);
   expect(headline(page)).toBe('You broke it.');
   await page.click('Now fix it');
-  await page.click('T2: move “Write bob = 2” later');
+  await page.click(/move “Write bob = 2” later/);
   expect(headline(page)).toBe('You fixed it.');
   await page.click('Undo');
   expect(headline(page)).toBe('Make every order safe.');

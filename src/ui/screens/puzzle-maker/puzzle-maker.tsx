@@ -89,10 +89,10 @@ function statusOf({ of, progress, found, error }: Search): [words: string, tone?
   return [
     progress === undefined
       ? t('Searching for an order that breaks it…')
-      : t(
-          'It can be broken. Searching for a fix: {tried, number} of {total, number} tried…',
-          progress,
-        ),
+      : t('It can be broken. Searching for a fix: {tried, number} of {total, number} tried…', {
+          tried: progress.tried,
+          total: progress.total,
+        }),
   ];
 }
 

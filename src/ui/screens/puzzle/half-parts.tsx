@@ -9,13 +9,14 @@ import { MODE_TITLES } from '../../../schedules/pictures/grid-words.ts';
 import type { RunAsk } from '../../../schedules/pictures/run-picture.ts';
 import { puzzleText } from '../../../schedules/puzzles/puzzle-words.ts';
 import type { Puzzle, PuzzleAnswer, PuzzleHalf } from '../../../schedules/puzzles/puzzle.ts';
+import type { PuzzleAttempt } from '../../../schedules/puzzles/stored-attempt.ts';
 import type { Mode } from '../../../sim/mark.ts';
 import { Button } from '../../components/button.tsx';
 import { Phrased } from '../../components/phrased.tsx';
 import { Ticked } from '../../components/ticked.tsx';
 import { useRoute } from '../../navigation/navigate.ts';
 import { watchSchedule } from '../schedule/leave-schedule.ts';
-import type { ChangeAttempt, PuzzleAttempt } from './use-attempt.ts';
+import type { ChangeAttempt } from './use-attempt.ts';
 
 export interface HalfProps {
   readonly puzzle: Puzzle;

@@ -74,6 +74,7 @@ function ProgramStep({ puzzle, fix, onChange, id, step, label, who, place }: Ste
   const { locks, moves } = puzzle.allowed;
   const name = nameOfTxn(step.txn);
   const isLocked = step.does === 'lock';
+  const takesLock = isLocked || (fix.mode === 'lock-reads' && isLockable(step));
   const mover = (way: -1 | 1): ReactNode => {
     const places = fix.programs[who] ?? [];
     const swapped = places.map((each, at) =>
@@ -101,7 +102,7 @@ function ProgramStep({ puzzle, fix, onChange, id, step, label, who, place }: Ste
     );
   };
   return (
-    <li data-locked={isLocked || undefined}>
+    <li data-locked={takesLock || undefined}>
       {locks && isLockable(step) && 'key' in step && (
         <Button
           look="bare small"

@@ -1,17 +1,12 @@
 // The page at a puzzle's address. It keeps the visitor's answer in this browser, and leads on to the next puzzle.
 
 import { useEffect, useState, type ReactNode } from 'react';
-import * as v from 'valibot';
 import { t } from '../../../language/translate.ts';
 import { placeOf, puzzleProgressId } from '../../../lessons/road.ts';
 import { PUZZLES } from '../../../schedules/puzzles/built-in.ts';
 import { puzzleTitle } from '../../../schedules/puzzles/puzzle-words.ts';
-import {
-  NO_ANSWER,
-  PuzzleAnswerSchema,
-  type Puzzle,
-  type PuzzleAnswer,
-} from '../../../schedules/puzzles/puzzle.ts';
+import type { Puzzle, PuzzleAnswer } from '../../../schedules/puzzles/puzzle.ts';
+import { puzzleStorageName, storedAnswer } from '../../../schedules/puzzles/stored-attempt.ts';
 import { listOf, wayTo, type Way } from '../../actions/lesson/item-list.ts';
 import {
   copyPuzzleLink,
@@ -29,7 +24,6 @@ import { recall, remember } from '../../platform/memory.ts';
 import { notePuzzle, useProgress } from '../../state/library/progress.ts';
 import { LearnBar } from '../bars/learn-bar.tsx';
 import { PuzzleScreen } from './puzzle-screen.tsx';
-import { storageNameOf } from './use-attempt.ts';
 
 const toCourse = (): Way => ({ words: t('Course'), go: openList });
 
@@ -69,10 +63,8 @@ function wayAfter(place: number): Way {
 }
 
 function OpenPuzzle({ puzzle }: { readonly puzzle: Puzzle }): ReactNode {
-  const key = `puzzle-answer.${storageNameOf(puzzle)}`;
-  const [answer, setAnswer] = useState(() =>
-    v.parse(v.fallback(PuzzleAnswerSchema, NO_ANSWER), recall('localStorage', key)),
-  );
+  const key = `puzzle-answer.${puzzleStorageName(puzzle)}`;
+  const [answer, setAnswer] = useState(() => storedAnswer(recall('localStorage', key)));
   const place = PUZZLES.indexOf(puzzle);
   const onRoad = place < 0 ? null : placeOf(puzzle.id, 'puzzle');
   const keep = (newer: PuzzleAnswer): void => {

@@ -1,14 +1,15 @@
 // A puzzle on the schedule's screen: first you break it, and then you fix it. (puzzles.md)
 
-import { useState, type ReactNode } from 'react';
+import { useEffect, useRef, useState, type ReactNode } from 'react';
 import { puzzleTitle } from '../../../schedules/puzzles/puzzle-words.ts';
 import type { Puzzle, PuzzleAnswer } from '../../../schedules/puzzles/puzzle.ts';
+import { puzzleStorageName } from '../../../schedules/puzzles/stored-attempt.ts';
 import type { Way } from '../../actions/lesson/item-list.ts';
 import { LearnBar } from '../bars/learn-bar.tsx';
 import { useStoppedCluster } from '../schedule/use-stopped-cluster.ts';
 import { BreakHalf } from './break-half.tsx';
 import { FixHalf } from './fix-half.tsx';
-import { storageNameOf, useAttempt } from './use-attempt.ts';
+import { useAttempt } from './use-attempt.ts';
 
 interface Props {
   readonly puzzle: Puzzle;
@@ -32,7 +33,7 @@ export function PuzzleScreen({ back, group, children, ...props }: Props): ReactN
       <LearnBar back={back} group={group} title={puzzleTitle(props.puzzle)}>
         {children}
       </LearnBar>
-      <Halves key={storageNameOf(props.puzzle)} {...props} />
+      <Halves key={puzzleStorageName(props.puzzle)} {...props} />
     </div>
   );
 }
@@ -41,6 +42,13 @@ function Halves({ onward, ...props }: Omit<Props, 'back'>): ReactNode {
   // A host may read its puzzle again for each render, which must not start the runs again.
   const [puzzle] = useState(props.puzzle);
   const [attempt, change] = useAttempt(puzzle, props.answer);
+  const shown = useRef(attempt.half);
+  // The button that led to the other half is gone, so the keyboard goes on from that half's own.
+  useEffect(() => {
+    if (shown.current !== attempt.half)
+      document.querySelector<HTMLElement>('.puzzle-halves [aria-pressed=true]')?.focus();
+    shown.current = attempt.half;
+  }, [attempt.half]);
   const half = { ...props, puzzle, attempt, change };
   return attempt.half === 'break' ? <BreakHalf {...half} /> : <FixHalf {...half} onward={onward} />;
 }

@@ -18,10 +18,11 @@ test('a puzzle is broken and fixed, keeps its place, and is marked on the road',
   expect(headline(page)).toBe('You broke it.');
 
   await page.click('Now fix it');
-  await page.click('T1: lock as it reads seat7');
+  expect(page.document.activeElement).toBe(page.find('2. Fix it'));
+  await page.click(/^T1. lock as it reads seat7/);
   expect(headline(page)).toBe('This order beats your fix.');
   expect(page.text('Goals')).toMatch(/No order is wrong not met \d+ orders.*Nobody fails met/);
-  await page.click('T2: lock as it reads seat7');
+  await page.click(/^T2. lock as it reads seat7/);
   expect(headline(page)).toBe('You fixed it.');
 
   await page.click('Next puzzle');

@@ -1,0 +1,53 @@
+// How far a student has come with a puzzle, as a browser stores it. What no longer fits the puzzle is left out.
+
+import * as v from 'valibot';
+import { digestOf } from '../../base/hash.ts';
+import { printSchedule } from '../notation/print-schedule.ts';
+import { isAllowed, unchangedFix } from './fixes.ts';
+import {
+  goalsOf,
+  NO_ANSWER,
+  printHazard,
+  PuzzleAnswerSchema,
+  PuzzleFixSchema,
+  type Puzzle,
+  type PuzzleAnswer,
+} from './puzzle.ts';
+
+const AttemptSchema = v.object({
+  half: v.picklist(['break', 'fix']),
+  /** The turns that have been given in the first half. */
+  given: v.pipe(v.string(), v.regex(/^[0-3]{0,50}$/)),
+  fix: PuzzleFixSchema,
+  /** How many hints of each half are open. */
+  hints: v.object({ break: v.number(), fix: v.number() }),
+});
+
+export type PuzzleAttempt = Readonly<v.InferOutput<typeof AttemptSchema>>;
+
+/** A reworded puzzle keeps its name, and one with other steps, goals or changes gets a new one. */
+export function puzzleStorageName(puzzle: Puzzle): string {
+  const { id, schedule, mode, breaksWith, allowed } = puzzle;
+  const goals = [breaksWith, ...goalsOf(puzzle)].map(printHazard);
+  return `${id}-${digestOf([printSchedule(schedule), mode, goals, allowed]).slice(0, 8)}`;
+}
+
+export const storedAnswer = (data: unknown): PuzzleAnswer =>
+  v.parse(v.fallback(PuzzleAnswerSchema, NO_ANSWER), data);
+
+/** Without a stored attempt, the student goes on from the halves that are solved. */
+export function resumeAttempt(
+  puzzle: Puzzle,
+  { order, fix }: PuzzleAnswer,
+  data: unknown,
+): PuzzleAttempt {
+  const stored = v.safeParse(AttemptSchema, data);
+  const fits = stored.success && isAllowed(puzzle, stored.output.fix);
+  if (fits && (order !== null || stored.output.half === 'break')) return stored.output;
+  return {
+    half: order === null ? 'break' : 'fix',
+    given: '',
+    fix: fix !== null && isAllowed(puzzle, fix) ? fix : unchangedFix(puzzle),
+    hints: { break: 0, fix: 0 },
+  };
+}
