@@ -133,7 +133,8 @@ test('Page Down alone runs transactions-90 from its class file to its summary', 
   const { places, text } = await pressUntil(page, 'PageDown', 'end');
   const isLesson = (place: string): boolean => place.startsWith('lesson-');
   expect(places.filter(isLesson)).toEqual(lessonPlaces(plan));
-  expect(places.filter((place) => !isLesson(place)).join(' ')).toBe(
+  const own = places.filter((place) => !isLesson(place) && !place.startsWith('review-'));
+  expect(own.join(' ')).toBe(
     'welcome intro primer practice-1 discuss-practice-1 break ' +
       'practice-2 discuss-practice-2 practice-3 discuss-practice-3 review end',
   );

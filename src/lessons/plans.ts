@@ -136,8 +136,8 @@ const TRANSACTIONS: Meeting = {
     },
     {
       kind: 'practice',
-      tasks: { 'puzzle:quiet-audit': 5, 'puzzle:on-call': 6 },
-      talk: discuss(3, QUESTIONS.isolation),
+      tasks: { 'puzzle:quiet-audit': 5, 'puzzle:on-call': 5 },
+      talk: discuss(4, QUESTIONS.isolation),
     },
     REVIEW,
   ],

@@ -75,6 +75,6 @@ export const PrimerSlide = ({ title }: { readonly title: string }): ReactNode =>
         )}
       />
     </p>
-    <p>{t('Here, ann and bob have different leaders, so no single write can change both.')}</p>
+    <p>{t('Here, ann and bob are in different Regions, so no single write can change both.')}</p>
   </Illustrated>
 );

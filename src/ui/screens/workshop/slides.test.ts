@@ -2,11 +2,11 @@
 
 import { expect, test } from 'vitest';
 import { assignmentFragment } from '../../../grading/assignment-link.ts';
-import { mainText } from '../../../language/authored.ts';
 import { LIBRARY } from '../../../lessons/library.ts';
 import { summaryOf } from '../../../lessons/plan-summary.ts';
 import { meetingNamed, MEETINGS } from '../../../lessons/plans.ts';
 import { assignmentOf, plannedRevisions, scheduleOf } from '../../../lessons/schedule.ts';
+import type { Step } from '../../../scenes/scene-format.ts';
 import { print } from '../../navigation/address.ts';
 import { routeNow } from '../../navigation/navigate.ts';
 import { invitationTo, joinPlan } from './invitation.ts';
@@ -45,16 +45,18 @@ test.each(MEETINGS)('each revision of $id begins with TiKV, and ends with a summ
   }
 });
 
-test('a summary gives away no homework', () => {
+test('a summary has the stops and the closings of its meeting, but gives away no homework', () => {
   const week = meetingNamed('six-weeks-6')!;
-  const summary = summaryOf(scheduleOf(week, plannedRevisions(week.id)[1]));
-  const principlesIn = (id: string) =>
-    LIBRARY.revisions(id)
-      .at(-1)!
-      .script.flatMap(({ ask }) => (ask?.rule ? [mainText(ask.rule)] : []));
-  expect(summary.flatMap(({ points }) => points)).toEqual(
-    ['txn-two-keys', 'versions-seek'].flatMap(principlesIn),
-  );
+  const pointsIn = (revision: number): string[] =>
+    summaryOf(scheduleOf(week, plannedRevisions(week.id)[revision - 1])).flatMap(
+      ({ points }) => points,
+    );
+  const scriptOf = (id: string): readonly Step[] => LIBRARY.revisions(id).at(-1)!.script;
+  // This stop is homework in revision 2, and presented in revision 3.
+  const principle = scriptOf('txn-same-key').find(({ ask }) => ask !== null)?.ask?.rule;
+  expect(pointsIn(2)).not.toContain(principle);
+  expect(pointsIn(3)).toContain(principle);
+  expect(pointsIn(3).at(-1)).toBe(scriptOf('isolation-closing').at(-1)?.title);
 });
 
 test('a slide that is gone leads to the start of the plan, or of its review', () => {
