@@ -1,5 +1,6 @@
 // The words on a lesson's button for a client's request, or for a step of a transaction: who does what, with which value.
 
+import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
 import type { StepWish } from '../../projections/explanations/actions/offer.ts';
 import { shown } from '../../projections/state/format.ts';
@@ -26,11 +27,12 @@ export function stepButtonLabel(
 }
 
 /** The label of a write such as `+10` that reads its key first. The sum would tell the class what that read returns. */
-export function changeButtonLabel(client: NodeId, key: string, by: number): string {
-  const words = { client, key: shown(key), amount: `${Math.abs(by)}` };
+export function changeButtonLabel(client: NodeId, name: Bytes, by: number): string {
+  const key = shown(name);
+  const amount = `${Math.abs(by)}`;
   return by < 0
-    ? t('{client} subtracts {amount} from {key}', words)
-    : t('{client} adds {amount} to {key}', words);
+    ? t('{client} subtracts {amount} from {key}', { client, amount, key })
+    : t('{client} adds {amount} to {key}', { client, amount, key });
 }
 
 export function requestLabel(client: NodeId, request: ClientRequest): string {

@@ -27,10 +27,12 @@ export function emptyTableWords(world: World, startsByHand: boolean): Words | nu
   if (values.length > 0)
     return { what, then: t('At the start, {values}.', { values: listed(values) }) };
   const missing = startsByHand ? missingAccounts(world) : [];
-  const words = { keys: listed(missing), value: BALANCE };
   return {
     what,
-    then: missing.length > 0 ? t('The first step gives {keys} {value} each.', words) : null,
+    then:
+      missing.length > 0
+        ? t('The first step gives {keys} {value} each.', { keys: listed(missing), value: BALANCE })
+        : null,
   };
 }
 

@@ -35,21 +35,18 @@ function questionAbout(facts: StepFacts, statement: Statement): Candidate | null
     ? whyCommitted(txn, statement, isGiven)
     : (whyFailed(world, txn, statement) ?? (isGiven ? whyWaiting(world, txn) : null));
   if (explanation === null) return null;
-  const words = { txn: txn.name };
-  // Untranslated: these are expressions.
-  const it = `txn(${literal(txn.name)})`;
-  const answer = `${it}.committed ? 'commits' : ['failed', 'rolled-back'].includes(${it}.phase) ? 'fails' : ${it}.phase`;
+  const { name } = txn;
   const isAlone = isGiven && isWholeStep(facts, statement);
   return {
     question: isAlone
-      ? t('{txn} asks to commit. Does it commit?', words)
-      : t('Does {txn} commit?', words),
+      ? t('{txn} asks to commit. Does it commit?', { txn: name })
+      : t('Does {txn} commit?', { txn: name }),
     choices: [
-      { id: 'commits', text: t('It commits'), verdict: t('{txn} is committed.', words) },
-      { id: 'fails', text: t('It fails'), verdict: t('{txn} did not commit.', words) },
-      { id: 'waiting', text: t('It must wait'), verdict: t('{txn} must wait.', words) },
+      { id: 'commits', text: t('It commits'), verdict: t('{txn} is committed.', { txn: name }) },
+      { id: 'fails', text: t('It fails'), verdict: t('{txn} did not commit.', { txn: name }) },
+      { id: 'waiting', text: t('It must wait'), verdict: t('{txn} must wait.', { txn: name }) },
     ],
-    answer,
+    answer: answerAbout(name),
     interest: isCommitted ? INTEREST.afterFault : INTEREST.isolation,
     explanation,
     needsNoPremise: isAlone,
@@ -57,25 +54,39 @@ function questionAbout(facts: StepFacts, statement: Statement): Candidate | null
   };
 }
 
+function answerAbout(name: string): string {
+  const txn = `txn(${literal(name)})`;
+  // Untranslated: this is an expression.
+  return `${txn}.committed ? 'commits' : ['failed', 'rolled-back'].includes(${txn}.phase) ? 'fails' : ${txn}.phase`;
+}
+
 function whyCommitted(txn: Transaction, { step }: Statement, isGiven: boolean): Explanation {
   const { name, buffer, keys: rows, pessimistic, path, granted = [] } = txn;
-  const words = { txn: name, keys: keysOrCount(rows.map(({ key }) => key)) };
+  const keys = keysOrCount(rows.map(({ key }) => key));
   if (rows.length + buffer.length === 0)
-    return { reason: t('{txn} wrote nothing.', words), principle: PRINCIPLES.readOnly };
+    return { reason: t('{txn} wrote nothing.', { txn: name }), principle: PRINCIPLES.readOnly };
   if (!isGiven && path !== '1pc' && !step.parts.some(({ type }) => type === 'met'))
     return {
-      reason: t('{txn} had its locks on {keys}, and nobody had rolled it back.', words),
+      reason: t('{txn} had its locks on {keys}, and nobody had rolled it back.', {
+        txn: name,
+        keys,
+      }),
       principle: path === 'async' ? PRINCIPLES.asyncCommit : PRINCIPLES.primary,
     };
   if (!pessimistic)
     return {
-      reason: t('No other transaction has changed {keys} since {txn} began.', words),
+      reason: t('No other transaction has changed {keys} since {txn} began.', { keys, txn: name }),
       principle: PRINCIPLES.noConflict,
     };
   return {
     reason: buffer.every(([key]) => granted.includes(key))
-      ? t('{txn} had already locked {keys}, so its commit could meet no conflict.', words)
-      : t('{txn} wrote without locking first, and its commit does not check for that.', words),
+      ? t('{txn} had already locked {keys}, so its commit could meet no conflict.', {
+          txn: name,
+          keys,
+        })
+      : t('{txn} wrote without locking first, and its commit does not check for that.', {
+          txn: name,
+        }),
     principle: PRINCIPLES.pessimistic,
   };
 }

@@ -83,7 +83,8 @@ function resultOf(world: World, { unit, step }: Statement): ReadResult | null {
 function questionAbout(facts: StepFacts, statement: Statement, result: ReadResult): Candidate {
   const { unit, step } = statement;
   const { asked, key, reason, principle, isSurprising } = result;
-  const words = { txn: unit.name, key: shown(key) };
+  const txn = unit.name;
+  const name = shown(key);
   const hasWaited = step.n < facts.before.records;
   const found = valueExpression(asked, key);
   const values = plausibleValues(facts, statement, key, found);
@@ -92,24 +93,24 @@ function questionAbout(facts: StepFacts, statement: Statement, result: ReadResul
       return {
         id: 'none',
         text: t('It finds none'),
-        verdict: t('{client} found no value for {key}.', { client: unit.name, key: words.key }),
+        verdict: t('{client} found no value for {key}.', { client: txn, key: name }),
       };
     return {
       id: `value-${i + 1}`,
       text: t('It reads {value}', { value: shown(value) }),
       verdict: t('{client} read {key} = {value}.', {
-        client: unit.name,
-        key: words.key,
+        client: txn,
+        key: name,
         value: shown(value),
       }),
       ...(flaw && { flaw }),
     };
   });
-  const waits = { id: 'waits', text: t('It must wait'), verdict: t('{txn} must wait.', words) };
+  const waits = { id: 'waits', text: t('It must wait'), verdict: t('{txn} must wait.', { txn }) };
   const refused = {
     id: 'refused',
     text: t('It is refused'),
-    verdict: t('{txn} is refused.', words),
+    verdict: t('{txn} is refused.', { txn }),
   };
   // Only a reader that holds a lock can close a circle.
   const mayDeadlock = step.isLocking && !hasWaited && hasLockedBefore(statement);
@@ -119,7 +120,9 @@ function questionAbout(facts: StepFacts, statement: Statement, result: ReadResul
   return {
     question: paragraph([
       unit.n >= facts.before.records ? beginningWords(unit) : null,
-      hasWaited ? t('What does {txn} read for {key}?', words) : readWords(step, words),
+      hasWaited
+        ? t('What does {txn} read for {key}?', { txn, key: name })
+        : readWords(step, txn, name),
     ]),
     choices: [...choices, waits, ...(mayDeadlock ? [refused] : [])],
     // Untranslated: this is an expression.
@@ -144,11 +147,11 @@ const hasLockedBefore = ({ attempt, step }: Statement): boolean =>
 const beginningWords = ({ client, name, mode }: Unit): string =>
   t('{client} starts {txn} now ({mode}).', { client, txn: name, mode: MODE_WORDS[mode]()[0] });
 
-function readWords({ does, isLocking }: Step, words: { txn: string; key: string }): string {
-  if (does === 'scan') return t('{txn} scans the keys. What does it read for {key}?', words);
+function readWords({ does, isLocking }: Step, txn: string, key: string): string {
+  if (does === 'scan') return t('{txn} scans the keys. What does it read for {key}?', { txn, key });
   return does === 'lock' || isLocking
-    ? t('{txn} asks to lock and read {key}. What does it read?', words)
-    : t('What does {txn} read for {key}?', words);
+    ? t('{txn} asks to lock and read {key}. What does it read?', { txn, key })
+    : t('What does {txn} read for {key}?', { txn, key });
 }
 
 function valueExpression({ op, request }: Operation, key: Bytes): string {

@@ -35,8 +35,13 @@ export function plausibleValues(
         .filter((each) => each.isBuffered && each.n < endN && each.keys.includes(key))
         .map(({ value = null }): PlausibleValue => {
           if (writer === attempt || value === null) return { value };
-          const words = { txn: writer.name, value: shown(value) };
-          return { value, flaw: t('{txn} wrote {value}, but had not committed it.', words) };
+          return {
+            value,
+            flaw: t('{txn} wrote {value}, but had not committed it.', {
+              txn: writer.name,
+              value: shown(value),
+            }),
+          };
         }),
     );
   const snapshot = versions.findLast(({ commitTs }) => commitTs <= (attempt.startTs ?? Infinity));

@@ -53,10 +53,11 @@ function plainWrite(world: World, headline: string): string | null {
   const writer = txnOf(world, asked.txnTs ?? -1);
   if (writer === null || (writer.pessimistic && !asked.isUnlocked)) return null;
   const { request } = stepAround(world, asked.op) ?? asked;
-  const words = { txn: writer.name, key: touchedKeysWords(request) };
+  const txn = writer.name;
+  const key = touchedKeysWords(request);
   return 'value' in request
-    ? t('{txn} wrote {key} = {value}.', { ...words, value: shown(request.value) })
-    : t('{txn} deleted {key}.', words);
+    ? t('{txn} wrote {key} = {value}.', { txn, key, value: shown(request.value) })
+    : t('{txn} deleted {key}.', { txn, key });
 }
 
 /** The fields that change if one wording takes the other's place. */
