@@ -96,7 +96,8 @@ export function scheduleTable(
     ...ask,
     keys: keysOf(schedule),
     keysShown: KEYS_MAX,
-    voiceAt: () => ({ ...OWN_VOICE, actor: 'experiment' }),
+    // You choose who dies, and the rest of a crash follows by itself.
+    voiceAt: (_, { type }) => (type === 'kill' ? OWN_VOICE : { ...OWN_VOICE, actor: 'experiment' }),
     extraRows,
   });
   const firstRows = results.map((result, index) =>
@@ -111,7 +112,12 @@ export function scheduleTable(
   );
   return {
     ...table,
-    clients: txnsOf(schedule).map((txn) => clientOfTxn(schedule, txn)),
+    clients: [
+      ...new Set([
+        ...txnsOf(schedule).map((txn) => clientOfTxn(schedule, txn)),
+        ...table.rows.flatMap(({ client }) => client ?? []),
+      ]),
+    ],
     rows: table.rows.map((row, place) => {
       // All transactions have the same mode, so their starts need not name it.
       if (row.type === 'start') return { ...row, note: undefined };

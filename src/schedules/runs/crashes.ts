@@ -16,7 +16,14 @@ import { operation } from '../../projections/topics/cluster/questions.ts';
 import { leaderOfKey, versionsOfKey } from '../../projections/topics/transactions/key-home.ts';
 import type { CommitStep } from '../../tikv/client/commit-step.ts';
 import type { Micros, NodeId } from '../../tikv/ids.ts';
-import { isChange, isEnding, keysOf, nameOfTxn, type Schedule } from '../notation/schedule.ts';
+import {
+  isChange,
+  isEnding,
+  keysOf,
+  nameOfTxn,
+  txnsOf,
+  type Schedule,
+} from '../notation/schedule.ts';
 import { brokenChecks } from './outcome.ts';
 import { clientOfTxn, type RunPlan } from './prepared-cluster.ts';
 import { SchedulePlayer } from './schedule-player.ts';
@@ -153,7 +160,7 @@ export async function playCrash(
     if (await playUpTo(player, ending)) await player.playNext();
   }
   const answer = answerOf(player, ending);
-  const read = await readEveryKey(player, client);
+  const read = await readEveryKey(player, txnsOf(plan.schedule).length === 1 ? 'c2' : client);
   const versions = accountOf(world).keys;
   const writes = writesOf(player, txn);
   // Once the reader knows that a transaction has committed, it takes the values from its other locks and leaves them there.
@@ -181,7 +188,7 @@ function answerOf({ lab, results }: SchedulePlayer, ending: number): CrashResult
   return status === 'failed' || results[ending]?.skipped ? 'failed' : 'unknown';
 }
 
-/** The transaction's own client is free by now, and after a restart it remembers nothing. */
+/** If the other clients have transactions, the crashed one's own client reads. It is free by now, and remembers nothing. */
 async function readEveryKey(player: SchedulePlayer, client: NodeId): Promise<Pair[]> {
   const reader = { client, name: READER, mode: 'optimistic' } as const;
   const read: Pair[] = [];

@@ -63,7 +63,8 @@ let newest: { readonly key: string; readonly copy: Promise<() => Promise<JudgedC
 export async function clusterFor(plan: RunPlan): Promise<JudgedCluster> {
   const { schedule, edition, without } = plan;
   const start = startValues(schedule);
-  const clients = txnsOf(schedule).length;
+  // After a crash, a lone transaction's keys are read by the second client.
+  const clients = Math.max(2, txnsOf(schedule).length);
   const key = JSON.stringify([start, clients, edition, without]);
   if (newest?.key !== key) newest = { key, copy: prepare(start, clients, plan) };
   return (await newest.copy)();

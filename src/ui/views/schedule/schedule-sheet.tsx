@@ -119,7 +119,12 @@ export function ScheduleSheet(props: Props): ReactNode {
   const box = size &&
     scale !== null && { width: size.width / scale, height: size.height / scale, scale: `${scale}` };
   return (
-    <div ref={ref} className="schedule-sheet" data-dragging={drag.dragged !== null || undefined}>
+    <div
+      ref={ref}
+      className="schedule-sheet"
+      data-turns={takesTurns || undefined}
+      data-dragging={drag.dragged !== null || undefined}
+    >
       <div
         ref={scroller}
         className="steps-view"
@@ -174,14 +179,21 @@ function useParts(props: Props, drag: ReturnType<typeof useStepDrag>): TablePart
         />
       );
     },
-    // The second column of a lone transaction is only there to add steps to.
-    clientHead: (client, style) =>
-      (adder || txnsOf(schedule).includes(txnAt(client))) && (
+    clientHead: (client, style) => {
+      // The second column of a lone transaction is for adding steps, or for the reader after a crash.
+      const isUsed = adder !== undefined || txnsOf(schedule).includes(txnAt(client));
+      const name = isUsed
+        ? nameOfTxn(txnAt(client))
+        : table.rows.find((row) => row.client === client)?.txn;
+      return (
         <div key={client} className="step-head" style={style}>
-          <b className="step-name">{nameOfTxn(txnAt(client))}</b>
-          <span className="ellipsis">{namesNodes ? client : roles?.[txnAt(client) - 1]}</span>
+          <b className="step-name">{name}</b>
+          <span className="ellipsis">
+            {name && (namesNodes ? client : roles?.[txnAt(client) - 1])}
+          </span>
         </div>
-      ),
+      );
+    },
     keyHead: ({ key, leader }, style) => (
       <div key={key} className="step-head step-key-head" style={style}>
         {adder ? (

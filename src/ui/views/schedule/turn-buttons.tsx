@@ -72,7 +72,7 @@ function TurnButton({ turns: { programs, give }, who, style }: Props): ReactNode
     <div className="turn-foot" style={style}>
       {/* It is never `disabled`, because it would lose the focus. */}
       <Button
-        look={isReady ? 'primary' : 'plain'}
+        look={isReady ? 'primary' : ''}
         aria-disabled={!isReady}
         data-turn={who}
         onClick={() => isReady && give(who)}
