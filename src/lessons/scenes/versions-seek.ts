@@ -129,12 +129,12 @@ export const versionsSeek = defineScene({
       id: 'seek',
       picture: 'versions',
       ask: {
-        question: 'Which value does a read of ann at {{$asked}} get?',
+        question: 'Which value does a read of ann at timestamp {{$asked}} get?',
         options: [
           {
             id: '40',
             text: '40',
-            note: 'It came just after',
+            note: 'It is the first one after',
             why: '40 was committed at {{$newer}}, so this read must not see it. Newer versions sort first, and the [Seek](mark:seek) jumps past them to [70](mark:found).',
           },
           {
@@ -156,7 +156,7 @@ export const versionsSeek = defineScene({
       expect: ['$asked == 10'],
       highlight: ['mark:seek', 'mark:found', 'mark:bars'],
       title: '70. One Seek finds it.',
-      say: 'The read [seeks ann @{{$asked}}](mark:seek): it jumps to where that row would be, and takes [the next one](mark:found). Drag “Read at” along the [timestamps](mark:bars). The two balances always add up to 200.',
+      say: 'The read [seeks ann @{{$asked}}](mark:seek): it jumps to where that row would be, and takes [the next one](mark:found). Drag “Read at” along the [timestamps](mark:bars). Any two balances on its line add up to 200.',
     },
   ],
 });
