@@ -20,7 +20,7 @@ const opening = defineScene({
       id: 'lost',
       schedule: { text: 'lost-update', mode: 'none', show: 'run' },
       title: 'One withdrawal is lost.',
-      say: 'Both read 100, so the second write erased the first. The bank paid out 50, but ann has more than 50 left. And nothing even crashed.',
+      say: 'Both read 100, so the second write ignored the first. The bank paid out 50, but ann has more than 50 left. And nothing even crashed.',
     },
   ],
 });
@@ -46,15 +46,9 @@ const closing = defineScene({
     },
     {
       id: 'doctors',
-      schedule: { text: 'write-skew', mode: 'optimistic', show: 'run' },
+      schedule: { text: 'write-skew', mode: 'optimistic', show: 'orders', compare: ['lock-reads'] },
       title: 'A snapshot does not prevent everything.',
-      say: 'Two doctors are on call (1). Each goes home (0) only if the other stays. Each transaction’s snapshot says that the other stays. They write different keys, so both commit. Nobody is on call. This is write skew.',
-    },
-    {
-      id: 'lock-reads',
-      schedule: { text: 'write-skew', mode: 'lock-reads', show: 'orders', compare: ['optimistic'] },
-      title: 'Lock the reads that must stay true.',
-      say: 'TiKV checks only the keys that a transaction writes or locks. If each doctor locks what they read, no order goes wrong, but one may have to wait or start over.',
+      say: 'Two doctors are on call (1). Each goes home (0) if their transaction’s snapshot says that the other stays. They write different keys, so both commit, and nobody is left. This is write skew. Locking the reads prevents it.',
     },
   ],
 });

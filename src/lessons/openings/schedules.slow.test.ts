@@ -76,7 +76,7 @@ test('both doctors go home, unless they lock what they read', async () => {
   const { player, verdict } = await playToEnd(planOf('isolation-closing', 'doctors'));
   expect(verdict).toMatchObject({ anomaly: { kind: 'write-skew' } });
   expect(endValues(player).map(([, value]) => value)).toEqual(['0', '0']);
-  expect(await countsOf(planOf('isolation-closing', 'lock-reads'))).toEqual({
+  expect(await countsOf({ ...player.plan, mode: 'lock-reads' })).toEqual({
     wrong: 0,
     failed: 12,
     waited: 6,

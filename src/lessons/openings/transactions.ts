@@ -67,7 +67,7 @@ const closing = defineScene({
       id: 'choose',
       schedule: { text: TRANSFER, mode: 'optimistic', show: 'crash' },
       title: 'You choose who dies, and when.',
-      say: 'The transaction T1 moves 30 from ann to bob. Pick a square to kill a node during its commit. The node restarts, and a reader, R, checks both accounts. Can you leave half a transfer?',
+      say: 'The transaction T1 moves 30 from ann to bob. Pick a square to kill a node during its commit. Afterward a reader, R, checks both accounts. Can you leave half a transfer?',
     },
     {
       id: 'every-crash',

@@ -32,7 +32,7 @@ export const txnClientDies = defineScene({
       bind: { $first: newestStamp('ann') },
       highlight: ['key:ann', 'key:bob'],
       title: 'c1 prepares a transfer, A.',
-      say: 'Time runs down this table. [ann](key:ann) and [bob](key:bob) have had 100 since @{{$first}}. That is a timestamp: a number from PD that only grows. A’s new values are still inside c1.',
+      say: 'Time runs down this table. [ann](key:ann) and [bob](key:bob) have had 100 since @{{$first}}. That is a timestamp: a number from PD that only grows. A is optimistic: c1 buffers its writes, and locks nothing until it commits.',
     },
     {
       id: 'locks',
@@ -41,7 +41,7 @@ export const txnClientDies = defineScene({
       expect: ["txn('A').held == 'before-primary-commit' && txn('A').primary == 'ann'"],
       highlight: ['lock:ann', 'lock:bob'],
       title: 'The commit begins with locks.',
-      say: 'TiKV calls this phase the prewrite. [ann](lock:ann) is the primary, and is not committed yet. Each lock lasts about three seconds.',
+      say: 'TiKV calls this phase the prewrite. [ann](lock:ann) is the primary, and is not committed yet. Each lock expires after a few seconds.',
     },
     {
       id: 'dies',
@@ -83,7 +83,7 @@ export const txnClientDies = defineScene({
       within: '10s',
       expect: [UNCHANGED],
       title: 'It is undone. The reader frees the locks.',
-      say: 'c2 meets the lock on bob, and asks the primary, ann. Her lock has expired without a commit. So c2 rolls A back, and reads 100.',
+      say: 'bob’s lock sends c2 to the primary, ann. Her lock has expired, so c2 rolls it back. Now A can never commit. c2 reads 100, and rolls bob back too.',
     },
     {
       id: 'slow',

@@ -31,7 +31,7 @@ export const txnSameKey = defineScene({
       bind: { $start: "position(txn('B').startTs)" },
       expect: ["client('c1').last.value == '100' && client('c2').last.value == '100'"],
       title: 'Both read 100.',
-      say: 'Each transaction reads its snapshot. Neither locks anything before its commit. Such transactions are called optimistic, and are TiKV’s default.',
+      say: 'Each transaction reads its snapshot. Both are optimistic, which is TiKV’s default, so neither locks anything before its commit.',
     },
     {
       id: 'first',

@@ -79,7 +79,7 @@ export const versionsSeek = defineScene({
       expect: ["client('c2').last.value == '40'"],
       highlight: ['key:bob'],
       title: 'A commit keeps the old value.',
-      say: 'It adds a version, so [bob](key:bob) has both 160 and 190. The audit started at timestamp {{$start}}, and a third transfer committed at {{$commit}}.',
+      say: 'It adds a version, so [bob](key:bob) has both 160 and 190. The audit, now an ordinary transaction, started at timestamp {{$start}}. A third transfer committed at {{$commit}}.',
     },
     {
       id: 'snapshot',

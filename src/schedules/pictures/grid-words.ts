@@ -106,7 +106,7 @@ export function halvesWords({
 
 export function crashWords(
   { txn, point, victim }: Crash,
-  { left, answer, killed, read }: CrashResult,
+  { left, answer, killed, read, stillLocked }: CrashResult,
 ): Words {
   const name = nameOfTxn(txn);
   const values = read.map(([key, value]) =>
@@ -128,7 +128,13 @@ export function crashWords(
         '{answer, select, committed {The client heard that it committed} failed {The client heard that it failed} other {The client never learned the outcome}}.',
         { answer },
       ),
-      t('After the restart, the reader R got {values}.', { values: listed(values) }),
+      t('Afterward, the reader R got {values}.', { values: listed(values) }),
+      stillLocked.length === 0
+        ? null
+        : t(
+            'It knew the outcome by then, so it left the lock on {keys} for the next writer to remove.',
+            { keys: listed(stillLocked.map(shown)) },
+          ),
     ]),
   };
 }

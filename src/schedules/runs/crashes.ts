@@ -56,6 +56,8 @@ export interface CrashResult {
   readonly killed: NodeId;
   /** What the reader got for each key. */
   readonly read: readonly Pair[];
+  /** The reader passed the transaction's locks on these keys without removing them. */
+  readonly stillLocked: readonly Bytes[];
   readonly broken: readonly string[];
 }
 
@@ -172,7 +174,13 @@ export async function playCrash(
   ).length;
   const wanted = point.type === 'gap' ? point.writes : writes.length;
   const left = applied === 0 ? 'nothing' : applied < wanted ? 'half' : 'all';
-  return { player, result: { left, answer, killed, read, broken: brokenChecks(player) } };
+  const stillLocked = writes.flatMap(([{ startTs }, key]) =>
+    versionsOfKey(world, key)?.lock?.startTs === startTs ? key : [],
+  );
+  return {
+    player,
+    result: { left, answer, killed, read, stillLocked, broken: brokenChecks(player) },
+  };
 }
 
 /** A reader would pass a living lock of an undecided transaction. Once it has expired, the reader rolls it back. */
@@ -192,12 +200,13 @@ function answerOf({ lab, results }: SchedulePlayer, ending: number): CrashResult
 async function readEveryKey(player: SchedulePlayer, client: NodeId): Promise<Pair[]> {
   const reader = { client, name: READER, mode: 'optimistic' } as const;
   const read: Pair[] = [];
-  for (const key of keysOf(player.plan.schedule)) {
+  // The primary is usually the first key, so going backward shows how another key's lock leads to it.
+  for (const key of keysOf(player.plan.schedule).toReversed()) {
     const ops: number[] = [];
     await player.run(reader, { does: 'read', key }, { ops });
     const { outcome } = must(operation(player.lab.world, ops.at(-1) ?? -1), 'a read');
     assert(outcome?.status === 'ok' && outcome.result.type === 'get', 'a healed cluster answers');
-    read.push([key, outcome.result.value]);
+    read.unshift([key, outcome.result.value]);
   }
   return read;
 }

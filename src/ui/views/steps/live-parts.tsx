@@ -33,7 +33,13 @@ export function useLiveParts(table: StepsTable, tools: LiveTools, adders: ReactN
       <LiveRow key={keyOfRow(look.row)} {...look} {...tools} isNewest={look.row === newest} />
     ),
     clientHead: (client, style) => (
-      <ClientHead key={client} client={client} canAct={canAct} style={style} />
+      <ClientHead
+        key={client}
+        client={client}
+        canAct={canAct}
+        style={style}
+        isEmpty={!canAct && table.rows.every((row) => row.client !== client)}
+      />
     ),
     keyHead: (stack, style) => (
       <KeyHead key={stack.key} stack={stack} canAct={canAct} style={style} />

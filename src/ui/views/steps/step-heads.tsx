@@ -30,10 +30,16 @@ export function ClientHead({
   client,
   canAct,
   style,
-}: HeadProps & { readonly client: NodeId }): ReactNode {
+  isEmpty = false,
+}: HeadProps & {
+  readonly client: NodeId;
+  /** The table shows none of its steps, so the heading names no transaction either. */
+  readonly isEmpty?: boolean;
+}): ReactNode {
   const live = useLive();
   const column = useColumn(client);
-  const { name, mode, state, isRunning, help } = column;
+  const { mode, state, isRunning, help } = column;
+  const name = isEmpty ? null : column.name;
   const type = isRunning ? 'kill' : state === 'down' && help !== null ? 'restart' : null;
   return (
     <div className="step-head" style={style} data-client={client}>
