@@ -132,7 +132,7 @@ export function crashWords(
       stillLocked.length === 0
         ? null
         : t(
-            'It knew the outcome by then, so it left the lock on {keys} for the next writer to remove.',
+            'R already knew the outcome at {keys}, so it left that lock for a later client to remove.',
             { keys: listed(stillLocked.map(shown)) },
           ),
     ]),
