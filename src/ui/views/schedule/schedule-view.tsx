@@ -15,8 +15,9 @@ import { planFrom } from '../../../schedules/schedule-link.ts';
 import { MODES } from '../../../sim/mark.ts';
 import { exampleOf } from '../../actions/schedule-address.ts';
 import { Button } from '../../components/button.tsx';
+import type { IconName } from '../../components/icon.tsx';
 import { Ticked } from '../../components/ticked.tsx';
-import { typeScale } from '../../components/use-size.ts';
+import { typeScale, useScreenKind } from '../../components/use-size.ts';
 import type { ViewProps } from '../../drawing/view-props.ts';
 import { noteWrongOrder, useFoundOrder } from '../../state/lesson/found-orders.ts';
 import { isQuestionOpen, stepShown, useScene } from '../../state/lesson/scene-store.ts';
@@ -34,7 +35,7 @@ export function ScheduleView({ width, height, scale }: ViewProps): ReactNode {
   const zoom = scale / typeScale();
   const size = { width: width * typeScale(), height: height * typeScale(), scale: `${zoom}` };
   return (
-    <div className="schedule-view" style={size}>
+    <div className="schedule-view" style={size} data-show={asked?.show}>
       {asked === undefined || edition === null ? (
         <Caption what={t('Only a lesson’s step with a schedule has this picture.')} />
       ) : (
@@ -74,25 +75,34 @@ function TurnsPicture({ asked, plan }: PictureProps): ReactNode {
     if (outcome === 'wrong' && order !== null) noteWrongOrder(asked.text, order);
   }, [asked.text, outcome, order]);
   const isHarmless = outcome !== null && outcome !== 'wrong';
+  const { phone } = useScreenKind();
+  const button = (
+    icon: IconName,
+    words: string,
+    onClick: () => void,
+    isNext = false,
+  ): ReactNode => (
+    <Button
+      look={isNext ? 'primary small' : 'small'}
+      icon={icon}
+      hint={phone ? words : undefined}
+      disabled={given === ''}
+      onClick={onClick}
+    >
+      {phone ? undefined : words}
+    </Button>
+  );
   return (
     <>
       <Sheet plan={plan} schedule={schedule} table={shown?.answer?.table} turns={choice} />
       <Caption
         {...wordsOf(shown)}
+        {...(phone && !shown?.error && { then: null })}
         {...(isHarmless && { then: t('Nothing went wrong in this order. Try another.') })}
         isWrong={outcome === 'wrong'}
       >
-        <Button look="small" icon="undo" disabled={given === ''} onClick={undo}>
-          {t('Undo')}
-        </Button>
-        <Button
-          look={isHarmless ? 'primary small' : 'small'}
-          icon="restart"
-          disabled={given === ''}
-          onClick={restart}
-        >
-          {t('Start again')}
-        </Button>
+        {button('undo', t('Undo'), undo)}
+        {button('restart', t('Start again'), restart, isHarmless)}
       </Caption>
     </>
   );
