@@ -10,7 +10,12 @@ import { serialForm } from '../../../schedules/notation/orders.ts';
 import { printSchedule } from '../../../schedules/notation/print-schedule.ts';
 import { MODE_TITLES } from '../../../schedules/pictures/grid-words.ts';
 import { checkPuzzle, type PuzzleCheck } from '../../../schedules/puzzles/judge-puzzle.ts';
-import { fixWords, goalWords, hazardWords } from '../../../schedules/puzzles/puzzle-words.ts';
+import {
+  fixWords,
+  goalWords,
+  hazardWords,
+  puzzleTitle,
+} from '../../../schedules/puzzles/puzzle-words.ts';
 import { printHazard, type Puzzle } from '../../../schedules/puzzles/puzzle.ts';
 import {
   HARM_MAX,
@@ -27,6 +32,7 @@ import { Ticked } from '../../components/ticked.tsx';
 import { Window } from '../../components/window.tsx';
 import { navigate } from '../../navigation/navigate.ts';
 import { offersTeaching } from '../../navigation/page-meta.ts';
+import { showNotice } from '../../platform/notices.ts';
 import { keepPuzzle } from '../../state/library/own-puzzles.ts';
 import { errorText } from '../../views/schedule/use-newest.ts';
 import { hazardsIn, readDraft, type PuzzleRules, type PuzzleTexts } from './maker-draft.ts';
@@ -94,6 +100,15 @@ function statusOf({ of, progress, found, error }: Search): [words: string, tone?
           total: progress.total,
         }),
   ];
+}
+
+/** The assignment that is open there may be handed out already, so the teacher decides which one gets the puzzle. */
+function openAssignments(puzzle: Puzzle): void {
+  navigate({ screen: 'teachers', page: 'assignments' });
+  const title = puzzleTitle(puzzle);
+  showNotice({
+    text: t('Choose an assignment, and check “{title}” among your own tasks.', { title }),
+  });
 }
 
 const toggled = <Item,>(items: readonly Item[], item: Item): Item[] =>
@@ -194,10 +209,7 @@ export function PuzzleMaker({ plan, example, onClose }: Props): ReactNode {
         </p>
       </form>
       <div className="dialog-actions">
-        {offersTeaching() &&
-          action(t('Add to an assignment'), () =>
-            navigate({ screen: 'teachers', page: 'assignments' }),
-          )}
+        {offersTeaching() && action(t('Add to an assignment'), openAssignments)}
         {action(t('Save as a file'), savePuzzle)}
         {action(t('Copy a link'), copyPuzzleLink)}
         {action(t('Play it'), openPuzzle, 'primary')}

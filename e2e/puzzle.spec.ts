@@ -1,0 +1,45 @@
+// A puzzle in a real browser: both halves by keyboard, their layout, and the dialog that makes one.
+
+import { openLoom } from './support/live-page.ts';
+import { axeFindings } from './support/screen-page.ts';
+import { settled } from './support/settled.ts';
+import { faultsAtEverySize } from './support/sweep.ts';
+import { expect, test } from './support/test.ts';
+
+test.use({ viewport: { width: 1366, height: 660 } });
+
+test('a puzzle is solved by keyboard, fits every size, and passes axe', async ({ page }) => {
+  test.slow();
+  const press = async (...keys: string[]): Promise<void> => {
+    for (const key of keys) {
+      await page.keyboard.press(key);
+      await settled(page);
+    }
+  };
+  const headline = page.getByRole('heading', { level: 1 });
+  await openLoom(page, '?storage=memory&puzzle=double-booking');
+  await page.getByRole('button', { name: 'T1: Scan a…m' }).waitFor();
+  await press('1', '2', '1');
+  expect(await axeFindings(page)).toEqual([]);
+  await press('1', '1', '2', '2', '2');
+  await page.getByRole('button', { name: 'Now fix it' }).press('Enter');
+  await page.getByRole('button', { name: 'Read committed', exact: true }).press('Enter');
+  for (const program of await page.getByRole('group', { name: /’s program$/ }).all()) {
+    await program.getByRole('button', { name: /lock as it reads room/ }).press('Enter');
+    const earlier = program.getByRole('button', { name: /move “Lock and read room” earlier/ });
+    await earlier.press('Enter');
+    await expect(earlier).toBeFocused();
+  }
+  await settled(page);
+  await expect(headline).toHaveText('You fixed it.');
+  expect(await axeFindings(page)).toEqual([]);
+  expect(await faultsAtEverySize(page, { hasCluster: false })).toEqual([]);
+});
+
+test('the dialog that makes a puzzle passes axe', async ({ page }) => {
+  await openLoom(page, '?storage=memory&schedule=lost-update&mode=none');
+  await page.getByRole('button', { name: 'Make a puzzle' }).click();
+  await settled(page);
+  await expect(page.getByRole('dialog')).toContainText('It can be broken and fixed.');
+  expect(await axeFindings(page)).toEqual([]);
+});
