@@ -48,7 +48,7 @@ export const toggleLock = (fix: PuzzleFix, id: string): PuzzleFix => ({
 });
 
 /** The first name that a step computes from and that none of the earlier steps has read. */
-export function unreadName(
+function unreadName(
   { schedule }: Puzzle,
   earlier: readonly ScheduleStep[],
   step: ScheduleStep,

@@ -61,13 +61,13 @@ export async function breaksPuzzle(
   return results.some((result) => happensIn(result, puzzle.breaksWith));
 }
 
-export interface BadOrder {
+interface BadOrder {
   readonly order: string;
   readonly hazard: Hazard;
 }
 
 /** Why a fix does not count. */
-export type FixFlaw =
+type FixFlaw =
   | { readonly type: 'not-allowed' | 'other-work' }
   | ({ readonly type: 'order' } & BadOrder);
 

@@ -18,7 +18,7 @@ export type Hazard =
   | { readonly kind: 'wrong' | 'deadlock'; readonly txn?: undefined }
   | { readonly kind: 'failure' | 'wait'; readonly txn?: number };
 
-export interface AllowedChanges {
+interface AllowedChanges {
   /** The modes to choose from. The puzzle's own is always among them. */
   readonly modes: readonly Mode[];
   /** A read can become a locking read, and the reverse. */

@@ -9,7 +9,7 @@ import { noRoomWords } from '../../platform/memory.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { storedCollection, type Entry } from '../../platform/stored-collection.ts';
 
-export interface OwnPuzzle {
+interface OwnPuzzle {
   readonly puzzle: Puzzle;
   readonly text: string;
 }
