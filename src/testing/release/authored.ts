@@ -116,6 +116,9 @@ script:
     picture: inside
     highlight: [store:s3, mark:memory]
     say: S3 has lost its memory, and S1 still leads.
+  - id: orders
+    schedule: { text: lost-update, mode: optimistic, show: orders, compare: [none] }
+    say: No order loses a withdrawal.
 `;
 
 export const CHALLENGE_LESSON = `format: loom/1
