@@ -82,8 +82,9 @@ export const txnClientDies = defineScene({
       until: HAS_READ,
       within: '10s',
       expect: [UNCHANGED],
+      highlight: ['mark:newest'],
       title: 'It is undone. The reader frees the locks.',
-      say: 'bob’s lock sends c2 to the primary, ann. Her lock has expired, so c2 rolls it back. Now A can never commit. c2 reads 100, and rolls bob back too.',
+      say: 'bob’s lock sends c2 to the primary, ann. Her lock has expired, so c2 rolls it back. Now A can never commit. c2 reads 100, and [rolls bob back too](mark:newest).',
     },
     {
       id: 'slow',
@@ -106,8 +107,9 @@ export const txnClientDies = defineScene({
       within: '10s',
       expect: [UNCHANGED, "client('c1').up"],
       show: ['newest'],
+      highlight: ['client:c2'],
       title: 'A slow client looks like a dead one.',
-      say: 'So c2 rolls C back too, and c1 knows nothing about it.',
+      say: 'So [c2](client:c2) rolls C back too, and c1 knows nothing about it.',
     },
     {
       id: 'late',

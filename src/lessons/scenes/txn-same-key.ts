@@ -30,8 +30,9 @@ export const txnSameKey = defineScene({
       until: SETTLED,
       bind: { $start: "position(txn('B').startTs)" },
       expect: ["client('c1').last.value == '100' && client('c2').last.value == '100'"],
+      highlight: ['key:ann'],
       title: 'Both read 100.',
-      say: 'Each transaction reads its snapshot. Both are optimistic, which is TiKV’s default, so neither locks anything before its commit.',
+      say: 'Each transaction reads its snapshot. Both are optimistic, which is TiKV’s default, so neither locks [ann](key:ann) before its commit.',
     },
     {
       id: 'first',

@@ -27,8 +27,9 @@ export const versionsSeek = defineScene({
       action: { label: 'Move 30 to bob' },
       do: ['begin as transfer', 'put ann 70', 'put bob 130', 'commit'],
       until: SETTLED,
+      highlight: ['mark:newest'],
       title: 'A transfer comes in between.',
-      say: 'It commits 70 for ann and 130 for bob. That is still 200.',
+      say: 'It [commits](mark:newest) 70 for ann and 130 for bob. That is still 200.',
     },
     {
       id: 'miscount',
@@ -36,8 +37,9 @@ export const versionsSeek = defineScene({
       do: ['c2: get bob', 'c2: commit'],
       until: SETTLED,
       expect: ["ops('c2').at(-2).value == '130'"],
+      highlight: ['key:bob'],
       title: 'The audit counts 230.',
-      say: 'It read ann before the transfer and bob after it, so it counted 30 twice. Would locks help?',
+      say: 'It read ann before the transfer and [bob](key:bob) after it, so it counted 30 twice. Would locks help?',
     },
     {
       id: 'waits',
@@ -60,8 +62,9 @@ export const versionsSeek = defineScene({
       do: ['lock bob', 'put bob 160', 'commit', 'c2: lock bob', 'c2: commit'],
       until: SETTLED,
       expect: ["key('ann').value == '40' && key('bob').value == '160'"],
+      highlight: ['mark:newest'],
       title: 'The audit counts 200, but it waited.',
-      say: 'And while an audit holds its locks, every transfer must wait. An audit of a whole bank would stop the bank.',
+      say: 'And until an audit [ends](mark:newest), its own locks hold up every transfer. An audit of a whole bank would stop the bank.',
     },
     {
       id: 'again',
@@ -110,7 +113,7 @@ export const versionsSeek = defineScene({
       until: SETTLED,
       highlight: ['mark:newest'],
       title: '160. It counts 200, and nobody waits.',
-      say: 'A transaction reads its snapshot: the versions from before its start. This is snapshot isolation. Keeping several versions is called MVCC, multi-version concurrency control.',
+      say: '[The audit](mark:newest) reads its transaction’s snapshot: the versions from before its start. This is snapshot isolation. Keeping several versions is called MVCC, multi-version concurrency control.',
     },
     {
       id: 'rows',
