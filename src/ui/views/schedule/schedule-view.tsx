@@ -28,14 +28,25 @@ import type { Answered } from './use-newest.ts';
 import { useScheduleRun } from './use-schedule-run.ts';
 import { useTurns } from './use-turns.ts';
 
-export function ScheduleView({ width, height, scale }: ViewProps): ReactNode {
+/** Twenty orders need this width to be squares and not a bar. */
+const WIDTH_MIN = 740;
+/** In a narrower picture, a crash's square takes two lines. */
+const WIDE = 900;
+
+export function ScheduleView({ width, height, scale, phone }: ViewProps): ReactNode {
   const asked = useScene((state) => (stepShown(state) ?? state.scene?.script[0])?.schedule);
   const edition = useScene(({ scene }) => scene && editionOf(scene));
+  const fit = phone ? 1 : Math.min(1, width / WIDTH_MIN);
   // The table and the squares follow the page's type by themselves.
-  const zoom = scale / typeScale();
-  const size = { width: width * typeScale(), height: height * typeScale(), scale: `${zoom}` };
+  const unit = typeScale() / fit;
+  const size = { width: width * unit, height: height * unit, scale: `${scale / unit}` };
   return (
-    <div className="schedule-view" style={size} data-show={asked?.show}>
+    <div
+      className="schedule-view"
+      style={size}
+      data-show={asked?.show}
+      data-narrow={width < WIDE || undefined}
+    >
       {asked === undefined || edition === null ? (
         <Caption what={t('Only a lesson’s step with a schedule has this picture.')} />
       ) : (
@@ -96,8 +107,9 @@ function TurnsPicture({ asked, plan }: PictureProps): ReactNode {
     <>
       <Sheet plan={plan} schedule={schedule} table={shown?.answer?.table} turns={choice} />
       <Caption
-        {...wordsOf(shown)}
-        {...(phone && !shown?.error && { then: null })}
+        what={wordsOf(shown).what}
+        // The caption keeps its height, so that the buttons above it stay under the pointer.
+        then={shown?.error ?? null}
         {...(isHarmless && { then: t('Nothing went wrong in this order. Try another.') })}
         isWrong={outcome === 'wrong'}
       >
