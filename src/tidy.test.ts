@@ -19,8 +19,9 @@ const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
     below: ['projections', 'language', 'sim', 'tikv', 'base'],
     packages: ['fflate', 'valibot', 'papaparse'],
   },
+  schedules: { below: ['lab', 'projections', 'language', 'sim', 'tikv', 'base'], packages: [] },
   scenes: {
-    below: ['lab', 'projections', 'language', 'sim', 'tikv', 'base'],
+    below: ['schedules', 'lab', 'projections', 'language', 'sim', 'tikv', 'base'],
     packages: ['yaml', 'valibot'],
   },
   storm: { below: ['lab', 'projections', 'language', 'sim', 'tikv', 'base'], packages: [] },
@@ -28,8 +29,8 @@ const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
     below: ['storm', 'scenes', 'lab', 'projections', 'language', 'sim', 'tikv', 'base'],
     packages: ['yaml', 'valibot'],
   },
-  schedules: {
-    below: ['scenes', 'lab', 'projections', 'language', 'sim', 'tikv', 'base'],
+  puzzles: {
+    below: ['scenes', 'schedules', 'lab', 'projections', 'language', 'sim', 'tikv', 'base'],
     packages: ['yaml', 'valibot'],
   },
   experiments: {
@@ -39,6 +40,7 @@ const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
   grading: {
     below: [
       'experiments',
+      'puzzles',
       'schedules',
       'exercises',
       'scenes',
@@ -55,6 +57,7 @@ const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
     below: [
       'grading',
       'experiments',
+      'puzzles',
       'schedules',
       'exercises',
       'scenes',
@@ -68,7 +71,6 @@ const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
     below: [
       'grading',
       'experiments',
-      'schedules',
       'exercises',
       'storm',
       'scenes',
@@ -87,6 +89,7 @@ const FLOORS: Record<string, { below: string[]; packages: string[] }> = {
       'lessons',
       'grading',
       'experiments',
+      'puzzles',
       'schedules',
       'exercises',
       'scenes',

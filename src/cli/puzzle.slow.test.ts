@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { puzzleFragment } from '../schedules/puzzles/puzzle-link.ts';
+import { puzzleFragment } from '../puzzles/puzzle-link.ts';
 import { OWN_PUZZLE, puzzleWith } from '../testing/fixtures/own-puzzle.ts';
 import { outputOf } from '../testing/harness/drivers/command-output.ts';
 import { checkAny } from './course.ts';

@@ -9,10 +9,10 @@ import { suggestion } from '../projections/state/format.ts';
 import { inOrder, listOrders } from '../schedules/notation/orders.ts';
 import { printSchedule, printStep } from '../schedules/notation/print-schedule.ts';
 import { nameOfTxn, programsOf, txnsOf } from '../schedules/notation/schedule.ts';
-import { puzzleNamed, PUZZLES } from '../schedules/puzzles/built-in.ts';
-import { planOfPuzzle } from '../schedules/puzzles/fixes.ts';
-import { breaksPuzzle, checkPuzzle, findFlaw } from '../schedules/puzzles/judge-puzzle.ts';
-import { PUZZLE_MARK, readPuzzleLink } from '../schedules/puzzles/puzzle-link.ts';
+import { puzzleNamed, PUZZLES } from '../puzzles/built-in.ts';
+import { planOfPuzzle } from '../puzzles/fixes.ts';
+import { breaksPuzzle, checkPuzzle, findFlaw } from '../puzzles/judge-puzzle.ts';
+import { PUZZLE_MARK, readPuzzleLink } from '../puzzles/puzzle-link.ts';
 import {
   fixWords,
   goalWords,
@@ -21,10 +21,10 @@ import {
   otherWorkWords,
   puzzleText,
   puzzleTitle,
-} from '../schedules/puzzles/puzzle-words.ts';
-import { goalsOf, type Puzzle, type PuzzleFix } from '../schedules/puzzles/puzzle.ts';
-import { isPuzzleText, readPuzzleText } from '../schedules/puzzles/read-puzzle.ts';
-import { printOrder, readFix, readOrder } from '../schedules/puzzles/typed-answer.ts';
+} from '../puzzles/puzzle-words.ts';
+import { goalsOf, type Puzzle, type PuzzleFix } from '../puzzles/puzzle.ts';
+import { isPuzzleText, readPuzzleText } from '../puzzles/read-puzzle.ts';
+import { printOrder, readFix, readOrder } from '../puzzles/typed-answer.ts';
 import type { RunPlan } from '../schedules/runs/prepared-cluster.ts';
 import { MODES } from '../sim/mark.ts';
 import { ExitError, parseOptions } from './exit-error.ts';

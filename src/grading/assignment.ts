@@ -23,8 +23,8 @@ import { readScene } from '../scenes/scene-reader.ts';
 import { readSceneText } from '../scenes/scene-text.ts';
 import { inLanguages } from '../scenes/field-schemas.ts';
 import { sceneTitle } from '../scenes/scene-words.ts';
-import type { Puzzle } from '../schedules/puzzles/puzzle.ts';
-import { puzzleData } from '../schedules/puzzles/read-puzzle.ts';
+import type { Puzzle } from '../puzzles/puzzle.ts';
+import { puzzleData } from '../puzzles/read-puzzle.ts';
 import {
   experimentForStudents,
   experimentTask,

@@ -9,7 +9,7 @@ import { attemptWith, checkScene } from '../scenes/check-scene.ts';
 import { playScene } from '../scenes/play-scene.ts';
 import { failureWords } from '../scenes/scene-run.ts';
 import type { Finding } from '../scenes/scene-warnings.ts';
-import { checkPuzzle } from '../schedules/puzzles/judge-puzzle.ts';
+import { checkPuzzle } from '../puzzles/judge-puzzle.ts';
 import {
   questionCount,
   type Assignment,

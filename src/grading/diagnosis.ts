@@ -2,8 +2,8 @@
 
 import type { Scene } from '../scenes/scene-format.ts';
 import type { Text } from '../language/authored.ts';
-import type { PuzzleVerdict } from '../schedules/puzzles/judge-puzzle.ts';
-import type { Puzzle } from '../schedules/puzzles/puzzle.ts';
+import type { PuzzleVerdict } from '../puzzles/judge-puzzle.ts';
+import type { Puzzle } from '../puzzles/puzzle.ts';
 import { keyOf, type Task } from './assignment.ts';
 import type { AskingExperiment } from './experiment-task.ts';
 import type { ExperimentVerdict } from './experiment-work.ts';

@@ -3,7 +3,7 @@
 import { ENGLISH, inEnglish, languageNow, t } from '../language/translate.ts';
 import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
 import type { Assignment, Task } from './assignment.ts';
-import { judgeAnswer } from '../schedules/puzzles/judge-puzzle.ts';
+import { judgeAnswer } from '../puzzles/judge-puzzle.ts';
 import {
   checkExperimentTask,
   checkPuzzleTask,

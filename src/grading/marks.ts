@@ -10,8 +10,8 @@ import { playScene } from '../scenes/play-scene.ts';
 import type { Scene } from '../scenes/scene-format.ts';
 import { sayerOf } from '../scenes/scene-words.ts';
 import type { StepDone } from '../scenes/scene-run.ts';
-import type { PuzzleVerdict } from '../schedules/puzzles/judge-puzzle.ts';
-import type { Puzzle, PuzzleAnswer } from '../schedules/puzzles/puzzle.ts';
+import type { PuzzleVerdict } from '../puzzles/judge-puzzle.ts';
+import type { Puzzle, PuzzleAnswer } from '../puzzles/puzzle.ts';
 import { FIRST_EDITION } from '../tikv/editions.ts';
 import { reworded } from '../experiments/experiment-file.ts';
 import {

@@ -21,7 +21,7 @@ import { readExerciseText } from '../exercises/exercise-text.ts';
 import type { Exercise, Outcomes } from '../exercises/exercise.ts';
 import { everyCase } from '../exercises/outcomes.ts';
 import { reworded } from '../experiments/experiment-file.ts';
-import { puzzleTitle } from '../schedules/puzzles/puzzle-words.ts';
+import { puzzleTitle } from '../puzzles/puzzle-words.ts';
 
 /** `given`: the text of a file, or what was read from one. */
 export function readOwnRule(given: unknown): Read<{ readonly task: RuleTask }> {

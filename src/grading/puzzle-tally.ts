@@ -1,7 +1,7 @@
 // Counts how a class did on one puzzle, for the gradebook and for the review.
 
 import { compareBytes } from '../base/bytes.ts';
-import type { PuzzleFix } from '../schedules/puzzles/puzzle.ts';
+import type { PuzzleFix } from '../puzzles/puzzle.ts';
 import { hasReadableWork, type Row } from './gradebook.ts';
 import type { PuzzleTask } from './puzzle-task.ts';
 import { fixKey } from './puzzle-work.ts';

@@ -3,8 +3,8 @@
 import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { t } from '../language/translate.ts';
 import type { YamlRead } from '../scenes/yaml-text.ts';
-import type { Puzzle } from '../schedules/puzzles/puzzle.ts';
-import { readPuzzle, readPuzzleText } from '../schedules/puzzles/read-puzzle.ts';
+import type { Puzzle } from '../puzzles/puzzle.ts';
+import { readPuzzle, readPuzzleText } from '../puzzles/read-puzzle.ts';
 
 export interface PuzzleTask {
   readonly kind: 'puzzle';

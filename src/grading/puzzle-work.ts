@@ -2,10 +2,10 @@
 
 import { canonicalJson } from '../lab/recording/recording-format.ts';
 import { t } from '../language/translate.ts';
-import { inOrder } from '../schedules/notation/orders.ts';
+import { inOrder, isOrderOf } from '../schedules/notation/orders.ts';
 import { printStep } from '../schedules/notation/print-schedule.ts';
-import { isOrderOf, type PuzzleVerdict } from '../schedules/puzzles/judge-puzzle.ts';
-import type { Puzzle, PuzzleAnswer, PuzzleFix } from '../schedules/puzzles/puzzle.ts';
+import type { PuzzleVerdict } from '../puzzles/judge-puzzle.ts';
+import type { Puzzle, PuzzleAnswer, PuzzleFix } from '../puzzles/puzzle.ts';
 
 /** Each half earns half of a task's points. */
 export const HALVES = 2;
@@ -19,7 +19,7 @@ export const fixKey = (fix: PuzzleFix | null): string =>
 
 /** `r1(x) r2(x) w1(x) c1 w2(x) c2`. A hand-in may hold any text as its order, and that is never shown. */
 export const orderWords = (puzzle: Puzzle, order: string): string =>
-  isOrderOf(puzzle, order)
+  isOrderOf(puzzle.schedule, order)
     ? inOrder(puzzle.schedule, order).steps.map(printStep).join(' ')
     : t('This is not an order of the puzzle’s steps.');
 

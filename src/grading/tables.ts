@@ -2,7 +2,7 @@
 
 import { inEnglish, paragraph, t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
-import { fixWords } from '../schedules/puzzles/puzzle-words.ts';
+import { fixWords } from '../puzzles/puzzle-words.ts';
 import { hasPoints, keyOf, pointsOf, revisionNumber, type Task } from './assignment.ts';
 import { concernNote, someOf } from './concern.ts';
 import {

@@ -15,7 +15,7 @@ import {
   refuse,
   type Read,
 } from '../lab/recording/recording-format.ts';
-import { PuzzleFixSchema, type PuzzleAnswer } from '../schedules/puzzles/puzzle.ts';
+import { PuzzleFixSchema, type PuzzleAnswer } from '../puzzles/puzzle.ts';
 import { reading, unread, type Reading } from './files/unread.ts';
 import { NAME_MAX, type HandIn } from './hand-in.ts';
 

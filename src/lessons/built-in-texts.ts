@@ -3,7 +3,7 @@
 import { textsOfExperiment } from '../experiments/experiment-file.ts';
 import { mainText, type Text } from '../language/authored.ts';
 import { textsOfScene } from '../scenes/scene-texts.ts';
-import { PUZZLES, textsOfPuzzle } from '../schedules/puzzles/built-in.ts';
+import { PUZZLES, textsOfPuzzle } from '../puzzles/built-in.ts';
 import { EXPERIMENT_SOURCES } from './experiments/sources.ts';
 import { LIBRARY } from './library.ts';
 

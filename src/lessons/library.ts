@@ -4,7 +4,7 @@ import { readOwnRule } from '../grading/own-rule.ts';
 import type { Scene } from '../scenes/scene-format.ts';
 import type { Library } from '../grading/assignment.ts';
 import { readScene } from '../scenes/scene-reader.ts';
-import { PUZZLES } from '../schedules/puzzles/built-in.ts';
+import { PUZZLES } from '../puzzles/built-in.ts';
 import { answerKeysOf } from './answer-keys.ts';
 import { BUILT_IN } from './catalogue.ts';
 import { RETIRED } from './challenges/retired.ts';

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { builtInExercises } from '../exercises/catalog.ts';
-import { PUZZLES } from '../schedules/puzzles/built-in.ts';
+import { PUZZLES } from '../puzzles/built-in.ts';
 import { BUILT_IN, SCENE_GROUPS } from './catalogue.ts';
 import { EXPERIMENT_SOURCES } from './experiments/sources.ts';
 import { KEYWORDS, keywordsOf } from './keywords.ts';

@@ -8,7 +8,7 @@ import type { PuzzleTask } from '../grading/puzzle-task.ts';
 import { emptySheet } from '../grading/sheet.ts';
 import { workData, writeWork, type Work } from '../grading/work.ts';
 import { orderOf } from '../schedules/notation/orders.ts';
-import { unchangedFix } from '../schedules/puzzles/fixes.ts';
+import { unchangedFix } from '../puzzles/fixes.ts';
 import { Players } from '../testing/fixtures/class.ts';
 import { graded, markerOf } from '../testing/fixtures/graded.ts';
 import { meetingNamed } from './plans.ts';

@@ -13,6 +13,7 @@ import { typosOf } from './scene-typos.ts';
 import { warningsOf, type Finding } from './scene-warnings.ts';
 import { failureWords, type StepFailed } from './scene-run.ts';
 import { checkTries } from './check-tries.ts';
+import { checkSchedules } from './check-schedules.ts';
 import { sceneText } from './scene-words.ts';
 import { translationProblems } from './scene-translations.ts';
 
@@ -46,6 +47,7 @@ export async function checkPlay(scene: Scene, { steps, lab }: Played): Promise<F
     ...warningsOf(scene, lab.world),
     ...(await checkWorlds(scene)),
     ...(await checkTries(scene)),
+    ...(await checkSchedules(scene)),
     ...(await checkChallenge(scene)),
   ];
 }

@@ -14,7 +14,7 @@ import { LINK_LENGTH_MAX } from '../../lab/recording/link-body.ts';
 import { MADE_MAX as MOMENT_LINK_MAX } from '../../lab/recording/moment-link.ts';
 import { LINES_MAX } from '../../lab/recording/script.ts';
 import * as schedule from '../../schedules/notation/schedule.ts';
-import { FIXES_MAX, PUZZLE_ORDERS_MAX } from '../../schedules/puzzles/puzzle.ts';
+import { FIXES_MAX, PUZZLE_ORDERS_MAX } from '../../puzzles/puzzle.ts';
 import { LONGEST_WAIT } from '../../scenes/scene-format.ts';
 import { KEYS_MAX, SCAN_PAIRS_MAX, WITHIN_MAX } from '../../lab/syntax/argument-limits.ts';
 import { ENDED_KEPT } from '../../projections/state/clients.ts';

@@ -2,7 +2,6 @@
 
 import { expect, test } from 'vitest';
 import { must } from '../../base/assert.ts';
-import { exampleNamed } from '../../schedules/examples.ts';
 import { inOrder, listOrders } from '../../schedules/notation/orders.ts';
 import { countOutcomes } from '../../schedules/pictures/grid-words.ts';
 import { drawTurns } from '../../schedules/pictures/turn-picture.ts';
@@ -10,15 +9,14 @@ import { findCrashPoints, playCrash, victimsOf } from '../../schedules/runs/cras
 import { endValues, playToEnd } from '../../schedules/runs/outcome.ts';
 import { playOrders } from '../../schedules/runs/play-orders.ts';
 import type { RunPlan } from '../../schedules/runs/prepared-cluster.ts';
-import { planFrom } from '../../schedules/schedule-link.ts';
 import { editionOf } from '../../scenes/scene-format.ts';
+import { planOfStep } from '../../scenes/step-schedule.ts';
 import { LIBRARY } from '../library.ts';
 
 function planOf(lesson: string, step: string): RunPlan {
   const scene = must(LIBRARY.revisions(lesson).at(-1), lesson);
-  const { text, mode } = must(scene.script.find(({ id }) => id === step)?.schedule, step);
-  const written = { text: exampleNamed(text)?.text ?? text, mode, edition: editionOf(scene) };
-  const read = planFrom({ ok: true, ...written });
+  const asked = must(scene.script.find(({ id }) => id === step)?.schedule, step);
+  const read = planOfStep(asked, editionOf(scene));
   return must(read.ok ? read.plan : null, 'a plan');
 }
 

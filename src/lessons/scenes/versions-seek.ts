@@ -149,7 +149,7 @@ export const versionsSeek = defineScene({
           { id: '70', text: '70', note: 'It came just before' },
         ],
         answer: "client('c1').last.pairs[0][1]",
-        rule: 'A read sees the newest version that was committed at or before its timestamp.',
+        rule: 'Versions are sorted newest first, so one Seek finds the right one.',
         decidedBy: 'mvcc/version-visible',
       },
       action: { label: 'Read ann at {{$asked}}' },

@@ -23,8 +23,9 @@ export function orderOf(schedule: Schedule): string {
   return schedule.steps.map(({ txn }) => txns.indexOf(txn)).join('');
 }
 
-/** Whether the text gives each of the schedule's steps exactly one turn. */
-export const isOrderOf = (schedule: Schedule, order: string): boolean =>
+/** Whether this is a text that gives each of the schedule's steps exactly one turn. */
+export const isOrderOf = (schedule: Schedule, order: unknown): order is string =>
+  typeof order === 'string' &&
   order.split('').toSorted().join('') === orderOf(serialForm(schedule));
 
 /** The index among the schedule's steps of each step of an order. */

@@ -19,8 +19,8 @@ import {
 import { knownHandles, knownMarks, knownParts } from '../../scenes/figure-meaning.ts';
 import { SceneSchema } from '../../scenes/scene-reader.ts';
 import { HIGHLIGHTS, refProblem } from '../../scenes/scene-refs.ts';
-import { PUZZLES } from '../../schedules/puzzles/built-in.ts';
-import { PuzzleSchema } from '../../schedules/puzzles/read-puzzle.ts';
+import { PUZZLES } from '../../puzzles/built-in.ts';
+import { PuzzleSchema } from '../../puzzles/read-puzzle.ts';
 import { RULE_NAMES } from '../../sim/broken-rules.ts';
 import { ALL_RULES } from '../../tikv/node/all-rules.ts';
 import { TEACHERS_PAGES } from '../../ui/navigation/route.ts';

@@ -5,15 +5,11 @@ import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { t } from '../../language/translate.ts';
 import { series } from '../../projections/state/format.ts';
 import { MADE_MAX } from '../../scenes/scene-link.ts';
-import { puzzleNamed, PUZZLES } from '../../schedules/puzzles/built-in.ts';
-import {
-  PUZZLE_MARK,
-  puzzleFragment,
-  readPuzzleLink,
-} from '../../schedules/puzzles/puzzle-link.ts';
-import { puzzleTitle } from '../../schedules/puzzles/puzzle-words.ts';
-import type { Puzzle } from '../../schedules/puzzles/puzzle.ts';
-import { readPuzzleText, writePuzzleText } from '../../schedules/puzzles/read-puzzle.ts';
+import { puzzleNamed, PUZZLES } from '../../puzzles/built-in.ts';
+import { PUZZLE_MARK, puzzleFragment, readPuzzleLink } from '../../puzzles/puzzle-link.ts';
+import { puzzleTitle } from '../../puzzles/puzzle-words.ts';
+import type { Puzzle } from '../../puzzles/puzzle.ts';
+import { readPuzzleText, writePuzzleText } from '../../puzzles/read-puzzle.ts';
 import { print } from '../navigation/address.ts';
 import { navigate, useNavigation } from '../navigation/navigate.ts';
 import { copy } from '../platform/copy.ts';

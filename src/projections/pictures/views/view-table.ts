@@ -203,7 +203,7 @@ export const VIEWS = {
   },
   schedule: {
     namedIn: 'lessons',
-    manual: 'writing-lessons.md#schedules',
+    manual: 'transactions.md#schedules',
     about: () => t('the step’s `schedule`'),
   },
   map: {

@@ -9,7 +9,7 @@ import { looksLikeSchedule } from '../../../lab/console/schedule-shape.ts';
 import { refuse } from '../../../lab/recording/recording-format.ts';
 import { t } from '../../../language/translate.ts';
 import { readSchedule } from '../../../schedules/notation/read-schedule.ts';
-import { isPuzzleText } from '../../../schedules/puzzles/read-puzzle.ts';
+import { isPuzzleText } from '../../../puzzles/read-puzzle.ts';
 import { navigate } from '../../navigation/navigate.ts';
 import { readChosen } from '../../platform/file-text.ts';
 import { closeNotice, noticesNow } from '../../platform/notices.ts';

@@ -9,7 +9,7 @@ import { EXPERIMENT_SOURCES } from '../../../lessons/experiments/sources.ts';
 import { familyOf, isBookend, ITEMS, type ItemPlace } from '../../../lessons/road.ts';
 import type { SceneSource } from '../../../scenes/scene-format.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
-import { PUZZLE_FILES } from '../../../schedules/puzzles/built-in-files.ts';
+import { PUZZLE_FILES } from '../../../puzzles/built-in-files.ts';
 
 export const STOPS: readonly ItemPlace[] = ITEMS.filter(({ stop }) => stop !== null);
 

@@ -170,11 +170,14 @@ const Transactions = () => (
   </>
 );
 
+// Untranslated: this is a key.
+const ACCOUNT = 'ann';
+
 /** Two transactions read one key at the same moment, and each gets the version of its own snapshot. */
 const Isolation = () => (
   <>
     <Label x={95} y={10} look="key">
-      ann
+      {ACCOUNT}
     </Label>
     <rect x={65} y={24} width={60} height={37} rx={4} data-look="cloth" />
     <rect x={65} y={65} width={60} height={37} rx={4} data-look="written" />

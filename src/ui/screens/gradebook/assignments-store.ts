@@ -10,7 +10,7 @@ import { LIBRARY } from '../../../lessons/library.ts';
 import { isSuperseded } from '../../../lessons/plan-copies.ts';
 import type { Meeting } from '../../../lessons/plans.ts';
 import { assignmentOf } from '../../../lessons/schedule.ts';
-import { isPuzzleText } from '../../../schedules/puzzles/read-puzzle.ts';
+import { isPuzzleText } from '../../../puzzles/read-puzzle.ts';
 import { isAssignmentText } from '../../../grading/assignment-link.ts';
 import { readAssignmentText, writeAssignmentText } from '../../../grading/assignment-text.ts';
 import {

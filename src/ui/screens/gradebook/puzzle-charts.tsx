@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import type { PuzzleTally } from '../../../grading/puzzle-tally.ts';
 import { t } from '../../../language/translate.ts';
-import { fixWords } from '../../../schedules/puzzles/puzzle-words.ts';
+import { fixWords } from '../../../puzzles/puzzle-words.ts';
 import { AnswerChart } from './answer-chart.tsx';
 
 interface Props {

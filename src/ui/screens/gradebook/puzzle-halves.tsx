@@ -4,11 +4,10 @@ import type { ReactNode } from 'react';
 import type { PuzzleDiagnosis } from '../../../grading/diagnosis.ts';
 import { fixVerdictWords, orderVerdictWords, orderWords } from '../../../grading/puzzle-work.ts';
 import { t } from '../../../language/translate.ts';
-import { inOrder } from '../../../schedules/notation/orders.ts';
+import { inOrder, isOrderOf } from '../../../schedules/notation/orders.ts';
 import { printSchedule } from '../../../schedules/notation/print-schedule.ts';
-import { isAllowed, planOfPuzzle } from '../../../schedules/puzzles/fixes.ts';
-import { isOrderOf } from '../../../schedules/puzzles/judge-puzzle.ts';
-import { fixWords } from '../../../schedules/puzzles/puzzle-words.ts';
+import { isAllowed, planOfPuzzle } from '../../../puzzles/fixes.ts';
+import { fixWords } from '../../../puzzles/puzzle-words.ts';
 import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
 import { scheduleFragment } from '../../../schedules/schedule-link.ts';
 import { Button } from '../../components/button.tsx';
@@ -29,7 +28,7 @@ export function PuzzleHalves({ diagnosis }: { readonly diagnosis: PuzzleDiagnosi
       <div className="book-half">
         <strong>{orderVerdictWords(diagnosis)}</strong>
         {order !== null && <pre>{orderWords(puzzle, order)}</pre>}
-        {isOrderOf(puzzle, order) && (
+        {isOrderOf(puzzle.schedule, order) && (
           <Button
             icon="play"
             onClick={() => openSchedule({ ...plan, schedule: inOrder(plan.schedule, order) })}

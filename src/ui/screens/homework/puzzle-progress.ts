@@ -6,7 +6,7 @@ import type { PuzzleTask } from '../../../grading/puzzle-task.ts';
 import { HALVES } from '../../../grading/puzzle-work.ts';
 import type { Standing } from '../../../grading/sheet.ts';
 import type { PuzzleWork, TaskWork } from '../../../grading/work.ts';
-import type { PuzzleAnswer } from '../../../schedules/puzzles/puzzle.ts';
+import type { PuzzleAnswer } from '../../../puzzles/puzzle.ts';
 import { keepWork, useHomework } from './homework-store.ts';
 
 /** For each piece of work that this page has seen, the halves of it that are solved. */

@@ -3,7 +3,7 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { keyOf } from '../../../grading/assignment.ts';
 import type { PuzzleTask } from '../../../grading/puzzle-task.ts';
-import { NO_ANSWER, type PuzzleAnswer } from '../../../schedules/puzzles/puzzle.ts';
+import { NO_ANSWER, type PuzzleAnswer } from '../../../puzzles/puzzle.ts';
 import { listOf, useWayAfterTask } from '../../actions/lesson/item-list.ts';
 import { useNavigation } from '../../navigation/navigate.ts';
 import type { RouteTo } from '../../navigation/route.ts';
@@ -23,11 +23,15 @@ export function PuzzleTaskScreen({
 function OpenPuzzleTask({ task }: { readonly task: PuzzleTask }): ReactNode {
   const answer = useSolvedHalves(task);
   const onward = useWayAfterTask();
+  const owner = useHomework(({ sheet }) =>
+    JSON.stringify([sheet?.work.assignment, sheet?.work.revision, sheet?.work.by]),
+  );
   if (onward === null) return null;
   return (
     <PuzzleScreen
       puzzle={task.puzzle}
       answer={answer}
+      owner={owner}
       onAnswer={(newer) => keepAnswer(task, newer)}
       back={listOf(null, { screen: 'task' })}
       onward={onward}

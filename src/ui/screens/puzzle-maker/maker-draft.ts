@@ -3,9 +3,9 @@
 import { digestOf } from '../../../base/hash.ts';
 import { printSchedule } from '../../../schedules/notation/print-schedule.ts';
 import { txnsOf, type Schedule } from '../../../schedules/notation/schedule.ts';
-import { puzzleNamed } from '../../../schedules/puzzles/built-in.ts';
-import { printHazard, PUZZLE_FORMAT, type Hazard } from '../../../schedules/puzzles/puzzle.ts';
-import { readPuzzle, type PuzzleRead } from '../../../schedules/puzzles/read-puzzle.ts';
+import { puzzleNamed } from '../../../puzzles/built-in.ts';
+import { printHazard, PUZZLE_FORMAT, type Hazard } from '../../../puzzles/puzzle.ts';
+import { readPuzzle, type PuzzleRead } from '../../../puzzles/read-puzzle.ts';
 import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
 import type { Mode } from '../../../sim/mark.ts';
 

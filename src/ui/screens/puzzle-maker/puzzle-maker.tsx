@@ -9,21 +9,16 @@ import type { ScheduleExample } from '../../../schedules/examples.ts';
 import { serialForm } from '../../../schedules/notation/orders.ts';
 import { printSchedule } from '../../../schedules/notation/print-schedule.ts';
 import { MODE_TITLES } from '../../../schedules/pictures/grid-words.ts';
-import { checkPuzzle, type PuzzleCheck } from '../../../schedules/puzzles/judge-puzzle.ts';
-import {
-  fixWords,
-  goalWords,
-  hazardWords,
-  puzzleTitle,
-} from '../../../schedules/puzzles/puzzle-words.ts';
-import { printHazard, type Puzzle } from '../../../schedules/puzzles/puzzle.ts';
+import { checkPuzzle, type PuzzleCheck } from '../../../puzzles/judge-puzzle.ts';
+import { fixWords, goalWords, hazardWords, puzzleTitle } from '../../../puzzles/puzzle-words.ts';
+import { printHazard, type Puzzle } from '../../../puzzles/puzzle.ts';
 import {
   HARM_MAX,
   STORY_MAX,
   TITLE_MAX,
   writePuzzleText,
   type PuzzleRead,
-} from '../../../schedules/puzzles/read-puzzle.ts';
+} from '../../../puzzles/read-puzzle.ts';
 import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
 import { MODES } from '../../../sim/mark.ts';
 import { copyPuzzleLink, openPuzzle, savePuzzle } from '../../actions/puzzle-address.ts';

@@ -4,18 +4,17 @@ import { useEffect, useEffectEvent, useMemo, useState, type ReactNode } from 're
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import type { Words } from '../../../projections/explanations/narrator/told.ts';
-import { inOrder, orderOf } from '../../../schedules/notation/orders.ts';
+import { inOrder, orderOf, isOrderOf } from '../../../schedules/notation/orders.ts';
 import { ordersTitle } from '../../../schedules/pictures/grid-words.ts';
 import type { RunAsk, RunPicture } from '../../../schedules/pictures/run-picture.ts';
-import { countChanges, unchangedFix } from '../../../schedules/puzzles/fixes.ts';
-import { isOrderOf } from '../../../schedules/puzzles/judge-puzzle.ts';
+import { countChanges, unchangedFix } from '../../../puzzles/fixes.ts';
 import {
   allowedWords,
   hazardWords,
   otherWorkWords,
   puzzleText,
-} from '../../../schedules/puzzles/puzzle-words.ts';
-import type { Puzzle, PuzzleFix } from '../../../schedules/puzzles/puzzle.ts';
+} from '../../../puzzles/puzzle-words.ts';
+import type { Puzzle, PuzzleFix } from '../../../puzzles/puzzle.ts';
 import type { Way } from '../../actions/lesson/item-list.ts';
 import { Button } from '../../components/button.tsx';
 import { FIELDS, isInside, listenToKeys, withCommandKey } from '../../navigation/keys.ts';
@@ -91,7 +90,7 @@ export function FixHalf(props: HalfProps & { readonly onward: Way | undefined })
   const { puzzle, answer, onAnswer, attempt, onward } = props;
   const { fix } = attempt;
   const { modes } = puzzle.allowed;
-  const own = isOrderOf(puzzle, answer.order) ? answer.order : orderOf(puzzle.schedule);
+  const own = isOrderOf(puzzle.schedule, answer.order) ? answer.order : orderOf(puzzle.schedule);
   const test = useFixTest(puzzle, fix, own);
   const { plan, isFixed } = test;
   const { edit, undo } = useEdits(props);

@@ -2,8 +2,8 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { goalWords } from '../../../schedules/puzzles/puzzle-words.ts';
-import { printHazard } from '../../../schedules/puzzles/puzzle.ts';
+import { goalWords } from '../../../puzzles/puzzle-words.ts';
+import { printHazard } from '../../../puzzles/puzzle.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import type { FixTest } from './use-fix-test.ts';

@@ -11,14 +11,8 @@ import {
 } from '../../../schedules/notation/schedule.ts';
 import { ownValues } from '../../../schedules/notation/step-values.ts';
 import { plannedLabel } from '../../../schedules/pictures/schedule-table.ts';
-import {
-  idsInFix,
-  isAllowed,
-  isLockable,
-  isMovable,
-  toggleLock,
-} from '../../../schedules/puzzles/fixes.ts';
-import type { Puzzle, PuzzleFix } from '../../../schedules/puzzles/puzzle.ts';
+import { idsInFix, isAllowed, isLockable, isMovable, toggleLock } from '../../../puzzles/fixes.ts';
+import type { Puzzle, PuzzleFix } from '../../../puzzles/puzzle.ts';
 import { Button } from '../../components/button.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 

@@ -3,10 +3,10 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { placeOf, puzzleProgressId } from '../../../lessons/road.ts';
-import { PUZZLES } from '../../../schedules/puzzles/built-in.ts';
-import { puzzleTitle } from '../../../schedules/puzzles/puzzle-words.ts';
-import type { Puzzle, PuzzleAnswer } from '../../../schedules/puzzles/puzzle.ts';
-import { puzzleStorageName, storedAnswer } from '../../../schedules/puzzles/stored-attempt.ts';
+import { PUZZLES } from '../../../puzzles/built-in.ts';
+import { puzzleTitle } from '../../../puzzles/puzzle-words.ts';
+import type { Puzzle, PuzzleAnswer } from '../../../puzzles/puzzle.ts';
+import { puzzleStorageName, storedAnswer } from '../../../puzzles/stored-attempt.ts';
 import { listOf, wayTo, type Way } from '../../actions/lesson/item-list.ts';
 import {
   copyPuzzleLink,

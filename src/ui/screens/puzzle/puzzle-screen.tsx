@@ -1,9 +1,9 @@
 // A puzzle on the schedule's screen: first you break it, and then you fix it. (puzzles.md)
 
 import { useEffect, useRef, useState, type ReactNode } from 'react';
-import { puzzleTitle } from '../../../schedules/puzzles/puzzle-words.ts';
-import type { Puzzle, PuzzleAnswer } from '../../../schedules/puzzles/puzzle.ts';
-import { puzzleStorageName } from '../../../schedules/puzzles/stored-attempt.ts';
+import { puzzleTitle } from '../../../puzzles/puzzle-words.ts';
+import type { Puzzle, PuzzleAnswer } from '../../../puzzles/puzzle.ts';
+import { puzzleStorageName } from '../../../puzzles/stored-attempt.ts';
 import type { Way } from '../../actions/lesson/item-list.ts';
 import { LearnBar } from '../bars/learn-bar.tsx';
 import { useStoppedCluster } from '../schedule/use-stopped-cluster.ts';
@@ -17,6 +17,8 @@ interface Props {
   readonly answer: PuzzleAnswer;
   /** It is called with the whole answer whenever a half is solved. */
   readonly onAnswer: (answer: PuzzleAnswer) => void;
+  /** A task names its assignment and student, so that it takes over nobody else's unfinished attempt. */
+  readonly owner?: string;
   readonly back: Way;
   /** It is offered once the puzzle is fixed. */
   readonly onward?: Way | undefined;
@@ -38,10 +40,10 @@ export function PuzzleScreen({ back, group, children, ...props }: Props): ReactN
   );
 }
 
-function Halves({ onward, ...props }: Omit<Props, 'back'>): ReactNode {
+function Halves({ onward, owner = '', ...props }: Omit<Props, 'back'>): ReactNode {
   // A host may read its puzzle again for each render, which must not start the runs again.
   const [puzzle] = useState(props.puzzle);
-  const [attempt, change] = useAttempt(puzzle, props.answer);
+  const [attempt, change] = useAttempt(puzzle, props.answer, owner);
   const shown = useRef(attempt.half);
   // The button that led to the other half is gone, so the keyboard goes on from that half's own.
   useEffect(() => {

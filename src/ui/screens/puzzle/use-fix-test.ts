@@ -4,15 +4,15 @@ import { useEffect, useMemo, useState } from 'react';
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
 import { asWork } from '../../../browser/protocol/pending-work.ts';
 import { listOrders, type OrderList } from '../../../schedules/notation/orders.ts';
-import { planOfPuzzle } from '../../../schedules/puzzles/fixes.ts';
-import { keepsWork } from '../../../schedules/puzzles/judge-puzzle.ts';
+import { planOfPuzzle } from '../../../puzzles/fixes.ts';
+import { keepsWork } from '../../../puzzles/judge-puzzle.ts';
 import {
   goalsOf,
   happensIn,
   type Hazard,
   type Puzzle,
   type PuzzleFix,
-} from '../../../schedules/puzzles/puzzle.ts';
+} from '../../../puzzles/puzzle.ts';
 import { runEveryOrder } from '../../../schedules/run-many.ts';
 import type { OrderResult } from '../../../schedules/runs/play-orders.ts';
 import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';

@@ -5,9 +5,9 @@ import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
 import { beginWork } from '../../../browser/protocol/pending-work.ts';
 import type { PuzzleTally } from '../../../grading/puzzle-tally.ts';
 import { t } from '../../../language/translate.ts';
-import { checkPuzzle } from '../../../schedules/puzzles/judge-puzzle.ts';
-import { fixWords, puzzleText, puzzleTitle } from '../../../schedules/puzzles/puzzle-words.ts';
-import type { Puzzle, PuzzleFix } from '../../../schedules/puzzles/puzzle.ts';
+import { checkPuzzle } from '../../../puzzles/judge-puzzle.ts';
+import { fixWords, puzzleText, puzzleTitle } from '../../../puzzles/puzzle-words.ts';
+import type { Puzzle, PuzzleFix } from '../../../puzzles/puzzle.ts';
 import { HalvesChart } from '../gradebook/puzzle-charts.tsx';
 import { Fitted, SlideFrame } from '../present/slide-frame.tsx';
 

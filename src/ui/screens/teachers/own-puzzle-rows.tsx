@@ -2,7 +2,7 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { puzzleTitle } from '../../../schedules/puzzles/puzzle-words.ts';
+import { puzzleTitle } from '../../../puzzles/puzzle-words.ts';
 import { copyPuzzleLink, openPuzzle, savePuzzle } from '../../actions/puzzle-address.ts';
 import { Button } from '../../components/button.tsx';
 import { removePuzzle, useOwnPuzzles } from '../../state/library/own-puzzles.ts';

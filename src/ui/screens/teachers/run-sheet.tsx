@@ -9,7 +9,7 @@ import { PLANS, type Meeting } from '../../../lessons/plans.ts';
 import { BLOCK_NAMES, minutesFor, scheduleOf, type Slot } from '../../../lessons/schedule.ts';
 import { placeOfTask, totalMinutes } from '../../../lessons/tasks.ts';
 import { sayerOf } from '../../../scenes/scene-words.ts';
-import { puzzleText } from '../../../schedules/puzzles/puzzle-words.ts';
+import { puzzleText } from '../../../puzzles/puzzle-words.ts';
 import { presentPlan } from '../../actions/lesson/talk-slides.ts';
 import { Button } from '../../components/button.tsx';
 import { useRoute } from '../../navigation/navigate.ts';

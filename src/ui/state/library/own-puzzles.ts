@@ -2,9 +2,9 @@
 
 import type { Read } from '../../../lab/recording/recording-format.ts';
 import { t } from '../../../language/translate.ts';
-import { puzzleTitle } from '../../../schedules/puzzles/puzzle-words.ts';
-import type { Puzzle } from '../../../schedules/puzzles/puzzle.ts';
-import { readPuzzleText } from '../../../schedules/puzzles/read-puzzle.ts';
+import { puzzleTitle } from '../../../puzzles/puzzle-words.ts';
+import type { Puzzle } from '../../../puzzles/puzzle.ts';
+import { readPuzzleText } from '../../../puzzles/read-puzzle.ts';
 import { noRoomWords } from '../../platform/memory.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { storedCollection, type Entry } from '../../platform/stored-collection.ts';

@@ -5,13 +5,12 @@ import { useEffect, useMemo, useState, type ComponentProps, type ReactNode } fro
 import { t } from '../../../language/translate.ts';
 import type { Words } from '../../../projections/explanations/narrator/told.ts';
 import { editionOf, type StepSchedule } from '../../../scenes/scene-format.ts';
-import { exampleNamed } from '../../../schedules/examples.ts';
+import { planOfStep } from '../../../scenes/step-schedule.ts';
 import { inOrder, isOrderOf } from '../../../schedules/notation/orders.ts';
 import { ordersTitle } from '../../../schedules/pictures/grid-words.ts';
 import type { RunPicture } from '../../../schedules/pictures/run-picture.ts';
 import type { Crash } from '../../../schedules/runs/crashes.ts';
 import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
-import { planFrom } from '../../../schedules/schedule-link.ts';
 import { MODES } from '../../../sim/mark.ts';
 import { exampleOf } from '../../actions/schedule-address.ts';
 import { Button } from '../../components/button.tsx';
@@ -64,10 +63,7 @@ function StepPicture({
   readonly edition: number;
 }): ReactNode {
   const { text, mode, show } = asked;
-  const read = useMemo(
-    () => planFrom({ ok: true, text: exampleNamed(text)?.text ?? text, mode, edition }),
-    [text, mode, edition],
-  );
+  const read = useMemo(() => planOfStep({ text, mode }, edition), [text, mode, edition]);
   if (!read.ok)
     return <Caption what={t('Loom could not open this schedule.')} then={read.reason} />;
   const Picture = show === 'turns' ? TurnsPicture : RunsPicture;
@@ -125,9 +121,7 @@ function useChosenPlan({ asked, plan }: PictureProps): readonly [RunPlan, (plan:
   const found = useFoundOrder(asked.text);
   const first = useMemo(
     () =>
-      found !== null && isOrderOf(plan.schedule, found)
-        ? { ...plan, schedule: inOrder(plan.schedule, found) }
-        : plan,
+      isOrderOf(plan.schedule, found) ? { ...plan, schedule: inOrder(plan.schedule, found) } : plan,
     [plan, found],
   );
   const [picked, pick] = useState<{ readonly asked: StepSchedule; readonly plan: RunPlan }>();

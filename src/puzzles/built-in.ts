@@ -1,7 +1,7 @@
 // The built-in puzzles, read like any teacher's file.
 
-import { assert } from '../../base/assert.ts';
-import type { Text } from '../../language/authored.ts';
+import { assert } from '../base/assert.ts';
+import type { Text } from '../language/authored.ts';
 import { PUZZLE_FILES } from './built-in-files.ts';
 import { PUZZLE_FORMAT, type Puzzle } from './puzzle.ts';
 import { readPuzzle } from './read-puzzle.ts';

@@ -1,8 +1,8 @@
 // What a fix makes of a puzzle's schedule, whether it is allowed, and the list of all that are.
 
-import { must } from '../../base/assert.ts';
-import { stepIds } from '../notation/edit-schedule.ts';
-import { namesRead } from '../notation/read-schedule.ts';
+import { must } from '../base/assert.ts';
+import { stepIds } from '../schedules/notation/edit-schedule.ts';
+import { namesRead } from '../schedules/notation/read-schedule.ts';
 import {
   isChange,
   isEnding,
@@ -10,9 +10,9 @@ import {
   programsOf,
   txnsOf,
   type ScheduleStep,
-} from '../notation/schedule.ts';
-import { literalOf, ownValues, unknownNames } from '../notation/step-values.ts';
-import type { RunPlan } from '../runs/prepared-cluster.ts';
+} from '../schedules/notation/schedule.ts';
+import { literalOf, ownValues, unknownNames } from '../schedules/notation/step-values.ts';
+import type { RunPlan } from '../schedules/runs/prepared-cluster.ts';
 import { FIXES_MAX, type Puzzle, type PuzzleFix } from './puzzle.ts';
 
 export const isLockable = ({ does }: ScheduleStep): boolean => does === 'read' || does === 'lock';

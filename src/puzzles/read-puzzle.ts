@@ -2,27 +2,27 @@
 
 import * as v from 'valibot';
 import { stringify } from 'yaml';
-import { must } from '../../base/assert.ts';
-import { editionProblem, refuse, type Read } from '../../lab/recording/recording-format.ts';
+import { must } from '../base/assert.ts';
+import { editionProblem, refuse, type Read } from '../lab/recording/recording-format.ts';
 import {
   atCharacter,
   fieldOf,
   problemWords,
   type FieldPath,
   type FieldProblem,
-} from '../../lab/syntax/field-path.ts';
-import { readShape } from '../../lab/syntax/schema-problem.ts';
-import { t } from '../../language/translate.ts';
-import { series } from '../../projections/state/format.ts';
-import { anyCase, slug, text, words } from '../../scenes/field-schemas.ts';
-import { LONGEST } from '../../scenes/scene-text.ts';
-import { readYaml, type YamlRead } from '../../scenes/yaml-text.ts';
-import { MODES } from '../../sim/mark.ts';
-import { NEWEST_EDITION } from '../../tikv/editions.ts';
-import { listOrders, serialForm } from '../notation/orders.ts';
-import { printSchedule } from '../notation/print-schedule.ts';
-import { readSchedule } from '../notation/read-schedule.ts';
-import { nameOfTxn, TEXT_MAX, TRANSACTIONS_MAX, txnsOf } from '../notation/schedule.ts';
+} from '../lab/syntax/field-path.ts';
+import { readShape } from '../lab/syntax/schema-problem.ts';
+import { t } from '../language/translate.ts';
+import { series } from '../projections/state/format.ts';
+import { anyCase, slug, text, words } from '../scenes/field-schemas.ts';
+import { LONGEST } from '../scenes/scene-text.ts';
+import { readYaml, type YamlRead } from '../scenes/yaml-text.ts';
+import { MODES } from '../sim/mark.ts';
+import { NEWEST_EDITION } from '../tikv/editions.ts';
+import { listOrders, serialForm } from '../schedules/notation/orders.ts';
+import { printSchedule } from '../schedules/notation/print-schedule.ts';
+import { readSchedule } from '../schedules/notation/read-schedule.ts';
+import { nameOfTxn, TEXT_MAX, TRANSACTIONS_MAX, txnsOf } from '../schedules/notation/schedule.ts';
 import { listFixes } from './fixes.ts';
 import {
   FIXES_MAX,

@@ -1,12 +1,12 @@
 // A puzzle's texts in the reader's language, and the words for its goals and for a fix.
 
-import { ownedText, type Text } from '../../language/authored.ts';
-import { paragraph, t } from '../../language/translate.ts';
-import { listed, shown } from '../../projections/state/format.ts';
-import { stepIds } from '../notation/edit-schedule.ts';
-import { nameOfTxn, programsOf, txnsOf } from '../notation/schedule.ts';
-import { MODE_TITLES } from '../pictures/grid-words.ts';
-import { plannedLabel } from '../pictures/schedule-table.ts';
+import { ownedText, type Text } from '../language/authored.ts';
+import { paragraph, t } from '../language/translate.ts';
+import { listed, shown } from '../projections/state/format.ts';
+import { stepIds } from '../schedules/notation/edit-schedule.ts';
+import { nameOfTxn, programsOf, txnsOf } from '../schedules/notation/schedule.ts';
+import { MODE_TITLES } from '../schedules/pictures/grid-words.ts';
+import { plannedLabel } from '../schedules/pictures/schedule-table.ts';
 import { isAllowed, isMovable, isReordered, planOfPuzzle, toggledReads } from './fixes.ts';
 import type { Hazard, Puzzle, PuzzleFix } from './puzzle.ts';
 

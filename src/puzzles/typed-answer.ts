@@ -1,12 +1,17 @@
 // An answer as people type it: an order as the transactions' numbers, and a fix as its programs in the notation.
 
-import { refuse, type Read } from '../../lab/recording/recording-format.ts';
-import { t } from '../../language/translate.ts';
-import type { Mode } from '../../sim/mark.ts';
-import { orderOf } from '../notation/orders.ts';
-import { printStep } from '../notation/print-schedule.ts';
-import { readSchedule } from '../notation/read-schedule.ts';
-import { nameOfTxn, programsOf, txnsOf, type ScheduleStep } from '../notation/schedule.ts';
+import { refuse, type Read } from '../lab/recording/recording-format.ts';
+import { t } from '../language/translate.ts';
+import type { Mode } from '../sim/mark.ts';
+import { orderOf } from '../schedules/notation/orders.ts';
+import { printStep } from '../schedules/notation/print-schedule.ts';
+import { readSchedule } from '../schedules/notation/read-schedule.ts';
+import {
+  nameOfTxn,
+  programsOf,
+  txnsOf,
+  type ScheduleStep,
+} from '../schedules/notation/schedule.ts';
 import { isAllowed, unchangedFix } from './fixes.ts';
 import { notAllowedWords } from './puzzle-words.ts';
 import type { Puzzle, PuzzleFix } from './puzzle.ts';

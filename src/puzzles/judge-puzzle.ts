@@ -1,15 +1,15 @@
 // Judges an answer by running it, and searches for one to prove that a puzzle can be solved. (puzzles.md#what-counts-as-a-fix)
 
 import * as v from 'valibot';
-import { must } from '../../base/assert.ts';
-import { thisThread } from '../../base/thread-pool.ts';
-import { t } from '../../language/translate.ts';
-import { SCHEDULE_JOBS, type ScheduleThreads } from '../jobs.ts';
-import { stepIds } from '../notation/edit-schedule.ts';
-import { listOrders, orderOf } from '../notation/orders.ts';
-import { runEveryOrder } from '../run-many.ts';
-import type { OrderResult, SerialResult } from '../runs/play-orders.ts';
-import type { RunPlan } from '../runs/prepared-cluster.ts';
+import { must } from '../base/assert.ts';
+import { thisThread } from '../base/thread-pool.ts';
+import { t } from '../language/translate.ts';
+import { SCHEDULE_JOBS, type ScheduleThreads } from '../schedules/jobs.ts';
+import { stepIds } from '../schedules/notation/edit-schedule.ts';
+import { isOrderOf, listOrders } from '../schedules/notation/orders.ts';
+import { runEveryOrder } from '../schedules/run-many.ts';
+import type { OrderResult, SerialResult } from '../schedules/runs/play-orders.ts';
+import type { RunPlan } from '../schedules/runs/prepared-cluster.ts';
 import { idsInFix, isAllowed, isReordered, listFixes, planOfPuzzle } from './fixes.ts';
 import {
   goalsOf,
@@ -48,15 +48,12 @@ export async function judgeAnswer(
   };
 }
 
-export const isOrderOf = ({ schedule }: Puzzle, order: unknown): order is string =>
-  typeof order === 'string' && order.split('').toSorted().join('') === orderOf(schedule);
-
 export async function breaksPuzzle(
   puzzle: Puzzle,
   order: string | null,
   { threads = THIS_THREAD }: JudgeOptions = {},
 ): Promise<boolean> {
-  if (!isOrderOf(puzzle, order)) return false;
+  if (!isOrderOf(puzzle.schedule, order)) return false;
   const results = await threads.work('orders', { plan: planOfPuzzle(puzzle), orders: [order] });
   return results.some((result) => happensIn(result, puzzle.breaksWith));
 }

@@ -1,10 +1,10 @@
 // A puzzle as data: a schedule with a goal and its allowed changes, and a student's answer to it. (puzzles.md)
 
 import * as v from 'valibot';
-import type { Text } from '../../language/authored.ts';
-import { MODES, type Mode } from '../../sim/mark.ts';
-import { STEPS_MAX, TRANSACTIONS_MAX, type Schedule } from '../notation/schedule.ts';
-import type { OrderResult } from '../runs/play-orders.ts';
+import type { Text } from '../language/authored.ts';
+import { MODES, type Mode } from '../sim/mark.ts';
+import { STEPS_MAX, TRANSACTIONS_MAX, type Schedule } from '../schedules/notation/schedule.ts';
+import type { OrderResult } from '../schedules/runs/play-orders.ts';
 
 export const PUZZLE_FORMAT = 'loom-puzzle/1';
 

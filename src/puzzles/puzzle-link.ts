@@ -2,7 +2,7 @@
 //
 //   #p=1.<the file's fields as JSON, deflated, base64url>.<checksum>
 
-import { readBody, writeBody } from '../../lab/recording/link-body.ts';
+import { readBody, writeBody } from '../lab/recording/link-body.ts';
 import type { Puzzle } from './puzzle.ts';
 import { puzzleData, readPuzzle, type PuzzleRead } from './read-puzzle.ts';
 

@@ -1,8 +1,8 @@
 // How far a student has come with a puzzle, as a browser stores it. What no longer fits the puzzle is left out.
 
 import * as v from 'valibot';
-import { digestOf } from '../../base/hash.ts';
-import { printSchedule } from '../notation/print-schedule.ts';
+import { digestOf } from '../base/hash.ts';
+import { printSchedule } from '../schedules/notation/print-schedule.ts';
 import { isAllowed, unchangedFix } from './fixes.ts';
 import {
   goalsOf,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { OWN_PUZZLE, puzzleWith } from '../../testing/fixtures/own-puzzle.ts';
+import { OWN_PUZZLE, puzzleWith } from '../testing/fixtures/own-puzzle.ts';
 import { PUZZLES } from './built-in.ts';
 import { listFixes } from './fixes.ts';
 import { puzzleFragment, readPuzzleLink } from './puzzle-link.ts';

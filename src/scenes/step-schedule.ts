@@ -1,0 +1,16 @@
+// Reads the schedule of a lesson's step. (writing-lessons.md#schedules)
+
+import type { Read } from '../lab/recording/recording-format.ts';
+import { exampleNamed } from '../schedules/examples.ts';
+import type { RunPlan } from '../schedules/runs/prepared-cluster.ts';
+import { planFrom } from '../schedules/schedule-link.ts';
+import type { StepSchedule } from './scene-format.ts';
+
+export const notationOf = ({ text }: Pick<StepSchedule, 'text'>): string =>
+  exampleNamed(text)?.text ?? text;
+
+export const planOfStep = (
+  asked: Pick<StepSchedule, 'text' | 'mode'>,
+  edition: number,
+): Read<{ readonly plan: RunPlan }> =>
+  planFrom({ ok: true, text: notationOf(asked), mode: asked.mode, edition });
