@@ -41,6 +41,21 @@ test('a student’s halves go to the sheet, and count only while they solve the 
   }
 });
 
+test('the next person at the same tab does not inherit an attempt', async () => {
+  const page = await openPage(`?storage=memory${assignmentFragment(WEEK)}`);
+  await page.fill('Your name', 'Ann Lee');
+  await page.press('{Enter}');
+  await page.click(/^Two likes/);
+  for (const who of BREAKING_ORDER) await page.click(who === '0' ? /^T1: / : /^T2: /);
+  await page.click('Assignment');
+  await page.click('Change the name');
+  await page.click('Start as another person');
+  await page.fill('Your name', 'Bo Kim');
+  await page.press('{Enter}');
+  await page.click(/^Two likes/);
+  expect(page.text()).toContain('Whose step comes first?');
+});
+
 test('a teacher sets a stored puzzle, and one from a file only if it can be fixed', async () => {
   const localStorage = { 'loom.puzzle.likes': JSON.stringify(OWN_PUZZLE) };
   const page = await openPage('?teachers=assignments&storage=memory', { localStorage });
