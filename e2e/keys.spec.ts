@@ -124,10 +124,10 @@ test('Keys in free play, and the lessons about keys', async ({ page }) => {
   expect(await axeFindings(page)).toEqual([]);
 
   // The bars would answer the open question.
-  await open('versions-seek', 8);
+  await open('versions-seek', 7);
   await expect(page.locator('.keys-row')).toHaveCount(10);
   await expect(page.locator('.keys-bar')).toHaveCount(0);
-  await open('versions-seek', 9);
+  await open('versions-seek', 8);
   await expect(found).toHaveText(['ann @9']);
   await read.press('ArrowDown');
   await expect(found).toHaveText(['bob @9']);

@@ -107,7 +107,7 @@ export const MOMENTS: Readonly<Record<Pictured, Moment>> = {
     return demo.loom.locator('.schedule-main');
   },
   map: inLesson('one-map', 5),
-  versions: inLesson('versions-seek', 9),
+  versions: inLesson('versions-seek', 8),
   'range-or-hash': inLesson('range-or-hash', 5),
   'client-map': inLesson('client-map', 6),
   spacetime: async (demo) => {

@@ -28,6 +28,8 @@ async function playAndRead(scene: Scene) {
       if (!step.ok || world === null) return;
       const replies = scene.script[done]?.ask?.options.map(({ why }) => why) ?? [];
       done += 1;
+      // A schedule has clusters of its own, and openings/schedules.slow.test.ts checks its sentences.
+      if (scene.script[done - 1]?.schedule !== undefined) return;
       for (const text of [
         step.texts.title,
         step.texts.say,

@@ -57,7 +57,7 @@ export const PUZZLE_FILES = [
     allow: { modes: true, locks: true },
     hints: {
       break: [
-        'The audit sees nothing of the transfer before its commit, and all of it afterward.',
+        'The audit sees neither of the transfer’s writes before its commit, and both afterward.',
         'Put the transfer’s commit between the audit’s two reads.',
       ],
       fix: [
@@ -137,6 +137,6 @@ export const PUZZLE_FILES = [
       ],
     },
     afterword:
-      'That was a phantom: each scan missed a key that did not exist yet, and TiKV has no gap locks. Now the room’s key stands in for the missing bookings. Each transaction locks it first, and read committed gives the scan a fresh timestamp, so it sees the booking that it waited for.',
+      'That was a phantom: each scan missed a key that did not exist yet, and TiKV has no gap locks. Now the room’s key protects the missing bookings. Each transaction locks it first, and read committed gives the scan a fresh timestamp, so it sees the booking that it waited for.',
   },
 ] as const;

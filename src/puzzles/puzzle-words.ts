@@ -72,7 +72,8 @@ export function fixWords(puzzle: Puzzle, fix: PuzzleFix): string {
           ? shown(step.key)
           : [],
       );
-    const [added, removed] = [keysThatWere('read'), keysThatWere('lock')];
+    const added = keysThatWere('read');
+    const removed = keysThatWere('lock');
     const steps = programs[who]?.filter(isMovable).map((step) => plannedLabel(step)) ?? [];
     return [
       added.length > 0 && t('{name} locks {keys} as it reads.', { name, keys: listed(added) }),

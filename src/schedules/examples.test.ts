@@ -6,6 +6,7 @@ import type { Mode } from '../sim/mark.ts';
 import { planOf, scheduleOf } from '../testing/harness/drivers/schedules.ts';
 import { checkRun } from '../testing/harness/oracles/schedule-oracle.ts';
 import { exampleNamed, SCHEDULE_EXAMPLES } from './examples.ts';
+import { crashWords } from './pictures/grid-words.ts';
 import { drawRun, pictureOf } from './pictures/run-picture.ts';
 import { WRITE_CONFLICT } from './pictures/run-words.ts';
 import { playCrash } from './runs/crashes.ts';
@@ -70,7 +71,8 @@ test('a committed write survives a crash even if the reader leaves it in its loc
     planOf('w1(x=1) w1(y=2) w1(z=3)', 'optimistic'),
     crash,
   );
-  expect(versionsOfKey(player.lab.world, 'z')?.lock).toBeTruthy();
+  expect(versionsOfKey(player.lab.world, 'y')?.lock).toBeTruthy();
+  expect(crashWords(crash, result).then).toContain('R already knew the outcome at y');
   expect(result.read.map(([, value]) => value)).toEqual(['1', '2', '3']);
   expect(result).toMatchObject({ left: 'all', answer: 'committed' });
 });

@@ -42,7 +42,7 @@ const closing = defineScene({
       id: 'every-order',
       schedule: { text: 'lost-update', mode: 'optimistic', show: 'orders', compare: ['none'] },
       title: 'No order loses a withdrawal.',
-      say: 'Each square is a real run of one order. Without transactions, most go wrong. With optimistic ones, none does: if the two overlap, one fails. Pick a square to see its run.',
+      say: 'These six steps can take turns in 20 orders, and each square is a real run of one. Without transactions, most go wrong. With optimistic ones, none does: if the two overlap, one fails. Pick a square to see its run.',
     },
     {
       id: 'doctors',

@@ -32,7 +32,7 @@ export const txnClientDies = defineScene({
       bind: { $first: newestStamp('ann') },
       highlight: ['key:ann', 'key:bob'],
       title: 'c1 prepares a transfer, A.',
-      say: 'Time runs down this table. [ann](key:ann) and [bob](key:bob) have had 100 since @{{$first}}. That is a timestamp: a number from PD that only grows. A is optimistic: c1 buffers its writes, and locks nothing until it commits.',
+      say: 'Time runs down this table. [ann](key:ann) and [bob](key:bob) have had 100 since @{{$first}}. That is a timestamp: a number from PD that only grows. A is optimistic: c1 buffers its writes, and locks nothing before its commit begins.',
     },
     {
       id: 'locks',

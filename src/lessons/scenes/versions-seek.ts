@@ -4,6 +4,13 @@
 import { defineScene } from '../../scenes/scene-format.ts';
 import { ACCOUNTS_IN_TABLE, newestStamp, SETTLED } from './table-setup.ts';
 
+const transfer = (ann: number, bob: number): string[] => [
+  'begin as transfer',
+  `put ann ${ann}`,
+  `put bob ${bob}`,
+  'commit',
+];
+
 export const versionsSeek = defineScene({
   format: 'loom/1',
   id: 'versions-seek',
@@ -15,21 +22,12 @@ export const versionsSeek = defineScene({
   script: [
     {
       id: 'first',
-      do: ['c2: begin read-committed as audit', 'c2: get ann'],
+      do: ['c2: begin read-committed as audit', 'c2: get ann', ...transfer(70, 130)],
       until: SETTLED,
-      expect: ["client('c2').last.value == '100'"],
-      highlight: ['mark:newest'],
+      expect: ["client('c2').last.value == '100'", "key('bob').value == '130'"],
+      highlight: ['client:c2'],
       title: 'An audit should find 200.',
-      say: 'The audit adds up both accounts, and has [read ann](mark:newest). Suppose that each read gets the newest committed value. That mode is called read committed.',
-    },
-    {
-      id: 'between',
-      action: { label: 'Move 30 to bob' },
-      do: ['begin as transfer', 'put ann 70', 'put bob 130', 'commit'],
-      until: SETTLED,
-      highlight: ['mark:newest'],
-      title: 'A transfer comes in between.',
-      say: 'It [commits](mark:newest) 70 for ann and 130 for bob. That is still 200.',
+      say: 'The audit adds up both accounts, and has [read ann](client:c2). Then a transfer moved 30 to bob. Suppose that each read gets the newest committed value. That mode is called read committed.',
     },
     {
       id: 'miscount',
@@ -69,14 +67,7 @@ export const versionsSeek = defineScene({
     {
       id: 'again',
       action: { label: 'Try it with versions' },
-      do: [
-        'c2: begin as audit',
-        'c2: get ann',
-        'begin as transfer',
-        'put ann 10',
-        'put bob 190',
-        'commit',
-      ],
+      do: ['c2: begin as audit', 'c2: get ann', ...transfer(10, 190)],
       until: SETTLED,
       bind: { $start: "position(txn('audit').startTs)", $commit: newestStamp('bob') },
       expect: ["client('c2').last.value == '40'"],

@@ -155,14 +155,16 @@ export async function playCrash(
     await player.give({ type: 'continue-commit', client, toEnd: true });
     await settleInTurn(lab, DOWN_FOR);
   }
-  await player.give({ type: 'restart', node: killed });
+  const reader = txnsOf(plan.schedule).length === 1 ? 'c2' : client;
+  // A dead client comes back only if it has to do the reading.
+  if (killed !== client || reader === client) await player.give({ type: 'restart', node: killed });
   await settleInTurn(lab);
   if (killed !== client) {
     player.takeAnswers();
     if (await playUpTo(player, ending)) await player.playNext();
   }
   const answer = answerOf(player, ending);
-  const read = await readEveryKey(player, txnsOf(plan.schedule).length === 1 ? 'c2' : client);
+  const read = await readEveryKey(player, reader);
   const versions = accountOf(world).keys;
   const writes = writesOf(player, txn);
   // Once the reader knows that a transaction has committed, it takes the values from its other locks and leaves them there.

@@ -36,6 +36,7 @@ export const titles = (): string[] => [
   t('Demos and films'),
   t('Exports'),
   t('File formats'),
+  t('Puzzles'),
   t('Reading files'),
   t('Contribute'),
   t('Architecture'),

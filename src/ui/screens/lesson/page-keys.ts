@@ -20,10 +20,11 @@ const TURNS: Readonly<Record<string, () => void>> = {
 
 const TAKEN = `${FIELDS}, [role="menu"], [role="listbox"], [role="slider"], [role="tablist"], [role="radiogroup"], [role="tree"], [role="grid"]`;
 
-/** A click on a store leaves the focus in the picture, and a remote must still turn the page. */
+/** A click on a store or a square leaves the focus in the picture, and a remote must still turn the page. */
 // Untranslated: these are the start of a key's name and a selector.
 const isTaken = (event: KeyboardEvent): boolean =>
-  isInside(event, TAKEN) && !(event.key.startsWith('Page') && isInside(event, '.cluster-table'));
+  isInside(event, TAKEN) &&
+  !(event.key.startsWith('Page') && isInside(event, '.cluster-table, .squares'));
 
 /** Listens until the returned function is called. */
 export const listenToPages = (): (() => void) =>

@@ -14,6 +14,7 @@ import { FIELDS, isInside, listenToKeys, withCommandKey } from '../../navigation
 import { ScheduleSheet } from '../../views/schedule/schedule-sheet.tsx';
 import { useNewest } from '../../views/schedule/use-newest.ts';
 import { useTurns, type Turns } from '../../views/schedule/use-turns.ts';
+import { wordsWithoutRun } from '../../views/schedule/words-without-run.ts';
 import {
   HalfSwitch,
   Hints,
@@ -21,7 +22,6 @@ import {
   PuzzleHeadline,
   rolesOf,
   RunLinks,
-  wordsWithoutRun,
   type HalfProps,
 } from './half-parts.tsx';
 
@@ -113,7 +113,7 @@ export function BreakHalf(props: HalfProps): ReactNode {
           <Button
             look="small"
             icon="undo"
-            hint={t('Take back the last step')}
+            hint={t('Undo the last step')}
             shortcut={withCommandKey('Z')}
             aria-disabled={given === ''}
             onClick={turns.undo}

@@ -23,6 +23,7 @@ import { ScheduleSheet } from '../../views/schedule/schedule-sheet.tsx';
 import { useNewest } from '../../views/schedule/use-newest.ts';
 import { ModeButtons } from '../schedule/schedule-bars.tsx';
 import { GoalList } from './goal-list.tsx';
+import { wordsWithoutRun } from '../../views/schedule/words-without-run.ts';
 import {
   HalfSwitch,
   Hints,
@@ -30,7 +31,6 @@ import {
   PuzzleHeadline,
   rolesOf,
   RunLinks,
-  wordsWithoutRun,
   type HalfProps,
 } from './half-parts.tsx';
 import { ProgramEditor } from './program-editor.tsx';

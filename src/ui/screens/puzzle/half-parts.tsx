@@ -12,10 +12,9 @@ import type { Puzzle, PuzzleAnswer, PuzzleHalf } from '../../../puzzles/puzzle.t
 import type { PuzzleAttempt } from '../../../puzzles/stored-attempt.ts';
 import type { Mode } from '../../../sim/mark.ts';
 import { Button } from '../../components/button.tsx';
-import { Phrased } from '../../components/phrased.tsx';
-import { Ticked } from '../../components/ticked.tsx';
 import { useRoute } from '../../navigation/navigate.ts';
 import { watchSchedule } from '../schedule/leave-schedule.ts';
+import { LiveWords } from '../schedule/schedule-words.tsx';
 import type { ChangeAttempt } from './use-attempt.ts';
 
 export interface HalfProps {
@@ -74,16 +73,7 @@ interface HeadlineProps {
 
 export const PuzzleHeadline = ({ words, isSolved }: HeadlineProps): ReactNode => (
   <div className="schedule-headline puzzle-headline" data-solved={isSolved || undefined}>
-    <div aria-live="polite">
-      <h1>
-        <Phrased text={words.what} />
-      </h1>
-      {words.then && (
-        <p>
-          <Ticked>{words.then}</Ticked>
-        </p>
-      )}
-    </div>
+    <LiveWords words={words} />
   </div>
 );
 
@@ -141,8 +131,3 @@ export function RunLinks({
     </div>
   );
 }
-
-export const wordsWithoutRun = (error: string | null | undefined): Words =>
-  error
-    ? { what: t('Loom could not run this schedule.'), then: error }
-    : { what: t('The cluster is starting.'), then: null };

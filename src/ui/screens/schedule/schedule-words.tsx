@@ -21,6 +21,7 @@ import { watchSchedule } from './leave-schedule.ts';
 import type { Answered } from '../../views/schedule/use-newest.ts';
 import type { OpenSchedule } from './use-open-schedule.ts';
 import { hasSteps, type ScheduleRun } from '../../views/schedule/use-schedule-run.ts';
+import { wordsWithoutRun } from '../../views/schedule/words-without-run.ts';
 
 /** The words while there is no picture. */
 export function wordsWithout(
@@ -35,9 +36,7 @@ export function wordsWithout(
         'Paste one from your notes, or add its steps with + Step. The title above the table has examples.',
       ),
     };
-  return answered?.error
-    ? { what: t('Loom could not run this schedule.'), then: answered.error }
-    : { what: t('The cluster is starting.'), then: null };
+  return wordsWithoutRun(answered?.error);
 }
 
 /** The textbook's test can disagree with the run, which needs saying where both stand together. */
@@ -58,6 +57,20 @@ function textbookAnswer(schedule: Schedule, isWrong: boolean): string {
       : null,
   ]);
 }
+
+/** A screen reader hears these words whenever they change. */
+export const LiveWords = ({ words }: { readonly words: Words }): ReactNode => (
+  <div aria-live="polite">
+    <h1>
+      <Phrased text={words.what} />
+    </h1>
+    {words.then && (
+      <p>
+        <Ticked>{words.then}</Ticked>
+      </p>
+    )}
+  </div>
+);
 
 interface HeadlineProps {
   readonly open: OpenSchedule;
@@ -86,16 +99,7 @@ export function Headline({ open: { example, plan }, words, picture }: HeadlinePr
   return (
     <div className="schedule-headline">
       {example && <p className="schedule-story">{example.story()}</p>}
-      <div aria-live="polite">
-        <h1>
-          <Phrased text={words.what} />
-        </h1>
-        {words.then && (
-          <p>
-            <Ticked>{words.then}</Ticked>
-          </p>
-        )}
-      </div>
+      <LiveWords words={words} />
       {picture?.outcome && (
         <p className="schedule-story" data-tone="cloth">
           {afterword(picture)}

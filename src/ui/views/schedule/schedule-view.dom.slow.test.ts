@@ -33,7 +33,7 @@ test('a crash shows its result only once you have picked it, and the next step s
   expect(results()).toEqual(['nothing']);
   expect(caption(page)).toMatch(/^T1’s client dies, and nothing of T1 is left/);
 
-  await page.click('Next');
+  await page.press('{PageDown}');
   expect(results()).toHaveLength(20);
   expect(results()).not.toContain('half');
 });

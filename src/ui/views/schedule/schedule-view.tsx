@@ -26,6 +26,7 @@ import { ScheduleSheet } from './schedule-sheet.tsx';
 import type { Answered } from './use-newest.ts';
 import { useScheduleRun } from './use-schedule-run.ts';
 import { useTurns } from './use-turns.ts';
+import { wordsWithoutRun } from './words-without-run.ts';
 
 /** Twenty orders need this width to be squares and not a bar. */
 const WIDTH_MIN = 740;
@@ -199,12 +200,8 @@ const Sheet = ({ plan, schedule = plan.schedule, ...rest }: SheetProps): ReactNo
   <ScheduleSheet schedule={schedule} roles={exampleOf(schedule)?.roles()} {...rest} />
 );
 
-function wordsOf(shown: Answered<unknown, RunPicture> | null): Words {
-  if (shown?.answer) return shown.answer.words;
-  return shown?.error
-    ? { what: t('Loom could not run this schedule.'), then: shown.error }
-    : { what: t('The cluster is starting.'), then: null };
-}
+const wordsOf = (shown: Answered<unknown, RunPicture> | null): Words =>
+  shown?.answer?.words ?? wordsWithoutRun(shown?.error);
 
 interface CaptionProps {
   readonly what: string;

@@ -1,0 +1,9 @@
+// What a schedule's picture says while it has no run to show.
+
+import { t } from '../../../language/translate.ts';
+import type { Words } from '../../../projections/explanations/narrator/told.ts';
+
+export const wordsWithoutRun = (error: string | null | undefined): Words =>
+  error
+    ? { what: t('Loom could not run this schedule.'), then: error }
+    : { what: t('The cluster is starting.'), then: null };
