@@ -27,7 +27,7 @@ export const versionsSeek = defineScene({
       expect: ["client('c2').last.value == '100'", "key('bob').value == '130'"],
       highlight: ['client:c2'],
       title: 'An audit should find 200.',
-      say: 'The audit adds up both accounts, and has [read ann](client:c2). Then a transfer moved 30 to bob. Suppose that each read gets the newest committed value. That mode is called read committed.',
+      say: 'The audit adds up both accounts, and has [read ann](client:c2). Then a transfer of 30 to bob committed. Suppose that each read gets the newest committed value. That mode is called read committed.',
     },
     {
       id: 'miscount',
@@ -73,7 +73,7 @@ export const versionsSeek = defineScene({
       expect: ["client('c2').last.value == '40'"],
       highlight: ['key:bob'],
       title: 'A commit keeps the old value.',
-      say: 'It adds a version, so [bob](key:bob) has both 160 and 190. The audit, now an ordinary transaction, started at timestamp {{$start}}. A third transfer committed at {{$commit}}.',
+      say: 'It adds a version, so [bob](key:bob) has both 160 and 190. The audit, now an optimistic transaction, started at timestamp {{$start}}. A third transfer committed at {{$commit}}.',
     },
     {
       id: 'snapshot',

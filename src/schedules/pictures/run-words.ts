@@ -43,11 +43,12 @@ const stepsIn = (world: World): Named[] =>
     .flatMap(({ name, steps }) => steps.map((step) => ({ ...step, name })))
     .toSorted((a, b) => a.n - b.n);
 
-export function runWords(run: EndedRun): RunWords {
+/** Without `tellsRemedy`, a wrong run's words leave the fix for the student to find. */
+export function runWords(run: EndedRun, { tellsRemedy = true } = {}): RunWords {
   const steps = stepsIn(run.player.lab.world);
   switch (run.outcome) {
     case 'wrong':
-      return wrongWords(run, steps);
+      return wrongWords(run, steps, tellsRemedy);
     case 'failed':
       return failedWords(run, steps);
     case 'waited':
@@ -71,7 +72,11 @@ function sqlOf({ key, value = '', condition }: ChangeStep): string {
   return `SET v = ${formula.replace(/([v\d)])\s*([*/+-])\s*/g, '$1 $2 ')}`;
 }
 
-function wrongWords({ verdict, player }: EndedRun, steps: readonly Named[]): RunWords {
+function wrongWords(
+  { verdict, player }: EndedRun,
+  steps: readonly Named[],
+  tellsRemedy: boolean,
+): RunWords {
   const { plan, results } = player;
   const [what, why] = verdictWords(verdict);
   const anomaly = verdict.type === 'wrong' ? verdict.anomaly : null;
@@ -86,15 +91,31 @@ function wrongWords({ verdict, player }: EndedRun, steps: readonly Named[]): Run
       isComputed(step),
   );
   const reason =
-    locksWrites && computed
+    tellsRemedy && locksWrites && computed
       ? t(
           'The program computed from a plain read, which locks nothing. SQL’s {statement} locks as it reads, and is safe.',
           { statement: sqlOf(computed) },
         )
       : null;
-  const last = steps.findLast(({ n }) => anomaly?.steps.includes(n));
-  return { what, then: paragraph([why, reason]), op: last?.op ?? null };
+  const marked = steps.filter(({ n }) => anomaly?.steps.includes(n));
+  // A write that succeeded has nothing to explain, so Why is asked about the read that missed it.
+  const asked = marked.findLast(isReading) ?? marked.at(-1);
+  const stale = marked.find((step) => isStaleAfterWait(player.lab.world, step, steps));
+  const snapshot =
+    stale &&
+    t('{name} waited for a lock, but then read from its snapshot, which is older than that wait.', {
+      name: stale.name,
+    });
+  return { what, then: paragraph([snapshot ?? null, why, reason]), op: asked?.op ?? null };
 }
+
+/** A lock made the transaction wait for another one, and this later read still missed a newer version. */
+const isStaleAfterWait = (world: World, read: Named, steps: readonly Named[]): boolean =>
+  read.ops.some((op) => operation(world, op)?.reading?.keys.some(({ newer }) => newer)) &&
+  steps.some(
+    ({ name, n, parts }) =>
+      name === read.name && n < read.n && parts.some(({ type }) => type === 'met'),
+  );
 
 function failedWords({ verdict, player }: EndedRun, steps: readonly Named[]): RunWords {
   const { world } = player.lab;

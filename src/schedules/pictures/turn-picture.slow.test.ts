@@ -62,3 +62,16 @@ test.each<[string, Mode]>([
       ).toMatchObject({ outcome, values, words });
   }
 });
+
+test('after a deadlock, the words ask for the remaining steps', async () => {
+  const { words } = await drawTurns({ plan: planOf('deadlock', 'pessimistic'), given: '0101' });
+  expect(words.then).toBe('T2 had to roll back. Give the remaining steps to finish this order.');
+});
+
+test('a wrong order does not give its fix away', async () => {
+  const plan = planOf('lost-update', 'pessimistic');
+  const { outcome, words } = await drawTurns({ plan, given: '010011' });
+  expect(outcome).toBe('wrong');
+  expect(words.then).not.toContain('SQL');
+  expect((await drawRun({ plan })).words.then).toContain('SQL');
+});

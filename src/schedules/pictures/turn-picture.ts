@@ -2,13 +2,15 @@
 
 import { t } from '../../language/translate.ts';
 import type { Words } from '../../projections/explanations/narrator/told.ts';
+import { listed } from '../../projections/state/format.ts';
 import { indexesOf, inOrder, orderOf, serialForm } from '../notation/orders.ts';
-import { programsOf, txnsOf, type Schedule } from '../notation/schedule.ts';
+import { nameOfTxn, programsOf, txnsOf, type Schedule } from '../notation/schedule.ts';
 import { ownValues } from '../notation/step-values.ts';
 import { judgeRun } from '../runs/outcome.ts';
 import type { RunPlan } from '../runs/prepared-cluster.ts';
 import { SchedulePlayer } from '../runs/schedule-player.ts';
 import { pictureOf, wordsAfter, type RunPicture } from './run-picture.ts';
+import { runWords } from './run-words.ts';
 import { plannedLabel, scheduleTable } from './schedule-table.ts';
 
 export interface TurnAsk {
@@ -59,8 +61,24 @@ export async function drawTurns({ plan, given }: TurnAsk): Promise<TurnPicture> 
     if (index >= 0 && !isSilent) words = wordsAfter(player, index);
   }
   const programs = txnsOf(schedule).map((txn) => programLeft(player, txn));
-  if (programs.every(({ state }) => state === 'done' || state === 'failed'))
-    return { ...pictureOf(judgeRun(player)), schedule, programs, order };
+  if (programs.every(({ state }) => state === 'done' || state === 'failed')) {
+    const run = judgeRun(player);
+    return {
+      ...pictureOf(run),
+      words: runWords(run, { tellsRemedy: false }),
+      schedule,
+      programs,
+      order,
+    };
+  }
+  const failed = programs.flatMap(({ txn, state }) => (state === 'failed' ? nameOfTxn(txn) : []));
+  if (failed.length > 0)
+    words = {
+      what: words.what,
+      then: t('{names} had to roll back. Give the remaining steps to finish this order.', {
+        names: listed(failed),
+      }),
+    };
   return {
     table: scheduleTable(player, { endsEarly: true }),
     words: { ...words, op: null },

@@ -20,6 +20,15 @@ interface Props {
   readonly reached: number;
 }
 
+/** Puzzles are named, because nobody would look for a game under a number. */
+function deeperWords(chapter: Chapter): string {
+  const puzzles = chapter.deeper.puzzle?.length ?? 0;
+  const count = deeperIn(chapter).length - puzzles;
+  return puzzles === 0
+    ? t('{count} more', { count })
+    : t('{puzzles} puzzles, {count} more', { puzzles, count });
+}
+
 export function RoadChapter({ chapter, earned, reached }: Props) {
   const isOpen = useRoute((route) => route.screen === 'course' && route.fold === chapter.id);
   const sheet = useId();
@@ -50,7 +59,7 @@ export function RoadChapter({ chapter, earned, reached }: Props) {
           onClick={toggle}
         >
           <strong>{t('Go deeper')}</strong>
-          <i /> {t('{count} more', { count: deeperIn(chapter).length })}
+          <i /> {deeperWords(chapter)}
           <Icon name={isOpen ? 'up' : 'down'} />
         </button>
       </section>

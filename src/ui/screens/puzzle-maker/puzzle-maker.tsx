@@ -204,7 +204,7 @@ export function PuzzleMaker({ plan, example, onClose }: Props): ReactNode {
         </p>
       </form>
       <div className="dialog-actions">
-        {offersTeaching() && action(t('Add to an assignment'), openAssignments)}
+        {offersTeaching() && action(t('Go to Assignments'), openAssignments)}
         {action(t('Save as a file'), savePuzzle)}
         {action(t('Copy a link'), copyPuzzleLink)}
         {action(t('Play it'), openPuzzle, 'primary')}

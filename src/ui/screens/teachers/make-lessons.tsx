@@ -1,8 +1,9 @@
-// The ways to get a lesson of one's own: writing it, opening a file, or playing in the workbench.
+// The ways to get a lesson of one's own: writing it, opening a file, or playing in the workbench. A puzzle starts here too.
 
 import { useState } from 'react';
 import { t } from '../../../language/translate.ts';
 import { useScreenKind } from '../../components/use-size.ts';
+import { navigate } from '../../navigation/navigate.ts';
 import { askForFile } from '../../platform/file-text.ts';
 import { openWorkbench } from '../../actions/cluster-screen.ts';
 import { ActionRow, Rows } from '../course/rows.tsx';
@@ -52,6 +53,12 @@ export function MakeLessons({ say }: { readonly say: Say }) {
         title={t('Start from what you did')}
         about={t('In the workbench, choose Share, then Save as a lesson')}
         onClick={openWorkbench}
+      />
+      <ActionRow
+        icon="lock"
+        title={t('Start a puzzle')}
+        about={t('Write a schedule, then choose Make a puzzle')}
+        onClick={() => navigate({ screen: 'schedule', source: 'lost-update', mode: 'pessimistic' })}
       />
     </Rows>
   );
