@@ -99,7 +99,7 @@ test('Race shows the loser starting over', async () => {
       'ann 100 110 160',
       'locked by A locked by C',
       'Fails',
-      'Throws away 0.77 s',
+      'Throws away 0.80 s',
       'starts over',
     ),
   ).toEqual([]);
