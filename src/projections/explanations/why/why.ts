@@ -23,6 +23,7 @@ import { whySafeTs } from './safe-ts/safe-ts.ts';
 import { whyRegion, whyStore, whyVote } from './store.ts';
 import type { WhySubject } from './answer/subject.ts';
 import { whyTransaction } from './clients/transaction.ts';
+import { withTransactionNames } from './clients/transaction-names.ts';
 import { whyTraffic } from './traffic.ts';
 import { whyLink } from './replicas/why-down.ts';
 import type { Decision } from '../../topics/rules/decision.ts';
@@ -91,8 +92,9 @@ export function why(question: Asked, subject: WhySubject): WhyAnswer {
   const causes = roots.toReversed().flatMap((root) => root.because());
   const chain = chainOf(asked, causes, 'n' in brief.reason.root ? brief.reason.root.n : null);
   const ruling = blamedRuling(asked, brief) ?? nearestRuling(grounds ?? roots);
+  const isAboutClient = ['client', 'operation', 'transaction'].includes(subject.type);
   return {
-    brief,
+    brief: isAboutClient ? withTransactionNames(asked, brief, chain.steps) : brief,
     main: ruling?.decision
       ? { decision: ruling.decision, heading: headingOf(asked, ruling) }
       : null,
@@ -155,7 +157,16 @@ export function whyText({ brief, main, reasons, chain }: WhyAnswer): string {
   const [opening] = reasons;
   const details = opening && isRepeat(brief, opening) ? answer.slice(1) : answer;
   const waits = brief.breakdown?.length ? [breakdownSentence(brief.breakdown)] : [];
-  return [first, ...overridden, ...waits, ...brief.remarks, ...details, ...heading, ...steps]
+  return [
+    first,
+    ...overridden,
+    ...waits,
+    ...brief.remarks,
+    ...details,
+    brief.transactionNames ?? '',
+    ...heading,
+    ...steps,
+  ]
     .filter((line) => line !== '')
     .join('\n');
 }

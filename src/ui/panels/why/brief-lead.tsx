@@ -4,7 +4,11 @@ import type { ReactNode } from 'react';
 import { paragraph } from '../../../language/translate.ts';
 import { lengthInLetters } from '../../../language/text-width.ts';
 import type { Trace } from '../../../projections/topics/trace/trace.ts';
-import { reasonSentence, type Brief } from '../../../projections/explanations/why/answer/brief.ts';
+import {
+  remarksOf,
+  reasonSentence,
+  type Brief,
+} from '../../../projections/explanations/why/answer/brief.ts';
 import { bystanderWords } from '../../../projections/explanations/why/traced.ts';
 import type { VoiceAt } from '../../../projections/topics/wording/voice.ts';
 import { TraceBar } from '../../drawing/waterfall.tsx';
@@ -27,7 +31,7 @@ export function BriefLead({ brief, trace, children }: Props) {
   const scene = useScene();
   const voices: VoiceAt = (at, command) => voiceAt(scene, at, command);
   const sentence = reasonSentence(brief.reason, voices);
-  const remarks = [brief.remarks, trace === null ? [] : bystanderWords(trace, voices)]
+  const remarks = [remarksOf(brief), trace === null ? [] : bystanderWords(trace, voices)]
     .filter((sentences) => sentences.length > 0)
     .map((sentences) => paragraph(sentences));
   return (

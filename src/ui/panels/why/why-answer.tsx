@@ -4,7 +4,11 @@ import type { CSSProperties, ReactNode } from 'react';
 import { paragraph, t } from '../../../language/translate.ts';
 import { clock } from '../../../projections/state/format.ts';
 import { stepInVoice } from '../../../projections/explanations/why/answer/deed-words.ts';
-import { isRepeat, reasonSentence } from '../../../projections/explanations/why/answer/brief.ts';
+import {
+  remarksOf,
+  isRepeat,
+  reasonSentence,
+} from '../../../projections/explanations/why/answer/brief.ts';
 import type { Step } from '../../../projections/explanations/why/answer/chain.ts';
 import type { WhyAnswer } from '../../../projections/explanations/why/why.ts';
 import { ShowRule } from '../rules/show-rule.tsx';
@@ -30,7 +34,7 @@ export function WhyAnswerView({ answer }: { readonly answer: WhyAnswer }) {
       <BreakdownBar brief={answer.brief} />
       <MainRule answer={answer} />
       <WhyDetails answer={answer} />
-      {answer.brief.remarks.length > 0 && <p>{paragraph(answer.brief.remarks)}</p>}
+      {remarksOf(answer.brief).length > 0 && <p>{paragraph(remarksOf(answer.brief))}</p>}
     </>
   );
 }

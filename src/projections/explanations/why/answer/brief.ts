@@ -95,11 +95,17 @@ export interface Brief {
   readonly breakdown?: readonly BreakdownPart[];
   /** Sentences that follow the reason. */
   readonly remarks: readonly string[];
+  /** A sentence that matches the answer's clients to their transactions. */
+  readonly transactionNames?: string;
   /** Oldest first. */
   readonly steps: readonly BriefStep[];
   /** The index of the step that shows the first sign of trouble, or null if no step does. */
   readonly symptom: number | null;
 }
+
+/** The sentences that the page shows below the summary. */
+export const remarksOf = ({ remarks, transactionNames }: Brief): readonly string[] =>
+  transactionNames === undefined ? remarks : [...remarks, transactionNames];
 
 export const reasonOf = (root: BriefRoot, effect: string | null = null): Reason => ({
   root,
