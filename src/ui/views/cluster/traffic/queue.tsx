@@ -21,16 +21,20 @@ import { TrafficWhy } from './traffic-why.tsx';
 
 /** A queue of this length is highlighted. Shorter queues come and go by chance. */
 export const LONG = 10;
+/** The least room for a count. */
 const COUNT_WIDTH = 60;
 const COUNT_HEIGHT = 20;
 const LINE_HEIGHT = 14;
 /** Below this pitch, an outlined square would look like a faint dot, so it is filled. */
 const OUTLINED = 10;
-/** The room on each side of a pile whose count stands beside it. The rest of the last count fits in the margin. */
-const BESIDE_PILE = 46;
+/** How far a count beside its pile may extend past its queue. The last store's count extends into the margin. */
+const OVERHANG = 14;
+
+/** The room for a count of two digits and its gap, in the current language. */
+const countWidth = (): number => Math.max(COUNT_WIDTH, textWidth(waitingWords(88), 14, true) + 6);
 
 export const isCountBeside = (hasMargin: boolean, queue: Box): boolean =>
-  hasMargin && queue.width >= 2 * COUNT_WIDTH;
+  hasMargin && queue.width >= 2 * countWidth();
 
 interface Props {
   readonly store: NodeId;
@@ -64,9 +68,9 @@ function arranged({ box, queued, keyWaits, hasMargin, isLaneTaken }: Props): Arr
   const keyLabelIn = (room: number): string | null =>
     hasKeyLabel ? fitting(keyWaitWordings(keyWaits), size, 2 * room) : null;
   if (isBeside) {
-    const pile = pileOf(count, box.width - 2 * BESIDE_PILE, PILE);
+    const pile = pileOf(count, box.width - 2 * (countWidth() - OVERHANG), PILE);
     const left = middle + pile.width / 2 + 4;
-    const maxWidth = box.width - left + COUNT_WIDTH - BESIDE_PILE + 8;
+    const maxWidth = box.width - left + OVERHANG + 8;
     return {
       pile,
       queueLabel,
