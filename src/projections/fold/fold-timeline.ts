@@ -6,6 +6,7 @@ import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import { own, type Own } from '../state/copy-on-write.ts';
 import type { Replica } from '../state/raft.ts';
 import { mapped } from '../topics/cluster/region-map.ts';
+import { isLinkRepair } from '../topics/network/link.ts';
 import { addMark, type TermSpan, type Timeline, type WriteMark } from '../state/timeline.ts';
 import type { World } from '../state/world.ts';
 import { isSetup, type Mark } from '../../sim/mark.ts';
@@ -92,7 +93,12 @@ export function endWrite(
 export function markFault(world: World, at: Micros, command: Command, mark?: Mark): void {
   if (command.type === 'request' || command.type === 'continue-commit' || isSetup({ mark })) return;
   const continues = mark?.continues && world.timeline.faults.at(-1)?.at === at;
-  addMark(marksOf(world, 'faults'), { at, command, ...(continues && { continues }) });
+  addMark(marksOf(world, 'faults'), {
+    at,
+    command,
+    ...(continues && { continues }),
+    ...(isLinkRepair(world, command) && { restoresLinks: true }),
+  });
 }
 
 /** A border for each two neighbours of the parts; the last part keeps the number. */

@@ -18,6 +18,8 @@ export interface Circumstances extends WithPds {
   readonly standing: Standing | null;
   /** The message that the command names, if it was still known. */
   readonly flight: Pick<Flight, 'from' | 'to' | 'message'> | null;
+  /** The command gives its links the latency that was normal for them. */
+  readonly restoresLinks?: true;
 }
 
 export interface GivenCommand extends Circumstances {

@@ -110,6 +110,8 @@ export interface FaultMark {
   readonly command: Command;
   /** The mark before it already shows its action. */
   readonly continues?: true;
+  /** The command gave its links the latency that was normal for them. */
+  readonly restoresLinks?: true;
 }
 
 /** Why nothing leads back from a command. */

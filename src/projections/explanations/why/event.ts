@@ -48,6 +48,7 @@ import { explain, type Explanation, type Topic } from './blame/explanation.ts';
 import {
   commandBehind,
   commandCause,
+  namedCause,
   cuts,
   losses,
   outages,
@@ -246,7 +247,7 @@ const SAFE_TS_RULES: Readonly<Record<string, string>> = {
 };
 
 const CAUSES: { readonly [Type in LoomEvent['type']]?: Find<Type> } = {
-  'command/given': (_, record) => commandCause(record),
+  'command/given': ({ world }, record) => namedCause(world, record),
   'node/killed': (asked, record) => whyStopped(asked, record, record.event.node),
   'client/op-started': (asked, { event }) => requestOf(asked, event.op),
   'network/sent': whySent,

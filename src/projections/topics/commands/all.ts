@@ -2,7 +2,7 @@
 
 import type { Command } from '../../../sim/command.ts';
 import type { GivenCommand } from '../../state/acts.ts';
-import { LONE_PD, type WithPds } from '../../state/format.ts';
+import { LONE_PD } from '../../state/format.ts';
 import type { EventLine } from '../wording/event-line.ts';
 import { textOfParts } from '../wording/line.ts';
 import { OWN_VOICE } from '../wording/voice.ts';
@@ -12,7 +12,7 @@ import { nodes } from './nodes.ts';
 import { pd } from './pd.ts';
 import { raft } from './raft.ts';
 import { settings } from './settings.ts';
-import type { CommandMark, CommandWords, WordsTable } from './table.ts';
+import type { CommandMark, CommandWords, MarkFacts, WordsTable } from './table.ts';
 import { t } from '../../../language/translate.ts';
 import { requestWords } from '../clients/request-words.ts';
 import { giverOf } from './given.ts';
@@ -31,7 +31,7 @@ const commandWords = ({ type }: Command): CommandWords<Command> =>
   COMMANDS[type] as unknown as CommandWords<Command>;
 
 /** A command in two or three words. */
-export const commandMark = (command: Command, world: WithPds = LONE_PD): CommandMark =>
+export const commandMark = (command: Command, world: MarkFacts = LONE_PD): CommandMark =>
   commandWords(command).mark(command, world);
 
 /** A command's line in the event list, or null if an event tells it. */

@@ -1,12 +1,15 @@
 // Takes from the world the few facts that a command's line needs, so that the line can be written later.
 
+import { equalPlain } from '../../../base/plain.ts';
 import type { Command } from '../../../sim/command.ts';
 import { PD_NODE, type NodeId } from '../../../tikv/ids.ts';
 import { pdNode } from '../cluster/pd-group.ts';
 import { leaderOf } from '../cluster/questions.ts';
+import { isLinkRepair } from '../network/link.ts';
 import type { GivenCommand, Standing } from '../../state/acts.ts';
 import { flightSentBy } from '../../state/flights.ts';
 import { LONE_PD, type WithPds } from '../../state/format.ts';
+import type { FaultMark } from '../../state/timeline.ts';
 import type { World } from '../../state/world.ts';
 import { isUnseen, type Marked } from '../../../sim/mark.ts';
 import { actorSubject, type Voice } from '../wording/voice.ts';
@@ -19,6 +22,17 @@ export const givenAlone = (command: Command, { settings }: WithPds = LONE_PD): G
   standing: null,
   flight: null,
 });
+
+/** For a reader that has a later world, whose timeline remembers whether the command repaired links. */
+export function givenEarlier(
+  world: World,
+  { at, command }: Pick<FaultMark, 'at' | 'command'>,
+): GivenCommand {
+  const restoresLinks = world.timeline.faults.some(
+    (mark) => mark.restoresLinks && mark.at === at && equalPlain(mark.command, command),
+  );
+  return { ...givenAlone(command, world), ...(restoresLinks && { restoresLinks }) };
+}
 
 /** Notes that Loom gave the command, if its mark says so. */
 export const withMark = (given: GivenCommand, { mark }: Marked): GivenCommand =>
@@ -37,6 +51,7 @@ export function givenIn(world: World, command: Command): GivenCommand {
     pd: pdNode(world),
     standing: stops ? standingOf(world, command.node) : null,
     flight: flightNamedBy(world, command),
+    ...(isLinkRepair(world, command) && { restoresLinks: true }),
   };
 }
 

@@ -65,6 +65,15 @@ export const network: WordsTable<NetworkCommand['type']> = {
   },
   latency: {
     line: ({ a, b, latency, jitter }, told) => {
+      if (told.restoresLinks)
+        return mending(
+          'heal',
+          [a, b],
+          rich(
+            '<strong>{actor} restored the latency between {nodes}</strong> to its normal {latency}',
+            { actor: told.actor, nodes: namesIn(told, [a, b]), latency: duration(latency) },
+          ),
+        );
       const deed = t('{actor} set the latency between {nodes} to {latency}', {
         actor: told.actor,
         nodes: namesIn(told, [a, b]),
@@ -76,7 +85,10 @@ export const network: WordsTable<NetworkCommand['type']> = {
           : rich('<strong>{deed}</strong>, ± {jitter}', { deed, jitter: duration(jitter) });
       return fault([a, b], parts);
     },
-    mark: ({ a, b }, world) => breaks(t('slow {link}', { link: bothWays(world, a, b) })),
+    mark: ({ a, b }, world) =>
+      world.restoresLinks
+        ? mends(t('mend {link}', { link: bothWays(world, a, b) }))
+        : breaks(t('slow {link}', { link: bothWays(world, a, b) })),
   },
   distance: {
     line: ({ a, b, timing }, { actor }) => {
@@ -94,16 +106,32 @@ export const network: WordsTable<NetworkCommand['type']> = {
     mark: ({ a, b }) => asks(t('latency {a}–{b}', { a, b: b ?? t('No zone') })),
   },
   lag: {
-    line: ({ node, latency }, told) =>
-      fault(
-        [node],
-        rich('<strong>{actor} set the latency to and from {node} to {latency}</strong>', {
-          actor: told.actor,
-          node: nameIn(told, node),
-          latency: duration(latency),
-        }),
-      ),
-    mark: ({ node }, world) => breaks(t('lag {node}', { node: nameIn(world, node) })),
+    line: ({ node, latency }, told) => {
+      const { actor } = told;
+      const name = nameIn(told, node);
+      const time = duration(latency);
+      return told.restoresLinks
+        ? mending(
+            'heal',
+            [node],
+            rich(
+              '<strong>{actor} restored the latency to and from {node}</strong> to its normal {latency}',
+              { actor, node: name, latency: time },
+            ),
+          )
+        : fault(
+            [node],
+            rich('<strong>{actor} set the latency to and from {node} to {latency}</strong>', {
+              actor,
+              node: name,
+              latency: time,
+            }),
+          );
+    },
+    mark: ({ node }, world) =>
+      world.restoresLinks
+        ? mends(t('heal {node}', { node: nameIn(world, node) }))
+        : breaks(t('lag {node}', { node: nameIn(world, node) })),
   },
   loss: {
     line: ({ a, b, perMillion }, told) => {
@@ -157,6 +185,16 @@ export const network: WordsTable<NetworkCommand['type']> = {
       const { actor } = told;
       const link = way(told, from, to);
       const latency = duration(micros);
+      if (told.restoresLinks)
+        return mending(
+          'heal',
+          [from, to],
+          rich('<strong>{actor} restored the link {link}</strong> to its normal {latency}', {
+            actor,
+            link,
+            latency,
+          }),
+        );
       const parts =
         lossPerMillion === 0
           ? rich('<strong>{actor} set the link {link}</strong> to {latency}', {
@@ -172,7 +210,10 @@ export const network: WordsTable<NetworkCommand['type']> = {
             });
       return fault([from, to], parts);
     },
-    mark: ({ from, to }, world) => breaks(t('link {link}', { link: way(world, from, to) })),
+    mark: ({ from, to }, world) =>
+      world.restoresLinks
+        ? mends(t('mend {link}', { link: way(world, from, to) }))
+        : breaks(t('link {link}', { link: way(world, from, to) })),
   },
   drop: {
     line: ({ message: sent }, told) =>

@@ -25,10 +25,13 @@ export interface Telling extends Circumstances {
   readonly isRuleSecret: boolean;
 }
 
+/** What a mark needs besides the command itself. */
+export type MarkFacts = WithPds & Pick<Circumstances, 'restoresLinks'>;
+
 export interface CommandWords<C> {
   /** Its line in the event list, or null if an event tells it. */
   readonly line: ((command: C, told: Telling) => EventLine) | null;
-  readonly mark: (command: C, world: WithPds) => CommandMark;
+  readonly mark: (command: C, world: MarkFacts) => CommandMark;
 }
 
 export type WordsTable<Type extends Command['type']> = {

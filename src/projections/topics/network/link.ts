@@ -1,5 +1,6 @@
 // One direction of a link between two stores: its state, and how busy it is.
 
+import type { Command } from '../../../sim/command.ts';
 import type { LinkProperties } from '../../../sim/network.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import type { LinkState } from '../../state/cluster.ts';
@@ -43,6 +44,24 @@ function rateOf({ rateSecond, rateBefore, rateNow }: LinkState, now: Micros): nu
   const second = Math.floor(now / 1_000_000);
   if (rateSecond === second) return rateBefore;
   return rateSecond === second - 1 ? rateNow : 0;
+}
+
+/** Whether the command gives its links their normal latency, and adds no jitter or other fault. */
+export function isLinkRepair(world: World, command: Command): boolean {
+  if (command.type !== 'link' && command.type !== 'latency' && command.type !== 'lag') return false;
+  const isNormal = (from: NodeId, to: NodeId, jitter: Micros): boolean => {
+    const usual = newLink(world, from, to);
+    return command.latency === usual.latency && jitter <= usual.jitter;
+  };
+  if (command.type === 'latency') return isNormal(command.a, command.b, command.jitter);
+  if (command.type === 'lag')
+    return Object.keys(world.nodes).every(
+      (other) => other === command.node || isNormal(command.node, other, 0),
+    );
+  const { from, to, jitter, lossPerMillion, duplicatePerMillion, reorderPerMillion } = command;
+  return (
+    isNormal(from, to, jitter) && lossPerMillion + duplicatePerMillion + reorderPerMillion === 0
+  );
 }
 
 export const behaveAlike = (a: LinkProperties, b: LinkProperties): boolean =>

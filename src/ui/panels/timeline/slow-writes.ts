@@ -84,5 +84,7 @@ const FAULT_BEFORE: Micros = 3_000_000;
 export function storyStart(world: World, { startedAt }: WriteMark): Micros {
   const fault = world.timeline.faults.findLast(({ at }) => at <= startedAt);
   if (fault === undefined || startedAt - fault.at > FAULT_BEFORE) return startedAt;
-  return commandMark(fault.command, world).kind === 'fault' ? fault.at : startedAt;
+  return commandMark(fault.command, { ...fault, settings: world.settings }).kind === 'fault'
+    ? fault.at
+    : startedAt;
 }

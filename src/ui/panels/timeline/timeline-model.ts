@@ -68,7 +68,7 @@ export function timelineModel(world: World, layout: TimelineLayout, subject: Sub
       .map(({ mark, i }) => ({
         key: `${mark.at} ${i}`,
         ...mark,
-        ...commandMark(mark.command, world),
+        ...commandMark(mark.command, { ...mark, settings: world.settings }),
       })),
   };
 }

@@ -6,7 +6,7 @@ import { isDeedOf } from '../../../scenes/step-deeds.ts';
 import { askedIn } from '../../../sim/recording.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { askedWords, commandText } from '../../../projections/topics/commands/all.ts';
-import { givenAlone } from '../../../projections/topics/commands/given.ts';
+import { givenEarlier } from '../../../projections/topics/commands/given.ts';
 import { withStop } from '../../../projections/state/format.ts';
 import { useModel } from '../cluster/live.ts';
 import { isQuestionOpen, useScene, type SceneState } from './scene-store.ts';
@@ -28,7 +28,7 @@ export function doingOf(state: SceneState, world: World): string | null {
   );
   const words =
     deed &&
-    (commandText(givenAlone(deed.command, world), voiceAt(state, deed.at, deed.command)) ??
+    (commandText(givenEarlier(world, deed), voiceAt(state, deed.at, deed.command)) ??
       askedWords(deed.command));
   return words ? withStop(words) : t('Watch what happens.');
 }

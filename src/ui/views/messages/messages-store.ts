@@ -92,7 +92,7 @@ export function showing(live: Live): Showing {
     const diagram = new Diagram(filterFor(focus, records), heartbeats);
     built = { history, focus, heartbeats, diagram };
   }
-  const diagram = built.diagram.take(records);
+  const diagram = built.diagram.take(records, live.source.live);
   diagram.forgetBefore(first?.at ?? 0);
   const now = Math.round(live.source.shownAt());
   const own = focus.type === 'operation' || focus.type === 'transaction' ? diagram.ownSpan : null;

@@ -8,8 +8,8 @@ import { isHeldBy, kindOf, sameHold } from '../../../../sim/network.ts';
 import type { JournalRecord } from '../../../../sim/record.ts';
 import type { Micros, NodeId, RegionId } from '../../../../tikv/ids.ts';
 import type { Message } from '../../../../tikv/node/message.ts';
-import { withMark, givenAlone } from '../../../topics/commands/given.ts';
-import { LONE_PD, nodeName, type WithPds } from '../../../state/format.ts';
+import { withMark, givenAlone, givenEarlier } from '../../../topics/commands/given.ts';
+import { nodeName } from '../../../state/format.ts';
 import type { Sent } from '../../../topics/journal/calls.ts';
 import { acted, cause, type Cause } from '../answer/cause.ts';
 import {
@@ -25,22 +25,23 @@ import {
 } from '../../../topics/journal/search.ts';
 import { culpritOf } from '../../../topics/rules/written-words.ts';
 import { newLink } from '../../../state/world.ts';
+import type { GivenCommand } from '../../../state/acts.ts';
+import type { World } from '../../../state/world.ts';
 import { withZonesAt } from './past-zones.ts';
 
 /** Turns a command's record into a cause, worded as on the timeline: `You killed S1`. */
 export const commandCause = (given: RecordOf<'command/given'> | null): Cause[] =>
-  namedCause(LONE_PD, given);
+  given === null ? [] : causeOf(given, givenAlone(given.event.command));
 
-/** Like `commandCause`, for a command that may name a member of a PD group. */
-function namedCause(world: WithPds, given: RecordOf<'command/given'> | null): Cause[] {
-  if (given === null) return [];
-  return [
-    acted(given, {
-      type: 'command',
-      given: withMark(givenAlone(given.event.command, world), given),
-    }),
-  ];
-}
+/** Like `commandCause`, for a command that may name a member of a PD group or repair a link. */
+export const namedCause = (world: World, given: RecordOf<'command/given'> | null): Cause[] =>
+  given === null
+    ? []
+    : causeOf(given, givenEarlier(world, { at: given.at, command: given.event.command }));
+
+const causeOf = (record: RecordOf<'command/given'>, given: GivenCommand): Cause[] => [
+  acted(record, { type: 'command', given: withMark(given, record) }),
+];
 
 /** The command that a record directly follows from, if there is one. */
 export const commandBehind = (asked: Asked, record: JournalRecord): Cause[] =>

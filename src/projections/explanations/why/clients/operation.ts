@@ -26,7 +26,7 @@ import { explain, type Explanation } from '../blame/explanation.ts';
 import { whyFailed } from './failures.ts';
 import { lostMajority } from '../waits/lost-majority.ts';
 import { whyDown } from '../replicas/why-down.ts';
-import { commandCause, whyStopped } from '../causes/obstacles.ts';
+import { namedCause, whyStopped } from '../causes/obstacles.ts';
 import { endedSentence, groundsOf, operationDetails } from './operation-details.ts';
 import { harmTo } from './operation-harms.ts';
 import { endOf, servedStep, symptomOf, turnsOf } from './operation-steps.ts';
@@ -340,7 +340,7 @@ function delayed(asked: Asked, journey: Journey): Finding | null {
   const root = stray?.steps[0] ?? own;
   // List the commands that repaired the faults. Skip those given after the wait ended, which cannot have helped.
   const repairs = suspects
-    .flatMap(({ cause }) => commandCause(repairOf(asked, cause)))
+    .flatMap(({ cause }) => namedCause(asked.world, repairOf(asked, cause)))
     .filter(({ record }) => record.at <= (gap ?? delay).to);
   const turns = [
     ...(stray === null ? [] : [...stray.steps, own]),
