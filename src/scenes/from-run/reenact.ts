@@ -16,12 +16,13 @@ import {
   setupLines,
   timedLines,
 } from './episode-lines.ts';
-import type { Episode } from './episodes.ts';
+import { isReload, type Episode } from './episodes.ts';
 import type { Rehearsal } from './rehearsal.ts';
 import { CLOSE_ENOUGH, distance, situationOf, type Situation } from './situation.ts';
 import { handoverLines, steerings } from './steering.ts';
 import { actionStep, openingStep, outcomeStep, pauseStep, restingStep } from './step-texts.ts';
 import { findStops } from './stops.ts';
+import { waitLine } from './waits.ts';
 
 /** The lesson so far, and its cluster after the last step. */
 export interface Draft {
@@ -29,6 +30,8 @@ export interface Draft {
   /** The scene's own `setup`. */
   readonly setup: readonly string[];
   readonly script: readonly StepSource[];
+  /** The run's hash at the end of the last step. */
+  readonly hash: string;
   /** Unseen lines that have run since the last step, and belong to the next one. */
   readonly pending: readonly string[];
   /** These sentences tell the next step's reader what those lines changed. */
@@ -76,6 +79,7 @@ export class Reenactment {
       rehearsal,
       setup: [],
       script: [],
+      hash: '',
       pending: [],
       asides: [],
       skipped: 0,
@@ -92,12 +96,21 @@ export class Reenactment {
     }
     const { end } = best;
     if (!end.ok || end.pending.length === 0) return end;
+    // No step follows that needs these lines, and a slide for them would have nothing to say.
+    if (this.#isAboutSteps && end.asides.length === 0) return end;
+    const hash = end.rehearsal.lab.hash();
     const closing = { ...restingStep('end', end.rehearsal, end.asides), setup: end.pending };
-    return { ...end, script: [...end.script, closing], pending: [], asides: [] };
+    return { ...end, script: [...end.script, closing], hash, pending: [], asides: [] };
   }
 
   get #hasTime(): boolean {
     return this.#records < RECORDS_MAX;
+  }
+
+  /** Whether Regions and leaders go unmentioned after this action. A table tells of them only if the author changed them. */
+  #hidesHousekeeping({ commands, isByHand }: Episode): boolean {
+    const leavesStores = commands.every((each) => each.command.type === 'request');
+    return this.#isAboutSteps && (isByHand || leavesStores || commands.some(isReload));
   }
 
   /** `drafts` has the draft before each episode so far, and gets the remaining ones. */
@@ -109,7 +122,10 @@ export class Reenactment {
       if (action > 0) await this.#onProgress?.({ action, count, isAgain: this.#round > 0 });
       end = await this.#bestTry(end, episode);
       if (!end.ok) break;
-      end = { ...(await handOver(end, episode.outcome)), ok: true };
+      end = {
+        ...(await handOver(end, episode.outcome, this.#hidesHousekeeping(episode))),
+        ok: true,
+      };
       drafts.push(end);
     }
     return { drafts, end };
@@ -162,10 +178,27 @@ export class Reenactment {
     const steps: StepSource[] = [];
     const laterStep = episode.isByHand ? pauseStep : outcomeStep;
     let toldAt = draft.rehearsal.lab.conductor.now;
-    for (const { until, within } of found.stops) {
+    // A transfer's turning points are the author's doing, even if the situation does not show them.
+    const mayHide =
+      this.#hidesHousekeeping(episode) && (episode.isByHand || episode.commands.some(isReload));
+    let pending: string[] = [];
+    let hash = draft.hash;
+    for (const { until, within, isHousekeeping } of found.stops) {
+      if (mayHide && isHousekeeping && until !== null && steps.length > 0) {
+        const line = waitLine(until, within);
+        const answer = await lab.runSetup(line, false);
+        if (!answer.ok) return unrepeatable(line, answer.reason);
+        pending.push(line);
+        continue;
+      }
       const problem = await waitFor(lab, until, within);
       if (problem !== null) return unrepeatable(problem.text, problem.reason);
-      const wait = until === null ? {} : { until, within };
+      const wait = {
+        ...(pending.length > 0 && { setup: pending }),
+        ...(until !== null && { until, within }),
+      };
+      pending = [];
+      hash = lab.hash();
       const outcomes = untoldOutcomes(rehearsal, toldAt);
       toldAt = lab.conductor.now;
       if (isOpening)
@@ -188,7 +221,8 @@ export class Reenactment {
       rehearsal,
       setup: isOpening ? lines.setup : draft.setup,
       script: [...draft.script, ...steps],
-      pending: [],
+      hash,
+      pending,
       asides: [],
       skipped: episode.lasted - (lab.conductor.now - began),
       distance: distance(situationOf(rehearsal), episode.outcome),
@@ -245,18 +279,18 @@ async function act(
 }
 
 /** Moves the leaders that no steering has brought to the right stores, if that helps. */
-async function handOver(draft: Draft, outcome: Situation): Promise<Draft> {
-  const pending = handoverLines(draft.rehearsal.lab.world, outcome);
-  if (pending.length === 0) return draft;
+async function handOver(draft: Draft, outcome: Situation, isUntold: boolean): Promise<Draft> {
+  const lines = handoverLines(draft.rehearsal.lab.world, outcome);
+  if (lines.length === 0) return draft;
   const copy = await draft.rehearsal.freeze();
   const rehearsal = await copy();
-  for (const line of pending) if (!(await rehearsal.lab.runSetup(line, false)).ok) return draft;
+  for (const line of lines) if (!(await rehearsal.lab.runSetup(line, false)).ok) return draft;
   const away = distance(situationOf(rehearsal), outcome);
   if (away >= draft.distance) return draft;
   const { world, conductor } = draft.rehearsal.lab;
   const asides = [
     ...untoldOutcomes(rehearsal, conductor.now),
-    ...newLeaders(world, rehearsal.lab.world),
+    ...(isUntold ? [] : newLeaders(world, rehearsal.lab.world)),
   ];
-  return { ...draft, rehearsal, pending, asides, distance: away };
+  return { ...draft, rehearsal, pending: [...draft.pending, ...lines], asides, distance: away };
 }

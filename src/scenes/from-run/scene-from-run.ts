@@ -82,7 +82,7 @@ export async function sceneFromRun(
   const isFigure = familyOf(head.picture ?? null) === 'figure';
   const startKey = isFigure ? startKeys.get(region ?? 0) : undefined;
   const { hash, scene } = await playAndHighlight(made.scene, startKey);
-  assert(hash === draft.rehearsal.lab.hash(), 'a lesson plays as it was rehearsed');
+  assert(hash === draft.hash, 'a lesson plays as it was rehearsed');
   const warnings = differences(situationOf(draft.rehearsal), outcome).flatMap(warningAbout);
   return { ok: true, scene, warnings: [...new Set(warnings)] };
 }

@@ -115,6 +115,12 @@ function answersIn(world: World, hadLoad: boolean): unknown {
 export const differences = (a: Situation, b: Situation): Aspect[] =>
   (Object.keys(WEIGHTS) as Aspect[]).filter((aspect) => !equalPlain(a[aspect], b[aspect]));
 
+/** PD and Raft change these by themselves, and the narrator follows them. */
+const HOUSEKEEPING: readonly Aspect[] = ['regions', 'replicas', 'leaders', 'headline'];
+
+export const differInHousekeepingOnly = (a: Situation, b: Situation): boolean =>
+  differences(a, b).every((aspect) => HOUSEKEEPING.includes(aspect));
+
 export const distance = (a: Situation, b: Situation): number =>
   differences(a, b).reduce((sum, aspect) => sum + WEIGHTS[aspect], 0);
 

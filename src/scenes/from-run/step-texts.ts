@@ -13,7 +13,13 @@ import { LONGEST_SAY } from '../scene-reader.ts';
 import { buttonOf } from './buttons.ts';
 import { isReload, type Episode } from './episodes.ts';
 import type { Rehearsal } from './rehearsal.ts';
-import { emptyTableWords, expiryWords, hasEndedWait, verdictSentences } from './table-words.ts';
+import {
+  emptyTableWords,
+  expiryWords,
+  hasEndedWait,
+  plainWrite,
+  verdictSentences,
+} from './table-words.ts';
 
 export const LONGEST_TITLE = 80;
 
@@ -71,7 +77,10 @@ export function actionStep(
   const isRoutine =
     told.kind === 'finished' && !hasEndedWait(world, world.deeds.list.at(-1)?.at ?? 0);
   const reason = isRoutine && verdict.length > 0 ? null : told.then;
-  const words = { what: told.what, then: paragraph([deed?.text ?? null, reason]) };
+  // The narrator would name a buffered write's author twice, as a transaction and as a client.
+  const write = plainWrite(world, told.what);
+  const what = write?.isBuffered ? write.title : told.what;
+  const words = { what, then: paragraph([deed?.text ?? null, reason]) };
   return { ...step, ...textsOf(words, asides, verdict) };
 }
 

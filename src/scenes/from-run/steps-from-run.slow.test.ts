@@ -134,6 +134,49 @@ test('requests that were typed at once are not told as uncommitted after their c
   expect((await savedLesson(run)).slides.at(-1)).toMatch(/is committed(?!.*only c1 knows)/);
 });
 
+/** Reloads the page, and goes on as soon as there is a leader. */
+async function reload(run: Lab): Promise<void> {
+  await run.conductor.give({ type: 'power-cut', kept: [] });
+  await runAll(run, ['wait until regions().every(r => r.leader != null)']);
+}
+
+/** Timestamps are numbered as they come, so they differ between two runs. */
+const withoutTimestamps = (table: string): string => table.replace(/(?<=@|at )\d+/g, '');
+
+const OVERLAP = [
+  'try step read bob',
+  'c2: try step write ann 55',
+  'c2: try step commit',
+  'try step read ann',
+];
+
+// With this seed, PD moves a leader during the commit.
+test.each([1, 3, 4])('PD’s balancing gets no slide in a table of %i steps', async (count) => {
+  const run = await firstVisit(2209070368);
+  await reload(run);
+  await runAll(run, OVERLAP.slice(0, count));
+  const { slides, table } = await savedLesson(run);
+  expect(slides).toHaveLength(count + 1);
+  expect(slides.join()).not.toMatch(/leader|Region/);
+  const undisturbed = await played(OVERLAP.slice(0, count));
+  expect(withoutTimestamps(table)).toBe(withoutTimestamps(tableOf(undisturbed)));
+});
+
+test('a reload between steps is one slide, without its elections', async () => {
+  const run = await played(OVERLAP.slice(0, 3));
+  await reload(run);
+  await runAll(run, ['wait 8s', ...OVERLAP.slice(3)]);
+  const { buttons, slides, table } = await savedLesson(run);
+  expect(buttons[3]).toBe('Cut the power');
+  expect(slides).toHaveLength(buttons.length + 1);
+  expect(table).toContain('C: Read ann → 55');
+});
+
+test('a write’s title has one name for its author', async () => {
+  const { scene } = await savedLesson(await played(OVERLAP.slice(0, 2)));
+  expect(scene.script[2]?.title).toBe('B wrote ann = 55.');
+});
+
 test('a lesson keeps the picture that its author was looking at', async () => {
   const run = await played(['try step write ann 1', 'try step commit']);
   const pictures = {

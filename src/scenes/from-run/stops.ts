@@ -8,13 +8,21 @@ import { hasLoad } from '../../projections/topics/cluster/questions.ts';
 import { SECOND, type Micros } from '../../tikv/ids.ts';
 import type { Episode } from './episodes.ts';
 import type { Rehearsal } from './rehearsal.ts';
-import { CLOSE_ENOUGH, distance, situationOf } from './situation.ts';
+import {
+  CLOSE_ENOUGH,
+  differInHousekeepingOnly,
+  distance,
+  situationOf,
+  type Situation,
+} from './situation.ts';
 import { conditionsMet, firstMet, roundDuration, unitOf } from './waits.ts';
 
 export interface Stop {
   /** Null if the lesson stops as soon as the action's lines have run. */
   readonly until: string | null;
   readonly within: string;
+  /** Since the action's previous stop, nothing but Regions and their leaders has changed. */
+  readonly isHousekeeping?: boolean;
 }
 
 interface Stops {
@@ -30,6 +38,7 @@ interface Moment {
   readonly met: ReadonlySet<string>;
   /** A condition has just become true. Only a duration leads to the other moments. */
   readonly isNew: boolean;
+  readonly situation: Situation;
   readonly distance: number;
 }
 
@@ -94,10 +103,12 @@ function stopsAmong(moments: readonly Moment[], turns: number): Stops {
       moments.slice(from, i).map(({ met }) => met),
     );
     if (moment !== end && i > 0 && condition === null) continue;
-    const time = moment.time - (moments[from]?.time ?? 0);
+    const previous = must(moments[from], 'a moment');
+    const time = moment.time - previous.time;
     stops.push({
       until: i === 0 ? null : (condition ?? roundDuration(time, Math.ceil)),
       within: roundDuration((Math.floor(time / USUAL_WITHIN) + 1) * USUAL_WITHIN),
+      isHousekeeping: differInHousekeepingOnly(previous.situation, moment.situation),
     });
     kinds.add(kind);
     from = i;
@@ -131,8 +142,9 @@ async function watch(
   const note = (isNew: boolean): void => {
     const time = conductor.now - began;
     const told = rehearsal.told();
-    const away = time < earliest ? Infinity : distance(situationOf(rehearsal, told), outcome);
-    moments.push({ time, told, met, isNew, distance: away });
+    const situation = situationOf(rehearsal, told);
+    const away = time < earliest ? Infinity : distance(situation, outcome);
+    moments.push({ time, told, met, isNew, situation, distance: away });
     // A condition may follow soon, and reads better than a duration.
     if (away === 0) latest = Math.min(latest, isNew || isLoaded ? time : time + SECOND);
   };

@@ -2,6 +2,7 @@
 
 import { t } from '../../language/translate.ts';
 import type { Told, Words } from '../../projections/explanations/narrator/told.ts';
+import { writeWords } from '../../projections/explanations/narrator/buffered-writes.ts';
 import { BALANCE } from '../../projections/explanations/actions/offer.ts';
 import { missingAccounts } from '../../projections/explanations/actions/step-offer.ts';
 import { stepsHeadline } from '../../projections/explanations/actions/steps-headline.ts';
@@ -11,8 +12,9 @@ import type { World } from '../../projections/state/world.ts';
 import { unitsOf } from '../../projections/topics/attempts/units.ts';
 import { verdictWords } from '../../projections/topics/attempts/verdict-words.ts';
 import { verdictOf } from '../../projections/topics/attempts/verdict.ts';
-import { keysOrCount } from '../../projections/topics/clients/request-words.ts';
-import { heldLocks } from '../../projections/topics/transactions/transaction.ts';
+import { keysOrCount, touchedKeysWords } from '../../projections/topics/clients/request-words.ts';
+import { operationOfDeed, stepAround } from '../../projections/topics/clients/step-requests.ts';
+import { heldLocks, txnOf } from '../../projections/topics/transactions/transaction.ts';
 import type { Micros } from '../../tikv/ids.ts';
 
 /** The table shows no stores, so its first slide is about the keys. Null once a transaction has begun. */
@@ -48,6 +50,28 @@ export const hasEndedWait = ({ transactions }: World, since: Micros): boolean =>
   transactions.list.some(({ waited }) =>
     waited.some((wait) => wait.since <= since && wait.until > since),
   );
+
+/** The headline of a write that holds no lock says who can see it. These words do not. Null for any other headline. */
+export function plainWrite(
+  world: World,
+  headline: string,
+): { readonly title: string; readonly isBuffered: boolean } | null {
+  const deed = world.deeds.list.at(-1);
+  const asked = deed && operationOfDeed(world, deed);
+  if (!asked || writeWords(world, asked)?.what !== headline) return null;
+  const writer = txnOf(world, asked.txnTs ?? -1);
+  const isBuffered = asked.request.type !== 'commit';
+  const isLocked = writer?.pessimistic && !asked.isUnlocked && !asked.isLockLost;
+  if (writer === null || (isBuffered && isLocked)) return null;
+  const { request } = stepAround(world, asked.op) ?? asked;
+  const txn = writer.name;
+  const key = touchedKeysWords(request);
+  const title =
+    'value' in request
+      ? t('{txn} wrote {key} = {value}.', { txn, key, value: shown(request.value) })
+      : t('{txn} deleted {key}.', { txn, key });
+  return { title, isBuffered };
+}
 
 /** Null unless a lock has expired. The narrator would only repeat how that lock was left. */
 export function expiryWords(world: World): Words | null {

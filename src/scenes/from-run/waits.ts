@@ -4,6 +4,7 @@
 
 import { isQuiet } from '../../lab/conditions/vocabulary.ts';
 import { printDuration } from '../../lab/syntax/print-duration.ts';
+import { durationOf } from '../../lab/syntax/read-duration.ts';
 import type { World } from '../../projections/state/world.ts';
 import { pdLeader } from '../../projections/topics/cluster/pd-group.ts';
 import {
@@ -99,6 +100,10 @@ export function firstMet(
   }
   return null;
 }
+
+/** The setup line that waits as a step with this `until` and `within` would. */
+export const waitLine = (until: string, within: string): string =>
+  durationOf(until) === null ? `wait until ${until} within ${within}` : `wait ${until}`;
 
 /** The unit to which a duration of this length is rounded. */
 export function unitOf(time: Micros): Micros {

@@ -3,13 +3,15 @@
 import { addToStep, type TextEdit } from '../draft-steps.ts';
 import type { Suggestion } from './suggest-questions.ts';
 
-/** Returns the edits for the step at `index` and the one before it, or null if the result could not be read. */
+/** Returns the edits for the step at `index` and those before it, or null if the result could not be read. */
 export function addSuggestion(
   text: string,
   index: number,
-  { fields, previous = {} }: Suggestion,
+  { fields, earlier = [] }: Suggestion,
 ): TextEdit[] | null {
-  const before = addToStep(text, index - 1, previous);
-  const own = addToStep(text, index, fields);
-  return before && own && [...before, ...own];
+  const edits = [
+    ...earlier.map((step) => addToStep(text, step.index, step.wording)),
+    addToStep(text, index, fields),
+  ];
+  return edits.every((each) => each !== null) ? edits.flat() : null;
 }

@@ -4,6 +4,7 @@ import { printCommand } from '../../lab/commands/print-command.ts';
 import { durationOf } from '../../lab/syntax/read-duration.ts';
 import { t } from '../../language/translate.ts';
 import { duration, type WithPds } from '../../projections/state/format.ts';
+import type { Unit } from '../../projections/topics/attempts/units.ts';
 import { requestWords } from '../../projections/topics/clients/request-words.ts';
 import { commandClause, commandMark } from '../../projections/topics/commands/all.ts';
 import { givenAlone } from '../../projections/topics/commands/given.ts';
@@ -39,7 +40,7 @@ export interface Candidate {
   /** The question itself says all that the step does. */
   readonly needsNoPremise?: boolean;
   /** Only the questions about a transaction's reads and commits have one. */
-  readonly explanation?: Explanation;
+  readonly explanation?: Explanation & { readonly unit: Unit };
 }
 
 /** How much a class learns from a question. The editor offers the highest first. */

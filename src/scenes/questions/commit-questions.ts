@@ -48,7 +48,7 @@ function questionAbout(facts: StepFacts, statement: Statement): Candidate | null
     ],
     answer: answerAbout(name),
     interest: isCommitted ? INTEREST.afterFault : INTEREST.isolation,
-    explanation,
+    explanation: { ...explanation, unit },
     needsNoPremise: isAlone,
     needsRequests: true,
   };

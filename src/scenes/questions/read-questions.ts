@@ -133,7 +133,7 @@ function questionAbout(facts: StepFacts, statement: Statement, result: ReadResul
       `${found} ?? 'none'`,
     ].join(' : '),
     interest: isSurprising ? INTEREST.isolation : INTEREST.change,
-    explanation: { reason, principle },
+    explanation: { reason, principle, unit },
     // The write that follows the read of a `+10` would give that read's value away.
     needsNoPremise: !hasWaited && (step.expression !== undefined || isWholeStep(facts, statement)),
     needsRequests: true,

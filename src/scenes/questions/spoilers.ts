@@ -1,17 +1,15 @@
-// A saved lesson explains each step, as in “older snapshots do not see it”, and that may answer a question about the next
+// A saved lesson explains each step, as in “older snapshots do not see it”, and that may answer a question about a later
 // step. So such a question puts a neutral sentence in place of Loom's. The author's own words are never changed.
 
 import { t } from '../../language/translate.ts';
-import { writeWords } from '../../projections/explanations/narrator/buffered-writes.ts';
 import { narrate } from '../../projections/explanations/narrator/narrate.ts';
-import { listed, shown } from '../../projections/state/format.ts';
+import { listed } from '../../projections/state/format.ts';
 import type { World } from '../../projections/state/world.ts';
-import { unitsOf } from '../../projections/topics/attempts/units.ts';
-import { touchedKeysWords } from '../../projections/topics/clients/request-words.ts';
-import { operationOfDeed, stepAround } from '../../projections/topics/clients/step-requests.ts';
+import { unitsOf, type Unit } from '../../projections/topics/attempts/units.ts';
+import { isBuffering, operationOfDeed } from '../../projections/topics/clients/step-requests.ts';
 import { txnOf } from '../../projections/topics/transactions/transaction.ts';
 import type { Micros } from '../../tikv/ids.ts';
-import { hasEndedWait } from '../from-run/table-words.ts';
+import { hasEndedWait, plainWrite } from '../from-run/table-words.ts';
 import { literalText } from '../literal-text.ts';
 import type { Step } from '../scene-format.ts';
 
@@ -21,10 +19,20 @@ export interface StepWording {
   readonly say?: string;
 }
 
+/** New words for the step at `index`. */
+export interface Rewording {
+  readonly index: number;
+  readonly wording: StepWording;
+}
+
 /** Two ways in which Loom can word the end of a step. */
 export interface Remarks {
   readonly explained: Required<StepWording>;
   readonly neutral: Required<StepWording>;
+  /** The explanation says who sees which writes. */
+  readonly isAboutVisibility: boolean;
+  /** How many records the journal has by then. */
+  readonly records: number;
 }
 
 /** Null if the narrator explains nothing, or tells the end of a wait that began before `since`, which the class must hear. */
@@ -41,23 +49,20 @@ export function remarksAt(world: World, now: Micros, since: Micros): Remarks | n
   );
   return {
     explained: { title: what, say: then },
-    neutral: { title: plainWrite(world, what) ?? what, say },
+    neutral: { title: plainWrite(world, what)?.title ?? what, say },
+    isAboutVisibility: isAboutVisibility(world),
+    records: world.records,
   };
 }
 
-/** The headline of a write that takes no lock says who can see it. */
-function plainWrite(world: World, headline: string): string | null {
+/** Whether the newest action is a begin, a write or a commit, and has neither failed nor had to wait. */
+function isAboutVisibility(world: World): boolean {
   const deed = world.deeds.list.at(-1);
   const asked = deed && operationOfDeed(world, deed);
-  if (!asked || writeWords(world, asked)?.what !== headline) return null;
-  const writer = txnOf(world, asked.txnTs ?? -1);
-  if (writer === null || (writer.pessimistic && !asked.isUnlocked)) return null;
-  const { request } = stepAround(world, asked.op) ?? asked;
-  const txn = writer.name;
-  const key = touchedKeysWords(request);
-  return 'value' in request
-    ? t('{txn} wrote {key} = {value}.', { txn, key, value: shown(request.value) })
-    : t('{txn} deleted {key}.', { txn, key });
+  if (!asked) return false;
+  const { request, outcome, txnTs = -1 } = asked;
+  const goesWell = outcome ? outcome.status === 'ok' : Boolean(txnOf(world, txnTs)?.heldAt);
+  return goesWell && (isBuffering(request) || ['begin', 'commit', 'move'].includes(request.type));
 }
 
 /** The fields that change if one wording takes the other's place. */
@@ -70,10 +75,32 @@ function reworded(step: Step, from: Required<StepWording>, to: Required<StepWord
   };
 }
 
-/** The answer to a question keeps its explanation. */
-export const neutralWording = (step: Step, remarks: Remarks | null): StepWording =>
-  remarks === null || step.ask !== null ? {} : reworded(step, remarks.explained, remarks.neutral);
+/**
+ * Makes the `earlier` steps neutral for a question about `unit`: the last of them, unless it answers a question itself, and
+ * each that says who sees which writes, since `unit` or a transaction that overlaps it began.
+ */
+export function neutralWordings(
+  earlier: readonly Step[],
+  allRemarks: readonly (Remarks | null)[],
+  world: World,
+  unit: Unit,
+): Rewording[] {
+  const overlapping = unitsOf(world).filter(({ isSetup, endN }) => !isSetup && endN > unit.n);
+  const since = Math.min(unit.n, ...overlapping.map(({ n }) => n));
+  return earlier.flatMap((step, index) => {
+    const remarks = allRemarks[index];
+    if (!remarks) return [];
+    const isPrevious = index === earlier.length - 1;
+    const mayTell = remarks.isAboutVisibility
+      ? isPrevious || remarks.records > since
+      : isPrevious && step.ask === null;
+    const wording = mayTell ? reworded(step, remarks.explained, remarks.neutral) : {};
+    return Object.keys(wording).length > 0 ? { index, wording } : [];
+  });
+}
 
-/** A step that was made neutral gets its explanation back once it has a question itself. */
+/** A step that was made neutral gets its explanation back once it has a question itself, unless that answers the later one. */
 export const explainedWording = (step: Step, remarks: Remarks | null): StepWording =>
-  remarks === null ? {} : reworded(step, remarks.neutral, remarks.explained);
+  remarks === null || remarks.isAboutVisibility
+    ? {}
+    : reworded(step, remarks.neutral, remarks.explained);

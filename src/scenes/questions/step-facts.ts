@@ -52,8 +52,8 @@ export interface StepFacts {
   readonly commands: readonly Command[];
   readonly before: Moment;
   readonly after: Moment;
-  /** What Loom would say at the end of the previous step, and of this one. */
-  readonly remarks: readonly [previous: Remarks | null, own: Remarks | null];
+  /** What Loom would say at the end of each step, up to this one. */
+  readonly remarks: readonly (Remarks | null)[];
   /** Every value that a key has had or that a request has tried to give it, oldest first. */
   readonly written: ReadonlyMap<Bytes, ReadonlySet<string>>;
   /** The world at the end of the step. It changes as soon as the listener returns. */
@@ -125,7 +125,7 @@ export async function watchSteps(
   let commands: Command[] = [];
   let running: Lab | null = null;
   let before: Moment | null = null;
-  let remarks: StepFacts['remarks'] = [null, null];
+  let remarks: StepFacts['remarks'] = [];
 
   const onRecord = (lab: Lab, record: JournalRecord): void => {
     const { event } = record;
@@ -153,7 +153,7 @@ export async function watchSteps(
     const step = must(scene.script[index], 'a step');
     const evaluate = (expression: string): Value => evaluateIn(lab, expression);
     const { world } = lab;
-    remarks = [remarks[1], remarksAt(world, after.at, before?.at ?? 0)];
+    remarks = [...remarks, remarksAt(world, after.at, before?.at ?? 0)];
     if (before !== null && index > 0)
       listener({ step, index, commands, before, after, remarks, written, world, evaluate });
     before = after;

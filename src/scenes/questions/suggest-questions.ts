@@ -1,9 +1,9 @@
 // Suggests questions that a lesson's own run can answer. Each is tried in the lesson first: the reader must accept it,
 // and its options must give a guesser no new clue.
 
-import { must } from '../../base/assert.ts';
 import { clipped } from '../../base/printable.ts';
 import { paragraph } from '../../language/translate.ts';
+import type { Unit } from '../../projections/topics/attempts/units.ts';
 import { guessingProblems } from '../guessing.ts';
 import { literalText } from '../literal-text.ts';
 import type { Scene, Step } from '../scene-format.ts';
@@ -21,7 +21,7 @@ import { clusterQuestions } from './cluster-questions.ts';
 import { commitQuestions } from './commit-questions.ts';
 import { dataQuestions } from './data-questions.ts';
 import { readQuestions } from './read-questions.ts';
-import { explainedWording, neutralWording, type StepWording } from './spoilers.ts';
+import { explainedWording, neutralWordings, type Rewording } from './spoilers.ts';
 import { watchSteps, type StepFacts } from './step-facts.ts';
 
 export interface Suggestion {
@@ -41,8 +41,8 @@ export interface Suggestion {
     readonly title?: string;
     readonly say?: string;
   };
-  /** New words for the previous step, if those that Loom wrote could give the answer away. */
-  readonly previous?: StepWording;
+  /** New words for earlier steps, where those that Loom wrote could give the answer away. */
+  readonly earlier?: readonly Rewording[];
   /** The id of the option that wins in this run. */
   readonly right: string;
   readonly interest: number;
@@ -118,7 +118,7 @@ function worded(scene: Scene, facts: StepFacts, candidate: Candidate): Suggestio
   return [explanation ? explained(scene, facts, plain, { ...explanation, choices, right }) : plain];
 }
 
-/** Gives each wrong option its reason, adds the principle, and keeps the previous step from answering the question. */
+/** Gives each wrong option its reason, adds the principle, and keeps earlier steps from answering the question. */
 function explained(
   scene: Scene,
   { index, step, remarks, world }: StepFacts,
@@ -126,9 +126,10 @@ function explained(
   {
     reason,
     principle,
+    unit,
     choices,
     right,
-  }: Explanation & { choices: readonly Choice[]; right: Choice },
+  }: Explanation & { unit: Unit; choices: readonly Choice[]; right: Choice },
 ): Suggestion {
   const { ask, title = sceneText(scene, step.title ?? '') } = plain.fields;
   const verdict = title === right.verdict ? null : right.verdict;
@@ -140,16 +141,16 @@ function explained(
     return { id, text: literalText(text), ...(id !== right.id && why !== '' && { why }) };
   });
   const rule = isSound && principle !== null && { ...principle, rule: principle.rule() };
-  const previous = neutralWording(must(scene.script[index - 1], 'a step'), remarks[0]);
+  const earlier = neutralWordings(scene.script.slice(0, index), remarks, world, unit);
   return {
     ...plain,
     fields: {
       ...plain.fields,
       // Most commits succeed, so their options must not always have the same order.
       ask: { ...ask, options: rotated(options, index % options.length), ...rule },
-      ...explainedWording(step, remarks[1]),
+      ...explainedWording(step, remarks[index] ?? null),
     },
-    ...(Object.keys(previous).length > 0 && { previous }),
+    earlier,
   };
 }
 

@@ -131,19 +131,43 @@ test('held commits: one that is waited for, and one whose client dies', SLOW, as
 
 const TYPED = ['try prepare', 'join c2', 'begin as T1', 'c2: begin as T2', 'c2: put bob 120'];
 
-test(
-  'a write’s title does not say who can see it, once the next step asks that',
-  SLOW,
-  async () => {
-    const scene = await lessonOf(['c2: try step write bob 120', 'try step read bob']);
-    const question = (await suggestQuestions(scene))[2]!.questions[0]!;
-    expect(scene.script[1]?.title).toContain('only c2 knows');
-    expect(withQuestion(scene, 2, question).script[1]).toMatchObject({
-      title: 'A wrote bob = 120.',
-      say: 'A is still open.',
-    });
-  },
-);
+/** Adds the first question that the step at `index` offers. */
+const ask = async (scene: Scene, index: number): Promise<Scene> =>
+  withQuestion(scene, index, (await suggestQuestions(scene))[index]!.questions[0]!);
+
+test('a write does not say who can see it, once the next step asks that', SLOW, async () => {
+  const scene = await lessonOf(['c2: try step write bob 120 --mode none', 'try step read bob']);
+  expect(scene.script[1]?.title).toContain('for all to see');
+  expect((await ask(scene, 2)).script[1]).toMatchObject({
+    title: 'A wrote bob = 120.',
+    say: 'A is still open.',
+  });
+});
+
+test('no write or commit that overlaps the reader answers its question', SLOW, async () => {
+  const scene = await lessonOf([
+    'c2: try step write joe 1',
+    'c2: try step commit',
+    'c2: try step write ann 55',
+    'try step read bob',
+    'c2: try step commit',
+    'try step read joe',
+    'try step read bob',
+    'try step read ann',
+  ]);
+  const says = ({ script }: Scene): string[] => script.map(({ say }) => mainText(say));
+  const expected = says(scene)
+    .with(3, 'B is still open.')
+    .with(5, 'C is still open.')
+    .with(7, 'C is still open.');
+  expect(says(await ask(scene, 8))).toEqual(expected);
+  expect(says(await ask(await ask(scene, 5), 8))[5]).toBe(expected[5]);
+
+  const script = scene.script.with(5, { ...scene.script[5]!, say: 'My own words.' });
+  expect(says(await ask({ ...scene, script }, 8))).toEqual(expected.with(5, 'My own words.'));
+  // As the answer to a question of its own, a read is explained again.
+  expect(says(await ask(await ask(scene, 8), 7))[7]).toBe(says(scene)[7]);
+});
 
 test('a typed run asks too, and no earlier step gives its answer away', SLOW, async () => {
   const scene = await lessonOf([...TYPED, 'c2: commit', 'get bob', 'commit'], 'wait 1s');
@@ -156,14 +180,12 @@ test('a typed run asks too, and no earlier step gives its answer away', SLOW, as
   `);
 
   const read = scene.script.findIndex((step) => step.do.join().endsWith('get bob'));
-  const ask = async (of: Scene, index: number): Promise<Scene> =>
-    withQuestion(of, index, (await suggestQuestions(of))[index]!.questions[0]!);
   const sayBefore = (of: Scene): string => mainText(of.script[read - 1]!.say);
   expect(sayBefore(scene)).toContain('older snapshots do not');
   const asking = await ask(scene, read);
   expect(sayBefore(asking)).toBe('T1 is still open.');
-  // As the answer to a question of its own, the commit is explained again.
-  expect(sayBefore(await ask(asking, read - 1))).toBe(sayBefore(scene));
+  expect(writeSceneText(asking)).not.toContain('and nothing later');
+  expect(sayBefore(await ask(asking, read - 1))).toBe('T1 is still open.');
 
   const script = scene.script.with(read - 1, { ...scene.script[read - 1]!, say: 'My own words.' });
   expect(sayBefore(await ask({ ...scene, script }, read))).toBe('My own words.');

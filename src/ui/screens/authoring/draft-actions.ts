@@ -73,7 +73,8 @@ export function addQuestion(view: EditorView, index: number, suggestion: Suggest
         'Loom could not add the question to this text. Replace any curly quotes with straight ones, or shorten the lesson.',
       ),
     );
-  const { from } = changes[Object.keys(suggestion.previous ?? {}).length] ?? { from: 0 };
+  const reworded = (suggestion.earlier ?? []).flatMap(({ wording }) => Object.keys(wording));
+  const { from } = changes[reworded.length] ?? { from: 0 };
   view.dispatch({
     changes,
     annotations: isolateHistory.of('full'),

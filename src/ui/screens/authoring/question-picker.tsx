@@ -76,7 +76,7 @@ export function QuestionPicker(props: PickerProps): ReactNode {
 function QuestionCard({
   fields: { ask },
   right,
-  previous,
+  earlier = [],
   add,
 }: Suggestion & { readonly add: () => void }): ReactNode {
   return (
@@ -92,13 +92,14 @@ function QuestionCard({
           </span>
         ))}
       </span>
-      {previous !== undefined && (
-        <small>
-          {t('To keep the answer open, the previous step will say: “{words}”', {
-            words: paragraph([previous.title ?? null, previous.say ?? null]),
+      {earlier.map(({ index, wording }) => (
+        <small key={index}>
+          {t('To keep the answer open, step {number} will say: “{words}”', {
+            number: index + 1,
+            words: paragraph([wording.title ?? null, wording.say ?? null]),
           })}
         </small>
-      )}
+      ))}
     </button>
   );
 }

@@ -13,11 +13,11 @@ test('a saved run keeps its picture, and a question rewords the step that would 
   await page.click('Share');
   await page.click(/^Save as a lesson/);
   const text = (): string => viewOf(page).state.doc.toString();
-  expect(text()).toMatch(/picture: race.*action: c2 writes bob = 120.*only c2 knows/s);
+  expect(text()).toMatch(/picture: race.*action: c2 writes bob = 120.*Clients buffer/s);
 
   await page.click('Add a question');
-  await page.click(/What does B read for bob\?.*will say: “A wrote bob = 120/);
-  expect(text()).not.toContain('only c2 knows');
+  await page.click(/What does B read for bob\?.*step 2 will say: “A is still open/);
+  expect(text()).not.toContain('Clients buffer');
   expect(page.text(page.css('.lesson'))).toContain('It must wait');
 });
 
