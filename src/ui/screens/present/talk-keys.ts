@@ -41,6 +41,9 @@ const KEYS: Readonly<Record<string, Act>> = {
   '?': () => openHelp('teaching.md#presenting'),
 };
 
+// Untranslated: this is a selector.
+const TAKES_ARROWS = '[role="slider"], .schedule-view [role="grid"]';
+
 function actOf(key: string): Act | null {
   const { scene, asking, steps } = useScene.getState();
   const ask = asking ? (scene?.script[steps.length]?.ask ?? null) : null;
@@ -58,7 +61,7 @@ export const listenInTalk = (turn: Turn): (() => void) =>
     if (hasModifier(event) || (key === ' ' && isInside(event, 'button') && !isFreeSpace(event)))
       return null;
     // Untranslated: This begins the name of a key.
-    if (key.startsWith('Arrow') && isInside(event, '[role="slider"]')) return null;
+    if (key.startsWith('Arrow') && isInside(event, TAKES_ARROWS)) return null;
     // A dialog on a slide, such as the one that shows a link to copy, keeps its keys.
     if (kindOf(routeNow()) === 'page' && isInside(event, '[role="dialog"]')) return null;
     // A dialog or a tool in hand is put away first.
