@@ -374,7 +374,7 @@ function readOwnTask(
   readOwn: (given: unknown) => Read<{ readonly task: Task }>,
   unknown: (name: string) => string,
 ): Read<{ readonly task: Task }> {
-  if (typeof what === 'object') return readOwn(what);
+  if (typeof what === 'object' && what !== null) return readOwn(what);
   const name = String(what).slice(0, 200);
   const file = typeof what === 'string' ? open(what) : null;
   if (file === null) return refuse(unknown(name));
@@ -384,7 +384,7 @@ function readOwnTask(
 
 /** Written-out contents name nothing that is built in. */
 const builtInName = (what: unknown): string =>
-  typeof what === 'object' ? '' : String(what).toLowerCase();
+  typeof what === 'object' && what !== null ? '' : String(what).toLowerCase();
 
 function readRule(what: unknown, library: Library, open: OpenFile): Read<{ readonly task: Task }> {
   const { rules } = library;

@@ -61,7 +61,7 @@ export interface Question {
 export interface Judges {
   run(scene: Scene, moment: Moment): Promise<Grade>;
   rule(task: RuleTask, text: string): Promise<RuleJudgment>;
-  puzzle(puzzle: Puzzle, answer: PuzzleAnswer): Promise<PuzzleVerdict>;
+  readonly puzzle: (puzzle: Puzzle, answer: PuzzleAnswer) => Promise<PuzzleVerdict>;
   questions(scene: Scene): Promise<readonly PlayedQuestion[]>;
 }
 

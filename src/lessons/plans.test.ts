@@ -159,7 +159,7 @@ test('each revision keeps its title, its presented lessons and its minutes', () 
 
 test('a schedule stays when its lessons get other estimates', () => {
   const before = scheduleLines();
-  const { revisions } = LIBRARY;
+  const revisions = LIBRARY.revisions.bind(LIBRARY);
   const longer = vi
     .spyOn(LIBRARY, 'revisions')
     .mockImplementation((id) => revisions(id).map((scene) => ({ ...scene, minutes: 30 })));

@@ -80,6 +80,6 @@ export function useFixTest(puzzle: Puzzle, fix: PuzzleFix, first: string): FixTe
   const [beatenBy] =
     arrived.find(([, result]) => goals.some(({ hazard }) => happensIn(result, hazard))) ?? [];
   const isDone = found.results.size === list.orders.length && found.doesWork !== null;
-  const isFixed = isDone && beatenBy === undefined && found.doesWork === true;
+  const isFixed = isDone && beatenBy === undefined && found.doesWork;
   return { ...found, plan, list, isDone, goals, beatenBy, isFixed };
 }
