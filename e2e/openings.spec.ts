@@ -143,5 +143,6 @@ test('a lesson, a talk and an embed let the keyboard pick a square, and go on wi
     await page.keyboard.press('PageDown');
     await expect(page.locator('.crash-square b')).toHaveCount(20);
     await expect(page.locator('.crash-square').last()).toBeInViewport();
+    await expect(page.locator('.schedule-view')).toHaveCSS('display', 'grid');
   }
 });

@@ -13,7 +13,7 @@ const hasExtracts = (): boolean =>
 const extract = (name: string, ending: string): string =>
   `./embed/${name}-${__BUILD_ID__.slice(0, 8)}.${ending}`;
 
-const allStyles = (): Promise<unknown> => import('../../styles.ts');
+export const allStyles = (): Promise<unknown> => import('../../styles.ts');
 
 /** The extract has no styles for a schedule. */
 export const loadStyles = async (): Promise<unknown> =>

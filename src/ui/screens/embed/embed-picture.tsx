@@ -49,7 +49,11 @@ export function EmbedPicture(): ReactNode {
   useKillSelected();
   return (
     <>
-      {view !== 'schedule' && <Invitation hidesStores={replacesCluster(view)} />}
+      {view === 'schedule' ? (
+        <div className="embed-hint" />
+      ) : (
+        <Invitation hidesStores={replacesCluster(view)} />
+      )}
       <div className="embed-picture stage" ref={ref} data-layout={phone ? 'phone' : 'desk'}>
         {!isPast && <SceneMarks isAlone />}
         {room !== null && room.height > 0 && (

@@ -18,7 +18,7 @@ import { stepsAt } from '../../state/lesson/scene-places.ts';
 import { setScene, type SceneState } from '../../state/lesson/scene-store.ts';
 import { reportFailure, setViewer } from '../../state/selection/viewer-store.ts';
 import { regionNow } from '../../state/view/use-view.ts';
-import { findScene } from './embed-files.ts';
+import { allStyles, findScene } from './embed-files.ts';
 
 interface EmbedState {
   /** The cluster of a moment or a seed. A lesson has its own. */
@@ -85,6 +85,8 @@ async function openRoute(step: number | undefined): Promise<void> {
     });
   const found = await findScene(route.source);
   if (!found.ok) return useEmbed.setState({ problem: found.reason });
+  // An embed's own styles leave out schedules.
+  if (found.scene.script.some(({ schedule }) => schedule !== undefined)) await allStyles();
   const start = route.place ?? {};
   // The address may also name a question or a sentence for its own step.
   const isStart = step === undefined || step === stepsAt(found.scene, start);
