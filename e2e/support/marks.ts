@@ -29,6 +29,9 @@ export async function expectMarks(page: Page, where: string): Promise<void> {
   const isAsking = await page.locator('.answers').isVisible();
   const verdict = expect.soft(page.locator('.picture-verdict'), where);
   const isCluster = await page.locator('.stage > .cluster-scroll').isVisible();
+  // The table of steps has a verdict only once overlapping transactions have ended.
+  const isTable = await page.locator('.steps-view').isVisible();
   if (isCluster) await verdict.toHaveCount(0);
-  else await verdict.toHaveText(isAsking ? '' : /\w/);
+  else if (isAsking) await verdict.toHaveText('');
+  else if (!isTable) await verdict.toHaveText(/\w/);
 }
