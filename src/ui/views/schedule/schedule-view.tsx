@@ -102,7 +102,7 @@ function TurnsPicture({ asked, plan }: PictureProps): ReactNode {
   );
   return (
     <>
-      <Sheet plan={plan} schedule={schedule} table={shown?.answer?.table} turns={choice} />
+      <Sheet schedule={schedule} table={shown?.answer?.table} turns={choice} />
       <Caption
         what={wordsOf(shown).what}
         // The caption keeps its height, so that the buttons above it stay under the pointer.
@@ -150,7 +150,11 @@ function RunsPicture(props: PictureProps): ReactNode {
   const isOwnRun = !shown?.error && !shown?.ask.crash && show !== 'orders';
   return (
     <>
-      <Sheet plan={shown?.ask.plan ?? plan} table={shown?.answer?.table} onFold={run.onFold} />
+      <Sheet
+        schedule={(shown?.ask.plan ?? plan).schedule}
+        table={shown?.answer?.table}
+        onFold={run.onFold}
+      />
       {hasCrashes && shown?.answer && !shown.ask.crash ? (
         <Caption what={t('Without a crash, it commits as usual.')} />
       ) : (
@@ -191,13 +195,8 @@ function RunsPicture(props: PictureProps): ReactNode {
   );
 }
 
-type SheetProps = Pick<ComponentProps<typeof ScheduleSheet>, 'table' | 'turns' | 'onFold'> & {
-  readonly plan: RunPlan;
-  readonly schedule?: RunPlan['schedule'];
-};
-
-const Sheet = ({ plan, schedule = plan.schedule, ...rest }: SheetProps): ReactNode => (
-  <ScheduleSheet schedule={schedule} roles={exampleOf(schedule)?.roles()} {...rest} />
+const Sheet = (props: Omit<ComponentProps<typeof ScheduleSheet>, 'roles'>): ReactNode => (
+  <ScheduleSheet {...props} roles={exampleOf(props.schedule)?.roles()} />
 );
 
 const wordsOf = (shown: Answered<unknown, RunPicture> | null): Words =>
