@@ -2,9 +2,9 @@
 
 import { useEffect } from 'react';
 import { create } from 'zustand';
-import { isStill } from '../../views/cluster/use-drag.ts';
 import { targetOf, touched } from '../../actions/thing-element.ts';
 import { postpone } from '../../clock/timers.ts';
+import { isStill } from '../../components/use-drag.ts';
 import { useScreenKind } from '../../components/use-size.ts';
 import { useAim } from '../../state/selection/aim-store.ts';
 import { select, useViewer, type Selection } from '../../state/selection/viewer-store.ts';

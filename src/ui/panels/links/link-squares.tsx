@@ -1,7 +1,14 @@
 // The links as squares: a row for each store that sends, and a column for each that receives. A click selects one direction
 // of a link, or both with Shift. Dragging across several squares cuts them all.
 
-import { memo, useEffect, useRef, useState, type KeyboardEvent, type MouseEvent } from 'react';
+import {
+  memo,
+  useRef,
+  useState,
+  type KeyboardEvent,
+  type MouseEvent,
+  type PointerEvent,
+} from 'react';
 import { t } from '../../../language/translate.ts';
 import { linkSquares, type LinkSquare } from '../../../projections/topics/network/link.ts';
 import { isPdGroup, pdMembers } from '../../../projections/topics/cluster/pd-group.ts';
@@ -12,6 +19,7 @@ import { squareName, squareWords } from '../../../projections/topics/network/squ
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
+import { useDrag } from '../../components/use-drag.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useLive, useModel } from '../../state/cluster/live.ts';
 import { openAt } from '../action-bar/open-menu.ts';
@@ -28,7 +36,7 @@ export const LinkSquares = memo(function LinkSquares() {
   const live = useLive();
   const [place, setPlace] = useState(() => firstOpen(rows));
   const grid = useRef<HTMLDivElement>(null);
-  const drag = useDragToCut();
+  const drag = useDragToCut(rows.flat());
   const selection = useViewer((viewer) => viewer.selection);
   if (stores.length < 2) return <p className="links">{t('A single store has no links.')}</p>;
   const stop = rows[place[0]]?.[place[1]] ?? rows[0]?.[1];
@@ -140,47 +148,40 @@ const STEPS: Readonly<Partial<Record<string, readonly [number, number]>>> = {
 };
 
 interface DragToCut {
-  readonly begin: (square: LinkSquare) => void;
-  readonly enter: (square: LinkSquare) => void;
+  readonly begin: (event: PointerEvent) => void;
   /** True where the press that ends now was a drag: it is no click. */
   readonly wasDrag: () => boolean;
   readonly marked: ReadonlySet<string>;
 }
 
-function useDragToCut(): DragToCut {
+const wayOf = ({ from, to }: LinkSquare): string => `${from}>${to}`;
+
+function useDragToCut(squares: readonly LinkSquare[]): DragToCut {
   const live = useLive();
-  const squares = useRef(new Map<string, LinkSquare>());
-  const ended = useRef(false);
+  const crossed = useRef(new Map<string, LinkSquare>());
   const [marked, setMarked] = useState<ReadonlySet<string>>(new Set());
-  useEffect(() => {
-    const end = () => {
-      const several = [...squares.current.values()];
-      squares.current.clear();
-      ended.current = several.length > 1;
-      if (several.length < 2) return;
-      setMarked(new Set());
-      const open = several.filter((square) => square.state !== 'cut');
-      give(
-        live,
-        open.map(({ from, to }) => ({ type: 'cut', from, to })),
-      );
-    };
-    window.addEventListener('pointerup', end);
-    return () => window.removeEventListener('pointerup', end);
-  }, [live]);
-  const add = (square: LinkSquare) => {
-    squares.current.set(`${square.from}>${square.to}`, square);
-    if (squares.current.size > 1) setMarked(new Set(squares.current.keys()));
+  const cross = ({ target }: { target: EventTarget | null }): void => {
+    const way = target instanceof Element && target.closest('[data-way]')?.getAttribute('data-way');
+    const square = squares.find((each) => wayOf(each) === way);
+    if (square !== undefined) crossed.current.set(wayOf(square), square);
+    if (wasDrag()) setMarked(new Set(crossed.current.keys()));
   };
-  return {
-    begin: (square) => {
-      squares.current.clear();
-      add(square);
+  const wasDrag = (): boolean => crossed.current.size > 1;
+  const begin = useDrag({
+    captures: false,
+    onStart(event) {
+      crossed.current.clear();
+      cross(event);
     },
-    enter: (square) => squares.current.size > 0 && add(square),
-    wasDrag: () => ended.current,
-    marked,
-  };
+    onMove: cross,
+    onRelease() {
+      const open = [...crossed.current.values()].filter(({ state }) => state !== 'cut');
+      const cuts = open.map(({ from, to }) => ({ type: 'cut', from, to }) as const);
+      if (wasDrag()) give(live, cuts);
+    },
+    onEnd: () => setMarked(new Set()),
+  });
+  return { begin, wasDrag, marked };
 }
 
 interface SquareProps {
@@ -198,10 +199,10 @@ interface SquareProps {
 
 function Square(props: SquareProps) {
   const { square, place, isStop, isChosen, isSelected, drag, onPlace, onAct } = props;
-  const { from, to, state, slow, lossy, rate } = square;
+  const { state, slow, lossy, rate } = square;
   const name = squareName(square);
   if (state === 'self') return <span role="gridcell" className="link-self" aria-label={name} />;
-  const way = `${from}>${to}`;
+  const way = wayOf(square);
   // Untranslated: this is a CSS value.
   const ground = `color-mix(in srgb, var(--replication) ${Math.min(12, rate / 8)}%, var(--replication-soft))`;
   return (
@@ -222,8 +223,7 @@ function Square(props: SquareProps) {
       tabIndex={isStop ? 0 : -1}
       style={state === 'open' ? { background: ground } : undefined}
       onFocus={onPlace}
-      onPointerEnter={(event) => event.buttons === 1 && drag.enter(square)}
-      onPointerDown={(event) => event.button === 0 && drag.begin(square)}
+      onPointerDown={drag.begin}
       onClick={(event) => {
         if (event.detail === 0 || !drag.wasDrag()) onAct(event);
       }}

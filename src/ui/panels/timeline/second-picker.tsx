@@ -1,8 +1,6 @@
 // Chooses one second of the curves, by pointer or by key. It shows that second's figures, and opens its slowest request.
 
 import {
-  useContext,
-  useRef,
   useState,
   type KeyboardEvent,
   type MouseEvent,
@@ -15,7 +13,6 @@ import type { TrafficSecond } from '../../../projections/state/traffic.ts';
 import { openSlowest } from '../../actions/open-slowest.ts';
 import { useLive } from '../../state/cluster/live.ts';
 import { stepInRow } from './step-in-row.ts';
-import { BeginScrub } from './timeline-scrub.tsx';
 import { px } from './timeline-layout.ts';
 import type { Place } from './timeline-model.ts';
 import { SECOND } from '../../../tikv/ids.ts';
@@ -24,8 +21,6 @@ interface Props extends Place {
   readonly seconds: readonly TrafficSecond[];
 }
 
-/** A press that moves this many pixels is a drag. */
-const DRAG_FROM = 6;
 /** A second tap within this many pixels means the same second. */
 const FINGER = 16;
 
@@ -46,10 +41,8 @@ function linesOf({ second, done, wanted, failed, median, p99 }: TrafficSecond): 
 
 export function SecondPicker({ seconds, layout, rows }: Props): ReactNode {
   const live = useLive();
-  const beginScrub = useContext(BeginScrub);
   const [chosen, choose] = useState<number | null>(null);
   const [isTouch, setTouch] = useState(false);
-  const pressedAt = useRef<number | null>(null);
   const [first] = seconds;
   const last = seconds.at(-1);
   if (first === undefined || last === undefined) return null;
@@ -63,13 +56,10 @@ export function SecondPicker({ seconds, layout, rows }: Props): ReactNode {
   };
   const chooseAt = (x: number): void => choose(Math.floor(layout.at(x) / SECOND));
   const point = (event: PointerEvent): void => {
-    event.stopPropagation();
     setTouch(event.pointerType === 'touch');
     if (event.pointerType !== 'touch') chooseAt(placeOf(event));
   };
   const click = (event: MouseEvent<HTMLElement>): void => {
-    if (pressedAt.current === null) return;
-    pressedAt.current = null;
     const x = placeOf(event);
     if (shown && (!isTouch || Math.abs(layout.x((shown.second + 0.5) * SECOND) - x) < FINGER))
       return openSlowest(live, shown);
@@ -78,11 +68,9 @@ export function SecondPicker({ seconds, layout, rows }: Props): ReactNode {
     chooseAt(x);
   };
   const move = (event: PointerEvent): void => {
+    // The timeline would show its own label for the instant, too.
+    event.stopPropagation();
     point(event);
-    if (Math.abs(event.clientX - (pressedAt.current ?? event.clientX)) < DRAG_FROM) return;
-    pressedAt.current = null;
-    choose(null);
-    beginScrub?.(event);
   };
   const keyed = (event: KeyboardEvent): void => {
     const next = stepInRow(seconds, current, event.key);
@@ -109,15 +97,13 @@ export function SecondPicker({ seconds, layout, rows }: Props): ReactNode {
           top: px(rows.band),
           height: px(rows.bandHeight),
         }}
-        onPointerDown={(event) => {
-          point(event);
-          if (event.button !== 0) return;
-          pressedAt.current = event.clientX;
-          event.currentTarget.setPointerCapture(event.pointerId);
-        }}
+        onPointerDown={point}
         onPointerMove={move}
         onClick={click}
-        onPointerLeave={({ pointerType }) => pointerType !== 'touch' && choose(null)}
+        // A finger that leaves without lifting has begun to drag the playhead.
+        onPointerLeave={({ pointerType, buttons }) =>
+          (pointerType !== 'touch' || buttons !== 0) && choose(null)
+        }
         // The focus stays where it was, so that the page's shortcuts keep working after a click.
         onMouseDown={(event) => event.preventDefault()}
         onFocus={() => choose(chosen ?? last.second)}

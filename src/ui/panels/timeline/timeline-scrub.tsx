@@ -2,7 +2,6 @@
 // edge the timeline moves on under the hand. A label beside the pointer names the instant.
 
 import {
-  createContext,
   useEffect,
   useRef,
   useState,
@@ -14,6 +13,7 @@ import type { World } from '../../../projections/state/world.ts';
 import { t } from '../../../language/translate.ts';
 import { duration, shortClock } from '../../../projections/state/format.ts';
 import type { Micros } from '../../../tikv/ids.ts';
+import { CLICK_THRESHOLD, useDrag, type DragPointer } from '../../components/use-drag.ts';
 import { typeScale } from '../../components/use-size.ts';
 import { moveByKey } from '../../actions/move-by-key.ts';
 import { setStretch, zoomBy } from '../../state/selection/timeline-stretch.ts';
@@ -33,9 +33,6 @@ export interface TimelineScrubProps {
   readonly layout: TimelineLayout;
   readonly children?: ReactNode;
 }
-
-/** A child that takes clicks for itself hands a drag over to this. */
-export const BeginScrub = createContext<((event: PointerEvent) => void) | null>(null);
 
 /** So near an edge the timeline moves on. */
 const EDGE = 24;
@@ -62,26 +59,28 @@ export function TimelineScrub({ model, layout, children }: TimelineScrubProps) {
   const held = useRef<number | null>(null);
   const area = useRef<HTMLDivElement>(null);
   useEffect(() => preventFlings(area.current), []);
-  const placeOf = (event: PointerEvent) =>
-    (event.clientX - (area.current?.getBoundingClientRect().left ?? 0)) / typeScale();
+  const placeOf = ({ clientX }: { clientX: number }) =>
+    (clientX - (area.current?.getBoundingClientRect().left ?? 0)) / typeScale();
   const instantAt = (x: number) => snapped(layout, x, instantsOf(model));
 
-  const press = (event: PointerEvent) => {
-    area.current?.setPointerCapture(event.pointerId);
-    held.current = placeOf(event);
-    setStretch({ held: window });
-    lookBack.to(instantAt(held.current));
-  };
-  const move = (event: PointerEvent<HTMLElement>) => {
-    const x = placeOf(event);
-    setPointed(instantAt(x));
-    if (held.current === null) return;
+  const hold = (x: number): void => {
+    if (held.current === null) setStretch({ held: window });
     held.current = x;
     lookBack.to(instantAt(x));
   };
-  const release = () => {
+  const onMove = (pointer: DragPointer): void => hold(placeOf(pointer));
+  const onEnd = (): void => {
     held.current = null;
     if (source.looking === null) setStretch({ held: null });
+  };
+  const scrub = useDrag({ onStart: (event) => hold(placeOf(event)), onMove, onEnd });
+  // A click on the curves chooses a second, so only a drag scrubs there.
+  const scrubCurves = useDrag({ threshold: CLICK_THRESHOLD, axis: 'x', onMove, onEnd });
+  const press = (event: PointerEvent): void => {
+    if (event.target instanceof Element && event.target.matches('.curve-picker'))
+      scrubCurves(event);
+    // The names and figures at the left are not part of the time axis.
+    else if (placeOf(event) >= layout.left - EDGE) scrub(event);
   };
   useFrame(() => {
     const x = held.current;
@@ -109,17 +108,12 @@ export function TimelineScrub({ model, layout, children }: TimelineScrubProps) {
       ref={area}
       className="timeline-scrub"
       data-testid="timeline"
-      // The names and figures at the left are not part of the time axis.
-      onPointerDown={(event) =>
-        event.button === 0 && placeOf(event) >= layout.left - EDGE && press(event)
-      }
-      onPointerMove={move}
-      onPointerUp={release}
-      onPointerCancel={release}
+      onPointerDown={press}
+      onPointerMove={(event) => setPointed(instantAt(placeOf(event)))}
       onPointerOut={() => setPointed(null)}
       onWheel={({ deltaY }) => zoomBy(deltaY < 0 ? 1 : -1, source.liveAt())}
     >
-      <BeginScrub value={press}>{children}</BeginScrub>
+      {children}
       <Pointed at={pointed} model={model} layout={layout} />
       <Handle layout={layout} />
     </div>

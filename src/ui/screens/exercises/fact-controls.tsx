@@ -1,10 +1,11 @@
 // The controls that the pictures of facts are made of. Each works by mouse, touch and keyboard.
 
-import type { KeyboardEvent, PointerEvent, ReactNode } from 'react';
+import type { KeyboardEvent, ReactNode } from 'react';
 import type { Facts, FactValue } from '../../../base/flat-rule.ts';
 import type { Exercise, Fact } from '../../../exercises/exercise.ts';
 import { t } from '../../../language/translate.ts';
 import type { ReplicaStatus } from '../../../projections/topics/raft/replica-status.ts';
+import { useDrag } from '../../components/use-drag.ts';
 import { StoreCard } from '../../drawing/store-card.tsx';
 import { Tag } from './rule-parts.tsx';
 
@@ -124,13 +125,15 @@ export function Handle({ label, values, at, trails = false, onMove, children }: 
     const column = Math.min(values.length - 1, Math.max(0, wanted));
     if (column !== at) onMove(column);
   };
-  const drag = ({ currentTarget: handle, pointerId, clientX }: PointerEvent<HTMLElement>): void => {
-    const track = handle.parentElement;
-    if (!handle.hasPointerCapture(pointerId) || track === null) return;
-    const { left, width } = track.getBoundingClientRect();
-    const place = ((clientX - left) / (width - (trails ? handle.offsetWidth : 0))) * values.length;
-    move(trails ? Math.round(place - 0.15) - 1 : Math.floor(place));
-  };
+  const drag = useDrag<HTMLElement>({
+    onMove({ currentTarget: handle, clientX }) {
+      if (handle.parentElement === null) return;
+      const { left, width } = handle.parentElement.getBoundingClientRect();
+      const place =
+        ((clientX - left) / (width - (trails ? handle.offsetWidth : 0))) * values.length;
+      move(trails ? Math.round(place - 0.15) - 1 : Math.floor(place));
+    },
+  });
   const press = (event: KeyboardEvent): void => {
     const by = KEYS[event.key];
     if (by === undefined) return;
@@ -147,8 +150,7 @@ export function Handle({ label, values, at, trails = false, onMove, children }: 
       aria-valuemin={values[0]}
       aria-valuemax={values.at(-1)}
       aria-valuenow={values[at]}
-      onPointerDown={({ currentTarget, pointerId }) => currentTarget.setPointerCapture(pointerId)}
-      onPointerMove={drag}
+      onPointerDown={drag}
       onKeyDown={press}
     >
       {children}

@@ -1,14 +1,7 @@
 // The empty axes on which the learner draws a guess. Each column has a slider, and one drag across the chart sets them all.
 
 import { least, scaleLinear } from 'd3';
-import {
-  useEffect,
-  useRef,
-  useState,
-  type KeyboardEvent,
-  type PointerEvent,
-  type ReactNode,
-} from 'react';
+import { useEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 'react';
 import { axesOf, axisMarks, type Axes } from '../../../experiments/chart/axes.ts';
 import type { Column } from '../../../experiments/chart/columns.ts';
 import { guessMarks } from '../../../experiments/chart/curves.ts';
@@ -18,6 +11,7 @@ import type { Guess } from '../../../experiments/experiment.ts';
 import { measureWords, variedWords } from '../../../experiments/value-words.ts';
 import { textWidth } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
+import { useDrag } from '../../components/use-drag.ts';
 import { useScreenKind } from '../../components/use-size.ts';
 import { hasModifier, isInside, listenToKeys } from '../../navigation/keys.ts';
 import { Drawn, Marks, spotOf } from './frame/drawn.tsx';
@@ -103,6 +97,11 @@ const listenForArrows = (enter: () => void): (() => void) =>
     return isFree && event.key.startsWith('Arrow') && !hasModifier(event) ? enter : null;
   });
 
+interface Stroke {
+  last: Spot;
+  readonly crossed: Set<number>;
+}
+
 export function GuessChart(props: Props): ReactNode {
   const { plotted, size, guess, onGuess } = props;
   const { experiment, measure } = plotted;
@@ -110,7 +109,6 @@ export function GuessChart(props: Props): ReactNode {
   const { columns, top, bottom, value } = axes;
   const [active, setActive] = useState<number | null>(null);
   const handles = useRef<(SVGGElement | null)[]>([]);
-  const stroke = useRef<{ readonly last: Spot; readonly crossed: Set<number> } | null>(null);
   useEffect(() => listenForArrows(() => handles.current[0]?.focus()), []);
   const focus = (column: Column | undefined): void =>
     column && handles.current[column.index]?.focus({ preventScroll: true });
@@ -126,10 +124,8 @@ export function GuessChart(props: Props): ReactNode {
   };
 
   // A column keeps the height at which the stroke crossed it, so that the guess is the curve that was drawn.
-  const draw = (event: PointerEvent): void => {
-    if (stroke.current === null) return;
-    const { last, crossed } = stroke.current;
-    const spot = spotOf(event);
+  const draw = (spot: Spot, stroke: Stroke): void => {
+    const { last, crossed } = stroke;
     const along = scaleLinear([last.x, spot.x], [last.y, spot.y]);
     const passed = columns.filter(({ x }) => (x - last.x) * (x - spot.x) <= 0);
     const changes = new Map(passed.map(({ index, x }) => [index, guessAt(axes, along(x))]));
@@ -137,17 +133,19 @@ export function GuessChart(props: Props): ReactNode {
     const nearest = least(columns, ({ x }) => Math.abs(x - spot.x));
     if (nearest !== undefined && (!crossed.has(nearest.index) || Math.abs(nearest.x - spot.x) < 12))
       changes.set(nearest.index, guessAt(axes, spot.y));
-    stroke.current = { last: spot, crossed };
+    stroke.last = spot;
     onGuess(changes);
     focus(nearest);
   };
-  const begin = (event: PointerEvent): void => {
-    if (event.button !== 0) return;
-    event.preventDefault();
-    event.currentTarget.setPointerCapture(event.pointerId);
-    stroke.current = { last: spotOf(event), crossed: new Set() };
-    draw(event);
-  };
+  const drag = useDrag({
+    onStart(event) {
+      event.preventDefault();
+      const stroke: Stroke = { last: spotOf(event), crossed: new Set() };
+      draw(stroke.last, stroke);
+      return stroke;
+    },
+    onMove: (pointer, stroke) => draw(spotOf(pointer), stroke),
+  });
   const press = (event: KeyboardEvent, column: Column): void => {
     const place = columns.indexOf(column);
     const rise = RISES[event.key];
@@ -168,9 +166,7 @@ export function GuessChart(props: Props): ReactNode {
       className="plot-drawing guess-chart"
       role="group"
       aria-label={t('Your guess')}
-      onPointerDown={begin}
-      onPointerMove={draw}
-      onLostPointerCapture={() => (stroke.current = null)}
+      onPointerDown={drag}
     >
       {columns.map((column, place) => {
         const { index, x } = column;

@@ -1,6 +1,6 @@
 // The shared past that forks into a band for each history, with the operations below each band and one playhead for both.
 
-import { memo, useMemo, type PointerEvent } from 'react';
+import { memo, useMemo } from 'react';
 import type { Playable } from '../../../lab/what-if/frames.ts';
 import type { Asked } from '../../../lab/what-if/outcome.ts';
 import { endingOf } from '../../../lab/what-if/verdict.ts';
@@ -8,6 +8,7 @@ import type { Side } from '../../../lab/what-if/what-if.ts';
 import { t } from '../../../language/translate.ts';
 import { shortClock } from '../../../projections/state/format.ts';
 import type { Micros } from '../../../tikv/ids.ts';
+import { useDrag } from '../../components/use-drag.ts';
 import { Patterns } from '../../drawing/patterns.tsx';
 import { textWidth } from '../../../language/text-width.ts';
 import { useScreenKind, useSize } from '../../components/use-size.ts';
@@ -51,29 +52,24 @@ export function HistoryBands({ result, until, at, shown, onSeek, onShow }: Props
       layoutTimeline({ from, to: Math.max(until, from + 1) }, { width, left: 8, rightMargin: 8 }),
     [from, until, width],
   );
-  const seek = (event: PointerEvent<SVGSVGElement>): void => {
-    if (event.buttons !== 1) return;
-    const { left, top } = event.currentTarget.getBoundingClientRect();
-    const x = event.clientX - left;
-    const y = event.clientY - top;
-    const side = SIDES.find((each) => y >= TOPS[each] && y <= TOPS[each] + BAND);
-    if (event.type === 'pointerdown') event.currentTarget.setPointerCapture(event.pointerId);
-    // A press on the band that is not shown only switches, so that you can compare one moment.
-    if (event.type === 'pointerdown' && side !== undefined && side !== shown && x > layout.x(fork))
-      onShow(side);
-    else onSeek(Math.min(until, Math.max(from, layout.at(x))));
-  };
+  const seek = (x: number): void => onSeek(Math.min(until, Math.max(from, layout.at(x))));
+  const drag = useDrag({
+    onStart({ currentTarget, clientX, clientY }) {
+      const { left, top } = currentTarget.getBoundingClientRect();
+      const [x, y] = [clientX - left, clientY - top];
+      const side = SIDES.find((each) => y >= TOPS[each] && y <= TOPS[each] + BAND);
+      // A press on the band that is not shown only switches, so that you can compare one moment.
+      if (side !== undefined && side !== shown && x > layout.x(fork)) onShow(side);
+      else seek(x);
+      return left;
+    },
+    onMove: ({ clientX }, left) => seek(clientX - left),
+  });
   const height = phone ? PHONE_HEIGHT : HEIGHT;
   return (
     <section className="what-if-bands" aria-label={t('Both histories')}>
       <div className="what-if-drawing" ref={ref}>
-        <svg
-          width={width}
-          height={height}
-          aria-hidden="true"
-          onPointerDown={seek}
-          onPointerMove={seek}
-        >
+        <svg width={width} height={height} aria-hidden="true" onPointerDown={drag}>
           {width > 0 && (
             <Drawing
               result={result}

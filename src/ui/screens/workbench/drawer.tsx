@@ -1,7 +1,8 @@
 // The drawer below the picture, with an edge that can be dragged.
 
-import { useRef, type KeyboardEvent, type PointerEvent } from 'react';
+import { useRef, type KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
+import { useDrag } from '../../components/use-drag.ts';
 import { typeScale, useScreenKind } from '../../components/use-size.ts';
 import { useGesture } from '../../panels/action-bar/use-picture-gestures.ts';
 import { LinksPart, LogsPart } from '../../panels/drawer-parts.tsx';
@@ -23,17 +24,14 @@ export function Drawer() {
   const isSheetOpen = usePanels((panels) => panels.isSheetOpen) || (isCovered && !isTapping);
   const isTyping = usePalette(({ opened }) => opened !== null);
   const ref = useRef<HTMLDivElement>(null);
-  // A phone has room for only what was opened last: the sheet, the palette, or one part.
-  if (parts.length === 0 || (phone && (isSheetOpen || isTyping))) return null;
-  const shown = phone ? parts.slice(-1) : parts;
   // The style sheet keeps room for the picture, so the height on the screen may be less than the one that is stored.
   const box = () => ref.current?.getBoundingClientRect() ?? new DOMRect();
   const resize = (pixels: number): void =>
     usePanels.setState({ drawerHeight: Math.max(LEAST_HEIGHT, Math.round(pixels / typeScale())) });
-  const drag = (event: PointerEvent<HTMLElement>): void => {
-    if (event.currentTarget.hasPointerCapture(event.pointerId))
-      resize(box().bottom - event.clientY);
-  };
+  const drag = useDrag({ onMove: ({ clientY }) => resize(box().bottom - clientY) });
+  // A phone has room for only what was opened last: the sheet, the palette, or one part.
+  if (parts.length === 0 || (phone && (isSheetOpen || isTyping))) return null;
+  const shown = phone ? parts.slice(-1) : parts;
   const nudge = (event: KeyboardEvent): void => {
     const by = BY_KEY[event.key];
     if (by === undefined) return;
@@ -50,8 +48,7 @@ export function Drawer() {
         aria-valuenow={height}
         aria-valuemin={LEAST_HEIGHT}
         aria-valuemax={Math.max(height, innerHeight)}
-        onPointerDown={(event) => event.currentTarget.setPointerCapture(event.pointerId)}
-        onPointerMove={drag}
+        onPointerDown={drag}
         onKeyDown={nudge}
         onDoubleClick={() => usePanels.setState({ drawerHeight: null })}
       />

@@ -23,7 +23,7 @@ import type { PictureOptions } from './picture-options.ts';
 import { boundOfKey } from './use-attention.ts';
 import { useClick } from './use-click.ts';
 import { useCosts } from './use-costs.ts';
-import { pointIn, useDrag } from './use-drag.ts';
+import { pointIn, useDragAndDrop } from './use-drag-and-drop.ts';
 import { extrasNow, useExtras } from './use-extras.ts';
 import { toolsNow, useTools, withTools } from './use-tools.ts';
 import type { TrafficParts } from './use-traffic.ts';
@@ -56,7 +56,7 @@ export const ClusterDrawing = memo(function ClusterDrawing(props: Props): ReactN
   const tags = options.tagsOf?.(cards) ?? options.tags;
   const costs = useCosts();
   const remarks = { ...(!options.isBare && overview.remarks), ...costs.regions };
-  const [drag, beginDrag] = useDrag();
+  const [drag, beginDrag] = useDragAndDrop();
   const clicks = useClick((event) => click(detached ?? live, drawn, options, event));
   const selection = useViewer((viewer) => viewer.selection);
   const aimed = useSplitAim();

@@ -2,7 +2,7 @@
 
 import { useRef, type DOMAttributes, type MouseEvent } from 'react';
 import { drawnAt } from '../../actions/thing-element.ts';
-import { isStill } from './use-drag.ts';
+import { isStill } from '../../components/use-drag.ts';
 
 interface Press {
   readonly target: Element;

@@ -7,13 +7,13 @@ import { useTalk } from '../../actions/lesson/talk.ts';
 import { poll } from '../../clock/timers.ts';
 import { wallClock } from '../../clock/wall-clock.ts';
 import { Icon } from '../../components/icon.tsx';
+import { isStill } from '../../components/use-drag.ts';
 import { type Box, type Point } from '../../drawing/geometry.ts';
 import { routeNow, useRoute } from '../../navigation/navigate.ts';
 import { useIsPast } from '../../state/cluster/live.ts';
 import { tryShown, useScene } from '../../state/lesson/scene-store.ts';
 import { actionAwaited, type ShownAction } from '../../state/lesson/step-action.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
-import { isStill } from '../cluster/use-drag.ts';
 import { boxOf, isClickOn, ringAround, spotAtEdge, spotBeside, thingBox } from './action-place.ts';
 
 /** A thing moves without telling anyone, so it is looked for this often. */

@@ -1,6 +1,6 @@
 // The drawing of a space-time diagram. A click selects, a drag chooses a range, and the arrow keys go from item to item.
 
-import { useEffect, useState, type KeyboardEvent, type PointerEvent } from 'react';
+import { useEffect, useState, type KeyboardEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import { itemWords, type Diagram } from '../../../projections/pictures/spacetime/diagram.ts';
 import type { Lane } from '../../../projections/pictures/spacetime/excerpt.ts';
@@ -8,6 +8,7 @@ import { instantAt, xAt } from '../../../projections/pictures/spacetime/time-axi
 import { clock } from '../../../projections/state/format.ts';
 import type { Span } from '../../../projections/topics/journal/search.ts';
 import type { Micros } from '../../../tikv/ids.ts';
+import { useDrag, type DragPointer } from '../../components/use-drag.ts';
 import { figureAt, labelsOf, type Figure, type Layout } from './messages-layout.ts';
 import { Axis, FigureShape, LaneLine, toneOf } from './messages-parts.tsx';
 
@@ -42,21 +43,25 @@ export function MessagesPicture(props: PictureProps) {
     document.querySelector(`#${selectedId}`)?.scrollIntoView({ block: 'nearest' });
   }, [selectedId]);
 
-  const pointOf = ({ currentTarget, clientX, clientY }: PointerEvent): [number, number] => {
+  const pointOf = ({
+    currentTarget,
+    clientX,
+    clientY,
+  }: Omit<DragPointer, 'hasMoved'>): [number, number] => {
     const box = currentTarget.getBoundingClientRect();
     const scale = width / box.width;
     return [(clientX - box.left) * scale, (clientY - box.top) * scale];
   };
-  const press = (event: PointerEvent): void => {
-    if (event.button !== 0) return;
-    event.currentTarget.setPointerCapture(event.pointerId);
-    setDrag([pointOf(event)[0], pointOf(event)[0]]);
-  };
-  const release = (event: PointerEvent): void => {
-    setDrag(null);
-    if (isRange) props.onRange({ from: instantAt(axis, drag[0]), to: instantAt(axis, drag[1]) });
-    else if (drag !== null) onSelect(figureAt(layout, ...pointOf(event)));
-  };
+  const press = useDrag({
+    onStart: (event) => pointOf(event)[0],
+    onMove: (pointer, from) => setDrag([from, pointOf(pointer)[0]]),
+    onRelease(pointer, from) {
+      const [x, y] = pointOf(pointer);
+      if (Math.abs(x - from) < SHORTEST_DRAG) onSelect(figureAt(layout, x, y));
+      else props.onRange({ from: instantAt(axis, from), to: instantAt(axis, x) });
+    },
+    onEnd: () => setDrag(null),
+  });
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.altKey || event.ctrlKey || event.metaKey) return;
     const at = selected === null ? -1 : figures.indexOf(selected);
@@ -108,9 +113,6 @@ export function MessagesPicture(props: PictureProps) {
       aria-owns={figures.map(idOf).join(' ')}
       onKeyDown={onKeyDown}
       onPointerDown={press}
-      onPointerMove={(event) => drag !== null && setDrag([drag[0], pointOf(event)[0]])}
-      onPointerUp={release}
-      onPointerCancel={() => setDrag(null)}
     >
       <Axis layout={layout} diagram={diagram} />
       {lanes.map((lane) => (

@@ -1,10 +1,11 @@
 // Dragging a key onto another key, or a replica onto another store, with a mouse or a finger.
 
-import { useEffect, useRef, useState, type PointerEvent as ReactPointerEvent } from 'react';
+import { useState, type PointerEvent } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { Dragged, Drop } from '../../actions/drops.ts';
 import { targetOf } from '../../actions/thing-element.ts';
-import { lengthOf, type Point } from '../../drawing/geometry.ts';
+import { CLICK_THRESHOLD, useDrag } from '../../components/use-drag.ts';
+import type { Point } from '../../drawing/geometry.ts';
 import { watchKeys } from '../../navigation/keys.ts';
 import { routeNow } from '../../navigation/navigate.ts';
 import { isOnBench } from '../../navigation/route.ts';
@@ -12,11 +13,6 @@ import { useLive, type Live } from '../../state/cluster/live.ts';
 import { showAnswer, useViewer } from '../../state/selection/viewer-store.ts';
 import type { Drag } from './parts/drag-line.tsx';
 import { toolsNow } from './use-tools.ts';
-
-/** A pointer that moves less than this is clicking. */
-const STILL_PX = 6;
-
-export const isStill = (from: Point, to: Point): boolean => lengthOf({ from, to }) <= STILL_PX;
 
 type Pointed = Pick<MouseEvent, 'clientX' | 'clientY'>;
 
@@ -47,44 +43,31 @@ function dropAt({ source }: Live, dragged: readonly Dragged[], at: Pointed): Dro
   )[0];
 }
 
-export function useDrag(): [Drag | null, (down: ReactPointerEvent) => void] {
+export function useDragAndDrop(): [Drag | null, (down: PointerEvent) => void] {
   const live = useLive();
   const [drag, setDrag] = useState<Drag | null>(null);
-  const gesture = useRef<AbortController>(null);
-  useEffect(() => () => gesture.current?.abort(), []);
-  const begin = (down: ReactPointerEvent): void => {
-    gesture.current?.abort();
-    const dragged = draggedAt(down.target);
-    if (dragged.length === 0 || down.button !== 0 || useViewer.getState().tool !== null) return;
-    const picture = down.currentTarget;
-    const from = pointIn(picture, down);
-    const hint =
-      dragged.length > 1 ? t('Drop it on another key or store') : t('Drop it on another store');
-    const stop = new AbortController();
-    const { signal } = stop;
-    gesture.current = stop;
-    let hasMoved = false;
-    const onMove = (event: PointerEvent): void => {
-      const to = pointIn(picture, event);
-      hasMoved ||= !isStill(from, to);
-      if (!hasMoved) return;
-      const drop = dropAt(live, dragged, event);
+  const begin = useDrag({
+    threshold: CLICK_THRESHOLD,
+    onStart(down, gesture) {
+      const dragged = draggedAt(down.target);
+      if (dragged.length === 0 || useViewer.getState().tool !== null) return null;
+      watchKeys(({ key }) => key === 'Escape' && gesture.abort(), gesture.signal);
+      return { dragged, from: pointIn(down.currentTarget, down) };
+    },
+    onMove(pointer, { dragged, from }) {
+      const drop = dropAt(live, dragged, pointer);
+      const hint =
+        dragged.length > 1 ? t('Drop it on another key or store') : t('Drop it on another store');
       const tone = drop === undefined ? 'plain' : drop.run === null ? 'fault' : 'replication';
+      const to = pointIn(pointer.currentTarget, pointer);
       setDrag({ from, to, words: drop?.words ?? hint, tone });
-      // The click that ends a drag then goes to the picture, and selects nothing.
-      picture.setPointerCapture(event.pointerId);
-    };
-    const onUp = (event: PointerEvent): void => {
-      const drop = hasMoved ? dropAt(live, dragged, event) : undefined;
-      stop.abort();
+    },
+    onRelease(pointer, { dragged }) {
+      const drop = pointer.hasMoved ? dropAt(live, dragged, pointer) : undefined;
       if (drop?.run === null) showAnswer(drop.words, true);
       else drop?.run(live);
-    };
-    signal.addEventListener('abort', () => setDrag(null));
-    addEventListener('pointermove', onMove, { signal });
-    addEventListener('pointerup', onUp, { signal });
-    addEventListener('pointercancel', () => stop.abort(), { signal });
-    watchKeys(({ key }) => key === 'Escape' && stop.abort(), signal);
-  };
+    },
+    onEnd: () => setDrag(null),
+  });
   return [drag, begin];
 }
