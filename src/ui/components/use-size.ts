@@ -63,7 +63,7 @@ function kindNow() {
   return {
     phone: isPhoneNow(),
     /** The road runs down the page, because four chapters do not fit side by side. */
-    verticalRoad: width < 1260,
+    verticalRoad: width < 1240,
     /** Bars use short labels, and columns give up their margins. */
     narrow: width < 1240,
     /** A lesson’s words, its picture and its events fit side by side. */
@@ -71,7 +71,7 @@ function kindNow() {
     /** The timeline does without its axis. */
     low: height < 720,
     /** The panel has no room for inspector and legend at once. */
-    lowPanel: height <= 860,
+    lowPanel: height < 900,
   };
 }
 

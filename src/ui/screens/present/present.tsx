@@ -179,8 +179,8 @@ function Words({ saying, unit, box }: { saying: Saying; unit: number; box: Box }
     top: box.y * unit,
     width: box.width * unit,
     lineHeight: LINE_HEIGHT,
-    '--head': `${type.head * unit}px`,
-    '--line': `${type.line * unit}px`,
+    '--head-size': `${type.head * unit}px`,
+    '--line-size': `${type.line * unit}px`,
     '--gap': `${LINE_GAP}em`,
   } as CSSProperties;
   return (

@@ -17,7 +17,7 @@ import { LAST_STEP, VERDICT_STEP } from './wall-steps.ts';
 // Untranslated: this is a media query, as in schedule-wall.css.
 const WIDE = '(width >= 600px)';
 /** With the headline above the table, the squares need a frame this high. */
-const HEIGHT_FOR_SQUARES = 640;
+const HEIGHT_FOR_SQUARES = 720;
 
 /** The reader's changes go into the address, so starting over needs the one that the embed opened with. */
 let firstRoute: ScheduleRoute | undefined;

@@ -1,0 +1,87 @@
+// Style sheets take their font sizes from the tokens, and change their layout only at the shared breakpoints.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { parse } from 'postcss';
+import { expect, test } from 'vitest';
+import { filesUnder } from '../scripts/listing.mjs';
+
+/** In pixels, as the manual's architecture.md lists them. */
+const BREAKPOINTS: Readonly<Record<string, readonly number[]>> = {
+  width: [600, 900, 1240, 1400],
+  height: [420, 600, 720, 800, 900],
+};
+
+const read = (path: string): string => readFileSync(join(import.meta.dirname, path), 'utf8');
+const SHEETS = filesUnder(import.meta.dirname).filter((path) => path.endsWith('.css'));
+const TOKENS = new Set(read('tokens.css').match(/--(size|text)-[\w-]+(?=:)/g));
+
+const variablesIn = (value: string): string[] => value.match(/--[\w-]+/g) ?? [];
+
+/** Leaves out the line height and the family, and the weight where it is written. */
+const sizeIn = (font: string): string => font.replace(/^\d00 | \/ .*| var\(--font-\w+\)/gs, '');
+
+function isOnScale(size: string): boolean {
+  const names = variablesIn(size);
+  if (names.some((name) => /^--(size|text)-/.test(name) && !TOKENS.has(name))) return false;
+  // Type may follow its room, as long as a token limits it.
+  if (/^(min|max|clamp)\(/.test(size)) return names.some((name) => TOKENS.has(name));
+  return /^(inherit|1em|var\(--[\w-]+(, (1em|var\(--[\w-]+\)))?\))$/.test(size);
+}
+
+/** A font size may come through a variable, so the values of such variables count too. */
+function straySizes(css: string): string[] {
+  const sheet = parse(css);
+  const properties = new Set(['font', 'font-size']);
+  sheet.walkDecls(/^font(-size)?$/, ({ value }) => {
+    for (const name of variablesIn(sizeIn(value)))
+      if (!name.startsWith('--size-')) properties.add(name);
+  });
+  const found: string[] = [];
+  sheet.walkDecls(({ prop, value }) => {
+    if (properties.has(prop) && !isOnScale(sizeIn(value))) found.push(`${prop}: ${value}`);
+  });
+  return found;
+}
+
+function strayBreakpoints(css: string): string[] {
+  const found: string[] = [];
+  parse(css).walkAtRules(/^(media|container)$/, ({ name, params }) => {
+    for (const [condition, side = ''] of params.matchAll(/\([^()]*(width|height)[^()]*\)/g))
+      for (const [, length, unit] of condition.matchAll(/([\d.]+)([a-z]+)/g)) {
+        const measuresText = name === 'container' && unit === 'em';
+        const isShared = unit === 'px' && BREAKPOINTS[side]?.includes(Number(length));
+        if (!measuresText && !isShared) found.push(condition);
+      }
+  });
+  return found;
+}
+
+test('every font size is a token', () => {
+  expect(SHEETS.length).toBeGreaterThan(0);
+  expect(straySizes(SHEETS.map(read).join('\n'))).toEqual([]);
+});
+
+test('every query uses the shared breakpoints', () => {
+  expect(strayBreakpoints(SHEETS.map(read).join('\n'))).toEqual([]);
+});
+
+test.each([
+  'font-size: 19px',
+  'font-size: 1.07em',
+  'font-size: var(--size-19)',
+  'font-size: calc(26 * var(--unit))',
+  'font: 600 max(0.7em, 14px) / 1.2 var(--font-code)',
+  'font-size: var(--own); --own: 18px',
+])('%s is off the scale', (declarations) => {
+  expect(straySizes(`a { ${declarations} }`)).toHaveLength(1);
+});
+
+test.each([
+  '@media (width < 760px)',
+  '@media (640px <= height < 800px)',
+  '@media (max-width: 40em)',
+  '@container stage (width < 800px)',
+])('%s has a breakpoint of its own', (query) => {
+  expect(strayBreakpoints(`${query} {}`)).toHaveLength(1);
+});
