@@ -148,6 +148,10 @@ function RunsPicture(props: PictureProps): ReactNode {
   const error = hasCrashes ? crashes.error : orders.error;
   // The step's words explain its own run, so only another run gets its reason here.
   const isOwnRun = !shown?.error && !shown?.ask.crash && show !== 'orders';
+  const outcome = shown?.answer?.outcome;
+  const commits =
+    (outcome === 'right' || outcome === 'waited') &&
+    plan.schedule.steps.some(({ txn, does }) => txn === crashes.txn && does === 'commit');
   return (
     <>
       <Sheet
@@ -155,13 +159,13 @@ function RunsPicture(props: PictureProps): ReactNode {
         table={shown?.answer?.table}
         onFold={run.onFold}
       />
-      {hasCrashes && shown?.answer && !shown.ask.crash ? (
+      {hasCrashes && commits ? (
         <Caption what={t('Without a crash, it commits as usual.')} />
       ) : (
         <Caption
           what={isSecret ? '' : what}
           then={isSecret || isOwnRun ? null : then}
-          isWrong={shown?.answer?.outcome === 'wrong'}
+          isWrong={outcome === 'wrong'}
         />
       )}
       {show !== 'run' && (
