@@ -3,8 +3,8 @@
 import type { SceneSource } from '../../scenes/scene-format.ts';
 import { BANK } from './accounts.ts';
 
-/** Every request has its answer, and no lock is left. */
-export const SETTLED = 'ops().every(o => o.ended) && locks().length == 0';
+/** Every request has its answer, and no lock is left. Unlike `settled()`, this is false while a client is blocked. */
+export const ALL_FINISHED = 'ops().every(o => o.ended) && locks().length == 0';
 
 /** The timestamp of the key's newest version, as the pictures number it. */
 export const newestStamp = (key: string): string => `position(versions('${key}').at(0).commitTs)`;
@@ -14,7 +14,7 @@ export const hundredEach = (...keys: readonly string[]): string[] => [
   'begin as setup',
   ...keys.map((key) => `put ${key} 100`),
   'commit',
-  `wait until {${SETTLED} && quiet()}`,
+  `wait until {${ALL_FINISHED} && quiet()}`,
 ];
 
 /** ann and bob have 100 each. S1 leads her Region, and S2 leads his. */

@@ -2,7 +2,7 @@
 // locks in the same way, and that is safe because its commit is then rejected.
 
 import { defineScene } from '../../scenes/scene-format.ts';
-import { ACCOUNTS_IN_TABLE, newestStamp, SETTLED } from './table-setup.ts';
+import { ACCOUNTS_IN_TABLE, newestStamp, ALL_FINISHED } from './table-setup.ts';
 
 const WRITE_BOTH = ['try step write ann 70', 'try step write bob 130'];
 
@@ -135,7 +135,7 @@ export const txnClientDies = defineScene({
       },
       action: { label: 'Let c1 commit ann' },
       do: ['continue --all'],
-      until: SETTLED,
+      until: ALL_FINISHED,
       within: '10s',
       expect: ["client('c1').last.ok == false"],
       show: ['newest'],

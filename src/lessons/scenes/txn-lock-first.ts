@@ -16,15 +16,15 @@ const refill = (name: string): string[] =>
  */
 const soonAfter = (op: number): string => `op(${op}).ended && now >= op(${op}).at + 100`;
 
-const SETTLED = `${ALL_DONE} && locks().length == 0`;
+const ALL_FINISHED = `${ALL_DONE} && locks().length == 0`;
 
 const round = (name: string, way: string): string[] => [
   ...refill(name),
-  `wait until {${SETTLED}}`,
+  `wait until {${ALL_FINISHED}}`,
   `c1: move 30 ann bob ${way}`.trim(),
   WAIT_FOR_C2,
   `c2: move 30 ann joe ${way}`.trim(),
-  `wait until {${SETTLED}}`,
+  `wait until {${ALL_FINISHED}}`,
 ];
 
 export const txnLockFirst = defineScene({
@@ -78,7 +78,7 @@ export const txnLockFirst = defineScene({
         decidedBy: { rule: 'txn/write-conflict', holds: true },
       },
       do: ['c2: move 30 ann joe'],
-      until: SETTLED,
+      until: ALL_FINISHED,
       within: '10s',
       expect: ["versions('ann').at(0).value == '40'"],
       highlight: ['mark:wasted'],
@@ -118,7 +118,7 @@ export const txnLockFirst = defineScene({
         decidedBy: 'txn/lock-blocks-write',
       },
       do: ['c2: move 30 ann joe pessimistic'],
-      until: SETTLED,
+      until: ALL_FINISHED,
       within: '10s',
       expect: ["seen('txn/lock-wait-started')", "count('txn/prewrite-rejected') == $rejected"],
       highlight: ['mark:wait', 'mark:read'],
@@ -151,7 +151,7 @@ export const txnLockFirst = defineScene({
         ...refill('reset3'),
         'c1: move 30 ann bob pessimistic',
       ],
-      until: SETTLED,
+      until: ALL_FINISHED,
       within: '10s',
       highlight: ['mark:time'],
       title: 'Without a conflict, the lock only costs time.',

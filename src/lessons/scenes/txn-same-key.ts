@@ -2,7 +2,7 @@
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { ALL_DONE, linesOf, startOfC2, WAIT_FOR_C2 } from './race-setup.ts';
-import { ACCOUNTS_IN_TABLE, hundredEach, newestStamp, SETTLED } from './table-setup.ts';
+import { ACCOUNTS_IN_TABLE, hundredEach, newestStamp, ALL_FINISHED } from './table-setup.ts';
 
 export const txnSameKey = defineScene({
   format: 'loom/1',
@@ -18,7 +18,7 @@ export const txnSameKey = defineScene({
     {
       id: 'accounts',
       do: ['c1: begin as A', 'c2: begin as B'],
-      until: SETTLED,
+      until: ALL_FINISHED,
       highlight: ['key:ann'],
       title: 'Two deposits, one account.',
       say: '[ann](key:ann) has 100. The transactions A and B have just started. A pays in 10 and B pays in 50, so she should end with 160.',
@@ -27,7 +27,7 @@ export const txnSameKey = defineScene({
       id: 'both-read',
       action: { label: 'Let both read ann' },
       do: ['c1: get ann', 'c2: get ann'],
-      until: SETTLED,
+      until: ALL_FINISHED,
       bind: { $start: "position(txn('B').startTs)" },
       expect: ["client('c1').last.value == '100' && client('c2').last.value == '100'"],
       highlight: ['key:ann'],
@@ -38,7 +38,7 @@ export const txnSameKey = defineScene({
       id: 'first',
       action: { label: 'Let A commit 110' },
       do: ['c1: put ann 110', 'c1: commit'],
-      until: SETTLED,
+      until: ALL_FINISHED,
       bind: { $commit: newestStamp('ann') },
       expect: ["key('ann').value == '110'"],
       highlight: ['key:ann'],
@@ -62,7 +62,7 @@ export const txnSameKey = defineScene({
                 {
                   id: 'forgotten',
                   do: ['mutate M19 on', 'c2: put ann 150', 'c2: commit'],
-                  until: SETTLED,
+                  until: ALL_FINISHED,
                   within: '10s',
                   expect: ["key('ann').value == '150'"],
                   highlight: ['key:ann'],
@@ -79,7 +79,7 @@ export const txnSameKey = defineScene({
       },
       action: { label: 'Let B commit 150' },
       do: ['c2: put ann 150', 'c2: commit'],
-      until: SETTLED,
+      until: ALL_FINISHED,
       within: '10s',
       expect: ["!client('c2').last.ok", '$commit > $start'],
       highlight: ['mark:newest'],
@@ -90,7 +90,7 @@ export const txnSameKey = defineScene({
       id: 'again',
       action: { label: 'Start B’s deposit over' },
       do: ['c2: begin as C', 'c2: get ann', 'c2: put ann 160', 'c2: commit'],
-      until: SETTLED,
+      until: ALL_FINISHED,
       within: '10s',
       expect: ["ops('c2').at(-3).value == '110'", "key('ann').value == '160'"],
       highlight: ['key:ann'],

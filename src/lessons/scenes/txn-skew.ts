@@ -2,11 +2,11 @@
 
 import { defineScene } from '../../scenes/scene-format.ts';
 import { linesOf } from './race-setup.ts';
-import { ACCOUNTS_IN_TABLE, SETTLED } from './table-setup.ts';
+import { ACCOUNTS_IN_TABLE, ALL_FINISHED } from './table-setup.ts';
 
 const bothOnDuty = (name: string): string[] => [
   ...linesOf('c1', [`begin as ${name}`, 'put amy on', 'put ben on', 'commit']),
-  `wait until {${SETTLED} && quiet()}`,
+  `wait until {${ALL_FINISHED} && quiet()}`,
 ];
 
 const WHO_STAYS =

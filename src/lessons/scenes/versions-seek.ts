@@ -2,7 +2,7 @@
 // old versions is right without a wait, and one Seek finds each of them.
 
 import { defineScene } from '../../scenes/scene-format.ts';
-import { ACCOUNTS_IN_TABLE, newestStamp, SETTLED } from './table-setup.ts';
+import { ACCOUNTS_IN_TABLE, newestStamp, ALL_FINISHED } from './table-setup.ts';
 
 const transfer = (ann: number, bob: number): string[] => [
   'begin as transfer',
@@ -23,7 +23,7 @@ export const versionsSeek = defineScene({
     {
       id: 'first',
       do: ['c2: begin read-committed as audit', 'c2: get ann', ...transfer(70, 130)],
-      until: SETTLED,
+      until: ALL_FINISHED,
       expect: ["client('c2').last.value == '100'", "key('bob').value == '130'"],
       highlight: ['client:c2'],
       title: 'An audit should find 200.',
@@ -33,7 +33,7 @@ export const versionsSeek = defineScene({
       id: 'miscount',
       action: { label: 'Let the audit read bob' },
       do: ['c2: get bob', 'c2: commit'],
-      until: SETTLED,
+      until: ALL_FINISHED,
       expect: ["ops('c2').at(-2).value == '130'"],
       highlight: ['key:bob'],
       title: 'The audit counts 230.',
@@ -58,7 +58,7 @@ export const versionsSeek = defineScene({
       id: 'freed',
       action: { label: 'Finish the transfer' },
       do: ['lock bob', 'put bob 160', 'commit', 'c2: lock bob', 'c2: commit'],
-      until: SETTLED,
+      until: ALL_FINISHED,
       expect: ["key('ann').value == '40' && key('bob').value == '160'"],
       highlight: ['mark:newest'],
       title: 'The audit counts 200, but it waited.',
@@ -68,7 +68,7 @@ export const versionsSeek = defineScene({
       id: 'again',
       action: { label: 'Try it with versions' },
       do: ['c2: begin as audit', 'c2: get ann', ...transfer(10, 190)],
-      until: SETTLED,
+      until: ALL_FINISHED,
       bind: { $start: "position(txn('audit').startTs)", $commit: newestStamp('bob') },
       expect: ["client('c2').last.value == '40'"],
       highlight: ['key:bob'],
@@ -101,7 +101,7 @@ export const versionsSeek = defineScene({
       },
       action: { label: 'Let the audit read bob' },
       do: ['c2: get bob'],
-      until: SETTLED,
+      until: ALL_FINISHED,
       highlight: ['mark:newest'],
       title: '160. It counts 200, and nobody waits.',
       say: '[The audit](mark:newest) reads its transaction’s snapshot: the versions from before its start. This is snapshot isolation. Keeping several versions is called MVCC, multi-version concurrency control.',
@@ -145,7 +145,7 @@ export const versionsSeek = defineScene({
       },
       action: { label: 'Read ann at {{$asked}}' },
       do: ['read ann at 10'],
-      until: SETTLED,
+      until: ALL_FINISHED,
       within: '5s',
       expect: ['$asked == 10'],
       highlight: ['mark:seek', 'mark:found', 'mark:bars'],
