@@ -169,7 +169,7 @@ test('transactions are selected by pointer and by keyboard, and Race is one key 
   await page.keyboard.press('Escape');
 
   await page.keyboard.press('Shift+T');
-  await expect(page.locator('[data-figure=race]')).toBeVisible();
+  await expect(page.locator('[data-view=race]')).toBeVisible();
   await page.keyboard.press('Shift+T');
   await expect(transactions).toHaveCount(3);
 });

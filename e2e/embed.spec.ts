@@ -240,7 +240,7 @@ test('a crowded picture fits every size without scrolling', async ({ page }) => 
   await expect(page.locator('.figure')).toBeVisible();
   const overflowing = () =>
     page
-      .locator('.embed, .embed-words, .figure-scroll')
+      .locator('.embed, .embed-words, .picture-scroll')
       .evaluateAll((all) =>
         all
           .filter(

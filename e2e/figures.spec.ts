@@ -128,9 +128,7 @@ test('the workbench draws each figure for the visitor’s own cluster', async ({
     await run(page, line);
   for (const name of FIGURE_NAMES) {
     await fromPanels(page, VIEWS[name].entry().title ?? '');
-    await expect(page.locator(`.figure[data-figure=${name}] .picture-verdict`)).toHaveText(
-      /\w.*\.$/,
-    );
+    await expect(page.locator(`.figure[data-view=${name}] .picture-verdict`)).toHaveText(/\w.*\.$/);
     await expect(page).toHaveURL(new RegExp(`bench=${name}`));
     const answer = await page.evaluate((line) => window.lab.run(line), `figure ${name}`);
     // The workbench's Race names the transaction, as its table does. The console names the client, as lessons do.

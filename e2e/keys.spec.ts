@@ -98,11 +98,11 @@ test('Keys in free play, and the lessons about keys', async ({ page }) => {
   await button('Call Next').click();
   await expect(found.last()).toHaveText('max');
   expect([await axeFindings(page), await smallTexts(page)]).toEqual([[], []]);
-  await page.locator('.keys-grip').dragTo(page.locator('[data-key="tom"]'));
+  await page.locator('.picture-handle > svg').dragTo(page.locator('[data-key="tom"]'));
   await expect(seek).toHaveValue('tom');
   await advance(6);
   await expect(seek).toHaveValue('fay');
-  await page.locator('.keys-grip').dragTo(page.locator('[data-key="dan"]'));
+  await page.locator('.picture-handle > svg').dragTo(page.locator('[data-key="dan"]'));
   for (const key of ['dan', 'eve', 'gus', 'ivy']) {
     await expect(found.last()).toHaveText(key);
     await expect(page.locator('.lesson-try')).toContainText('Make one scan');

@@ -154,7 +154,7 @@ test('accounts, Regions, five stores and the plain cluster fit the wall', async 
     await standing(page);
     await checkWall(page, LEAST.more);
   }
-  await expect(page.locator('[data-figure=logs] ul')).toContainText(
+  await expect(page.locator('[data-view=logs] ul')).toContainText(
     'S5 (down): entry 10 of term 6 (bob = 70), entry 11 of term 7',
   );
   await openLoom(page, `?${fast}&bank`);

@@ -53,11 +53,11 @@ const DRAWN: Partial<Record<Picture, string>> = {
   sides: '.cluster-picture',
   splits: '.row-size',
   locks: '.cluster-picture:not(:has(.row-size))',
-  freshness: '[data-figure=freshness] [data-lane]',
+  freshness: '[data-view=freshness] [data-lane]',
   zones: '.cluster-picture',
   stores: '.cluster-picture [data-amount]',
   load: '.cluster-picture [data-rate]',
-  reads: '[data-figure=logs] [data-ref="mark:data"]',
+  reads: '[data-view=logs] [data-ref="mark:data"]',
   cluster: '.cluster-picture',
   regions: '.cluster-picture',
   bank: '.bank-foot',
@@ -72,7 +72,7 @@ test('a demo can show every picture of a lesson, also inside another lesson', as
   const demo = new Demo(page, baseURL ?? '', 50);
   const show = async (name: Picture): Promise<void> => {
     await demo.view(name, ...(name === 'bank' ? ['ann'] : []));
-    const drawn = DRAWN[name] ?? `[data-figure=${name}], [data-view=${name}]`;
+    const drawn = DRAWN[name] ?? `[data-view=${name}]`;
     await expect(demo.loom.locator(drawn).first(), name).toBeVisible();
   };
   await demo.open('?seed=7&host=one');

@@ -16,7 +16,7 @@ export function layoutFaults(): Fault[] {
   /** A learner must see how to go on without scrolling for it. */
   const WAYS_ON = '.lesson-show, .lesson-turns button';
   const PICTURES =
-    '.keys, .cluster-picture, .program-phone, .st, .figure, .trace, .inside, .steps-view';
+    '.picture-frame, .cluster-picture, .program-phone, .st, .trace, .inside, .steps-view';
   const SMALLEST_STAGE = { width: 280, height: 200 };
 
   const all = (selector: string) => [...document.querySelectorAll(selector)].filter(isDrawn);

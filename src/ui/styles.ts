@@ -5,6 +5,7 @@ import './tokens.css';
 import './tones.css';
 import './base.css';
 import './drawing/shapes.css';
+import './drawing/picture-frame.css';
 import './panels/clusters/clusters.css';
 import './panels/histories/histories.css';
 import './panels/why/why.css';

@@ -11,6 +11,7 @@ import {
 import type { Figure, FigureAsk, Hue } from '../../../projections/pictures/figures/kit/figure.ts';
 import { askOf, figureStepFor, partsOf } from '../../../scenes/scene-picture.ts';
 import { figureOf, named, type FigureName } from '../../../projections/pictures/views/names.ts';
+import { PictureFrame, ScrollArea } from '../../drawing/picture-frame.tsx';
 import { VerdictLine } from '../../drawing/verdict-line.tsx';
 import { expectHandle, prepareHandles } from '../../actions/lesson/scene-moves.ts';
 import { useMarks } from '../../state/selection/marks-store.ts';
@@ -24,7 +25,7 @@ import {
 import { useRegionShown } from '../../state/view/regions-shown.ts';
 import type { ViewProps } from '../../drawing/view-props.ts';
 import type { DrawingProps } from './kit/drawing.ts';
-import { Track, TRACK } from './kit/handle.tsx';
+import { Track, TRACK } from './kit/track.tsx';
 import { heldOf, useFacts } from './use-figure.ts';
 import { demoViewOf, useViewer } from '../../state/selection/viewer-store.ts';
 
@@ -76,7 +77,8 @@ export const figureView =
     <FigureView {...props} name={name} figure={figure} Drawing={Drawing} />
   );
 
-function FigureView({ Drawing, figure, name, width, height, scale }: FigureViewProps) {
+function FigureView({ Drawing, figure, ...view }: FigureViewProps) {
+  const { name, width, height } = view;
   const state = useScene();
   const ask = useAsk(name);
   const facts = useFacts(figure, ask);
@@ -103,29 +105,17 @@ function FigureView({ Drawing, figure, name, width, height, scale }: FigureViewP
     hues: ['fault' as const],
   };
   return (
-    <figure
+    <PictureFrame
+      view={view}
       className="figure"
       aria-label={figure.title()}
       aria-busy={state.moves !== state.drawnMoves}
       onPointerOver={reach}
       onFocus={reach}
-      data-figure={name}
       data-narrow={narrow || undefined}
-      style={{
-        width,
-        height,
-        scale: `${scale}`,
-        gridTemplateRows: `minmax(0, 1fr) auto ${verdictHeight}px`,
-      }}
+      style={{ gridTemplateRows: `minmax(0, 1fr) auto ${verdictHeight}px` }}
     >
-      {/* oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- The keyboard must be able to scroll it. */}
-      <div
-        className="figure-scroll"
-        style={{ paddingTop: top }}
-        tabIndex={0}
-        role="group"
-        aria-label={figure.title()}
-      >
+      <ScrollArea style={{ paddingTop: top }} aria-label={figure.title()}>
         <Drawing
           facts={facts as never}
           room={room}
@@ -139,7 +129,7 @@ function FigureView({ Drawing, figure, name, width, height, scale }: FigureViewP
             <li key={i}>{line}</li>
           ))}
         </ul>
-      </div>
+      </ScrollArea>
       <div>
         {tracks.map((held) => (
           <Track key={held.name} held={held} width={room.width} narrow={narrow} />
@@ -150,6 +140,6 @@ function FigureView({ Drawing, figure, name, width, height, scale }: FigureViewP
           verdict={isSecret || isPremisePlaying(state) ? null : refusal || figure.verdict(facts)}
         />
       </figcaption>
-    </figure>
+    </PictureFrame>
   );
 }

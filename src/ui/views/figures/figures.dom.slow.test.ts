@@ -8,7 +8,7 @@ const verdict = (page: DomPage): string => page.text(page.css('.figure figcaptio
 
 /** Lists the labels that the drawing lacks. The figure's text for screen readers does not count. */
 function missing(page: DomPage, ...labels: string[]): string[] {
-  const drawn = page.texts('.figure-scroll > :not(.unseen)').join(' ');
+  const drawn = page.texts('.picture-scroll > :not(.unseen)').join(' ');
   return labels.filter((label) => !drawn.includes(label));
 }
 

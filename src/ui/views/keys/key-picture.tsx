@@ -1,9 +1,10 @@
-// The frame of the pictures of keys, on the stage or in Present. A picture is drawn in units of its own, and scaled as a whole.
+// Shows a picture of keys in its frame, on the stage or in Present, and tells it what the lesson allows.
 
 import type { ComponentType } from 'react';
 import { t } from '../../../language/translate.ts';
 import { keysSwitch } from '../../actions/table/keys-switch.ts';
 import { PictureSwitch } from '../controls/picture-switch.tsx';
+import { PictureFrame } from '../../drawing/picture-frame.tsx';
 import { PictureHead } from '../../drawing/picture-head.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { useRoute } from '../../navigation/navigate.ts';
@@ -32,31 +33,19 @@ interface KeyPictureProps extends ViewProps {
   readonly View: ComponentType<PictureProps>;
 }
 
-export function KeyPicture({ View, name, width, height, scale, isPresented }: KeyPictureProps) {
+export function KeyPicture({ View, ...view }: KeyPictureProps) {
   const question = useScene(questionOf);
   const step = useScene(({ scene, steps }) => `${scene?.id} ${steps.length}`);
   const inScene = useInScene();
-  const wall = isPresented === true;
+  const wall = view.isPresented === true;
   const tools = useRoute((route) => !inScene || route.tools === true) && !wall;
   return (
-    <div
-      className="keys"
-      data-view={name}
-
-      style={{ width, height, scale: `${scale}` }}
-    >
-      {tools && <KeysHead name={name} />}
+    <PictureFrame view={view} className="keys">
+      {tools && <KeysHead name={view.name} />}
       <Loading>
-        <View
-          width={width}
-          height={height}
-          question={question}
-          step={step}
-          tools={tools}
-          wall={wall}
-        />
+        <View {...view} question={question} step={step} tools={tools} wall={wall} />
       </Loading>
-    </div>
+    </PictureFrame>
   );
 }
 

@@ -53,7 +53,7 @@ test('a read lands on the newest row at or before its timestamp, down to the saf
   await clickInView(page, 'Rows on disk');
   expect(landing()).toBe('ann @7 65 for ann @7');
 
-  page.css('.keys-read').focus();
+  page.css('.picture-handle').focus();
   expect(await afterKeys(page, 'ArrowLeft ArrowDown ArrowRight ArrowUp', landing)).toEqual([
     'ann @5 70 for ann @6',
     'bob @5 80 for bob @6',
@@ -67,19 +67,18 @@ test('a read lands on the newest row at or before its timestamp, down to the saf
   expect(page.texts('.keys-foot strong, .keys-foot button')).toEqual(['Safe point 5']);
   expect(landing()).toBe('ann @5 70 for ann @5');
 
-  page.css('.keys-read').focus();
+  page.css('.picture-handle').focus();
   await page.press('{ArrowLeft}');
   expect(page.texts('.keys-plate')).toEqual(['rejected']);
 });
 
 test('the read line follows the pointer and the console, in the tab Keys', async () => {
   const page = await openView('versions', ...TRANSFERS);
-  const read = () => page.texts('.keys-read, .keys-plate').join(': ');
+  const read = () => page.texts('.picture-handle, .keys-plate').join(': ');
   expect(page.texts('.view-tab[aria-current]')).toEqual(['Keys']);
   expect(read()).toBe('Read at 7: 65');
 
-  Object.defineProperty(page.css('.keys'), 'offsetWidth', { value: 1000 });
-  await page.drag(page.css('.keys-read'), [500, 0], [400, 0]);
+  await page.drag(page.css('.picture-handle'), [500, 0], [400, 0]);
   expect(read()).toBe('Read at 5: 70');
 
   await page.click(page.css('.keys-axis'));

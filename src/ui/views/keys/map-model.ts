@@ -126,13 +126,6 @@ export function walkOf({ rows }: MapLayout, cursor: Cursor): Walk | null {
   return { start, visited, next: ahead[last === undefined ? 0 : ahead.indexOf(last) + 1] ?? null };
 }
 
-/** The stored key above or below a key; null at either end of the map. */
-export function neighborOf({ rows }: MapLayout, of: MapKey, by: number): Row | null {
-  const stored = rows.filter(({ entry }) => entry !== null);
-  const side = stored.filter((row) => (by < 0 ? isBefore(row, of) : isBefore(of, row)));
-  return (by < 0 ? (side.at(by) ?? side[0]) : (side[by - 1] ?? side.at(-1))) ?? null;
-}
-
 /** The whole walk in a sentence, for screen readers. */
 export function walkWords({ start, visited, next }: Walk): string {
   const first = visited[0];

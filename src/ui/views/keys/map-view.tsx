@@ -14,7 +14,6 @@ import { Button } from '../../components/button.tsx';
 import { useModel } from '../../state/cluster/live.ts';
 import {
   layOutMap,
-  neighborOf,
   newestScan,
   spacedHex,
   walkOf,
@@ -25,13 +24,14 @@ import {
   type Row,
   type Walk,
 } from './map-model.ts';
-import { Grip, KeyField, RunButton, ScrollingList, useDrag, useSight } from './picture-parts.tsx';
+import { KeyField, RunButton, ScrollingList, useSight } from './picture-parts.tsx';
 import type { PictureProps, Sight } from './picture-parts.tsx';
 import { Heading, RowsFrame, SeekArrows, useSeek } from './sorted-rows.tsx';
 import { useHeldScan } from './use-held-scan.ts';
 import { placeOf } from '../../../lessons/road.ts';
 import { useIsAhead, useScene } from '../../state/lesson/scene-store.ts';
 import { Leads, NamedRegion, ReplicaCard } from './region-parts.tsx';
+import { Handle } from '../../drawing/handle.tsx';
 import { KeyTile } from '../../drawing/key-tile.tsx';
 import { useSaying } from '../../state/selection/view-words.ts';
 import { isSameThing, keyThing, thingOf } from '../../state/selection/things.ts';
@@ -345,13 +345,6 @@ const SEEK = 'Seek';
 // Untranslated: so is this.
 const NEXT = 'Next';
 
-const KEY_STEPS: Readonly<Record<string, number>> = {
-  ArrowUp: -1,
-  ArrowDown: 1,
-  PageUp: -10,
-  PageDown: 10,
-};
-
 interface IteratorProps {
   readonly walk: Walk;
   readonly at: Measures;
@@ -361,35 +354,36 @@ interface IteratorProps {
 function SeekField(props: IteratorProps & { layout: MapLayout; readOnly: boolean }) {
   const { walk, layout, at, seek, readOnly } = props;
   const { start } = walk;
-  const drag = useDrag(({ y }) => {
-    const under = layout.rows.findLast((row) => row.y <= y) ?? layout.rows[0];
-    if (under !== undefined && under !== start) seek(under);
-  });
-  const onKeyDown = (event: KeyboardEvent) => {
-    const by = KEY_STEPS[event.key];
-    if (by === undefined && event.key !== 'Enter') return;
+  const callNext = (event: KeyboardEvent): void => {
+    if (event.key !== 'Enter') return;
     event.preventDefault();
-    const to = by === undefined ? null : neighborOf(layout, start, by);
-    if (to !== null) seek(to);
-    if (by === undefined && walk.next !== null) seek(start, walk.visited.length + 1);
+    if (walk.next !== null) seek(start, walk.visited.length + 1);
   };
   return (
-    <div className="keys-seek" style={{ top: start.y }}>
+    <>
       {start.y > 24 && !readOnly && (
-        <small>{at.size === 'narrow' ? t('Drag or type') : t('Drag it, or type any key')}</small>
+        <div className="keys-seek" style={{ top: start.y }}>
+          <small>{at.size === 'narrow' ? t('Drag or type') : t('Drag it, or type any key')}</small>
+        </div>
       )}
-      <label className="keys-pill" data-names="mark:seek" {...drag}>
-        <Grip />
-        {SEEK}
-        <KeyField
-          aria-description={t('Up and Down move to another key. Enter calls Next.')}
-          value={start.key}
-          readOnly={readOnly}
-          onKeyDown={onKeyDown}
-          onType={(key) => seek({ space: start.space, key })}
-        />
-      </label>
-    </div>
+      <Handle
+        held={{ values: layout.rows, value: start, label: () => SEEK, move: seek }}
+        spot={({ y }) => ({ x: at.margin, y: y + at.rowHeight / 2 })}
+        narrow={at.size !== 'wide'}
+        within={at.left - 16}
+        pageStep={10}
+        data-names="mark:seek"
+        field={
+          <KeyField
+            aria-description={t('Up and Down move to another key. Enter calls Next.')}
+            value={start.key}
+            readOnly={readOnly}
+            onKeyDown={callNext}
+            onType={(key) => seek({ space: start.space, key })}
+          />
+        }
+      />
+    </>
   );
 }
 

@@ -17,7 +17,7 @@ import {
 import { placementOf, type Placement } from '../../../projections/topics/pd/placement.ts';
 import { playScene } from '../../../scenes/play-scene.ts';
 import { runTrial, type Trial } from '../../../scenes/range-or-hash.ts';
-import { layOutMap, neighborOf, newestScan, walkOf, type Cursor } from './map-model.ts';
+import { layOutMap, newestScan, walkOf, type Cursor } from './map-model.ts';
 import {
   landingOf,
   lockWords,
@@ -79,12 +79,6 @@ describe('the ordered map', () => {
       visited: [{ key: 'zoe' }],
       next: null,
     });
-    const zoe = { space: 'raw', key: 'zoe' } as const;
-    expect([-10, 1, 10].map((by) => neighborOf(layout, zoe, by)?.entry?.value)).toEqual([
-      '2',
-      '3',
-      '4',
-    ]);
   });
 
   test('any key can be typed', () => {

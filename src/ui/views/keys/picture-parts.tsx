@@ -1,12 +1,10 @@
-// What the pictures of keys share: their props, a list that draws only what is in sight, dragging, and a field for a key.
+// What the pictures of keys share: their props, a list that draws only what is in sight, and a field for a key.
 
 import {
   useLayoutEffect,
   useRef,
   useState,
   type ComponentProps,
-  type DOMAttributes,
-  type PointerEvent,
   type ReactNode,
   type RefObject,
 } from 'react';
@@ -14,7 +12,7 @@ import type { Bytes } from '../../../base/bytes.ts';
 import { bytesOfPrintable, printable } from '../../../base/printable.ts';
 import { lengthInLetters } from '../../../language/text-width.ts';
 import { Button } from '../../components/button.tsx';
-import { GRIP_PATH } from '../../components/icon.tsx';
+import { ScrollArea } from '../../drawing/picture-frame.tsx';
 import { useLive } from '../../state/cluster/live.ts';
 import { runLines } from '../../actions/tools.ts';
 import { mayOfferLines } from '../../state/lesson/referee-store.ts';
@@ -75,60 +73,10 @@ interface ListProps extends ComponentProps<'div'> {
 /** The other props go to the sheet that scrolls. */
 export function ScrollingList({ sight: { ref, onScroll }, name, ...sheet }: ListProps): ReactNode {
   return (
-    <div
-      className="keys-list"
-      role="group"
-      aria-label={name}
-      tabIndex={0}
-      ref={ref}
-      onScroll={onScroll}
-    >
+    <ScrollArea className="keys-list" aria-label={name} ref={ref} onScroll={onScroll}>
       <div className="keys-sheet" {...sheet} />
-    </div>
+    </ScrollArea>
   );
-}
-
-/** A hand trembles. */
-const STILL = 4;
-
-/** A drag, in the units of the picture. */
-interface Pull {
-  /** The pointer is this far below the top of the sheet. */
-  readonly y: number;
-  /** It has moved this far to the right since it went down. */
-  readonly dx: number;
-  /** This was the dragged value at that moment. */
-  readonly held: number;
-}
-
-export function useDrag(move: (pull: Pull) => void, value = 0): DOMAttributes<Element> {
-  const grip = useRef<{ x: number; y: number; held: number; isField: boolean; moves: boolean }>(
-    null,
-  );
-  const end = (): void => void (grip.current = null);
-  return {
-    onPointerDown: (event: PointerEvent) => {
-      if (event.button !== 0) return;
-      const isField = event.target instanceof HTMLInputElement;
-      grip.current = { x: event.clientX, y: event.clientY, held: value, isField, moves: false };
-      // A press that does not move must still place a field's caret.
-      if (!isField) event.currentTarget.setPointerCapture(event.pointerId);
-    },
-    onPointerMove: ({ clientX, clientY, currentTarget, pointerId, buttons }: PointerEvent) => {
-      const from = grip.current;
-      const frame = currentTarget.closest<HTMLElement>('.keys-sheet, .keys');
-      if (from === null || frame === null || buttons === 0) return;
-      const dx = clientX - from.x;
-      from.moves ||= Math.hypot(clientY - from.y, from.isField ? 0 : dx) >= STILL;
-      if (!from.moves) return;
-      currentTarget.setPointerCapture(pointerId);
-      const box = frame.getBoundingClientRect();
-      const scale = box.width / frame.offsetWidth;
-      move({ y: (clientY - box.top) / scale, dx: dx / scale, held: from.held });
-    },
-    onPointerUp: end,
-    onPointerCancel: end,
-  };
 }
 
 interface FieldProps extends ComponentProps<'input'> {
@@ -158,12 +106,6 @@ export function KeyField({ value, onType, ...rest }: FieldProps): ReactNode {
     />
   );
 }
-
-export const Grip = () => (
-  <svg className="keys-grip" viewBox="0 0 8 14" aria-hidden="true">
-    <path d={GRIP_PATH} />
-  </svg>
-);
 
 export function RunButton({ lines, children }: { lines: readonly string[]; children: string }) {
   const { session, source } = useLive();

@@ -25,6 +25,7 @@ import { sentence } from '../../components/sentence.tsx';
 import { useReducedMotion } from '../../components/use-size.ts';
 import { useModel } from '../../state/cluster/live.ts';
 import { KeyTile } from '../../drawing/key-tile.tsx';
+import { ScrollArea } from '../../drawing/picture-frame.tsx';
 import { KeyField, useChoice, type PictureProps } from './picture-parts.tsx';
 import { NamedRegion } from './region-parts.tsx';
 import { useTrials } from './use-trials.ts';
@@ -100,11 +101,9 @@ export function RangeOrHashView({ width, height, question, step, wall }: Picture
     onFocus: () => setPrefersScan(true),
   };
   return (
-    <div
+    <ScrollArea
       className="keys-sides"
-      role="group"
       aria-label={t('The same keys, placed in two ways')}
-      tabIndex={0}
       data-size={narrow ? 'narrow' : width < 880 ? 'medium' : 'wide'}
       data-low={height < 700 || undefined}
       style={style}
@@ -119,7 +118,7 @@ export function RangeOrHashView({ width, height, question, step, wall }: Picture
       />
       {/* From the first scan on, each cluster has a verdict of its own. */}
       {live.scan === null && <PictureVerdict verdict={resting} />}
-    </div>
+    </ScrollArea>
   );
 }
 
@@ -170,7 +169,12 @@ function Side(props: SideProps) {
             : t('A number computed from the key picks the Region.')}
         </p>
         {scan !== null && (
-          <p className="keys-pill" data-names="mark:scan" onFocus={onFocus}>
+          <p
+            className="picture-pill"
+            data-narrow={narrow || undefined}
+            data-names="mark:scan"
+            onFocus={onFocus}
+          >
             {sentence('Scan {from} up to {to}', {
               from: field('from', t('Scan from')),
               to: field('to', t('Scan up to')),

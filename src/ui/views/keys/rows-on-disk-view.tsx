@@ -1,6 +1,7 @@
 // Shows MVCC versions as they are sorted on disk: one row per version, by key and then newest first. It marks where a
 // read's Seek lands, which reads see each row, and what garbage collection has removed.
 
+import { range, scaleLinear } from 'd3';
 import { useEffect, useMemo, type KeyboardEvent, type ReactNode } from 'react';
 import { printable } from '../../../base/printable.ts';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -10,6 +11,7 @@ import { shortKey } from '../../../projections/pictures/cluster/rows.ts';
 import { shown } from '../../../projections/state/format.ts';
 import type { World } from '../../../projections/state/world.ts';
 
+import { Handle, type HandlePlacement } from '../../drawing/handle.tsx';
 import { KeyTile } from '../../drawing/key-tile.tsx';
 import { EmptyPicture } from '../controls/empty-picture.tsx';
 import { useLive, useModel } from '../../state/cluster/live.ts';
@@ -33,15 +35,14 @@ import {
 } from './rows-on-disk-model.ts';
 import {
   Plate,
-  ReadHandle,
   ReadLine,
   Ruler,
   SafeGround,
   SafeWords,
   VersionBar,
   versionState,
-  type ReadProps,
 } from './time-axis.tsx';
+import { clampedX } from './time-scale.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { useSaying } from '../../state/selection/view-words.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
@@ -90,7 +91,7 @@ function measuresOf({ width, height, wall }: PictureProps, rows: number, span: [
     pitch: step,
     bar: Math.min(40, rowHeight),
     type: Math.min(17, rowType({ size, rowHeight })),
-    x: (position: number) => start + 16 + (position - from) * step,
+    x: scaleLinear([from, from + 1], [start + 16, start + 16 + step]),
   };
   return { size, margin, left, rowWidth, head, pitch, rowHeight, axis } as const;
 }
@@ -127,10 +128,15 @@ export function RowsOnDiskView(props: PictureProps) {
   const hasAxis = !useIsAhead('mark:bars') && rows.length > 0;
   const bars = at.size !== 'narrow' && hasAxis;
   const { from, to } = axis.range;
-  const line: ReadProps | null = reading && {
-    axis,
-    reading: { read: position, first: from, last: to },
-    onRead: (wanted) => choose({ ...reading, at: Math.max(from, Math.min(to, wanted)) }),
+  const handle: HandlePlacement<number> | null = reading && {
+    held: {
+      // A client's read may lie outside the axis.
+      values: range(Math.min(from, position), Math.max(to, position) + 1),
+      value: position,
+      label: (value) => t('Read at {at}', { at: value }),
+      move: (wanted) => choose({ ...reading, at: Math.max(from, Math.min(to, wanted)) }),
+    },
+    spot: (value) => ({ x: clampedX(axis, value), y: at.head - 46 }),
   };
   const changeKey = (event: KeyboardEvent): void => {
     if (key === null || (event.key !== 'ArrowUp' && event.key !== 'ArrowDown')) return;
@@ -149,6 +155,7 @@ export function RowsOnDiskView(props: PictureProps) {
     what: t('Each version of a key is a row on disk.'),
     then: account ?? t('Only transactions write versions. A raw key has just one value.'),
   });
+  const isRejected = landing?.outcome === 'rejected';
   const collectTo = Math.min(position, newest);
   // Untranslated: this is a console line.
   const collect = [`gc to ${collectTo}`];
@@ -172,10 +179,14 @@ export function RowsOnDiskView(props: PictureProps) {
             </p>
           </>
         )}
-        {hasAxis && <Ruler axis={axis} marked={[position, safePoint]} onRead={line?.onRead} />}
-        {hasAxis && line !== null && (
-          <ReadHandle
-            {...line}
+        {hasAxis && <Ruler axis={axis} marked={[position, safePoint]} onRead={handle?.held.move} />}
+        {hasAxis && handle !== null && (
+          <Handle
+            {...handle}
+            name={t('Read at timestamp')}
+            narrow={at.size !== 'wide'}
+            within={props.width}
+            pageStep={10}
             aria-description={t('Up and Down pick another key.')}
             aria-valuetext={account}
             onKeyDown={changeKey}
@@ -184,7 +195,7 @@ export function RowsOnDiskView(props: PictureProps) {
       </div>
       <ScrollingList sight={sight} name={t('Versions, by key and newest first')} style={{ height }}>
         {bars && <SafeGround axis={axis} safePoint={safePoint} />}
-        {bars && line !== null && <ReadLine {...line} height={lineEnd} />}
+        {bars && handle !== null && <ReadLine {...handle} axis={axis} height={lineEnd} />}
         <ul aria-label={t('Versions')}>
           {rows.map(
             (row, i) =>
@@ -204,14 +215,13 @@ export function RowsOnDiskView(props: PictureProps) {
               ),
           )}
         </ul>
-        {bars && landing?.outcome === 'rejected' && (
-          <div className="keys-line" style={{ top, pointerEvents: 'none' }} aria-hidden="true">
-            <Plate axis={axis} plate={{ at: position, word: t('rejected') }} tone="fault" />
-          </div>
-        )}
-        {bars && landing?.outcome === 'locked' && (
-          <div className="keys-line" style={{ top, pointerEvents: 'none' }} aria-hidden="true">
-            <Plate axis={axis} plate={{ at: position, word: t('locked') }} tone="lock" />
+        {bars && (isRejected || landing?.outcome === 'locked') && (
+          <div className="keys-line" style={{ top }} aria-hidden="true">
+            <Plate
+              axis={axis}
+              plate={{ at: position, word: isRejected ? t('rejected') : t('locked') }}
+              tone={isRejected ? 'fault' : 'lock'}
+            />
           </div>
         )}
         {landing !== null && (
@@ -384,7 +394,12 @@ function SeekMarks({ rows, tops, place, landing, at }: MarksProps) {
       )}
       <SeekArrows at={at} sought={isRejected ? null : topOf(place)} steps={steps} />
       <div className="keys-seek" style={{ top: tops[place] }}>
-        <p className="keys-pill" data-names="mark:seek" data-outcome={landing.outcome}>
+        <p
+          className="picture-pill"
+          data-narrow={at.size !== 'wide' || undefined}
+          data-names="mark:seek"
+          data-outcome={landing.outcome}
+        >
           {t('Seek')}{' '}
           <code className="ellipsis">{`${shortKey(shown(sought.key), 9)}${sought.suffix}`}</code>
         </p>

@@ -1,13 +1,14 @@
 // What Rows on disk draws along its timestamps: the ruler, the read line, the safe point, and versions as bars.
 
-import { type ComponentProps, type MouseEvent, type ReactNode } from 'react';
+import type { MouseEvent, ReactNode } from 'react';
 import { textWidth } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
 import type { KeyState } from '../../../projections/pictures/cluster/parts.ts';
+import { useDrag } from '../../components/use-drag.ts';
+import { dragAmong, type HandlePlacement } from '../../drawing/handle.tsx';
 import { KeyTile } from '../../drawing/key-tile.tsx';
 import type { VersionRow } from './rows-on-disk-model.ts';
-import { Grip, useDrag } from './picture-parts.tsx';
-import { clampedX, nearest, numbersOf, type ReadLimits, type TimeAxis } from './time-scale.ts';
+import { clampedX, numbersOf, type TimeAxis } from './time-scale.ts';
 
 interface RulerProps {
   readonly axis: TimeAxis;
@@ -27,7 +28,7 @@ export function Ruler({ axis, marked, onRead }: RulerProps): ReactNode {
       data-names="mark:bars"
       aria-hidden="true"
       style={{ left, width: right - left }}
-      onClick={(event) => onRead?.(nearest(axis, placeOf(event)))}
+      onClick={(event) => onRead?.(Math.round(x.invert(placeOf(event))))}
     >
       {numbersOf(axis)
         .filter((n) => x(n) >= left && x(n) <= right - 4)
@@ -40,58 +41,21 @@ export function Ruler({ axis, marked, onRead }: RulerProps): ReactNode {
   );
 }
 
-export interface ReadProps {
-  readonly axis: TimeAxis;
-  readonly reading: ReadLimits;
-  /** The timestamp may lie outside the limits. */
-  readonly onRead: (at: number) => void;
-}
-
-const useReadDrag = ({ axis, reading, onRead }: ReadProps): ReturnType<typeof useDrag> =>
-  useDrag(({ dx, held }) => onRead(Math.round(held + dx / axis.pitch)), reading.read);
-
-const ARROWS = { ArrowLeft: -1, ArrowRight: 1 };
-
-/** The handle stands above the ruler, and has the keys of a slider unless `onKeyDown` takes them first. */
-export function ReadHandle(props: ReadProps & ComponentProps<'div'>): ReactNode {
-  const { axis, reading, onRead, onKeyDown, ...rest } = props;
-  const { read, first, last } = reading;
-  const onKey: typeof onKeyDown = (event) => {
-    onKeyDown?.(event);
-    const by = { ...ARROWS, PageDown: -10, PageUp: 10, Home: first - read, End: last - read }[
-      event.key
-    ];
-    if (by === undefined || event.defaultPrevented) return;
-    event.preventDefault();
-    onRead(read + by);
-  };
-  return (
-    <div
-      className="keys-pill keys-read"
-      role="slider"
-      tabIndex={0}
-      aria-label={t('Read at timestamp')}
-      aria-valuemin={Math.min(first, read)}
-      aria-valuemax={Math.max(last, read)}
-      aria-valuenow={read}
-      style={{ left: Math.max(70, Math.min(clampedX(axis, read), axis.right - 60)) }}
-      onKeyDown={onKey}
-      {...useReadDrag({ axis, reading, onRead })}
-      {...rest}
-    >
-      <Grip />
-      {t('Read at {at}', { at: read })}
-    </div>
-  );
-}
-
 const isInSight = (axis: TimeAxis, at: number): boolean => clampedX(axis, at) === axis.x(at);
 
-export function ReadLine({ height, ...line }: ReadProps & { height: number }): ReactNode {
-  const drag = useReadDrag(line);
-  const { axis, reading } = line;
-  if (!isInSight(axis, reading.read)) return null;
-  return <i className="keys-read-line" style={{ left: axis.x(reading.read), height }} {...drag} />;
+interface ReadLineProps extends HandlePlacement<number> {
+  readonly axis: TimeAxis;
+  readonly height: number;
+}
+
+/** The line below the read's handle can be dragged like the handle itself. */
+export function ReadLine({ axis, held, spot, height }: ReadLineProps): ReactNode {
+  const { values, value, move } = held;
+  const start = spot(value ?? 0);
+  const go = (index: number): void => move(values[index] ?? 0);
+  const drag = useDrag(dragAmong(start, () => values.map(spot), go));
+  if (!isInSight(axis, value ?? 0)) return null;
+  return <i className="keys-read-line" style={{ left: start.x, height }} onPointerDown={drag} />;
 }
 
 interface SafeProps<Axis> {

@@ -1,6 +1,6 @@
 // The axis of timestamps in Rows on disk. A timestamp is given by its place: the n-th that PD has issued.
 
-import { range as steps, tickStep } from 'd3';
+import { range as steps, tickStep, type ScaleLinear } from 'd3';
 
 export interface TimeAxis {
   readonly range: { readonly from: number; readonly to: number };
@@ -12,22 +12,12 @@ export interface TimeAxis {
   /** The height of a bar, and the size of its type. */
   readonly bar: number;
   readonly type: number;
-  readonly x: (at: number) => number;
-}
-
-/** Where the read line is, and how far it may go. */
-export interface ReadLimits {
-  readonly read: number;
-  readonly first: number;
-  readonly last: number;
+  readonly x: ScaleLinear<number, number>;
 }
 
 /** What begins before the axis begins at its edge. */
 export const clampedX = ({ left, right, x }: TimeAxis, at: number): number =>
   Math.min(right, Math.max(left, x(at)));
-
-export const nearest = ({ pitch, x }: TimeAxis, place: number): number =>
-  Math.round((place - x(0)) / pitch);
 
 /** Which timestamps have their number written: every one, every second, every fifth … */
 export function numbersOf({ range, pitch }: Pick<TimeAxis, 'range' | 'pitch'>): number[] {

@@ -3,11 +3,9 @@
 import type { ReactNode } from 'react';
 import { fitted } from '../../../../language/text-width.ts';
 import { t } from '../../../../language/translate.ts';
-import { nodeName } from '../../../../projections/state/format.ts';
 import { leastType } from '../kit/drawing.ts';
-import { Handle } from '../kit/handle.tsx';
 import { Lanes, TimeAxis } from '../kit/lanes.tsx';
-import { Label, Sheet, Thing, Tile, Title } from '../kit/sheet.tsx';
+import { LabeledTile, Sheet, Thing, Tile, Title } from '../kit/sheet.tsx';
 import type { ElectionProps } from './election-bars.ts';
 import { layOutElection, type ElectionLayout } from './election-layout.ts';
 import { Overlay } from './overlay.tsx';
@@ -21,26 +19,15 @@ function StoreTerms(props: ElectionProps & { layout: ElectionLayout }): ReactNod
   const highest = Math.max(...facts.stores.map(({ term }) => term));
   const gap = narrow ? 4 : 8;
   return facts.stores.map(({ store, term }, i) => {
-    const { card, y = 0 } = layout.lanes.lanes[i] ?? {};
+    const card = layout.lanes.lanes[i]?.card;
     if (card === undefined) return null;
     const box = { ...card, x: card.x + card.width + gap, width: layout.termWidth - gap };
-    const isSolid = isMarked('mark:terms') && term === highest;
+    const look = isMarked('mark:terms') && term === highest ? 'solid' : 'wash';
     const wordings = [t('term {term}', { term }), `${term}`];
-    const { text, size } = fitted(wordings, [leastType(narrow), 20], box.width - gap);
+    const words = fitted(wordings, [leastType(narrow), 20], box.width - gap);
     return (
       <Thing key={store} refs={['mark:terms']}>
-        <Tile {...box} hue="election" look={isSolid ? 'solid' : 'wash'} radius={7} />
-        <Label
-          x={box.x + box.width / 2}
-          y={y}
-          size={size}
-          weight={700}
-          anchor="middle"
-          hue="election"
-          ink={isSolid ? 'on' : 'hue'}
-        >
-          {text}
-        </Label>
+        <LabeledTile box={box} hue="election" look={look} radius={7} weight={700} {...words} />
       </Thing>
     );
   });
@@ -50,22 +37,8 @@ function TimersAndBallots(props: ElectionProps): ReactNode {
   const { facts, room, narrow, isMarked } = props;
   const layout = layOutElection(props);
   const beforeZero = [0, layout.lanes.x(layout.zero) - 12] as const;
-  const handles = layout.grips.map(({ held, store, spot }) => (
-    <Handle
-      key={held.name}
-      held={held}
-      spot={spot}
-      narrow={narrow}
-      within={room.width}
-      name={
-        held.place === 'heal'
-          ? t('When {store} returns', { store: nodeName(store) })
-          : t('{store}’s timer', { store: nodeName(store) })
-      }
-    />
-  ));
   return (
-    <Sheet width={room.width} height={layout.height} controls={handles}>
+    <Sheet width={room.width} height={layout.height} narrow={narrow} handles={layout.grips}>
       {layout.titleY !== null && (
         <Title
           y={layout.titleY}

@@ -1,6 +1,7 @@
 // How the figure Election shares its room among the lanes, the axis and the stacks of ballots.
 
 import { min, sum } from 'd3';
+import { t } from '../../../../language/translate.ts';
 import type { Elector } from '../../../../projections/pictures/figures/election/election-facts.ts';
 import {
   rowsOf,
@@ -9,15 +10,14 @@ import {
 import { statusWord } from '../../../../projections/pictures/figures/election/election-words.ts';
 import type { Wait } from '../../../../projections/pictures/figures/election/timer-spans.ts';
 import type { Round } from '../../../../projections/pictures/figures/election/vote-rounds.ts';
-import { asksForVotes } from '../../../../projections/topics/raft/replica-status.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Micros, NodeId } from '../../../../tikv/ids.ts';
-import type { Box, Point } from '../../../drawing/geometry.ts';
-import { leastType, type Held } from '../kit/drawing.ts';
+import type { Box } from '../../../drawing/geometry.ts';
+import { instantOf, leastType, type FigureHandle, type Held } from '../kit/drawing.ts';
 import { axisEnd, layOutLanes, type Lane, type LanesLayout } from '../kit/lanes-layout.ts';
 import { AXIS } from '../kit/lanes.tsx';
-import type { Named } from '../kit/name-card.tsx';
+import { cardLook, type Named } from '../kit/name-card.tsx';
 import { BLINK, clientBars, isOvertaken, storeBars, type ElectionProps } from './election-bars.ts';
 
 /** A handle, and the instant that each of its values stands for. */
@@ -47,7 +47,7 @@ export interface ElectionLayout {
   readonly termWidth: number;
   /** The instant that the axis counts from. */
   readonly zero: Micros;
-  readonly grips: readonly (Grip & { readonly spot: (value: HandleValue) => Point })[];
+  readonly grips: readonly (Grip & FigureHandle)[];
   /** The stretches in which a store was cut off. */
   readonly cuts: readonly Box[];
   readonly deadlines: readonly Deadline[];
@@ -74,7 +74,7 @@ function gripsOf({ facts, handles }: ElectionProps): Grip[] {
     if (elector === undefined) return [];
     const { store, spans } = elector;
     if (held.place === 'heal')
-      return [{ held, store, wait: null, at: (value) => held.fork + Number(value) * 1000 }];
+      return [{ held, store, wait: null, at: (value) => instantOf(held, value) }];
     const wait = spans.filter((span) => span.kind === 'wait').find(({ to }) => to > held.fork);
     const start = wait === undefined ? held.fork : wait.deadline - wait.length;
     return [{ held, store, wait: wait ?? null, at: (value) => start + Number(value) * 1000 }];
@@ -131,11 +131,10 @@ function zeroOf({ facts }: ElectionProps): Micros {
 export function namedOf(elector: Elector, { facts }: ElectionProps): Named {
   const { store, standing } = elector;
   const isLeader = standing === 'leader';
-  const look = asksForVotes(standing) ? 'candidate' : standing === 'down' ? 'down' : 'plain';
   return {
     name: nodeName(store),
     status: statusWord(elector, facts),
-    look: isLeader ? 'leader' : look,
+    look: cardLook(standing),
     refs: [`store:${store}`, ...(isLeader ? ['mark:leader'] : [])],
   };
 }
@@ -208,7 +207,7 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
     const refs = [`client:${node}`];
     lanes.push({
       key: node,
-      named: { name: nodeName(node), status: null, look: 'client', refs },
+      named: { name: nodeName(node), status: null, look: 'follower', refs },
       isMarked: refs.some(isMarked),
       height: heights.client,
       barHeight: Math.max(narrow ? 20 : 26, lane * 0.5),
@@ -245,7 +244,12 @@ export function layOutElection(props: ElectionProps): ElectionLayout {
     grips: grips.map((grip) => {
       const below = grip.held.place === 'heal' ? (lane + returnRow(narrow)) / 2 + 4 : 0;
       const y = middleOf(grip.store) + below;
-      return { ...grip, spot: (value) => ({ x: x(grip.at(value)), y }) };
+      const store = nodeName(grip.store);
+      const name =
+        grip.held.place === 'heal'
+          ? t('When {store} returns', { store })
+          : t('{store}’s timer', { store });
+      return { ...grip, name, spot: (value) => ({ x: x(grip.at(value)), y }) };
     }),
     cuts: facts.cuts.map(({ store, from, to }) => {
       const width = Math.max(4, x(to ?? facts.to) - x(from));

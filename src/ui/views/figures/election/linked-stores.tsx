@@ -5,7 +5,8 @@ import { t } from '../../../../language/translate.ts';
 import { dataWords } from '../../../../projections/pictures/figures/kit/store-data.ts';
 import { centreOf, type Box } from '../../../drawing/geometry.ts';
 import { StoreCard } from '../../../drawing/store-card.tsx';
-import { Line, Placed, Sheet, Thing } from '../kit/sheet.tsx';
+import { cardLook } from '../kit/name-card.tsx';
+import { Line, Placed, Sheet } from '../kit/sheet.tsx';
 import type { ElectionProps } from './election-bars.ts';
 import { namedOf } from './election-layout.ts';
 
@@ -34,32 +35,24 @@ export function LinkedStores(props: ElectionProps): ReactNode {
           .map((to, k) => <Line key={`${i}/${k}`} from={from} to={to} kind="strong" />),
       )}
       {stores.map((elector, i) => {
-        const { name, status, look, refs } = namedOf(elector, props);
+        const { name, status, refs } = namedOf(elector, props);
         const box = boxOf(props, i);
         const own = data?.stores[i];
         const size = Math.max(12, Math.min(20, box.width / 11, box.height / 6));
         return (
-          <Thing key={name} refs={refs}>
-            <Placed box={box} size={size} isMarked={refs.some(isMarked)}>
-              <StoreCard
-                look={
-                  look === 'leader' || look === 'candidate' || look === 'down' ? look : 'follower'
-                }
-                name={name}
-                words={status}
-              >
-                <p className="election-copy">
-                  {data && own ? (
-                    <b>{dataWords(data, own)}</b>
-                  ) : narrow ? (
-                    t('a copy')
-                  ) : (
-                    t('a copy of the data')
-                  )}
-                </p>
-              </StoreCard>
-            </Placed>
-          </Thing>
+          <Placed key={name} refs={refs} box={box} size={size} isMarked={refs.some(isMarked)}>
+            <StoreCard look={cardLook(elector.standing)} name={name} words={status}>
+              <p className="election-copy">
+                {data && own ? (
+                  <b>{dataWords(data, own)}</b>
+                ) : narrow ? (
+                  t('a copy')
+                ) : (
+                  t('a copy of the data')
+                )}
+              </p>
+            </StoreCard>
+          </Placed>
         );
       })}
     </Sheet>

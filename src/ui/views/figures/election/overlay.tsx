@@ -7,7 +7,7 @@ import type { NodeId } from '../../../../tikv/ids.ts';
 import { around, type Box, type Segment } from '../../../drawing/geometry.ts';
 import { beside } from '../../../drawing/placer.ts';
 import { leastType } from '../kit/drawing.ts';
-import { handleBox } from '../kit/handle.tsx';
+import { handleBox } from '../../../drawing/handle.tsx';
 import { labelLanes, type PlacedLane } from '../kit/lanes-layout.ts';
 import { Notes, type Wish } from '../kit/notes.tsx';
 import { Arrow, Badge, Line, Thing } from '../kit/sheet.tsx';
@@ -104,10 +104,7 @@ export function Overlay(props: ElectionProps & { layout: ElectionLayout }): Reac
   const boxes = [
     ...clocks.map((at) => around(at, radius)),
     ...rests.map(({ to }) => around(to, radius)),
-    ...layout.grips.map(({ held, spot }) => {
-      const value = held.value ?? held.values[0] ?? '';
-      return handleBox(held.label(value), spot(value), narrow, room.width);
-    }),
+    ...layout.grips.map((grip) => handleBox(grip, narrow, room.width)),
     ...[...requests, ...beats].map(({ from, to }) => ({
       x: from.x - 2,
       y: Math.min(from.y, to.y),

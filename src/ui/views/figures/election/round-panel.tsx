@@ -25,7 +25,7 @@ import type {
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { leastType } from '../kit/drawing.ts';
-import { Ballot, Label, Line, Thing } from '../kit/sheet.tsx';
+import { Ballot, CenteredLabel, Label, Line, Thing } from '../kit/sheet.tsx';
 import type { ElectionProps } from './election-bars.ts';
 import { hasListBeside, type ElectionLayout } from './election-layout.ts';
 
@@ -95,9 +95,8 @@ function Stack(props: StackProps): ReactNode {
         y={foot.y + foot.height / 2}
         size={size}
         weight={candidacy.outcome === 'won' ? 700 : 500}
-      >
-        {fitting([t('for {store}', { store }), store], size, foot.width)}
-      </Label>
+        text={fitting([t('for {store}', { store }), store], size, foot.width)}
+      />
       {votes
         .slice(granted.length)
         .map((vote, k) => ballot(vote, { ...list, height, y: list.y + k * slot }))}
@@ -116,9 +115,7 @@ function MajorityLine({ facts, narrow, isMarked, round, box }: PanelProps): Reac
   return (
     <Thing refs={['mark:majority']}>
       <Line from={{ x: box.x, y }} to={to} kind={isPointed ? 'heavy' : 'dashed'} />
-      <Label x={x} y={y} size={size} weight={600} anchor="end" hue="election" ink="hue">
-        {text}
-      </Label>
+      <Label x={x} y={y} size={size} weight={600} anchor="end" hue="election" text={text} />
     </Thing>
   );
 }
@@ -232,17 +229,13 @@ export function Rounds(props: Props): ReactNode {
           <rect {...box} rx={10} />
         </g>
         {hasCaption && (
-          <Label
+          <CenteredLabel
             x={middle}
             y={lanes.top - small / 2 - 5}
             size={small}
-            weight={600}
-            anchor="middle"
             hue="election"
-            ink="hue"
-          >
-            {caption}
-          </Label>
+            text={caption}
+          />
         )}
         <Panel {...props} round={round} box={box} />
       </g>

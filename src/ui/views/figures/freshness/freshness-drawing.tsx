@@ -5,7 +5,6 @@ import { t } from '../../../../language/translate.ts';
 import type { FreshnessFacts } from '../../../../projections/pictures/figures/freshness/freshness-facts.ts';
 import { duration, nodeName, shown } from '../../../../projections/state/format.ts';
 import type { DrawingProps } from '../kit/drawing.ts';
-import { Handle, Track, TRACK } from '../kit/handle.tsx';
 import {
   axisEnd,
   labelLanes,
@@ -18,6 +17,7 @@ import {
 import { AXIS, Lanes, TimeAxis } from '../kit/lanes.tsx';
 import { Notes } from '../kit/notes.tsx';
 import { Badge, Line, Sheet, Thing } from '../kit/sheet.tsx';
+import { Track, TRACK } from '../kit/track.tsx';
 import {
   FRESHNESS,
   readName,
@@ -57,7 +57,7 @@ function Times({ facts: { times }, room, narrow, isMarked }: Props): ReactNode {
     };
     return {
       key: kind,
-      named: { name: readName(kind), status: null, look: 'client', refs: [] },
+      named: { name: readName(kind), status: null, look: 'follower', refs: [] },
       isMarked: false,
       height: Math.min(56, Math.max(32, (room.height - AXIS) / 3 - 2 * GAP - 2)),
       gap: 2 * GAP,
@@ -130,7 +130,7 @@ const replicaRows = ({ facts, isMarked, isSecret }: Props): Row[] =>
         : refuses;
     const rest = { key: 'rest', from: safe.to, to: facts.now, labels };
     const status = !isUp ? t('down') : leads ? t('leader') : null;
-    const look = !isUp ? 'down' : leads ? 'leader' : 'plain';
+    const look = !isUp ? 'down' : leads ? 'leader' : 'follower';
     return {
       key,
       named: { name: nodeName(store), status, look, refs: [key] },
@@ -194,10 +194,14 @@ function Past(props: Props): ReactNode {
     x: layout.x((read?.startedAt ?? now) - (Number(ago) || 0) * SECOND),
     y: HEAD / 2 - 2,
   });
-  const controls = held && <Handle held={held} spot={spot} narrow={narrow} within={width} />;
   return (
     <>
-      <Sheet width={width} height={layout.bottom + AXIS} controls={controls}>
+      <Sheet
+        width={width}
+        height={layout.bottom + AXIS}
+        narrow={narrow}
+        handles={held ? [{ held, spot }] : []}
+      >
         <Lanes layout={layout} />
         <TimeAxis layout={layout} y={layout.bottom} zero={null} named={named} />
         <Notes notes={labelLanes(hasLine ? besideLine(layout, x) : layout, {})} />

@@ -3,20 +3,18 @@
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
 import type { Size } from '../../../components/use-size.ts';
+import type { HandlePlacement, HandleState } from '../../../drawing/handle.tsx';
 
-export interface Held {
+export interface Held extends HandleState<HandleValue> {
   readonly name: string;
   /** The two halves of the handle's `on`: `timer:s1` is the place `timer` of `s1`. */
   readonly place: string | null;
   readonly of: string | null;
-  readonly values: readonly HandleValue[];
-  /** The last value that it was put on, or else its start. */
-  readonly value: HandleValue | null;
   /** The instant at which the try leaves the lesson's history. */
   readonly fork: Micros;
-  readonly label: (value: HandleValue) => string;
-  readonly move: (value: HandleValue) => void;
 }
+
+export type FigureHandle = HandlePlacement<HandleValue>;
 
 export interface DrawingProps<Facts> {
   readonly facts: Facts;
@@ -37,3 +35,12 @@ export const leastType = (narrow: boolean): number => (narrow ? 12 : 14);
 /** The instant that a handle sets, if its values are milliseconds after its fork. */
 export const instantOf = ({ fork }: Held, value: HandleValue | null): Micros =>
   fork + 1000 * Number(value);
+
+/** The first and the last place of each unbroken run of true values. */
+export function runsOf(flags: readonly boolean[]): (readonly [number, number])[] {
+  return flags.flatMap((flag, first) => {
+    if (!flag || flags[first - 1] === true) return [];
+    const after = flags.indexOf(false, first);
+    return [[first, (after < 0 ? flags.length : after) - 1] as const];
+  });
+}

@@ -47,11 +47,9 @@ export function KeyBar(props: KeyBarProps): ReactNode {
   const width =
     hue === 'lock' ? box.width : Math.min(box.width, textWidth(text, size, true) + 1.5 * size);
   return (
-    <Thing refs={refs}>
-      <Placed box={{ ...box, width }} size={size / VALUE} isMarked={isMarked}>
-        <KeyTile value={text} lock={hue === 'lock' ? { isPrimary } : undefined} />
-      </Placed>
-    </Thing>
+    <Placed refs={refs} box={{ ...box, width }} size={size / VALUE} isMarked={isMarked}>
+      <KeyTile value={text} lock={hue === 'lock' ? { isPrimary } : undefined} />
+    </Placed>
   );
 }
 

@@ -1,20 +1,31 @@
 // The card of a store, a member of PD, a client or a key, at its place in a figure.
 
 import type { ReactNode } from 'react';
+import {
+  asksForVotes,
+  type ReplicaStatus,
+} from '../../../../projections/topics/raft/replica-status.ts';
 import type { Box } from '../../../drawing/geometry.ts';
 import { KeyTile } from '../../../drawing/key-tile.tsx';
 import { StoreCard } from '../../../drawing/store-card.tsx';
 import { textWidth } from '../../../../language/text-width.ts';
 import { leastType } from './drawing.ts';
-import { Placed, Thing } from './sheet.tsx';
+import { Placed } from './sheet.tsx';
 
 export interface Named {
   readonly name: string;
   /** One word, such as “leader” or “down”. */
   readonly status: string | null;
-  readonly look: 'leader' | 'plain' | 'candidate' | 'down' | 'client' | 'key';
+  readonly look: ReplicaStatus | 'key';
   /** The highlights that name it, such as `store:s1`. */
   readonly refs: readonly string[];
+}
+
+/** A figure's card tells only these four states apart by color. Its status word says the rest. */
+export function cardLook(status: string): ReplicaStatus {
+  if (status === 'down' || status === 'destroyed') return 'down';
+  if (asksForVotes(status)) return 'candidate';
+  return status === 'leader' ? 'leader' : 'follower';
 }
 
 interface NameCardProps extends Named {
@@ -32,11 +43,14 @@ export function NameCard(props: NameCardProps): ReactNode {
   const small = leastType(narrow) + (isTall ? 1 : 0);
   if (look === 'key')
     return (
-      <Thing refs={refs}>
-        <Placed box={box} size={small + (isTall && name.length < 7 ? 5 : 2)} isMarked={isMarked}>
-          <KeyTile name={name} />
-        </Placed>
-      </Thing>
+      <Placed
+        refs={refs}
+        box={box}
+        size={small + (isTall && name.length < 7 ? 5 : 2)}
+        isMarked={isMarked}
+      >
+        <KeyTile name={name} />
+      </Placed>
     );
   const room = box.width - 2 * Math.min(0.8 * small, box.width / 10) - 2;
   const nameWidth = textWidth(name, NAME * small, true);
@@ -48,15 +62,8 @@ export function NameCard(props: NameCardProps): ReactNode {
   const size =
     words === null ? Math.max(small / NAME, small * Math.min(1, room / nameWidth)) : small;
   return (
-    <Thing refs={refs}>
-      <Placed box={box} size={size} isMarked={isMarked}>
-        <StoreCard
-          look={look === 'plain' || look === 'client' ? 'follower' : look}
-          name={name}
-          words={words}
-          data-stacked={isTall || undefined}
-        />
-      </Placed>
-    </Thing>
+    <Placed refs={refs} box={box} size={size} isMarked={isMarked}>
+      <StoreCard look={look} name={name} words={words} data-stacked={isTall || undefined} />
+    </Placed>
   );
 }

@@ -82,11 +82,10 @@ export function Notes({ notes }: { notes: readonly Note[] }): ReactNode {
         size={size}
         weight={i === 0 ? weightOf(note) : 400}
         anchor={isCentered ? 'middle' : 'start'}
-        hue={hue ?? 'ink'}
-        ink={isOnSolid ? 'on' : hue === undefined ? 'muted' : 'hue'}
-      >
-        {text}
-      </Label>
+        hue={hue}
+        ink={isOnSolid ? 'on' : hue === undefined ? 'muted' : undefined}
+        text={text}
+      />
     ));
     // Without a name of their own, words let the pointer reach the thing below them.
     return refs.length === 0 ? (

@@ -2,25 +2,39 @@
 
 import type { ComponentProps, ReactNode } from 'react';
 import type { Hue } from '../../../../projections/pictures/figures/kit/figure.ts';
-import type { Box, Point, Segment } from '../../../drawing/geometry.ts';
+import {
+  centreOf,
+  headingOf,
+  lengthOf,
+  type Box,
+  type Point,
+  type Segment,
+} from '../../../drawing/geometry.ts';
+import { Handle } from '../../../drawing/handle.tsx';
 import { PATHS, type IconName } from '../../../components/icon.tsx';
 import { textWidth } from '../../../../language/text-width.ts';
 import type { Size } from '../../../components/use-size.ts';
 import { lighting, useMarks } from '../../../state/selection/marks-store.ts';
+import type { FigureHandle } from './drawing.ts';
 
 interface SheetProps extends Size {
   /** Screen readers get the figure's text form in place of the drawing. */
   readonly children?: ReactNode;
-  /** Handles and buttons lie above the drawing, where screen readers find them. */
-  readonly controls?: ReactNode;
+  /** Handles lie above the drawing, where screen readers find them. */
+  readonly handles?: readonly FigureHandle[];
+  readonly narrow?: boolean;
 }
 
-export function Sheet({ width, height, children, controls }: SheetProps) {
+export function Sheet({ width, height, children, handles = [], narrow = false }: SheetProps) {
   return (
-    <svg className="figure-sheet" width={width} height={height} role="presentation">
-      <g aria-hidden="true">{children}</g>
-      {controls}
-    </svg>
+    <div className="figure-sheet" style={{ width }}>
+      <svg width={width} height={height} aria-hidden="true">
+        {children}
+      </svg>
+      {handles.map(({ held, spot, home, name }) => (
+        <Handle key={held.name} {...{ held, spot, home, name, narrow }} within={width} />
+      ))}
+    </div>
   );
 }
 
@@ -48,6 +62,8 @@ export const HtmlThing = ({
 );
 
 interface PlacedProps {
+  /** With these it is also a `Thing`. */
+  readonly refs?: readonly string[];
   readonly box: Box;
   /** The font size. */
   readonly size: number;
@@ -59,29 +75,34 @@ interface PlacedProps {
  * Puts one of the shapes of `ui/drawing` at a box of the sheet, in the order of painting. No group around it may have a
  * transform, because WebKit places positioned HTML from the sheet's own corner.
  */
-export function Placed({ box, size, isMarked, children }: PlacedProps): ReactNode {
+export function Placed({ refs = [], box, size, isMarked, children }: PlacedProps): ReactNode {
   const { x: left, y: top, width, height } = box;
   return (
-    <foreignObject className="figure-placed" width={1} height={1}>
-      <div style={{ left, top, width, height, fontSize: size }} data-marked={isMarked || undefined}>
-        {children}
-      </div>
-    </foreignObject>
+    <Thing refs={refs}>
+      <foreignObject className="figure-placed" width={1} height={1}>
+        <div
+          style={{ left, top, width, height, fontSize: size }}
+          data-marked={isMarked || undefined}
+        >
+          {children}
+        </div>
+      </foreignObject>
+    </Thing>
   );
 }
 
-export interface LabelProps extends Point {
+interface LabelProps extends Point {
+  readonly text: string;
   readonly size: number;
   readonly weight?: 400 | 500 | 600 | 700;
   readonly anchor?: 'start' | 'middle' | 'end';
-  /** `on` is the color for text on a solid tile of the hue. */
-  readonly ink?: 'hue' | 'on' | 'muted';
-  readonly hue?: Hue;
-  readonly children: string;
+  /** Text with a hue has that color, unless it is `on` a solid tile of the hue. */
+  readonly ink?: 'on' | 'muted' | undefined;
+  readonly hue?: Hue | undefined;
 }
 
 /** One line of text, with its middle at `y`. */
-export function Label({ x, y, size, weight = 400, anchor, ink, hue, children }: LabelProps) {
+export function Label({ x, y, size, weight = 400, anchor, ink, hue, text }: LabelProps) {
   return (
     <text
       className="figure-label"
@@ -93,10 +114,14 @@ export function Label({ x, y, size, weight = 400, anchor, ink, hue, children }: 
       data-ink={ink}
       data-tone={hue}
     >
-      {children}
+      {text}
     </text>
   );
 }
+
+export const CenteredLabel = (props: LabelProps): ReactNode => (
+  <Label anchor="middle" weight={600} {...props} />
+);
 
 export type Look = 'solid' | 'soft' | 'outline' | 'dashed' | 'wash' | 'frame';
 
@@ -124,6 +149,15 @@ export function Tile({ hue, look, isMarked, radius = 5, x, y, width, height }: T
   );
 }
 
+type LabeledTileProps = Omit<TileProps, keyof Box> & Omit<LabelProps, keyof Point> & { box: Box };
+
+export const LabeledTile = ({ box, look, radius = 4, ...label }: LabeledTileProps): ReactNode => (
+  <>
+    <Tile {...box} hue={label.hue} look={look} radius={radius} />
+    <CenteredLabel {...centreOf(box)} {...label} ink={look === 'solid' ? 'on' : undefined} />
+  </>
+);
+
 interface TitleProps extends Partial<Point> {
   readonly width: number;
   readonly narrow: boolean;
@@ -138,13 +172,9 @@ export function Title({ narrow, x = 2, y = narrow ? 9 : 14, width, about, childr
   const aboutSize = Math.max(12, size - 5);
   return (
     <>
-      <Label x={x} y={y} size={size} weight={600}>
-        {children}
-      </Label>
+      <Label x={x} y={y} size={size} weight={600} text={children} />
       {about !== undefined && after + textWidth(about, aboutSize) <= width && (
-        <Label x={x + after} y={y + 1} size={aboutSize} ink="muted">
-          {about}
-        </Label>
+        <Label x={x + after} y={y + 1} size={aboutSize} ink="muted" text={about} />
       )}
     </>
   );
@@ -176,23 +206,20 @@ export function Line({ from, to, kind }: LineProps): ReactNode {
   );
 }
 
-interface ArrowProps {
-  readonly from: Point;
-  readonly to: Point;
+interface ArrowProps extends Segment {
   readonly hue: Hue;
   readonly weight?: number;
   readonly isDashed?: boolean;
 }
 
 export function Arrow({ from, to, hue, weight = 2, isDashed }: ArrowProps) {
-  const length = Math.hypot(to.x - from.x, to.y - from.y);
-  const degrees = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
+  const length = lengthOf({ from, to });
   const head = Math.min(length, 5 + 2.5 * weight);
   return (
     <g
       className="figure-arrow"
       data-tone={hue}
-      transform={`translate(${from.x} ${from.y}) rotate(${degrees})`}
+      transform={`translate(${from.x} ${from.y}) rotate(${headingOf({ from, to })})`}
     >
       <line
         x2={length - head}
@@ -250,10 +277,9 @@ export function Ballot({ state, size, isMarked, children, ...box }: BallotProps)
           weight={isSolid || isMarked ? 600 : 400}
           anchor={isBeside ? 'start' : 'middle'}
           hue={hue}
-          ink={isSolid && !isBeside ? 'on' : 'hue'}
-        >
-          {children}
-        </Label>
+          ink={isSolid && !isBeside ? 'on' : undefined}
+          text={children}
+        />
       )}
     </g>
   );

@@ -18,7 +18,7 @@ import { grown, type Box } from '../../../drawing/geometry.ts';
 import { LogCell, LogStrip, type LogCellProps } from '../../../drawing/log-strip.tsx';
 import { leastType } from '../kit/drawing.ts';
 import { NameCard } from '../kit/name-card.tsx';
-import { Placed, Thing } from '../kit/sheet.tsx';
+import { Placed } from '../kit/sheet.tsx';
 import { boxOver } from './logs-layout.ts';
 import type { LogsSheet } from './logs-sheet.ts';
 
@@ -63,26 +63,24 @@ export function WordBox(props: WordBoxProps): ReactNode {
   const style = { '--note-size': `${second.size}px` } as CSSProperties;
   const shared = { style, 'data-marked': isMarked || undefined };
   return (
-    <Thing refs={refs}>
-      <Placed box={box} size={first.size}>
-        {state === undefined ? (
-          <p className="logs-remark" data-tone={tone} {...shared}>
-            <b>{first.text}</b>
-            <small>{under}</small>
-          </p>
-        ) : (
-          <LogStrip density="large" className="logs-cell" data-wraps={wraps || undefined}>
-            <LogCell
-              state={state}
-              tone={tone}
-              label={wraps ? main[0] : first.text}
-              note={under}
-              {...shared}
-            />
-          </LogStrip>
-        )}
-      </Placed>
-    </Thing>
+    <Placed refs={refs} box={box} size={first.size}>
+      {state === undefined ? (
+        <p className="logs-remark" data-tone={tone} {...shared}>
+          <b>{first.text}</b>
+          <small>{under}</small>
+        </p>
+      ) : (
+        <LogStrip density="large" className="logs-cell" data-wraps={wraps || undefined}>
+          <LogCell
+            state={state}
+            tone={tone}
+            label={wraps ? main[0] : first.text}
+            note={under}
+            {...shared}
+          />
+        </LogStrip>
+      )}
+    </Placed>
   );
 }
 
@@ -210,7 +208,7 @@ export function ClientRow({ sheet }: { readonly sheet: LogsSheet }) {
       <NameCard
         name={nodeName(node)}
         status={t('client')}
-        look="client"
+        look="follower"
         refs={[ref]}
         box={{ ...cards, ...client }}
         narrow={narrow}

@@ -2,36 +2,15 @@
 
 import type { ReactNode } from 'react';
 import { t } from '../../../../language/translate.ts';
-import type { Hue } from '../../../../projections/pictures/figures/kit/figure.ts';
 import type { Fate } from '../../../../projections/pictures/figures/logs/entry-fate.ts';
 import type { Column } from '../../../../projections/pictures/figures/logs/logs-columns.ts';
 import { entryName, fateLabel } from '../../../../projections/pictures/figures/logs/logs-labels.ts';
-import { grown, type Box } from '../../../drawing/geometry.ts';
+import { centreOf, grown } from '../../../drawing/geometry.ts';
 import { fitted, textWidth } from '../../../../language/text-width.ts';
-import { leastType } from '../kit/drawing.ts';
-import { Label, Thing, Tile } from '../kit/sheet.tsx';
-import { boxOver, runsOf } from './logs-layout.ts';
+import { leastType, runsOf } from '../kit/drawing.ts';
+import { CenteredLabel, LabeledTile, Thing, Tile } from '../kit/sheet.tsx';
+import { boxOver } from './logs-layout.ts';
 import type { LogsSheet } from './logs-sheet.ts';
-
-interface TabProps {
-  readonly box: Box;
-  readonly hue: Hue;
-  readonly size: number;
-  readonly children: string;
-}
-
-export function Tab({ box, hue, size, children }: TabProps) {
-  const x = box.x + box.width / 2;
-  const y = box.y + box.height / 2;
-  return (
-    <>
-      <Tile {...box} hue={hue} look="solid" radius={4} />
-      <Label x={x} y={y} size={size} weight={600} anchor="middle" hue={hue} ink="on">
-        {children}
-      </Label>
-    </>
-  );
-}
 
 /** The band lies under the rows, and the line at its end lies over them. */
 export function CommitBand({ sheet, children }: { sheet: LogsSheet; children: ReactNode }) {
@@ -46,14 +25,13 @@ export function CommitBand({ sheet, children }: { sheet: LogsSheet; children: Re
   const words = t('Committed');
   const size = leastType(narrow) + Number(!narrow);
   const width = Math.max(band.width, textWidth(words, size, true) + 10);
+  const box = { ...tab, x: right - width, width };
   return (
     <>
       {isShown && (
         <Thing refs={['mark:committed']}>
           <Tile {...band} hue="commit" look="wash" />
-          <Tab box={{ ...tab, x: right - width, width }} hue="commit" size={size}>
-            {words}
-          </Tab>
+          <LabeledTile box={box} hue="commit" look="solid" size={size} text={words} />
         </Thing>
       )}
       {children}
@@ -80,25 +58,18 @@ function Majority({ sheet, at, fate }: { sheet: LogsSheet; at: number; fate: Fat
   const size = leastType(narrow);
   const width = textWidth(words, size, true) + (narrow ? 8 : 20);
   const height = size + (layout.title === null ? 4 : 8);
+  const tab = first && {
+    x: centreOf(first).x - width / 2,
+    y: first.y + rowGap / 2 - 2 - height,
+    width,
+    height,
+  };
   return (
     <Thing refs={['mark:majority']}>
       {boxes.map((box) => (
-        <rect key={box.y} className="logs-majority-outline" {...box} rx={9} />
+        <Tile key={box.y} {...box} hue="ink" look="frame" radius={9} isMarked />
       ))}
-      {first !== undefined && hasTab && (
-        <Tab
-          box={{
-            x: first.x + (first.width - width) / 2,
-            y: first.y + rowGap / 2 - 2 - height,
-            width,
-            height,
-          }}
-          hue="ink"
-          size={size}
-        >
-          {words}
-        </Tab>
-      )}
+      {tab && hasTab && <LabeledTile box={tab} hue="ink" look="solid" size={size} text={words} />}
     </Thing>
   );
 }
@@ -127,21 +98,15 @@ function Foot({ sheet, at, fate }: { sheet: LogsSheet; at: number; fate: Fate })
   const hue = lost ? 'fault' : fate.kind === 'committed' ? 'commit' : 'cloth';
   return (
     <>
-      <Label x={x} y={foot.y + (narrow ? 12 : 14)} size={disks.size} weight={600} anchor="middle">
-        {disks.text}
-      </Label>
+      <CenteredLabel x={x} y={foot.y + (narrow ? 12 : 14)} {...disks} />
       {!narrow && !isSecret && facts.showsCommit && note.text !== '' && (
-        <Label
+        <CenteredLabel
           x={x}
           y={foot.y + 38}
-          size={note.size}
+          {...note}
           weight={hue === 'cloth' ? 400 : 600}
-          anchor="middle"
           hue={hue}
-          ink="hue"
-        >
-          {note.text}
-        </Label>
+        />
       )}
     </>
   );
@@ -166,7 +131,7 @@ export function ColumnFrames({ sheet }: { readonly sheet: LogsSheet }) {
         ? [t('Entry {index}', { index: from }), `${from}`]
         : [t('Entries {from}–{to}', { from, to }), `${from}–${to}`];
     const most = marked[at] === true ? (narrow ? 19 : 26) : narrow ? 13 : 18;
-    const { text, size } = fitted(names, [leastType(narrow), most], box.width - 8);
+    const name = fitted(names, [leastType(narrow), most], box.width - 8);
     // An outline around every committed entry would single out none.
     const isOpen = fate?.disks.length !== facts.voters;
     const isSubject = from === facts.subject?.entry.index && !isAboutRow && facts.read === null;
@@ -175,15 +140,7 @@ export function ColumnFrames({ sheet }: { readonly sheet: LogsSheet }) {
     return (
       <g key={from}>
         <Thing refs={[`entry:${from}`]}>
-          <Label
-            x={box.x + box.width / 2}
-            y={layout.heading}
-            size={size}
-            weight={600}
-            anchor="middle"
-          >
-            {text}
-          </Label>
+          <CenteredLabel x={centreOf(box).x} y={layout.heading} {...name} />
         </Thing>
         {fate?.hasMajority === true && isInQuestion && (
           <Majority sheet={sheet} at={at} fate={fate} />

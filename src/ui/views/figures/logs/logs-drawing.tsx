@@ -5,14 +5,20 @@ import { t } from '../../../../language/translate.ts';
 import type { Column } from '../../../../projections/pictures/figures/logs/logs-columns.ts';
 import type { LogsFacts, Row } from '../../../../projections/pictures/figures/logs/logs-facts.ts';
 import { statusLabel } from '../../../../projections/pictures/figures/logs/logs-labels.ts';
-import { asksForVotes } from '../../../../projections/topics/raft/replica-status.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { DrawingProps } from '../kit/drawing.ts';
-import { NameCard, type Named } from '../kit/name-card.tsx';
-import { Sheet, Thing, Title } from '../kit/sheet.tsx';
+import { cardLook, NameCard } from '../kit/name-card.tsx';
+import { Sheet, Thing, Tile, Title } from '../kit/sheet.tsx';
 import { ClientRow, RowCells } from './log-cells.tsx';
 import { ColumnFrames, CommitBand, isCounted } from './log-columns.tsx';
-import { CopyHandle, copyOf, DropPlaces, PowerSwitch, type Copy } from './logs-handles.tsx';
+import {
+  copyHandles,
+  copyOf,
+  DropPlaces,
+  powerHandles,
+  PowerTrack,
+  type Copy,
+} from './logs-handles.tsx';
 import { areReadable, boxOver, logsLayout, type Side } from './logs-layout.ts';
 import type { LogsSheet } from './logs-sheet.ts';
 import { LinkBetween } from './marked-link.tsx';
@@ -20,12 +26,6 @@ import { NextWinners } from './next-winners.tsx';
 import { CommitPoints, DataColumn, ReadIndex, ReadProgress } from './read-parts.tsx';
 import { LOGS } from '../../../../projections/pictures/figures/logs/logs-figure.ts';
 import { figureView } from '../figure-view.tsx';
-
-function lookOf({ status }: Row): Named['look'] {
-  if (status === 'down' || status === 'destroyed') return 'down';
-  if (asksForVotes(status)) return 'candidate';
-  return status === 'leader' ? 'leader' : 'plain';
-}
 
 function LogRow(props: { sheet: LogsSheet; row: Row; at: number; copy: Copy | null }) {
   const { sheet, row, at, copy } = props;
@@ -40,7 +40,7 @@ function LogRow(props: { sheet: LogsSheet; row: Row; at: number; copy: Copy | nu
       <NameCard
         name={nodeName(row.store)}
         status={statusLabel(row)}
-        look={lookOf(row)}
+        look={cardLook(row.status)}
         refs={[store]}
         box={{ ...layout.cards, ...band }}
         narrow={layout.narrow}
@@ -49,10 +49,12 @@ function LogRow(props: { sheet: LogsSheet; row: Row; at: number; copy: Copy | nu
       <RowCells sheet={sheet} row={row} at={at} reserved={copy?.column ?? null} />
       {isMarked(log) && last >= 0 && (
         <Thing refs={[log]}>
-          <rect
-            className="logs-row-outline"
+          <Tile
             {...grown(boxOver(layout, [0, at], [last, at]), layout.rowGap / 2 - 2)}
-            rx={8}
+            hue="ink"
+            look="frame"
+            radius={8}
+            isMarked
           />
         </Thing>
       )}
@@ -126,17 +128,10 @@ function LogsDrawing(props: DrawingProps<LogsFacts>) {
   const hasData = side === 'data' || side === 'read';
   const layout = logsLayout(needs);
   const sheet = { facts, columns, marked, layout, isMarked, isSecret };
-  const controls = (
-    <>
-      {copy !== null && <CopyHandle sheet={sheet} copy={copy} />}
-      {handles.map(
-        (each) =>
-          each.place === 'power' && <PowerSwitch key={each.name} sheet={sheet} held={each} />,
-      )}
-    </>
-  );
+  const switches = powerHandles(sheet, handles);
+  const placed = [...copyHandles(sheet, copy), ...switches];
   return (
-    <Sheet width={layout.width} height={layout.height} controls={controls}>
+    <Sheet width={layout.width} height={layout.height} narrow={layout.narrow} handles={placed}>
       {layout.title !== null && (
         <Title
           x={layout.cards.x}
@@ -160,6 +155,9 @@ function LogsDrawing(props: DrawingProps<LogsFacts>) {
       {read !== null && <ReadProgress sheet={sheet} read={read} />}
       {data !== null && hasData && <DataColumn sheet={sheet} data={data} />}
       {copy !== null && <DropPlaces sheet={sheet} copy={copy} />}
+      {switches.map((handle) => (
+        <PowerTrack key={handle.held.name} sheet={sheet} handle={handle} />
+      ))}
       {side === 'winners' && <NextWinners sheet={sheet} />}
       {side === 'link' && link !== null && <LinkBetween sheet={sheet} link={link} />}
     </Sheet>

@@ -6,10 +6,10 @@ import type { Column } from '../../../../projections/pictures/figures/logs/logs-
 import type { LogsFacts } from '../../../../projections/pictures/figures/logs/logs-facts.ts';
 import { nodeName } from '../../../../projections/state/format.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
-import type { Box, Point } from '../../../drawing/geometry.ts';
-import { leastType, type Held } from '../kit/drawing.ts';
-import { Handle, handleSize } from '../kit/handle.tsx';
-import { Arrow, Label, Tile } from '../kit/sheet.tsx';
+import { centreOf, type Box, type Point } from '../../../drawing/geometry.ts';
+import { leastType, type FigureHandle, type Held } from '../kit/drawing.ts';
+import { handleSize } from '../../../drawing/handle.tsx';
+import { Arrow, LabeledTile } from '../kit/sheet.tsx';
 import { boxOver } from './logs-layout.ts';
 import type { LogsSheet } from './logs-sheet.ts';
 
@@ -35,24 +35,21 @@ export function copyOf(facts: LogsFacts, columns: readonly Column[], held: Held)
   return { held, column, source, targets, home };
 }
 
-const middle = ({ x, y, width, height }: Box): Point => ({ x: x + width / 2, y: y + height / 2 });
-
 function homeOf({ layout }: LogsSheet, { column, source, home }: Copy): Point {
   const box = boxOver(layout, [column, home ?? source]);
-  return middle(home === null ? { ...box, ...layout.side } : box);
+  return centreOf(home === null ? { ...box, ...layout.side } : box);
 }
 
 export function DropPlaces({ sheet, copy }: { sheet: LogsSheet; copy: Copy }) {
-  const { layout } = sheet;
-  const { narrow } = layout;
-  const boxes = copy.targets.map((row) => boxOver(layout, [copy.column, row]));
-  const [first] = boxes;
+  const { facts, layout } = sheet;
+  const least = leastType(layout.narrow);
+  const [first] = copy.targets;
   if (first === undefined) return null;
   const source = boxOver(layout, [copy.column, copy.source]);
   const home = homeOf(sheet, copy);
   const isBetween = copy.home === copy.source + 1;
   // The arrow never crosses a row that has the entry already.
-  const end = copy.targets[0] === copy.source + 2 ? first.y : home.y;
+  const end = first === copy.source + 2 ? boxOver(layout, [copy.column, first]).y : home.y;
   return (
     <>
       {isBetween && (
@@ -65,19 +62,14 @@ export function DropPlaces({ sheet, copy }: { sheet: LogsSheet; copy: Copy }) {
       {copy.home === null && (
         <Arrow from={{ x: source.x + source.width, y: home.y }} to={home} hue="replication" />
       )}
-      {boxes.map((box) => {
+      {copy.targets.map((row) => {
+        const box = boxOver(layout, [copy.column, row]);
         const wordings = [t('Drop it here'), t('Drop here'), t('Here')];
-        const { text, size } = fitted(
-          wordings,
-          [leastType(narrow), leastType(narrow) + 1],
-          box.width - 4,
-        );
+        const words = fitted(wordings, [least, least + 1], box.width - 4);
+        const drop = (): void => copy.held.move(facts.rows[row]?.store ?? '');
         return (
-          <g key={box.y}>
-            <Tile {...box} hue="replication" look="dashed" />
-            <Label {...middle(box)} size={size} anchor="middle" hue="replication" ink="hue">
-              {text}
-            </Label>
+          <g key={row} className="logs-drop-place" onClick={drop}>
+            <LabeledTile box={box} hue="replication" look="dashed" weight={400} {...words} />
           </g>
         );
       })}
@@ -85,68 +77,45 @@ export function DropPlaces({ sheet, copy }: { sheet: LogsSheet; copy: Copy }) {
   );
 }
 
-export function CopyHandle({ sheet, copy }: { sheet: LogsSheet; copy: Copy }) {
+export function copyHandles(sheet: LogsSheet, copy: Copy | null): FigureHandle[] {
+  if (copy === null || copy.targets.length === 0) return [];
   const { facts, layout } = sheet;
   const { narrow, gap } = layout;
   const { held, column, targets } = copy;
-  if (targets.length === 0) return null;
   const values = targets.map((row) => facts.rows[row]?.store ?? '');
   const boxOf = (value: HandleValue): Box =>
     boxOver(layout, [column, facts.rows.findIndex(({ store }) => store === value)]);
   const room = copy.home === null ? layout.side.width : boxOf(values[0] ?? '').width;
   const label = (value: HandleValue): string =>
     handleSize(held.label(value), narrow).width <= room + gap ? held.label(value) : t('Copy');
-  return (
-    <>
-      {values.map((store) => (
-        <rect
-          key={store}
-          className="logs-drop-place"
-          {...boxOf(store)}
-          onClick={() => held.move(store)}
-        />
-      ))}
-      <Handle
-        held={{ ...held, values, label }}
-        spot={(value) => middle(boxOf(value))}
-        home={homeOf(sheet, copy)}
-        narrow={narrow}
-        within={layout.width}
-        name={held.label(values[0] ?? '')}
-      />
-    </>
-  );
+  const spot = (value: HandleValue): Point => centreOf(boxOf(value));
+  const name = held.label(values[0] ?? '');
+  return [{ held: { ...held, values, label }, spot, home: homeOf(sheet, copy), name }];
 }
 
-export function PowerSwitch({ sheet, held }: { sheet: LogsSheet; held: Held }) {
-  const { facts, layout } = sheet;
+export function powerHandles(
+  { facts, layout }: LogsSheet,
+  handles: readonly Held[],
+): FigureHandle[] {
   const { side, narrow } = layout;
-  const row = layout.rows[facts.rows.findIndex(({ store }) => store === held.of)];
-  if (row === undefined) return null;
-  const y = row.y + row.height / 2;
+  return handles.flatMap((held) => {
+    const row = layout.rows[facts.rows.findIndex(({ store }) => store === held.of)];
+    if (held.place !== 'power' || row === undefined) return [];
+    const y = row.y + row.height / 2;
+    const spot = (value: HandleValue): Point => {
+      const half = handleSize(held.label(value), narrow).width / 2;
+      return { x: value === held.values[0] ? side.x + half : side.x + side.width - half, y };
+    };
+    return { held, spot, name: t('Power of {store}', { store: nodeName(held.of ?? '') }) };
+  });
+}
+
+export function PowerTrack({ sheet, handle }: { sheet: LogsSheet; handle: FigureHandle }) {
+  const { held, spot } = handle;
   const other = held.values.find((value) => value !== held.value) ?? '';
-  const spot = (value: HandleValue): Point => {
-    const half = handleSize(held.label(value), narrow).width / 2;
-    return { x: value === held.values[0] ? side.x + half : side.x + side.width - half, y };
-  };
-  const { height } = handleSize('', narrow);
+  const height = handleSize('', sheet.layout.narrow).height - 8;
+  const box = { ...sheet.layout.side, y: spot(other).y - height / 2, height };
   return (
-    <>
-      <rect
-        className="logs-power-track"
-        {...side}
-        y={y - height / 2 + 4}
-        height={height - 8}
-        rx={height / 2 - 4}
-        onClick={() => held.move(other)}
-      />
-      <Handle
-        held={held}
-        spot={spot}
-        narrow={narrow}
-        within={layout.width}
-        name={t('Power of {store}', { store: nodeName(held.of ?? '') })}
-      />
-    </>
+    <rect className="logs-power-track" {...box} rx={height / 2} onClick={() => held.move(other)} />
   );
 }

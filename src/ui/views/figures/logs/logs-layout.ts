@@ -141,12 +141,3 @@ export function boxOver(
   const row = rows[bottom] ?? NOWHERE;
   return { x, y, width: column.x + column.width - x, height: row.y + row.height - y };
 }
-
-/** The first and the last place of each unbroken run of true values. */
-export function runsOf(flags: readonly boolean[]): (readonly [number, number])[] {
-  return flags.flatMap((flag, first) => {
-    if (!flag || flags[first - 1] === true) return [];
-    const after = flags.indexOf(false, first);
-    return [[first, (after < 0 ? flags.length : after) - 1] as const];
-  });
-}

@@ -9,7 +9,7 @@ import type { Prospect } from '../../../../projections/pictures/figures/logs/nex
 import { nodeName } from '../../../../projections/state/format.ts';
 import { grown, type Box } from '../../../drawing/geometry.ts';
 import { leastType } from '../kit/drawing.ts';
-import { Ballot, Label, Thing, Tile } from '../kit/sheet.tsx';
+import { Ballot, CenteredLabel, Label, Thing, Tile } from '../kit/sheet.tsx';
 import type { LogsSheet } from './logs-sheet.ts';
 
 /** The ballots of all rows line up, with a wider gap where a majority is reached. */
@@ -91,13 +91,10 @@ function Votes({ sheet, prospect, box }: { sheet: LogsSheet; prospect: Prospect;
         <Label
           x={box.x + pad}
           y={y + height + least / 2 + 7}
-          size={words.size}
+          {...words}
           weight={isRival ? 600 : 400}
           hue={isRival ? 'fault' : 'cloth'}
-          ink="hue"
-        >
-          {words.text}
-        </Label>
+        />
       )}
     </Thing>
   );
@@ -110,34 +107,22 @@ export function NextWinners({ sheet }: { readonly sheet: LogsSheet }) {
   const x = side.x + pad;
   const names = [t('Who could win next?'), t('Could it win?'), t('Can win?')];
   const title = fitted(names, [leastType(narrow), narrow ? 13 : 20], side.width - pad);
+  const goal = t('{needed, plural, one {# vote} other {# votes}} to win', { needed: facts.needed });
   return (
     <>
-      <Label
-        x={x}
-        y={narrow ? heading : (layout.title ?? tab.y + 10)}
-        size={title.size}
-        weight={600}
-      >
-        {title.text}
-      </Label>
+      <Label x={x} y={narrow ? heading : (layout.title ?? tab.y + 10)} {...title} weight={600} />
       {layout.title !== null && (
-        <Label x={x} y={layout.title + 24} size={14} ink="muted">
-          {t('the votes, if every store were up')}
-        </Label>
+        <Label
+          x={x}
+          y={layout.title + 24}
+          size={14}
+          ink="muted"
+          text={t('the votes, if every store were up')}
+        />
       )}
       {!narrow && (
         <>
-          <Label
-            x={line}
-            y={heading}
-            size={15}
-            weight={600}
-            anchor="middle"
-            hue="election"
-            ink="hue"
-          >
-            {t('{needed, plural, one {# vote} other {# votes}} to win', { needed: facts.needed })}
-          </Label>
+          <CenteredLabel x={line} y={heading} size={15} hue="election" text={goal} />
           <line
             className="logs-votes-line"
             x1={line}

@@ -16,8 +16,7 @@ import { grown, type Box } from '../../../drawing/geometry.ts';
 import { KeyTile } from '../../../drawing/key-tile.tsx';
 import { leastType } from '../kit/drawing.ts';
 import { NameCard } from '../kit/name-card.tsx';
-import { Arrow, Label, Placed, Thing, Tile } from '../kit/sheet.tsx';
-import { Tab } from './log-columns.tsx';
+import { Arrow, CenteredLabel, LabeledTile, Placed, Thing, Tile } from '../kit/sheet.tsx';
 import { boxOver } from './logs-layout.ts';
 import type { LogsSheet } from './logs-sheet.ts';
 
@@ -46,9 +45,7 @@ export function DataColumn({ sheet, data }: { sheet: LogsSheet; data: StoreData 
   const width = narrow ? side.width : 120;
   return (
     <>
-      <Label x={x + width / 2} y={heading} size={narrow ? 13 : 18} weight={600} anchor="middle">
-        {t('Its data')}
-      </Label>
+      <CenteredLabel x={x + width / 2} y={heading} size={narrow ? 13 : 18} text={t('Its data')} />
       {data.stores.map(({ store, value, applied }, at) => {
         const row = layout.rows[at];
         if (row === undefined) return null;
@@ -60,26 +57,29 @@ export function DataColumn({ sheet, data }: { sheet: LogsSheet; data: StoreData 
             {hasArrows && value !== null && (
               <Arrow from={{ x: side.x - 10, y }} to={{ x: x - 12, y }} hue="commit" weight={3} />
             )}
-            <Thing refs={['mark:data']}>
-              <Placed box={box} size={narrow ? 13 : 20} isMarked={isMarked('mark:data')}>
-                {data.key === null || value === false ? (
-                  <p
-                    className="logs-remark"
-                    data-tone="cloth"
-                    style={{ fontSize: leastType(narrow) }}
-                  >
-                    {t('as of entry {applied}', { applied })}
-                  </p>
-                ) : (
-                  <KeyTile
-                    name={shown(data.key)}
-                    value={value === null ? '–' : shown(value)}
-                    state={value === null ? 'absent' : 'applied'}
-                    isRow={box.height < 48}
-                  />
-                )}
-              </Placed>
-            </Thing>
+            <Placed
+              refs={['mark:data']}
+              box={box}
+              size={narrow ? 13 : 20}
+              isMarked={isMarked('mark:data')}
+            >
+              {data.key === null || value === false ? (
+                <p
+                  className="logs-remark"
+                  data-tone="cloth"
+                  style={{ fontSize: leastType(narrow) }}
+                >
+                  {t('as of entry {applied}', { applied })}
+                </p>
+              ) : (
+                <KeyTile
+                  name={shown(data.key)}
+                  value={value === null ? '–' : shown(value)}
+                  state={value === null ? 'absent' : 'applied'}
+                  isRow={box.height < 48}
+                />
+              )}
+            </Placed>
             {isAsked && !narrow && <Reader sheet={sheet} read={read} data={box} />}
           </g>
         );
@@ -98,7 +98,7 @@ function Reader({ sheet: { layout, isMarked }, read, data }: Props & { data: Box
   const answer = readAnswer(read);
   const hue = answer !== null ? 'commit' : outcome === null ? 'lock' : 'fault';
   const words = answer ?? (outcome === null ? t('waiting') : t('failed'));
-  const { text, size } = fitted([words], [leastType(false), 20], reader.x - store.x - 6);
+  const label = fitted([words], [leastType(false), 20], reader.x - store.x - 6);
   return (
     <Thing refs={['mark:read']}>
       <Arrow
@@ -107,21 +107,11 @@ function Reader({ sheet: { layout, isMarked }, read, data }: Props & { data: Box
         weight={3}
         isDashed={answer === null}
       />
-      <Label
-        x={(store.x + reader.x) / 2}
-        y={y - 20}
-        size={size}
-        weight={600}
-        anchor="middle"
-        hue={hue}
-        ink="hue"
-      >
-        {text}
-      </Label>
+      <CenteredLabel x={(store.x + reader.x) / 2} y={y - 20} {...label} hue={hue} />
       <NameCard
         name={nodeName(client)}
         status={t('client')}
-        look="client"
+        look="follower"
         refs={[`client:${client}`]}
         box={box}
         narrow={false}
@@ -142,9 +132,7 @@ export function ReadIndex({ sheet: { layout, columns }, read }: Props): ReactNod
   return (
     <Thing refs={['mark:read-index']}>
       <Tile {...box} height={foot.y - tab.y} hue="replication" look="wash" />
-      <Tab box={box} hue="replication" size={size}>
-        {words}
-      </Tab>
+      <LabeledTile box={box} hue="replication" look="solid" size={size} text={words} />
     </Thing>
   );
 }
@@ -161,18 +149,21 @@ export function ReadProgress({ sheet: { layout, isMarked }, read }: Props): Reac
   const box = { ...client, x: cards.x, width: side.x + side.width - cards.x };
   const size = narrow ? leastType(true) : client.height > 130 ? 17 : 15;
   return (
-    <Thing refs={['mark:read', `client:${read.operation.client}`]}>
-      <Placed box={box} size={size} isMarked={isMarked('mark:read')}>
-        <div className="logs-read">
-          <b>{readHead(read)}</b>
-          {readSteps(read).map(({ text, state }) => (
-            <p key={text} data-tone={SIGNS[state].tone}>
-              <Icon name={SIGNS[state].icon} />
-              {text}
-            </p>
-          ))}
-        </div>
-      </Placed>
-    </Thing>
+    <Placed
+      refs={['mark:read', `client:${read.operation.client}`]}
+      box={box}
+      size={size}
+      isMarked={isMarked('mark:read')}
+    >
+      <div className="logs-read">
+        <b>{readHead(read)}</b>
+        {readSteps(read).map(({ text, state }) => (
+          <p key={text} data-tone={SIGNS[state].tone}>
+            <Icon name={SIGNS[state].icon} />
+            {text}
+          </p>
+        ))}
+      </div>
+    </Placed>
   );
 }

@@ -14,15 +14,13 @@ import {
   remarkOf,
   statusWord,
 } from '../../../../projections/pictures/figures/majority/majority-words.ts';
-import {
-  asksForVotes,
-  type ReplicaStatus,
-} from '../../../../projections/topics/raft/replica-status.ts';
+import type { ReplicaStatus } from '../../../../projections/topics/raft/replica-status.ts';
 import { nodeName, shown } from '../../../../projections/state/format.ts';
 import { Icon } from '../../../components/icon.tsx';
 import { KeyTile } from '../../../drawing/key-tile.tsx';
 import { StoreCard } from '../../../drawing/store-card.tsx';
 import type { DrawingProps, Held } from '../kit/drawing.ts';
+import { cardLook } from '../kit/name-card.tsx';
 import { HtmlThing } from '../kit/sheet.tsx';
 
 interface Props extends DrawingProps<MajorityFacts> {
@@ -36,10 +34,8 @@ interface Props extends DrawingProps<MajorityFacts> {
 const SLIM = 72;
 
 function lookOf({ standing }: Card): ReplicaStatus {
-  if (standing === 'down' || standing === 'destroyed') return 'down';
   if (standing === 'vacant' || standing === 'tombstone') return 'empty';
-  if (standing === 'leader' || standing === 'learner' || standing === 'empty') return standing;
-  return asksForVotes(standing) ? 'candidate' : 'follower';
+  return standing === 'learner' || standing === 'empty' ? standing : cardLook(standing);
 }
 
 function Value({ facts, card: { copy, store }, width, size, isMarked }: Props): ReactNode {

@@ -25,7 +25,7 @@ import type { NodeId } from '../../../../tikv/ids.ts';
 import { Icon } from '../../../components/icon.tsx';
 import { RegionName } from '../../../drawing/region-name.tsx';
 import { StoreCard } from '../../../drawing/store-card.tsx';
-import { leastType, type DrawingProps } from '../kit/drawing.ts';
+import { leastType, runsOf, type DrawingProps } from '../kit/drawing.ts';
 import { HtmlThing } from '../kit/sheet.tsx';
 import { MajorityCard } from './majority-card.tsx';
 import { ExchangeLines, VoterList } from './majority-rows.tsx';
@@ -38,16 +38,11 @@ type Props = DrawingProps<MajorityFacts>;
 const WIDEST_COLUMN = 400;
 
 /** Each run of neighbors among these stores lies between two lines of the grid. */
-function runsOf({ cards }: MajorityFacts, stores: readonly NodeId[]): [number, number][] {
-  const runs: [number, number][] = [];
-  for (const [i, { store }] of cards.entries()) {
-    const open = runs.at(-1);
-    if (!stores.includes(store)) continue;
-    if (open?.[1] === i + 1) open[1]++;
-    else runs.push([i + 1, i + 2]);
-  }
-  return runs;
-}
+const gridRuns = ({ cards }: MajorityFacts, stores: readonly NodeId[]): [number, number][] =>
+  runsOf(cards.map(({ store }) => stores.includes(store))).map(([first, last]) => [
+    first + 1,
+    last + 2,
+  ]);
 
 const across = (from = 1, to = 1): CSSProperties => ({ gridColumn: `${from} / ${to}` });
 
@@ -62,7 +57,7 @@ function Comb({
   isLower,
 }: Props & { outline: Outline; isLower: boolean }): ReactNode {
   const ref = `mark:${outline.mark}`;
-  const runs = runsOf(facts, outline.stores);
+  const runs = gridRuns(facts, outline.stores);
   return (
     <HtmlThing
       refs={[ref]}
@@ -84,7 +79,7 @@ function Comb({
 }
 
 function Overlap({ facts }: Props): ReactNode {
-  const runs = runsOf(facts, overlapOf(facts) ?? []);
+  const runs = gridRuns(facts, overlapOf(facts) ?? []);
   if (runs.length === 0) return null;
   return (
     <HtmlThing

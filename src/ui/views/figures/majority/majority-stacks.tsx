@@ -10,8 +10,8 @@ import {
 } from '../../../../projections/pictures/figures/majority/majority-words.ts';
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import { leastType, type DrawingProps, type Held } from '../kit/drawing.ts';
-import { Handle, handleSize } from '../kit/handle.tsx';
-import { HtmlThing } from '../kit/sheet.tsx';
+import { handleSize } from '../../../drawing/handle.tsx';
+import { HtmlThing, Sheet } from '../kit/sheet.tsx';
 
 type Props = DrawingProps<MajorityFacts>;
 
@@ -116,15 +116,10 @@ function Slider({
   };
   // A pill that would cover the next stop has only the number.
   const fits = handleSize(held.label(value), narrow).width <= 2 * column - 36;
-  return (
-    <svg style={{ width, maxWidth: 'none' }} height={TRACK} role="presentation">
-      <Handle
-        held={{ ...held, value, label: fits ? held.label : String, move }}
-        spot={(each) => ({ x: (Number(each) - 0.5) * column, y: TRACK / 2 })}
-        narrow={narrow}
-        within={width}
-        name={t('Number of replicas')}
-      />
-    </svg>
-  );
+  const handle = {
+    held: { ...held, value, label: fits ? held.label : String, move },
+    spot: (each: HandleValue) => ({ x: (Number(each) - 0.5) * column, y: TRACK / 2 }),
+    name: t('Number of replicas'),
+  };
+  return <Sheet width={width} height={TRACK} narrow={narrow} handles={[handle]} />;
 }

@@ -10,7 +10,6 @@ import { KeyTile } from '../../../drawing/key-tile.tsx';
 import { RegionBox } from '../../../drawing/region-box.tsx';
 import { RegionName } from '../../../drawing/region-name.tsx';
 import { leastType } from '../kit/drawing.ts';
-import { Handle } from '../kit/handle.tsx';
 import { KeyBar, Lanes, TimeAxis } from '../kit/lanes.tsx';
 import { NameCard } from '../kit/name-card.tsx';
 import { Notes } from '../kit/notes.tsx';
@@ -38,24 +37,19 @@ function MergeDrawing(props: MergeProps): ReactNode {
   const { names, tallies, notes } = wordsOf(props, layout, marks);
   const { lease, attempts, doubt, join } = marks;
   const strokes = doubt === null ? attempts : [...attempts, doubt];
-  const controls = handles.map(({ held, spot }) => (
-    <Handle key={held.name} held={held} spot={spot} narrow={narrow} within={room.width} />
-  ));
   return (
-    <Sheet width={room.width} height={layout.height} controls={controls}>
+    <Sheet width={room.width} height={layout.height} narrow={narrow} handles={handles}>
       <Title width={room.width} narrow={narrow} about={aboutWords(props)}>
         {MERGE.title()}
       </Title>
       {boxes.map(({ box, region, epoch, origin, refs, isMarked }) => (
-        <Thing key={`${region} ${epoch}`} refs={refs}>
-          <Placed box={box} size={leastType(narrow)}>
-            <RegionBox
-              data-tone={TONES[origin] ?? (isMarked ? 'ink' : undefined)}
-              isFilled={origin in TONES}
-              style={isMarked ? { borderWidth: 3 } : undefined}
-            />
-          </Placed>
-        </Thing>
+        <Placed key={`${region} ${epoch}`} refs={refs} box={box} size={leastType(narrow)}>
+          <RegionBox
+            data-tone={TONES[origin] ?? (isMarked ? 'ink' : undefined)}
+            isFilled={origin in TONES}
+            style={isMarked ? { borderWidth: 3 } : undefined}
+          />
+        </Placed>
       ))}
       {handles.map(({ held, stem }) => (
         <Line key={held.name} {...stem} kind="strong" />
@@ -123,11 +117,9 @@ function Key({ row, narrow, isMarked }: MergeProps & { row: KeyRow & { box: Box 
     ),
   );
   return (
-    <Thing refs={refs}>
-      <Placed box={row.box} size={size} isMarked={refs.some((ref) => isMarked(ref))}>
-        <KeyTile name={rowName(row, narrow)} state={row.count === 0 ? 'absent' : 'applied'} />
-      </Placed>
-    </Thing>
+    <Placed refs={refs} box={row.box} size={size} isMarked={refs.some((ref) => isMarked(ref))}>
+      <KeyTile name={rowName(row, narrow)} state={row.count === 0 ? 'absent' : 'applied'} />
+    </Placed>
   );
 }
 
@@ -140,7 +132,7 @@ function Stores({ tally, narrow, isMarked }: MergeProps & { tally: PlacedTally }
         <NameCard
           name={nodeName(store)}
           status={isDone ? tally.done : t('not yet')}
-          look="plain"
+          look="follower"
           refs={refs}
           box={box}
           narrow={narrow}

@@ -62,7 +62,7 @@ export function clientLanes(
     const own = errands.filter((errand) => errand.client === client);
     return {
       key: client,
-      named: { name: client, status: t('client'), look: 'client', refs: [ref] },
+      named: { name: client, status: t('client'), look: 'follower', refs: [ref] },
       isMarked: false,
       height,
       gap,

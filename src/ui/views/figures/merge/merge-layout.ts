@@ -5,11 +5,10 @@ import type {
   RegionBox,
 } from '../../../../projections/pictures/figures/merge/merge-boxes.ts';
 import type { MergeFacts } from '../../../../projections/pictures/figures/merge/merge-facts.ts';
-import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
-import type { Box, Point, Segment } from '../../../drawing/geometry.ts';
-import { instantOf, type DrawingProps, type Held } from '../kit/drawing.ts';
-import { handleSize } from '../kit/handle.tsx';
+import type { Box, Segment } from '../../../drawing/geometry.ts';
+import { instantOf, type DrawingProps, type FigureHandle, type Held } from '../kit/drawing.ts';
+import { handleSize } from '../../../drawing/handle.tsx';
 import { areaOf, layOutLanes, type LanesLayout } from '../kit/lanes-layout.ts';
 import { clientLanes } from './merge-lanes.ts';
 
@@ -21,9 +20,7 @@ export interface PlacedBox extends RegionBox {
   readonly isMarked: boolean;
 }
 
-export interface PlacedHandle {
-  readonly held: Held;
-  readonly spot: (value: HandleValue) => Point;
+export interface PlacedHandle extends FigureHandle {
   /** A line runs from the handle's grip down to the instant that it sets. */
   readonly stem: Segment;
 }

@@ -13,7 +13,7 @@ import type { Micros, RegionId } from '../../../../tikv/ids.ts';
 import { around, centreOf, grown, type Box, type Segment } from '../../../drawing/geometry.ts';
 import { inside, Placer } from '../../../drawing/placer.ts';
 import { leastType } from '../kit/drawing.ts';
-import { handleBox } from '../kit/handle.tsx';
+import { handleBox } from '../../../drawing/handle.tsx';
 import { labelLanes } from '../kit/lanes-layout.ts';
 import { placeNotes, sizesOf, type Note, type Wish } from '../kit/notes.tsx';
 import { epochWords, frozenWords, remarksOf, tallyOf, type Tally } from './merge-box-words.ts';
@@ -50,9 +50,7 @@ function takenBy({ narrow, room }: MergeProps, { handles }: MergeLayout, marks: 
     ...[...strokes, ...handles.map(({ stem }) => stem)].map(upright),
     ...strokes.flatMap(({ to, badge }) => (badge ? [around(to, badge.radius)] : [])),
     ...[...marks.keys, ...marks.locks].map(({ box }) => box),
-    ...handles.map(({ held, spot }) =>
-      handleBox(held.label(held.value ?? 0), spot(held.value ?? 0), narrow, room.width),
-    ),
+    ...handles.map((handle) => handleBox(handle, narrow, room.width)),
   ];
 }
 

@@ -7,7 +7,7 @@ import { wayWords } from '../../../../projections/pictures/figures/race/stage-wo
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Point } from '../../../drawing/geometry.ts';
 import type { DrawingProps, Held } from '../kit/drawing.ts';
-import { Handle, handleBox } from '../kit/handle.tsx';
+import { handleBox } from '../../../drawing/handle.tsx';
 import { Lanes, TimeAxis } from '../kit/lanes.tsx';
 import { Notes } from '../kit/notes.tsx';
 import { Arrow, Badge, Line, Sheet, Thing, Tile, Title } from '../kit/sheet.tsx';
@@ -27,16 +27,10 @@ function RaceDrawing(props: Props): ReactNode {
   const { rounds, height } = layOutRace(props);
   const [first] = rounds;
   const held = props.handles.find(({ place }) => place === 'start');
-  const controls = first !== undefined && held !== undefined && (
-    <Handle
-      held={held}
-      spot={(value) => startOf(first, value)}
-      narrow={narrow}
-      within={room.width}
-    />
-  );
+  const handles =
+    first && held ? [{ held, spot: (value: HandleValue) => startOf(first, value) }] : [];
   return (
-    <Sheet width={room.width} height={height} controls={controls}>
+    <Sheet width={room.width} height={height} narrow={narrow} handles={handles}>
       {rounds.map((layout, i) => (
         <Round key={i} {...props} layout={layout} held={held} hasPill={i === 0} />
       ))}
@@ -53,8 +47,7 @@ function Round(props: Props & { layout: RoundLayout; held: Held | undefined; has
       : [t('Clients and keys'), t('time runs to the right')];
   const start = startOf(layout, held?.value ?? 0);
   const started = lanes.lanes.find(({ key }) => key === `client:${held?.of}`);
-  const pill =
-    hasPill && held && handleBox(held.label(held.value ?? ''), start, narrow, room.width);
+  const pill = hasPill && held && handleBox({ held, spot: () => start }, narrow, room.width);
   const avoid = pill ? ([pill.x - 4, pill.x + pill.width + 4] as const) : ([0, 0] as const);
   const x = lanes.x(round.to);
   const now = round.isGoingOn && { until: round.to, named: [{ at: round.to, text: t('now') }] };

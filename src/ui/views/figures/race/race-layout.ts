@@ -184,7 +184,7 @@ function laneOf(row: Row, round: DrawnRound, { props, heights }: Placing): Omit<
     named: {
       name: client,
       status: isDead ? t('dead') : txn ? t('runs {txn}', { txn }) : t('client'),
-      look: isDead ? 'down' : 'client',
+      look: isDead ? 'down' : 'follower',
       refs: [ref],
     },
     isMarked: isMarked(ref),

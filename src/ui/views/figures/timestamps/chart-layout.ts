@@ -11,7 +11,7 @@ import type { TimestampsFacts } from '../../../../projections/pictures/figures/t
 import type { HandleValue } from '../../../../scenes/scene-format.ts';
 import type { Box, Point, Segment } from '../../../drawing/geometry.ts';
 import type { DrawingProps, Held } from '../kit/drawing.ts';
-import { handleSize } from '../kit/handle.tsx';
+import { handleBox, handleSize } from '../../../drawing/handle.tsx';
 
 type Scale = ScaleLinear<number, number>;
 
@@ -128,10 +128,7 @@ function pillOf(ask: ChartAsk, start: Start | null): Chart['pill'] {
     const middle = Math.min(y(clockMs - GRIP_MS), bottom - height / 2 + 2);
     return { x: start.ring.x - 12 - Math.max(width, widest) / 2, y: middle };
   };
-  const value = held.value ?? held.values[0] ?? 0;
-  const { x, y } = spot(value);
-  const { width, height } = handleSize(held.label(value), narrow);
-  return { spot, box: { x: x - width / 2, y: y - height / 2, width, height } };
+  return { spot, box: handleBox({ held, spot }, narrow, ask.room.width) };
 }
 
 function fallOf(dots: readonly Dot[]): Chart['fall'] {

@@ -64,9 +64,14 @@ export function TimestampsChart({ chart, narrow, isBoundMarked }: ChartProps): R
       {ticks.map(({ ms, y }) => (
         <g key={ms}>
           <Line from={{ x: plot.x - 5, y }} to={{ x: plot.x, y }} kind="strong" />
-          <Label x={plot.x - 10} y={y} size={leastType(narrow)} anchor="end" ink="muted">
-            {commas(ms)}
-          </Label>
+          <Label
+            x={plot.x - 10}
+            y={y}
+            size={leastType(narrow)}
+            anchor="end"
+            ink="muted"
+            text={commas(ms)}
+          />
         </g>
       ))}
       <Arrow from={foot} to={plot} hue="ink" weight={1.5} />

@@ -7,7 +7,6 @@ import {
 } from '../../../../projections/pictures/figures/timestamps/timestamps-facts.ts';
 import { grown } from '../../../drawing/geometry.ts';
 import { instantOf, type DrawingProps } from '../kit/drawing.ts';
-import { Handle } from '../kit/handle.tsx';
 import { Lanes, TimeAxis } from '../kit/lanes.tsx';
 import { Notes } from '../kit/notes.tsx';
 import { Arrow, Badge, Line, Sheet, Thing, Tile, Title } from '../kit/sheet.tsx';
@@ -25,7 +24,7 @@ function aboutWords({ hidesNewest, oracle }: TimestampsFacts, narrow: boolean): 
 function TimestampsDrawing(props: DrawingProps<TimestampsFacts>) {
   const { room, narrow, isMarked, isSecret } = props;
   const facts = isSecret ? unsolved(props.facts) : props.facts;
-  const { axis, lanes, chart, chartNotes, moment, clock, rail, height } = layOutTimestamps({
+  const { axis, lanes, chart, chartNotes, moment, handles, rail, height } = layOutTimestamps({
     ...props,
     facts,
   });
@@ -36,23 +35,8 @@ function TimestampsDrawing(props: DrawingProps<TimestampsFacts>) {
   const isOverlapMarked = isMarked('mark:overlap');
   const held = moment && x(instantOf(moment, moment.value));
   const heldLane = layout.lanes.find(({ key }) => key === moment?.of);
-  const controls = (
-    <>
-      {moment !== undefined && (
-        <Handle
-          held={moment}
-          spot={(value) => ({ x: x(instantOf(moment, value)), y: rail })}
-          narrow={narrow}
-          within={room.width}
-        />
-      )}
-      {clock !== undefined && chart?.pill && (
-        <Handle held={clock} spot={chart.pill.spot} narrow={narrow} within={room.width} />
-      )}
-    </>
-  );
   return (
-    <Sheet width={room.width} height={height} controls={controls}>
+    <Sheet width={room.width} height={height} narrow={narrow} handles={handles}>
       <Title width={room.width} narrow={narrow} about={aboutWords(facts, narrow)}>
         {facts.oracle === null ? t('Leaders and their leases') : t('Timestamps given out')}
       </Title>

@@ -86,12 +86,12 @@ const BADGES: Readonly<Record<Instant['kind'], readonly [Hue, IconName]>> = {
 
 const LOOKS: Readonly<Record<Party['role'], Named['look']>> = {
   leader: 'leader',
-  follower: 'plain',
+  follower: 'follower',
   candidate: 'candidate',
   elected: 'candidate',
   down: 'down',
   paused: 'down',
-  client: 'client',
+  client: 'follower',
 };
 
 function refsOf({ node, role }: Party): string[] {

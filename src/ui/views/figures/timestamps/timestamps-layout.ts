@@ -5,7 +5,7 @@ import type {
   TimestampsFacts,
 } from '../../../../projections/pictures/figures/timestamps/timestamps-facts.ts';
 import type { Micros } from '../../../../tikv/ids.ts';
-import { instantOf, type DrawingProps, type Held } from '../kit/drawing.ts';
+import { instantOf, type DrawingProps, type FigureHandle, type Held } from '../kit/drawing.ts';
 import { axisEnd } from '../kit/lanes-layout.ts';
 import { AXIS } from '../kit/lanes.tsx';
 import { layOutChart } from './chart-layout.ts';
@@ -61,15 +61,20 @@ export function layOutTimestamps(props: Props) {
   const { x, bottom } = lanes.layout;
   const ask = oracle && { ...props, oracle, x, top: head - 4, bottom: axis, held: clock };
   const chart = ask && layOutChart(ask);
+  // The middle of the row in which a handle on a lane runs.
+  const rail = bottom + foot / 2 - 2;
+  const placed: FigureHandle[] = [];
+  if (moment)
+    placed.push({ held: moment, spot: (value) => ({ x: x(instantOf(moment, value)), y: rail }) });
+  if (clock && chart?.pill) placed.push({ held: clock, spot: chart.pill.spot });
   return {
     axis,
     lanes,
     chart,
     chartNotes: ask && chart ? chartNotes(ask, chart) : [],
     moment,
-    clock,
-    /** The middle of the row in which a handle on a lane runs. */
-    rail: bottom + foot / 2 - 2,
+    handles: placed,
+    rail,
     height: Math.floor(bottom + foot + 0.01),
   };
 }

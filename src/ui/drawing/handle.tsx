@@ -1,0 +1,171 @@
+// A picture's handle: a pill with a grip. Pointer, finger and arrow keys move it from one value to the next.
+// With only two values it is a switch, which a click, Enter or Space flips.
+
+import { least } from 'd3';
+import { useRef, useState, type HTMLAttributes, type KeyboardEvent, type ReactNode } from 'react';
+import { textWidth } from '../../language/text-width.ts';
+import { GRIP_PATH } from '../components/icon.tsx';
+import { CLICK_THRESHOLD, useDrag, type DragPointer } from '../components/use-drag.ts';
+import { lengthOf, type Box, type Point } from './geometry.ts';
+
+export interface HandleState<Value> {
+  /** A lesson's name for the handle. */
+  readonly name?: string;
+  readonly values: readonly Value[];
+  /** With null, the handle is at its first value. */
+  readonly value: Value | null;
+  readonly label: (value: Value) => string;
+  readonly move: (value: Value) => void;
+}
+
+export interface HandlePlacement<Value> {
+  readonly held: HandleState<Value>;
+  /** Where the pill's middle is for a value, measured from the corner of its parent element. */
+  readonly spot: (value: Value) => Point;
+  /** The pill rests at `home`, and gives its value only when it is dropped on a spot or Enter is pressed. */
+  readonly home?: Point | undefined;
+  /** What screen readers call it, where its label does not say what it moves. */
+  readonly name?: string | undefined;
+}
+
+interface HandleProps<Value> extends HandlePlacement<Value>, HTMLAttributes<HTMLElement> {
+  readonly narrow: boolean;
+  /** The pill stays between 0 and this width, even where its spot is near the edge. */
+  readonly within: number;
+  /** Page Up and Page Down move this many values. Without it they are left to a presenter's remote. */
+  readonly pageStep?: number;
+  /** A text field after the label, which takes the focus. Its text changes the width, so the pill begins at its spot. */
+  readonly field?: ReactNode;
+}
+
+export const handleSize = (label: string, narrow: boolean) => ({
+  width: textWidth(label, narrow ? 14 : 16, true) + (narrow ? 36 : 48),
+  height: narrow ? 32 : 38,
+});
+
+/** The box of the pill at its present value. It stays between 0 and `within`. */
+export function handleBox<Value>(
+  { held, spot }: HandlePlacement<Value>,
+  narrow: boolean,
+  within: number,
+): Box {
+  const value = held.value ?? (held.values[0] as Value);
+  const point = spot(value);
+  const { width, height } = handleSize(held.label(value), narrow);
+  const x = Math.max(2, Math.min(point.x - width / 2, within - width - 2));
+  return { x, y: point.y - height / 2, width, height };
+}
+
+/** The pointer's place in the dragged element's parent, in the picture's units. */
+function pointOf({ currentTarget, clientX, clientY }: Omit<DragPointer, 'hasMoved'>): Point {
+  const parent = currentTarget.parentElement ?? currentTarget;
+  const { x, y, width } = parent.getBoundingClientRect();
+  const scale = width / parent.clientWidth;
+  return { x: (clientX - x) / scale, y: (clientY - y) / scale };
+}
+
+/** Options for `useDrag` that report which of the spots is nearest to a thing that is dragged away from `start`. */
+export const dragAmong = (start: Point, spotsOf: () => Point[], go: (index: number) => void) => ({
+  onStart: (press: Omit<DragPointer, 'hasMoved'>) => ({
+    start,
+    pressed: pointOf(press),
+    spots: spotsOf(),
+  }),
+  onMove(pointer: DragPointer, began: { start: Point; pressed: Point; spots: Point[] }): void {
+    const { x, y } = pointOf(pointer);
+    const to = { x: began.start.x + x - began.pressed.x, y: began.start.y + y - began.pressed.y };
+    // The picture may rescale during a drag, so the spots stay as they were unless one has come or gone.
+    const now = spotsOf();
+    const spots = now.length === began.spots.length ? began.spots : now;
+    go(least(spots.keys(), (i) => lengthOf({ from: spots[i] ?? to, to })) ?? 0);
+  },
+});
+
+export function Handle<Value>(props: HandleProps<Value>): ReactNode {
+  const { held, spot, home, name, narrow, within, pageStep = 0, field, ...rest } = props;
+  const { values } = held;
+  const [aim, setAim] = useState<number | null>(null);
+  const at = home === undefined ? Math.max(0, values.indexOf(held.value as Value)) : aim;
+  const value = values[at ?? 0] as Value;
+  const point = at === null && home !== undefined ? home : spot(value);
+  const label = held.label(value);
+  const go = (index: number): void => {
+    if (home !== undefined) setAim(index < values.length ? index : null);
+    else if (index !== at) held.move(values[index] as Value);
+  };
+  const drop = (): void => {
+    if (aim !== null) held.move(value);
+    setAim(null);
+  };
+  const isSlider = field === undefined;
+  const isSwitch = isSlider && home === undefined && values.length === 2;
+  const flip = (): void => go(at === 0 ? 1 : 0);
+  const wasDragged = useRef(false);
+  const onPointerDown = useDrag({
+    ...dragAmong(point, () => [...values.map(spot), ...(home === undefined ? [] : [home])], go),
+    // A press that does not move must still flip a switch, or place a field's caret. Sideways it selects text.
+    threshold: isSwitch || !isSlider ? CLICK_THRESHOLD : 0,
+    ...(!isSlider && { axis: 'y' }),
+    onRelease: ({ hasMoved }) => {
+      wasDragged.current = hasMoved;
+      drop();
+    },
+    onEnd: () => setAim(null),
+  });
+  // A tap's click comes after the finger has lifted. Had the pill moved by then, the click would hit the track below it.
+  const onClick = (): void => {
+    if (isSwitch && !wasDragged.current) flip();
+    wasDragged.current = false;
+  };
+  const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {
+    rest.onKeyDown?.(event);
+    if (event.defaultPrevented) return;
+    // Where the values run down the picture, the keys that point down lead to the next ones.
+    const up = spot(values.at(-1) as Value).y > (home ?? spot(values[0] as Value)).y ? -1 : 1;
+    const step = {
+      ArrowUp: up,
+      ArrowDown: -up,
+      PageUp: up * pageStep,
+      PageDown: -up * pageStep,
+      ...(isSlider && { ArrowRight: 1, ArrowLeft: -1, End: Infinity, Home: -Infinity }),
+    }[event.key];
+    const isPress = event.key === 'Enter' || event.key === ' ';
+    if (step) go(Math.max(0, Math.min((at ?? -1) + step, values.length - 1)));
+    else if (isPress && isSwitch) flip();
+    else if (isPress && home !== undefined) drop();
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
+  };
+  const { x, width } = handleBox({ held: { ...held, value }, spot: () => point }, narrow, within);
+  const across = isSlider ? { left: x, width } : { left: point.x, maxWidth: within - point.x };
+  const Tag = isSlider ? 'div' : 'label';
+  return (
+    <Tag
+      {...(isSlider && {
+        role: 'slider',
+        tabIndex: 0,
+        'aria-label': name ?? label,
+        'aria-valuemin': 0,
+        'aria-valuemax': values.length - 1,
+        'aria-valuenow': at ?? 0,
+        'aria-valuetext': label,
+      })}
+      {...rest}
+      className="picture-pill picture-handle"
+      style={{ ...across, top: point.y }}
+      data-handle={held.name}
+      data-narrow={narrow || undefined}
+      onPointerDown={onPointerDown}
+      onClick={onClick}
+      onKeyDown={onKeyDown}
+      onBlur={() => setAim(null)}
+    >
+      <svg viewBox="0 0 8 14" aria-hidden="true">
+        <path d={GRIP_PATH} />
+      </svg>
+      {label}
+      {field}
+    </Tag>
+  );
+}

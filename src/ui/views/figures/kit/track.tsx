@@ -1,0 +1,32 @@
+// A handle that has no place in the figure runs along a line with a stop for each value.
+
+import { handleSize } from '../../../drawing/handle.tsx';
+import type { HandleValue } from '../../../../scenes/scene-format.ts';
+import type { Held } from './drawing.ts';
+import { Sheet } from './sheet.tsx';
+
+/** The height of a `Track`. */
+export const TRACK = 48;
+
+export function Track({ held, width, narrow }: { held: Held; width: number; narrow: boolean }) {
+  const widest = Math.max(
+    ...held.values.map((value) => handleSize(held.label(value), narrow).width),
+  );
+  // The pill must not cover the stop at the other end, even if there are only two.
+  const wanted = Math.max(widest / 2 + 60, 90 * (held.values.length - 1));
+  const length = Math.max(60, Math.min(width - widest - 4, wanted));
+  const xOf = (i: number): number =>
+    (width - length) / 2 + (length * i) / Math.max(1, held.values.length - 1);
+  const y = TRACK / 2;
+  const spot = (value: HandleValue) => ({ x: xOf(held.values.indexOf(value)), y });
+  return (
+    <Sheet width={width} height={TRACK} narrow={narrow} handles={[{ held, spot }]}>
+      <g className="figure-track">
+        <line x1={xOf(0)} x2={xOf(held.values.length - 1)} y1={y} y2={y} />
+        {held.values.map((value, i) => (
+          <circle key={value} cx={xOf(i)} cy={y} r={6} onClick={() => held.move(value)} />
+        ))}
+      </g>
+    </Sheet>
+  );
+}
