@@ -37,6 +37,9 @@ test('Seek and Next walk the sorted keys across Regions, without a request', asy
   ]);
   expect(page.texts('.keys-step [aria-disabled=true]')).toEqual(['No more keys']);
 
+  await page.drag(page.css('.picture-handle'), [50, 300], [50, 0]);
+  expect(found()).toBe('ann');
+
   await clickInView(page, 'joe 3');
   expect(found()).toBe('joe');
   expect(attributes(page, '.keys [aria-pressed=true]', 'data-key')).toEqual(['joe']);
@@ -77,12 +80,17 @@ test('the read line follows the pointer and the console, in the tab Keys', async
   const read = () => page.texts('.picture-handle, .keys-plate').join(': ');
   expect(page.texts('.view-tab[aria-current]')).toEqual(['Keys']);
   expect(read()).toBe('Read at 7: 65');
+  // The newest version has no end, and its bar must still be wide enough for its value.
+  expect(page.texts('.keys-bar')).toContain('85');
 
   await page.drag(page.css('.picture-handle'), [500, 0], [400, 0]);
   expect(read()).toBe('Read at 5: 70');
 
   await page.click(page.css('.keys-axis'));
   expect(read()).toBe('Read at 6: 70');
+
+  await page.drag(page.css('.keys-read-line'), [500, 0], [900, 0]);
+  expect(read()).toBe('Read at 11: 65');
 
   await clickInView(page, 'Sorted keys');
   await page.press('{Control>}k{/Control}');

@@ -42,7 +42,7 @@ import {
   VersionBar,
   versionState,
 } from './time-axis.tsx';
-import { clampedX } from './time-scale.ts';
+import { barEnd, clampedX } from './time-scale.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
 import { useSaying } from '../../state/selection/view-words.ts';
 import { PictureVerdict } from '../../state/selection/picture-verdict.tsx';
@@ -300,7 +300,7 @@ function VersionItem({
   const stays = stayWords(row, safePoint);
   const bar = bars && hasBar(row);
   const plate = readAt !== null && row.kind === 'value' ? { at: readAt, word: row.value } : null;
-  const end = Math.min(axis.right, axis.x(row.to ?? Infinity));
+  const end = barEnd(axis, row.to);
   // Keep the note clear of the value's label, the safe point's line and the read line.
   const free = Math.max(end, axis.x(safePoint ?? 0), readAt === null ? 0 : axis.x(readAt) + 20) + 8;
   const line = lineAt === null ? -Infinity : axis.x(lineAt);

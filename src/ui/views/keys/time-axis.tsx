@@ -8,7 +8,7 @@ import { useDrag } from '../../components/use-drag.ts';
 import { dragAmong, type HandlePlacement } from '../../drawing/handle.tsx';
 import { KeyTile } from '../../drawing/key-tile.tsx';
 import type { VersionRow } from './rows-on-disk-model.ts';
-import { clampedX, numbersOf, type TimeAxis } from './time-scale.ts';
+import { barEnd, clampedX, numbersOf, type TimeAxis } from './time-scale.ts';
 
 interface RulerProps {
   readonly axis: TimeAxis;
@@ -122,7 +122,6 @@ export function versionState({ kind, removed }: VersionRow, isFound: boolean): K
 
 interface BarProps {
   readonly axis: TimeAxis;
-  /** The newest version has no end. */
   readonly span: { readonly from: number; readonly to: number | null };
   readonly state: KeyState;
   readonly value: string;
@@ -131,7 +130,7 @@ interface BarProps {
 /** A version's row, stretched from its commit to the next one. It shows the value if that fits. */
 export function VersionBar({ axis, span, state, value }: BarProps): ReactNode {
   const left = clampedX(axis, span.from);
-  const width = Math.max(2, clampedX(axis, span.to ?? Infinity) - 3 - left);
+  const width = Math.max(2, barEnd(axis, span.to) - 3 - left);
   const needed = valueWidth(axis, value) + 16;
   const fits = width >= Math.min(needed, 72);
   // Untranslated: this is CSS.

@@ -19,6 +19,10 @@ export interface TimeAxis {
 export const clampedX = ({ left, right, x }: TimeAxis, at: number): number =>
   Math.min(right, Math.max(left, x(at)));
 
+/** Where a version's bar ends. The newest version has no end, so its bar reaches the edge. */
+export const barEnd = (axis: TimeAxis, to: number | null): number =>
+  to === null ? axis.right : clampedX(axis, to);
+
 /** Which timestamps have their number written: every one, every second, every fifth … */
 export function numbersOf({ range, pitch }: Pick<TimeAxis, 'range' | 'pitch'>): number[] {
   const room = `${Math.max(1, Math.round(range.to))}`.length * 8 + 8;
