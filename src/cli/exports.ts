@@ -4,6 +4,7 @@ import { closeSync, writeFileSync } from 'node:fs';
 import { Diagram } from '../projections/pictures/spacetime/diagram.ts';
 import { mermaidOf } from '../projections/pictures/spacetime/mermaid.ts';
 import { TraceWriter } from '../projections/pictures/spacetime/perfetto.ts';
+import type { World } from '../projections/state/world.ts';
 import type { Span } from '../projections/topics/journal/search.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { Micros } from '../tikv/ids.ts';
@@ -52,9 +53,9 @@ export class Exports {
     }
   }
 
-  take(records: readonly JournalRecord[]): void {
-    this.#mermaid?.diagram.take(records);
-    this.#perfetto?.trace.take(records);
+  take(records: readonly JournalRecord[], world: World): void {
+    this.#mermaid?.diagram.take(records, world);
+    this.#perfetto?.trace.take(records, world);
     this.#reached = records.at(-1)?.at ?? this.#reached;
   }
 

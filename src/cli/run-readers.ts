@@ -52,7 +52,7 @@ export class RunReaders {
       this.operations.take(lab, record);
     }
     this.judged.take(records);
-    this.exports?.take(records);
+    this.exports?.take(records, lab.world);
     if (this.#trace === null || records.length === 0) return;
     writeSync(this.#trace, `${records.map((record) => canonicalJson(record)).join('\n')}\n`);
   };

@@ -4,6 +4,7 @@ import { t } from '../language/translate.ts';
 import { endedHeadline } from '../projections/topics/clients/outcome-words.ts';
 import { requestWords } from '../projections/topics/clients/request-words.ts';
 import { nodeName, nodeNames } from '../projections/state/format.ts';
+import type { World } from '../projections/state/world.ts';
 import { asSentence } from '../projections/topics/wording/line.ts';
 import type { JournalRecord } from '../sim/record.ts';
 import type { Micros } from '../tikv/ids.ts';
@@ -21,9 +22,13 @@ export interface RunEnding {
 }
 
 /** `from` is the time of the last command. A client's answer matters more than the election that it waited for. */
-export function endingOf(records: readonly JournalRecord[], from: Micros): RunEnding | null {
+export function endingOf(
+  records: readonly JournalRecord[],
+  world: World,
+  from: Micros,
+): RunEnding | null {
   const since = records.filter(({ at }) => at >= from);
-  return operationEnding(since) ?? splitEnding(records, from) ?? winEnding(since);
+  return operationEnding(since) ?? splitEnding(records, world, from) ?? winEnding(since);
 }
 
 function operationEnding(records: readonly JournalRecord[]): RunEnding | null {
@@ -49,8 +54,12 @@ function operationEnding(records: readonly JournalRecord[]): RunEnding | null {
   return { sentence, subject, outcome: null };
 }
 
-function splitEnding(records: readonly JournalRecord[], from: Micros): RunEnding | null {
-  const split = votesIn(records).find(({ at }) => at !== null && at >= from)?.outcome;
+function splitEnding(
+  records: readonly JournalRecord[],
+  world: World,
+  from: Micros,
+): RunEnding | null {
+  const split = votesIn(records, world).find(({ at }) => at !== null && at >= from)?.outcome;
   if (split?.kind !== 'split-vote') return null;
   const campaigns = records.flatMap(({ n, id, event }) =>
     event.type === 'raft/became-candidate' && event.region === split.region

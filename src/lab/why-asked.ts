@@ -5,6 +5,7 @@ import { lastCommand, type Asked } from '../projections/topics/journal/search.ts
 import { InvariantMonitor } from '../sim/judges/invariant-monitor.ts';
 import type { Micros } from '../tikv/ids.ts';
 import type { JournalTail } from './conditions/journal-tail.ts';
+import { faultOf } from '../sim/commands/all.ts';
 
 export function askedOf(world: World, journal: JournalTail, now: Micros): Asked {
   const asked = { world, records: journal, now };
@@ -14,7 +15,7 @@ export function askedOf(world: World, journal: JournalTail, now: Micros): Asked 
       asked,
       world.at,
       (command) =>
-        ['mutate', 'write-rule', 'skew'].includes(command.type) ||
+        ['rule', 'clock'].includes(faultOf(command)?.kind ?? '') ||
         (command.type === 'disk' && command.fault.type === 'lying'),
     ) !== null;
   // The judges need the journal from its first record.

@@ -5,20 +5,14 @@ import type { Value, Vocabulary } from '../base/expression.ts';
 import { placedMistakeWords } from '../lab/conditions/evaluation.ts';
 import { JournalTail } from '../lab/conditions/journal-tail.ts';
 import { vocabularyOf } from '../lab/conditions/vocabulary.ts';
-import { readLine, type LineRead } from '../lab/console/console.ts';
 import { atCharacter } from '../lab/syntax/field-path.ts';
-import type { Names } from '../lab/syntax/line-args.ts';
 import { durationOf } from '../lab/syntax/read-duration.ts';
 import { mainText, type Text } from '../language/authored.ts';
 import { t } from '../language/translate.ts';
 import { newWorld } from '../projections/state/world.ts';
 import { LONGEST_WAIT } from './scene-format.ts';
 import { boundNames, textProblem } from './scene-words.ts';
-
-/** Regions can appear while a scene runs, so a scene may name any of these. PD's ids begin above 1,000. */
-const REGIONS = Array.from({ length: 3000 }, (_, i) => i + 1);
-/** What an expression in a line may evaluate to. The real value is known only when the scene runs. */
-const STAND_INS = ['s1', 's1#1', 'c1', '1'];
+import { readAhead } from './read-ahead.ts';
 
 /** The store or client that a line brings into the cluster. */
 export const joining = (line: string): string[] => {
@@ -72,20 +66,9 @@ export class Check {
   /** `mayWait`: in a solution time moves by lines, in a step only by `until`. `mayTry` admits `try` lines. */
   line(text: string, mayWait = false, mayTry = false): string | null {
     let inside: string | null = null;
-    const readAs = (standIn: string): LineRead => {
-      const value: Names['value'] = (expression) => {
-        inside ??= this.expression(expression);
-        return { text: standIn };
-      };
-      // Only playing the scene can tell which timestamps PD will have issued.
-      const timestamp = (position: number): number => position;
-      // The same goes for the nodes of a zone.
-      const zones = () =>
-        new Map([...text.matchAll(/zone=([^\s|,]+)/g)].map(([, zone = '']) => [zone, this.nodes]));
-      return readLine(text, { nodes: this.nodes, regions: REGIONS, value, timestamp, zones });
-    };
-    const [first = readAs('s1'), ...others] = STAND_INS.map(readAs);
-    const read = first.ok ? first : (others.find((other) => other.ok) ?? first);
+    const read = readAhead(text, this.nodes, (expression) => {
+      inside ??= this.expression(expression);
+    });
     if (inside !== null) return inside;
     if (!read.ok) return atCharacter(read.reason, read.from);
     const { action } = read;

@@ -17,6 +17,10 @@ export type Command =
   | ClientsCommand
   | SettingsCommand;
 
+/** Loom records these commands by itself, and nobody can type them. */
+export const isAutomatic = ({ type }: Command): boolean =>
+  type === 'upgrade' || type === 'power-cut' || type === 'crash';
+
 /** Loom or an outside program gives the other commands. */
-export const isVisitorsCommand = ({ type }: Command): boolean =>
-  type !== 'upgrade' && type !== 'power-cut' && type !== 'crash' && type !== 'outside';
+export const isVisitorsCommand = (command: Command): boolean =>
+  !isAutomatic(command) && command.type !== 'outside';

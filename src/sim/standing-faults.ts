@@ -10,28 +10,7 @@ import { bootNode } from './node-lifecycle.ts';
 import type { Recording } from './recording.ts';
 import { Simulation, type WorldNode } from './simulation.ts';
 import { geographyAfter } from './cluster-after.ts';
-
-/** Commands whose effect outlasts a power cut. Pauses and held messages do not. */
-const LASTING: ReadonlySet<Command['type']> = new Set([
-  'kill',
-  'crash',
-  'restart',
-  'destroy',
-  'join',
-  'disk',
-  'skew',
-  'mutate',
-  'write-rule',
-  'partition',
-  'isolate',
-  'heal',
-  'cut',
-  'mend',
-  'latency',
-  'lag',
-  'loss',
-  'link',
-]);
+import { handlerOf } from './commands/all.ts';
 
 /**
  * Commands that put a sound cluster into the state that the recording's faults have left. The recording's own commands
@@ -48,7 +27,7 @@ export async function standingFaults({
   for (const node of sim.nodes.values()) await bootNode(sim, node, sim.nextWorldRecord());
   for (const { command } of commands) {
     sim.network.geography = geographyAfter(sim.network.geography, command);
-    if (!LASTING.has(command.type)) continue;
+    if (!handlerOf(command).lasts) continue;
     await giveCommand(sim, command.type === 'crash' ? { ...command, kept: null } : command);
     sim.journal.take();
   }

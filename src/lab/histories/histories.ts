@@ -8,7 +8,6 @@ import { clipped } from '../../base/printable.ts';
 import { paragraph, t } from '../../language/translate.ts';
 import { clock } from '../../projections/state/format.ts';
 import { stepAskedIn, stepWords } from '../../projections/topics/clients/step-requests.ts';
-import type { Command } from '../../sim/command.ts';
 import type { Conductor } from '../../sim/conductor.ts';
 import { actionAround } from '../../sim/mark.ts';
 import { askedIn, type Recording, type TimedCommand } from '../../sim/recording.ts';
@@ -40,6 +39,7 @@ import {
   type NumberedHistory,
   type Shelf,
 } from './shelf.ts';
+import { isAutomatic, type Command } from '../../sim/command.ts';
 
 /** A separate copy of the cluster that has been replayed to a chosen moment, but has not replaced the live one yet. */
 export interface Draft {
@@ -70,9 +70,6 @@ type Rows = (
   live: NumberedHistory,
   rows: readonly NumberedHistory[],
 ) => Read<{ readonly left: NumberedHistory; readonly entered: NumberedHistory }>;
-
-/** Loom records these commands on its own, so Undo skips them when it looks for the user's last action. */
-const NOT_GIVEN: ReadonlySet<Command['type']> = new Set(['upgrade', 'power-cut', 'crash']);
 
 const missing = (number: number): Refused =>
   refuse(
@@ -254,7 +251,7 @@ export class Histories<D extends Draft = Draft> {
     const recording = this.#host.conductor().recording();
     const index = recording.commands.findLastIndex(({ at, command, mark }) =>
       which === null
-        ? !NOT_GIVEN.has(command.type) && mark?.isOpening !== true
+        ? !isAutomatic(command) && mark?.isOpening !== true
         : at === which.at && equalPlain(command, which.command),
     );
     if (index < 0) return nothingToUndo();

@@ -96,7 +96,7 @@ test('the narrator, Why and an export follow a write through the queue', async (
   );
   let text = '';
   const writer = new TraceWriter((more) => void (text += more));
-  writer.take(records);
+  writer.take(records, lab.world);
   writer.end(lab.conductor.now);
   expect(text.match(/"ph":"e","name":"(in the queue|on the processor)"/g)).toHaveLength(4);
 });

@@ -31,8 +31,8 @@ test.each([
   ['commit-paths', { point: 0, seed: 1 }, /^c1 .*commit/, /^none$/],
 ])('the run of %s with %j says how it ended', async (id, { point, seed }, sentence, outcome) => {
   const recording = await recordingOf(id, point, seed);
-  const { records } = (await traceOf(recording, Infinity))!;
-  const ending = endingOf(records, recording.commands.at(-1)!.at)!;
+  const { records, world } = (await traceOf(recording, Infinity))!;
+  const ending = endingOf(records, world, recording.commands.at(-1)!.at)!;
   expect(ending.sentence).toMatch(sentence);
   expect(ending.outcome ?? 'none').toMatch(outcome);
 });

@@ -23,6 +23,7 @@ import { foldPendingAnswer, foldPendingLoss } from './fold-pending.ts';
 import { foldTxnAnswer, foldTxnRequest } from './fold-transactions.ts';
 import { logAnswer } from './fold-txn-log.ts';
 import { sameTiming, type Geography } from '../../sim/geography.ts';
+import { markStores } from './fold-timeline.ts';
 
 type NetworkEvent = Extract<SimEvent, { type: `network/${string}` }>;
 type Doubled = Extract<SimEvent, { type: 'network/duplicated' }>;
@@ -50,7 +51,7 @@ export function foldNetwork(world: World, at: Micros, id: RecordId, event: Netwo
       const link = linkOf(world, event.from, event.to);
       link.cut = event.type === 'network/cut';
       link.cutSince = link.cut ? at : null;
-      return;
+      return markStores(world, at);
     }
     case 'network/link-set': {
       const { type: _, ...qualities } = event;

@@ -8,7 +8,7 @@ import { microsOf, settingsFrom } from '../../tikv/config.ts';
 import type { NodeState, NodeStatus } from '../state/cluster.ts';
 import { doomFlightsTo, hear, saveFlightsTo } from './fold-network.ts';
 import { newLink } from '../state/world.ts';
-import { endCampaign, endLeadership, endWrite } from './fold-timeline.ts';
+import { markStores, endCampaign, endLeadership, endWrite } from './fold-timeline.ts';
 import {
   own,
   ownEntry,
@@ -94,7 +94,7 @@ export function foldNode(world: Own<World>, at: Micros, event: NodeEvent): void 
       if (node.kind === 'store') node.isStarting = true;
       node.tickAt = at;
       node.panic = null;
-      changeStatus(node, 'up', at);
+      changeStatus(world, node, 'up', at);
       saveFlightsTo(world, node.id);
       for (const replica of ownReplicas(world, node.id)) awaken(replica, at);
       return;
@@ -110,7 +110,7 @@ export function foldNode(world: Own<World>, at: Micros, event: NodeEvent): void 
       node.panic = event.message;
       return;
     case 'node/paused':
-      return changeStatus(node, 'paused', at);
+      return changeStatus(world, node, 'paused', at);
     case 'node/clock-set':
       node.clock = { offset: event.offset, ppm: event.ppm, since: event.ppm === 0 ? 0 : at };
       return;
@@ -119,9 +119,10 @@ export function foldNode(world: Own<World>, at: Micros, event: NodeEvent): void 
   }
 }
 
-function changeStatus(node: Own<NodeState>, status: NodeStatus, at: Micros): void {
+function changeStatus(world: World, node: Own<NodeState>, status: NodeStatus, at: Micros): void {
   node.status = status;
   node.since = at;
+  markStores(world, at);
 }
 
 /**
@@ -129,7 +130,7 @@ function changeStatus(node: Own<NodeState>, status: NodeStatus, at: Micros): voi
  * messages and leadership. If the node is a client, its open operations are marked as abandoned.
  */
 function powerOff(world: World, node: Own<NodeState>, status: NodeStatus, at: Micros): void {
-  changeStatus(node, status, at);
+  changeStatus(world, node, status, at);
   node.writes = [];
   node.hardStateWrite = null;
   node.waiting = [];
@@ -183,7 +184,7 @@ function resume(world: World, node: Own<NodeState>, at: Micros): void {
       replica.timer = { ...timer, endsAt: at + (timer.endsAt - lastTick - tick) };
     }
   }
-  changeStatus(node, 'up', at);
+  changeStatus(world, node, 'up', at);
   const { waiting } = node;
   node.waiting = [];
   for (const flight of waiting) hear(world, at, flight);

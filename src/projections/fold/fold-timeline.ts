@@ -1,18 +1,28 @@
 // The marks of the timeline: terms with their leaders, campaigns, writes, faults, splits.
 
-import type { Micros } from '../../tikv/ids.ts';
+import type { Micros, NodeId } from '../../tikv/ids.ts';
 import type { Command } from '../../sim/command.ts';
 import type { RaftstoreEvent } from '../../tikv/raftstore/event.ts';
 import { own, type Own } from '../state/copy-on-write.ts';
+import type { NodeStatus } from '../state/cluster.ts';
 import type { Replica } from '../state/raft.ts';
 import { mapped } from '../topics/cluster/region-map.ts';
 import { isLinkRepair } from '../topics/network/link.ts';
-import { addMark, type TermSpan, type Timeline, type WriteMark } from '../state/timeline.ts';
+import {
+  addMark,
+  type StoreMark,
+  type TermSpan,
+  type Timeline,
+  type WriteMark,
+} from '../state/timeline.ts';
 import type { World } from '../state/world.ts';
 import { isSetup, type Mark } from '../../sim/mark.ts';
+import { storesOf } from '../topics/cluster/questions.ts';
+import { canTalk } from '../topics/cluster/reach.ts';
+import { statusInCluster } from '../topics/cluster/store-status.ts';
 
 type SplitEvent = Extract<RaftstoreEvent, { type: 'raftstore/region-split' }>;
-type Marks = Exclude<keyof Timeline, 'terms'>;
+type Marks = Exclude<keyof Timeline, 'terms' | 'stores'>;
 
 const marksOf = <Name extends Marks>(world: World, name: Name): Own<Timeline[Name]> =>
   own(world, own(world, world, 'timeline'), name);
@@ -99,6 +109,30 @@ export function markFault(world: World, at: Micros, command: Command, mark?: Mar
     ...(continues && { continues }),
     ...(isLinkRepair(world, command) && { restoresLinks: true }),
   });
+}
+
+/** Call after a node's status or a link has changed. Of several changes at one instant, only the result is marked. */
+export function markStores(world: World, at: Micros): void {
+  const stores = storesOf(world);
+  const isolated = stores.filter((store) => statusInCluster(world, store).kind === 'cut-off');
+  const stateOf = (store: NodeId, status: NodeStatus): StoreMark['state'] => {
+    if (status !== 'up') return status;
+    if (isolated.includes(store)) return 'isolated';
+    // The cuts around an isolated store are that store's trouble, not that of the others.
+    const cuts = stores.filter(
+      (other) => !isolated.includes(other) && !canTalk(world, store, other),
+    );
+    return cuts.length === 0 ? 'running' : cuts.length === 1 ? 'cut' : 'partitioned';
+  };
+  for (const { id, kind, status } of Object.values(world.nodes)) {
+    if (kind !== 'store') continue;
+    const known = world.timeline.stores[id] ?? [];
+    const state = stateOf(id, status);
+    if (known.at(-1)?.state === state) continue;
+    const marks = known.filter((mark) => mark.at < at);
+    if (marks.at(-1)?.state !== state) addMark(marks, { at, state });
+    own(world, own(world, world, 'timeline'), 'stores')[id] = marks;
+  }
 }
 
 /** A border for each two neighbours of the parts; the last part keeps the number. */

@@ -17,6 +17,8 @@ import { isLeft } from '../topics/transactions/left-behind.ts';
 import type { LoomEvent } from '../../sim/record.ts';
 import { storeOfPeer } from '../topics/cluster/region.ts';
 import { isRefusedForLog } from '../topics/raft/refused-vote.ts';
+import { faultOf } from '../../sim/commands/all.ts';
+import { bringsBack } from '../../sim/commands/fault.ts';
 
 /** Call after the store's vote is folded. */
 export function noteTie(world: World, at: Micros, store: NodeId, region: RegionId): void {
@@ -65,14 +67,15 @@ const stillLacking = (world: World, store: NodeId, lacks: Returning['lacks']): R
 
 /** Call before the command has changed the world. */
 export function noteRepair(world: Own<World>, since: Micros, command: Command): void {
-  const isStart = command.type === 'restart' || command.type === 'resume';
-  if (!isStart && command.type !== 'heal' && command.type !== 'mend') return;
+  const fault = faultOf(command);
+  if (fault === null || !bringsBack(fault)) return;
+  const isStart = fault.kind !== 'cut';
   const all = Object.values(world.regions).map(({ region, applied }) => ({
     region: region.id,
     index: applied,
   }));
   const stores = storesOf(world);
-  const back = stores.filter((store) => !isStart || store === command.node);
+  const back = stores.filter((store) => !isStart || fault.nodes.includes(store));
   const behind = back.flatMap((store): Returning | [] => {
     // After a cut, a store has missed only what was applied on the other side alone.
     const isMissed = ({ region, index }: Returning['lacks'][number]): boolean =>

@@ -2,7 +2,6 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { equalPlain } from '../../base/plain.ts';
-import type { Command } from '../../sim/command.ts';
 import { isUnseen, type Mark } from '../../sim/mark.ts';
 import type { LoomEvent } from '../../sim/record.ts';
 import { isRaw, type ClientRequest } from '../../tikv/client/request.ts';
@@ -17,6 +16,8 @@ import { isStaleRead } from '../topics/transactions/staleness.ts';
 import { overAt, txnOf } from '../topics/transactions/transaction.ts';
 import { appliesFirst } from './fold-transactions.ts';
 import { rowOf } from './keyed-rows.ts';
+import { faultOf } from '../../sim/commands/all.ts';
+import { affectsService, soleTargetOf } from '../../sim/commands/fault.ts';
 
 type Of<Type> = Extract<LoomEvent, { readonly type: Type }>;
 export type Logger<Event> = (world: World, node: NodeId, event: Event) => void;
@@ -214,28 +215,14 @@ export function logAnswer(
     });
 }
 
-const FAULTS: ReadonlySet<Command['type']> = new Set([
-  'kill',
-  'restart',
-  'pause',
-  'resume',
-  'destroy',
-  'disk',
-  'power-cut',
-  'partition',
-  'isolate',
-  'cut',
-  'mend',
-  'heal',
-]);
-
 export function logCommand(world: World, { command, op }: Of<'command/given'>, mark?: Mark): void {
   const isHidden = isUnseen({ mark });
+  const fault = faultOf(command);
   if (command.type === 'request' && op !== null) {
     if ((mark?.step || isHidden) && isTransactional(command.request))
       log(world, command.client, { type: 'marked', op, step: mark?.step ?? null });
-  } else if (FAULTS.has(command.type) && !isHidden && world.transactions.log.length > 0) {
-    const node = 'node' in command ? command.node : null;
+  } else if (affectsService(fault) && !isHidden && world.transactions.log.length > 0) {
+    const node = fault && soleTargetOf(fault);
     log(world, node ?? '', { type: 'fault', given: givenIn(world, command) });
   }
 }

@@ -5,6 +5,7 @@ import type { ClientOutcome } from '../../tikv/client/request.ts';
 import type { Command } from '../../sim/command.ts';
 import type { OperatorReason } from '../../tikv/pd/operator-types.ts';
 import type { Region } from '../../tikv/raftstore/region.ts';
+import type { NodeStatus } from './cluster.ts';
 
 export interface Timeline {
   /** Per Region. */
@@ -12,6 +13,8 @@ export interface Timeline {
   readonly campaigns: readonly CampaignMark[];
   readonly writes: readonly WriteMark[];
   readonly faults: readonly FaultMark[];
+  /** Per store, from its first start on. */
+  readonly stores: Readonly<Record<NodeId, readonly StoreMark[]>>;
   readonly splits: readonly SplitMark[];
   readonly merges: readonly MergeMark[];
   readonly moves: readonly MoveMark[];
@@ -112,6 +115,13 @@ export interface FaultMark {
   readonly continues?: true;
   /** The command gave its links the latency that was normal for them. */
   readonly restoresLinks?: true;
+}
+
+/** A store's state from this instant on. */
+export interface StoreMark {
+  readonly at: Micros;
+  /** A `cut` store cannot talk to one other store, a `partitioned` one to several, and an `isolated` one to any. */
+  readonly state: 'running' | 'cut' | 'partitioned' | 'isolated' | Exclude<NodeStatus, 'up'>;
 }
 
 /** Why nothing leads back from a command. */

@@ -133,6 +133,7 @@ export function newWorld(): World {
       campaigns: [],
       writes: [],
       faults: [],
+      stores: {},
       splits: [],
       merges: [],
       moves: [],

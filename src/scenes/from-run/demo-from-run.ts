@@ -18,6 +18,7 @@ import type { Recording, TimedCommand } from '../../sim/recording.ts';
 import { partsOf } from '../../sim/actions.ts';
 import { typedLine, wishesBehind } from './action-lines.ts';
 import { demoText, queryOf, type DemoStep } from './demo-text.ts';
+import { isAutomatic } from '../../sim/command.ts';
 
 export interface MadeDemo {
   readonly text: string;
@@ -78,9 +79,7 @@ async function draftOf(run: Moment, opening: 'query' | 'link'): Promise<Draft | 
 /** The part of a run that ends with its last reload, crash or upgrade. Nobody can type those. */
 function startOfLines(recording: Recording): Recording {
   const { commands } = recording;
-  const last = commands.findLastIndex(({ command }) =>
-    ['power-cut', 'crash', 'upgrade'].includes(command.type),
-  );
+  const last = commands.findLastIndex(({ command }) => isAutomatic(command));
   return { ...recording, commands: commands.slice(0, last + 1), end: null };
 }
 

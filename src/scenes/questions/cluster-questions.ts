@@ -15,6 +15,8 @@ import {
   type Choice,
 } from './candidate.ts';
 import type { RegionFacts, StepFacts } from './step-facts.ts';
+import { faultOf } from '../../sim/commands/all.ts';
+import { bringsBack, soleTargetOf } from '../../sim/commands/fault.ts';
 
 export function clusterQuestions(facts: StepFacts): Candidate[] {
   const pairs = facts.before.regions.flatMap((was) =>
@@ -144,13 +146,13 @@ function rivalLeaders(facts: StepFacts, { was, now }: RegionChange): Candidate[]
 
 function roleOnReturn(facts: StepFacts, { now }: RegionChange): Candidate[] {
   return facts.commands.flatMap((command) => {
-    const returns =
-      command.type === 'restart' || command.type === 'resume' || command.type === 'heal';
-    if (!returns || command.node === null || !now.voters.includes(command.node)) return [];
-    const peer = `peer('${command.node}', 'r${now.id}')`;
+    const fault = faultOf(command);
+    const store = fault !== null && bringsBack(fault) ? soleTargetOf(fault) : null;
+    if (store === null || !now.voters.includes(store)) return [];
+    const peer = `peer('${store}', 'r${now.id}')`;
     // Until the store knows the current leader, its role is only left over from before.
     if (now.leader === null || facts.evaluate(`${peer}.leader`) !== now.leader) return [];
-    const node = nodeName(command.node);
+    const node = nodeName(store);
     return {
       question: t('What role will {node} have in Region {region} {when}?', {
         node,

@@ -3,6 +3,7 @@
 import type { NodeId } from '../../tikv/ids.ts';
 import type { Command } from '../command.ts';
 import { clients } from './clients.ts';
+import type { CommandFault } from './fault.ts';
 import { network } from './network.ts';
 import { nodes } from './nodes.ts';
 import { pd } from './pd.ts';
@@ -25,3 +26,6 @@ export const handlerOf = ({ type }: Command): CommandHandler<Command> =>
 
 /** The nodes that a command names and that have to be there. */
 export const nodesOf = (command: Command): readonly NodeId[] => handlerOf(command).nodes(command);
+
+export const faultOf = (command: Command): CommandFault | null =>
+  handlerOf(command).fault?.(command) ?? null;

@@ -32,6 +32,8 @@ export const clients: CommandTable<ClientsCommand> = {
       request.type === 'read' && request.read?.type === 'stale' && request.read.store !== null
         ? [client, storeNode(request.read.store)]
         : [client],
+    lasts: false,
+    fault: null,
     refusal: ({ client, request }, world) =>
       contradictionIn(request) ?? actorProblem(client, world, 'client', 'request'),
     async carryOut(sim, command) {
@@ -44,6 +46,8 @@ export const clients: CommandTable<ClientsCommand> = {
   },
   'continue-commit': {
     nodes: ({ client }) => [client],
+    lasts: false,
+    fault: null,
     refusal: ({ client }, world) => actorProblem(client, world, 'client', 'continue-commit'),
     async carryOut(sim, command) {
       const { type, client: node, toEnd } = command;
@@ -53,6 +57,8 @@ export const clients: CommandTable<ClientsCommand> = {
   },
   outside: {
     nodes: ({ client, to }) => [client, to],
+    lasts: false,
+    fault: null,
     refusal: ({ client, to, message }, world) => {
       const isForPd = message.type === 'pd-request';
       if (parseNodeId(to)?.kind !== (isForPd ? 'pd' : 'store'))
@@ -71,6 +77,8 @@ export const clients: CommandTable<ClientsCommand> = {
   },
   load: {
     nodes: ({ client }) => [client],
+    lasts: false,
+    fault: null,
     refusal: ({ client, load: { rate, duration } }, world) => {
       const problem = actorProblem(client, world, 'client', 'start-load');
       if (problem !== null) return problem;
@@ -87,6 +95,8 @@ export const clients: CommandTable<ClientsCommand> = {
   },
   'load-stop': {
     nodes: ({ client }) => [client],
+    lasts: false,
+    fault: null,
     refusal: ({ client }, world) => actorProblem(client, world, 'client', 'stop-load'),
     async carryOut(sim, command) {
       await tellNode(sim, command, { node: command.client, input: { type: 'load-stop' } });

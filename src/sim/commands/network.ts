@@ -20,7 +20,14 @@ import type { Simulation } from '../simulation.ts';
 import type { Refusal } from './refusal.ts';
 import type { Refusing } from './refusing.ts';
 import { never, told, type CommandTable } from './table.ts';
-import { DISTANCES_MAX, sameTiming, withDistance, type Distance } from '../geography.ts';
+import {
+  type Timing,
+  DISTANCES_MAX,
+  sameTiming,
+  withDistance,
+  type Distance,
+} from '../geography.ts';
+import { bothWays, onLinks, type CommandFault, type LinkPattern } from './fault.ts';
 
 export type NetworkCommand =
   /** Cuts all links between different groups, both ways (or only from the first group to the others). */
@@ -85,13 +92,17 @@ type Of<Type extends NetworkCommand['type']> = Extract<NetworkCommand, { readonl
 export const network: CommandTable<NetworkCommand> = {
   partition: {
     nodes: ({ groups }) => groups.flat(),
+    lasts: true,
+    fault: (command) => onLinks('break', 'cut', ...linksBetween(command)),
     refusal: ({ groups }) => partitionProblem(groups),
-    carryOut: told((sim, { groups, oneWay }, { cause }) => {
-      for (const [from, to] of pairsBetween(groups, oneWay)) cut(sim, { from, to, cause });
+    carryOut: told((sim, command, { cause }) => {
+      for (const link of linksBetween(command)) cut(sim, { ...link, cause });
     }),
   },
   isolate: {
     nodes: ({ node }) => [node],
+    lasts: true,
+    fault: ({ node }) => onLinks('break', 'cut', ...bothWays(node, null)),
     refusal: never,
     carryOut: told((sim, { node }, { cause }) => {
       for (const other of sim.nodes.keys()) {
@@ -103,6 +114,8 @@ export const network: CommandTable<NetworkCommand> = {
   },
   heal: {
     nodes: ({ node }) => (node === null ? [] : [node]),
+    lasts: true,
+    fault: ({ node }) => onLinks('repair', 'cut', ...bothWays(node, null)),
     refusal: never,
     carryOut: told((sim, { node }, { cause }) => {
       for (const from of sim.nodes.keys())
@@ -113,6 +126,8 @@ export const network: CommandTable<NetworkCommand> = {
   },
   latency: {
     nodes: ({ a, b }) => [a, b],
+    lasts: true,
+    fault: ({ a, b, latency, jitter }) => slowing(bothWays(a, b), { latency, jitter }),
     refusal: ({ a, b, latency, jitter }) => linkProblem(a, b) ?? latencyProblem(latency, jitter),
     carryOut: told((sim, { a, b, latency, jitter }, { cause }) =>
       setBothWays(sim, { a, b, cause }, { latency, jitter }),
@@ -120,6 +135,8 @@ export const network: CommandTable<NetworkCommand> = {
   },
   distance: {
     nodes: () => [],
+    lasts: false,
+    fault: null,
     refusal: (distance, { geography }) =>
       withDistance(geography, distance).distances.length > DISTANCES_MAX
         ? { kind: 'too-many-distances', most: DISTANCES_MAX }
@@ -130,6 +147,8 @@ export const network: CommandTable<NetworkCommand> = {
   },
   lag: {
     nodes: ({ node }) => [node],
+    lasts: true,
+    fault: ({ node, latency }) => slowing(bothWays(node, null), { latency, jitter: 0 }),
     refusal: ({ latency }) => latencyProblem(latency, 0),
     carryOut: told((sim, { node: a, latency }, { cause }) => {
       for (const b of sim.nodes.keys())
@@ -138,6 +157,9 @@ export const network: CommandTable<NetworkCommand> = {
   },
   loss: {
     nodes: ({ a, b }) => [a, b],
+    lasts: true,
+    fault: ({ a, b, perMillion }) =>
+      onLinks(perMillion === 0 ? 'repair' : 'break', 'loss', ...bothWays(a, b)),
     refusal: ({ a, b, perMillion }) => linkProblem(a, b) ?? shareProblem(perMillion),
     carryOut: told((sim, { a, b, perMillion }, { cause }) =>
       setBothWays(sim, { a, b, cause }, { lossPerMillion: perMillion }),
@@ -145,16 +167,26 @@ export const network: CommandTable<NetworkCommand> = {
   },
   cut: {
     nodes: ({ from, to }) => [from, to],
+    lasts: true,
+    fault: ({ from, to }) => onLinks('break', 'cut', { from, to }),
     refusal: ({ from, to }) => linkProblem(from, to),
     carryOut: told((sim, { from, to }, { cause }) => cut(sim, { from, to, cause })),
   },
   mend: {
     nodes: ({ from, to }) => [from, to],
+    lasts: true,
+    fault: ({ from, to }) => onLinks('repair', 'cut', { from, to }),
     refusal: ({ from, to }) => linkProblem(from, to),
     carryOut: told((sim, { from, to }, { cause }) => mend(sim, { from, to, cause })),
   },
   link: {
     nodes: ({ from, to }) => [from, to],
+    lasts: true,
+    fault: ({ from, to, latency, jitter, ...link }) => {
+      const fault = onLinks('break', 'link', { from, to });
+      const chances = link.lossPerMillion + link.duplicatePerMillion + link.reorderPerMillion;
+      return chances > 0 ? fault : { ...fault, timing: { latency, jitter } };
+    },
     refusal: (link) =>
       linkProblem(link.from, link.to) ??
       latencyProblem(link.latency, link.jitter) ??
@@ -167,11 +199,15 @@ export const network: CommandTable<NetworkCommand> = {
   },
   drop: {
     nodes: () => [],
+    lasts: false,
+    fault: () => onLinks('break', 'message'),
     refusal: ({ message }, world) => messageProblem(message, world),
     carryOut: told((sim, { message }) => dropMessage(sim, message)),
   },
   'drop-kind': {
     nodes: endsOf,
+    lasts: false,
+    fault: ({ from, to }) => onLinks('break', 'message', { from, to }),
     refusal: never,
     carryOut: told((sim, rule) => {
       const held = sim.network.held.map(({ flight }) => flight);
@@ -181,6 +217,8 @@ export const network: CommandTable<NetworkCommand> = {
   },
   duplicate: {
     nodes: () => [],
+    lasts: false,
+    fault: () => onLinks('break', 'message'),
     refusal: ({ message }, world) =>
       messageProblem(message, world) ??
       (world.message(message)?.raft === true ? null : { kind: 'not-a-raft-message' }),
@@ -188,6 +226,8 @@ export const network: CommandTable<NetworkCommand> = {
   },
   delay: {
     nodes: () => [],
+    lasts: false,
+    fault: () => onLinks('break', 'message'),
     refusal: ({ message, by }, world) =>
       Number.isSafeInteger(by) && by > 0 && by <= 60_000_000
         ? messageProblem(message, world)
@@ -196,21 +236,29 @@ export const network: CommandTable<NetworkCommand> = {
   },
   deliver: {
     nodes: () => [],
+    lasts: false,
+    fault: () => onLinks('steer', 'hold'),
     refusal: ({ message }, world) => messageProblem(message, world),
     carryOut: told((sim, { message }, { cause }) => deliverNow(sim, message, cause)),
   },
   hold: {
     nodes: () => [],
+    lasts: false,
+    fault: () => onLinks('break', 'hold'),
     refusal: ({ message }, world) => messageProblem(message, world),
     carryOut: told((sim, { message }, { cause }) => holdMessage(sim, message, cause)),
   },
   'hold-kind': {
     nodes: endsOf,
+    lasts: false,
+    fault: ({ from, to }) => onLinks('break', 'hold', { from, to }),
     refusal: never,
     carryOut: told((sim, { type: _hold, ...rule }, { cause }) => holdKind(sim, rule, cause)),
   },
   'release-kind': {
     nodes: endsOf,
+    lasts: false,
+    fault: ({ from, to }) => onLinks('repair', 'hold', { from, to }),
     refusal: (rule, { holds }) => {
       const isNamed = rule.kind !== null || rule.from !== null || rule.to !== null;
       return isNamed && holds.some((hold) => sameHold(hold, rule))
@@ -221,6 +269,9 @@ export const network: CommandTable<NetworkCommand> = {
   },
   release: {
     nodes: () => [],
+    lasts: false,
+    fault: ({ message }) =>
+      onLinks('repair', 'hold', ...(message === null ? bothWays(null, null) : [])),
     refusal: ({ message }, world) => {
       if (message === null) return world.anyHeld ? null : { kind: 'nothing-held' };
       return world.message(message)?.held === true ? null : { kind: 'not-held', message };
@@ -228,6 +279,11 @@ export const network: CommandTable<NetworkCommand> = {
     carryOut: told((sim, { message }, { cause }) => release(sim, message, cause)),
   },
 };
+
+const slowing = (links: LinkPattern[], timing: Timing): CommandFault => ({
+  ...onLinks('break', 'latency', ...links),
+  timing,
+});
 
 function endsOf({ from, to }: Hold): NodeId[] {
   return [from, to].filter((node) => node !== null);
@@ -263,14 +319,11 @@ const messageProblem = (id: RecordId, world: Refusing): Refusal | null =>
 
 // ---- doing it ------------------------------------------------------------------------------------------------
 
-function* pairsBetween(
-  groups: readonly (readonly NodeId[])[],
-  oneWay: boolean,
-): Generator<[NodeId, NodeId]> {
+function* linksBetween({ groups, oneWay }: Of<'partition'>): Generator<Omit<Wire, 'cause'>> {
   for (const [i, side] of groups.entries()) {
     for (const [j, other] of groups.entries()) {
       if (i === j || (oneWay && i !== 0)) continue;
-      for (const from of side) for (const to of other) yield [from, to];
+      for (const from of side) for (const to of other) yield { from, to };
     }
   }
 }

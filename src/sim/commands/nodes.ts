@@ -34,6 +34,7 @@ import type { Refusal } from './refusal.ts';
 import { actorProblem, type NodeStatuses } from './refusing.ts';
 import { never, told, type CommandTable } from './table.ts';
 import { withLabels } from '../geography.ts';
+import { onNodes } from './fault.ts';
 
 export type NodesCommand =
   /** Power loss: memory is gone, and what was not synced; the rest of the disk stays. */
@@ -77,6 +78,8 @@ type Of<Type extends NodesCommand['type']> = Extract<NodesCommand, { readonly ty
 export const nodes: CommandTable<NodesCommand> = {
   kill: {
     nodes: ({ node }) => [node],
+    lasts: true,
+    fault: ({ node }) => onNodes('break', 'power', node),
     refusal: ({ node }, { statuses }) => downProblem(node, statuses, 'kill'),
     carryOut: told((sim, { node }, { cause }) =>
       killNode(sim, sim.node(node), { why: 'command', cause }),
@@ -84,6 +87,8 @@ export const nodes: CommandTable<NodesCommand> = {
   },
   'kill-at': {
     nodes: ({ node }) => [node],
+    lasts: false,
+    fault: ({ node, step }) => onNodes(step === null ? 'repair' : 'break', 'trap', node),
     refusal: ({ node }, world) =>
       parseNodeId(node)?.kind === 'client'
         ? actorProblem(node, world, 'client', 'commit')
@@ -96,11 +101,15 @@ export const nodes: CommandTable<NodesCommand> = {
   },
   restart: {
     nodes: ({ node }) => [node],
+    lasts: true,
+    fault: ({ node }) => onNodes('repair', 'power', node),
     refusal: ({ node }, { statuses }) => restartProblem(node, statuses),
     carryOut: told((sim, { node }, { cause }) => restartNode(sim, sim.node(node), cause)),
   },
   pause: {
     nodes: ({ node }) => [node],
+    lasts: false,
+    fault: ({ node }) => onNodes('break', 'pause', node),
     refusal: ({ node }, { statuses }) =>
       statuses.get(node) === 'paused'
         ? { kind: 'already-paused', node }
@@ -109,12 +118,16 @@ export const nodes: CommandTable<NodesCommand> = {
   },
   resume: {
     nodes: ({ node }) => [node],
+    lasts: false,
+    fault: ({ node }) => onNodes('repair', 'pause', node),
     refusal: ({ node }, { statuses }) =>
       statuses.get(node) === 'paused' ? null : { kind: 'not-paused', node },
     carryOut: freeze,
   },
   destroy: {
     nodes: ({ node }) => [node],
+    lasts: true,
+    fault: ({ node }) => onNodes('break', 'power', node),
     refusal: ({ node }, { statuses }) =>
       statuses.get(node) === 'destroyed' ? { kind: 'already-destroyed', node } : null,
     carryOut: told((sim, { node }, { cause }) => destroyNode(sim, sim.node(node), cause)),
@@ -122,12 +135,16 @@ export const nodes: CommandTable<NodesCommand> = {
   join: {
     // It is not there yet.
     nodes: () => [],
+    lasts: true,
+    fault: null,
     refusal: (command, { statuses }) =>
       joinProblem(command, statuses) ?? labelsProblem(command.labels),
     carryOut: told((sim, command, { cause }) => joinNode(sim, command, cause)),
   },
   label: {
     nodes: ({ node }) => [node],
+    lasts: false,
+    fault: null,
     refusal: ({ node, labels }) =>
       parseNodeId(node)?.kind === 'store' ? { kind: 'labeled-by-pd', node } : labelsProblem(labels),
     async carryOut(sim, command) {
@@ -140,6 +157,8 @@ export const nodes: CommandTable<NodesCommand> = {
   },
   disk: {
     nodes: ({ node }) => [node],
+    lasts: true,
+    fault: ({ node, fault }) => onNodes(fault.type === 'none' ? 'repair' : 'break', 'disk', node),
     refusal: (command, { statuses }) => diskProblem(command, statuses),
     async carryOut(sim, command) {
       const { node: id, fault } = command;
@@ -155,6 +174,9 @@ export const nodes: CommandTable<NodesCommand> = {
   },
   skew: {
     nodes: ({ node }) => [node],
+    lasts: true,
+    fault: ({ node, offset, ppm }) =>
+      onNodes(offset === 0 && ppm === 0 ? 'repair' : 'break', 'clock', node),
     refusal: ({ offset, ppm }) => {
       if (!Number.isSafeInteger(offset) || Math.abs(offset) > 3_600_000_000)
         return { kind: 'bad-clock-offset' };
@@ -175,6 +197,8 @@ export const nodes: CommandTable<NodesCommand> = {
   },
   'power-cut': {
     nodes: ({ kept }) => kept.map(([node]) => node),
+    lasts: false,
+    fault: () => onNodes('break', 'power-cut'),
     refusal: never,
     carryOut: told((sim, { kept }, { cause, options }) =>
       cutPower(sim, kept, { cause, swap: options.swap }),
@@ -182,6 +206,8 @@ export const nodes: CommandTable<NodesCommand> = {
   },
   crash: {
     nodes: ({ node }) => [node],
+    lasts: true,
+    fault: ({ node }) => onNodes('break', 'power', node),
     refusal: ({ node }, { statuses }) => downProblem(node, statuses, 'kill'),
     carryOut: told(async (sim, { node: id, kept }, { cause }) => {
       const node = sim.node(id);

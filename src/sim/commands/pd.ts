@@ -14,6 +14,8 @@ export type AskPd =
 export const pd: CommandTable<AskPd> = {
   pd: {
     nodes: () => [],
+    lasts: false,
+    fault: null,
     refusal: ({ request }, world) => {
       const running =
         request.type === 'remove-failed-stores'

@@ -7,6 +7,7 @@ import type { Missed } from '../node-lifecycle.ts';
 import type { Refusal } from './refusal.ts';
 import { actorProblem, type NodeStatuses } from './refusing.ts';
 import type { CommandTable } from './table.ts';
+import { onNodes } from './fault.ts';
 
 export type RaftCommand =
   | { readonly type: 'campaign'; readonly node: NodeId; readonly region: RegionId }
@@ -28,6 +29,8 @@ export type RaftCommand =
 export const raft: CommandTable<RaftCommand> = {
   campaign: {
     nodes: ({ node }) => [node],
+    lasts: false,
+    fault: ({ node }) => onNodes('steer', 'election', node),
     refusal: ({ node }, world) => actorProblem(node, world, 'store', 'campaign'),
     async carryOut(sim, command) {
       const { node, region: regionId } = command;
@@ -37,6 +40,8 @@ export const raft: CommandTable<RaftCommand> = {
   },
   admin: {
     nodes: ({ node }) => [node],
+    lasts: false,
+    fault: null,
     refusal: ({ node, request }, world) =>
       actorProblem(node, world, 'store', 'admin') ?? strangerProblem(request, world.statuses),
     async carryOut(sim, command) {
@@ -47,6 +52,8 @@ export const raft: CommandTable<RaftCommand> = {
   },
   'set-timer': {
     nodes: ({ timers }) => timers.map(([node]) => node),
+    lasts: false,
+    fault: ({ timers }) => onNodes('steer', 'election', ...timers.map(([node]) => node)),
     refusal: ({ timers }, world) => {
       if (timers.length === 0) return { kind: 'no-timer' };
       for (const [node, timeout] of timers) {

@@ -15,6 +15,7 @@ import type { Missed } from '../node-lifecycle.ts';
 import type { Simulation } from '../simulation.ts';
 import { pdProblem } from './refusing.ts';
 import { never, type CommandTable } from './table.ts';
+import { onNodes } from './fault.ts';
 
 export type SettingsCommand =
   /** Switches a rule off on every node or, if `on` is false, restores it. */
@@ -49,6 +50,8 @@ const OF_PD = /^(replication|schedule)\./;
 export const settings: CommandTable<SettingsCommand> = {
   mutate: {
     nodes: () => [],
+    lasts: true,
+    fault: ({ on }) => onNodes(on ? 'break' : 'repair', 'rule'),
     refusal: ({ rule, on }, { broken }) => {
       if (ruleIdOf(rule) !== rule) return { kind: 'no-such-rule', rule };
       return broken.includes(rule) === on
@@ -63,6 +66,8 @@ export const settings: CommandTable<SettingsCommand> = {
   },
   'write-rule': {
     nodes: () => [],
+    lasts: true,
+    fault: ({ text }) => onNodes(text === null ? 'repair' : 'break', 'rule'),
     refusal: ({ rule, text }, { written }) => {
       if (!WRITABLE_RULES.has(rule)) return { kind: 'not-writable', rule };
       if (text === null) return rule in written ? null : { kind: 'not-written', rule };
@@ -76,6 +81,8 @@ export const settings: CommandTable<SettingsCommand> = {
   },
   reseed: {
     nodes: () => [],
+    lasts: false,
+    fault: null,
     refusal: never,
     async carryOut(sim, command) {
       const { seed } = command;
@@ -87,6 +94,8 @@ export const settings: CommandTable<SettingsCommand> = {
   },
   upgrade: {
     nodes: () => [],
+    lasts: false,
+    fault: null,
     refusal: (command, { edition }) =>
       command.edition > edition ? null : { kind: 'already-upgraded', edition },
     carryOut(sim, command) {
@@ -96,6 +105,8 @@ export const settings: CommandTable<SettingsCommand> = {
   },
   'config-set': {
     nodes: () => [],
+    lasts: false,
+    fault: null,
     refusal: ({ name, value }, world) => {
       const problem = OF_PD.test(name) ? pdProblem(world, 'change-settings') : null;
       const changed = changeSetting(world.settings, name, value);

@@ -6,6 +6,7 @@ import type { Marked } from '../mark.ts';
 import type { Missable } from '../node-lifecycle.ts';
 import type { RecordId } from '../record-id.ts';
 import type { Simulation, AnyCommand } from '../simulation.ts';
+import type { CommandFault } from './fault.ts';
 import type { Refusal } from './refusal.ts';
 import type { Refusing } from './refusing.ts';
 
@@ -17,6 +18,13 @@ export interface GiveOptions extends Marked {
 export interface CommandHandler<C> {
   /** The nodes that it names. */
   readonly nodes: (command: C) => readonly NodeId[];
+  /**
+   * Whether `standingFaults` must replay it for a cluster that continues from its disks. That is false if a power cut
+   * ends its effect, as with a pause, or if the disks or the cluster's configuration keep the effect.
+   */
+  readonly lasts: boolean;
+  /** What it breaks, repairs or steers. Null for work and administration. */
+  readonly fault: ((command: C) => CommandFault) | null;
   /** Why it cannot be done now; null if it can. The nodes that it names are all there. */
   readonly refusal: (command: C, world: Refusing) => Refusal | null;
   /** Does it, and tells the journal. Gives the number of the operation that it begins; null: it begins none. */

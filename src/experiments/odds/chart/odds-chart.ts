@@ -4,7 +4,7 @@ import { area, groups, line, pairs } from 'd3';
 import { must } from '../../../base/assert.ts';
 import { clippedTo, textWidth, wrapped } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
-import { commandMark } from '../../../projections/topics/commands/all.ts';
+import { earlierMark } from '../../../projections/topics/commands/all.ts';
 import { lineMark, type Drawing, type Mark, type Size, type Spot } from '../../chart/marks.ts';
 import { svgText } from '../../chart/svg-text.ts';
 import { shareOf } from '../../statistics.ts';
@@ -164,7 +164,7 @@ function commandMarks({ survey }: Odds, layout: Layout, labels: Labels): Mark[] 
     .toReversed()
     .flatMap(([, [timed, ...others]]) => {
       const { at, command } = must(timed, 'a command');
-      const { text, kind } = commandMark(command, survey);
+      const { text, kind } = earlierMark(survey, at, command);
       const more = others.length === 0 ? [] : [t('and {count} more', { count: others.length })];
       const fill = kind === 'fault' ? 'fault-text' : 'muted';
       const x = layout.x(at);

@@ -1,8 +1,9 @@
 // Lists the named outcomes that a run had or could have had: its operations, its elections and its broken invariants.
 
-import { commandMark } from '../../../projections/topics/commands/all.ts';
+import type { World } from '../../../projections/state/world.ts';
+import { earlierMark } from '../../../projections/topics/commands/all.ts';
 import { InvariantMonitor } from '../../../sim/judges/invariant-monitor.ts';
-import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
+import type { JournalRecord } from '../../../sim/record.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
 import type { Candidate, Operation, Vote } from './outcome.ts';
 import { VoteWatch } from './watches.ts';
@@ -22,8 +23,8 @@ function operationsIn(records: readonly JournalRecord[]): Candidate[] {
   return operations.map((outcome) => ({ outcome, at: failures.get(outcome.op) ?? null }));
 }
 
-const isFault = (event: LoomEvent): boolean =>
-  event.type === 'command/given' && commandMark(event.command).kind === 'fault';
+const isFault = (world: World, { at, event }: JournalRecord): boolean =>
+  event.type === 'command/given' && earlierMark(world, at, event.command).kind === 'fault';
 
 interface Election {
   readonly outcome: Vote;
@@ -33,13 +34,13 @@ interface Election {
 }
 
 /** In another run a vote comes at another time, so it is known as the first one after a fault or after the vote before. */
-export function votesIn(records: readonly JournalRecord[]): Candidate[] {
+export function votesIn(records: readonly JournalRecord[], world: World): Candidate[] {
   const elections: Election[] = [];
   const newest = new Map<RegionId, Election>();
   let faultAt = 0;
   for (const record of records) {
     const { at, event } = record;
-    if (isFault(event)) faultAt = at;
+    if (isFault(world, record)) faultAt = at;
     if (event.type !== 'raft/became-candidate' && event.type !== 'raft/became-leader') continue;
     const { region, term } = event;
     const last = newest.get(region);
@@ -61,12 +62,13 @@ export function votesIn(records: readonly JournalRecord[]): Candidate[] {
   }));
 }
 
-function winsIn(records: readonly JournalRecord[]): Candidate[] {
+function winsIn(records: readonly JournalRecord[], world: World): Candidate[] {
   const wins: Candidate[] = [];
   const wonAt = new Map<RegionId, Micros>();
   let faultAt = 0;
-  for (const { at, id, event } of records) {
-    if (isFault(event)) faultAt = at;
+  for (const record of records) {
+    const { at, id, event } = record;
+    if (isFault(world, record)) faultAt = at;
     if (event.type !== 'raft/became-leader') continue;
     const { region, term } = event;
     const last = wonAt.get(region);
@@ -83,9 +85,9 @@ const violationsIn = (records: readonly JournalRecord[]): Candidate[] =>
     .map(({ name, at }) => ({ outcome: { kind: 'broken-rule', name }, at }));
 
 /** The gravest kind comes last. */
-export const candidatesIn = (records: readonly JournalRecord[]): Candidate[] => [
-  ...winsIn(records),
+export const candidatesIn = (records: readonly JournalRecord[], world: World): Candidate[] => [
+  ...winsIn(records, world),
   ...operationsIn(records),
-  ...votesIn(records),
+  ...votesIn(records, world),
   ...violationsIn(records),
 ];

@@ -10,6 +10,7 @@ import type { JournalRecord } from '../../../sim/record.ts';
 import type { Recording } from '../../../sim/recording.ts';
 import { microsOf, type Settings } from '../../../tikv/config.ts';
 import type { Micros } from '../../../tikv/ids.ts';
+import type { LaterWorld } from '../../../projections/topics/commands/given.ts';
 import { candidatesIn } from './candidates.ts';
 import { readOutcome, type Candidate, type Outcome } from './outcome.ts';
 import { roleChangesIn, type RoleChange } from './roles.ts';
@@ -32,7 +33,7 @@ export interface Question {
   readonly horizon: Place;
 }
 
-export interface Survey {
+export interface Survey extends LaterWorld {
   readonly question: Question;
   readonly happened: boolean;
   /** When the run showed a named outcome. */
@@ -77,7 +78,7 @@ function offersAmong(candidates: readonly Candidate[]): Candidate[] {
 export async function surveyRun({ recording, outcome }: SurveyJob): Promise<Surveyed> {
   const trace = (recording.end?.at ?? 0) > TIME_MAX ? null : await traceOf(recording, RECORDS_MAX);
   if (trace === null) return { ...tooLong(), offers: [] };
-  const candidates = candidatesIn(trace.records);
+  const candidates = candidatesIn(trace.records, trace.world);
   const offers = offersAmong(candidates);
   const read = outcome === null ? gravestOf(offers) : readOutcome(outcome.trim(), candidates);
   return { ...(read.ok ? surveyOf(trace, read) : read), offers };
@@ -113,6 +114,7 @@ function graceOf(settings: Settings): Micros {
 function surveyOf(trace: Trace, { outcome, at: shownAt }: Candidate): Read<{ survey: Survey }> {
   const { recording, hash, records } = trace;
   const { settings } = trace.world;
+  const timeline = { faults: trace.world.timeline.faults };
   const last = must(recording.end, 'the end of a run');
   const watch = newWatch(outcome, recording);
   const known = watchUntilKnown(watch, records);
@@ -129,6 +131,6 @@ function surveyOf(trace: Trace, { outcome, at: shownAt }: Candidate): Read<{ sur
   const roles = roleChangesIn(records);
   return {
     ok: true,
-    survey: { question, happened: result.holds, shownAt, end, moments, roles, settings },
+    survey: { question, happened: result.holds, shownAt, end, moments, roles, settings, timeline },
   };
 }

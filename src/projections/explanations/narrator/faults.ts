@@ -1,7 +1,6 @@
 // The story of a fault or a repair while nothing else is under way, and the cluster at rest.
 
 import { paragraph, t } from '../../../language/translate.ts';
-import type { Command } from '../../../sim/command.ts';
 import { isPdNode, PD_NODE, type Micros, type NodeId, type RegionId } from '../../../tikv/ids.ts';
 import { pdNode } from '../../topics/cluster/pd-group.ts';
 import {
@@ -48,18 +47,19 @@ import {
 } from './troubles.ts';
 import { newestItem } from '../../state/activity.ts';
 import { catchUpReason } from '../events/activity-words.ts';
+import { faultOf } from '../../../sim/commands/all.ts';
+import {
+  affectsService,
+  bringsBack,
+  soleTargetOf,
+  type CommandFault,
+} from '../../../sim/commands/fault.ts';
 
-type Types = readonly Command['type'][];
-const STOPS: Types = ['kill', 'crash', 'destroy', 'pause', 'disk', 'power-cut'];
-const CUTS: Types = ['isolate', 'partition', 'cut'];
-const REPAIRS: Types = ['restart', 'resume', 'heal', 'mend'];
-const LINKS: Types = ['latency', 'lag', 'loss', 'link', 'hold-kind', 'release-kind', 'drop-kind'];
-const NUDGES: Types = ['drop', 'duplicate', 'delay', 'deliver', 'hold', 'release', 'kill-at'];
-const VOTES: Types = ['campaign', 'set-timer'];
-const OUTAGES: Types = [...STOPS, ...CUTS, ...REPAIRS];
-
-export const isFault = ({ command }: Deed): boolean =>
-  [OUTAGES, LINKS, NUDGES, VOTES].some((types) => types.includes(command.type));
+/** Whether the narrator follows the command as a fault or a repair. A wrong clock or rule has no effect to wait for. */
+export function isFault({ command }: Deed): boolean {
+  const kind = faultOf(command)?.kind;
+  return kind !== undefined && kind !== 'clock' && kind !== 'rule';
+}
 
 export function starting(world: World): Told {
   const claims: Claim[] = [{ type: 'regions', count: 0 }];
@@ -105,22 +105,32 @@ export function calm(world: World): Told {
 }
 
 export function faultStory(world: World, deed: Deed): Story | null {
-  const { type } = deed.command;
-  let told = OUTAGES.includes(type) ? afterFault(world, deed) : null;
-  if (VOTES.includes(type)) told = elections(world, deed) ?? takenOver(world, deed.at);
+  const fault = faultOf(deed.command);
+  if (fault === null) return null;
+  let told = affectsService(fault) ? afterFault(world, deed, fault) : null;
+  if (fault.kind === 'election') told = elections(world, deed) ?? takenOver(world, deed.at);
   return told && { told, until: deed.at };
 }
 
-function afterFault(world: World, deed: Deed): Told | null {
-  const { command } = deed;
-  const node = 'node' in command ? command.node : null;
+/** The one node that a fault is aimed at. Links that were cut or restored at the same instant count as one fault. */
+function targetOf({ deeds }: World, { at }: Deed, fault: CommandFault): NodeId | null {
+  if (fault.kind !== 'cut') return soleTargetOf(fault);
+  const links = deeds.list.flatMap((deed) => {
+    const other = deed.at === at ? faultOf(deed.command) : null;
+    return other?.kind === 'cut' && other.does === fault.does ? other.links : [];
+  });
+  return soleTargetOf({ nodes: [], links });
+}
+
+function afterFault(world: World, deed: Deed, fault: CommandFault): Told | null {
+  const node = targetOf(world, deed, fault);
   if (node !== null && world.nodes[node]?.kind !== 'store')
     return isPdNode(node) ? pdOut(world) : null;
   const missing = missingStores(world);
   const election = elections(world, deed);
   if (election !== null) return election;
-  if (REPAIRS.includes(command.type)) return catchingUp(world, deed.at) ?? repaired(world, node);
-  if (missing.length === 0) return command.type === 'power-cut' ? calm(world) : pdOut(world);
+  if (bringsBack(fault)) return catchingUp(world, deed.at) ?? repaired(world, node);
+  if (missing.length === 0) return fault.kind === 'power-cut' ? calm(world) : pdOut(world);
   if (node !== null && !missing.includes(node)) return null;
   return takenOver(world, deed.at) ?? storesOut(world);
 }

@@ -24,6 +24,8 @@ import {
   regionClaims,
   troublesOf,
 } from './troubles.ts';
+import { faultOf } from '../../../sim/commands/all.ts';
+import { hitsNode } from '../../../sim/commands/fault.ts';
 
 export function leaderAwaited(world: World, region: RegionId, what: string): Told {
   const old = missingStores(world).filter(
@@ -73,9 +75,11 @@ export const pdCutOff = (world: World, client: NodeId): Told | null =>
 
 /** Names the stores that the visitor has taken out since then, and says so if they do not matter. */
 export function despite(world: World, since: Micros, told: Told): Told {
-  const faults = world.deeds.list.filter((deed) => deed.at >= since && isFault(deed));
+  const faults = world.deeds.list
+    .filter((deed) => deed.at >= since && isFault(deed))
+    .flatMap(({ command }) => faultOf(command) ?? []);
   const out = missingStores(world).filter((store) =>
-    faults.some(({ command }) => !('node' in command) || command.node === store),
+    faults.some((fault) => hitsNode(fault, store)),
   );
   if (out.length === 0) return told;
   // A majority is not enough for a Region that has lost its leader.

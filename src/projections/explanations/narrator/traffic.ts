@@ -22,6 +22,7 @@ import { isSplit } from './regions.ts';
 import { telling, type Kind, type Told } from './told.ts';
 import { missingStores, outClaims, regionClaims, troublesOf } from './troubles.ts';
 import { hasCuts } from '../../topics/cluster/reach.ts';
+import { faultOf } from '../../../sim/commands/all.ts';
 
 const ALARMS: readonly Kind[] = ['starting', 'broken', 'stopped', 'forced', 'data-lost'];
 
@@ -137,8 +138,8 @@ function afterFault(world: World, deed: Deed): Told | null {
       t('{store} is back.', { store: nodeName(command.node) }),
       t('It first has to copy any writes that it missed.'),
     );
-  if (command.type === 'heal' && !hasCuts(world))
-    return telling('back', 'rest', [{ type: 'given', command: 'heal', at: deed.at }])(
+  if (faultOf(command)?.kind === 'cut' && !hasCuts(world))
+    return telling('back', 'rest', [{ type: 'given', command: command.type, at: deed.at }])(
       t('The network is whole again.'),
     );
   const told = faultStory(world, deed)?.told;

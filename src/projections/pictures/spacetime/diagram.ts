@@ -6,8 +6,7 @@ import type { JournalRecord, LoomEvent } from '../../../sim/record.ts';
 import { sameId } from '../../../sim/record-id.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
-import { givenIn } from '../../topics/commands/given.ts';
-import { commandMark } from '../../topics/commands/all.ts';
+import { earlierMark } from '../../topics/commands/all.ts';
 import { traitsOf } from '../../topics/network/message-kind.ts';
 import { nodeName } from '../../state/format.ts';
 import type { Flight, MessageKind } from '../../state/messages.ts';
@@ -101,8 +100,8 @@ export class Diagram {
     this.#showsHeartbeats = showsHeartbeats;
   }
 
-  /** Takes the records that it has not seen yet. Only `world` can tell a repair of a link from a fault. */
-  take(records: readonly JournalRecord[], world?: World): this {
+  /** Takes the records that it has not seen yet. `world` must have folded them. */
+  take(records: readonly JournalRecord[], world: World): this {
     for (let i = Math.max(0, this.next - (records[0]?.n ?? 0)); i < records.length; i++) {
       this.#take(records[i]!, world);
       this.next = records[i]!.n + 1;
@@ -141,17 +140,14 @@ export class Diagram {
     );
   }
 
-  #take(record: JournalRecord, world?: World): void {
+  #take(record: JournalRecord, world: World): void {
     const { event, n, at } = record;
     const isOurs = this.#filter(record);
     if (event.type === 'network/sent') return isOurs ? this.#send(record, event) : undefined;
     if ('sent' in event) return this.#follow(record, event);
     if (event.type === 'command/given') {
       if (event.command.type === 'request') return;
-      const { text: label, kind } = commandMark(
-        event.command,
-        world && givenIn(world, event.command),
-      );
+      const { text: label, kind } = earlierMark(world, at, event.command);
       const shape = kind === 'fault' ? 'fault' : 'repair';
       this.#command = record;
       this.items.push({ type: 'mark', n, at, label, region: null, lane: null, shape, command: n });

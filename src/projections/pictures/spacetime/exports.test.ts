@@ -7,6 +7,7 @@ import { AWKWARD_KEYS, EXPORT_FIXTURE } from '../../../testing/fixtures/export-f
 import { Diagram } from './diagram.ts';
 import { mermaidOf } from './mermaid.ts';
 import { TraceWriter } from './perfetto.ts';
+import { worldOf } from '../../../testing/fixtures/world-of.ts';
 
 let records: JournalRecord[];
 beforeAll(async () => {
@@ -17,7 +18,10 @@ const LINE =
   /^ {2}(?:participant \w+ as \w+|(?:Note over [\w,]+|\w+--?(?:>>|x|\))\w+): (?:[^#;:<>%$]|#\d+;)+)$/;
 
 test('Mermaid: heartbeats are folded, losses are marked, and keys stay text', () => {
-  const text = mermaidOf(new Diagram(() => true).take(records), { from: 3e6, to: 7.54e6 });
+  const text = mermaidOf(new Diagram(() => true).take(records, worldOf({ records })), {
+    from: 3e6,
+    to: 7.54e6,
+  });
   const [head, ...lines] = text.trimEnd().split('\n');
   expect([head, lines.filter((line) => !LINE.test(line))]).toEqual(['sequenceDiagram', []]);
   const read = text.replace(/#(\d+);/g, (_, code) => String.fromCodePoint(Number(code)));
@@ -30,7 +34,7 @@ test('Mermaid: heartbeats are folded, losses are marked, and keys stay text', ()
 });
 
 test('Mermaid: a long range is cut to its end and says so, and an empty one is still a diagram', () => {
-  const diagram = new Diagram(() => true, true).take(records);
+  const diagram = new Diagram(() => true, true).take(records, worldOf({ records }));
   const text = mermaidOf(diagram, { from: 0, to: 7.54e6 });
   expect(text).toMatch(/to 7\.540 s, without \d+ earlier/);
   expect(text.match(/^ {2}\w+-/gm)?.length).toBeLessThanOrEqual(240);
@@ -54,7 +58,7 @@ test.for([0, 400])(
   (first) => {
     let text = '';
     const writer = new TraceWriter((more) => (text += more));
-    writer.take(records.slice(first));
+    writer.take(records.slice(first), worldOf({ records }));
     writer.end(8e6);
     const events = (JSON.parse(text) as { traceEvents: TraceEvent[] }).traceEvents;
     const of = (phase: string) => events.filter(({ ph }) => ph === phase);
@@ -83,7 +87,7 @@ test.for([0, 400])(
 );
 
 test('Mermaid: exactly 240 items are kept, answers are dashed, and messages in flight are open', () => {
-  const diagram = new Diagram(() => true, true).take(records);
+  const diagram = new Diagram(() => true, true).take(records, worldOf({ records }));
   const text = mermaidOf(diagram, { from: 0, to: 7.54e6 });
   const items = text.split('\n').filter((line) => /: /.test(line) && !/ later| earlier/.test(line));
   expect(items).toHaveLength(240);
@@ -99,7 +103,10 @@ test('Mermaid: a label is cut after 60 characters', async () => {
   const whole = 'a'.repeat(56);
   const cut = 'b'.repeat(57);
   const journal = await recorded(7, {}, [4, `put ${whole} 1`, `put ${cut} 1`, 5]);
-  const text = mermaidOf(new Diagram(() => true).take(journal), { from: 4e6, to: 5e6 });
+  const text = mermaidOf(new Diagram(() => true).take(journal, worldOf({ records: journal })), {
+    from: 4e6,
+    to: 5e6,
+  });
   expect(text).toContain(`: put ${whole}\n`);
   expect(text).toContain(`: put ${cut.slice(0, 55)}…\n`);
 });

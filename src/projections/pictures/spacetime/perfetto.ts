@@ -6,7 +6,8 @@ import { inEnglish } from '../../../language/translate.ts';
 import type { JournalRecord } from '../../../sim/record.ts';
 import { WORLD } from '../../../sim/record-id.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import { commandMark } from '../../topics/commands/all.ts';
+import type { World } from '../../state/world.ts';
+import { earlierMark } from '../../topics/commands/all.ts';
 import { rpcName } from '../../topics/network/rpc-name.ts';
 import { nodeName } from '../../state/format.ts';
 import { requestWords } from '../../topics/clients/request-words.ts';
@@ -42,9 +43,10 @@ export class TraceWriter {
     write('{"displayTimeUnit":"ms","traceEvents":[\n');
   }
 
-  take(records: readonly JournalRecord[]): void {
+  /** `world` must have folded the records. */
+  take(records: readonly JournalRecord[], world: World): void {
     for (const record of records) {
-      inEnglish(() => this.#take(record));
+      inEnglish(() => this.#take(record, world));
       if (this.#pending.length > 1000) this.#flush();
     }
   }
@@ -80,7 +82,7 @@ export class TraceWriter {
     return track;
   }
 
-  #take(record: JournalRecord): void {
+  #take(record: JournalRecord, world: World): void {
     const { event, n, at, id } = record;
     const sent = 'sent' in event ? this.#inFlight.get(idText(event.sent)) : undefined;
     // The send may be older than the first record that is kept.
@@ -91,7 +93,7 @@ export class TraceWriter {
     const place = { pid: track.pid, tid: track.pid, ts };
     track.free = ts + 1;
     const args = { n, at, id: idText(id), event };
-    this.#emit({ ph: 'X', name: nameOf(record, sent?.name), ...place, dur: 1, args });
+    this.#emit({ ph: 'X', name: nameOf(record, world, sent?.name), ...place, dur: 1, args });
     this.#span(track, record, ts);
     if (event.type === 'network/sent')
       this.#inFlight.set(idText(id), { place, name: rpcName(event.message), copies: 1 });
@@ -168,9 +170,9 @@ export class TraceWriter {
 }
 
 /** `message` is the name of the message that the record is about. */
-function nameOf({ event }: JournalRecord, message = ''): string {
+function nameOf({ at, event }: JournalRecord, world: World, message = ''): string {
   if (event.type === 'network/sent') return `send ${rpcName(event.message)}`;
   if (event.type === 'network/delivered') return `receive ${message}`;
   if (event.type === 'network/lost') return `lose ${message}`;
-  return event.type === 'command/given' ? commandMark(event.command).text : event.type;
+  return event.type === 'command/given' ? earlierMark(world, at, event.command).text : event.type;
 }

@@ -9,9 +9,10 @@ import { excerptOf, laneIn, rangeUpTo } from './excerpt.ts';
 import { filterFor, type Focus } from './focus.ts';
 import { isInPast, laneOf, pastOf } from './happens-before.ts';
 import { axisOf, instantAt, ticksOf, xAt } from './time-axis.ts';
+import { worldOf } from '../../../testing/fixtures/world-of.ts';
 
 const diagramOf = (records: readonly JournalRecord[], focus: Focus = { type: 'all' }): Diagram =>
-  new Diagram(filterFor(focus, records)).take(records);
+  new Diagram(filterFor(focus, records)).take(records, worldOf({ records }));
 
 /** S3 leads, stores a write, and is killed before anyone acknowledges it. */
 let failover: JournalRecord[];
@@ -92,7 +93,9 @@ test('the append is in the past of the next leader; the kill and the lost answer
 
 test('records taken in batches give the same diagram, and an excerpt is bounded', () => {
   const diagram = new Diagram(() => true);
-  for (let end = 0; end < failover.length + 50; end += 50) diagram.take(failover.slice(0, end));
+  const world = worldOf({ records: failover });
+  for (let end = 0; end < failover.length + 50; end += 50)
+    diagram.take(failover.slice(0, end), world);
   expect(diagram.items).toEqual(diagramOf(failover).items);
   const { items, omitted } = excerptOf(diagram, { from: 0, to: 9e6 }, 10);
   expect([items, omitted]).toEqual([diagram.items.slice(-10), diagram.items.length - 10]);

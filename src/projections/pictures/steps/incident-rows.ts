@@ -13,7 +13,8 @@ import { giverOf } from '../../topics/commands/given.ts';
 import { OWN_VOICE, type Voice } from '../../topics/wording/voice.ts';
 import { newRow, type Row } from './row.ts';
 import type { Micros } from '../../../tikv/ids.ts';
-import type { Command } from '../../../sim/command.ts';
+import { isAutomatic, type Command } from '../../../sim/command.ts';
+import { faultOf } from '../../../sim/commands/all.ts';
 
 /** Says who gave a command, which only the page knows. */
 export type VoiceAt = (at: Micros, command: Command) => Voice;
@@ -46,11 +47,11 @@ export function incidentRows(
         { ...event.given, standing: null },
         giverOf(event.given, voiceAt(at, command)),
       );
-      const isRepair = ['restart', 'resume', 'heal', 'mend'].includes(command.type);
+      const isRepair = faultOf(command)?.does === 'repair';
       const isNewest =
         incidents.findLast((each) => each.event.type === 'fault')?.n === n &&
         voiceAt(at, command).actor === 'you' &&
-        command.type !== 'power-cut';
+        !isAutomatic(command);
       return row({
         label,
         tone: isRepair ? 'plain' : 'fault',

@@ -2,52 +2,80 @@
 
 import { rich, t } from '../../../language/translate.ts';
 import type { ClientsCommand } from '../../../sim/commands/clients.ts';
-import { mending } from '../wording/event-line.ts';
+import type { ClientRequest } from '../../../tikv/client/request.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
 import { nodeName } from '../../state/format.ts';
-import { loadName, loadWords } from '../clients/request-words.ts';
-import { asks, type WordsTable } from './table.ts';
+import { requestWords, loadName, loadWords } from '../clients/request-words.ts';
+import { type CommandIcon, type WhatIfWords, LINE_ONLY, type WordsTable } from './table.ts';
 
 export const clients: WordsTable<ClientsCommand['type']> = {
   // The client's own events tell these two.
-  request: { line: null, mark: ({ request }) => asks(request.type) },
-  outside: { line: null, mark: ({ rpc }) => asks(rpc) },
+  request: {
+    line: null,
+    mark: ({ request }) => request.type,
+    icon: ({ request }) => requestIcon(request),
+    clause: null,
+    button: null,
+    whatIf: ({ client, request }, { isYou }) => askingWords(client, requestWords(request), isYou),
+  },
+  outside: { line: null, mark: ({ rpc }) => rpc, icon: null, ...LINE_ONLY },
   'continue-commit': {
     line: ({ client, toEnd }, { actor }) =>
-      mending(
-        'start',
-        [client],
-        toEnd
-          ? rich('<strong>{actor} let {client} finish its commit</strong>', { actor, client })
-          : rich('<strong>{actor} let {client} take the next step of its commit</strong>', {
-              actor,
-              client,
-            }),
-      ),
-    mark: () => asks(t('continue a commit')),
+      toEnd
+        ? rich('<strong>{actor} let {client} finish its commit</strong>', { actor, client })
+        : rich('<strong>{actor} let {client} take the next step of its commit</strong>', {
+            actor,
+            client,
+          }),
+    mark: () => t('continue a commit'),
+    icon: null,
+    clause: null,
+    button: ({ client, toEnd }) =>
+      toEnd
+        ? t('{client} finishes its commit', { client })
+        : t('{client} continues its commit', { client }),
+    whatIf: null,
   },
   load: {
     line: ({ client, load }, { actor }) =>
-      mending(
-        'start',
-        [client],
-        rich('<strong>{actor} started a load on {client}</strong>: {load}', {
-          actor,
-          client: nodeName(client),
-          load: loadWords(load),
-        }),
-      ),
-    mark: ({ load }) => asks(t('load {kind}', { kind: loadName(load) })),
+      rich('<strong>{actor} started a load on {client}</strong>: {load}', {
+        actor,
+        client: nodeName(client),
+        load: loadWords(load),
+      }),
+    mark: ({ load }) => t('load {kind}', { kind: loadName(load) }),
+    icon: 'send',
+    clause: 'bold',
+    button: ({ client }, world) =>
+      world.clients[client]?.load ? t('Change the load') : t('Start the load'),
+    whatIf: null,
   },
   'load-stop': {
     line: ({ client }, { actor }) =>
-      mending(
-        'heal',
-        [client],
-        rich('<strong>{actor} stopped the load on {client}</strong>', {
-          actor,
-          client: nodeName(client),
-        }),
-      ),
-    mark: () => asks(t('load stop')),
+      rich('<strong>{actor} stopped the load on {client}</strong>', {
+        actor,
+        client: nodeName(client),
+      }),
+    mark: () => t('load stop'),
+    icon: 'send',
+    clause: null,
+    button: () => t('Stop the load'),
+    whatIf: null,
   },
 };
+
+export const askingWords = (client: NodeId, operation: string, isYou: boolean): WhatIfWords => ({
+  noun: t('the request'),
+  does: t('{isYou, select, true {ask} other {asks}} {client} to {operation}', {
+    isYou,
+    client,
+    operation,
+  }),
+  done: t('asked {client} to {operation}', { client, operation }),
+});
+
+function requestIcon({ type }: ClientRequest): CommandIcon | null {
+  if (type === 'gc') return 'trash';
+  if (/put|delete|insert|cas|commit|move/.test(type)) return 'send';
+  return /get|read|scan/.test(type) ? 'eye' : null;
+}

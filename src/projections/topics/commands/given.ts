@@ -9,10 +9,12 @@ import { isLinkRepair } from '../network/link.ts';
 import type { GivenCommand, Standing } from '../../state/acts.ts';
 import { flightSentBy } from '../../state/flights.ts';
 import { LONE_PD, type WithPds } from '../../state/format.ts';
-import type { FaultMark } from '../../state/timeline.ts';
+import type { FaultMark, Timeline } from '../../state/timeline.ts';
 import type { World } from '../../state/world.ts';
 import { isUnseen, type Marked } from '../../../sim/mark.ts';
 import { actorSubject, type Voice } from '../wording/voice.ts';
+import { faultOf } from '../../../sim/commands/all.ts';
+import { soleTargetOf } from '../../../sim/commands/fault.ts';
 
 /** For a reader that no longer has the world of that moment. */
 export const givenAlone = (command: Command, { settings }: WithPds = LONE_PD): GivenCommand => ({
@@ -23,9 +25,12 @@ export const givenAlone = (command: Command, { settings }: WithPds = LONE_PD): G
   flight: null,
 });
 
+/** The parts of a world that `givenEarlier` reads. */
+export type LaterWorld = WithPds & { readonly timeline: Pick<Timeline, 'faults'> };
+
 /** For a reader that has a later world, whose timeline remembers whether the command repaired links. */
 export function givenEarlier(
-  world: World,
+  world: LaterWorld,
   { at, command }: Pick<FaultMark, 'at' | 'command'>,
 ): GivenCommand {
   const restoresLinks = world.timeline.faults.some(
@@ -45,11 +50,13 @@ export const giverOf = (given: GivenCommand, { actor }: Voice): string =>
 
 /** `world` is as it was before the command. */
 export function givenIn(world: World, command: Command): GivenCommand {
-  const stops = command.type === 'kill' || command.type === 'pause' || command.type === 'destroy';
+  const fault = faultOf(command);
+  const stops = fault?.does === 'break' && (fault.kind === 'power' || fault.kind === 'pause');
+  const node = stops ? soleTargetOf(fault) : null;
   return {
     ...givenAlone(command, world),
     pd: pdNode(world),
-    standing: stops ? standingOf(world, command.node) : null,
+    standing: node === null ? null : standingOf(world, node),
     flight: flightNamedBy(world, command),
     ...(isLinkRepair(world, command) && { restoresLinks: true }),
   };

@@ -2,9 +2,14 @@
 
 import type { Command } from '../../../sim/command.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
+import type { LinkState } from '../../state/cluster.ts';
 import type { Irreversible } from '../../state/timeline.ts';
 import { linkKey, type World } from '../../state/world.ts';
 import { zoneTiming } from '../../../sim/geography.ts';
+import { must } from '../../../base/assert.ts';
+import { faultOf } from '../../../sim/commands/all.ts';
+import { linksAmong } from '../../../sim/commands/fault.ts';
+import { hasCuts } from '../cluster/reach.ts';
 
 /** The commands that lead back, in order; or why there are none. Null: nobody would want to take it back. */
 type Back = readonly Command[] | Irreversible | null;
@@ -41,16 +46,10 @@ const INVERSES: {
   'power-cut': notTakenBack,
   crash: notTakenBack,
 
-  partition: ({ groups, oneWay }, world) => opening(world, partitioned(groups, oneWay), null),
-  isolate: ({ node }, world) => {
-    const others = Object.keys(world.nodes).filter((other) => other !== node);
-    return opening(world, partitioned([[node], others], false), node);
-  },
-  heal: ({ node }, { links }) =>
-    Object.values(links)
-      .filter(({ from, to, cut }) => cut && (node === null || from === node || to === node))
-      .map(({ from, to }) => ({ type: 'cut', from, to })),
-  latency: ({ a, b }, world) => [asItWas(world, a, b), asItWas(world, b, a)],
+  partition: reopening,
+  isolate: (command, world) => reopening(command, world, command.node),
+  heal: cuttingAgain,
+  latency: resetting,
   distance: ({ type, a, b }, { geography }) => [
     { type, a, b, timing: zoneTiming(geography, a, b) },
   ],
@@ -58,11 +57,10 @@ const INVERSES: {
     Object.keys(world.nodes)
       .filter((other) => other !== node)
       .flatMap((other) => [asItWas(world, node, other), asItWas(world, other, node)]),
-  loss: ({ a, b }, world) => [asItWas(world, a, b), asItWas(world, b, a)],
-  cut: ({ from, to }, world) => opening(world, [[from, to]], null),
-  mend: ({ from, to }, world) =>
-    world.links[linkKey(from, to)]?.cut === true ? [{ type: 'cut', from, to }] : [],
-  link: ({ from, to }, world) => [asItWas(world, from, to)],
+  loss: resetting,
+  cut: reopening,
+  mend: cuttingAgain,
+  link: resetting,
   drop: () => ({ type: 'message-lost' }),
   'drop-kind': () => ({ type: 'messages-lost' }),
   duplicate: onItsWay,
@@ -103,23 +101,30 @@ function earlierTraffic({ clients }: World, client: NodeId): Back {
   return load?.kind === 'traffic' ? [{ type: 'load', client, load }] : null;
 }
 
-type Way = readonly [from: NodeId, to: NodeId];
-
-function partitioned(groups: readonly (readonly NodeId[])[], oneWay: boolean): Way[] {
-  const ways: Way[] = [];
-  groups.forEach((group, i) => {
-    const others = groups.flatMap((other, j) => (j === i || (oneWay && i > 0) ? [] : other));
-    for (const from of group) for (const to of others) ways.push([from, to]);
-  });
-  return ways;
+/** The links that the command acts on, in the order in which it declares them. */
+function linksOf(command: Command, { nodes, links }: World): LinkState[] {
+  const fault = must(faultOf(command), 'the fault of a command for links');
+  return linksAmong(fault, Object.keys(nodes)).flatMap(
+    ({ from, to }) => links[linkKey(from, to)] ?? [],
+  );
 }
 
-/** Opens what these ways close; in one command where nothing else was cut. */
-function opening(world: World, ways: readonly Way[], node: NodeId | null): Command[] {
-  const links = Object.values(world.links).filter((link) => link.cut);
-  const fresh = ways.filter(([from, to]) => world.links[linkKey(from, to)]?.cut === false);
-  if (fresh.length > 1 && links.length === 0) return [{ type: 'heal', node }];
-  return fresh.map(([from, to]) => ({ type: 'mend', from, to }));
+/** Opens the links that the command cuts. If no other link was cut, one `heal` of `node` does that. */
+function reopening(command: Command, world: World, node: NodeId | null = null): Command[] {
+  const fresh = linksOf(command, world).filter(({ cut }) => !cut);
+  if (fresh.length > 1 && !hasCuts(world)) return [{ type: 'heal', node }];
+  return fresh.map(({ from, to }) => ({ type: 'mend', from, to }));
+}
+
+function cuttingAgain(command: Command, world: World): Command[] {
+  const opened = new Set(linksOf(command, world));
+  return Object.values(world.links)
+    .filter((link) => link.cut && opened.has(link))
+    .map(({ from, to }) => ({ type: 'cut', from, to }));
+}
+
+function resetting(command: Command, world: World): Command[] {
+  return linksOf(command, world).map(({ from, to }) => asItWas(world, from, to));
 }
 
 function asItWas(world: World, from: NodeId, to: NodeId): Command {

@@ -1,13 +1,13 @@
 // Links, and messages under way.
 
 import { rich, t, type Part } from '../../../language/translate.ts';
+import type { LinkPattern } from '../../../sim/commands/fault.ts';
 import type { NetworkCommand } from '../../../sim/commands/network.ts';
 import type { RecordId } from '../../../sim/record.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
-import { fault, mending, type EventLine } from '../wording/event-line.ts';
 import { duration, listed, nameIn, namesIn, percent, type WithPds } from '../../state/format.ts';
 import { messageLabel } from '../network/message-label.ts';
-import { asks, breaks, mends, type Telling, type WordsTable } from './table.ts';
+import { linkName, type CommandLine, LINE_ONLY, type Telling, type WordsTable } from './table.ts';
 import { timingWords, zonePair } from '../cluster/zone-words.ts';
 
 export const network: WordsTable<NetworkCommand['type']> = {
@@ -18,10 +18,9 @@ export const network: WordsTable<NetworkCommand['type']> = {
       const [first = '', ...others] = sides;
       if (!oneWay && groups.length === 2 && groups.flat().length === 2) {
         const ends = listed(sides);
-        const link = rich('<strong>{actor} cut the link</strong> between {ends}', { actor, ends });
-        return fault(groups.flat(), link);
+        return rich('<strong>{actor} cut the link</strong> between {ends}', { actor, ends });
       }
-      const parts = oneWay
+      return oneWay
         ? rich(
             '<strong>{actor} partitioned the network</strong>: {first} can no longer reach {others}',
             { actor, first, others: listed(others) },
@@ -30,197 +29,178 @@ export const network: WordsTable<NetworkCommand['type']> = {
             actor,
             sides: sides.join(' | '),
           });
-      return fault(groups.flat(), parts);
     },
     mark: ({ groups }, world) =>
-      breaks(t('cut {sides}', { sides: groups.map((group) => namesIn(world, group)).join(' | ') })),
+      t('cut {sides}', { sides: groups.map((group) => namesIn(world, group)).join(' | ') }),
+    icon: 'cut',
+    clause: ({ groups, oneWay }, told) => {
+      if (groups.length > 2) return null;
+      const sides = oneWay ? groups : groups.toSorted((a, b) => a.length - b.length);
+      const [nodes = '', others = ''] = sides.map((side) => namesIn(told, side));
+      return t('{actor} cut {nodes} off from {others}', { actor: told.actor, nodes, others });
+    },
+    button: () => t('Split the network'),
+    whatIf: null,
   },
   isolate: {
-    line: ({ node }, told) =>
-      fault(
-        [node],
-        rich('<strong>{actor} cut {node} off</strong> from every other node', {
-          actor: told.actor,
-          node: nameIn(told, node),
-        }),
-      ),
-    mark: ({ node }, world) => breaks(t('isolate {node}', { node: nameIn(world, node) })),
+    line: (_, { actor, node }) =>
+      rich('<strong>{actor} cut {node} off</strong> from every other node', { actor, node }),
+    mark: (_, { node }) => t('isolate {node}', { node }),
+    icon: 'cut',
+    clause: (_, { actor, node }) => t('{actor} cut off {node}', { actor, node }),
+    button: ({ node }, world) => t('Cut off {name}', { name: nameIn(world, node) }),
+    whatIf: (_, { isYou, node }) => ({
+      noun: t('the cut'),
+      does: t('{isYou, select, true {cut off} other {cuts off}} {node}', { isYou, node }),
+      done: t('cut off {node} (context: past participle)', { node }),
+    }),
   },
   heal: {
-    line: ({ node }, told) => {
-      const { actor } = told;
-      return node === null
-        ? mending('heal', [], rich('<strong>{actor} healed the network</strong>', { actor }))
-        : mending(
-            'heal',
-            [node],
-            rich('<strong>{actor} healed the links of {node}</strong>', {
-              actor,
-              node: nameIn(told, node),
-            }),
-          );
-    },
-    mark: ({ node }, world) =>
-      mends(node === null ? t('heal') : t('heal {node}', { node: nameIn(world, node) })),
+    line: (command, { actor, node }) =>
+      command.node === null
+        ? rich('<strong>{actor} healed the network</strong>', { actor })
+        : rich('<strong>{actor} healed the links of {node}</strong>', { actor, node }),
+    mark: (command, { node }) => (command.node === null ? t('heal') : t('heal {node}', { node })),
+    icon: 'heal',
+    clause: null,
+    button: () => t('Heal the network'),
+    whatIf: null,
   },
   latency: {
     line: ({ a, b, latency, jitter }, told) => {
       if (told.restoresLinks)
-        return mending(
-          'heal',
-          [a, b],
-          rich(
-            '<strong>{actor} restored the latency between {nodes}</strong> to its normal {latency}',
-            { actor: told.actor, nodes: namesIn(told, [a, b]), latency: duration(latency) },
-          ),
+        return rich(
+          '<strong>{actor} restored the latency between {nodes}</strong> to its normal {latency}',
+          { actor: told.actor, nodes: namesIn(told, [a, b]), latency: duration(latency) },
         );
       const deed = t('{actor} set the latency between {nodes} to {latency}', {
         actor: told.actor,
         nodes: namesIn(told, [a, b]),
         latency: duration(latency),
       });
-      const parts =
-        jitter === 0
-          ? rich('<strong>{deed}</strong>', { deed })
-          : rich('<strong>{deed}</strong>, ± {jitter}', { deed, jitter: duration(jitter) });
-      return fault([a, b], parts);
+      return jitter === 0
+        ? rich('<strong>{deed}</strong>', { deed })
+        : rich('<strong>{deed}</strong>, ± {jitter}', { deed, jitter: duration(jitter) });
     },
     mark: ({ a, b }, world) =>
       world.restoresLinks
-        ? mends(t('mend {link}', { link: bothWays(world, a, b) }))
-        : breaks(t('slow {link}', { link: bothWays(world, a, b) })),
+        ? t('mend {link}', { link: bothWays(world, a, b) })
+        : t('slow {link}', { link: bothWays(world, a, b) }),
+    icon: 'slow',
+    clause: 'bold',
+    button: null,
+    whatIf: null,
   },
   distance: {
     line: ({ a, b, timing }, { actor }) => {
       const zones = zonePair(a, b);
-      const parts =
-        timing === null
-          ? rich('<strong>{actor} reset the latency</strong> {zones}', { actor, zones })
-          : rich('<strong>{actor} set the latency {zones} to {time}</strong>', {
-              actor,
-              zones,
-              time: timingWords(timing),
-            });
-      return mending('start', [], parts);
+      return timing === null
+        ? rich('<strong>{actor} reset the latency</strong> {zones}', { actor, zones })
+        : rich('<strong>{actor} set the latency {zones} to {time}</strong>', {
+            actor,
+            zones,
+            time: timingWords(timing),
+          });
     },
-    mark: ({ a, b }) => asks(t('latency {a}–{b}', { a, b: b ?? t('No zone') })),
+    mark: ({ a, b }) => t('latency {a}–{b}', { a, b: b ?? t('No zone') }),
+    icon: 'slow',
+    ...LINE_ONLY,
   },
   lag: {
-    line: ({ node, latency }, told) => {
-      const { actor } = told;
-      const name = nameIn(told, node);
+    line: ({ latency }, { actor, node, restoresLinks }) => {
       const time = duration(latency);
-      return told.restoresLinks
-        ? mending(
-            'heal',
-            [node],
-            rich(
-              '<strong>{actor} restored the latency to and from {node}</strong> to its normal {latency}',
-              { actor, node: name, latency: time },
-            ),
+      return restoresLinks
+        ? rich(
+            '<strong>{actor} restored the latency to and from {node}</strong> to its normal {latency}',
+            { actor, node, latency: time },
           )
-        : fault(
-            [node],
-            rich('<strong>{actor} set the latency to and from {node} to {latency}</strong>', {
-              actor,
-              node: name,
-              latency: time,
-            }),
-          );
+        : rich('<strong>{actor} set the latency to and from {node} to {latency}</strong>', {
+            actor,
+            node,
+            latency: time,
+          });
     },
-    mark: ({ node }, world) =>
-      world.restoresLinks
-        ? mends(t('heal {node}', { node: nameIn(world, node) }))
-        : breaks(t('lag {node}', { node: nameIn(world, node) })),
+    mark: (_, { node, restoresLinks }) =>
+      restoresLinks ? t('heal {node}', { node }) : t('lag {node}', { node }),
+    icon: 'slow',
+    ...LINE_ONLY,
   },
   loss: {
     line: ({ a, b, perMillion }, told) => {
       const { actor } = told;
       const nodes = namesIn(told, [a, b]);
       return perMillion === 0
-        ? mending(
-            'heal',
-            [a, b],
-            rich('<strong>{actor} made the link between {nodes} reliable again</strong>', {
-              actor,
-              nodes,
-            }),
-          )
-        : fault(
-            [a, b],
-            rich(
-              '<strong>{actor} made the link between {nodes} lose {share} of its messages</strong>',
-              { actor, nodes, share: percent(perMillion) },
-            ),
+        ? rich('<strong>{actor} made the link between {nodes} reliable again</strong>', {
+            actor,
+            nodes,
+          })
+        : rich(
+            '<strong>{actor} made the link between {nodes} lose {share} of its messages</strong>',
+            { actor, nodes, share: percent(perMillion) },
           );
     },
-    mark: ({ a, b, perMillion }, world) =>
-      (perMillion === 0 ? mends : breaks)(t('loss {link}', { link: bothWays(world, a, b) })),
+    mark: ({ a, b }, world) => t('loss {link}', { link: bothWays(world, a, b) }),
+    icon: null,
+    ...LINE_ONLY,
   },
   cut: {
-    line: ({ from, to }, told) =>
-      fault(
-        [from, to],
-        rich('<strong>{actor} cut the link {link}</strong>', {
-          actor: told.actor,
-          link: way(told, from, to),
-        }),
-      ),
-    mark: ({ from, to }, world) => breaks(t('cut {link}', { link: way(world, from, to) })),
+    line: (_, { actor, link }) =>
+      rich('<strong>{actor} cut the link {link}</strong>', { actor, link }),
+    mark: (_, { link }) => t('cut {link}', { link }),
+    icon: 'cut',
+    clause: ({ from, to }, told) =>
+      t('{actor} cut the link from {from} to {to}', {
+        actor: told.actor,
+        from: nameIn(told, from),
+        to: nameIn(told, to),
+      }),
+    button: null,
+    whatIf: null,
   },
   mend: {
-    line: ({ from, to }, told) =>
-      mending(
-        'heal',
-        [from, to],
-        rich('<strong>{actor} restored the link {link}</strong>', {
-          actor: told.actor,
-          link: way(told, from, to),
-        }),
-      ),
-    mark: ({ from, to }, world) => mends(t('mend {link}', { link: way(world, from, to) })),
+    line: (_, { actor, link }) =>
+      rich('<strong>{actor} restored the link {link}</strong>', { actor, link }),
+    mark: (_, { link }) => t('mend {link}', { link }),
+    icon: 'heal',
+    ...LINE_ONLY,
   },
   link: {
-    line: ({ from, to, latency: micros, lossPerMillion }, told) => {
-      const { actor } = told;
-      const link = way(told, from, to);
+    line: ({ latency: micros, lossPerMillion }, { actor, link, restoresLinks }) => {
       const latency = duration(micros);
-      if (told.restoresLinks)
-        return mending(
-          'heal',
-          [from, to],
-          rich('<strong>{actor} restored the link {link}</strong> to its normal {latency}', {
+      if (restoresLinks)
+        return rich('<strong>{actor} restored the link {link}</strong> to its normal {latency}', {
+          actor,
+          link,
+          latency,
+        });
+      return lossPerMillion === 0
+        ? rich('<strong>{actor} set the link {link}</strong> to {latency}', {
             actor,
             link,
             latency,
-          }),
-        );
-      const parts =
-        lossPerMillion === 0
-          ? rich('<strong>{actor} set the link {link}</strong> to {latency}', {
-              actor,
-              link,
-              latency,
-            })
-          : rich('<strong>{actor} set the link {link}</strong> to {latency}, losing {share}', {
-              actor,
-              link,
-              latency,
-              share: percent(lossPerMillion),
-            });
-      return fault([from, to], parts);
+          })
+        : rich('<strong>{actor} set the link {link}</strong> to {latency}, losing {share}', {
+            actor,
+            link,
+            latency,
+            share: percent(lossPerMillion),
+          });
     },
-    mark: ({ from, to }, world) =>
-      world.restoresLinks
-        ? mends(t('mend {link}', { link: way(world, from, to) }))
-        : breaks(t('link {link}', { link: way(world, from, to) })),
+    mark: (_, { link, restoresLinks }) =>
+      restoresLinks ? t('mend {link}', { link }) : t('link {link}', { link }),
+    icon: 'slow',
+    ...LINE_ONLY,
   },
   drop: {
     line: ({ message: sent }, told) =>
       messageLine(sent, told, (actor, message) =>
         t('{actor} dropped {message}', { actor, message }),
       ),
-    mark: () => breaks(t('drop')),
+    mark: () => t('drop'),
+    icon: null,
+    clause: 'bold',
+    button: null,
+    whatIf: null,
   },
   'drop-kind': {
     line: (command, told) => {
@@ -230,16 +210,20 @@ export const network: WordsTable<NetworkCommand['type']> = {
         kind === null
           ? t('{actor} dropped any message on its way', { actor })
           : t('{actor} dropped any {kind} on its way', { actor, kind });
-      return fault([], withEnds(deed, command, told));
+      return withEnds(deed, command, told);
     },
-    mark: ({ kind }) => breaks(kind === null ? t('drop all') : t('drop {kind}', { kind })),
+    mark: ({ kind }) => (kind === null ? t('drop all') : t('drop {kind}', { kind })),
+    icon: null,
+    ...LINE_ONLY,
   },
   duplicate: {
     line: ({ message: sent }, told) =>
       messageLine(sent, told, (actor, message) =>
         t('{actor} duplicated {message}', { actor, message }),
       ),
-    mark: () => breaks(t('duplicate')),
+    mark: () => t('duplicate'),
+    icon: null,
+    ...LINE_ONLY,
   },
   delay: {
     line: ({ message: sent, by }, told) =>
@@ -248,66 +232,66 @@ export const network: WordsTable<NetworkCommand['type']> = {
           ? t('{actor} delayed {message}', { actor, message })
           : t('{actor} delayed {message} by {delay}', { actor, message, delay: duration(by) }),
       ),
-    mark: () => breaks(t('delay')),
+    mark: () => t('delay'),
+    icon: null,
+    ...LINE_ONLY,
   },
   deliver: {
     line: ({ message: sent }, told) =>
       messageLine(sent, told, (actor, message) =>
         t('{actor} delivered {message}', { actor, message }),
       ),
-    mark: () => asks(t('deliver')),
+    mark: () => t('deliver'),
+    icon: null,
+    ...LINE_ONLY,
   },
   hold: {
     line: ({ message: sent }, told) =>
       messageLine(sent, told, (actor, message) =>
         t('{actor} held back {message}', { actor, message }),
       ),
-    mark: () => breaks(t('hold')),
+    mark: () => t('hold'),
+    icon: null,
+    ...LINE_ONLY,
   },
   'hold-kind': {
     line: (command, told) => {
       const messages = command.kind ?? t('every message');
       const deed = t('{actor} started to hold back {messages}', { actor: told.actor, messages });
-      return fault([], withEnds(deed, command, told));
+      return withEnds(deed, command, told);
     },
-    mark: ({ kind }) => breaks(kind === null ? t('hold all') : t('hold {kind}', { kind })),
+    mark: ({ kind }) => (kind === null ? t('hold all') : t('hold {kind}', { kind })),
+    icon: null,
+    ...LINE_ONLY,
   },
   'release-kind': {
     line: (command, told) => {
       const messages = command.kind ?? t('every message');
       const deed = t('{actor} released {messages}', { actor: told.actor, messages });
-      return mending('heal', [], withEnds(deed, command, told));
+      return withEnds(deed, command, told);
     },
-    mark: () => mends(t('release')),
+    mark: () => t('release'),
+    icon: null,
+    ...LINE_ONLY,
   },
   release: {
     line: ({ message: sent }, told) =>
       sent === null
-        ? mending(
-            'heal',
-            [],
-            rich('<strong>{actor} released every held message</strong>', { actor: told.actor }),
-          )
+        ? rich('<strong>{actor} released every held message</strong>', { actor: told.actor })
         : messageLine(sent, told, (actor, message) =>
             t('{actor} released {message}', { actor, message }),
           ),
-    mark: () => mends(t('release')),
+    mark: () => t('release'),
+    icon: null,
+    ...LINE_ONLY,
   },
 };
-
-const way = (world: WithPds, from: NodeId, to: NodeId): string =>
-  t('{from} to {to}', { from: nameIn(world, from), to: nameIn(world, to) });
 
 const bothWays = (world: WithPds, a: NodeId, b: NodeId): string =>
   `${nameIn(world, a)}–${nameIn(world, b)}`;
 
-interface Ends {
-  readonly from: NodeId | null;
-  readonly to: NodeId | null;
-}
-
 /** Adds the sender and the receiver, if the command names them, to a clause such as `You released every message`. */
-function withEnds(deed: string, ends: Ends, world: WithPds): Part[] {
+function withEnds(deed: string, ends: LinkPattern, world: WithPds): Part[] {
   const from = ends.from && nameIn(world, ends.from);
   const to = ends.to && nameIn(world, ends.to);
   if (from === null)
@@ -323,17 +307,17 @@ function messageLine(
   sent: RecordId,
   told: Telling,
   deedOf: (actor: string, message: string) => string,
-): EventLine {
+): CommandLine {
   const { actor, flight } = told;
   if (flight === null) {
     const deed = deedOf(actor, t('a message of {node}', { node: nameIn(told, sent.node) }));
-    return fault([sent.node], rich('<strong>{deed}</strong>', { deed }));
+    return { parts: rich('<strong>{deed}</strong>', { deed }), nodes: [sent.node] };
   }
   const { from, to, message } = flight;
   const parts = rich('<strong>{deed}</strong>: {label}, {link}', {
     deed: deedOf(actor, t('a message')),
     label: messageLabel(message),
-    link: way(told, from, to),
+    link: linkName(told, from, to),
   });
-  return fault([from, to], parts);
+  return { parts, nodes: [from, to] };
 }

@@ -2,147 +2,178 @@
 
 import { rich, t, type Part } from '../../../language/translate.ts';
 import type { NodesCommand } from '../../../sim/commands/nodes.ts';
-import type { DiskFault } from '../../../sim/disk.ts';
-import type { NodeId } from '../../../tikv/ids.ts';
 import { commitMoment } from '../transactions/commit-step-words.ts';
-import { fault, mending, type EventLine } from '../wording/event-line.ts';
 import { duration, nameIn } from '../../state/format.ts';
 import { labelsWords } from './labels.ts';
-import { asks, breaks, mends, type Telling, type WordsTable } from './table.ts';
+import { boldText, type CommandOf, LINE_ONLY, type Telling, type WordsTable } from './table.ts';
+import { textOfParts } from '../wording/line.ts';
 
 export const nodes: WordsTable<NodesCommand['type']> = {
   kill: {
-    line: ({ node }, told) => {
-      const deed = t('{actor} killed {node}', { actor: told.actor, node: nameIn(told, node) });
-      return fault([node], withStanding(deed, told));
-    },
-    mark: ({ node }, world) => breaks(t('kill {node}', { node: nameIn(world, node) })),
+    line: (_, { actor, node, standing }) =>
+      withStanding(t('{actor} killed {node}', { actor, node }), standing),
+    mark: (_, { node }) => t('kill {node}', { node }),
+    icon: 'kill',
+    clause: null,
+    button: null,
+    whatIf: (_, { isYou, node }) => ({
+      noun: t('the kill'),
+      does: t('{isYou, select, true {kill} other {kills}} {node}', { isYou, node }),
+      done: t('killed {node}', { node }),
+    }),
   },
   'kill-at': {
-    line: ({ node, step }, told) => {
-      const { actor } = told;
-      const client = nameIn(told, node);
+    line: ({ step }, { actor, node }) => {
       if (step === null)
-        return mending(
-          'heal',
-          [node],
-          rich('<strong>{actor} spared {client}</strong>', { actor, client }),
-        );
+        return rich('<strong>{actor} spared {client}</strong>', { actor, client: node });
       const moment = commitMoment(step);
-      return fault(
-        [node],
-        rich('<strong>{actor} set {client} to die in its next commit</strong>, {moment}', {
-          actor,
-          client,
-          moment,
-        }),
-      );
+      return rich('<strong>{actor} set {client} to die in its next commit</strong>, {moment}', {
+        actor,
+        client: node,
+        moment,
+      });
     },
-    mark: ({ node, step }, world) =>
+    mark: ({ step }, { node }) =>
       step === null
-        ? mends(t('disarm {client}', { client: nameIn(world, node) }))
-        : asks(t('plan to kill {client}', { client: nameIn(world, node) })),
+        ? t('disarm {client}', { client: node })
+        : t('plan to kill {client}', { client: node }),
+    icon: 'kill',
+    clause: 'bold',
+    button: null,
+    whatIf: ({ step }, { isYou, node }) =>
+      step && {
+        noun: t('the kill'),
+        does: t('{isYou, select, true {plan} other {plans}} to kill {node}', { isYou, node }),
+        done: t('killed {node}', { node }),
+      },
   },
   restart: {
-    line: ({ node }, told) =>
-      mending(
-        'start',
-        [node],
-        rich('<strong>{actor} started {node}</strong>', {
-          actor: told.actor,
-          node: nameIn(told, node),
-        }),
-      ),
-    mark: ({ node }, world) => mends(t('restart {node}', { node: nameIn(world, node) })),
+    line: (_, { actor, node }) => rich('<strong>{actor} started {node}</strong>', { actor, node }),
+    mark: (_, { node }) => t('restart {node}', { node }),
+    icon: 'restart',
+    clause: null,
+    button: null,
+    whatIf: (_, { isYou, node }) => ({
+      noun: t('the restart'),
+      does: t('{isYou, select, true {restart} other {restarts}} {node}', { isYou, node }),
+      done: t('restarted {node}', { node }),
+    }),
   },
   pause: {
-    line: ({ node }, told) => {
-      const deed = t('{actor} paused {node}', { actor: told.actor, node: nameIn(told, node) });
-      return fault([node], withStanding(deed, told));
-    },
-    mark: ({ node }, world) => breaks(t('pause {node}', { node: nameIn(world, node) })),
+    line: (_, { actor, node, standing }) =>
+      withStanding(t('{actor} paused {node}', { actor, node }), standing),
+    mark: (_, { node }) => t('pause {node}', { node }),
+    icon: 'freeze',
+    clause: null,
+    button: null,
+    whatIf: (_, { isYou, node }) => ({
+      noun: t('the pause'),
+      does: t('{isYou, select, true {pause} other {pauses}} {node}', { isYou, node }),
+      done: t('paused {node}', { node }),
+    }),
   },
   resume: {
-    line: ({ node }, told) =>
-      mending(
-        'start',
-        [node],
-        rich('<strong>{actor} resumed {node}</strong>', {
-          actor: told.actor,
-          node: nameIn(told, node),
-        }),
-      ),
-    mark: ({ node }, world) => mends(t('resume {node}', { node: nameIn(world, node) })),
+    line: (_, { actor, node }) => rich('<strong>{actor} resumed {node}</strong>', { actor, node }),
+    mark: (_, { node }) => t('resume {node}', { node }),
+    icon: 'restart',
+    clause: null,
+    button: null,
+    whatIf: (_, { isYou, node }) => ({
+      noun: t('the resume'),
+      does: t('{isYou, select, true {resume} other {resumes}} {node}', { isYou, node }),
+      done: t('resumed {node}', { node }),
+    }),
   },
   destroy: {
-    line: ({ node }, told) => {
-      const deed = t('{actor} destroyed {node}', { actor: told.actor, node: nameIn(told, node) });
-      const sentence = withStanding(deed, told);
-      return fault([node], rich('{sentence}. Its disk is gone', { sentence }));
+    line: (_, { actor, node, standing }) => {
+      const sentence = withStanding(t('{actor} destroyed {node}', { actor, node }), standing);
+      return rich('{sentence}. Its disk is gone', { sentence });
     },
-    mark: ({ node }, world) => breaks(t('destroy {node}', { node: nameIn(world, node) })),
+    mark: (_, { node }) => t('destroy {node}', { node }),
+    icon: 'kill',
+    clause: 'bold',
+    button: null,
+    whatIf: (_, { isYou, node }) => ({
+      noun: t('the loss'),
+      does: t('{isYou, select, true {destroy} other {destroys}} {node}', { isYou, node }),
+      done: t('destroyed {node}', { node }),
+    }),
   },
   join: {
-    line: ({ node, labels }, told) => {
-      const name = nameIn(told, node);
-      const parts =
+    line: ({ node: id, labels }, { node }) => ({
+      parts:
         labels.length === 0
-          ? rich('<strong>{node} joined</strong>', { node: name })
-          : rich('<strong>{node} joined</strong>: {labels}', {
-              node: name,
-              labels: labelsWords(labels),
-            });
-      return mending('start', [node], parts);
-    },
-    mark: ({ node }, world) => asks(t('join {node}', { node: nameIn(world, node) })),
+          ? rich('<strong>{node} joined</strong>', { node })
+          : rich('<strong>{node} joined</strong>: {labels}', { node, labels: labelsWords(labels) }),
+      nodes: [id],
+    }),
+    mark: (_, { node }) => t('join {node}', { node }),
+    icon: 'add',
+    clause: (_, { actor, node }) => t('{actor} added {node}', { actor, node }),
+    button: ({ node }, world, isOneOfSeveral) =>
+      isOneOfSeveral ? t('Add stores') : t('Add {name}', { name: nameIn(world, node) }),
+    whatIf: null,
   },
   label: {
-    line: ({ node, labels }, told) => {
-      const { actor } = told;
-      const name = nameIn(told, node);
-      const parts =
-        labels.length === 0
-          ? rich('<strong>{actor} removed the labels of {node}</strong>', { actor, node: name })
-          : rich('<strong>{actor} labeled {node}</strong> with {labels}', {
-              actor,
-              node: name,
-              labels: labelsWords(labels),
-            });
-      return mending('start', [node], parts);
-    },
-    mark: ({ node }, world) => asks(t('label {store}', { store: nameIn(world, node) })),
+    line: ({ labels }, { actor, node }) =>
+      labels.length === 0
+        ? rich('<strong>{actor} removed the labels of {node}</strong>', { actor, node })
+        : rich('<strong>{actor} labeled {node}</strong> with {labels}', {
+            actor,
+            node,
+            labels: labelsWords(labels),
+          }),
+    mark: (_, { node }) => t('label {store}', { store: node }),
+    icon: null,
+    ...LINE_ONLY,
   },
   disk: {
-    line: ({ node, fault: given }, told) => diskLine(node, given, told),
-    mark: ({ node, fault: given }, world) =>
-      (given.type === 'none' ? mends : breaks)(t('disk {node}', { node: nameIn(world, node) })),
+    line: diskLine,
+    mark: (_, { node }) => t('disk {node}', { node }),
+    icon: null,
+    clause: (command, told) => {
+      const parts = diskLine(command, told);
+      return command.fault.type === 'slow' ? textOfParts(parts) : boldText(parts);
+    },
+    button: ({ node }, world) => t('Change {name}’s disk', { name: nameIn(world, node) }),
+    whatIf: null,
   },
   skew: {
-    line: (command, told) => fault([command.node], skewParts(command, told)),
-    mark: ({ node }, world) => breaks(t('skew {node}', { node: nameIn(world, node) })),
+    line: skewParts,
+    mark: (_, { node }) => t('skew {node}', { node }),
+    icon: null,
+    ...LINE_ONLY,
   },
   'power-cut': {
-    line: () =>
-      fault(
-        [],
-        rich('<strong>Power cut</strong>: this cluster was closed, so every node lost its memory'),
+    line: () => ({
+      parts: rich(
+        '<strong>Power cut</strong>: this cluster was closed, so every node lost its memory',
       ),
-    mark: () => breaks(t('reload')),
+      nodes: [],
+    }),
+    mark: () => t('reload'),
+    icon: 'kill',
+    clause: () => t('Closing this cluster cut its power'),
+    button: () => t('Cut the power'),
+    whatIf: (_, { isYou }) => ({
+      noun: t('the reload'),
+      does: t('{isYou, select, true {reload} other {reloads}} the page', { isYou }),
+      done: t('reloaded the page'),
+    }),
   },
   crash: {
-    line: ({ node }, told) =>
-      fault(
-        [node],
-        rich('<strong>{node} lost its thread</strong>, which counts as a power loss', {
-          node: nameIn(told, node),
-        }),
-      ),
-    mark: ({ node }, world) => breaks(t('crash {node}', { node: nameIn(world, node) })),
+    line: (_, { node }) =>
+      rich('<strong>{node} lost its thread</strong>, which counts as a power loss', { node }),
+    mark: (_, { node }) => t('crash {node}', { node }),
+    icon: 'kill',
+    clause: 'bold',
+    button: null,
+    whatIf: null,
   },
 };
 
 /** Adds what the node was doing to a clause such as `You killed S1`. */
-function withStanding(deed: string, { standing }: Telling): Part[] {
+function withStanding(deed: string, standing: Telling['standing']): Part[] {
   switch (standing?.type) {
     case undefined:
       return rich('<strong>{deed}</strong>', { deed });
@@ -160,9 +191,7 @@ function withStanding(deed: string, { standing }: Telling): Part[] {
   }
 }
 
-function skewParts(command: Extract<NodesCommand, { type: 'skew' }>, told: Telling): Part[] {
-  const { actor } = told;
-  const node = nameIn(told, command.node);
+function skewParts(command: CommandOf<'skew'>, { actor, node }: Telling): Part[] {
   const offset = duration(Math.abs(command.offset));
   const isBehind = command.offset < 0;
   if (command.ppm === 0)
@@ -176,56 +205,35 @@ function skewParts(command: Extract<NodesCommand, { type: 'skew' }>, told: Telli
   );
 }
 
-function diskLine(id: NodeId, given: DiskFault, told: Telling): EventLine {
-  const { actor } = told;
-  const node = nameIn(told, id);
+function diskLine({ fault: given }: CommandOf<'disk'>, { actor, node }: Telling): Part[] {
   switch (given.type) {
     case 'none':
-      return mending(
-        'heal',
-        [id],
-        rich('<strong>{actor} repaired the disk of {node}</strong>', { actor, node }),
-      );
+      return rich('<strong>{actor} repaired the disk of {node}</strong>', { actor, node });
     case 'slow':
-      return fault(
-        [id],
-        rich('<strong>{actor} slowed down the disk of {node}</strong> by {delay}', {
-          actor,
-          node,
-          delay: duration(given.by),
-        }),
-      );
+      return rich('<strong>{actor} slowed down the disk of {node}</strong> by {delay}', {
+        actor,
+        node,
+        delay: duration(given.by),
+      });
     case 'stuck':
-      return fault(
-        [id],
-        rich('<strong>{actor} blocked the disk of {node}</strong>: writes never finish', {
-          actor,
-          node,
-        }),
-      );
+      return rich('<strong>{actor} blocked the disk of {node}</strong>: writes never finish', {
+        actor,
+        node,
+      });
     case 'almost-full':
-      return fault(
-        [id],
-        rich(
-          '<strong>{actor} almost filled the disk of {node}</strong>: new transactions need more room',
-          { actor, node },
-        ),
+      return rich(
+        '<strong>{actor} almost filled the disk of {node}</strong>: new transactions need more room',
+        { actor, node },
       );
     case 'full':
-      return fault(
-        [id],
-        rich('<strong>{actor} filled the disk of {node}</strong>: it takes no more writes', {
-          actor,
-          node,
-        }),
-      );
+      return rich('<strong>{actor} filled the disk of {node}</strong>: it takes no more writes', {
+        actor,
+        node,
+      });
     case 'lying':
-      return fault(
-        [id],
-        rich(
-          '<strong>{actor} made the disk of {node} lie</strong>: it reports writes as durable that are not',
-          { actor, node },
-        ),
+      return rich(
+        '<strong>{actor} made the disk of {node} lie</strong>: it reports writes as durable that are not',
+        { actor, node },
       );
   }
 }

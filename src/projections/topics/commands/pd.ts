@@ -8,7 +8,7 @@ import type { PdCommand } from '../../../tikv/pd/command.ts';
 import { duration, listed, nodeName } from '../../state/format.ts';
 import { ruleGroupWords } from '../pd/rule-group-words.ts';
 import { labelsWords } from './labels.ts';
-import { asks, type WordsTable } from './table.ts';
+import { type CommandIcon, type WordsTable } from './table.ts';
 
 export const pd: WordsTable<AskPd['type']> = {
   pd: {
@@ -17,13 +17,16 @@ export const pd: WordsTable<AskPd['type']> = {
       const region = 'region' in request ? request.region : null;
       return {
         glyph: 'pd',
-        family: 'faults',
         nodes: [member, ...stores.map(storeNode)],
         parts: rich('<strong>{actor} asked PD</strong> to {operation}', { actor, operation }),
         ...(region === null ? {} : { region, namesRegion: true }),
       };
     },
-    mark: ({ request }) => asks(wordsOf(request).mark),
+    mark: ({ request }) => wordsOf(request).mark,
+    icon: ({ request }) => wordsOf(request).icon ?? null,
+    clause: null,
+    button: ({ request }) => wordsOf(request).button ?? t('Change the cluster'),
+    whatIf: null,
   },
 };
 
@@ -33,6 +36,9 @@ interface RequestWords {
   /** In a word or two: `R5 lead to S2`. */
   readonly mark: string;
   readonly stores?: readonly StoreId[];
+  /** It names no Region, because that may have another number in the lesson. */
+  readonly button?: string;
+  readonly icon?: CommandIcon;
 }
 
 /** The member of the union that can have this type. */
@@ -51,14 +57,16 @@ const name = (id: StoreId): string => nodeName(storeNode(id));
 const REQUESTS: RequestTable = {
   'transfer-pd-leader': ({ member }) =>
     member === null
-      ? { operation: t('change its leader'), mark: t('PD resigns') }
+      ? { operation: t('change its leader'), mark: t('PD resigns'), button: t('Move a leader') }
       : {
           operation: t('make {member} its leader', { member: member.toUpperCase() }),
           mark: t('PD lead to {member}', { member: member.toUpperCase() }),
+          button: t('Move a leader'),
         },
   'transfer-leader': ({ region, store }) => ({
     operation: t('make {store} the leader of Region {region}', { store: name(store), region }),
     mark: t('R{region} lead to {store}', { region, store: name(store) }),
+    button: t('Move a leader'),
     stores: [store],
   }),
   'add-peer': ({ region, store }) => ({
@@ -102,10 +110,14 @@ const REQUESTS: RequestTable = {
   'split-region': (request) => ({
     operation: splitWords(request),
     mark: request.region === null ? t('split') : t('split R{region}', { region: request.region }),
+    button: t('Split a Region'),
+    icon: 'cut',
   }),
   'merge-region': ({ region, target }) => ({
     operation: t('merge Region {region} into Region {target}', { region, target }),
     mark: t('merge R{region}', { region }),
+    button: t('Merge two Regions'),
+    icon: 'merge',
   }),
   'scatter-region': ({ region }) => ({
     operation: t('scatter Region {region}', { region }),
@@ -127,6 +139,7 @@ const REQUESTS: RequestTable = {
   'delete-store': ({ store }) => ({
     operation: t('move everything off {store}', { store: name(store) }),
     mark: t('drain {store}', { store: name(store) }),
+    button: t('Retire a store'),
     stores: [store],
   }),
   'cancel-delete-store': ({ store }) => ({

@@ -7,45 +7,47 @@ import type { RaftCommand } from '../../../sim/commands/raft.ts';
 import { storeNode } from '../../../tikv/ids.ts';
 import type { AdminRequest, WantedChange } from '../../../tikv/raftstore/admin-command.ts';
 import { keyOfBound } from '../../../tikv/raftstore/key-space.ts';
-import { mending } from '../wording/event-line.ts';
 import { listed, nodeName, nodeNames } from '../../state/format.ts';
-import { asks, type WordsTable } from './table.ts';
+import { LINE_ONLY, type WordsTable } from './table.ts';
 
 export const raft: WordsTable<RaftCommand['type']> = {
   campaign: {
     line: ({ node }, { actor }) =>
-      mending(
-        'start',
-        [node],
-        rich('<strong>{actor} made {store} start an election</strong>', {
-          actor,
-          store: nodeName(node),
-        }),
-      ),
-    mark: ({ node }) => asks(t('campaign {store}', { store: nodeName(node) })),
+      rich('<strong>{actor} made {store} start an election</strong>', {
+        actor,
+        store: nodeName(node),
+      }),
+    mark: ({ node }) => t('campaign {store}', { store: nodeName(node) }),
+    icon: null,
+    clause: null,
+    button: () => t('Start an election'),
+    whatIf: null,
   },
   admin: {
-    line: ({ node, request }, { actor }) => {
-      const sentence = byType(REQUESTS, request, actor, nodeName(node));
-      return mending('start', [node], [{ text: sentence, tone: 'strong' }]);
-    },
-    mark: ({ request }) => asks(byType(MARKS, request)),
+    line: ({ node, request }, { actor }) => [
+      { text: byType(REQUESTS, request, actor, nodeName(node)), tone: 'strong' },
+    ],
+    mark: ({ request }) => byType(MARKS, request),
+    icon: ({ request }) => (request.type === 'split' ? 'cut' : null),
+    clause: null,
+    button: ({ request }) =>
+      request.type === 'transfer-leader' ? t('Move a leader') : t('Change the cluster'),
+    whatIf: null,
   },
   'set-timer': {
     line: ({ timers }, { actor }) => {
       const nodes = timers.map(([node]) => node);
-      const parts = rich(
+      return rich(
         '<strong>{actor} set the election {count, plural, one {timer} other {timers}} of {stores}</strong>',
         { actor, count: nodes.length, stores: nodeNames(nodes) },
       );
-      return mending('start', nodes, parts);
     },
     mark: ({ timers: [first, ...others] }) =>
-      asks(
-        first === undefined || others.length > 0
-          ? t('set timers')
-          : t('set {store}’s timer', { store: nodeName(first[0]) }),
-      ),
+      first === undefined || others.length > 0
+        ? t('set timers')
+        : t('set {store}’s timer', { store: nodeName(first[0]) }),
+    icon: null,
+    ...LINE_ONLY,
   },
 };
 

@@ -2,81 +2,90 @@
 
 import { rich, t, type Part } from '../../../language/translate.ts';
 import type { SettingsCommand } from '../../../sim/commands/settings.ts';
-import { fault, mending } from '../wording/event-line.ts';
 import { withoutStop } from '../wording/line.ts';
-import { brokenWords } from '../rules/mutation-words.ts';
+import { brokenName, brokenWords } from '../rules/mutation-words.ts';
 import { secretRuleWords } from '../wording/voice.ts';
-import { asks, breaks, mends, type Telling, type WordsTable } from './table.ts';
+import { LINE_ONLY, type Telling, type WordsTable } from './table.ts';
+import { SETTINGS, type SettingName } from '../../../tikv/config.ts';
+import { commas, duration } from '../../state/format.ts';
 
 export const settings: WordsTable<SettingsCommand['type']> = {
   mutate: {
     line: ({ rule, on }, told) =>
       on
-        ? fault([], brokenParts(rule, told))
-        : mending(
-            'start',
-            [],
-            rich('<strong>{actor} restored a rule</strong> on every node', { actor: told.actor }),
-          ),
-    mark: ({ on }) => (on ? breaks(t('break a rule')) : mends(t('restore a rule'))),
+        ? brokenParts(rule, told)
+        : rich('<strong>{actor} restored a rule</strong> on every node', { actor: told.actor }),
+    mark: ({ on }) => (on ? t('break a rule') : t('restore a rule')),
+    icon: null,
+    clause: ({ rule, on }, { actor, isRuleSecret }) =>
+      isRuleSecret || !on
+        ? ruleOffWords()
+        : t('{actor} switched off the rule {name}', { actor, name: brokenName(rule) }),
+    button: null,
+    whatIf: ({ rule: id, on }, { isYou, isRuleSecret }) => {
+      const rule = isRuleSecret ? t('a rule') : t('the rule {name}', { name: brokenName(id) });
+      return on
+        ? {
+            noun: t('the broken rule'),
+            does: t('{isYou, select, true {break} other {breaks}} {rule}', { isYou, rule }),
+            done: t('broken {rule}', { rule }),
+          }
+        : {
+            noun: t('the restored rule'),
+            does: t('{isYou, select, true {restore} other {restores}} {rule}', { isYou, rule }),
+            done: t('restored {rule}', { rule }),
+          };
+    },
   },
   'write-rule': {
     line: ({ rule, text }, { actor }) =>
       text === null
-        ? mending(
-            'start',
-            [],
-            rich('<strong>{actor} restored TiKV’s rule for {rule}</strong> on every node', {
-              actor,
-              rule,
-            }),
-          )
-        : fault(
-            [],
-            rich('<strong>{actor} wrote the rule for {rule}</strong>: {expression}', {
-              actor,
-              rule,
-              expression: text,
-            }),
-          ),
-    mark: ({ text }) => (text === null ? mends(t('restore a rule')) : breaks(t('write a rule'))),
+        ? rich('<strong>{actor} restored TiKV’s rule for {rule}</strong> on every node', {
+            actor,
+            rule,
+          })
+        : rich('<strong>{actor} wrote the rule for {rule}</strong>: {expression}', {
+            actor,
+            rule,
+            expression: text,
+          }),
+    mark: ({ text }) => (text === null ? t('restore a rule') : t('write a rule')),
+    icon: null,
+    ...LINE_ONLY,
   },
   'config-set': {
     line: ({ name, value }, { actor }) =>
-      mending(
-        'start',
-        [],
-        rich('<strong>{actor} set {name} to {value}</strong>', {
-          actor,
-          name,
-          value: String(value),
-        }),
-      ),
-    mark: () => asks(t('setting')),
+      rich('<strong>{actor} set {name} to {value}</strong>', {
+        actor,
+        name,
+        value: String(value),
+      }),
+    mark: () => t('setting'),
+    icon: null,
+    clause: ({ name, value }, { actor }) =>
+      t('{actor} set {name} to {value}', { actor, name, value: settingValue(name, value) }),
+    button: () => t('Change a setting'),
+    whatIf: null,
   },
   reseed: {
     line: ({ seed }, { actor }) =>
-      mending(
-        'start',
-        [],
-        rich('<strong>{actor} changed the seed to {seed}</strong> for all further random draws', {
-          actor,
-          seed,
-        }),
-      ),
-    mark: () => asks(t('new seed')),
+      rich('<strong>{actor} changed the seed to {seed}</strong> for all further random draws', {
+        actor,
+        seed,
+      }),
+    mark: () => t('new seed'),
+    icon: null,
+    ...LINE_ONLY,
   },
   upgrade: {
     line: ({ edition }) =>
-      mending(
-        'start',
-        [],
-        rich(
-          '<strong>Loom upgraded every node to edition {edition}</strong>: an earlier version recorded the history up to here',
-          { edition },
-        ),
+      rich(
+        '<strong>Loom upgraded every node to edition {edition}</strong>: an earlier version recorded the history up to here',
+        { edition },
       ),
-    mark: () => asks(t('upgrade')),
+    mark: () => t('upgrade'),
+    icon: null,
+    ...LINE_ONLY,
   },
 };
 
@@ -89,4 +98,16 @@ function brokenParts(rule: string, { actor, isRuleSecret }: Telling): Part[] {
         actor,
         consequence,
       });
+}
+
+export const ruleOffWords = (): string => t('One rule is switched off');
+
+/** A setting's value with its unit. */
+export function settingValue(name: SettingName, value: number | boolean): string {
+  if (typeof value === 'boolean') return String(value);
+  const { unit } = SETTINGS[name];
+  if (unit === 'ms') return duration(value * 1000);
+  return unit === 'bytes'
+    ? t('{value, plural, one {# byte} other {# bytes}}', { value })
+    : commas(value);
 }

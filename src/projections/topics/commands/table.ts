@@ -1,9 +1,13 @@
 // What people read of each command: a table per family. A command without an entry does not compile.
 
+import { t, type Part } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
+import type { NodeId } from '../../../tikv/ids.ts';
 import type { EventLine } from '../wording/event-line.ts';
 import type { Circumstances } from '../../state/acts.ts';
-import type { WithPds } from '../../state/format.ts';
+import { nameIn, type WithPds } from '../../state/format.ts';
+import type { World } from '../../state/world.ts';
+import { textOfParts } from '../wording/line.ts';
 
 /** A command in two or three words: it breaks something, mends something, or asks for something. */
 export interface CommandMark {
@@ -11,15 +15,22 @@ export interface CommandMark {
   readonly kind: 'fault' | 'mend' | 'asked';
 }
 
-export const breaks = (text: string): CommandMark => ({ text, kind: 'fault' });
-export const mends = (text: string): CommandMark => ({ text, kind: 'mend' });
-export const asks = (text: string): CommandMark => ({ text, kind: 'asked' });
+/** The names of what a command acts on, which most of its wordings need. Each is empty if the command has none. */
+export interface CommandNames {
+  /** `S1` */
+  readonly node: string;
+  /** `S1 to S2` */
+  readonly link: string;
+}
+
+export const linkName = (world: WithPds, from: NodeId, to: NodeId): string =>
+  t('{from} to {to}', { from: nameIn(world, from), to: nameIn(world, to) });
 
 /**
  * What a line says besides the command itself. A line never sees the world, so that the page can write it again in a
  * lesson's voice. If it needs another fact, add that in given.ts.
  */
-export interface Telling extends Circumstances {
+export interface Telling extends Circumstances, CommandNames {
   /** Who gave the command, as a sentence begins: `You`, `The lesson`. */
   readonly actor: string;
   readonly isRuleSecret: boolean;
@@ -28,12 +39,64 @@ export interface Telling extends Circumstances {
 /** What a mark needs besides the command itself. */
 export type MarkFacts = WithPds & Pick<Circumstances, 'restoresLinks'>;
 
-export interface CommandWords<C> {
-  /** Its line in the event list, or null if an event tells it. */
-  readonly line: ((command: C, told: Telling) => EventLine) | null;
-  readonly mark: (command: C, world: MarkFacts) => CommandMark;
+/** A line's glyph follows from the command's fault, and its nodes are those that the command names, unless it says otherwise. */
+export type CommandLine = Part[] | (Partial<EventLine> & Pick<EventLine, 'parts'>);
+
+/** The icons of commands. A button for several commands gets the first one that any of them has. */
+export const COMMAND_ICONS = [
+  'kill',
+  'restart',
+  'freeze',
+  'cut',
+  'add',
+  'merge',
+  'send',
+  'eye',
+  'heal',
+  'trash',
+  'slow',
+] as const;
+
+export type CommandIcon = (typeof COMMAND_ICONS)[number];
+
+/** The phrases from which “What if” builds its sentences about a command. */
+export interface WhatIfWords {
+  /** `the kill` */
+  readonly noun: string;
+  /** It follows the actor: `kill S1`, `kills S1`. */
+  readonly does: string;
+  /** It follows “had”: `killed S1`. */
+  readonly done: string;
 }
 
+/** A verb agrees with who gave the command: “you kill”, but “the lesson kills”. */
+export interface WhatIfVoice {
+  readonly isYou: boolean;
+  readonly isRuleSecret: boolean;
+}
+
+export interface CommandWords<C> {
+  /** Its line in the event list, or null if an event tells it. */
+  readonly line: ((command: C, told: Telling) => CommandLine) | null;
+  /** Two or three words, for the timeline and for diagrams. */
+  readonly mark: (command: C, world: MarkFacts & CommandNames) => string;
+  readonly icon: CommandIcon | ((command: C) => CommandIcon | null) | null;
+  /** The clause that Why continues with its effect. `bold` takes the line's bold part, and null the whole line. */
+  readonly clause: ((command: C, told: Telling) => string | null) | 'bold' | null;
+  /** The label of the button that gives it in a lesson made from a run. Null takes the mark. */
+  readonly button: ((command: C, world: World, isOneOfSeveral: boolean) => string) | null;
+  /** With null, “What if” quotes its console line. */
+  readonly whatIf: ((command: C, voice: WhatIfVoice & CommandNames) => WhatIfWords | null) | null;
+}
+
+/** For a command whose line and mark serve everywhere. */
+export const LINE_ONLY = { clause: null, button: null, whatIf: null } as const;
+
+export const boldText = (parts: readonly Part[]): string =>
+  parts.find(({ tone }) => tone === 'strong')?.text ?? textOfParts(parts);
+
+export type CommandOf<Type> = Extract<Command, { readonly type: Type }>;
+
 export type WordsTable<Type extends Command['type']> = {
-  readonly [Each in Type]: CommandWords<Extract<Command, { readonly type: Each }>>;
+  readonly [Each in Type]: CommandWords<CommandOf<Each>>;
 };

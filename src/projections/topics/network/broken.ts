@@ -9,6 +9,8 @@ import { flightCount } from '../../state/flights.ts';
 import { newLink } from '../../state/world.ts';
 import { linkKey, type World } from '../../state/world.ts';
 import { behaveAlike } from './link.ts';
+import { faultOf } from '../../../sim/commands/all.ts';
+import { bringsBack } from '../../../sim/commands/fault.ts';
 
 /** One direction of a link, or both if they are in the same state. */
 export type LinkPair = readonly [link: LinkState, back?: LinkState];
@@ -69,16 +71,13 @@ export function mendAll(world: World): Command[] {
   for (const link of Object.values(world.links))
     if (link.changed) commands.push(asUsual(world, link));
   if (isHolding(world)) commands.push({ type: 'release', message: null });
-  const ofNodes = things.flatMap((thing) => thing.mend).filter(isOfNode);
+  const ofNodes = things
+    .flatMap(({ mend }) => mend)
+    .filter((each) => faultOf(each)?.links.length === 0);
+  const starts = ofNodes.filter((command) => bringsBack(faultOf(command)));
   // A disk and a clock are repaired before their node runs again.
-  return [...commands, ...ofNodes.filter(isRepair), ...ofNodes.filter((each) => !isRepair(each))];
+  return [...commands, ...ofNodes.filter((command) => !starts.includes(command)), ...starts];
 }
-
-const isRepair = ({ type }: Command): boolean =>
-  type === 'disk' || type === 'skew' || type === 'kill-at';
-
-const isOfNode = (command: Command): boolean =>
-  isRepair(command) || command.type === 'restart' || command.type === 'resume';
 
 function ofNode({ id: node, status, incarnation, diskFault, clock }: NodeState): Broken[] {
   const found: Broken[] = [];

@@ -7,6 +7,8 @@ import type { LinkState } from '../../state/cluster.ts';
 import { newLink } from '../../state/world.ts';
 import { isAlive } from '../cluster/questions.ts';
 import { linkKey, type World } from '../../state/world.ts';
+import { faultOf } from '../../../sim/commands/all.ts';
+import { linksAmong } from '../../../sim/commands/fault.ts';
 
 export interface LinkSquare {
   readonly from: NodeId;
@@ -48,20 +50,13 @@ function rateOf({ rateSecond, rateBefore, rateNow }: LinkState, now: Micros): nu
 
 /** Whether the command gives its links their normal latency, and adds no jitter or other fault. */
 export function isLinkRepair(world: World, command: Command): boolean {
-  if (command.type !== 'link' && command.type !== 'latency' && command.type !== 'lag') return false;
-  const isNormal = (from: NodeId, to: NodeId, jitter: Micros): boolean => {
+  const fault = faultOf(command);
+  if (fault?.timing === undefined) return false;
+  const { latency, jitter } = fault.timing;
+  return linksAmong(fault, Object.keys(world.nodes)).every(({ from, to }) => {
     const usual = newLink(world, from, to);
-    return command.latency === usual.latency && jitter <= usual.jitter;
-  };
-  if (command.type === 'latency') return isNormal(command.a, command.b, command.jitter);
-  if (command.type === 'lag')
-    return Object.keys(world.nodes).every(
-      (other) => other === command.node || isNormal(command.node, other, 0),
-    );
-  const { from, to, jitter, lossPerMillion, duplicatePerMillion, reorderPerMillion } = command;
-  return (
-    isNormal(from, to, jitter) && lossPerMillion + duplicatePerMillion + reorderPerMillion === 0
-  );
+    return latency === usual.latency && jitter <= usual.jitter;
+  });
 }
 
 export const behaveAlike = (a: LinkProperties, b: LinkProperties): boolean =>

@@ -5,7 +5,7 @@ import { t } from '../../../language/translate.ts';
 import { microsOf } from '../../../tikv/config.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { requestWords } from '../clients/request-words.ts';
-import { commandMark } from '../commands/all.ts';
+import { earlierMark } from '../commands/all.ts';
 import { givenEarlier } from '../commands/given.ts';
 import { atNow, during, having, last, type Asked, type Span } from '../journal/search.ts';
 import { nodeName, series } from '../../state/format.ts';
@@ -64,15 +64,19 @@ export function traceOf(asked: Asked, course: Course): Trace {
 }
 
 export const marksIn = (asked: Asked, span: Span): TraceMark[] =>
-  during(asked, 'command/given', span, ({ event }) => commandMark(event.command).kind === 'fault')
+  during(
+    asked,
+    'command/given',
+    span,
+    ({ at, event }) => earlierMark(asked.world, at, event.command).kind === 'fault',
+  )
     // A fault that was injected at the instant when the operation ended came too late to affect it.
     .filter(({ at }) => at < span.to || span.to === asked.world.at)
     .map(({ at, n, event }) => ({
       at,
       n,
       given: givenEarlier(asked.world, { at, command: event.command }),
-    }))
-    .filter(({ given }) => !given.restoresLinks);
+    }));
 
 function queueSpans({ client, started, to }: Course, { queue }: Path): TraceSpan[] {
   const waiting = { wait: 'queue', nodes: [client], name: nodeName(client) } as const;

@@ -40,9 +40,9 @@ const SPAN_MIN: Micros = 500_000;
 const spanFor = ({ recording: { end }, at }: RunToWatch): Micros =>
   at === undefined || !end ? Infinity : Math.ceil((2 * (end.at - at) + 1) / SPAN_MIN) * SPAN_MIN;
 
-function noteOn({ on: { session } }: Thread, run: RunToWatch): Omit<RunNote, 'close'> {
+function noteOn({ on: { session }, source }: Thread, run: RunToWatch): Omit<RunNote, 'close'> {
   const { name, title = name, about, tellsEnding = false, at } = run;
-  const ending = tellsEnding && at !== undefined ? endingOf(session.kept(), at) : null;
+  const ending = tellsEnding && at !== undefined ? endingOf(session.kept(), source.live, at) : null;
   if (ending === null) return { title, text: about, subject: null, outcome: null };
   const { sentence, subject: asked, outcome } = ending;
   const subject: Selection = asked.type === 'event' ? { type: 'event', key: `${asked.n}` } : asked;

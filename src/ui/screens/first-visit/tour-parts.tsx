@@ -21,6 +21,7 @@ import { useLive, useLiveModel, useModel } from '../../state/cluster/live.ts';
 import { hasActions } from '../../state/cluster/readings.ts';
 import { type NextWords, TourFoot } from './opening-parts.tsx';
 import { startTourOver } from './tour-steps.ts';
+import { commandIcon } from '../../../projections/topics/commands/all.ts';
 
 export { followTour, takeStep } from './tour-steps.ts';
 
@@ -46,7 +47,7 @@ export function visitOf(
 function wordsOf(step: TourStep, isPlaying: boolean): NextWords {
   switch (step.type) {
     case 'command':
-      return { ...step, icon: step.command.type === 'kill' ? 'kill' : 'restart' };
+      return { ...step, icon: commandIcon(step.command) ?? 'play' };
     case 'wish':
       return { ...step, icon: WISH_ICONS[step.wish.type] };
     case 'watch':

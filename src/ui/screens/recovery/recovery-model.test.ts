@@ -102,3 +102,36 @@ test.each([
   await run('destroy s2; wait 5s');
   expect(column(1, 2, 3)).toMatchObject({ outcome: 'These keys start empty', isHarmed: true });
 });
+
+/** The lanes after S3 has missed a write, with these lines on both sides of that write. */
+async function lanesAfter(before: string, after: string): Promise<string[]> {
+  const lab = await labOf(2, { stores: 3, settings: QUIET_PD, broken: [] });
+  const run = (lines: string) => runAll(lab, lines.split('; '));
+  await run('wait 3s');
+  if (leaderOf(lab.world, 1)?.store !== 's1') await run('transfer-leader r1 s1');
+  await run(`wait 1s; ${before}; put ann 60; wait 1s; ${after}; wait 1s`);
+  await run('destroy s1; destroy s2; wait 1s');
+  const { lanes } = recoveryModel(lab.world, lab.conductor.now, [1, 2]);
+  return lanes.map(({ node, bands }) => `${node}: ${bands.map(({ state }) => state).join(', ')}`);
+}
+
+test('a cut between a client and PD is in no store’s lane', async () => {
+  expect(await lanesAfter('cut s1 s3; partition c2|pd1', 'get ann')).toEqual([
+    's3: running, cut',
+    's1: running, cut, destroyed',
+    's2: running, destroyed',
+  ]);
+});
+
+test('a store stays cut off when only its link to a client is restored', async () => {
+  expect(await lanesAfter('isolate s3; mend s3 c2', 'get ann')).toEqual([
+    's3: running, isolated',
+    's1: running, destroyed',
+    's2: running, destroyed',
+  ]);
+});
+
+test('a store that restarts behind a cut is cut off', async () => {
+  const [lane] = await lanesAfter('kill s3; isolate s3', 'restart s3');
+  expect(lane).toBe('s3: running, down, isolated');
+});

@@ -14,6 +14,7 @@ import type { TxnForecast } from '../../../projections/topics/recovery/recovery-
 import { pdLeader, pdMembers } from '../../../projections/topics/cluster/pd-group.ts';
 import { reaches } from '../../../projections/topics/cluster/region-map.ts';
 import { capital, listed, nodeName, nodeNames, shown } from '../../../projections/state/format.ts';
+import type { StoreMark } from '../../../projections/state/timeline.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { transactionNames } from '../../../projections/topics/recovery/recovery-txn-words.ts';
 import { writeWords } from '../../../projections/topics/recovery/recovery-words.ts';
@@ -40,12 +41,10 @@ export interface Column {
   readonly why: readonly string[];
 }
 
-type NodeState = 'running' | 'partitioned' | 'cut' | 'isolated' | 'down' | 'destroyed' | 'paused';
-
 export interface Band {
   readonly from: Micros;
   readonly to: Micros;
-  readonly state: NodeState;
+  readonly state: StoreMark['state'];
 }
 
 export interface RecoveryModel {
@@ -352,42 +351,9 @@ function whyOf(forecast: RegionForecast, harmed: readonly TxnForecast[]): string
       ];
 }
 
-/** What a command makes of a store. Null: it does not concern the store. */
-function stateAfter(command: Command, node: NodeId): NodeState | null {
-  switch (command.type) {
-    case 'partition':
-      return 'partitioned';
-    case 'cut':
-    case 'mend':
-      if (command.from !== node && command.to !== node) return null;
-      return command.type === 'cut' ? 'cut' : 'running';
-    case 'heal':
-      return command.node === null || command.node === node ? 'running' : null;
-    default:
-      return 'node' in command && command.node === node ? (STATES[command.type] ?? null) : null;
-  }
-}
-
-const STATES: Readonly<Partial<Record<Command['type'], NodeState>>> = {
-  isolate: 'isolated',
-  kill: 'down',
-  destroy: 'destroyed',
-  pause: 'paused',
-  restart: 'running',
-  resume: 'running',
-};
-
-function bandsOf({ timeline }: World, node: NodeId, from: Micros, to: Micros): Band[] {
-  const changes: { at: Micros; state: NodeState }[] = [{ at: 0, state: 'running' }];
-  for (const { at, command } of timeline.faults) {
-    const state = stateAfter(command, node);
-    const before = changes.at(-1)?.state ?? '';
-    // The network does not matter to a store that is not running.
-    const isStopped = ['down', 'destroyed', 'paused'].includes(before);
-    const isAboutNode = ['kill', 'destroy', 'restart', 'resume'].includes(command.type);
-    if (state !== null && state !== before && (isAboutNode || !isStopped))
-      changes.push({ at, state });
-  }
+/** A store's lane: its states between two instants. */
+export function bandsOf({ timeline }: World, node: NodeId, from: Micros, to: Micros): Band[] {
+  const changes = timeline.stores[node] ?? [];
   return changes
     .map(({ at, state }, i) => ({
       from: Math.max(at, from),

@@ -1,5 +1,9 @@
 // The action that the open lesson waits for, with the words and the icon of its buttons.
 
+import { commandIcon } from '../../../projections/topics/commands/all.ts';
+import { COMMAND_ICONS, type CommandIcon } from '../../../projections/topics/commands/table.ts';
+import { readAhead } from '../../../scenes/read-ahead.ts';
+import type { Step } from '../../../scenes/scene-format.ts';
 import { plainText, sayerOf } from '../../../scenes/scene-words.ts';
 import type { IconName } from '../../components/icon.tsx';
 import type { SceneState } from './scene-store.ts';
@@ -11,21 +15,29 @@ export interface ShownAction {
   readonly on: string | null;
 }
 
-/** A step may also have lines that only set the stage, so the first row that fits any line wins. */
-const ICONS: readonly (readonly [verbs: RegExp, icon: IconName])[] = [
-  [/^(?:kill|power-cut|destroy)\b/, 'kill'],
-  [/^(?:restart|resume)\b/, 'restart'],
-  [/^(?:pause|freeze)\b/, 'freeze'],
-  [/^(?:partition|isolate|(?:operator add )?split)\b/, 'cut'],
-  [/^join\b/, 'add'],
-  [/^merge\b/, 'merge'],
-  [/\b(?:put|delete|commit|load|move)\b/, 'send'],
-  [/\b(?:get|read|scan)\b/, 'eye'],
-  [/^cut\b/, 'cut'],
-  [/^(?:heal|mend)\b/, 'heal'],
-  [/^gc\b/, 'trash'],
-  [/^(?:link|latency|lag)\b/, 'slow'],
-];
+function iconOfLine(line: string): CommandIcon | null {
+  // The line may name nodes that join later. The first of each kind stands in for its expressions.
+  const nodes = ['s1', 'c1', 'pd1', ...(line.toLowerCase().match(/\b(?:s|c|pd)\d+\b/g) ?? [])];
+  const read = readAhead(line, [...new Set(nodes)]);
+  if (!read.ok) return null;
+  const { action } = read;
+  if (action.type === 'command') return commandIcon(action.command);
+  // A transaction's step has its commands only once it is planned.
+  if (action.type !== 'try' || action.wish.type !== 'step') return null;
+  return ['read', 'scan'].includes(action.wish.step.does) ? 'eye' : 'send';
+}
+
+/** Selectors ask on every change of the lesson's state, so each step's lines are read only once. */
+const icons = new WeakMap<Step, IconName>();
+
+function iconOf(step: Step): IconName {
+  const known = icons.get(step);
+  if (known !== undefined) return known;
+  const own = step.do.map(iconOfLine);
+  const icon = COMMAND_ICONS.find((each) => own.includes(each)) ?? 'play';
+  icons.set(step, icon);
+  return icon;
+}
 
 /** The next step's action, whether or not its turn has come. */
 export function actionAhead({ scene, steps }: SceneState): ShownAction | null {
@@ -35,7 +47,7 @@ export function actionAhead({ scene, steps }: SceneState): ShownAction | null {
   const bound = steps.at(-1)?.bound ?? {};
   return {
     label: sayerOf(scene, bound)(label),
-    icon: ICONS.find(([verbs]) => step.do.some((line) => verbs.test(line)))?.[1] ?? 'play',
+    icon: iconOf(step),
     on: on === undefined ? null : plainText(on, bound),
   };
 }

@@ -37,7 +37,7 @@ function savePerfetto({ session, source }: Live): void {
   const records = session.kept();
   const parts: string[] = [];
   const trace = new TraceWriter((text) => parts.push(text));
-  trace.take(records);
+  trace.take(records, source.live);
   trace.end(Math.round(source.liveAt()));
   offerFile(parts.join(''), 'loom-trace.json');
   const count = commas(records.length);

@@ -14,8 +14,9 @@ import type { Trace } from '../../../topics/trace/trace.ts';
 import type { BreakdownPart } from '../../../topics/traffic/wait-breakdown.ts';
 import { asSentence } from '../../../topics/wording/line.ts';
 import { actorSubject, OWN_VOICE, type VoiceAt } from '../../../topics/wording/voice.ts';
-import { actWords, deedWords, ruleOffWords, withStanding } from './deed-words.ts';
+import { actWords, deedWords, withStanding } from './deed-words.ts';
 import type { Claim } from './claims.ts';
+import { ruleOffWords } from '../../../topics/commands/settings.ts';
 
 export interface Deed {
   readonly given: GivenCommand;

@@ -24,6 +24,8 @@ import {
 import { treeOf } from '../answer/chain.ts';
 import { led } from '../answer/claims.ts';
 import { settingAt } from '../../../topics/cluster/past-settings.ts';
+import { faultOf } from '../../../../sim/commands/all.ts';
+import { soleTargetOf } from '../../../../sim/commands/fault.ts';
 
 export interface Blame {
   readonly reason: Reason;
@@ -136,9 +138,10 @@ function wholeReason(asked: Asked, cause: Cause): Reason | null {
 function aggravation(asked: Asked, { cause, path }: Suspect): string | null {
   const campaign = path.findLast(({ kind }) => kind === 'campaign');
   const { at } = cause.record;
-  const isOwn =
-    campaign !== undefined && nodesNamed(commandOf(cause))[0] === campaign.record.id.node;
-  return isOwn && commandOf(cause)?.type === 'isolate' && !settingAt(asked, 'raftstore.prevote', at)
+  const command = commandOf(cause);
+  const fault = command && faultOf(command);
+  const isCutOff = fault?.kind === 'cut' && soleTargetOf(fault) === campaign?.record.id.node;
+  return isCutOff && !settingAt(asked, 'raftstore.prevote', at)
     ? settingClause(asked, 'raftstore.prevote', at)
     : null;
 }

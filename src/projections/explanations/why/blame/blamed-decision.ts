@@ -11,7 +11,7 @@ import { decisionOf, ruleAlone, verdictsIn } from '../../../topics/rules/decisio
 import { asSentence } from '../../../topics/wording/line.ts';
 import type { Brief, BriefRoot } from '../answer/brief.ts';
 import { answer, type Root } from '../answer/cause.ts';
-import { ruleOffWords } from '../answer/deed-words.ts';
+import { ruleOffWords } from '../../../topics/commands/settings.ts';
 
 /**
  * Returns a decision that the blamed override changed, or the rule alone if the journal has no such decision. Returns

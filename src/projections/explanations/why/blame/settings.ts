@@ -11,11 +11,11 @@ import {
 import type { Micros } from '../../../../tikv/ids.ts';
 import { duration } from '../../../state/format.ts';
 import type { BriefRoot } from '../answer/brief.ts';
-import { settingValue } from '../answer/deed-words.ts';
 import type { Asked } from '../../../topics/journal/search.ts';
 import { commandRoot } from './suspects.ts';
 import { whySet } from '../causes/scheduling.ts';
 import { settingAt } from '../../../topics/cluster/past-settings.ts';
+import { settingValue } from '../../../topics/commands/settings.ts';
 
 type NumberName = {
   [Name in SettingName]: Settings[Name] extends number ? Name : never;

@@ -2,7 +2,6 @@
 
 import type { Command } from '../../../../sim/command.ts';
 import { isPdNode, type NodeId, type RegionId } from '../../../../tikv/ids.ts';
-import { commandMark } from '../../../topics/commands/all.ts';
 import { during, instantAt, last, withId } from '../../../topics/journal/search.ts';
 import type { Asked, RecordOf, Span } from '../../../topics/journal/search.ts';
 import type { Standing } from '../../../state/acts.ts';
@@ -11,6 +10,13 @@ import type { Cause } from '../answer/cause.ts';
 import type { Placed } from '../answer/chain.ts';
 import { lastElection, leaderLost } from '../causes/elections.ts';
 import type { Claim } from '../answer/claims.ts';
+import { faultOf, nodesOf } from '../../../../sim/commands/all.ts';
+import {
+  hitsLink,
+  targetsOf,
+  type CommandFault,
+  type FaultKind,
+} from '../../../../sim/commands/fault.ts';
 
 export type Suspect = Placed;
 
@@ -22,7 +28,7 @@ export const isWork = (command: Command | null): boolean =>
   command?.type === 'request' || command?.type === 'load' || command?.type === 'outside';
 
 export const isFault = (command: Command | null): boolean =>
-  command !== null && (command.type === 'kill-at' || commandMark(command).kind === 'fault');
+  command !== null && faultOf(command)?.does === 'break';
 
 function rankOf({ cause }: Suspect): number {
   const command = commandOf(cause);
@@ -45,14 +51,12 @@ export function disturbances(suspects: readonly Suspect[]): Suspect[] {
 export const besides = (root: Suspect, all: readonly Suspect[]): Suspect[] =>
   all.filter((each) => each.cause.record !== root.cause.record && rankOf(each) <= rankOf(root));
 
-/** The nodes that a command names. */
+/** The nodes that a command is aimed at. */
 export function nodesNamed(command: Command | null): NodeId[] {
   if (command === null) return [];
-  if (command.type === 'partition')
-    return [...(command.groups.toSorted((a, b) => a.length - b.length)[0] ?? [])];
-  if (command.type === 'latency' || command.type === 'loss') return [command.a, command.b];
-  if (command.type === 'request' || command.type === 'load') return [command.client];
-  if ('from' in command) return [command.from, command.to].filter((end) => end !== null);
+  const fault = faultOf(command);
+  if (fault !== null) return targetsOf(fault);
+  if ('client' in command) return [command.client];
   return 'node' in command && command.node !== null ? [command.node] : [];
 }
 
@@ -64,11 +68,15 @@ export function commandRoot(asked: Asked, cause: Cause, region: RegionId | null)
   return { kind: 'command', given, at: record.at, n: record.n };
 }
 
+const TAKES_OUT: readonly FaultKind[] = ['power', 'pause', 'cut'];
+
 function standingAt(asked: Asked, cause: Cause, region: RegionId | null): Standing | null {
   const command = commandOf(cause);
-  const [node] = nodesNamed(command);
-  if (node === undefined || !['kill', 'pause', 'destroy', 'isolate'].includes(command?.type ?? ''))
-    return null;
+  const fault = command && faultOf(command);
+  if (command === null || fault?.does !== 'break' || !TAKES_OUT.includes(fault.kind)) return null;
+  // “The leader” follows the command's clause, so that clause must name no other node.
+  const [node, ...others] = nodesOf(command);
+  if (node === undefined || others.length > 0) return null;
   const { record } = cause;
   if (isPdNode(node)) {
     const elected = last(asked, 'pd/became-leader', record);
@@ -81,40 +89,42 @@ function standingAt(asked: Asked, cause: Cause, region: RegionId | null): Standi
 }
 
 /** The command that ended a fault, if one has. */
-export function repairOf(asked: Asked, fault: Cause): RecordOf<'command/given'> | null {
-  const command = commandOf(fault);
-  if (command === null) return null;
-  const since = { from: fault.record.at, to: asked.world.at };
-  if (['isolate', 'partition', 'cut'].includes(command.type)) {
-    const nodes = nodesNamed(command);
-    const [healed] = during(asked, 'network/healed', since, ({ event: { from, to } }) =>
-      command.type === 'cut'
-        ? from === command.from && to === command.to
-        : nodes.includes(from) !== nodes.includes(to),
-    ).filter(({ n }) => n > fault.record.n);
+export function repairOf(asked: Asked, cause: Cause): RecordOf<'command/given'> | null {
+  const command = commandOf(cause);
+  const fault = command && faultOf(command);
+  if (fault?.does !== 'break') return null;
+  const since = { from: cause.record.at, to: asked.world.at };
+  if (fault.kind === 'cut') {
+    const [healed] = during(
+      asked,
+      'network/healed',
+      since,
+      ({ n, event }) => n > cause.record.n && hitsLink(fault, event),
+    );
     return healed === undefined ? null : withId(asked, 'command/given', healed, healed.cause);
   }
   const isRepair = ({ n, event }: RecordOf<'command/given'>): boolean =>
-    n > fault.record.n && ends(command, event.command);
+    n > cause.record.n && ends(fault, faultOf(event.command));
   return during(asked, 'command/given', since, isRepair)[0] ?? null;
 }
 
-const ENDED_BY: Readonly<Partial<Record<Command['type'], readonly Command['type'][]>>> = {
-  kill: ['restart'],
-  pause: ['resume', 'kill', 'destroy'],
+/** A repair ends a fault. So does another fault that overwrites it, such as a new latency on the same link. */
+const OVERWRITTEN_BY: Readonly<Partial<Record<FaultKind, readonly FaultKind[]>>> = {
+  pause: ['power'],
   disk: ['disk'],
-  lag: ['lag'],
   latency: ['latency', 'link'],
   loss: ['loss', 'link'],
   link: ['link', 'latency', 'loss'],
-  hold: ['release', 'deliver'],
-  'hold-kind': ['release-kind'],
 };
 
-function ends(fault: Command, later: Command): boolean {
-  if (ENDED_BY[fault.type]?.includes(later.type) !== true) return false;
-  const named = nodesNamed(later);
-  return named.length === 0 || nodesNamed(fault).every((node) => named.includes(node));
+function ends(fault: CommandFault, later: CommandFault | null): boolean {
+  // A fault does not say which rule it broke, so a restored rule may be another one.
+  if (later === null || fault.kind === 'rule') return false;
+  const isRepair = later.kind === fault.kind && later.does !== 'break';
+  if (!isRepair && !OVERWRITTEN_BY[fault.kind]?.includes(later.kind)) return false;
+  if (fault.links.length > 0 && !fault.links.some((link) => hitsLink(later, link))) return false;
+  const targets = targetsOf(later);
+  return targets.length === 0 || targetsOf(fault).every((node) => targets.includes(node));
 }
 
 /** A command may act through earlier events, such as an election, so its effect begins with the oldest cause on the way. */
