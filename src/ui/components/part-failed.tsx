@@ -44,7 +44,7 @@ export function PartFailed({ error, retry, area, isSmall, onClose, also }: Props
         {words}
         {!isDownload && <small>{String(error)}</small>}
       </p>
-      <div className="page-actions">
+      <div className="button-row page-actions">
         {again}
         {also}
         {onClose && <Button onClick={onClose}>{t('Close')}</Button>}

@@ -75,7 +75,7 @@ export function RowList({
           if (start >= count) return null;
           return (
             <div key={id} role="group" aria-label={title}>
-              <p className="palette-heading" aria-hidden="true">
+              <p className="small-heading palette-heading" aria-hidden="true">
                 {title}
               </p>
               {rows.slice(0, count - start).map((row, at) => (
@@ -127,7 +127,7 @@ function RowWords({ row, hasCost, isArmed }: RowProps): ReactNode {
   return (
     <>
       <Icon name={icon} />
-      <span className="palette-words">
+      <span className="palette-words ellipsis">
         <span className="palette-title" data-code={isCode}>
           {title}
         </span>{' '}

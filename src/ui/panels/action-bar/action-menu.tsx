@@ -114,7 +114,7 @@ export function ActionList({ actions }: { readonly actions: readonly Action[] })
           <DropdownMenu.Group key={id} aria-label={label}>
             {hasLine && <MenuLine />}
             {label !== undefined && (
-              <DropdownMenu.Label className="menu-label" aria-hidden="true">
+              <DropdownMenu.Label className="small-heading menu-label" aria-hidden="true">
                 {label}
               </DropdownMenu.Label>
             )}

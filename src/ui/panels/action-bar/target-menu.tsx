@@ -38,7 +38,7 @@ function OpenMenu({ opened }: { readonly opened: Opened }) {
         if (useViewer.getState().opened === null) giveFocusBack();
       }}
     >
-      <DropdownMenu.Label className="menu-label">
+      <DropdownMenu.Label className="small-heading menu-label">
         {actions.length === 0 ? t('It does not exist at this moment.') : title}
       </DropdownMenu.Label>
       <ActionList actions={inOneMenu(actions)} />

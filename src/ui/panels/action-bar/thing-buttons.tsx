@@ -69,7 +69,7 @@ function BarButton({ action, asking }: { readonly action: Action; readonly askin
   const isAsked = isPointed && asking.isAsked;
   return (
     <Toolbar.Button
-      className="thing-button"
+      className="button thing-button"
       data-harms={(isPointed && unavailable === undefined && Boolean(action.cost?.())) || undefined}
       data-asks={isAsked || undefined}
       aria-label={isAsked ? t('Tap again: {action}', { action: label }) : undefined}
@@ -94,7 +94,7 @@ const BarMenu = ({ actions, children }: BarMenuProps) => (
     root={{ modal: false }}
     sideOffset={10}
     isBeside
-    opener={<Toolbar.Button className="thing-button">{children}</Toolbar.Button>}
+    opener={<Toolbar.Button className="button thing-button">{children}</Toolbar.Button>}
   >
     <ActionList actions={actions} />
   </Menu>

@@ -131,7 +131,7 @@ export function ClientForm({ client }: { readonly client: NodeId }) {
       {all
         .find((each) => each.verb === verb)
         ?.fields.map(({ name, label, example = ' ' }) => (
-          <label key={name} className="client-field">
+          <label key={name} className="field client-field">
             {label}
             <input
               className="input"

@@ -136,7 +136,7 @@ function Deleted({ onChanged }: { onChanged: () => void }) {
     <div className="cluster-row cluster-deleted">
       <div className="cluster-about">
         <strong>{clusterName(name)}</strong>
-        <span className="cluster-facts">{withSize(t('deleted, can be restored'), bytes)}</span>
+        <span className="fine-print">{withSize(t('deleted, can be restored'), bytes)}</span>
       </div>
       <Button
         look="small"
@@ -210,7 +210,7 @@ function Row({ row, onChanged, onOpened }: RowProps) {
     <div className="cluster-row" role="group" aria-label={clusterName(row.name)}>
       <div className="cluster-about">
         <strong>{clusterName(row.name)}</strong>
-        <span className="cluster-facts">{row.open === 'elsewhere' ? lockedFacts : facts}</span>
+        <span className="fine-print">{row.open === 'elsewhere' ? lockedFacts : facts}</span>
         {problem !== null && <span className="dialog-problem">{problem}</span>}
       </div>
       <RowActions

@@ -23,7 +23,7 @@ export function ClusterMenu() {
       menu="cluster"
       opener={
         <Button look="plain" className="cluster-trigger">
-          <span className="cluster-name">{name}</span>
+          <span className="cluster-name ellipsis">{name}</span>
           <Icon name="down" />
         </Button>
       }

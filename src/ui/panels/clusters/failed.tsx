@@ -68,7 +68,7 @@ function Ways({ canRetry, reloadHelps }: WaysProps): ReactNode {
             : t('Your cluster is still open, and is stored in this browser.')}
         </p>
       )}
-      <div className="page-actions">
+      <div className="button-row page-actions">
         {canRetry && (
           <Button look="primary" icon="restart" onClick={drawAgain}>
             {t('Try again')}

@@ -88,7 +88,7 @@ const Newer = ({ where, gaveWay }: Extract<Phase, { name: 'newer' }>) => (
     <p>{gaveWay ? gaveWayWords() : t('Nothing is broken: this page is older than its data.')}</p>
     <p>{t('Reload the page to get the newer version.')}</p>
     {gaveWay ? (
-      <div className="page-actions">
+      <div className="button-row page-actions">
         <Reload look="primary" />
       </div>
     ) : (
@@ -126,7 +126,7 @@ export function WaysOn({ first }: { first: 'reload' | 'new' }) {
   ];
   return (
     <>
-      <div className="page-actions">
+      <div className="button-row page-actions">
         {first === 'reload' ? ways : ways.toReversed()}
         {first === 'new' && (
           <Button icon="book" onClick={openList}>
@@ -141,7 +141,7 @@ export function WaysOn({ first }: { first: 'reload' | 'new' }) {
 
 export const OtherClusters = () => (
   <>
-    <h2 className="page-heading">{t('Or open one of these')}</h2>
+    <h2 className="small-heading page-heading">{t('Or open one of these')}</h2>
     <ClusterRows onOpened={() => undefined} />
   </>
 );
@@ -158,7 +158,7 @@ export function Report({ text, children }: { text: string; children?: ReactNode 
     <details className="page-report">
       <summary>{t('Details for a bug report')}</summary>
       <p className="page-code">{text}</p>
-      <div className="page-actions">
+      <div className="button-row page-actions">
         <Button look="small" onClick={() => void copyText(text, t('Bug report'))}>
           {t('Copy the details')}
         </Button>

@@ -92,7 +92,11 @@ function EventsList({ first }: { readonly first: readonly Family[] | null }) {
 function ChosenLine({ line, selection }: Chosen) {
   const live = useLive();
   return (
-    <div className="job-foot event-chosen" role="group" aria-label={t('The chosen event')}>
+    <div
+      className="job-foot button-row event-chosen"
+      role="group"
+      aria-label={t('The chosen event')}
+    >
       <p className="ellipsis">{lineText(line)}</p>
       <WhyButton selection={selection} />
       <Button look="small" onClick={() => leadTo(live, line.at)}>

@@ -33,7 +33,7 @@ export function LogFilters({ filter, onFilter, regions, shown }: LogFiltersProps
         value={filter.text}
         onChange={(event) => onFilter({ ...filter, text: event.target.value })}
       />
-      <span className="log-count" role="status">
+      <span className="fine-print log-count" role="status">
         {t('{shown, plural, one {# line} other {# lines}}', { shown })}
       </span>
       {!isOpen && (

@@ -134,7 +134,7 @@ function HistoryRow({ cluster, history, onChanged, onOpened }: Props & { history
         ) : (
           <strong>{name}</strong>
         )}
-        <span className="history-facts">
+        <span className="fine-print">
           {live
             ? t('{origin}; you are here', { origin: originWords(history, hidesLines) })
             : historyFacts(history, hidesLines)}

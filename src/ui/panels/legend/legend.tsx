@@ -60,7 +60,7 @@ export function Legend() {
     .filter(({ names }) => names.some((name) => drawn.includes(name)));
   return (
     <JobFrame title={t('Legend')}>
-      <h3 className="job-label">{t('In the picture now')}</h3>
+      <h3 className="small-heading">{t('In the picture now')}</h3>
       {present.length === 0 ? (
         <p className="job-note legend-marks">{t('This picture labels its marks itself.')}</p>
       ) : (
@@ -73,7 +73,7 @@ export function Legend() {
         </summary>
         {groups.map(({ heading, marks }) => (
           <section key={heading} aria-label={heading}>
-            <h4 className="job-label">{heading}</h4>
+            <h4 className="small-heading">{heading}</h4>
             <ul className="legend-marks">
               {marks.map((mark) => (
                 <li key={mark.names[0]} className="legend-mark">

@@ -76,7 +76,7 @@ function Editor({ target, onDone }: { target: LinkTarget; onDone: () => void }) 
   return (
     <>
       <div className="link-editor-head">
-        <h2 className="panel-heading">{t('Link (context: network)')}</h2>
+        <h2 className="small-heading">{t('Link (context: network)')}</h2>
         <div className="link-ways" role="group" aria-label={t('Direction')}>
           <Button look="chip" aria-pressed={!both} onClick={() => setBoth(false)}>
             {t('{from} to {to}', { from: nodeName(from), to: nodeName(to) })}
@@ -130,7 +130,7 @@ function Editor({ target, onDone }: { target: LinkTarget; onDone: () => void }) 
           onChange={(share) => set({ [of]: Math.round(share * 10_000) })}
         />
       ))}
-      <p className="link-note">{t('Only Raft messages can be duplicated or reordered.')}</p>
+      <p className="fine-print">{t('Only Raft messages can be duplicated or reordered.')}</p>
       <code className="link-line">{commands.map(printCommand).join('\n')}</code>
       <div className="dialog-actions link-done">
         <Button look="small" onClick={onDone}>
@@ -201,7 +201,7 @@ function Quality({ name, unit, value, least, most, parts = 1, onChange }: Qualit
         value={shown}
         onChange={({ target }) => type(target.value)}
       />
-      <span className="quality-unit">{unit}</span>
+      <span className="fine-print">{unit}</span>
     </div>
   );
 }

@@ -87,7 +87,7 @@ export function ReproductionDialog({ open, onClose, onCloseAutoFocus }: Reproduc
       onClose={close}
       onCloseAutoFocus={onCloseAutoFocus}
     >
-      <div className="harm-form">
+      <div className="button-row harm-form">
         <label className="field">
           {t('Rule to break')}
           <select
@@ -132,7 +132,7 @@ export function ReproductionDialog({ open, onClose, onCloseAutoFocus }: Reproduc
         {statusWords(state)}
       </p>
       {isSearching && (
-        <p className="harm-aside harm-progress">
+        <p className="harm-aside button-row harm-progress">
           <progress className="notice-progress" aria-label={t('Searching')} />
           {state.progress && progressWords(state.progress)}
         </p>

@@ -39,7 +39,7 @@ export function RulesJob() {
   );
   const count = holding.length;
   const foot = (
-    <div className="rule-buttons">
+    <div className="button-row">
       <BreakMenu />
       <Button look="small" aria-haspopup="dialog" onClick={findTheHarm}>
         {t('Find the harm')}
@@ -66,7 +66,7 @@ export function RulesJob() {
       <SwitchedOff />
       <Written />
       <section className="job-part">
-        <h3 className="job-label">
+        <h3 className="small-heading">
           {violations.length === 0
             ? t('What Loom checks')
             : t('{count, plural, one {# other check passes} other {# other checks pass}}', {
@@ -91,7 +91,7 @@ export function RulesJob() {
 
 const UncheckedTotal = (): ReactNode => (
   <section className="job-part" aria-label={t('Not checked here')}>
-    <h3 className="job-label">{t('Not checked here')}</h3>
+    <h3 className="small-heading">{t('Not checked here')}</h3>
     <p className="job-note">
       {t(
         '“{check}” needs a lesson that names its accounts. In this cluster, any write may change the total.',
@@ -138,7 +138,7 @@ function SwitchedOff() {
   if (off.length === 0) return null;
   return (
     <section className="job-part" aria-label={t('Switched off')}>
-      <h3 className="job-label">{t('Switched off on every node')}</h3>
+      <h3 className="small-heading">{t('Switched off on every node')}</h3>
       {off.map((rule, place) => {
         const restore = restoreAction(rule, place, isSecret);
         return (
@@ -191,7 +191,7 @@ function Written() {
   if (written.length === 0) return null;
   return (
     <section className="job-part" aria-label={t('Written rules')}>
-      <h3 className="job-label">
+      <h3 className="small-heading">
         {t('This cluster runs on {count, plural, one {a written rule} other {# written rules}}', {
           count: written.length,
         })}
@@ -202,7 +202,7 @@ function Written() {
           <div key={rule} className="changed-rule">
             <p>{exercise?.prompt ?? rule}</p>
             <code>{text}</code>
-            <div className="rule-buttons">
+            <div className="button-row">
               {exercise !== undefined && (
                 <Button
                   look="small"

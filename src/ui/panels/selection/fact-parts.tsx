@@ -53,7 +53,7 @@ function Fields({
   if (fields.length === 0) return null;
   return (
     <div>
-      {title !== undefined && <h3 className="job-label">{title}</h3>}
+      {title !== undefined && <h3 className="small-heading">{title}</h3>}
       <dl>
         {fields.map(({ name, value, means, real }) => (
           <div key={name} className="field-pair" title={isExplained ? undefined : means}>
@@ -73,7 +73,7 @@ export function Rows({ title, heads, rows, more = 0 }: Table): ReactNode {
   if (rows.length === 0) return null;
   return (
     <table className="fact-table">
-      {title !== undefined && <caption className="job-label">{title}</caption>}
+      {title !== undefined && <caption className="small-heading">{title}</caption>}
       <thead>
         <tr>
           {heads.map((head, i) => (

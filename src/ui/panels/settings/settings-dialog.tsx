@@ -56,7 +56,7 @@ function Settings() {
       {groups.length === 0 && <p className="panel-empty">{t('No setting matches.')}</p>}
       {groups.map((group) => (
         <section key={group} aria-label={group}>
-          <h3 className="settings-group">{group}</h3>
+          <h3 className="small-heading settings-group">{group}</h3>
           <ul>
             {NAMES.filter((name) => name.startsWith(`${group}.`) && shown(name)).map((name) => (
               <SettingRow key={name} name={name} />
@@ -88,7 +88,7 @@ function SettingRow({ name }: { name: SettingName }) {
       <div className="setting-words">
         <p className="setting-name">{name}</p>
         <p className="setting-what">{settingDescription(name)}</p>
-        <p className="setting-defaults">
+        <p className="fine-print setting-defaults">
           {paragraph([
             same
               ? null
@@ -148,7 +148,7 @@ function SettingForm({ name, value }: { name: SettingName; value: number | boole
             onChange={({ target }) => setText(target.value)}
             {...told}
           />
-          <span className="setting-unit">{unitOf(setting)}</span>
+          <span className="fine-print setting-unit">{unitOf(setting)}</span>
           <Button type="submit" look="small" disabled={text === String(value)}>
             {t('Set')}
           </Button>

@@ -18,7 +18,7 @@ export function WatchedNote({ note }: { readonly note: RunNote }): ReactNode {
   useGiveWay();
   return (
     <section className="watched-note" aria-label={t('This run')}>
-      <h2 className="job-label">{unbroken(title)}</h2>
+      <h2 className="small-heading">{unbroken(title)}</h2>
       <CloseButton closes={t('Close the note about this run')} onClose={close} />
       <p className="job-note">{unbroken(text)}</p>
       {subject !== null && (

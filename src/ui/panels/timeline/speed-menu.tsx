@@ -23,7 +23,7 @@ export function SpeedMenu() {
   return (
     <Menu
       side="top"
-      className="menu floating speed-menu"
+      className="menu floating"
       opener={
         <Button look="plain" className="speed-button">
           {speedName(isFixed ? 1000 * MILLISECOND : state.speed)}

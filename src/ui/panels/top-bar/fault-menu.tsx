@@ -35,7 +35,7 @@ export function FaultMenu() {
   return (
     <Menu
       align="end"
-      className="menu floating fault-menu"
+      className="menu floating"
       opener={
         <button type="button" className="count-button" data-faults>
           <span>

@@ -61,7 +61,7 @@ export function LearnBar({
           </button>
         )}
       </div>
-      <div className="learn-title">
+      <div className="learn-title ellipsis">
         {place !== undefined && <span>{place} · </span>}
         {title !== undefined && <strong>{title}</strong>}
       </div>

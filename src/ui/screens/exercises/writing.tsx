@@ -88,7 +88,7 @@ function Offer({ attempt }: { attempt: Attempt }) {
     attempt.dismissOffer();
   };
   return (
-    <div className="rule-offer">
+    <div className="button-row rule-offer">
       <p>
         {sentence('This link brings another rule: <code>{rule}</code>', {
           rule: offered.slice(0, 200),

@@ -58,7 +58,7 @@ export function AskName({ assignment }: { readonly assignment: Assignment }): Re
         <strong>{t('Start')}</strong>
       </button>
       {known.length > 0 && (
-        <div className="known-names" role="group" aria-labelledby="known-names">
+        <div className="button-row known-names" role="group" aria-labelledby="known-names">
           <p id="known-names" className="desk-note">
             {t('Names with work in this browser')}
           </p>

@@ -220,7 +220,7 @@ function Events() {
             onClose={() => setViewer({ panelOpen: false })}
           />
           <section aria-label={t('What happened')}>
-            <h2 className="panel-heading">{t('What happened')}</h2>
+            <h2 className="small-heading">{t('What happened')}</h2>
             <StoryList />
           </section>
         </>

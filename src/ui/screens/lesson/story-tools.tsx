@@ -38,7 +38,7 @@ function Tools({ about }: { about: string }) {
     );
   };
   return (
-    <div className="story-tools" role="group" aria-label={t('Detective’s tools')}>
+    <div className="button-row story-tools" role="group" aria-label={t('Detective’s tools')}>
       <Button onClick={why}>
         {t('Ask {name} why', { name: parseNodeId(about) === null ? about : nodeName(about) })}
       </Button>

@@ -61,7 +61,7 @@ export function HalfSwitch({ answer, attempt, change }: HalfProps): ReactNode {
 }
 
 export const ModeNote = ({ mode }: { readonly mode: Mode }): ReactNode => (
-  <p className="puzzle-mode">
+  <p className="fine-print puzzle-mode">
     <b>{MODE_TITLES[mode]()}</b> {MODE_WORDS[mode]()[1]}
   </p>
 );

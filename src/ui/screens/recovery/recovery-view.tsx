@@ -128,7 +128,7 @@ export function RecoveryView({ request }: { readonly request: Request }) {
     <Window
       open
       onClose={close}
-      className="recovery"
+      className="dialog-page recovery"
       title={
         progress === null
           ? questionOf(model)

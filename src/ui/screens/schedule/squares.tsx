@@ -58,7 +58,7 @@ export function Squares({ run, route, isWide }: Props): ReactNode {
         />
         {crashes.isShown && crashes.grid && <b>{halvesWords(crashes.grid)}</b>}
         {crashes.isShown ? (
-          <p className="squares-legend" role="group" aria-label={t('In the commit of')}>
+          <p className="fine-print squares-legend" role="group" aria-label={t('In the commit of')}>
             {t('In the commit of')}
             {txnsOf(plan.schedule).map((txn) => (
               <Button

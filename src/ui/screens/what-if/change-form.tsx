@@ -65,6 +65,7 @@ export const ChangeForm = memo(function ChangeForm({ recording, change, onChange
   return (
     <div className="what-if-form" role="group" aria-label={t('The change')}>
       <select
+        className="input"
         aria-label={t('Command')}
         value={index}
         onChange={({ target }) => onChange({ type: 'remove', index: Number(target.value) })}
@@ -85,6 +86,7 @@ export const ChangeForm = memo(function ChangeForm({ recording, change, onChange
             field: (
               <input
                 key={`${index} ${millis}`}
+                className="input"
                 type="number"
                 aria-label={t('Move it to this time, in seconds')}
                 required

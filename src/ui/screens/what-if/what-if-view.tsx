@@ -162,7 +162,7 @@ function Comparison({ given, subject }: { given: Recording; subject: Subject }) 
       open
       onClose={close}
       title={unbroken(title)}
-      className="what-if"
+      className="dialog-page what-if"
       closes={t('Close What if')}
     >
       <div className="what-if-words">

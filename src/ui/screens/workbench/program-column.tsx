@@ -50,7 +50,7 @@ export function ProgramColumn() {
       data-empty={isEmpty || undefined}
     >
       <p
-        className="job-label program-status"
+        className="small-heading program-status"
         role="status"
         data-on={(playground?.programs ?? 0) > 0 || undefined}
       >

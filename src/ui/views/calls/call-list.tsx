@@ -155,6 +155,7 @@ interface FiltersProps {
 const Filters = ({ log, filter, onChange }: FiltersProps) => (
   <div className="calls-filters" role="group" aria-label={t('Filters')}>
     <input
+      className="input"
       type="search"
       aria-label={t('Only keys that contain')}
       placeholder={t('Key')}

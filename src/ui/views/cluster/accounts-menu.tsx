@@ -42,7 +42,9 @@ export function AccountsMenu() {
           </Button>
         }
       >
-        <p className="menu-label">{t('Pin up to {count} keys', { count: PINS_MAX })}</p>
+        <p className="small-heading menu-label">
+          {t('Pin up to {count} keys', { count: PINS_MAX })}
+        </p>
         {keys.map(({ key, value }) => {
           const on = pinned.includes(key);
           return (

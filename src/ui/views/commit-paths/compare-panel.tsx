@@ -19,7 +19,7 @@ export function ComparePanel() {
   const { kill, again } = comparisonActions(comparison.transfer);
   return (
     <section className="compare-panel" aria-label={t('Three ways to commit')}>
-      <div className="compare-actions">
+      <div className="button-row compare-actions">
         <ActionButton look="primary" action={kill} />
         <ActionButton action={again} />
       </div>
@@ -35,7 +35,7 @@ export function ComparePanel() {
         })}
       </dl>
       <table className="compare-choice">
-        <caption className="job-label">{t('Which one does TiKV use?')}</caption>
+        <caption className="small-heading">{t('Which one does TiKV use?')}</caption>
         <tbody>
           {choices().map(([way, keys]) => (
             <tr key={way}>

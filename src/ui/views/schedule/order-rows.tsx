@@ -35,7 +35,7 @@ interface Props {
 }
 
 export const OutcomeLegend = (): ReactNode => (
-  <p className="squares-legend">
+  <p className="fine-print squares-legend">
     {OUTCOMES.map((outcome) => (
       <span key={outcome}>
         <i className="square" data-outcome={outcome} aria-hidden="true" />

@@ -60,7 +60,9 @@ export function StepButtons({ client, keys, style }: Props): ReactNode {
       onFocus={() => (hasFocus.current = true)}
       onBlur={({ relatedTarget }) => (hasFocus.current = relatedTarget === null)}
     >
-      {isSending && draft === null && <small className="step-sending">{t('Sending…')}</small>}
+      {isSending && draft === null && (
+        <small className="fine-print step-sending">{t('Sending…')}</small>
+      )}
       {draft !== null ? (
         <StepPrompt draft={draft} keys={keys} />
       ) : state === 'ready' ? (

@@ -112,7 +112,7 @@ export function ModeMenu({
       }
     >
       {isOpen && (
-        <p className="menu-label">
+        <p className="small-heading menu-label">
           {t('{name} keeps its mode. The next transaction uses:', { name: name ?? '' })}
         </p>
       )}

@@ -44,7 +44,7 @@ export function VariedRows({ knobs, rows, onChange }: RowsProps): ReactNode {
                 onChange={(named) => onChange(rows.with(i, named))}
               />
             )}
-            <p className="setup-hint">{knob.about}</p>
+            <p className="fine-print setup-hint">{knob.about}</p>
           </>
         )}
       </div>
@@ -101,7 +101,7 @@ export function FixedRows({ knobs, rows, onChange }: RowsProps): ReactNode {
                 value={row.values}
                 onChange={({ target }) => onChange(rows.with(i, { ...row, values: target.value }))}
               />
-              <span className="setup-unit">{unit}</span>
+              <span className="fine-print">{unit}</span>
             </label>
             {kind !== 'name' && (
               <Button

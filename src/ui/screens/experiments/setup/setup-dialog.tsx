@@ -100,7 +100,7 @@ export function SetupDialog({ experiment, isOwn, tab, onClose }: SetupDialogProp
       <p className="setup-status" role="status" data-wrong={!read.ok}>
         <Ticked>{statusWords(read)}</Ticked>
       </p>
-      <div className="setup-actions">
+      <div className="button-row setup-actions">
         <Button icon="help" onClick={() => openHelp('experiments.md#your-own-experiment')}>
           {t('Examples')}
         </Button>

@@ -20,7 +20,7 @@ export const ZoneMenu = ({
   ...ends
 }: Ends & { readonly opener: ReactElement }): ReactNode => (
   <Menu opener={opener}>
-    <DropdownMenu.Label className="menu-label">
+    <DropdownMenu.Label className="small-heading menu-label">
       {t('Links {zones}', { zones: zonePair(ends.a, ends.b) })}
     </DropdownMenu.Label>
     <Items {...ends} />
