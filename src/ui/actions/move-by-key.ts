@@ -1,10 +1,9 @@
 // The keys that move the playhead. They work before the timeline and its drawing code are loaded.
 
-import type { Micros } from '../../tikv/ids.ts';
+import { SECOND, type Micros } from '../../tikv/ids.ts';
 import type { WorldSource } from '../state/cluster/world-source.ts';
 
 const TENTH: Micros = 100_000;
-const SECOND: Micros = 1_000_000;
 
 /** What a key does to the moment that is drawn; false where it does nothing. */
 export function moveByKey(

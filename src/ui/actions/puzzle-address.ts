@@ -11,9 +11,8 @@ import { puzzleTitle } from '../../puzzles/puzzle-words.ts';
 import type { Puzzle } from '../../puzzles/puzzle.ts';
 import { readPuzzleText, writePuzzleText } from '../../puzzles/read-puzzle.ts';
 import { print } from '../navigation/address.ts';
-import { navigate, useNavigation } from '../navigation/navigate.ts';
-import { copy } from '../platform/copy.ts';
-import { showNotice } from '../platform/notices.ts';
+import { navigate, oncePerVisit } from '../navigation/navigate.ts';
+import { copy, offerFileInstead } from '../platform/copy.ts';
 import { addressOf } from '../platform/public-address.ts';
 import { fetchBeside } from '../platform/read-body.ts';
 import { keepPuzzle } from '../state/library/own-puzzles.ts';
@@ -41,14 +40,7 @@ async function find(source: string): Promise<FoundPuzzle> {
   );
 }
 
-/** The page and the tab's title both ask, and a file is fetched only once for them. */
-let last: { readonly key: string; readonly found: Promise<FoundPuzzle> } | null = null;
-
-export function puzzleAt(source: string): Promise<FoundPuzzle> {
-  const key = `${useNavigation.getState().visit}/${source}`;
-  if (last?.key !== key) last = { key, found: find(source) };
-  return last.found;
-}
+export const puzzleAt = oncePerVisit(find);
 
 export const puzzleTitleAt = (source: string): Promise<string | null> =>
   puzzleAt(source).then((found) => (found.ok ? puzzleTitle(found.puzzle) : null));
@@ -73,11 +65,7 @@ export function copyPuzzleLink(puzzle: Puzzle): void {
   const source = sourceOf(puzzle);
   const save = (): void => savePuzzle(puzzle);
   if (source.length > MADE_MAX)
-    return showNotice({
-      topic: 'copy',
-      text: t('This puzzle is too long for a link. Share it as a file.'),
-      buttons: [{ label: t('Save as a file'), run: save }],
-    });
+    return offerFileInstead(t('This puzzle is too long for a link. Share it as a file.'), save);
   void copy({
     text: addressOf(print({ screen: 'puzzle', source })),
     title: t('Link to this puzzle'),

@@ -80,45 +80,40 @@ function showLook(look: Look): void {
   if (look.type === 'comparison') showComparison(look.comparison);
 }
 
-function saidOf(line: string, answer: RunAnswer): SaidLine {
-  const plain = { line, refused: false };
+const saidOf = (line: string, answer: RunAnswer): SaidLine => ({
+  line: answer.ok && answer.kind === 'command' ? answer.line : line,
+  answer: answerWords(answer),
+  refused: !answer.ok,
+});
+
+function answerWords(answer: RunAnswer): string {
   if (!answer.ok && answer.kind === 'cannot-try') {
     // The notice may stay on the screen after the reason no longer applies, so it includes the time.
     const when = t('Not possible at {time}\u00a0s.', { time: shortClock(answer.at * 1000) });
-    return { ...plain, answer: paragraph([when, answer.reason]), refused: true };
+    return paragraph([when, answer.reason]);
   }
-  if (!answer.ok) return { ...plain, answer: answer.reason, refused: true };
+  if (!answer.ok) return answer.reason;
   switch (answer.kind) {
     case 'command':
-      return {
-        line: answer.line,
-        refused: false,
-        answer: paragraph([
-          answer.op === null
-            ? t('Done at {time}\u00a0s.', { time: clock(answer.at * 1000) })
-            : t('Started at {time}\u00a0s.', { time: clock(answer.at * 1000) }),
-          answer.note ?? null,
-        ]),
-      };
+      return paragraph([
+        answer.op === null
+          ? t('Done at {time}\u00a0s.', { time: clock(answer.at * 1000) })
+          : t('Started at {time}\u00a0s.', { time: clock(answer.at * 1000) }),
+        answer.note ?? null,
+      ]);
     case 'time':
-      return {
-        ...plain,
-        answer: t('The time is {time}\u00a0s.', { time: clock(answer.at * 1000) }),
-      };
+      return t('The time is {time}\u00a0s.', { time: clock(answer.at * 1000) });
     case 'text':
-      return { ...plain, answer: answer.look === undefined ? answer.text : lookWords(answer) };
+      return answer.look === undefined ? answer.text : lookWords(answer);
     case 'pace':
-      return { ...plain, answer: paceWords(answer.pace) };
+      return paceWords(answer.pace);
     case 'link':
-      return {
-        ...plain,
-        answer: t('This link opens the cluster at {time}\u00a0s: {address}', {
-          time: clock(answer.moment * 1000),
-          address: addressOf(answer.fragment),
-        }),
-      };
+      return t('This link opens the cluster at {time}\u00a0s: {address}', {
+        time: clock(answer.moment * 1000),
+        address: addressOf(answer.fragment),
+      });
     case 'nothing':
-      return { ...plain, answer: '' };
+      return '';
   }
 }
 

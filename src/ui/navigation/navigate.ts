@@ -203,3 +203,13 @@ export const leaveNote = (note: object): boolean =>
 export const noteLeft = (): object => (history.state as Entry | null)?.note ?? {};
 
 export const reloadPage = (): void => location.reload();
+
+/** The page and the tab's title both ask, and a file is fetched only once for them. */
+export function oncePerVisit<T>(find: (source: string) => T): (source: string) => T {
+  let last: { readonly key: string; readonly found: T } | null = null;
+  return (source) => {
+    const key = `${useNavigation.getState().visit}/${source}`;
+    if (last?.key !== key) last = { key, found: find(source) };
+    return last.found;
+  };
+}

@@ -46,3 +46,7 @@ export async function copy(what: Copy & Required<Pick<Copy, 'link'>>): Promise<b
     showNotice({ icon: 'link', text: words, buttons, ...(!brief && { topic: 'copy' }) });
   return true;
 }
+
+/** Says why there is no link, and offers a file in its place. */
+export const offerFileInstead = (reason: string, save: () => void): void =>
+  showNotice({ topic: 'copy', text: reason, buttons: [{ label: t('Save as a file'), run: save }] });

@@ -1,6 +1,7 @@
 // Whatever needs the visitor's attention, on any screen. A bar shows the newest notice, and lists the lasting ones that still hold.
 
 import { create } from 'zustand';
+import { t } from '../../language/translate.ts';
 import type { Micros } from '../../tikv/ids.ts';
 import type { IconName } from '../components/icon.tsx';
 
@@ -87,3 +88,7 @@ export function closeNotice(topic?: string): void {
   const notices = without(topic);
   if (notices.length < useNotices.getState().notices.length) useNotices.setState({ notices });
 }
+
+/** Says that stored work was removed or replaced, with a button that takes it back. */
+export const offerUndo = (text: string, undo: () => void): void =>
+  showNotice({ topic: 'lesson', text, buttons: [{ label: t('Undo'), run: undo }] });

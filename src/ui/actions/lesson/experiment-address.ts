@@ -1,13 +1,12 @@
 // Finds the experiment that an address names, and gives an experiment its address.
 
-import { readExperiment } from '../../../experiments/experiment-file.ts';
+import { readExperiment, reworded } from '../../../experiments/experiment-file.ts';
 import {
   EXPERIMENT_MARK,
   readExperimentLink,
   writeExperimentLink,
 } from '../../../experiments/experiment-link.ts';
 import type { Experiment } from '../../../experiments/experiment.ts';
-import { reworded } from '../../../experiments/experiment-file.ts';
 import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
 import { t } from '../../../language/translate.ts';
 import { builtInExperiment, EXPERIMENT_IDS } from '../../../lessons/experiments/all.ts';
@@ -15,9 +14,8 @@ import { newExperiment } from '../../../lessons/experiments/new-experiment.ts';
 import { series } from '../../../projections/state/format.ts';
 import { offerFile } from '../say-done.ts';
 import { print } from '../../navigation/address.ts';
-import { useNavigation } from '../../navigation/navigate.ts';
-import { copy } from '../../platform/copy.ts';
-import { showNotice } from '../../platform/notices.ts';
+import { oncePerVisit } from '../../navigation/navigate.ts';
+import { copy, offerFileInstead } from '../../platform/copy.ts';
 import { fetchBeside } from '../../platform/read-body.ts';
 import { addressOf } from '../../platform/public-address.ts';
 
@@ -49,14 +47,11 @@ async function find(source: string): Promise<FoundExperiment> {
   return read.ok ? read : refuse(t('{name}: {reason}', { name: file.shown, reason: read.reason }));
 }
 
-/** The page and the tab's title both ask, and a file is fetched only once for them. */
-let last: { readonly key: string; readonly found: Promise<FoundExperiment> } | null = null;
+const findOnce = oncePerVisit(find);
 
 export function experimentAt(source: string): Promise<FoundExperiment> {
-  const key = `${useNavigation.getState().visit}/${source}`;
-  if (last?.key !== key) last = { key, found: find(source) };
   // The language may have changed since the experiment was found.
-  return last.found.then((found) =>
+  return findOnce(source).then((found) =>
     found.ok ? { ok: true, experiment: reworded(found.experiment) } : found,
   );
 }
@@ -79,9 +74,5 @@ export function shareExperiment(experiment: Experiment): void {
   if (isBuiltIn(experiment)) return copyAddress(experiment.id);
   const link = writeExperimentLink(experiment);
   if (link.ok) return copyAddress(link.fragment);
-  showNotice({
-    topic: 'copy',
-    text: link.reason,
-    buttons: [{ label: t('Save as a file'), run: save }],
-  });
+  offerFileInstead(link.reason, save);
 }

@@ -2,7 +2,8 @@
 // clusters stay as they are.
 
 import { endingOf } from '../../../experiments/run-ending.ts';
-import { paragraph } from '../../../language/translate.ts';
+import { readRecording, refuse } from '../../../lab/recording/recording-format.ts';
+import { paragraph, t } from '../../../language/translate.ts';
 import type { Actor } from '../../../projections/topics/wording/voice.ts';
 import type { Recording } from '../../../sim/recording.ts';
 import type { Micros } from '../../../tikv/ids.ts';
@@ -97,4 +98,15 @@ export async function watchRun(run: RunToWatch): Promise<void> {
     showNote(thread, watched, run);
     showSide('now');
   });
+}
+
+/** Waits for the recording of a repeated run. It is null if that fails, or if the visitor has gone elsewhere meanwhile. */
+export async function repeatedRecording(text: Promise<string>): Promise<Recording | null> {
+  const { visit } = useNavigation.getState();
+  const read = await text.then(readRecording, () =>
+    refuse(t('Loom could not repeat this run. Try again.')),
+  );
+  if (!isCurrent(visit)) return null;
+  if (!read.ok) showNotice({ topic: 'file', text: read.reason });
+  return read.ok ? read.recording : null;
 }

@@ -9,12 +9,12 @@ import { txnOf } from '../../../projections/topics/transactions/transaction.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
 import { showRead } from '../show-read.ts';
 import { openPalette } from '../../state/selection/palette-store.ts';
+import { select } from '../../state/selection/viewer-store.ts';
 import { tellersOf } from '../move-money.ts';
 import { pinsNow } from '../../state/view/use-view.ts';
 import { inMore, type Action } from './action.ts';
 import { openTrace } from '../open-trace.ts';
 import { byTool, ON_BAR, section, whyActions, type Entries } from './thing-action.ts';
-import { offerKillSteps } from '../offer-kill-steps.ts';
 
 export function clientEntries(world: World, client: NodeId): Entries {
   const pinned = pinsNow();
@@ -32,20 +32,12 @@ export function clientEntries(world: World, client: NodeId): Entries {
   }
   const { from, to } = teller.move;
   const request = { type: 'move', amount: AMOUNT, from, to, name: nextTransaction(world) } as const;
+  const move = { amount: AMOUNT, from: shown(from), to: shown(to) };
   const ifBusy = teller.busy ? t('{client} is busy.', { client }) : undefined;
   return {
     move: {
-      label: t('Move {amount} from {from} to {to}', {
-        amount: AMOUNT,
-        from: shown(from),
-        to: shown(to),
-      }),
-      title: t('Move {amount} from {from} to {to} with {client}', {
-        amount: AMOUNT,
-        from: shown(from),
-        to: shown(to),
-        client,
-      }),
+      label: t('Move {amount} from {from} to {to}', move),
+      title: t('Move {amount} from {from} to {to} with {client}', { ...move, client }),
       icon: 'twin',
       shortcut: 'M',
       commands: [{ type: 'request', client, request }],
@@ -54,7 +46,7 @@ export function clientEntries(world: World, client: NodeId): Entries {
     'kill-at': {
       ...killAt,
       verbs: ['kill'],
-      run: () => offerKillSteps(client),
+      run: () => select({ type: 'dying', client }),
     },
   };
 }

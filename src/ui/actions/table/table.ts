@@ -77,16 +77,8 @@ function benchActions(live: Live): Action[] {
 
 /** Calls `changed` whenever an action may have changed, until the returned function is called. */
 export function watchActions({ session, source }: Live, changed: () => void): () => void {
-  const stops = [
-    source.subscribe(changed),
-    session.subscribe(changed),
-    useViewer.subscribe(changed),
-    usePanels.subscribe(changed),
-    useMessagesView.subscribe(changed),
-    useRunOn.subscribe(changed),
-    useScene.subscribe(changed),
-    useNavigation.subscribe(changed),
-  ];
+  const stores = [useViewer, usePanels, useMessagesView, useRunOn, useScene, useNavigation];
+  const stops = [source, session, ...stores].map((store) => store.subscribe(changed));
   return () => stops.forEach((stop) => stop());
 }
 

@@ -24,6 +24,9 @@ const mark = (names: string, words: string, drawing: ReactNode): Mark => ({
   drawing,
 });
 
+/** A color of the theme, by its name. */
+const paint = (name: string): string => (name === 'none' ? name : `var(--${name})`);
+
 const box = (fill: string, stroke = 'none', dashes?: string) => (
   <rect
     x="1"
@@ -31,8 +34,8 @@ const box = (fill: string, stroke = 'none', dashes?: string) => (
     width="30"
     height="20"
     rx="3.5"
-    fill={fill}
-    stroke={stroke}
+    fill={paint(fill)}
+    stroke={paint(stroke)}
     strokeWidth="1.4"
     strokeDasharray={dashes}
   />
@@ -48,7 +51,7 @@ const entry = (state: EntryState, words: string): Mark =>
   );
 
 const line = (d: string, stroke: string, width = 1.2, dashes?: string) => (
-  <path d={d} fill="none" stroke={stroke} strokeWidth={width} strokeDasharray={dashes} />
+  <path d={d} fill="none" stroke={paint(stroke)} strokeWidth={width} strokeDasharray={dashes} />
 );
 
 const both = (under: ReactNode, over: ReactNode) => (
@@ -61,41 +64,34 @@ const both = (under: ReactNode, over: ReactNode) => (
 const LINK = 'M1 11H31';
 
 const stores = (): Mark[] => [
-  mark('leader', t('Leader'), box('var(--inv)', 'var(--inv)')),
-  mark('follower', t('Follower'), box('var(--raised)', 'var(--ink2)')),
+  mark('leader', t('Leader'), box('inv', 'inv')),
+  mark('follower', t('Follower'), box('raised', 'ink2')),
   // Untranslated: these are the names of marks.
-  mark('candidate pre-candidate', t('Candidate'), box('var(--election-soft)', 'var(--election)')),
-  mark('learner', t('Learner, which has no vote'), box('var(--raised)', 'var(--ink2)', '1.5 3')),
-  mark('empty', t('A replica that has no data yet'), box('var(--raised)', 'var(--muted)', '3 2.5')),
+  mark('candidate pre-candidate', t('Candidate'), box('election-soft', 'election')),
+  mark('learner', t('Learner, which has no vote'), box('raised', 'ink2', '1.5 3')),
+  mark('empty', t('A replica that has no data yet'), box('raised', 'muted', '3 2.5')),
   // Untranslated: these are the names of marks.
-  mark('down destroyed', t('Down'), box('var(--paper)', 'var(--fault)', '3 2.5')),
+  mark('down destroyed', t('Down'), box('paper', 'fault', '3 2.5')),
   mark(
     'paused',
     t('Paused'),
-    both(
-      box('var(--raised)', 'var(--lock)', '3 2.5'),
-      line('M13.5 6v10M18.5 6v10', 'var(--lock)', 2.5),
-    ),
+    both(box('raised', 'lock', '3 2.5'), line('M13.5 6v10M18.5 6v10', 'lock', 2.5)),
   ),
-  mark('key', t('A key and its value'), box('var(--cloth)', 'var(--cloth)')),
-  mark('decided', t('Committed, and about to be applied here'), box('none', 'var(--commit)')),
-  mark('fresh', t('Just written'), box('var(--commit-soft)', 'var(--commit)')),
-  mark('missed', t('A write that this store missed'), box('none', 'var(--line2)', '3 2.5')),
+  mark('key', t('A key and its value'), box('cloth', 'cloth')),
+  mark('decided', t('Committed, and about to be applied here'), box('none', 'commit')),
+  mark('fresh', t('Just written'), box('commit-soft', 'commit')),
+  mark('missed', t('A write that this store missed'), box('none', 'line2', '3 2.5')),
   mark(
     'not-kept',
     t('A value that the picture no longer keeps'),
-    both(box('none', 'var(--line2)', '3 2.5'), line('M11 11h10', 'var(--muted)', 2, '2 2')),
+    both(box('none', 'line2', '3 2.5'), line('M11 11h10', 'muted', 2, '2 2')),
   ),
   mark(
     'timer',
     t('Time until an election'),
-    both(box('var(--raised)', 'var(--line2)'), line('M3 20h18', 'var(--election)', 4)),
+    both(box('raised', 'line2'), line('M3 20h18', 'election', 4)),
   ),
-  mark(
-    'lease',
-    t('The leader’s lease'),
-    both(box('var(--inv)'), line('M3 20h18', 'var(--commit)', 4)),
-  ),
+  mark('lease', t('The leader’s lease'), both(box('inv'), line('M3 20h18', 'commit', 4))),
 ];
 
 const pill = (hue: string, dashes?: string) =>
@@ -110,19 +106,15 @@ const pill = (hue: string, dashes?: string) =>
       stroke={`var(--${hue})`}
       strokeDasharray={dashes}
     />,
-    line('M7 11h11m4-3l3 3-3 3', `var(--${hue})`),
+    line('M7 11h11m4-3l3 3-3 3', hue),
   );
 
 const messages = (): Mark[] => [
-  mark('link', t('A link between two nodes'), line(LINK, 'var(--line2)', 2)),
-  mark('link-down', t('A link to a store that is down'), line(LINK, 'var(--line2)', 2, '4 4')),
-  mark('cut', t('A link that is cut'), line(LINK, 'var(--fault)', 2, '4 4')),
-  mark(
-    'tear',
-    t('A partition: no message crosses it'),
-    line('M19 1l-6 5 6 5-6 5 6 5', 'var(--fault)', 2),
-  ),
-  mark('tick', t('A heartbeat or another routine message'), line('M16 6v10', 'var(--muted)', 2)),
+  mark('link', t('A link between two nodes'), line(LINK, 'line2', 2)),
+  mark('link-down', t('A link to a store that is down'), line(LINK, 'line2', 2, '4 4')),
+  mark('cut', t('A link that is cut'), line(LINK, 'fault', 2, '4 4')),
+  mark('tear', t('A partition: no message crosses it'), line('M19 1l-6 5 6 5-6 5 6 5', 'fault', 2)),
+  mark('tick', t('A heartbeat or another routine message'), line('M16 6v10', 'muted', 2)),
   mark('message', t('A message, and where it is going'), pill('replication')),
   mark('doomed', t('A message that will be lost'), pill('fault', '4 3')),
 ];
@@ -136,16 +128,16 @@ const logs = (): Mark[] => [
 ];
 
 const regions = (): Mark[] => [
-  mark('thread', t('A Region’s Raft group'), line('M2 6v9h28V6M16 6v9', 'var(--line2)', 2)),
+  mark('thread', t('A Region’s Raft group'), line('M2 6v9h28V6M16 6v9', 'line2', 2)),
   mark(
     'stripe',
     t('Regions that are not open: bold where a store leads'),
-    both(line('M1 5H31M1 17H31', 'var(--line2)', 4), line('M1 11H31', 'var(--inv)', 4)),
+    both(line('M1 5H31M1 17H31', 'line2', 4), line('M1 11H31', 'inv', 4)),
   ),
   mark(
     'rate-stripe',
     t('A replica in a closed row: bold if it leads, and green for the requests that it serves'),
-    both(line(LINK, 'var(--inv)', 6), line('M1 11H15', 'var(--commit)', 6)),
+    both(line(LINK, 'inv', 6), line('M1 11H15', 'commit', 6)),
   ),
   mark(
     'queue',
@@ -160,24 +152,20 @@ const regions = (): Mark[] => [
   mark(
     'busy',
     t('A store’s processor in the last second: serving, then copying'),
-    both(line('M1 11H27', 'var(--line2)', 10), line('M1 11H15', 'var(--inv)', 10)),
+    both(line('M1 11H27', 'line2', 10), line('M1 11H15', 'inv', 10)),
   ),
-  mark('heat', t('A hot Region'), box('var(--fault-soft)')),
+  mark('heat', t('A hot Region'), box('fault-soft')),
   mark(
     'lock',
     t('A locked key, with the value that waits'),
     both(
-      box('var(--lock-soft)', 'var(--lock)'),
-      line('M12 10h8v6h-8zM13.5 10V8a2.5 2.5 0 0 1 5 0v2', 'var(--lock-text)'),
+      box('lock-soft', 'lock'),
+      line('M12 10h8v6h-8zM13.5 10V8a2.5 2.5 0 0 1 5 0v2', 'lock-text'),
     ),
   ),
-  mark(
-    'undone',
-    t('A write that was just undone'),
-    box('var(--fault-soft)', 'var(--fault)', '3 2.5'),
-  ),
-  mark('served', t('The store that answered a stale read alone'), line(LINK, 'var(--commit)', 2.5)),
-  mark('wait', t('What a client waits for'), line('M2 11H30', 'var(--lock)', 2.5, '4 4')),
+  mark('undone', t('A write that was just undone'), box('fault-soft', 'fault', '3 2.5')),
+  mark('served', t('The store that answered a stale read alone'), line(LINK, 'commit', 2.5)),
+  mark('wait', t('What a client waits for'), line('M2 11H30', 'lock', 2.5, '4 4')),
 ];
 
 const bar = (end: ReactNode) => (
@@ -198,44 +186,32 @@ const bar = (end: ReactNode) => (
 const ended = (fill: string, sign: string) =>
   bar(
     <>
-      <circle cx="24" cy="11" r="7" fill={fill} />
-      {line(sign, 'var(--paper)', 1.5)}
+      <circle cx="24" cy="11" r="7" fill={paint(fill)} />
+      {line(sign, 'paper', 1.5)}
     </>,
   );
 
 const timeline = (): Mark[] => [
   mark('write-waiting', t('A write that waits'), bar(null)),
-  mark('write-done', t('A write that is done'), ended('var(--commit-text)', 'M21 11l2 2.5 4-5')),
-  mark('write-failed', t('A write that failed'), ended('var(--fault-text)', 'M21 8l6 6m0-6l-6 6')),
+  mark('write-done', t('A write that is done'), ended('commit-text', 'M21 11l2 2.5 4-5')),
+  mark('write-failed', t('A write that failed'), ended('fault-text', 'M21 8l6 6m0-6l-6 6')),
   mark(
     'write-unknown',
     t('A write whose outcome is unknown'),
-    ended('var(--lock-text)', 'M22 9a2 2 0 1 1 2 2v1.5m0 1.5v1.5'),
+    ended('lock-text', 'M22 9a2 2 0 1 1 2 2v1.5m0 1.5v1.5'),
   ),
-  mark(
-    'writes',
-    t('Many writes that are done'),
-    line('M8 20v-9m8 9V3m8 17v-13', 'var(--commit)', 6),
-  ),
-  mark('elected', t('A leader was elected'), line('M16 1v20', 'var(--election)', 3)),
-  mark(
-    'campaign',
-    t('A store asked for votes'),
-    line('M16 6l5 5-5 5-5-5z', 'var(--election)', 1.6),
-  ),
-  mark(
-    'elections',
-    t('Elections in all Regions'),
-    line('M8 20v-9m8 9V3m8 17v-5', 'var(--election)', 6),
-  ),
-  mark('fault', t('A fault'), line('M16 1v20', 'var(--fault)', 2)),
-  mark('mend', t('A repair'), line('M16 1v20', 'var(--ink2)', 1.5, '2 2')),
+  mark('writes', t('Many writes that are done'), line('M8 20v-9m8 9V3m8 17v-13', 'commit', 6)),
+  mark('elected', t('A leader was elected'), line('M16 1v20', 'election', 3)),
+  mark('campaign', t('A store asked for votes'), line('M16 6l5 5-5 5-5-5z', 'election', 1.6)),
+  mark('elections', t('Elections in all Regions'), line('M8 20v-9m8 9V3m8 17v-5', 'election', 6)),
+  mark('fault', t('A fault'), line('M16 1v20', 'fault', 2)),
+  mark('mend', t('A repair'), line('M16 1v20', 'ink2', 1.5, '2 2')),
   mark('asked', t('Another command'), <path d="M11 7h10l-5 9z" fill="var(--muted)" />),
-  mark('split', t('A split or a merge'), line('M16 1v20', 'var(--ink)', 1.5, '3 2.5')),
+  mark('split', t('A split or a merge'), line('M16 1v20', 'ink', 1.5, '3 2.5')),
   mark(
     'squeezed',
     t('From here on, time is squeezed'),
-    line('M15 1l-4 20m10-20l-4 20', 'var(--muted)', 1),
+    line('M15 1l-4 20m10-20l-4 20', 'muted', 1),
   ),
 ];
 

@@ -2,6 +2,7 @@
 
 import { useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
+import { TableHead } from '../../components/table-head.tsx';
 import { select, setViewer } from '../../state/selection/viewer-store.ts';
 import type { Facts, FieldList, Table, Value } from './facts.ts';
 
@@ -74,15 +75,7 @@ export function Rows({ title, heads, rows, more = 0 }: Table): ReactNode {
   return (
     <table className="fact-table">
       {title !== undefined && <caption className="small-heading">{title}</caption>}
-      <thead>
-        <tr>
-          {heads.map((head, i) => (
-            <th key={i} scope="col">
-              {drawn(head)}
-            </th>
-          ))}
-        </tr>
-      </thead>
+      <TableHead names={heads.map(drawn)} />
       <tbody>
         {rows.map((cells, row) => (
           <tr key={row}>

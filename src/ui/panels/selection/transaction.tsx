@@ -3,7 +3,6 @@
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { longName } from '../../../projections/state/format.ts';
-import { offerKillSteps } from '../../actions/offer-kill-steps.ts';
 import { Button } from '../../components/button.tsx';
 import { useModel } from '../../state/cluster/live.ts';
 import { select } from '../../state/selection/viewer-store.ts';
@@ -38,7 +37,7 @@ export function TransactionFacts({ startTs }: { readonly startTs: number }): Rea
           {longName(client)}
         </Button>
         {writes && (
-          <Button look="small" icon="kill" onClick={() => offerKillSteps(client)}>
+          <Button look="small" icon="kill" onClick={() => select({ type: 'dying', client })}>
             {t('Kill {client} at a step', { client })}
           </Button>
         )}

@@ -1,7 +1,7 @@
 // Where things stand on the timeline: instants, rows, labels and numbered marks. Pure.
 
-import { scaleLinear, ticks as niceTicks } from 'd3';
-import type { Micros } from '../../../tikv/ids.ts';
+import { scaleLinear, ticks as niceTicks, least } from 'd3';
+import { SECOND, type Micros } from '../../../tikv/ids.ts';
 import type { Box } from '../../drawing/geometry.ts';
 import { beside, Placer } from '../../drawing/placer.ts';
 import { UNSQUEEZED, type TimelineWindow } from '../../state/selection/timeline-window.ts';
@@ -45,7 +45,6 @@ export function rowsOf(height: number): Rows {
   return { marks: 19, band: 33, bandHeight: 24, writes: 78, foot: 92, axis: null };
 }
 
-const SECOND: Micros = 1_000_000;
 const PIXELS_PER_TICK = 170;
 /** A label of the axis needs this much room. */
 const TICK_ROOM = 40;
@@ -86,14 +85,9 @@ const SNAP = 6;
 
 /** The instant of the nearest mark, where one is near enough to be meant; else the place's own. */
 export function snapped(layout: TimelineLayout, x: number, marks: readonly Micros[]): Micros {
-  let best: Micros | null = null;
-  for (const mark of marks)
-    if (
-      Math.abs(layout.x(mark) - x) <= SNAP &&
-      (best === null || Math.abs(layout.x(mark) - x) < Math.abs(layout.x(best) - x))
-    )
-      best = mark;
-  return best ?? Math.max(0, layout.at(x));
+  const distance = (mark: Micros): number => Math.abs(layout.x(mark) - x);
+  const nearest = least(marks, distance);
+  return nearest !== undefined && distance(nearest) <= SNAP ? nearest : Math.max(0, layout.at(x));
 }
 
 /** A stretch of the width. */

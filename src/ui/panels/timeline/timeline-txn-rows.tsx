@@ -5,13 +5,12 @@ import { t } from '../../../language/translate.ts';
 import { openTrace } from '../../actions/open-trace.ts';
 import { useFrameAndLayout, useLive } from '../../state/cluster/live.ts';
 import { setChanged } from '../../drawing/set-changed.ts';
-import { px, type Rows, type TimelineLayout } from './timeline-layout.ts';
+import { px, type TimelineLayout } from './timeline-layout.ts';
+import type { Place } from './timeline-model.ts';
 import type { TimelineTxn, TxnBar } from './timeline-txns.ts';
 
-interface RowsProps {
+interface RowsProps extends Place {
   readonly txns: readonly TimelineTxn[];
-  readonly layout: TimelineLayout;
-  readonly rows: Rows;
 }
 
 export function TxnRows({ txns, layout, rows }: RowsProps) {

@@ -7,7 +7,7 @@ import type { World } from '../../../projections/state/world.ts';
 import { besideBlockers } from '../../../projections/topics/transactions/in-sight.ts';
 import { txnOf } from '../../../projections/topics/transactions/transaction.ts';
 import { txnName } from '../../../projections/topics/transactions/txn-words.ts';
-import type { Micros } from '../../../tikv/ids.ts';
+import { SECOND, type Micros } from '../../../tikv/ids.ts';
 import { txnStateWords } from '../../../projections/topics/transactions/progress-words.ts';
 
 export interface TxnBar {
@@ -23,7 +23,6 @@ export interface TimelineTxn extends Pick<Transaction, 'startTs' | 'name' | 'com
   readonly bars: readonly TxnBar[];
 }
 
-const SECOND: Micros = 1_000_000;
 /**
  * The time spans that the timeline can show. Once the transaction is too old for the longest span, the timeline shows
  * the cluster again.

@@ -4,21 +4,13 @@ import { Toolbar } from 'radix-ui';
 import { t } from '../../../language/translate.ts';
 import { shortClock } from '../../../projections/state/format.ts';
 import type { WhyMarks } from '../../state/selection/why-marks.ts';
-import {
-  around,
-  px,
-  spread,
-  type Extent,
-  type Rows,
-  type TimelineLayout,
-} from './timeline-layout.ts';
+import { around, px, spread, type Extent, type TimelineLayout } from './timeline-layout.ts';
+import type { Place } from './timeline-model.ts';
 
-interface StepsProps {
+interface StepsProps extends Place {
   readonly marks: WhyMarks;
   /** Where each mark stands. Marks that would overlap stand beside their instants. */
   readonly places: readonly number[];
-  readonly layout: TimelineLayout;
-  readonly rows: Rows;
 }
 
 export function placeSteps(

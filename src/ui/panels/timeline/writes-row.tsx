@@ -11,15 +11,14 @@ import { lengthInLetters, textWidth } from '../../../language/text-width.ts';
 import { useFrameAndLayout, useLive, type Live } from '../../state/cluster/live.ts';
 import { setChanged, setText } from '../../drawing/set-changed.ts';
 import { stepInRow } from './step-in-row.ts';
-import { boxOver, px, type Rows, type TimelineLayout } from './timeline-layout.ts';
+import { boxOver, px, type TimelineLayout } from './timeline-layout.ts';
 import { END_RADIUS, type WriteBar, type WritesModel } from './writes-model.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { voiceAt } from '../../state/lesson/scene-voice.ts';
+import type { Place } from './timeline-model.ts';
 
-interface RowProps {
+interface RowProps extends Place {
   readonly model: WritesModel;
-  readonly layout: TimelineLayout;
-  readonly rows: Rows;
   /** The operation that an open Why is about. */
   readonly explained: number | null;
   readonly phone: boolean;

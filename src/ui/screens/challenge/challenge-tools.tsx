@@ -22,7 +22,6 @@ import { t } from '../../../language/translate.ts';
 import { toolActions } from '../../actions/table/hand-actions.ts';
 import { useActions } from '../../panels/action-bar/use-actions.ts';
 import { pinsNow } from '../../state/view/use-view.ts';
-import { offerKillSteps } from '../../actions/offer-kill-steps.ts';
 import { moveWords, readAccounts, startTransfer, tellersOf } from '../../actions/move-money.ts';
 import { CapacityTools } from './capacity-tools.tsx';
 import { ChallengeLine } from './challenge-line.tsx';
@@ -31,6 +30,7 @@ import { hasBusyStores, isOperated } from './operator-lines.ts';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
 import { voiceAt } from '../../state/lesson/scene-voice.ts';
 import { useScreenKind } from '../../components/use-size.ts';
+import { select } from '../../state/selection/viewer-store.ts';
 
 /** What each client can be asked for with one press: to write, and to read. */
 function asksOf(world: World, _now: Micros, region: RegionId): readonly Asks[] {
@@ -238,7 +238,7 @@ function BankTools({ allow }: { allow: readonly string[] }) {
         allow.includes('kill') &&
         allow.includes('move') &&
         pinsNow().length > 1 && (
-          <Button icon="kill" onClick={() => offerKillSteps(first.client)}>
+          <Button icon="kill" onClick={() => select({ type: 'dying', client: first.client })}>
             <Phrased text={t('Kill {client} at a step', { client: first.client })} />
           </Button>
         )}

@@ -4,10 +4,9 @@ import { t } from '../../../language/translate.ts';
 import { chooseScreen, openWorkbench } from '../../actions/cluster-screen.ts';
 import { LanguageButton } from '../../panels/top-bar/language-button.tsx';
 import { LookMenu } from '../../panels/top-bar/look-menu.tsx';
-import { PaletteField } from './palette-field.tsx';
 import { ThemeButton } from '../../panels/top-bar/theme-button.tsx';
 import { Button } from '../../components/button.tsx';
-import { Logo } from '../../components/icon.tsx';
+import { Logo, Icon } from '../../components/icon.tsx';
 import { MenuItem } from '../../components/menu.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { openHelp, openList } from '../../navigation/navigate.ts';
@@ -38,13 +37,7 @@ export function RoadBar({ isDoor = false }: { readonly isDoor?: boolean }) {
           !phone && <span className="road-name">{t('Course')}</span>
         )}
       </div>
-      {!phone && (
-        <PaletteField
-          icon="search"
-          words={t('Search a question or a word, such as “lease”')}
-          shortcut="/"
-        />
-      )}
+      {!phone && <PaletteField />}
       <div className="top-right">
         <Button look="plain" icon="panels" onClick={openWorkbench}>
           {t('Workbench')}
@@ -64,6 +57,17 @@ export function RoadBar({ isDoor = false }: { readonly isDoor?: boolean }) {
     </header>
   );
 }
+
+/** The field that opens the palette. It is a button, because the typing happens in the palette's own line. */
+const PaletteField = () => (
+  <button type="button" className="palette-field" onClick={() => openPalette()}>
+    <Icon name="search" />
+    <span className="ellipsis">{t('Search a question or a word, such as “lease”')}</span>
+    <kbd className="key" aria-hidden="true">
+      /
+    </kbd>
+  </button>
+);
 
 function PhoneButtons() {
   return (

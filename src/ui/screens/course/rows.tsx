@@ -37,14 +37,13 @@ interface RowProps {
   readonly title: string;
   /** A second line under the title. */
   readonly about?: string | undefined;
-  readonly disabled?: boolean;
   readonly onClick: () => void;
 }
 
 /** A row that opens a page or does something. */
-export const ActionRow = ({ icon, title, about, ...button }: RowProps & { icon: IconName }) => (
+export const ActionRow = ({ icon, title, about, onClick }: RowProps & { icon: IconName }) => (
   <li>
-    <button type="button" className="road-item" {...button}>
+    <button type="button" className="road-item" onClick={onClick}>
       <Icon name={icon} />
       <span>
         {title} <small>{about}</small>

@@ -16,44 +16,26 @@ interface Party {
   readonly more?: readonly string[];
 }
 
-const parties = (): Readonly<Record<TimePicture, readonly [Party, Party]>> => ({
-  transactions: [
-    {
-      name: t('They'),
-      note: t('wrote the key'),
-      marks: {
-        theirStart: t('start (context: timestamp)'),
-        theirCommit: t('commit (context: timestamp)'),
+function parties(): Readonly<Record<TimePicture, readonly [Party, Party]>> {
+  const start = t('start (context: timestamp)');
+  const lock = { name: t('The lock'), note: t('on this key'), marks: { lockStart: start } };
+  const you = (note: string, marks: Party['marks']): Party => ({ name: t('You'), note, marks });
+  return {
+    transactions: [
+      {
+        name: t('They'),
+        note: t('wrote the key'),
+        marks: { theirStart: start, theirCommit: t('commit (context: timestamp)') },
       },
-    },
-    {
-      name: t('You'),
-      note: t('want to write it'),
-      marks: { myStart: t('start (context: timestamp)') },
-    },
-  ],
-  lock: [
-    {
-      name: t('The lock'),
-      note: t('on this key'),
-      marks: { lockStart: t('start (context: timestamp)') },
-      more: ['expired'],
-    },
-    { name: t('You'), note: t('read the key'), marks: { readAt: t('read (context: timestamp)') } },
-  ],
-  'own-lock': [
-    {
-      name: t('The lock'),
-      note: t('on this key'),
-      marks: { lockStart: t('start (context: timestamp)') },
-    },
-    {
-      name: t('You'),
-      note: t('want to commit'),
-      marks: { myStart: t('start (context: timestamp)') },
-    },
-  ],
-});
+      you(t('want to write it'), { myStart: start }),
+    ],
+    lock: [
+      { ...lock, more: ['expired'] },
+      you(t('read the key'), { readAt: t('read (context: timestamp)') }),
+    ],
+    'own-lock': [lock, you(t('want to commit'), { myStart: start })],
+  };
+}
 
 const TIMES = [1, 2, 3, 4, 5, 6, 7, 8, 9];
 

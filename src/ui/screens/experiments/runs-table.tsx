@@ -8,6 +8,7 @@ import type { Run } from '../../../experiments/experiment.ts';
 import { measureWords, variedWords } from '../../../experiments/value-words.ts';
 import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
+import { TableHead } from '../../components/table-head.tsx';
 import { ChartTable } from './frame/chart-frame.tsx';
 import { openRun } from './open-run.ts';
 import { runOrigin } from './run-words.ts';
@@ -79,15 +80,7 @@ export function RunsTable({ plotted }: { readonly plotted: Plotted }): ReactNode
   const fields = fieldsOf(plotted);
   return (
     <ChartTable label={plotted.measure.label}>
-      <thead>
-        <tr>
-          {[x.label, ...fields.map(({ head }) => head), t('Watch a run')].map((head, i) => (
-            <th key={i} scope="col">
-              {head}
-            </th>
-          ))}
-        </tr>
-      </thead>
+      <TableHead names={[x.label, ...fields.map(({ head }) => head), t('Watch a run')]} />
       <tbody className="run-rows">
         {plotted.points.map((point) => (
           <tr key={point.index}>

@@ -34,7 +34,7 @@ import { readOwnPuzzle } from '../../../grading/puzzle-task.ts';
 import { openingAddress } from '../../navigation/page-meta.ts';
 import { storedCollection, type Contents } from '../../platform/stored-collection.ts';
 import { noRoomWords, parseJson } from '../../platform/memory.ts';
-import { showNotice } from '../../platform/notices.ts';
+import { showNotice, offerUndo } from '../../platform/notices.ts';
 import { askToPersist } from '../../platform/persistence.ts';
 import { offerFile } from '../../actions/say-done.ts';
 import { bytesOfFile } from '../../platform/choose-file.ts';
@@ -94,11 +94,9 @@ export function keepAssignment(assignment: Assignment): void {
 export function removeAssignment(assignment: Assignment): void {
   const name = storageNameOf(assignment);
   stored.remove(stored.use.getState().entries.filter(({ value }) => storageNameOf(value) === name));
-  showNotice({
-    topic: 'lesson',
-    text: t('Removed “{title}”.', { title: assignmentTitle(assignment) }),
-    buttons: [{ label: t('Undo'), run: () => keepAssignment(assignment) }],
-  });
+  offerUndo(t('Removed “{title}”.', { title: assignmentTitle(assignment) }), () =>
+    keepAssignment(assignment),
+  );
 }
 
 export const saveAssignment = (assignment: Assignment): void =>
@@ -161,13 +159,12 @@ export async function openAssignmentFiles(files: readonly File[]): Promise<Assig
   const old = keptRevision(read.assignment);
   keepAssignment(read.assignment);
   if (old !== undefined && writeAssignmentText(old) !== writeAssignmentText(read.assignment))
-    showNotice({
-      topic: 'lesson',
-      text: t('This file replaced your stored “{title}”, because both have the id {id}.', {
+    offerUndo(
+      t('This file replaced your stored “{title}”, because both have the id {id}.', {
         title: assignmentTitle(old),
         id: old.id,
       }),
-      buttons: [{ label: t('Undo'), run: () => keepAssignment(old) }],
-    });
+      () => keepAssignment(old),
+    );
   return read;
 }

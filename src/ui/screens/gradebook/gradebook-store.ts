@@ -16,7 +16,7 @@ import { LIBRARY } from '../../../lessons/library.ts';
 import { otherRevisions } from '../../../lessons/plan-copies.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { noRoomWords, recall, remember } from '../../platform/memory.ts';
-import { showNotice } from '../../platform/notices.ts';
+import { showNotice, offerUndo } from '../../platform/notices.ts';
 import { builtInChallenges } from '../../state/library/known-scenes.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
 import {
@@ -233,9 +233,5 @@ export function clearHandIns(): void {
   const { submissions, check } = useGradebook.getState();
   useGradebook.setState({ submissions: [] });
   checkAgainst(check?.assignment ?? null);
-  showNotice({
-    topic: 'lesson',
-    text: t('Removed all hand-ins.'),
-    buttons: [{ label: t('Undo'), run: () => addSubmissions(submissions) }],
-  });
+  offerUndo(t('Removed all hand-ins.'), () => addSubmissions(submissions));
 }

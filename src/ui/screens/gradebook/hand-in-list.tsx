@@ -14,6 +14,7 @@ import {
 } from '../../../grading/hand-in-list.ts';
 import { taskTitle } from '../../../grading/own-rule.ts';
 import { t } from '../../../language/translate.ts';
+import { TableHead } from '../../components/table-head.tsx';
 import { replayListed } from './open-cell.ts';
 
 const heads = (): string[] => [
@@ -32,15 +33,7 @@ export const HandInList = memo(function HandInList({ book: { outcomes } }: { boo
   return (
     <section className="desk-sheet hand-in-list" aria-label={t('Single challenges')} tabIndex={0}>
       <table>
-        <thead>
-          <tr>
-            {heads().map((head) => (
-              <th key={head} scope="col">
-                {head}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead names={heads()} />
         <tbody>
           {outcomes.map((outcome, i) => (
             <Line key={i} outcome={outcome} equal={equal[i] ?? ''} />

@@ -1,23 +1,20 @@
 // The ways that lead away from a schedule: into its run on the workbench, and to other people.
 
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
-import { readRecording, refuse } from '../../../lab/recording/recording-format.ts';
 import { t } from '../../../language/translate.ts';
 import { printSchedule } from '../../../schedules/notation/print-schedule.ts';
 import { MODE_TITLES } from '../../../schedules/pictures/grid-words.ts';
 import type { RunAsk } from '../../../schedules/pictures/run-picture.ts';
 import { isSetup } from '../../../sim/mark.ts';
 import { RECORDING_FILE } from '../../actions/lesson/share.ts';
-import { watchRun } from '../../actions/lesson/watch-run.ts';
+import { watchRun, repeatedRecording } from '../../actions/lesson/watch-run.ts';
 import { askWhy } from '../../actions/open-why.ts';
 import { offerFile } from '../../actions/say-done.ts';
 import type { ScheduleRoute } from '../../actions/schedule-address.ts';
 import { showRule } from '../../actions/show-rule.ts';
 import { answerAbout } from '../../actions/why-answer.ts';
 import { print } from '../../navigation/address.ts';
-import { isCurrent, useNavigation } from '../../navigation/navigate.ts';
 import { copy } from '../../platform/copy.ts';
-import { showNotice } from '../../platform/notices.ts';
 import { addressOf } from '../../platform/public-address.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
 import { setViewer } from '../../state/selection/viewer-store.ts';
@@ -30,13 +27,8 @@ export async function watchSchedule(
   ask: RunAsk,
   about?: { readonly op: number; readonly shows: 'why' | 'rule' },
 ): Promise<void> {
-  const { visit } = useNavigation.getState();
-  const read = await recordingOf(ask).then(readRecording, () =>
-    refuse(t('Loom could not repeat this run. Try again.')),
-  );
-  if (!isCurrent(visit)) return;
-  if (!read.ok) return showNotice({ topic: 'file', text: read.reason });
-  const { recording } = read;
+  const recording = await repeatedRecording(recordingOf(ask));
+  if (recording === null) return;
   const { schedule, mode } = ask.plan;
   await watchRun({
     recording,

@@ -12,6 +12,7 @@ import { sayerOf } from '../../../scenes/scene-words.ts';
 import { puzzleText } from '../../../puzzles/puzzle-words.ts';
 import { presentPlan } from '../../actions/lesson/talk-slides.ts';
 import { Button } from '../../components/button.tsx';
+import { TableHead } from '../../components/table-head.tsx';
 import { useRoute } from '../../navigation/navigate.ts';
 import { teachersPageName } from '../../navigation/page-names.ts';
 import { printPage } from '../../platform/embedding.ts';
@@ -77,12 +78,7 @@ function Schedule({ meeting }: { meeting: Meeting }): ReactNode {
     <section>
       <h1>{assignmentTitle(assignment)}</h1>
       <table>
-        <thead>
-          <tr>
-            <th scope="col">{t('Minutes')}</th>
-            <th scope="col">{t('What to do')}</th>
-          </tr>
-        </thead>
+        <TableHead names={[t('Minutes'), t('What to do')]} />
         <tbody>
           {schedule.map((slot) => (
             <SlotRow key={firstSlideOf(slot)} meeting={meeting} schedule={schedule} slot={slot} />

@@ -10,7 +10,7 @@ import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
 import type { RuleTask } from '../../../grading/assignment.ts';
 import { storedCollection, type Entry } from '../../platform/stored-collection.ts';
 import { noRoomWords } from '../../platform/memory.ts';
-import { showNotice } from '../../platform/notices.ts';
+import { showNotice, offerUndo } from '../../platform/notices.ts';
 import { t } from '../../../language/translate.ts';
 import { series } from '../../../projections/state/format.ts';
 import { fetchBeside } from '../../platform/read-body.ts';
@@ -73,7 +73,7 @@ export function keepExercise(text: string): Found {
   else if (old !== undefined && old.text !== text)
     offerUndo(
       t('This replaced your earlier version of “{title}”', { title: old.exercise.title }),
-      old,
+      () => keepExercise(old.text),
     );
   return read;
 }
@@ -81,15 +81,10 @@ export function keepExercise(text: string): Found {
 export function removeExercise(own: OwnExercise): void {
   const entry = entryNamed(own.exercise.name);
   if (entry !== undefined) storedExercises.remove([entry]);
-  offerUndo(t('Removed the exercise “{title}”', { title: own.exercise.title }), own);
+  offerUndo(t('Removed the exercise “{title}”', { title: own.exercise.title }), () =>
+    keepExercise(own.text),
+  );
 }
-
-const offerUndo = (text: string, old: OwnExercise): void =>
-  showNotice({
-    topic: 'lesson',
-    text,
-    buttons: [{ label: t('Undo'), run: () => void keepExercise(old.text) }],
-  });
 
 /** By name or number, or the path of a file beside Loom. `fragment` may carry a teacher's exercise. */
 export async function exerciseAt(which: string, fragment: string): Promise<Found> {

@@ -6,7 +6,7 @@ import { puzzleTitle } from '../../../puzzles/puzzle-words.ts';
 import type { Puzzle } from '../../../puzzles/puzzle.ts';
 import { readPuzzleText } from '../../../puzzles/read-puzzle.ts';
 import { noRoomWords } from '../../platform/memory.ts';
-import { showNotice } from '../../platform/notices.ts';
+import { showNotice, offerUndo } from '../../platform/notices.ts';
 import { storedCollection, type Entry } from '../../platform/stored-collection.ts';
 
 interface OwnPuzzle {
@@ -40,7 +40,7 @@ export function keepPuzzle(text: string): Read<{ readonly puzzle: Puzzle }> {
   else if (old !== undefined && old.text !== text)
     offerUndo(
       t('This replaced your earlier version of “{title}”', { title: puzzleTitle(old.puzzle) }),
-      old,
+      () => keepPuzzle(old.text),
     );
   return read;
 }
@@ -48,12 +48,7 @@ export function keepPuzzle(text: string): Read<{ readonly puzzle: Puzzle }> {
 export function removePuzzle(own: OwnPuzzle): void {
   const entry = entryNamed(own.puzzle.id);
   if (entry !== undefined) storedPuzzles.remove([entry]);
-  offerUndo(t('Removed the puzzle “{title}”', { title: puzzleTitle(own.puzzle) }), own);
+  offerUndo(t('Removed the puzzle “{title}”', { title: puzzleTitle(own.puzzle) }), () =>
+    keepPuzzle(own.text),
+  );
 }
-
-const offerUndo = (text: string, old: OwnPuzzle): void =>
-  showNotice({
-    topic: 'lesson',
-    text,
-    buttons: [{ label: t('Undo'), run: () => void keepPuzzle(old.text) }],
-  });

@@ -14,15 +14,10 @@ export const SPEEDS: readonly Speed[] = [
 /** Returns the index of the entry in `SPEEDS` that is closest to this speed. */
 export function stopOf(speed: Speed): number {
   if (speed === 'max') return SPEEDS.length - 1;
-  let best = 0;
-  SPEEDS.forEach((each, i) => {
-    if (each === 'max') return;
-    const distance = Math.abs(Math.log(each / speed));
-    const kept = SPEEDS[best];
-    if (kept !== undefined && kept !== 'max' && distance < Math.abs(Math.log(kept / speed)))
-      best = i;
-  });
-  return best;
+  const distances = SPEEDS.map((each) =>
+    each === 'max' ? Infinity : Math.abs(Math.log(each / speed)),
+  );
+  return distances.indexOf(Math.min(...distances));
 }
 
 /** Returns the next slower (−1) or faster (1) speed. */

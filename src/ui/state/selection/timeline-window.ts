@@ -1,6 +1,6 @@
 // Which stretch of time the timeline shows. Pure.
 
-import type { Micros } from '../../../tikv/ids.ts';
+import { SECOND, type Micros } from '../../../tikv/ids.ts';
 
 export interface TimelineWindow {
   readonly from: Micros;
@@ -15,7 +15,6 @@ export interface Episode {
   readonly to: Micros;
 }
 
-const SECOND: Micros = 1_000_000;
 /** The newest moment stands no further right than this. */
 const FULL = 0.88;
 /** The share of the width that is left of the squeezed part. */

@@ -4,12 +4,12 @@ import type { ReactNode } from 'react';
 import type { Bytes } from '../../../base/bytes.ts';
 import { t } from '../../../language/translate.ts';
 import { moveWords, startTransfer, tellersOf } from '../../actions/move-money.ts';
-import { offerKillSteps } from '../../actions/offer-kill-steps.ts';
 import { useOpening } from '../../actions/open-bank.ts';
 import { useScreenKind } from '../../components/use-size.ts';
 import { Button } from '../../components/button.tsx';
 import { PictureHead } from '../../drawing/picture-head.tsx';
 import { useLive, useModel } from '../../state/cluster/live.ts';
+import { select } from '../../state/selection/viewer-store.ts';
 import { AccountsMenu } from './accounts-menu.tsx';
 
 interface Props {
@@ -45,7 +45,7 @@ export function BankHead({ keys, phone }: Props): ReactNode {
           icon="kill"
           hint={narrow ? killWords : undefined}
           disabled={isOpening}
-          onClick={() => offerKillSteps(first.client)}
+          onClick={() => select({ type: 'dying', client: first.client })}
         >
           {narrow ? undefined : killWords}
         </Button>

@@ -14,7 +14,7 @@ import { offerFile } from '../../../actions/say-done.ts';
 import { print } from '../../../navigation/address.ts';
 import { isCurrent, useNavigation } from '../../../navigation/navigate.ts';
 import type { RouteTo } from '../../../navigation/route.ts';
-import { copy } from '../../../platform/copy.ts';
+import { copy, offerFileInstead } from '../../../platform/copy.ts';
 import { showNotice } from '../../../platform/notices.ts';
 import { RECORDING_FILE } from '../../../actions/lesson/share.ts';
 import { watchRun } from '../../../actions/lesson/watch-run.ts';
@@ -51,11 +51,7 @@ export async function askWhatIf(odds: Odds, actor: Actor): Promise<void> {
 
 export function shareOdds({ outcome, link }: RouteTo<'odds'>, { recording, hash }: AskedRun): void {
   const save = (): void => offerFile(writeRecording(recording, hash), RECORDING_FILE);
-  if (link === undefined) {
-    const buttons = [{ label: t('Save as a file'), run: save }];
-    showNotice({ topic: 'copy', text: t('This run is too long for a link.'), buttons });
-    return;
-  }
+  if (link === undefined) return offerFileInstead(t('This run is too long for a link.'), save);
   void copy({
     text: addressOf(print({ screen: 'odds', outcome, link })),
     title: t('Link to these odds'),

@@ -10,6 +10,7 @@ import { shareOf } from '../../../../experiments/statistics.ts';
 import { t } from '../../../../language/translate.ts';
 import type { Actor } from '../../../../projections/topics/wording/voice.ts';
 import { Button } from '../../../components/button.tsx';
+import { TableHead } from '../../../components/table-head.tsx';
 import { ChartFiles } from '../frame/chart-files.tsx';
 import { ChartArea, ChartTable } from '../frame/chart-frame.tsx';
 import { ChartRoom, Drawn } from '../frame/drawn.tsx';
@@ -104,14 +105,9 @@ interface TableProps {
 function OddsTable({ odds, actor, label }: TableProps & { readonly label: string }): ReactNode {
   return (
     <ChartTable label={label}>
-      <thead>
-        <tr>
-          <th scope="col">{t('Time')}</th>
-          <th scope="col">{t('Odds')}</th>
-          <th scope="col">{t('95% interval')}</th>
-          <th scope="col">{t('Step (context: in the odds)')}</th>
-        </tr>
-      </thead>
+      <TableHead
+        names={[t('Time'), t('Odds'), t('95% interval'), t('Step (context: in the odds)')]}
+      />
       <tbody>
         {odds.points.map((point) => (
           <Row key={`${point.index}-${point.at}`} odds={odds} actor={actor} point={point} />
