@@ -137,6 +137,13 @@ export const PAGE_KEYS: Readonly<Record<string, 'next' | 'prev'>> = {
   PageUp: 'prev',
 };
 
+/** Turns pages by those keys, until the returned function is called. */
+export const listenToPageKeys = (turn: (way: 'next' | 'prev') => void): (() => void) =>
+  listenToKeys('talk', (event) => {
+    const way = PAGE_KEYS[event.key];
+    return way === undefined || hasModifier(event) ? null : () => turn(way);
+  });
+
 export const isInside = ({ target }: KeyboardEvent, selector: string): boolean =>
   target instanceof Element && target.closest(selector) !== null;
 

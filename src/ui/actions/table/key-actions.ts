@@ -43,7 +43,22 @@ export function keyActions(world: World, thing: KeyThing): Action[] {
     pinned.length >= PINS_MAX
       ? t('{count} keys are pinned already.', { count: PINS_MAX })
       : ifUnwritten;
-  const actions = [
+  const pin: Entry = pinned.includes(key)
+    ? {
+        label: t('Unpin'),
+        title: t('Unpin {name}', { name }),
+        icon: 'close',
+        run: () => setViewer(withoutPin(key)),
+      }
+    : {
+        label: t('Pin it in the picture'),
+        title: t('Pin {name} in the picture', { name }),
+        icon: 'target',
+        hint: t('Pinned keys stay in sight, and their numbers are added up as accounts.'),
+        unavailable: ifFull,
+        run: () => setViewer(withPins(key)),
+      };
+  return [
     ...section(thing, ON_BAR, {
       ...writeAndRead(world, thing),
       move: moveEntry(world, thing),
@@ -70,27 +85,7 @@ export function keyActions(world: World, thing: KeyThing): Action[] {
       },
     }),
     ...staleReadActions(world, thing),
-  ];
-  if (space === 'raw') return actions;
-  return [
-    ...actions,
-    ...section(thing, inMore(t('Show')), {
-      pin: pinned.includes(key)
-        ? {
-            label: t('Unpin'),
-            title: t('Unpin {name}', { name }),
-            icon: 'close',
-            run: () => setViewer(withoutPin(key)),
-          }
-        : {
-            label: t('Pin it in the picture'),
-            title: t('Pin {name} in the picture', { name }),
-            icon: 'target',
-            hint: t('Pinned keys stay in sight, and their numbers are added up as accounts.'),
-            unavailable: ifFull,
-            run: () => setViewer(withPins(key)),
-          },
-    }),
+    ...section(thing, inMore(t('Show')), { pin: space === 'raw' ? null : pin }),
   ];
 }
 

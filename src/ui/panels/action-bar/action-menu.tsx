@@ -27,13 +27,10 @@ interface Props {
   readonly menu: MenuName;
   readonly opener: ReactElement;
   readonly align?: 'start' | 'end';
-  /** What stands above the entries. */
-  readonly children?: ReactNode;
 }
 
-export const ActionMenu = ({ menu, opener, align = 'start', children }: Props) => (
+export const ActionMenu = ({ menu, opener, align = 'start' }: Props) => (
   <Menu opener={opener} align={align}>
-    {children}
     <ActionItems menu={menu} />
   </Menu>
 );

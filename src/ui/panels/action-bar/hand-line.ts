@@ -3,15 +3,8 @@
 import { t } from '../../../language/translate.ts';
 import { nameIn } from '../../../projections/state/format.ts';
 import { toolKind, toolTargets } from '../../actions/tool-work.ts';
-import type { IconName } from '../../components/icon.tsx';
 import { useViewer, type Tool } from '../../state/selection/viewer-store.ts';
 import { useModel } from '../../state/cluster/live.ts';
-
-export interface HandLine {
-  readonly icon: IconName;
-  readonly text: string;
-  readonly isHarmful: boolean;
-}
 
 function askWords(tool: Tool, end: string | null): string {
   const { word } = toolKind(tool);
@@ -26,9 +19,9 @@ function askWords(tool: Tool, end: string | null): string {
 }
 
 /** Null while no tool is in hand. */
-export function useHandLine(): HandLine | null {
+export function useHandLine(): string | null {
   const tool = useViewer((viewer) => viewer.tool);
   const node = useViewer((viewer) => viewer.toolEnd);
   const end = useModel((world) => (node === null ? null : nameIn(world, node)), [node]);
-  return tool === null ? null : { icon: 'target', text: askWords(tool, end), isHarmful: false };
+  return tool === null ? null : askWords(tool, end);
 }

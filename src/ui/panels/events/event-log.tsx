@@ -24,6 +24,7 @@ import {
 } from '../../components/log-rows.ts';
 import { goTo, LINK_WORDS, linkOf, useLinks, type Link } from './log-links.ts';
 import { useRowWindow } from '../../components/row-window.ts';
+import { px } from '../../drawing/place.ts';
 
 const ROW = 26;
 /** As high as a finger wants it; the words have two lines. */
@@ -208,7 +209,7 @@ function moved(key: string, from: number, page: number, count: number): number |
 
 // Untranslated: this is a CSS value.
 const templateOf = (columns: readonly NodeId[]): string =>
-  `calc(64 * var(--px)) calc(${columns.length * COLUMN} * var(--px)) 1fr`;
+  `${px(64)} ${px(columns.length * COLUMN)} 1fr`;
 
 const rowId = (key: string | null): string => `log-row-${(key ?? '').replace(' ', '-')}`;
 
@@ -243,10 +244,7 @@ const Row = memo(function Row(props: GridRowProps) {
       data-link={link ?? undefined}
       data-later={props.later || undefined}
       data-kind={line.family}
-      style={{
-        top: props.top,
-        gridTemplateColumns: templateOf(columns),
-      }}
+      style={{ top: props.top, gridTemplateColumns: templateOf(columns) }}
       onMouseEnter={() => props.onPoint(line)}
       onClick={() => props.onGo(line)}
     >
@@ -269,9 +267,7 @@ const Row = memo(function Row(props: GridRowProps) {
         </svg>
         <span
           className="log-glyph"
-          style={{
-            insetInlineStart: `calc(${middle(marks.acts ?? columns.length / 2 - 0.5) - 9} * var(--px))`,
-          }}
+          style={{ insetInlineStart: px(middle(marks.acts ?? columns.length / 2 - 0.5) - 9) }}
         >
           <GlyphMark glyph={line.glyph} />
         </span>

@@ -24,14 +24,13 @@ export function BenchNotices(): ReactNode {
 
 function useToolNotice(): Notice | null {
   const live = useLive();
-  const hand = useHandLine();
+  const text = useHandLine();
   const isKept = useViewer(({ toolKept }) => toolKept);
-  if (hand === null) return null;
+  if (text === null) return null;
   const doing = (id: string) => () => actionById(live, id)?.run(live);
   return {
-    text: hand.text,
-    icon: hand.icon,
-    ...(hand.isHarmful && { tone: 'fault' }),
+    text,
+    icon: 'target',
     cannotClose: true,
     buttons: [
       { label: t('Cancel'), shortcut: t('Esc'), run: doing('cancel') },

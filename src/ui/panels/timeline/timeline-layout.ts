@@ -1,6 +1,6 @@
 // Where things stand on the timeline: instants, rows, labels and numbered marks. Pure.
 
-import { scaleLinear, ticks as niceTicks, least } from 'd3';
+import { least, scaleLinear, ticks as niceTicks } from 'd3';
 import { SECOND, type Micros } from '../../../tikv/ids.ts';
 import type { Box } from '../../drawing/geometry.ts';
 import { beside, Placer } from '../../drawing/placer.ts';

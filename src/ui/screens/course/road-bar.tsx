@@ -6,7 +6,7 @@ import { LanguageButton } from '../../panels/top-bar/language-button.tsx';
 import { LookMenu } from '../../panels/top-bar/look-menu.tsx';
 import { ThemeButton } from '../../panels/top-bar/theme-button.tsx';
 import { Button } from '../../components/button.tsx';
-import { Logo, Icon } from '../../components/icon.tsx';
+import { Icon, Logo } from '../../components/icon.tsx';
 import { MenuItem } from '../../components/menu.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { openHelp, openList } from '../../navigation/navigate.ts';

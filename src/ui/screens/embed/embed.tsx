@@ -10,7 +10,7 @@ import { back, onward } from '../../actions/lesson/talk-steps.ts';
 import { Button } from '../../components/button.tsx';
 import { Loading, tryAgain } from '../../components/loading.tsx';
 import { Ticked } from '../../components/ticked.tsx';
-import { hasModifier, listenToKeys } from '../../navigation/keys.ts';
+import { listenToPageKeys } from '../../navigation/keys.ts';
 import { useUpdates } from '../../platform/updates.ts';
 import { LiveContext, useLive, useSessionState, type Live } from '../../state/cluster/live.ts';
 import { useScene } from '../../state/lesson/scene-store.ts';
@@ -133,14 +133,6 @@ function restOutOfSight({ session, source }: Live): () => void {
   };
 }
 
-const KEYS: Readonly<Record<string, (live: Live) => void>> = { PageDown: onward, PageUp: back };
-
-const listenToPages = (live: Live): (() => void) =>
-  listenToKeys('talk', (event) => {
-    const act = KEYS[event.key];
-    return act === undefined || hasModifier(event) ? null : () => act(live);
-  });
-
 function Figure(): ReactNode {
   const live = useLive();
   const closing = useEndedClosing();
@@ -148,7 +140,7 @@ function Figure(): ReactNode {
   const { playing } = useSessionState();
   useLearnTime(playing && !free);
   useEffect(() => (free ? paceByNarrator(live, { followsAll: true }) : undefined), [free, live]);
-  useEffect(() => listenToPages(live), [live]);
+  useEffect(() => listenToPageKeys((way) => (way === 'next' ? onward(live) : back(live))), [live]);
   useLayoutEffect(() => joinDeck(live), [live]);
   return (
     <>

@@ -5,7 +5,7 @@ import type { Plotted } from '../../../experiments/chart/plotted.ts';
 import type { Run } from '../../../experiments/experiment.ts';
 import { t } from '../../../language/translate.ts';
 import { asSentence } from '../../../projections/topics/wording/line.ts';
-import { watchRun, repeatedRecording } from '../../actions/lesson/watch-run.ts';
+import { repeatedRecording, watchRun } from '../../actions/lesson/watch-run.ts';
 import { runOrigin, runTitle } from './run-words.ts';
 
 export async function openRun(plotted: Plotted, run: Run): Promise<void> {

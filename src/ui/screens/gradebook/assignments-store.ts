@@ -34,7 +34,7 @@ import { readOwnPuzzle } from '../../../grading/puzzle-task.ts';
 import { openingAddress } from '../../navigation/page-meta.ts';
 import { storedCollection, type Contents } from '../../platform/stored-collection.ts';
 import { noRoomWords, parseJson } from '../../platform/memory.ts';
-import { showNotice, offerUndo } from '../../platform/notices.ts';
+import { offerUndo, showNotice } from '../../platform/notices.ts';
 import { askToPersist } from '../../platform/persistence.ts';
 import { offerFile } from '../../actions/say-done.ts';
 import { bytesOfFile } from '../../platform/choose-file.ts';

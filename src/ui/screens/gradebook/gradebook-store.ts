@@ -16,7 +16,7 @@ import { LIBRARY } from '../../../lessons/library.ts';
 import { otherRevisions } from '../../../lessons/plan-copies.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { noRoomWords, recall, remember } from '../../platform/memory.ts';
-import { showNotice, offerUndo } from '../../platform/notices.ts';
+import { offerUndo, showNotice } from '../../platform/notices.ts';
 import { builtInChallenges } from '../../state/library/known-scenes.ts';
 import { reportFailure } from '../../state/selection/viewer-store.ts';
 import {

@@ -36,10 +36,8 @@ const GROUPS: Readonly<Record<Task['kind'], () => string>> = {
 /** More rows would make every change of the table slow. */
 const ROWS_AT_ONCE = 300;
 
-const SELF_REPORTED: Readonly<Record<Task['kind'], () => string | undefined>> = {
-  challenge: () => undefined,
+const SELF_REPORTED: Readonly<Partial<Record<Task['kind'], () => string>>> = {
   rule: () => t('The rule was judged again. The number of tries is self-reported.'),
-  puzzle: () => undefined,
   lesson: () => t('Answers are self-reported.'),
   experiment: () => t('Answers are self-reported.'),
 };
@@ -81,7 +79,7 @@ export function MarkButton({ book, row, cell, tabIndex = 0 }: MarkProps) {
         state === 'flagged'
           ? cellWords(cell, book.short)
           : best
-            ? SELF_REPORTED[task.kind]()
+            ? SELF_REPORTED[task.kind]?.()
             : undefined
       }
       onClick={() => (isPending ? show({ kind: 'row', row }) : openCell(row, cell))}

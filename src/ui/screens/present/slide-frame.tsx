@@ -40,3 +40,9 @@ export const NumberedSteps = ({ steps }: { readonly steps: readonly string[] }):
     </ol>
   </Fitted>
 );
+
+export const Statement = ({ children }: { readonly children: string }): ReactNode => (
+  <Fitted>
+    <p className="slide-statement">{children}</p>
+  </Fitted>
+);

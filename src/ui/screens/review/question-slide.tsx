@@ -5,7 +5,7 @@ import { taskTitle } from '../../../grading/own-rule.ts';
 import { questionWords, type ReviewedQuestion } from '../../../grading/review-questions.ts';
 import { t } from '../../../language/translate.ts';
 import { AnswerChart } from '../gradebook/answer-chart.tsx';
-import { Fitted, SlideFrame } from '../present/slide-frame.tsx';
+import { Fitted, SlideFrame, Statement } from '../present/slide-frame.tsx';
 
 interface Props {
   readonly question: ReviewedQuestion;
@@ -43,8 +43,6 @@ export function QuestionSlide({ question, isRevealed }: Props): ReactNode {
 
 export const AllRightSlide = (): ReactNode => (
   <SlideFrame title={t('Nobody missed a question')}>
-    <Fitted>
-      <p className="slide-statement">{t('Which answer were you least sure about, and why?')}</p>
-    </Fitted>
+    <Statement>{t('Which answer were you least sure about, and why?')}</Statement>
   </SlideFrame>
 );

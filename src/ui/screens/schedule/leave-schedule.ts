@@ -7,7 +7,7 @@ import { MODE_TITLES } from '../../../schedules/pictures/grid-words.ts';
 import type { RunAsk } from '../../../schedules/pictures/run-picture.ts';
 import { isSetup } from '../../../sim/mark.ts';
 import { RECORDING_FILE } from '../../actions/lesson/share.ts';
-import { watchRun, repeatedRecording } from '../../actions/lesson/watch-run.ts';
+import { repeatedRecording, watchRun } from '../../actions/lesson/watch-run.ts';
 import { askWhy } from '../../actions/open-why.ts';
 import { offerFile } from '../../actions/say-done.ts';
 import type { ScheduleRoute } from '../../actions/schedule-address.ts';

@@ -9,7 +9,7 @@ import type { Way } from '../../actions/lesson/deck-turns.ts';
 import { writtenAt, type ScheduleRoute } from '../../actions/schedule-address.ts';
 import { Button } from '../../components/button.tsx';
 import { isPhoneNow, useMedia } from '../../components/use-size.ts';
-import { hasModifier, listenToKeys, PAGE_KEYS } from '../../navigation/keys.ts';
+import { listenToPageKeys } from '../../navigation/keys.ts';
 import { replaceRoute, useRoute } from '../../navigation/navigate.ts';
 import { ScheduleWall } from './schedule-wall.tsx';
 import { LAST_STEP, VERDICT_STEP } from './wall-steps.ts';
@@ -48,14 +48,7 @@ function ScheduleEmbed({ first }: { readonly first: number }): ReactNode {
 
 function Player({ turn }: { readonly turn: (way: Way) => boolean }): ReactNode {
   const step = useRoute((now) => (now.screen === 'schedule' ? now.step : undefined));
-  useEffect(
-    () =>
-      listenToKeys('talk', (event) => {
-        const way = PAGE_KEYS[event.key];
-        return way === undefined || hasModifier(event) ? null : () => turn(way);
-      }),
-    [turn],
-  );
+  useEffect(() => listenToPageKeys(turn), [turn]);
   return (
     <div className="embed-player schedule-player">
       <Button

@@ -6,7 +6,7 @@ import { t } from '../../../language/translate.ts';
 import { minutesOfTasks } from '../../../lessons/schedule.ts';
 import { ReviewSlideView } from '../review/review-slide-view.tsx';
 import { CountdownView } from './countdown-view.tsx';
-import { Fitted, SlideFrame } from '../present/slide-frame.tsx';
+import { SlideFrame, Statement } from '../present/slide-frame.tsx';
 import { IntroSlide, PrimerSlide } from './intro-slides.tsx';
 import { slideName, type Slide } from './slides.ts';
 import { SummarySlide } from './summary-slide.tsx';
@@ -56,9 +56,3 @@ export function SlideView({ slide, assignment }: Props): ReactNode {
       );
   }
 }
-
-const Statement = ({ children }: { readonly children: string }): ReactNode => (
-  <Fitted>
-    <p className="slide-statement">{children}</p>
-  </Fitted>
-);

@@ -10,7 +10,7 @@ import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
 import type { RuleTask } from '../../../grading/assignment.ts';
 import { storedCollection, type Entry } from '../../platform/stored-collection.ts';
 import { noRoomWords } from '../../platform/memory.ts';
-import { showNotice, offerUndo } from '../../platform/notices.ts';
+import { offerUndo, showNotice } from '../../platform/notices.ts';
 import { t } from '../../../language/translate.ts';
 import { series } from '../../../projections/state/format.ts';
 import { fetchBeside } from '../../platform/read-body.ts';

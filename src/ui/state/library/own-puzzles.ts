@@ -6,7 +6,7 @@ import { puzzleTitle } from '../../../puzzles/puzzle-words.ts';
 import type { Puzzle } from '../../../puzzles/puzzle.ts';
 import { readPuzzleText } from '../../../puzzles/read-puzzle.ts';
 import { noRoomWords } from '../../platform/memory.ts';
-import { showNotice, offerUndo } from '../../platform/notices.ts';
+import { offerUndo, showNotice } from '../../platform/notices.ts';
 import { storedCollection, type Entry } from '../../platform/stored-collection.ts';
 
 interface OwnPuzzle {
