@@ -63,7 +63,7 @@ test('a lesson asks, lets one be wrong, and plays the world in which one is righ
   await page.evaluate(() => window.lab.play('max'));
   await expect(page.getByRole('heading', { name: 'S2 is the next leader.' })).toBeVisible();
   await expect(page.locator('.lesson-words')).toContainText('S3 did ask first.');
-  await expect(page.locator('[data-view=election] svg')).toContainText('you lack joe');
+  await expect(page.locator('[data-view=election] .figure-sheet')).toContainText('you lack joe');
   await page.getByRole('button', { name: /^See what happens if S3 wins/ }).click();
   await expect(page.getByRole('heading', { name: 'S3 wins, and joe is gone.' })).toBeVisible();
   await expect(page.locator('.picture-verdict')).toHaveText(/joe = 30 was committed, it is lost/);

@@ -122,7 +122,8 @@ interface Rested {
 function restedOn(x: number, y: number): Rested | null {
   const stage = document.elementFromPoint(x, y)?.closest('.stage');
   // Untranslated: This is a selector.
-  for (const text of stage?.querySelectorAll('svg text, .figure-placed .ellipsis') ?? []) {
+  const texts = 'svg text, .figure-placed .ellipsis, .figure-sheet > .picture-handle';
+  for (const text of stage?.querySelectorAll(texts) ?? []) {
     const box = text.getBoundingClientRect();
     if (x < box.left || x > box.right || y < box.top || y > box.bottom) continue;
     const [term] = termsOf(text.textContent);
