@@ -5,7 +5,7 @@ import { Hint } from './hint.tsx';
 import { Icon, type IconName } from './icon.tsx';
 
 interface ButtonProps extends ComponentProps<'button'> {
-  /** `small`, `primary`, `danger`, `bare` or `plain`, also several; or `text` or `chip` alone. (components/controls.css) */
+  /** `small`, `primary`, `danger`, `bare` or `plain`, also several; or `text`, `chip` or `link` alone. (components/controls.css) */
   readonly look?: string;
   readonly icon?: IconName | undefined;
   readonly iconSize?: number;
@@ -15,7 +15,12 @@ interface ButtonProps extends ComponentProps<'button'> {
   readonly shortcut?: string | undefined;
 }
 
-const ALONE: Readonly<Record<string, string>> = { '': 'button', text: 'text-button', chip: 'chip' };
+const ALONE: Readonly<Record<string, string>> = {
+  '': 'button',
+  text: 'text-button',
+  chip: 'chip',
+  link: 'lesson-link',
+};
 
 export function Button(props: ButtonProps) {
   const { look = '', icon, iconSize, hint, shortcut, className = '', children, ...rest } = props;

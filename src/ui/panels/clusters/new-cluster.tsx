@@ -7,6 +7,7 @@ import { SEED_MAX } from '../../../sim/recording.ts';
 import { PAGE_SETTINGS } from '../../../tikv/config.ts';
 import { freshSeed } from '../../actions/fresh-seed.ts';
 import { Button } from '../../components/button.tsx';
+import { TextField } from '../../components/fields.tsx';
 import { Window } from '../../components/window.tsx';
 import { useSession } from '../../state/cluster/live.ts';
 import { say } from '../../actions/say-done.ts';
@@ -99,15 +100,13 @@ export function NewClusterForm({ onClose }: { onClose: () => void }) {
         label={(count) => t('{count, plural, one {# zone} other {# zones}}', { count })}
       />
       <p className="dialog-text">{zoneWords(zones, stores)}</p>
-      <label className="field seed-field">
-        {t('Seed: the same seed and the same commands give the same history')}
-        <input
-          className="input"
-          inputMode="numeric"
-          value={seed}
-          onChange={({ target }) => setSeed(target.value)}
-        />
-      </label>
+      <TextField
+        className="field seed-field"
+        label={t('Seed: the same seed and the same commands give the same history')}
+        inputMode="numeric"
+        value={seed}
+        onChange={setSeed}
+      />
       {problem !== null && (
         <p className="dialog-problem" role="alert">
           {problem}

@@ -5,6 +5,7 @@ import { t } from '../../../language/translate.ts';
 import type { Family } from '../../../projections/topics/wording/line.ts';
 import type { RegionId } from '../../../tikv/ids.ts';
 import { Button } from '../../components/button.tsx';
+import { Select } from '../../components/fields.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { EVERYTHING, type LogFilter } from '../../components/log-rows.ts';
@@ -97,23 +98,20 @@ const FAMILIES: readonly (readonly [Family, () => string])[] = [
 
 function Regions({ filter, onFilter, regions }: Omit<LogFiltersProps, 'shown'>) {
   return (
-    <select
+    <Select
+      options={[
+        ['', t('All Regions')],
+        ...regions.map((region) => [region, t('Region {region}', { region })] as const),
+      ]}
       className="input log-region"
       aria-label={t('Region')}
       value={filter.region ?? ''}
-      onChange={(event) =>
+      onChange={(choice) =>
         onFilter({
           ...filter,
-          region: event.target.value === '' ? null : Number(event.target.value),
+          region: choice === '' ? null : Number(choice),
         })
       }
-    >
-      <option value="">{t('All Regions')}</option>
-      {regions.map((region) => (
-        <option key={region} value={region}>
-          {t('Region {region}', { region })}
-        </option>
-      ))}
-    </select>
+    />
   );
 }

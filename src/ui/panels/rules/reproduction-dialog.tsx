@@ -11,6 +11,7 @@ import { clock } from '../../../projections/state/format.ts';
 import { brokenWords, mutations } from '../../../projections/topics/rules/mutation-words.ts';
 import { ruleGroups } from '../../../projections/topics/rules/rule-groups.ts';
 import { Button } from '../../components/button.tsx';
+import { SelectField } from '../../components/fields.tsx';
 import { sentence } from '../../components/sentence.tsx';
 import { Window } from '../../components/window.tsx';
 import { copyEmbedCode } from '../../platform/embed-code.ts';
@@ -88,35 +89,22 @@ export function ReproductionDialog({ open, onClose, onCloseAutoFocus }: Reproduc
       onCloseAutoFocus={onCloseAutoFocus}
     >
       <div className="button-row harm-form">
-        <label className="field">
-          {t('Rule to break')}
-          <select
-            className="input"
-            value={rule}
-            aria-describedby={about}
-            onChange={({ target }) => {
-              setRule(target.value);
-              reset();
-            }}
-          >
-            <optgroup label={t('Classic bugs')}>
-              {mutations().map(([id, words]) => (
-                <option key={id} value={id}>
-                  {words}
-                </option>
-              ))}
-            </optgroup>
-            {ruleGroups().map(({ heading, rules }) => (
-              <optgroup key={heading} label={heading}>
-                {rules.map(({ id, words }) => (
-                  <option key={id} value={id}>
-                    {words}
-                  </option>
-                ))}
-              </optgroup>
-            ))}
-          </select>
-        </label>
+        <SelectField
+          label={t('Rule to break')}
+          options={[
+            { heading: t('Classic bugs'), options: mutations() },
+            ...ruleGroups().map(({ heading, rules }) => ({
+              heading,
+              options: rules.map(({ id, words }) => [id, words] as const),
+            })),
+          ]}
+          value={rule}
+          aria-describedby={about}
+          onChange={(choice) => {
+            setRule(choice);
+            reset();
+          }}
+        />
         {/* One button in all its roles, so that the focus stays on it. */}
         <Button
           look={isSearching || state.type === 'reproduction' ? '' : 'primary'}

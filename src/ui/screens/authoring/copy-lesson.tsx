@@ -2,10 +2,10 @@
 
 import { useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
-import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { Button } from '../../components/button.tsx';
+import { Select } from '../../components/fields.tsx';
 import { Window } from '../../components/window.tsx';
-import { useKnownGroups } from '../../state/library/known-scenes.ts';
+import { sceneOptions, useKnownGroups } from '../../state/library/known-scenes.ts';
 import { useOwnScenes } from '../../state/library/own-scenes.ts';
 import { sceneText } from '../../actions/lesson/scene-file.ts';
 
@@ -38,22 +38,13 @@ export function CopyLesson({ close, edit }: Props): ReactNode {
       open
       onClose={close}
     >
-      <select
+      <Select
+        options={sceneOptions(groups)}
         className="input copy-lesson"
         aria-label={t('Lesson or challenge')}
         value={chosen.id}
-        onChange={({ target }) => setId(target.value)}
-      >
-        {groups.map(({ title, scenes }) => (
-          <optgroup key={title} label={title}>
-            {scenes.map((scene) => (
-              <option key={scene.id} value={scene.id}>
-                {sceneTitle(scene)}
-              </option>
-            ))}
-          </optgroup>
-        ))}
-      </select>
+        onChange={setId}
+      />
       <div className="dialog-actions">
         <Button look="primary" onClick={() => void open()}>
           {earlier === undefined ? t('Edit a copy') : t('Edit your copy')}

@@ -1,6 +1,7 @@
 // The way back from the workbench to the picture of a lesson.
 
 import { t } from '../../../language/translate.ts';
+import { Button } from '../../components/button.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { setMode, useRoute } from '../../navigation/navigate.ts';
 
@@ -10,8 +11,8 @@ export function CloseTools({ inBar = false }: { readonly inBar?: boolean }) {
   const tools = useRoute((route) => route.tools === true);
   if (!tools || inBar !== phone) return null;
   return (
-    <button type="button" className="lesson-link" onClick={() => setMode({ tools: false })}>
+    <Button look="link" onClick={() => setMode({ tools: false })}>
       {t('Close the tools')}
-    </button>
+    </Button>
   );
 }

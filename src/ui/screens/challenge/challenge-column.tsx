@@ -5,8 +5,8 @@ import type { Challenge, Scene } from '../../../scenes/scene-format.ts';
 import { t } from '../../../language/translate.ts';
 import { attemptFailureWords } from '../../../scenes/attempt.ts';
 import { sceneText, sceneTitle, stepWords } from '../../../scenes/scene-words.ts';
+import { BigButton } from '../../components/big-button.tsx';
 import { Button } from '../../components/button.tsx';
-import { Icon } from '../../components/icon.tsx';
 import { useRoute } from '../../navigation/navigate.ts';
 import { useSession } from '../../state/cluster/live.ts';
 import { backTo } from '../../actions/lesson/scene-player.ts';
@@ -142,10 +142,9 @@ function Over({ reason }: { reason: string }) {
       <p className="lesson-say">
         <strong>{t('Not solved.')}</strong> {reason}
       </p>
-      <button type="button" className="big-button big-primary" onClick={() => backTo(Infinity)}>
-        <Icon name="restart" />
-        <strong>{t('Try again')}</strong>
-      </button>
+      <BigButton isPrimary icon="restart" onClick={() => backTo(Infinity)}>
+        {t('Try again')}
+      </BigButton>
     </div>
   );
 }

@@ -2,6 +2,7 @@
 
 import { t } from '../../../language/translate.ts';
 import type { Attempt } from '../../../scenes/attempt.ts';
+import { Button } from '../../components/button.tsx';
 import { challengeDueAt } from '../../state/lesson/referee-store.ts';
 import { useLiveModel } from '../../state/cluster/live.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -29,9 +30,9 @@ function Waiting({ seconds }: { readonly seconds: string | null }) {
       {seconds !== null && (
         <p role="timer">{t('If this lasts another {seconds}\u00a0s, you win.', { seconds })}</p>
       )}
-      <button type="button" className="lesson-link" onClick={hurry}>
+      <Button look="link" onClick={hurry}>
         {t('Speed up')}
-      </button>
+      </Button>
     </div>
   );
 }

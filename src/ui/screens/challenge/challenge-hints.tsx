@@ -1,6 +1,7 @@
 // A challenge's hints, which are shown one at a time.
 
 import { t } from '../../../language/translate.ts';
+import { Button } from '../../components/button.tsx';
 import { hintsOf, noteHints, useProgress } from '../../state/library/progress.ts';
 
 /** A hint that was read stays read, also in the next attempt and after a reload. */
@@ -13,9 +14,9 @@ export function Hints({ id, hints }: { id: string; hints: readonly string[] }) {
   if (hints.length === 0) return null;
   if (read === 0)
     return (
-      <button type="button" className="lesson-link" onClick={next}>
+      <Button look="link" onClick={next}>
         {t('Show a hint')}
-      </button>
+      </Button>
     );
   return (
     <div className="lesson-rule hint" role="status">
@@ -26,9 +27,9 @@ export function Hints({ id, hints }: { id: string; hints: readonly string[] }) {
         </p>
       ))}
       {read < hints.length && (
-        <button type="button" className="lesson-link" onClick={next}>
+        <Button look="link" onClick={next}>
           {t('Next hint')}
-        </button>
+        </Button>
       )}
     </div>
   );

@@ -6,6 +6,7 @@ import { paragraph, t } from '../../../language/translate.ts';
 import { creditSentences, moveCredits } from '../../../projections/topics/pd/moves.ts';
 import { sceneText } from '../../../scenes/scene-words.ts';
 import { ruleIdOf } from '../../../sim/broken-rules.ts';
+import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { openList, useRoute } from '../../navigation/navigate.ts';
 import { backTo } from '../../actions/lesson/scene-player.ts';
@@ -60,9 +61,9 @@ export function ChallengeWin({ scene, challenge, attempt }: Props): ReactNode {
       )}
       <div className="challenge-ways">
         {screen === 'task' ? <NextTask /> : <OnwardButton {...onwardWay(scene.id, screen)} />}
-        <button type="button" className="lesson-link" onClick={() => backTo(Infinity)}>
+        <Button look="link" onClick={() => backTo(Infinity)}>
           {rule === undefined ? t('Try again') : t('Try it with another rule')}
-        </button>
+        </Button>
         <WinningMoment moment={challenge.moment} />
         {screen !== 'task' && <HandInLink scene={scene} challenge={challenge} />}
       </div>
@@ -88,9 +89,9 @@ function NextTask(): ReactNode {
   return (
     <>
       <OnwardButton words={t('Next task: {title}', { title: nextTitle() })} go={go} />
-      <button type="button" className="lesson-link" onClick={openList}>
+      <Button look="link" onClick={openList}>
         {t('All tasks')}
-      </button>
+      </Button>
     </>
   );
 }

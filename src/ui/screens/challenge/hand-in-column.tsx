@@ -15,7 +15,7 @@ import { printCommand } from '../../../lab/commands/print-command.ts';
 import { commandsOfScript, type Scene } from '../../../scenes/scene-format.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { clock } from '../../../projections/state/format.ts';
-import { Icon } from '../../components/icon.tsx';
+import { BigButton } from '../../components/big-button.tsx';
 import { Goals } from './challenge-goals.tsx';
 import { CloseTools } from '../bars/close-tools.tsx';
 import { sceneNamed } from '../../state/library/known-scenes.ts';
@@ -89,10 +89,9 @@ export function HandInColumn({ scene, handIn }: Props) {
           </li>
         ))}
       </ol>
-      <button type="button" className="big-button" onClick={() => openScene(keepScene(scene))}>
-        <Icon name="play" />
-        <strong>{t('Try it yourself')}</strong>
-      </button>
+      <BigButton icon="play" onClick={() => openScene(keepScene(scene))}>
+        {t('Try it yourself')}
+      </BigButton>
       <p className="lesson-foot">{t('Loom has replayed this run and judged it again.')}</p>
       <CloseTools />
     </section>

@@ -7,7 +7,9 @@ import { readRecording } from '../../../lab/recording/recording-format.ts';
 import type { Challenge, Scene } from '../../../scenes/scene-format.ts';
 import { carryScene } from '../../../scenes/scene-link.ts';
 import { t } from '../../../language/translate.ts';
-import { Icon } from '../../components/icon.tsx';
+import { BigButton } from '../../components/big-button.tsx';
+import { Button } from '../../components/button.tsx';
+import { TextField } from '../../components/fields.tsx';
 import { saveHandIn } from '../../actions/save-hand-in.ts';
 import { copy } from '../../platform/copy.ts';
 import { addressOf, linksLeadNowhere } from '../../platform/public-address.ts';
@@ -25,14 +27,9 @@ export function HandInLink(props: Props): ReactNode {
   const [isOpen, setOpen] = useState(false);
   return (
     <>
-      <button
-        type="button"
-        className="lesson-link"
-        aria-expanded={isOpen}
-        onClick={() => setOpen(!isOpen)}
-      >
+      <Button look="link" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
         {t('Hand in this attempt')}
-      </button>
+      </Button>
       {isOpen && <HandIn {...props} />}
     </>
   );
@@ -72,30 +69,26 @@ function HandIn({ scene, challenge }: Props) {
   };
   return (
     <div className="hand-in-form" ref={form}>
-      <label className="result-name">
-        {t('Your name')}
-        <input
-          className="input"
-          value={name}
-          maxLength={60}
-          autoComplete="name"
-          onChange={({ target }) => setName(target.value)}
-        />
-      </label>
+      <TextField
+        className="result-name"
+        label={t('Your name')}
+        value={name}
+        maxLength={60}
+        autoComplete="name"
+        onChange={setName}
+      />
       {linksLeadNowhere() ? (
-        <button type="button" className="big-button" onClick={() => void save()}>
-          <Icon name="download" />
-          <strong>{t('Save a file to hand in')}</strong>
-        </button>
+        <BigButton icon="download" onClick={() => void save()}>
+          {t('Save a file to hand in')}
+        </BigButton>
       ) : (
         <>
-          <button type="button" className="big-button" onClick={() => void copyLink()}>
-            <Icon name="link" />
-            <strong>{t('Copy the link to hand in')}</strong>
-          </button>
-          <button type="button" className="lesson-link" onClick={() => void save()}>
+          <BigButton icon="link" onClick={() => void copyLink()}>
+            {t('Copy the link to hand in')}
+          </BigButton>
+          <Button look="link" onClick={() => void save()}>
             {t('Save a file to hand in')}
-          </button>
+          </Button>
         </>
       )}
       {said !== null && (

@@ -2,11 +2,10 @@
 
 import type { ReactNode } from 'react';
 import type { Way } from '../../actions/lesson/item-list.ts';
-import { Icon } from '../../components/icon.tsx';
+import { BigButton } from '../../components/big-button.tsx';
 
 export const OnwardButton = ({ words, go }: Way): ReactNode => (
-  <button type="button" className="big-button big-primary" onClick={go}>
-    <strong>{words}</strong>
-    <Icon name="right" />
-  </button>
+  <BigButton isPrimary hasArrow onClick={go}>
+    {words}
+  </BigButton>
 );

@@ -4,6 +4,7 @@ import { useEffect, useSyncExternalStore, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { Challenge } from '../../../scenes/scene-format.ts';
 import { EMPTY_HAND } from '../../actions/touch.ts';
+import { Button } from '../../components/button.tsx';
 import { useLive } from '../../state/cluster/live.ts';
 import { useAttempt } from '../../state/lesson/referee-store.ts';
 import { setViewer, useViewer } from '../../state/selection/viewer-store.ts';
@@ -34,8 +35,8 @@ export function WinningMoment({ moment }: { readonly moment: Challenge['moment']
   const shown = useSyncExternalStore(source.subscribe, () => source.looking?.records);
   if (record === null || shown === record + 1) return null;
   return (
-    <button type="button" className="lesson-link" onClick={() => source.lookBack.toRecord(record)}>
+    <Button look="link" onClick={() => source.lookBack.toRecord(record)}>
       {t('Show the winning moment')}
-    </button>
+    </Button>
   );
 }

@@ -5,6 +5,7 @@ import type { Facts, FactValue } from '../../../base/flat-rule.ts';
 import type { Exercise, Fact } from '../../../exercises/exercise.ts';
 import { t } from '../../../language/translate.ts';
 import type { ReplicaStatus } from '../../../projections/topics/raft/replica-status.ts';
+import { Checkbox } from '../../components/fields.tsx';
 import { useDrag } from '../../components/use-drag.ts';
 import { StoreCard } from '../../drawing/store-card.tsx';
 import { Tag } from './rule-parts.tsx';
@@ -70,10 +71,13 @@ export function FactControl({
   const tag = <Tag name={name} value={value} />;
   if (type === 'boolean')
     return (
-      <label className="rule-steps">
-        <input type="checkbox" checked={value === true} onChange={() => set({ [name]: !value })} />
+      <Checkbox
+        className="rule-steps"
+        checked={value === true}
+        onChange={() => set({ [name]: !value })}
+      >
         {tag}
-      </label>
+      </Checkbox>
     );
   // A reproduction's facts may lie outside the small cases.
   const near = typeof value === 'number' && value > 1 && value < 12 ? [value - 1, value] : [value];

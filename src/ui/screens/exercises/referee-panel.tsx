@@ -5,6 +5,7 @@ import { caseTable, cellOf, hasKinds, smallCases } from '../../../exercises/case
 import { scenariosOf, STORMS } from '../../../exercises/scenarios.ts';
 import { tally, type Outcome, type RefereeProgress } from '../../../exercises/verdict.ts';
 import { t } from '../../../language/translate.ts';
+import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { sentence } from '../../components/sentence.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
@@ -65,14 +66,9 @@ export function RefereePanel({ attempt }: { attempt: Attempt }) {
         <h2>{sentence('<strong>The referee</strong> tests your rule in three stages.')}</h2>
         <span role="status">{statusOf(test)}</span>
         {folds && (
-          <button
-            type="button"
-            className="lesson-link"
-            aria-expanded={isOpen}
-            onClick={() => setChosen(!isOpen)}
-          >
+          <Button look="link" aria-expanded={isOpen} onClick={() => setChosen(!isOpen)}>
             {isOpen ? t('Hide the stages') : t('Show the stages')}
-          </button>
+          </Button>
         )}
       </header>
       {isOpen && (

@@ -13,6 +13,8 @@ import {
 } from '../../../exercises/verdict.ts';
 import { t } from '../../../language/translate.ts';
 import { nodeName } from '../../../projections/state/format.ts';
+import { BigButton } from '../../components/big-button.tsx';
+import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { Phrased } from '../../components/phrased.tsx';
 import { sentence } from '../../components/sentence.tsx';
@@ -104,22 +106,16 @@ export function Refuted({
           </p>
           <Think>{verdict.think}</Think>
           <div className="rule-go">
-            <button type="button" className="big-button big-primary" onClick={() => attempt.fix()}>
-              <strong>{t('Fix the rule')}</strong>
-              <Icon name="right" />
-            </button>
-            <button type="button" className="big-button" onClick={toggle}>
-              <Icon name={playing ? 'pause' : 'play'} />
-              <strong>{playing ? t('Pause') : t('Play the reproduction')}</strong>
-            </button>
+            <BigButton isPrimary hasArrow onClick={() => attempt.fix()}>
+              {t('Fix the rule')}
+            </BigButton>
+            <BigButton icon={playing ? 'pause' : 'play'} onClick={toggle}>
+              {playing ? t('Pause') : t('Play the reproduction')}
+            </BigButton>
             {reproduction !== null && (
-              <button
-                type="button"
-                className="lesson-link"
-                onClick={() => void askAbout(live, reproduction)}
-              >
+              <Button look="link" onClick={() => void askAbout(live, reproduction)}>
                 {t('Open it in a cluster, and ask why')}
-              </button>
+              </Button>
             )}
           </div>
         </div>

@@ -5,6 +5,7 @@ import { useEffect, useState } from 'react';
 import type { Exercise } from '../../../exercises/exercise.ts';
 import { t } from '../../../language/translate.ts';
 import { placeOf } from '../../../lessons/road.ts';
+import { BigButton } from '../../components/big-button.tsx';
 import { Button } from '../../components/button.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { openList, replaceRoute, routeNow, useRoute } from '../../navigation/navigate.ts';
@@ -49,9 +50,9 @@ export function RulePage(props: Props) {
       <main className="rule-words">
         <h1 className="lesson-head">{t('Loom could not open this exercise.')}</h1>
         <p className="lesson-say rule-refusal">{found.reason}</p>
-        <button type="button" className="big-button big-primary" onClick={openList}>
-          <strong>{t('Open the course')}</strong>
-        </button>
+        <BigButton isPrimary onClick={openList}>
+          {t('Open the course')}
+        </BigButton>
       </main>
     </div>
   );

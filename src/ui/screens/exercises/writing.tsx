@@ -8,11 +8,11 @@ import type { Exercise } from '../../../exercises/exercise.ts';
 import type { RuleVerdict } from '../../../exercises/verdict.ts';
 import { mistakeWords } from '../../../projections/topics/wording/expression-mistake-words.ts';
 import { postpone } from '../../clock/timers.ts';
+import { BigButton } from '../../components/big-button.tsx';
 import { Button } from '../../components/button.tsx';
 import { Phrased } from '../../components/phrased.tsx';
 import { t } from '../../../language/translate.ts';
 import { placeOf } from '../../../lessons/road.ts';
-import { Icon } from '../../components/icon.tsx';
 import { sentence } from '../../components/sentence.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { Ticked } from '../../components/ticked.tsx';
@@ -223,25 +223,24 @@ function Actions({ attempt }: { attempt: Attempt }) {
   const { label, icon, act } = mainAction(attempt, useWayAfterTask());
   const hints = exercise.hints.slice(0, work.hints);
   const link = (text: string, onClick: () => void) => (
-    <button type="button" className="lesson-link" onClick={onClick}>
+    <Button look="link" onClick={onClick}>
       {text}
-    </button>
+    </Button>
   );
   const { solved } = work;
   return (
     <>
       <div className="rule-go">
-        <button
-          type="button"
-          className={`big-button ${test.type === 'running' ? '' : 'big-primary'}`}
+        <BigButton
+          isPrimary={test.type !== 'running'}
+          icon={icon === 'play' ? icon : undefined}
+          hasArrow={icon === 'right'}
           aria-keyshortcuts="Control+Enter"
           disabled={!compiled.ok}
           onClick={act}
         >
-          {icon === 'play' && <Icon name="play" />}
-          <strong>{label}</strong>
-          {icon === 'right' && <Icon name="right" />}
-        </button>
+          {label}
+        </BigButton>
       </div>
       <div className="rule-hints" aria-live="polite">
         {hints.map((hint, i) => (

@@ -3,10 +3,11 @@
 import { useEffect, useState, type ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { newExperiment } from '../../../lessons/experiments/new-experiment.ts';
+import { BigButton } from '../../components/big-button.tsx';
 import { openList } from '../../navigation/navigate.ts';
 import { experimentAt, type FoundExperiment } from '../../actions/lesson/experiment-address.ts';
 import { ExperimentScreen } from './experiment-screen.tsx';
-import { BigButton, ChartFrame } from './frame/chart-frame.tsx';
+import { ChartFrame } from './frame/chart-frame.tsx';
 
 export function ExperimentPage({ source }: { readonly source: string }): ReactNode {
   const [found, setFound] = useState<FoundExperiment | null>(null);

@@ -6,9 +6,10 @@ import { scaleWords, seriesName } from '../../../experiments/chart/chart-words.t
 import { plottedOf } from '../../../experiments/chart/plotted.ts';
 import type { Experiment, Guess } from '../../../experiments/experiment.ts';
 import { paragraph, rich, t } from '../../../language/translate.ts';
+import { BigButton } from '../../components/big-button.tsx';
 import { Button } from '../../components/button.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
-import { BigButton, ChartArea, FootNote, Paragraphs } from './frame/chart-frame.tsx';
+import { ChartArea, FootNote, Paragraphs } from './frame/chart-frame.tsx';
 import { ChartRoom } from './frame/drawn.tsx';
 import { GuessChart } from './guess-chart.tsx';
 import { plannedRuns, type ExperimentTask, type Trial, type TrialState } from './trial.ts';

@@ -7,8 +7,8 @@ import { EXPERIMENT_IDS } from '../../../lessons/experiments/all.ts';
 import { experimentProgressId } from '../../../lessons/road.ts';
 import { isBuiltIn } from '../../actions/lesson/experiment-address.ts';
 import { wayTo, type Way } from '../../actions/lesson/item-list.ts';
+import { BigButton } from '../../components/big-button.tsx';
 import { noteExperiment } from '../../state/library/progress.ts';
-import { BigButton } from './frame/chart-frame.tsx';
 import { ResultQuestion } from './result-question.tsx';
 import type { ExperimentTask, Trial } from './trial.ts';
 

@@ -3,6 +3,7 @@
 import type { MouseEvent, ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { Way } from '../../actions/lesson/item-list.ts';
+import { Button } from '../../components/button.tsx';
 import { Icon, type IconName, Logo } from '../../components/icon.tsx';
 
 export const Brand = ({ hasTagline }: { readonly hasTagline: boolean }): ReactNode => (
@@ -71,9 +72,9 @@ export const TourFoot = ({ links, acts, current }: FootProps): ReactNode => (
   <>
     <div className="tour-links">
       {links.map(({ words, go }) => (
-        <button key={words} type="button" className="lesson-link" onClick={go}>
+        <Button look="link" key={words} onClick={go}>
           {words}
-        </button>
+        </Button>
       ))}
     </div>
     {current >= 0 && (

@@ -30,6 +30,7 @@ import {
 import { hidesAnswers, lacksSolution } from '../../../scenes/for-students.ts';
 import type { Finding } from '../../../scenes/scene-warnings.ts';
 import { Button } from '../../components/button.tsx';
+import { Checkbox, Options, Select, SelectField, TextField } from '../../components/fields.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { useOwnExercises } from '../../state/library/own-exercises.ts';
 import { ownPuzzleNamed, useOwnPuzzles } from '../../state/library/own-puzzles.ts';
@@ -165,26 +166,21 @@ function AssignmentMenu({ chosen, choose }: MenuProps): ReactNode {
     return choose(planned);
   };
   return (
-    <select
-      className="input"
+    <Select
+      options={[...byName].map(([name, assignment]) => [name, labelOf(assignment)])}
       aria-label={t('Assignment')}
       value={chosen ? storageNameOf(chosen) : ''}
-      onChange={({ target }) => open(target.value)}
+      onChange={open}
     >
-      {[...byName].map(([name, assignment]) => (
-        <option key={name} value={name}>
-          {labelOf(assignment)}
-        </option>
-      ))}
       <option value="">{t('A new assignment')}</option>
       <optgroup label={t('Workshop plans')}>
-        {MEETINGS.filter(({ id }) => assignmentNamed(id) === undefined).map(({ id, title }) => (
-          <option key={id} value={id}>
-            {title()}
-          </option>
-        ))}
+        <Options
+          of={MEETINGS.filter(({ id }) => assignmentNamed(id) === undefined).map(
+            ({ id, title }) => [id, title()],
+          )}
+        />
       </optgroup>
-    </select>
+    </Select>
   );
 }
 
@@ -197,26 +193,22 @@ function Fields({
 }) {
   return (
     <>
-      <label className="desk-field">
-        {t('Title')}
-        <input
-          className="input"
-          value={inLanguage(draft.title)}
-          maxLength={80}
-          placeholder={t('Homework')}
-          onChange={({ target }) => change({ title: retyped(draft.title, target.value) })}
-        />
-      </label>
-      <label className="desk-field">
-        {t('Your words to the class')}
-        <input
-          className="input"
-          value={inLanguage(draft.about ?? '')}
-          maxLength={600}
-          placeholder={t('Hand in the file by Friday.')}
-          onChange={({ target }) => change({ about: retyped(draft.about ?? '', target.value) })}
-        />
-      </label>
+      <TextField
+        className="desk-field"
+        label={t('Title')}
+        value={inLanguage(draft.title)}
+        maxLength={80}
+        placeholder={t('Homework')}
+        onChange={(typed) => change({ title: retyped(draft.title, typed) })}
+      />
+      <TextField
+        className="desk-field"
+        label={t('Your words to the class')}
+        value={inLanguage(draft.about ?? '')}
+        maxLength={600}
+        placeholder={t('Hand in the file by Friday.')}
+        onChange={(typed) => change({ about: retyped(draft.about ?? '', typed) })}
+      />
     </>
   );
 }
@@ -230,19 +222,16 @@ function Predictions({
 }): ReactNode {
   const { predictions, ...rest } = draft;
   return (
-    <label className="desk-field">
-      {t('A prediction in a lesson earns credit')}
-      <select
-        className="input"
-        value={predictions ?? 'right'}
-        onChange={({ target }) =>
-          replace(target.value === 'made' ? { ...rest, predictions: 'made' } : rest)
-        }
-      >
-        <option value="right">{t('Only if it is right')}</option>
-        <option value="made">{t('Whether it is right or wrong')}</option>
-      </select>
-    </label>
+    <SelectField
+      className="desk-field"
+      label={t('A prediction in a lesson earns credit')}
+      options={[
+        ['right', t('Only if it is right')],
+        ['made', t('Whether it is right or wrong')],
+      ]}
+      value={predictions ?? 'right'}
+      onChange={(choice) => replace(choice === 'made' ? { ...rest, predictions: 'made' } : rest)}
+    />
   );
 }
 
@@ -353,14 +342,9 @@ function Picker({ tasks, findings, change }: PickerProps) {
           value={filter}
           onChange={({ target }) => setFilter(target.value)}
         />
-        <label>
-          <input
-            type="checkbox"
-            checked={onlyChecked}
-            onChange={({ target }) => setOnlyChecked(target.checked)}
-          />
+        <Checkbox checked={onlyChecked} onChange={setOnlyChecked}>
           {t('Only checked tasks')}
-        </label>
+        </Checkbox>
         <strong aria-live="polite">{totalWords(tasks)}</strong>
       </div>
       {shown.length === 0 && <p>{t('No task matches this filter.')}</p>}
@@ -371,20 +355,18 @@ function Picker({ tasks, findings, change }: PickerProps) {
             .filter((task) => chapterOf(task) === chapter)
             .map((task) => (
               <div key={keyOf(task)}>
-                <label>
-                  <input
-                    type="checkbox"
-                    checked={tasks.includes(task)}
-                    disabled={!tasks.includes(task) && tasks.length >= TASKS_MAX}
-                    onChange={() => toggle(task)}
-                  />
+                <Checkbox
+                  checked={tasks.includes(task)}
+                  disabled={!tasks.includes(task) && tasks.length >= TASKS_MAX}
+                  onChange={() => toggle(task)}
+                >
                   <span>
                     {taskTitle(task)}{' '}
                     <small>
                       {taskNote(task)} · <code>{task.id}</code>
                     </small>
                   </span>
-                </label>
+                </Checkbox>
                 {tasks.includes(task) && (
                   <Choices task={task} found={findings(task)} put={(next) => put(task, next)} />
                 )}
@@ -411,26 +393,20 @@ function Choices({ task, found, put }: ChoicesProps) {
     <div className="picker-choices">
       <Points task={task} put={put} />
       {task.kind === 'challenge' && (
-        <label>
-          <input
-            type="checkbox"
-            checked={task.seed === 'fixed'}
-            onChange={({ target }) => put({ ...task, seed: target.checked ? 'fixed' : 'name' })}
-          />
+        <Checkbox
+          checked={task.seed === 'fixed'}
+          onChange={(checked) => put({ ...task, seed: checked ? 'fixed' : 'name' })}
+        >
           {t('A fixed seed for everybody')}
-        </label>
+        </Checkbox>
       )}
       {'answers' in task && task.isOwn && (
-        <label>
-          <input
-            type="checkbox"
-            checked={task.answers === 'shown'}
-            onChange={({ target }) =>
-              put({ ...task, answers: target.checked ? 'shown' : 'hidden' })
-            }
-          />
+        <Checkbox
+          checked={task.answers === 'shown'}
+          onChange={(checked) => put({ ...task, answers: checked ? 'shown' : 'hidden' })}
+        >
           {t('Show and explain the answers')}
-        </label>
+        </Checkbox>
       )}
       {needsCheck(task) && (
         <p data-wrong={found?.some(({ ok }) => !ok) || undefined}>

@@ -17,8 +17,9 @@ import {
 import { listSpreadsheet } from '../../../grading/hand-in-list.ts';
 import { rosterSeparator } from '../../../grading/roster.ts';
 import { gradebookCsv, handInCount, handInsIn, withoutHandIn } from '../../../grading/tables.ts';
+import { BigButton } from '../../components/big-button.tsx';
 import { Button } from '../../components/button.tsx';
-import { Icon } from '../../components/icon.tsx';
+import { Select } from '../../components/fields.tsx';
 import { sentence } from '../../components/sentence.tsx';
 import { useScreenKind } from '../../components/use-size.ts';
 import { showNotice } from '../../platform/notices.ts';
@@ -109,10 +110,9 @@ function SingleWords({ book }: { book: Book }) {
         </p>
       )}
       {count > 0 && (
-        <button type="button" className="big-button big-primary" onClick={save}>
-          <Icon name="download" />
-          <strong>{t('Save as a table (CSV)')}</strong>
-        </button>
+        <BigButton isPrimary icon="download" onClick={save}>
+          {t('Save as a table (CSV)')}
+        </BigButton>
       )}
       <p className="desk-note">{t('Nothing leaves this browser.')}</p>
     </>
@@ -129,14 +129,13 @@ function Words({ book, students, isBusy }: { book: Book; students: number; isBus
         {students === 0
           ? t('No roster')
           : t('Roster: {count, plural, one {# student} other {# students}}', { count: students })}
-        <button
-          type="button"
-          className="lesson-link"
+        <Button
+          look="link"
           aria-label={t('Change the roster')}
           onClick={() => show({ kind: 'roster' })}
         >
           {t('Change')}
-        </button>
+        </Button>
       </p>
       <GuessedNames />
       {!isBusy && count > 0 && <Checked book={book} count={count} />}
@@ -155,13 +154,9 @@ function Words({ book, students, isBusy }: { book: Book; students: number; isBus
         </p>
       )}
       {!isBusy && !isAsked && count === 0 && (
-        <button
-          type="button"
-          className="big-button big-primary"
-          onClick={() => show({ kind: 'roster' })}
-        >
-          <strong>{t('Add the roster')}</strong>
-        </button>
+        <BigButton isPrimary onClick={() => show({ kind: 'roster' })}>
+          {t('Add the roster')}
+        </BigButton>
       )}
       {!isBusy && count === 0 && <ReviewButton book={book} />}
     </>
@@ -169,10 +164,9 @@ function Words({ book, students, isBusy }: { book: Book; students: number; isBus
 }
 
 const ReviewButton = ({ book }: { book: Book }): ReactNode => (
-  <button type="button" className="big-button" onClick={() => presentReview(book.assignment.id)}>
-    <Icon name="stage" />
-    <strong>{t('Present the review')}</strong>
-  </button>
+  <BigButton icon="stage" onClick={() => presentReview(book.assignment.id)}>
+    {t('Present the review')}
+  </BigButton>
 );
 
 /** The list scrolls with the column, so beyond these the buttons below it would be out of sight. */
@@ -219,28 +213,20 @@ function Checked({ book, count }: { book: Book; count: number }) {
         </ol>
       )}
       {!isWhole && looks.length > LOOKS_AT_ONCE && (
-        <button type="button" className="lesson-link" onClick={() => setWhole(true)}>
+        <Button look="link" onClick={() => setWhole(true)}>
           {t('Show all {count}', { count: looks.length })}
-        </button>
+        </Button>
       )}
       {same !== undefined && sameCell !== undefined && canReplay(sameCell) && (
-        <button type="button" className="big-button big-primary" onClick={() => replay(sameCell)}>
-          <Icon name="play" />
-          <strong>
-            {same.rows.length === 2
-              ? t('Open {names}’s run', { names: listed(same.rows.map(({ name }) => short(name))) })
-              : t('Open their run')}
-          </strong>
-        </button>
+        <BigButton isPrimary icon="play" onClick={() => replay(sameCell)}>
+          {same.rows.length === 2
+            ? t('Open {names}’s run', { names: listed(same.rows.map(({ name }) => short(name))) })
+            : t('Open their run')}
+        </BigButton>
       )}
-      <button
-        type="button"
-        className={`big-button ${same ? '' : 'big-primary'}`}
-        onClick={() => saveTable(book)}
-      >
-        <Icon name="download" />
-        <strong>{t('Save as a table (CSV)')}</strong>
-      </button>
+      <BigButton isPrimary={!same} icon="download" onClick={() => saveTable(book)}>
+        {t('Save as a table (CSV)')}
+      </BigButton>
       <PlatformButton />
       <ReviewButton book={book} />
       <p className="desk-note">{t('After a reload, add the hand-ins again.')}</p>
@@ -345,21 +331,17 @@ function Unknown({ book, row, number }: { book: Book; row: Row; number: number }
           {t('This is {student}', { student: book.roster.labelOf(student) })}
         </Button>
       ))}
-      <select
-        className="input"
+      <Select
+        options={[
+          ['', likely.length === 0 ? t('Pick the student') : t('Someone else')],
+          ...book.rows.map(({ name }) => [name, book.roster.labelOf(name)] as const),
+        ]}
         aria-label={
           isStray ? t('Who sent {file}?', { file: files }) : t('Who is {name}?', { name: row.name })
         }
         value=""
-        onChange={({ target }) => give(target.value)}
-      >
-        <option value="">{likely.length === 0 ? t('Pick the student') : t('Someone else')}</option>
-        {book.rows.map(({ name }) => (
-          <option key={name} value={name}>
-            {book.roster.labelOf(name)}
-          </option>
-        ))}
-      </select>
+        onChange={give}
+      />
       <Button look="plain" onClick={() => show({ kind: 'row', row })}>
         {t('Open')}
       </Button>

@@ -14,6 +14,7 @@ import {
 } from '../../../grading/hand-in-list.ts';
 import { taskTitle } from '../../../grading/own-rule.ts';
 import { t } from '../../../language/translate.ts';
+import { Button } from '../../components/button.tsx';
 import { TableHead } from '../../components/table-head.tsx';
 import { replayListed } from './open-cell.ts';
 
@@ -55,9 +56,9 @@ function Line({ outcome, equal }: { outcome: Outcome; equal: string }) {
         {run === null ? (
           name
         ) : (
-          <button type="button" className="lesson-link" onClick={() => replayListed(outcome)}>
+          <Button look="link" onClick={() => replayListed(outcome)}>
             {name}
-          </button>
+          </Button>
         )}
         <small>{locationWords(entry)}</small>
       </th>

@@ -9,10 +9,11 @@ import { paragraph, t } from '../../../language/translate.ts';
 import { isOwnTask } from '../../../lessons/tasks.ts';
 import { packingFailure } from '../../actions/save-for-class.ts';
 import { offerFile } from '../../actions/say-done.ts';
+import { BigButton } from '../../components/big-button.tsx';
+import { CopyField } from '../../components/fields.tsx';
 import { LinkAdvice } from '../../panels/share/link-advice.tsx';
 import { useClassFile } from '../../panels/share/use-class-file.ts';
 import { Button } from '../../components/button.tsx';
-import { Icon } from '../../components/icon.tsx';
 import { navigate } from '../../navigation/navigate.ts';
 import { copy } from '../../platform/copy.ts';
 import { readOwnFile } from '../../platform/own-files.ts';
@@ -50,14 +51,13 @@ export function HandOut({ assignment }: Props): ReactNode {
   };
   return (
     <>
-      <button
-        type="button"
-        className="big-button big-primary"
+      <BigButton
+        isPrimary
+        icon="download"
         onClick={() => save(classContent(assignment, []), fileNameOf(assignment))}
       >
-        <Icon name="download" />
-        <strong>{t('Save for my class')}</strong>
-      </button>
+        {t('Save for my class')}
+      </BigButton>
       <p className="desk-note" role="status">
         {said || t('One file with Loom and the tasks. It needs no server.')}
       </p>
@@ -116,16 +116,7 @@ function OtherWays({ assignment }: Props): ReactNode {
         {said}
       </p>
       {made.ok && !linksLeadNowhere() && (
-        <label className="desk-field">
-          {t('Link for the class')}
-          <textarea
-            className="input"
-            readOnly
-            rows={3}
-            value={address}
-            onFocus={({ target }) => target.select()}
-          />
-        </label>
+        <CopyField label={t('Link for the class')} text={address} />
       )}
       {made.ok && (wasAsked || !linksLeadNowhere()) && <LinkAdvice link={address} hasClassFile />}
     </>

@@ -14,18 +14,18 @@ import { columnLabel } from '../../../grading/roster-words.ts';
 import type { RosterTable } from '../../../grading/roster.ts';
 import { t } from '../../../language/translate.ts';
 import { offerFile } from '../../actions/say-done.ts';
+import { BigButton } from '../../components/big-button.tsx';
 import { Button } from '../../components/button.tsx';
-import { Icon } from '../../components/icon.tsx';
+import { Checkbox, SelectField, TextField } from '../../components/fields.tsx';
 import { setGradeHeading, useGradebook } from './gradebook-store.ts';
 import { show } from './open-cell.ts';
 import { useRosterTable } from './roster-form.tsx';
 
 export function PlatformButton() {
   return (
-    <button type="button" className="big-button" onClick={() => show({ kind: 'platform' })}>
-      <Icon name="download" />
-      <strong>{t('Save for my platform')}</strong>
-    </button>
+    <BigButton icon="download" onClick={() => show({ kind: 'platform' })}>
+      {t('Save for my platform')}
+    </BigButton>
   );
 }
 
@@ -74,37 +74,36 @@ function ColumnForm({ book, table }: { book: Gradebook; table: RosterTable }) {
   };
   return (
     <>
-      <label className="desk-field">
-        {t('Column for the grades')}
-        <select
-          className="input"
-          value={column?.at ?? ''}
-          onChange={({ target }) => choose(target.value)}
-        >
-          {column === null && <option value="">{t('Choose a column')}</option>}
-          {columns.map(({ at, kind }) => (
-            <option key={at} value={at}>
-              {kind === 'new' ? t('A new column') : columnLabel(table, at)}
-            </option>
-          ))}
-        </select>
-      </label>
+      <SelectField
+        className="desk-field"
+        label={t('Column for the grades')}
+        options={[
+          ...(column === null ? [['', t('Choose a column')] as const] : []),
+          ...columns.map(
+            ({ at, kind }) =>
+              [at, kind === 'new' ? t('A new column') : columnLabel(table, at)] as const,
+          ),
+        ]}
+        value={column?.at ?? ''}
+        onChange={choose}
+      />
       {column !== null && column.kind !== 'scale' && (
-        <label className="desk-field">
-          {t('Maximum grade')}
-          <input
-            className="input"
-            inputMode="decimal"
-            value={outOf}
-            onChange={({ target }) => setTyped(target.value)}
-          />
-        </label>
+        <TextField
+          className="desk-field"
+          label={t('Maximum grade')}
+          inputMode="decimal"
+          value={outOf}
+          onChange={setTyped}
+        />
       )}
       {returned?.differs === true && (
-        <label className="roster-check">
-          <input type="checkbox" checked={replaces} onChange={() => setReplaces(!replaces)} />
+        <Checkbox
+          className="roster-check"
+          checked={replaces}
+          onChange={() => setReplaces(!replaces)}
+        >
           {t('Replace the grades that differ')}
-        </label>
+        </Checkbox>
       )}
       <div className="roster-notes" role="status">
         {(returned?.notes ?? [problem]).map((note, i) => (

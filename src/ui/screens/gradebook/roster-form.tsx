@@ -22,6 +22,7 @@ import { guessNote } from '../../../lab/files/decode.ts';
 import { SCENE_BYTES_MAX, sizeProblem } from '../../../lab/recording/limits.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
+import { Checkbox, TextField } from '../../components/fields.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { FileButton } from './file-button.tsx';
 import { decide, setRoster, useGradebook } from './gradebook-store.ts';
@@ -74,15 +75,15 @@ export function RosterForm() {
   };
   return (
     <>
-      <label className="desk-field">
-        {t('One name on each line, or a table with a column of names. It stays in this browser.')}
-        <textarea
-          className="input"
-          rows={6}
-          value={text}
-          onChange={({ target }) => change(target.value)}
-        />
-      </label>
+      <TextField
+        className="desk-field"
+        label={t(
+          'One name on each line, or a table with a column of names. It stays in this browser.',
+        )}
+        rows={6}
+        value={text}
+        onChange={change}
+      />
       {text.trim() !== '' && (
         <LayoutChoices
           table={table ?? asTable(text, { nameColumns: [], hasHeader: false })}
@@ -146,26 +147,25 @@ function LayoutChoices({
     });
   return (
     <>
-      <label className="roster-check">
-        <input
-          type="checkbox"
-          checked={header !== null}
-          onChange={() => onChoose({ hasHeader: header === null })}
-        />
+      <Checkbox
+        className="roster-check"
+        checked={header !== null}
+        onChange={() => onChoose({ hasHeader: header === null })}
+      >
         {t('The first row has headings')}
-      </label>
+      </Checkbox>
       {headings.length > 1 && (
         <fieldset className="roster-columns">
           <legend>{t('Columns with the names')}</legend>
           {headings.map((_, column) => (
-            <label key={column} className="roster-check">
-              <input
-                type="checkbox"
-                checked={names.includes(column)}
-                onChange={() => toggle(column)}
-              />
+            <Checkbox
+              key={column}
+              className="roster-check"
+              checked={names.includes(column)}
+              onChange={() => toggle(column)}
+            >
               {columnLabel(table, column)}
-            </label>
+            </Checkbox>
           ))}
         </fieldset>
       )}

@@ -8,6 +8,7 @@ import { blocksOf, type TaskBlock } from '../../../grading/blocks.ts';
 import { taskTitle } from '../../../grading/own-rule.ts';
 import { t } from '../../../language/translate.ts';
 import { Button } from '../../components/button.tsx';
+import { Select } from '../../components/fields.tsx';
 import { taskNote, totalWords } from './task-words.ts';
 
 interface Props {
@@ -82,22 +83,17 @@ function TaskRow({ tasks, blocks, block, number, task, change }: RowProps): Reac
       <span>
         {title} <small>{taskNote(task)}</small>
       </span>
-      <select
-        className="input"
+      <Select
+        options={blocks.map((each) => [each.id, blockName(each)])}
         name={keyOf(task)}
         aria-label={t('Block of “{task}”', { task: title })}
         value={block.id}
-        onChange={({ target }) => change(withTaskIn(tasks, task, Number(target.value)))}
+        onChange={(choice) => change(withTaskIn(tasks, task, Number(choice)))}
       >
-        {blocks.map((each) => (
-          <option key={each.id} value={each.id}>
-            {blockName(each)}
-          </option>
-        ))}
         <option value={last.id + 1} disabled={!canAddBlock}>
           {t('New block')}
         </option>
-      </select>
+      </Select>
       <Button
         look="plain"
         icon="up"

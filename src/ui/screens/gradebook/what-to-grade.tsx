@@ -4,6 +4,8 @@ import { useState } from 'react';
 import { assignmentTitle } from '../../../grading/assignment.ts';
 import type { Entry } from '../../../grading/entry.ts';
 import { t } from '../../../language/translate.ts';
+import { Button } from '../../components/button.tsx';
+import { Select } from '../../components/fields.tsx';
 import { replaceRoute } from '../../navigation/navigate.ts';
 import { carriedAssignment, useAssignments } from './assignments-store.ts';
 import { chooseAssignment } from './gradebook-store.ts';
@@ -34,25 +36,19 @@ export function WhatToGrade({ chosen, entries }: { chosen: string; entries: read
     .filter(({ id, count }) => id !== chosen && count > 0);
   return (
     <>
-      <select
-        className="input"
+      <Select
+        options={choices.map(({ id, title }) => [id, title])}
         aria-label={t('Assignment')}
         value={chosen}
-        onChange={({ target }) => choose(target.value)}
-      >
-        {choices.map(({ id, title }) => (
-          <option key={id} value={id}>
-            {title}
-          </option>
-        ))}
-      </select>
+        onChange={choose}
+      />
       {others.map(({ id, title, count }) => (
-        <button key={id} type="button" className="lesson-link" onClick={() => choose(id)}>
+        <Button look="link" key={id} onClick={() => choose(id)}>
           {t('Show {count, plural, one {# hand-in} other {# hand-ins}} for “{title}”', {
             count,
             title,
           })}
-        </button>
+        </Button>
       ))}
     </>
   );

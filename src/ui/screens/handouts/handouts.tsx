@@ -7,6 +7,7 @@ import type { HandoutQuestion } from '../../../scenes/handout.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
 import { Button } from '../../components/button.tsx';
+import { SelectField } from '../../components/fields.tsx';
 import { teachersPageName } from '../../navigation/page-names.ts';
 import { DeskPage, TeachBar } from '../bars/desk-page.tsx';
 import { useKnownGroups } from '../../state/library/known-scenes.ts';
@@ -50,29 +51,21 @@ export function Handouts() {
       label={teachersPageName('handouts')}
       words={
         <>
-          <label className="desk-field">
-            {t('Lesson')}
-            <select
-              className="input"
-              value={chosen}
-              onChange={({ target }) => setChosen(target.value)}
-            >
-              {groups
-                .filter((group) => group.scenes.length > 0)
-                .map((group) => (
-                  <optgroup key={group.title} label={group.title}>
-                    {group.scenes.map(({ id, title }) => (
-                      <option key={id} value={id}>
-                        {sceneTitle({ id, title })}
-                      </option>
-                    ))}
-                    <option value={group.title}>
-                      {t('All of “{group}”', { group: group.title })}
-                    </option>
-                  </optgroup>
-                ))}
-            </select>
-          </label>
+          <SelectField
+            className="desk-field"
+            label={t('Lesson')}
+            options={groups
+              .filter((group) => group.scenes.length > 0)
+              .map(({ title, scenes }) => ({
+                heading: title,
+                options: [
+                  ...scenes.map((scene) => [scene.id, sceneTitle(scene)] as const),
+                  [title, t('All of “{group}”', { group: title })],
+                ],
+              }))}
+            value={chosen}
+            onChange={setChosen}
+          />
           <label>
             <input
               type="checkbox"

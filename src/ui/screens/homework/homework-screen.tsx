@@ -6,6 +6,8 @@ import { paragraph, t } from '../../../language/translate.ts';
 import { assignmentTitle, fileNameOf, type Assignment } from '../../../grading/assignment.ts';
 import { scoreOf, type Sheet } from '../../../grading/sheet.ts';
 import { writeWork, writeWorkLink } from '../../../grading/work.ts';
+import { BigButton } from '../../components/big-button.tsx';
+import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { openList } from '../../navigation/navigate.ts';
 import { copy } from '../../platform/copy.ts';
@@ -63,9 +65,9 @@ function Words({ assignment, sheet }: Props) {
       <p className="desk-over">
         <bdi>{sheet.work.by}</bdi>
         {!inPlatform && (
-          <button type="button" className="lesson-link" onClick={() => setRenaming(true)}>
+          <Button look="link" onClick={() => setRenaming(true)}>
             {t('Change the name')}
-          </button>
+          </Button>
         )}
       </p>
       <h1 className="lesson-head">{inLanguage(title)}</h1>
@@ -85,10 +87,9 @@ function Words({ assignment, sheet }: Props) {
         </p>
       )}
       {(platform === 'heard' || platform === 'refused') && (
-        <button type="button" className="big-button big-primary" onClick={() => report(true)}>
-          <Icon name="check" />
-          <strong>{t('Finish')}</strong>
-        </button>
+        <BigButton isPrimary icon="check" onClick={() => report(true)}>
+          {t('Finish')}
+        </BigButton>
       )}
       <HandIn assignment={assignment} sheet={sheet} quiet={inPlatform} />
     </>
@@ -145,10 +146,9 @@ function HandIn({ assignment, sheet, quiet }: Props & { readonly quiet: boolean 
         <strong>{t('Save a file to hand in')}</strong>
       </button>
       {!isPackaged && !linksLeadNowhere() && (
-        <button type="button" className="big-button" onClick={() => void copyLink()}>
-          <Icon name="link" />
-          <strong>{t('Copy the link to hand in')}</strong>
-        </button>
+        <BigButton icon="link" onClick={() => void copyLink()}>
+          {t('Copy the link to hand in')}
+        </BigButton>
       )}
       <p className="desk-note" role="status">
         {said}

@@ -10,7 +10,9 @@ import { tidyName } from '../../../grading/work.ts';
 import { inLanguage } from '../../../language/authored.ts';
 import { paragraph, t } from '../../../language/translate.ts';
 import { listed } from '../../../projections/state/format.ts';
+import { BigButton } from '../../components/big-button.tsx';
 import { Button } from '../../components/button.tsx';
+import { TextField } from '../../components/fields.tsx';
 import { correctName, namesWithWork, renamingTo, signAs, useHomework } from './homework-store.ts';
 
 interface FieldProps {
@@ -21,18 +23,16 @@ interface FieldProps {
 }
 
 const NameField = ({ name, change, submit, autoFocus }: FieldProps): ReactNode => (
-  <label className="result-name">
-    {t('Your name')}
-    <input
-      className="input"
-      value={name}
-      maxLength={NAME_MAX}
-      autoComplete="name"
-      autoFocus={autoFocus}
-      onChange={({ target }) => change(target.value)}
-      onKeyDown={({ key, nativeEvent }) => key === 'Enter' && !nativeEvent.isComposing && submit()}
-    />
-  </label>
+  <TextField
+    className="result-name"
+    label={t('Your name')}
+    value={name}
+    maxLength={NAME_MAX}
+    autoComplete="name"
+    autoFocus={autoFocus}
+    onChange={change}
+    onKeyDown={({ key, nativeEvent }) => key === 'Enter' && !nativeEvent.isComposing && submit()}
+  />
 );
 
 export function AskName({ assignment }: { readonly assignment: Assignment }): ReactNode {
@@ -49,14 +49,9 @@ export function AskName({ assignment }: { readonly assignment: Assignment }): Re
           'Write it as you did when you enrolled. If someone else has the same name, add your student ID or email address after it. Your clusters follow from your name, so work under another name does not count for you.',
         )}
       </p>
-      <button
-        type="button"
-        className="big-button big-primary"
-        aria-disabled={name.trim() === ''}
-        onClick={() => signAs(name)}
-      >
-        <strong>{t('Start')}</strong>
-      </button>
+      <BigButton isPrimary aria-disabled={name.trim() === ''} onClick={() => signAs(name)}>
+        {t('Start')}
+      </BigButton>
       {known.length > 0 && (
         <div className="button-row known-names" role="group" aria-labelledby="known-names">
           <p id="known-names" className="desk-note">
@@ -117,23 +112,18 @@ export function ChangeName({ assignment, sheet, close }: ChangeProps): ReactNode
     <>
       <p className="desk-over">
         {assignmentTitle(assignment)}
-        <button type="button" className="lesson-link" onClick={close}>
+        <Button look="link" onClick={close}>
           {t('Cancel')}
-        </button>
+        </Button>
       </p>
       <h1 className="lesson-head">{t('Change the name')}</h1>
       <NameField name={name} change={setName} submit={correct} autoFocus />
       <p className="desk-note" role="status">
         {isNew && renamingWords(renamingTo(assignment, sheet, name), by)}
       </p>
-      <button
-        type="button"
-        className="big-button big-primary"
-        aria-disabled={!isNew}
-        onClick={correct}
-      >
-        <strong>{t('Correct my name')}</strong>
-      </button>
+      <BigButton isPrimary aria-disabled={!isNew} onClick={correct}>
+        {t('Correct my name')}
+      </BigButton>
       <p className="desk-note">
         {isStored
           ? t('Not you? The work of “{name}” stays in this browser.', { name: by })
@@ -141,9 +131,7 @@ export function ChangeName({ assignment, sheet, close }: ChangeProps): ReactNode
               name: by,
             })}
       </p>
-      <button type="button" className="big-button" onClick={makeWay}>
-        <strong>{t('Start as another person')}</strong>
-      </button>
+      <BigButton onClick={makeWay}>{t('Start as another person')}</BigButton>
     </>
   );
 }

@@ -10,6 +10,8 @@ import { rulesSwitchedIn, worldLinkOf } from '../../../scenes/step-decision.ts';
 import { mainText } from '../../../language/authored.ts';
 import { t } from '../../../language/translate.ts';
 import { capital } from '../../../projections/state/format.ts';
+import { BigButton } from '../../components/big-button.tsx';
+import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { Phrased } from '../../components/phrased.tsx';
 import { sentence } from '../../components/sentence.tsx';
@@ -156,14 +158,14 @@ function Question({ step, ask, premise }: { step: Step; ask: Ask; premise: StepD
       {asking && (
         <div className="lesson-stays">
           <StoryTools />
-          <button
-            type="button"
-            className="lesson-link lesson-show"
+          <Button
+            look="link"
+            className="lesson-show"
             aria-describedby={isGraded ? 'lesson-cost' : undefined}
             onClick={() => answer(null)}
           >
             {t('Show me the answer')}
-          </button>
+          </Button>
           {isGraded && (
             <span id="lesson-cost" className="lesson-cost">
               {task.freePredictions.includes(step.id)
@@ -291,16 +293,12 @@ function World({ scene, steps, world }: SceneState) {
         <Marked text={option?.world?.script.at(-1)?.say ?? ''} bound={step.bound} />
       </p>
       {link !== null && ask?.rule && <BrokenPrinciple text={say(ask.rule)} link={link} />}
-      <button type="button" className="big-button big-primary" onClick={nextStep}>
-        <strong>
-          {steps.length === scene?.script.length ? t('Continue') : t('Next question')}
-        </strong>
-        <Icon name="right" />
-      </button>
-      <button type="button" className="big-button" onClick={() => backTo(steps.length)}>
-        <Icon name="left" />
-        <strong>{t('Back to the real world')}</strong>
-      </button>
+      <BigButton isPrimary hasArrow onClick={nextStep}>
+        {steps.length === scene?.script.length ? t('Continue') : t('Next question')}
+      </BigButton>
+      <BigButton icon="left" onClick={() => backTo(steps.length)}>
+        {t('Back to the real world')}
+      </BigButton>
     </>
   );
 }
@@ -314,10 +312,9 @@ function Exploring({ at, asking }: { at: number; asking: boolean }) {
           ? t('The lesson waits at its question. Go back whenever you like.')
           : t('The lesson waits at step {at}. Go back whenever you like.', { at })}
       </p>
-      <button type="button" className="big-button big-primary" onClick={() => backTo(at)}>
-        <Icon name="undo" />
-        <strong>{asking ? t('Back to the question') : t('Back to the lesson')}</strong>
-      </button>
+      <BigButton isPrimary icon="undo" onClick={() => backTo(at)}>
+        {asking ? t('Back to the question') : t('Back to the lesson')}
+      </BigButton>
     </>
   );
 }
@@ -338,13 +335,9 @@ function Failed({ failure, steps }: { failure: StepFailed; steps: readonly StepD
           {sentence('<code>{text}</code> is {value}.', { text: part.text, value: part.value })}
         </p>
       ))}
-      <button
-        type="button"
-        className="big-button big-primary"
-        onClick={() => backTo(Math.max(1, steps.length))}
-      >
-        <strong>{steps.length > 0 ? t('Back (context: one step)') : t('Start again')}</strong>
-      </button>
+      <BigButton isPrimary onClick={() => backTo(Math.max(1, steps.length))}>
+        {steps.length > 0 ? t('Back (context: one step)') : t('Start again')}
+      </BigButton>
     </>
   );
 }

@@ -2,6 +2,7 @@
 
 import { t } from '../../../language/translate.ts';
 import { isBookend, placeOf, ROAD, type ItemPlace } from '../../../lessons/road.ts';
+import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { useRoute } from '../../navigation/navigate.ts';
 import type { Route } from '../../navigation/route.ts';
@@ -44,9 +45,9 @@ export function SkipLink() {
     wayOn(place, screen).go();
   };
   return (
-    <button type="button" className="lesson-link lesson-skip" onClick={skip}>
+    <Button look="link" className="lesson-skip" onClick={skip}>
       {t('Skip this part')}
-    </button>
+    </Button>
   );
 }
 

@@ -3,6 +3,8 @@
 
 import { useEffect, useRef } from 'react';
 import { t } from '../../../language/translate.ts';
+import { BigButton } from '../../components/big-button.tsx';
+import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { nextStep, previousStep, takeAction } from '../../actions/lesson/scene-player.ts';
 import type { SceneState } from '../../state/lesson/scene-store.ts';
@@ -37,22 +39,21 @@ export function LessonTurns({ state, isQuiet }: { state: SceneState; isQuiet: bo
     <div className="lesson-turns lesson-stays">
       {words}
       {isRunning && (
-        <button type="button" className="lesson-link lesson-hurry scene-next" onClick={nextStep}>
+        <Button look="link" className="lesson-hurry scene-next" onClick={nextStep}>
           {t('Speed up')}
-        </button>
+        </Button>
       )}
-      <button
-        type="button"
-        className="big-button lesson-back"
+      <BigButton
+        icon="left"
+        className="lesson-back"
         aria-label={t('Back (context: one step)')}
         disabled={
           steps.length < 2 || phase === 'coming' || ((isRunning || predicted) && isQuestionNext)
         }
         onClick={previousStep}
       >
-        <Icon name="left" />
-        <strong>{t('Back (context: one step)')}</strong>
-      </button>
+        {t('Back (context: one step)')}
+      </BigButton>
       {steps.length === scene.script.length && !isRunning ? (
         <LessonEnd id={scene.id} look={look} />
       ) : (

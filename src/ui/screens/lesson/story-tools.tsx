@@ -6,8 +6,8 @@ import { STORIES } from '../../../lessons/stories/all.ts';
 import type { TrueStory } from '../../../lessons/stories/true-story.ts';
 import { nodeName } from '../../../projections/state/format.ts';
 import { parseNodeId } from '../../../tikv/ids.ts';
+import { BigButton } from '../../components/big-button.tsx';
 import { Button } from '../../components/button.tsx';
-import { Icon } from '../../components/icon.tsx';
 import { askWhy } from '../../actions/open-why.ts';
 import { openWhatIf } from '../../actions/open-what-if.ts';
 import { closeWhy } from '../../actions/open-why.ts';
@@ -61,10 +61,9 @@ function Ending({ story: { guard, reports } }: { story: TrueStory }) {
   return (
     <>
       {guard !== null && (
-        <button type="button" className="big-button" onClick={() => compare(guard)}>
-          <Icon name="branch" />
-          <strong>{t('See the same run with the guard')}</strong>
-        </button>
+        <BigButton icon="branch" onClick={() => compare(guard)}>
+          {t('See the same run with the guard')}
+        </BigButton>
       )}
       <div className="lesson-rule story-reports">
         <small>{t('This really happened')}</small>

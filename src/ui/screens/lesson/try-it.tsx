@@ -3,6 +3,7 @@
 import { t } from '../../../language/translate.ts';
 import { isFigure, named } from '../../../projections/pictures/views/names.ts';
 import { backTo } from '../../actions/lesson/scene-player.ts';
+import { Button } from '../../components/button.tsx';
 import { Icon } from '../../components/icon.tsx';
 import { tryWords } from '../../state/lesson/try-words.ts';
 import { pictureShown, useScene } from '../../state/lesson/scene-store.ts';
@@ -24,9 +25,9 @@ export function TryIt() {
       </small>
       {words}
       {moves.length > 0 && (
-        <button type="button" className="lesson-link" onClick={() => backTo(steps.length)}>
+        <Button look="link" onClick={() => backTo(steps.length)}>
           {t('Back to the lesson’s run')}
-        </button>
+        </Button>
       )}
     </div>
   );

@@ -23,6 +23,7 @@ import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
 import { MODES } from '../../../sim/mark.ts';
 import { copyPuzzleLink, openPuzzle, savePuzzle } from '../../actions/puzzle-address.ts';
 import { Button } from '../../components/button.tsx';
+import { Checkbox, TextField } from '../../components/fields.tsx';
 import { Ticked } from '../../components/ticked.tsx';
 import { Window } from '../../components/window.tsx';
 import { navigate } from '../../navigation/navigate.ts';
@@ -118,10 +119,9 @@ interface CheckProps {
 }
 
 const Check = ({ words, isOn, isGiven = false, onToggle }: CheckProps): ReactNode => (
-  <label>
-    <input type="checkbox" checked={isOn || isGiven} disabled={isGiven} onChange={onToggle} />
+  <Checkbox checked={isOn || isGiven} disabled={isGiven} onChange={onToggle}>
     {words}
-  </label>
+  </Checkbox>
 );
 
 export function PuzzleMaker({ plan, example, onClose }: Props): ReactNode {
@@ -163,36 +163,27 @@ export function PuzzleMaker({ plan, example, onClose }: Props): ReactNode {
       onClose={onClose}
     >
       <form onSubmit={(event) => event.preventDefault()}>
-        <label className="field">
-          {t('Title')}
-          <input
-            className="input"
-            value={texts.title}
-            maxLength={TITLE_MAX}
-            onChange={({ target }) => type({ title: target.value })}
-          />
-        </label>
-        <label className="field">
-          {t('Story (context: of a puzzle)')}
-          <textarea
-            className="input"
-            rows={2}
-            value={texts.story}
-            maxLength={STORY_MAX}
-            onChange={({ target }) => type({ story: target.value })}
-          />
-        </label>
+        <TextField
+          label={t('Title')}
+          value={texts.title}
+          maxLength={TITLE_MAX}
+          onChange={(title) => type({ title })}
+        />
+        <TextField
+          label={t('Story (context: of a puzzle)')}
+          rows={2}
+          value={texts.story}
+          maxLength={STORY_MAX}
+          onChange={(story) => type({ story })}
+        />
         <RuleFields plan={plan} rules={rules}>
-          <label className="field">
-            {t('The same in the story’s words (optional)')}
-            <input
-              className="input"
-              value={texts.harm}
-              maxLength={HARM_MAX}
-              placeholder={t('Money is lost.')}
-              onChange={({ target }) => type({ harm: target.value })}
-            />
-          </label>
+          <TextField
+            label={t('The same in the story’s words (optional)')}
+            value={texts.harm}
+            maxLength={HARM_MAX}
+            placeholder={t('Money is lost.')}
+            onChange={(harm) => type({ harm })}
+          />
         </RuleFields>
         <p className="puzzle-maker-status" role="status" data-tone={tone}>
           <Ticked>

@@ -29,6 +29,7 @@ import type { Command } from '../../../sim/command.ts';
 import { nextStore } from '../../../sim/commands/nodes.ts';
 import { storeNode, type Micros } from '../../../tikv/ids.ts';
 import { ABORT_RECOVERY } from '../../actions/lost-majority.ts';
+import { BigButton } from '../../components/big-button.tsx';
 import { Icon, type IconName } from '../../components/icon.tsx';
 import { sentence } from '../../components/sentence.tsx';
 import { Window } from '../../components/window.tsx';
@@ -170,44 +171,47 @@ export function RecoveryView({ request }: { readonly request: Request }) {
       <RecoveryPicture model={model} isRecovered={progress?.isFinished === true} onShow={show} />
       <div className="recovery-buttons">
         {isAsking && restartable !== undefined && progress === null && (
-          <Big
+          <BigButton
             isPrimary
             onClick={() => give(model.restartable.map((node) => ({ type: 'restart', node })))}
           >
             {t('Restart {stores}', { stores: nodeNames(model.restartable) })}
-          </Big>
+          </BigButton>
         )}
         {isAsking && pdRestarts.length > 0 && mayAdvise('restart') && (
-          <Big isPrimary={restartable === undefined} onClick={() => give(pdRestarts)}>
+          <BigButton isPrimary={restartable === undefined} onClick={() => give(pdRestarts)}>
             {t('Restart {node}', { node: 'PD' })}
-          </Big>
+          </BigButton>
         )}
         {isAsking && pdRestarts.length === 0 && (
-          <Big isPrimary={restartable === undefined} onClick={() => void recover()}>
+          <BigButton isPrimary={restartable === undefined} onClick={() => void recover()}>
             {offerOf(model)}
-          </Big>
+          </BigButton>
         )}
         {progress?.isFinished === true && progress.joins.length > 0 && mayAdvise('join') && (
-          <Big isPrimary onClick={() => give(progress.joins)}>
+          <BigButton isPrimary onClick={() => give(progress.joins)}>
             {t('Add {number} {count, plural, one {store} other {stores}}', {
               number: counted(progress.joins.length),
               count: progress.joins.length,
             })}
-          </Big>
+          </BigButton>
         )}
         {progress?.isRunning === true && isCutOff && mayAdvise('heal') && (
-          <Big isPrimary onClick={() => void giveLogged(session, { type: 'heal', node: null })}>
+          <BigButton
+            isPrimary
+            onClick={() => void giveLogged(session, { type: 'heal', node: null })}
+          >
             {t('Heal the network')}
-          </Big>
+          </BigButton>
         )}
         {progress?.isRunning === true && (
-          <Big isPrimary={false} onClick={() => void giveLogged(session, ABORT_RECOVERY)}>
+          <BigButton isPrimary={false} onClick={() => void giveLogged(session, ABORT_RECOVERY)}>
             {t('Abort the recovery')}
-          </Big>
+          </BigButton>
         )}
-        <button ref={notNow} type="button" className="big-button" onClick={close}>
-          <strong>{isAsking ? t('Not now') : t('Back to the cluster')}</strong>
-        </button>
+        <BigButton ref={notNow} onClick={close}>
+          {isAsking ? t('Not now') : t('Back to the cluster')}
+        </BigButton>
         <p className="recovery-line">
           {sentence('The same command in the console: <code>{line}</code>', {
             line: printCommand(command),
@@ -218,24 +222,6 @@ export function RecoveryView({ request }: { readonly request: Request }) {
     </Window>
   );
 }
-
-const Big = ({
-  isPrimary,
-  onClick,
-  children,
-}: {
-  isPrimary: boolean;
-  onClick: () => void;
-  children: ReactNode;
-}) => (
-  <button
-    type="button"
-    className={`big-button${isPrimary ? ' big-primary' : ''}`}
-    onClick={onClick}
-  >
-    <strong>{children}</strong>
-  </button>
-);
 
 /** Null until the command is given. */
 function progressOf(world: World, startedAt: Micros | null) {

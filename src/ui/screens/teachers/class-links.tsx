@@ -4,11 +4,12 @@ import { useMemo, useState } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { forClass } from '../../../scenes/for-students.ts';
-import { sceneText, sceneTitle } from '../../../scenes/scene-words.ts';
+import { sceneText } from '../../../scenes/scene-words.ts';
 import { Button } from '../../components/button.tsx';
+import { CopyField, Options, SelectField, TextField } from '../../components/fields.tsx';
 import { teachersPageName } from '../../navigation/page-names.ts';
 import { DeskPage, TeachBar } from '../bars/desk-page.tsx';
-import { useKnownGroups } from '../../state/library/known-scenes.ts';
+import { sceneOptions, useKnownGroups } from '../../state/library/known-scenes.ts';
 import { saveScene } from '../../actions/lesson/scene-file.ts';
 import { openScene } from '../../actions/lesson/scene-player.ts';
 import { sceneAddress } from '../../actions/lesson/scene-address.ts';
@@ -51,45 +52,30 @@ export function ClassLinks() {
       }
     >
       <div className="desk-sheet class-links">
-        <label className="desk-field">
-          {t('Lesson or challenge')}
-          <select
-            className="input"
-            value={chosen.id}
-            onChange={({ target }) => choose(target.value)}
-          >
-            {groups.map(({ title, scenes }) => (
-              <optgroup key={title} label={title}>
-                {scenes.map((scene) => (
-                  <option key={scene.id} value={scene.id}>
-                    {sceneTitle(scene)}
-                  </option>
-                ))}
-              </optgroup>
-            ))}
-          </select>
-        </label>
-        <label className="desk-field">
-          {t('Begins')}
-          <select
-            className="input"
-            value={question}
-            onChange={({ target }) => setQuestion(Number(target.value))}
-          >
-            <option value={0}>{t('at the beginning')}</option>
-            <Questions scene={chosen} />
-          </select>
-        </label>
-        <label className="desk-field">
-          {t('Your sentence')}
-          <input
-            className="input"
-            value={say}
-            maxLength={SAY_MAX}
-            placeholder={t('Discuss it with your neighbor for two minutes.')}
-            onChange={({ target }) => setSay(target.value)}
-          />
-        </label>
+        <SelectField
+          className="desk-field"
+          label={t('Lesson or challenge')}
+          options={sceneOptions(groups)}
+          value={chosen.id}
+          onChange={choose}
+        />
+        <SelectField
+          className="desk-field"
+          label={t('Begins')}
+          options={[[0, t('at the beginning')]]}
+          value={question}
+          onChange={(choice) => setQuestion(Number(choice))}
+        >
+          <Questions scene={chosen} />
+        </SelectField>
+        <TextField
+          className="desk-field"
+          label={t('Your sentence')}
+          value={say}
+          maxLength={SAY_MAX}
+          placeholder={t('Discuss it with your neighbor for two minutes.')}
+          onChange={setSay}
+        />
         <TheLink scene={chosen} place={place} />
       </div>
     </DeskPage>
@@ -109,16 +95,7 @@ function TheLink({ scene, place }: { scene: Scene; place: Place }) {
   return (
     <>
       {!(made.ok && linksLeadNowhere()) && (
-        <label className="desk-field">
-          {t('The link')}
-          <textarea
-            className="input"
-            readOnly
-            rows={3}
-            value={made.ok ? address : made.reason}
-            onFocus={({ target }) => target.select()}
-          />
-        </label>
+        <CopyField label={t('The link')} text={made.ok ? address : made.reason} />
       )}
       <div className="teach-line">
         {!linksLeadNowhere() && (
@@ -146,9 +123,12 @@ function Questions({ scene }: { scene: Scene }) {
     : scene.script.flatMap(({ ask }) =>
         ask === null ? [] : sceneText(scene, ask.question).replaceAll(/\{\{.*?\}\}/g, '…'),
       );
-  return texts.map((text, i) => (
-    <option key={i} value={i + 1}>
-      {t('at question {number}: {text}', { number: i + 1, text })}
-    </option>
-  ));
+  return (
+    <Options
+      of={texts.map((text, i) => [
+        i + 1,
+        t('at question {number}: {text}', { number: i + 1, text }),
+      ])}
+    />
+  );
 }

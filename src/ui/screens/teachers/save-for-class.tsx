@@ -5,6 +5,7 @@ import { classContent } from '../../../grading/class-file.ts';
 import { t } from '../../../language/translate.ts';
 import type { Scene } from '../../../scenes/scene-format.ts';
 import { sceneTitle } from '../../../scenes/scene-words.ts';
+import { Checkbox } from '../../components/fields.tsx';
 import { useClassFile } from '../../panels/share/use-class-file.ts';
 import { Button } from '../../components/button.tsx';
 import { Window } from '../../components/window.tsx';
@@ -55,10 +56,9 @@ function LessonChoice({ own, save }: ChoiceProps): ReactNode {
     <>
       <div className="class-lessons">
         {own.map(({ id, title }) => (
-          <label key={id}>
-            <input type="checkbox" checked={!leftOut.includes(id)} onChange={() => toggle(id)} />
+          <Checkbox key={id} checked={!leftOut.includes(id)} onChange={() => toggle(id)}>
             {sceneTitle({ id, title })}
-          </label>
+          </Checkbox>
         ))}
       </div>
       <div className="dialog-actions">

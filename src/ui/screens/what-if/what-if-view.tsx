@@ -12,8 +12,8 @@ import { commitMoment } from '../../../projections/topics/transactions/commit-st
 import type { Command } from '../../../sim/command.ts';
 import { TIME_MAX, type Recording } from '../../../sim/recording.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
+import { BigButton } from '../../components/big-button.tsx';
 import { Button } from '../../components/button.tsx';
-import { Icon } from '../../components/icon.tsx';
 import { Window } from '../../components/window.tsx';
 import { unbroken } from '../../drawing/words.ts';
 import { t } from '../../../language/translate.ts';
@@ -167,18 +167,17 @@ function Comparison({ given, subject }: { given: Recording; subject: Subject }) 
     >
       <div className="what-if-words">
         <Answer result={result} progress={progress} failure={failure} />
-        <button
-          type="button"
-          className="big-button big-primary"
+        <BigButton
+          isPrimary
+          icon={playing ? 'pause' : 'play'}
           disabled={result === null}
           onClick={playBoth}
         >
-          <Icon name={playing ? 'pause' : 'play'} />
-          <strong>{playing ? t('Pause') : t('Play both from {noun}', { noun })}</strong>
-        </button>
-        <button type="button" className="big-button" onClick={close}>
-          <strong>{result === null && failure === null ? t('Cancel') : back}</strong>
-        </button>
+          {playing ? t('Pause') : t('Play both from {noun}', { noun })}
+        </BigButton>
+        <BigButton onClick={close}>
+          {result === null && failure === null ? t('Cancel') : back}
+        </BigButton>
         {result !== null && <Details result={result} />}
       </div>
       <div className="what-if-tools">

@@ -9,6 +9,8 @@ import { BUILT_IN, SCENE_GROUPS, SCENES } from '../../../lessons/catalogue.ts';
 import { readBuiltIn } from '../../../lessons/read-built-in.ts';
 import { t } from '../../../language/translate.ts';
 import { series } from '../../../projections/state/format.ts';
+import { sceneTitle } from '../../../scenes/scene-words.ts';
+import type { SelectOption } from '../../components/fields.tsx';
 import { useOwnScenes } from './own-scenes.ts';
 
 /** A scene by its id, read; or which ones there are. */
@@ -48,3 +50,9 @@ export function useKnownGroups(): readonly Known[] {
     [builtIn, scenes],
   );
 }
+
+export const sceneOptions = (groups: readonly Known[]): SelectOption[] =>
+  groups.map(({ title, scenes }) => ({
+    heading: title,
+    options: scenes.map((scene) => [scene.id, sceneTitle(scene)]),
+  }));

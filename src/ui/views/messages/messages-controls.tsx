@@ -10,6 +10,7 @@ import { requestWords } from '../../../projections/topics/clients/request-words.
 import { txnLabel } from '../../../projections/topics/transactions/txn-words.ts';
 import { isLoadOp } from '../../../tikv/client/load-runner.ts';
 import { followAction, messagesZoom } from '../../actions/table/picture-actions.ts';
+import { Options } from '../../components/fields.tsx';
 import { ActionButton } from '../controls/action-button.tsx';
 import { useMessagesView, type MessagesRequest } from '../../state/selection/messages-store.ts';
 import { useLive, useLiveModel } from '../../state/cluster/live.ts';
@@ -79,15 +80,7 @@ export const FocusChoice = memo(function FocusChoice({ focus }: { focus: Focus }
       {!isListed && focus.type !== 'all' && (
         <option value={value}>{focusWords(live.source.live, focus)}</option>
       )}
-      {groups.map(([group, choices]) => (
-        <optgroup key={group} label={group}>
-          {choices.map(([each, words]) => (
-            <option key={each} value={each}>
-              {words}
-            </option>
-          ))}
-        </optgroup>
-      ))}
+      <Options of={groups.map(([heading, options]) => ({ heading, options }))} />
     </select>
   );
 });

@@ -1,12 +1,12 @@
 // The frame of a screen that is about one chart: the words on the left, and the chart with its head and foot on the right.
 // On a phone they form one column, with the chart between the words and the buttons.
 
-import type { ComponentProps, ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { lengthInLetters } from '../../../../language/text-width.ts';
 import { t, type Part } from '../../../../language/translate.ts';
+import { BigButton } from '../../../components/big-button.tsx';
 import { Button } from '../../../components/button.tsx';
 import { Phrased } from '../../../components/phrased.tsx';
-import { Icon, type IconName } from '../../../components/icon.tsx';
 import { useScreenKind } from '../../../components/use-size.ts';
 import { unbroken } from '../../../drawing/words.ts';
 import type { Way } from '../../../actions/lesson/item-list.ts';
@@ -99,25 +99,6 @@ export function FootNote({
       <h2>{title}</h2>
       {children}
     </section>
-  );
-}
-
-interface BigButtonProps extends ComponentProps<'button'> {
-  readonly isPrimary?: boolean;
-  readonly icon?: IconName;
-}
-
-export function BigButton({
-  isPrimary = false,
-  icon,
-  children,
-  ...rest
-}: BigButtonProps): ReactNode {
-  return (
-    <button type="button" className={isPrimary ? 'big-button big-primary' : 'big-button'} {...rest}>
-      {icon !== undefined && <Icon name={icon} />}
-      <strong>{children}</strong>
-    </button>
   );
 }
 

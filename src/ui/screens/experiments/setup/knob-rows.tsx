@@ -5,6 +5,7 @@ import { FREE_NAME, type Knob } from '../../../../experiments/setup/knobs.ts';
 import { fixedRow, knobOf, variedRow, type KnobRow } from '../../../../experiments/setup/setup.ts';
 import { t } from '../../../../language/translate.ts';
 import { Button } from '../../../components/button.tsx';
+import { SelectField, TextField } from '../../../components/fields.tsx';
 
 interface RowsProps {
   readonly knobs: readonly Knob[];
@@ -29,14 +30,11 @@ export function VariedRows({ knobs, rows, onChange }: RowsProps): ReactNode {
         />
         {row && knob && (
           <>
-            <label className="field">
-              {knob.unit === '' ? t('Values') : t('Values, in {unit}', { unit: knob.unit })}
-              <input
-                className="input"
-                value={row.values}
-                onChange={({ target }) => onChange(rows.with(i, { ...row, values: target.value }))}
-              />
-            </label>
+            <TextField
+              label={knob.unit === '' ? t('Values') : t('Values, in {unit}', { unit: knob.unit })}
+              value={row.values}
+              onChange={(values) => onChange(rows.with(i, { ...row, values }))}
+            />
             {knob.id === FREE_NAME && (
               <AxisWords
                 row={row}
@@ -62,24 +60,18 @@ interface AxisWordsProps {
 function AxisWords({ row, knob, onChange }: AxisWordsProps): ReactNode {
   return (
     <div className="setup-row">
-      <label className="field">
-        {t('Name of the value')}
-        <input
-          className="input"
-          maxLength={80}
-          value={row.label ?? knob.label}
-          onChange={({ target }) => onChange({ ...row, label: target.value })}
-        />
-      </label>
-      <label className="field">
-        {t('Unit of the value')}
-        <input
-          className="input"
-          maxLength={20}
-          value={row.unit ?? knob.unit}
-          onChange={({ target }) => onChange({ ...row, unit: target.value })}
-        />
-      </label>
+      <TextField
+        label={t('Name of the value')}
+        maxLength={80}
+        value={row.label ?? knob.label}
+        onChange={(label) => onChange({ ...row, label })}
+      />
+      <TextField
+        label={t('Unit of the value')}
+        maxLength={20}
+        value={row.unit ?? knob.unit}
+        onChange={(unit) => onChange({ ...row, unit })}
+      />
     </div>
   );
 }
@@ -159,24 +151,17 @@ const groupsOf = (knobs: readonly Knob[]): { title: string; members: Knob[] }[] 
 /** The browser's own list copes best with eighty options, on a phone too. */
 function KnobSelect({ label, knobs, value, none, onChoose }: KnobSelectProps): ReactNode {
   return (
-    <label className="field">
-      {label}
-      <select
-        className="input"
-        value={value}
-        onChange={({ target }) => onChoose(knobs.find(({ id }) => id === target.value) ?? null)}
-      >
-        {none !== null && <option value="">{none}</option>}
-        {groupsOf(knobs).map(({ title, members }) => (
-          <optgroup key={title} label={title}>
-            {members.map((knob) => (
-              <option key={knob.id} value={knob.id}>
-                {knob.label}
-              </option>
-            ))}
-          </optgroup>
-        ))}
-      </select>
-    </label>
+    <SelectField
+      label={label}
+      options={[
+        ...(none === null ? [] : [['', none] as const]),
+        ...groupsOf(knobs).map(({ title, members }) => ({
+          heading: title,
+          options: members.map((knob) => [knob.id, knob.label] as const),
+        })),
+      ]}
+      value={value}
+      onChange={(choice) => onChoose(knobs.find(({ id }) => id === choice) ?? null)}
+    />
   );
 }

@@ -11,6 +11,7 @@ import {
 } from '../../../../experiments/setup/setup.ts';
 import { t } from '../../../../language/translate.ts';
 import { starters, type Starter } from '../../../../lessons/experiments/starters.ts';
+import { SelectField, TextField } from '../../../components/fields.tsx';
 import { FixedRows, VariedRows } from './knob-rows.tsx';
 
 interface SetupFormProps {
@@ -55,43 +56,30 @@ export function SetupForm({ original, setup, wrongField, onChange }: SetupFormPr
         isWrong={wrongField === 'vary' || wrongField === 'seeds'}
       >
         <VariedRows knobs={knobs} rows={setup.varied} onChange={(varied) => change({ varied })} />
-        <label className="field setup-seeds">
-          {t('Runs at each point')}
-          <input
-            className="input"
-            inputMode="numeric"
-            value={setup.seeds}
-            onChange={({ target }) => change({ seeds: target.value })}
-          />
-        </label>
+        <TextField
+          className="field setup-seeds"
+          label={t('Runs at each point')}
+          inputMode="numeric"
+          value={setup.seeds}
+          onChange={(seeds) => change({ seeds })}
+        />
       </Part>
       <Part title={t('What happens in each run?')} isWrong={wrongField === 'script'}>
-        <label className="field">
-          {t('Start from')}
-          <select
-            className="input"
-            value={chosen}
-            onChange={({ target }) => start(Number(target.value))}
-          >
-            {all.map(({ title }, i) => (
-              <option key={title} value={i}>
-                {title}
-              </option>
-            ))}
-          </select>
-        </label>
-        <label className="field">
-          {t('Steps: “do” gives console commands, and “until” waits')}
-          <textarea
-            className="input"
-            rows={9}
-            wrap="off"
-            spellCheck={false}
-            autoCapitalize="off"
-            value={setup.steps}
-            onChange={({ target }) => change({ steps: target.value })}
-          />
-        </label>
+        <SelectField
+          label={t('Start from')}
+          options={all.map(({ title }, i) => [i, title])}
+          value={chosen}
+          onChange={(choice) => start(Number(choice))}
+        />
+        <TextField
+          label={t('Steps: “do” gives console commands, and “until” waits')}
+          rows={9}
+          wrap="off"
+          spellCheck={false}
+          autoCapitalize="off"
+          value={setup.steps}
+          onChange={(steps) => change({ steps })}
+        />
       </Part>
       <Part title={t('What do you measure?')} isWrong={wrongField === 'measure'}>
         <MeasureFields
@@ -150,51 +138,35 @@ function MeasureFields({ offered, measure, onChange }: MeasureProps): ReactNode 
     onChange({ ...(offered[position]?.label === measure.label ? OWN_MEASURE : measure), value });
   return (
     <>
-      <label className="field">
-        {t('Measure (context: noun)')}
-        <select
-          className="input"
-          value={position}
-          onChange={({ target }) => onChange(rowOf(offered[Number(target.value)] ?? OWN_MEASURE))}
-        >
-          {offered.map(({ name, label }, i) => (
-            <option key={name} value={i}>
-              {label}
-            </option>
-          ))}
-          <option value={-1}>{t('An expression of your own')}</option>
-        </select>
-      </label>
-      <label className="field">
-        {t('Expression, evaluated at the end of a run')}
-        <input
-          className="input"
-          spellCheck={false}
-          autoCapitalize="off"
-          placeholder="count('network/sent')"
-          value={measure.value}
-          onChange={({ target }) => retype(target.value)}
-        />
-      </label>
+      <SelectField
+        label={t('Measure (context: noun)')}
+        options={offered.map(({ label }, i) => [i, label])}
+        value={position}
+        onChange={(choice) => onChange(rowOf(offered[Number(choice)] ?? OWN_MEASURE))}
+      >
+        <option value={-1}>{t('An expression of your own')}</option>
+      </SelectField>
+      <TextField
+        label={t('Expression, evaluated at the end of a run')}
+        spellCheck={false}
+        autoCapitalize="off"
+        placeholder="count('network/sent')"
+        value={measure.value}
+        onChange={retype}
+      />
       <div className="setup-row">
-        <label className="field">
-          {t('Title of the chart')}
-          <input
-            className="input"
-            maxLength={80}
-            value={measure.label}
-            onChange={({ target }) => onChange({ ...measure, label: target.value })}
-          />
-        </label>
-        <label className="field">
-          {t('Unit')}
-          <input
-            className="input"
-            maxLength={20}
-            value={measure.unit}
-            onChange={({ target }) => onChange({ ...measure, unit: target.value })}
-          />
-        </label>
+        <TextField
+          label={t('Title of the chart')}
+          maxLength={80}
+          value={measure.label}
+          onChange={(label) => onChange({ ...measure, label })}
+        />
+        <TextField
+          label={t('Unit')}
+          maxLength={20}
+          value={measure.unit}
+          onChange={(unit) => onChange({ ...measure, unit })}
+        />
       </div>
     </>
   );
