@@ -1,7 +1,7 @@
 // @ci
 import { describe, expect, test } from 'vitest';
 import { below, between, newRng, pick, type Rng } from '../base/rng.ts';
-import { inCuts, withSaves } from '../storm/run/replays.ts';
+import { inCuts, withSaves } from '../testing/harness/drivers/replays.ts';
 import { createToyNode } from '../testing/harness/fakes/toy-node.ts';
 import type { Command } from './command.ts';
 import { Conductor, type ConductorOptions } from './conductor.ts';

@@ -4,7 +4,7 @@
 // @ci
 import { expect, test } from 'vitest';
 import { below, between, newRng, pick, type Rng } from '../base/rng.ts';
-import { inCuts, withSaves } from '../storm/run/replays.ts';
+import { inCuts, withSaves } from '../testing/harness/drivers/replays.ts';
 import type { Command } from './command.ts';
 import { Conductor } from './conductor.ts';
 import { memoryHosts } from './memory-hosts.ts';

@@ -2,8 +2,9 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import type { JournalRecord, LoomEvent } from '../../sim/record.ts';
-import { replayProblem, withSaves } from '../../storm/run/replays.ts';
+import { replayProblem } from '../../storm/run/replays.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
+import { withSaves } from '../../testing/harness/drivers/replays.ts';
 import { COMMIT_STEPS } from '../../tikv/client/commit-step.ts';
 import type { Lab } from '../lab.ts';
 

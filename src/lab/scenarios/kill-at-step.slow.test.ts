@@ -8,7 +8,7 @@ import { memoryHosts } from '../../sim/memory-hosts.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { replay } from '../../sim/replay.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
-import { inCuts, withSaves } from '../../storm/run/replays.ts';
+import { inCuts, withSaves } from '../../testing/harness/drivers/replays.ts';
 import { COMMIT_STEPS, type CommitStep } from '../../tikv/client/commit-step.ts';
 import type { Lab } from '../lab.ts';
 

@@ -5,7 +5,6 @@ import { forecastText } from '../../projections/topics/recovery/recovery-words.t
 import { checkLinearizable } from '../../sim/judges/linearizable.ts';
 import { operationHistoryOf } from '../../sim/judges/operation-history.ts';
 import { runAll } from '../../testing/harness/drivers/lab-of.ts';
-import { withSaves } from '../../storm/run/replays.ts';
 import {
   type Lab,
   labAfter,
@@ -13,6 +12,7 @@ import {
   problemsOf,
   type ScriptStep,
 } from '../../testing/harness/drivers/lab-after.ts';
+import { withSaves } from '../../testing/harness/drivers/replays.ts';
 
 const ANN = ['put ann 1', 0.5];
 const ON_THREE = { 'replication.max-replicas': 3 };

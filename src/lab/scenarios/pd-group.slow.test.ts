@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest';
 import { narrate } from '../../projections/explanations/narrator/narrate.ts';
+import { withSaves } from '../../testing/harness/drivers/replays.ts';
 import { wrongSentences } from '../../testing/harness/oracles/guide-oracle.ts';
 import { JournalFacts } from '../../testing/harness/oracles/journal-facts.ts';
 import { pdLeader } from '../../projections/topics/cluster/pd-group.ts';
@@ -9,7 +10,6 @@ import { InvariantMonitor } from '../../sim/judges/invariant-monitor.ts';
 import type { RecordOf } from '../../sim/judges/record-of.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
-import { withSaves } from '../../storm/run/replays.ts';
 import type { SettingChanges } from '../../tikv/config.ts';
 import type { PdCall } from '../../tikv/pd/message.ts';
 import { changesOf } from '../../tikv/pd/etcd.ts';

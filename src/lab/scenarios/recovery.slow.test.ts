@@ -10,7 +10,7 @@ import type { RecordOf } from '../../sim/judges/record-of.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
 import { QUIET_PD } from '../../storm/run/quiet-pd.ts';
-import { withSaves } from '../../storm/run/replays.ts';
+import { withSaves } from '../../testing/harness/drivers/replays.ts';
 import type { SettingChanges } from '../../tikv/config.ts';
 
 /** S1 leads the only Region, and ann = 100 is on every replica. */

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest';
 import { standingFaults } from '../../sim/standing-faults.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
-import { replayProblem, withSaves } from '../../storm/run/replays.ts';
+import { replayProblem } from '../../storm/run/replays.ts';
 import { culpritOf } from '../../projections/topics/rules/written-words.ts';
+import { withSaves } from '../../testing/harness/drivers/replays.ts';
 import { ALL_RULES } from '../../tikv/node/all-rules.ts';
 import { ENDLESS_TALK, stepOnWrittenRules } from '../../tikv/node/written-step.ts';
 import type { Node } from '../../tikv/node/node.ts';

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { operation } from '../../projections/topics/cluster/questions.ts';
 import type { JournalRecord } from '../../sim/record.ts';
 import { labOf, runAll } from '../../testing/harness/drivers/lab-of.ts';
-import { inCuts, withSaves } from '../../storm/run/replays.ts';
+import { inCuts, withSaves } from '../../testing/harness/drivers/replays.ts';
 import type { ClientOutcome } from '../../tikv/client/request.ts';
 import type { Lab } from '../lab.ts';
 

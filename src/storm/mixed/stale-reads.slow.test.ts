@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { labAfter } from '../../testing/harness/drivers/lab-after.ts';
-import { withSaves } from '../run/replays.ts';
+import { withSaves } from '../../testing/harness/drivers/replays.ts';
 import { StaleReadOracle } from './stale-read-oracle.ts';
 import { stormWithout } from '../storm-rules.ts';
 import { safeTsMix, staleReadMix, type IngredientName } from './mix.ts';

@@ -1,23 +1,10 @@
-// Replays a recording in three ways: as it ran, with time cut into different windows, and with everything saved and
-// loaded along the way. Each way returns the journal's hash.
+// Checks that a recording replays to the same hash.
 // Untranslated file: its findings report bugs in Loom, and `loom storm` prints them.
 
-import { below, between, newRng } from '../../base/rng.ts';
-import { Conductor } from '../../sim/conductor.ts';
-import { justAfter } from '../../sim/key.ts';
-import { memoryHosts, type MemoryHostsOptions } from '../../sim/memory-hosts.ts';
-import type { Recording, TimedCommand } from '../../sim/recording.ts';
+import { memoryHosts } from '../../sim/memory-hosts.ts';
+import type { Recording } from '../../sim/recording.ts';
 import { replay } from '../../sim/replay.ts';
 import { readRecording, writeRecording } from '../../lab/recording/recording-format.ts';
-
-/** To the place of a command; nothing behind it has run. */
-async function goTo(
-  conductor: Conductor,
-  place: Pick<TimedCommand, 'at' | 'after'>,
-): Promise<void> {
-  if (place.after !== null) await conductor.advanceBefore(justAfter(place.after));
-  conductor.moveTo(place.at);
-}
 
 /** What is wrong with a journal that has this hash; null: the recording, saved as a file and read back, gives it again. */
 export async function replayProblem(recording: Recording, hash: string): Promise<string | null> {
@@ -25,64 +12,4 @@ export async function replayProblem(recording: Recording, hash: string): Promise
   if (!read.ok) return `the recording cannot be read back: ${read.reason}`;
   const again = (await replay(read.recording, { hosts: memoryHosts() })).hash();
   return again === hash ? null : `the same recording gives ${again} in place of ${hash}`;
-}
-
-/** One input at a time or in random windows between its commands. */
-export async function inCuts(
-  recording: Recording,
-  seed: number,
-  options: MemoryHostsOptions = {},
-): Promise<string> {
-  const { cluster } = recording;
-  const hosts = memoryHosts(options);
-  const conductor = await Conductor.start({ seed: recording.seed, cluster, hosts });
-  const rng = newRng(seed, 'cuts');
-  for (const timed of recording.commands) {
-    for (;;) {
-      const next = conductor.nextAt();
-      // An input at the command's own instant may come before or after it.
-      if (next === null || next >= timed.at) break;
-      if (below(rng, 2) === 0) await conductor.step();
-      else await conductor.advance(Math.min(timed.at - 1, conductor.now + between(rng, 1, 40_000)));
-    }
-    await goTo(conductor, timed);
-    await conductor.give(timed.command);
-  }
-  if (recording.end !== null) await goTo(conductor, recording.end);
-  return conductor.hash();
-}
-
-/** At random events, and `every` so often, the whole simulation becomes JSON text, and a new one goes on from it. */
-export async function withSaves(
-  recording: Recording,
-  seed: number,
-  { every = Infinity, ...options }: MemoryHostsOptions & { readonly every?: number } = {},
-): Promise<string> {
-  const { cluster } = recording;
-  const rng = newRng(seed, 'saves');
-  let hosts = memoryHosts(options);
-  let conductor = await Conductor.start({ seed: recording.seed, cluster, hosts });
-  const reload = async (): Promise<void> => {
-    const saved = JSON.parse(JSON.stringify(await conductor.save()));
-    hosts = memoryHosts({ ...options, images: JSON.parse(JSON.stringify(hosts.images())) });
-    const { commands } = conductor.recording();
-    conductor = await Conductor.load({ seed: recording.seed, cluster, hosts }, saved, commands);
-  };
-  const comeTo = async (end: number): Promise<void> => {
-    for (; conductor.now + every < end; await reload())
-      await conductor.advance(conductor.now + every);
-  };
-  for (const timed of recording.commands) {
-    await comeTo(timed.at);
-    while (below(rng, 3) > 0 && (conductor.nextAt() ?? timed.at) < timed.at) {
-      await conductor.step();
-      if (below(rng, 4) === 0) await reload();
-    }
-    await goTo(conductor, timed);
-    await reload();
-    await conductor.give(timed.command);
-  }
-  await comeTo(recording.end?.at ?? 0);
-  if (recording.end !== null) await goTo(conductor, recording.end);
-  return conductor.hash();
 }

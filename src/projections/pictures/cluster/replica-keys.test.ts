@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
 import { labOf, runAll } from '../../../testing/harness/drivers/lab-of.ts';
 import { leaderOf } from '../../topics/cluster/questions.ts';
-import type { KeyName } from './parts.ts';
+import type { MapKey } from '../../topics/pd/ordered-map.ts';
 import { heldKey, isListComplete, keysIn, keySpacesOf, lockedRegions } from './replica-keys.ts';
 
 type Lab = Awaited<ReturnType<typeof labOf>>;
 
 const ALL = { startKey: '', endKey: '' };
-const RAW: KeyName = { space: 'raw', key: 'ann' };
-const TXN: KeyName = { space: 'txn', key: 'ann' };
+const RAW: MapKey = { space: 'raw', key: 'ann' };
+const TXN: MapKey = { space: 'txn', key: 'ann' };
 const ACCOUNTS = ['begin', 'put ann 100', 'put zoe 100', 'commit'];
 
 async function start(
@@ -21,7 +21,7 @@ async function start(
 }
 
 /** Gives a line, and lists what a store's tile shows in the seconds after it. */
-async function tilesAfter(lab: Lab, line: string, store: string, name: KeyName): Promise<string[]> {
+async function tilesAfter(lab: Lab, line: string, store: string, name: MapKey): Promise<string[]> {
   const { world, conductor } = lab;
   const tiles: string[] = [];
   await runAll(lab, [line]);

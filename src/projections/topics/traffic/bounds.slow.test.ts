@@ -2,9 +2,9 @@
 // and half of one at each follower.
 
 import { describe, expect, test } from 'vitest';
+import { withSaves } from '../../../testing/harness/drivers/replays.ts';
 import { leaderOf } from '../cluster/questions.ts';
 import { measureTraffic } from './measure.ts';
-import { withSaves } from '../../../storm/run/replays.ts';
 import {
   busyCluster,
   underTraffic,

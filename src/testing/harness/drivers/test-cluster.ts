@@ -17,7 +17,7 @@ import type { Message } from '../../../tikv/node/message.ts';
 import type { DiskImage, Node, NodeInput } from '../../../tikv/node/node.ts';
 import type { PdCommand } from '../../../tikv/pd/command.ts';
 import type { AdminRequest } from '../../../tikv/raftstore/admin-command.ts';
-import { withSaves } from '../../../storm/run/replays.ts';
+import { withSaves } from './replays.ts';
 
 export interface ClusterOptions {
   readonly stores?: number;
