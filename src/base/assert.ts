@@ -21,3 +21,7 @@ export function must<T>(value: T | null | undefined, what: string): T {
 export function assertNever(value: never): never {
   throw new AssertionFailed(`unexpected: ${JSON.stringify(value)}`);
 }
+
+/** The message of whatever was thrown. */
+export const errorText = (error: unknown): string =>
+  error instanceof Error ? error.message : String(error);

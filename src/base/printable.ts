@@ -37,3 +37,6 @@ export function cutsAround(text: string, at: number): { before: number; after: n
 /** The text, cut to at most `most` characters with an ellipsis. */
 export const clipped = (text: string, most: number): string =>
   text.length <= most ? text : `${text.slice(0, cutsAround(text, most - 1).before)}…`;
+
+/** Escapes every control character except the line breaks. */
+export const safeLines = (text: string): string => text.split('\n').map(escapeControls).join('\n');

@@ -1,6 +1,9 @@
 // How a program of the command line reads its options, and how it ends early.
 
 import { parseArgs, type ParseArgsConfig } from 'node:util';
+import { errorText } from '../base/assert.ts';
+import { safeLines } from '../base/printable.ts';
+import type { Read } from '../lab/recording/recording-format.ts';
 
 /** Ends the run with a message: 1 for what happened, 2 for what was asked. */
 export class ExitError extends Error {
@@ -46,7 +49,13 @@ export async function orExit<T>(work: () => T | Promise<T>, what?: string): Prom
     return await work();
   } catch (error) {
     if (error instanceof ExitError) throw error;
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = errorText(error);
     throw new ExitError(1, what === undefined ? reason : `${what}: ${reason}`);
   }
+}
+
+/** A refusal may quote an author's text, so no control character reaches the terminal. */
+export function orRefuse<Found>(place: string, read: Read<Found>): Found {
+  if (!read.ok) throw new ExitError(2, safeLines(`${place}: ${read.reason}`));
+  return read;
 }

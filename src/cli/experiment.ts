@@ -27,11 +27,10 @@ import { recordRun } from '../experiments/play-run.ts';
 import { summarize } from '../experiments/results.ts';
 import { runExperiment } from '../experiments/run-experiment.ts';
 import { failureWords, measureWords } from '../experiments/value-words.ts';
-import type { Read } from '../lab/recording/recording-format.ts';
 import { builtInExperiment, EXPERIMENT_IDS } from '../lessons/experiments/all.ts';
 import { commas, suggestion } from '../projections/state/format.ts';
 import { textOfParts } from '../projections/topics/wording/line.ts';
-import { ExitError } from './exit-error.ts';
+import { ExitError, orRefuse } from './exit-error.ts';
 import { say, wholeNumber } from './program.ts';
 import { Progress } from './progress.ts';
 import { readAuthored } from './read-file.ts';
@@ -84,11 +83,6 @@ export async function experimentCommand(args: string[]): Promise<void> {
 
 function listBuiltIn(): void {
   for (const id of EXPERIMENT_IDS) say(`${id.padEnd(16)}${experimentNamed(id).title}`);
-}
-
-function orRefuse<Found>(place: string, read: Read<Found>): Found {
-  if (!read.ok) throw new ExitError(2, `${place}: ${read.reason}`);
-  return read;
 }
 
 function experimentNamed(name: string): Experiment {

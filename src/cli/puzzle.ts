@@ -1,8 +1,8 @@
 // `loom puzzle`: shows a puzzle, tries an answer to it, or searches for one. It also checks puzzles for `loom check`.
 
 import { closestWord } from '../base/closest-word.ts';
+import { safeLines } from '../base/printable.ts';
 import type { Check } from '../exercises/check-exercise.ts';
-import type { Read } from '../lab/recording/recording-format.ts';
 import { scheduleResults } from '../package/schedule-results.ts';
 import { columns } from '../package/schedule-tables.ts';
 import { suggestion } from '../projections/state/format.ts';
@@ -27,11 +27,10 @@ import { isPuzzleText, readPuzzleText } from '../puzzles/read-puzzle.ts';
 import { printOrder, readFix, readOrder } from '../puzzles/typed-answer.ts';
 import type { RunPlan } from '../schedules/runs/prepared-cluster.ts';
 import { MODES } from '../sim/mark.ts';
-import { ExitError, parseOptions } from './exit-error.ts';
+import { ExitError, orRefuse, parseOptions } from './exit-error.ts';
 import { say } from './program.ts';
 import { Progress } from './progress.ts';
 import { readAuthored } from './read-file.ts';
-import { safeLines } from './schedule.ts';
 
 export const PUZZLE_USAGE = `loom puzzle [NAME|FILE|LINK] [--order TURNS] [--mode MODE] [--fix PROGRAMS] [--solve]
 
@@ -54,11 +53,6 @@ const OPTIONS = {
 const print = (...blocks: (string | null)[]): void =>
   // People search this output, and would not type a no-break space.
   say(safeLines(blocks.filter(Boolean).join('\n\n')).replaceAll('\u00a0', ' '));
-
-function orRefuse<Found>(place: string, read: Read<Found>): Found {
-  if (!read.ok) throw new ExitError(2, safeLines(`${place}: ${read.reason}`));
-  return read;
-}
 
 function puzzleFrom(name: string): Puzzle {
   const builtIn = puzzleNamed(name);

@@ -1,7 +1,6 @@
 // `loom rule`: judges an answer to a rule exercise, and prints the evidence and the verdict.
 
 import { existsSync } from 'node:fs';
-import { parseArgs } from 'node:util';
 import { closestWord } from '../base/closest-word.ts';
 import type { ExpressionProblem } from '../base/expression.ts';
 import { hasKinds } from '../exercises/cases.ts';
@@ -15,7 +14,7 @@ import { writeRecording } from '../lab/recording/recording-format.ts';
 import { clock } from '../projections/state/format.ts';
 import { mistakeWords } from '../projections/topics/wording/expression-mistake-words.ts';
 import type { Mistake } from '../scenes/yaml-text.ts';
-import { ExitError } from './exit-error.ts';
+import { ExitError, parseOptions } from './exit-error.ts';
 import { say } from './program.ts';
 import { Progress } from './progress.ts';
 import { readAuthored } from './read-file.ts';
@@ -35,17 +34,10 @@ const OPTIONS = { save: { type: 'string' }, json: { type: 'boolean' } } as const
 function readArgs(args: readonly string[]) {
   // An expression may begin with a minus sign, and no option has a single one.
   const guarded = args.map((word) => (/^-[^-]/.test(word) ? ` ${word}` : word));
-  try {
-    const { values, positionals } = parseArgs({
-      args: guarded,
-      options: OPTIONS,
-      allowPositionals: true,
-    });
-    if (positionals.length > 2) throw new Error('Put the whole expression in single quotes.');
-    return { ...values, which: positionals[0], text: positionals[1] };
-  } catch (error) {
-    throw new ExitError(2, `${(error as Error).message}\n\n${RULE_USAGE}`);
-  }
+  const { values, positionals } = parseOptions(guarded, OPTIONS, RULE_USAGE);
+  if (positionals.length > 2)
+    throw new ExitError(2, `Put the whole expression in single quotes.\n\n${RULE_USAGE}`);
+  return { ...values, which: positionals[0], text: positionals[1] };
 }
 
 type CutFile = ExerciseFile & { readonly cuts?: readonly Mistake[] };

@@ -1,6 +1,7 @@
 // `loom run`: plays a script, a recording or a link without a page, and prints the outcomes, the judges' verdict and the hash.
 
 import { closeSync } from 'node:fs';
+import { errorText } from '../base/assert.ts';
 import { isTrue } from '../base/expression-interpreter.ts';
 import { ruleIdOf } from '../sim/broken-rules.ts';
 import type { ClusterConfig } from '../sim/cluster-config.ts';
@@ -141,10 +142,7 @@ export function readText(file: string): string {
     if (!read.ok) throw new Error(read.reason);
     return read.text;
   } catch (error) {
-    throw new ExitError(
-      2,
-      `Cannot read ${file}: ${error instanceof Error ? error.message : String(error)}`,
-    );
+    throw new ExitError(2, `Cannot read ${file}: ${errorText(error)}`);
   }
 }
 

@@ -1,7 +1,7 @@
 // `loom schedule`: plays a textbook's schedule, every order of its steps, or every crash in one of its commits.
 
 import { existsSync } from 'node:fs';
-import { clipped, cutsAround, escapeControls } from '../base/printable.ts';
+import { clipped, cutsAround, escapeControls, safeLines } from '../base/printable.ts';
 import { THIS_THREAD } from '../experiments/jobs.ts';
 import { readEdition } from '../lab/recording/recording-format.ts';
 import { lengthInLetters } from '../language/text-width.ts';
@@ -125,8 +125,6 @@ function marked(text: string, from: number, to: number): string {
   const heading = `${lines.length}, column ${Array.from(before).length + 1}:`;
   return `${heading}\n${lead}${visible(shown)}\n${' '.repeat(lengthInLetters(lead))}${carets}`;
 }
-
-export const safeLines = (text: string): string => text.split('\n').map(escapeControls).join('\n');
 
 /** JSON itself escapes only the control characters below the space. */
 const safeJson = (data: unknown): string =>

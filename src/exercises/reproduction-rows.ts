@@ -2,6 +2,7 @@
 
 import { t } from '../language/translate.ts';
 import { entryLabel } from '../projections/pictures/cluster/entry-label.ts';
+import { STATE_LABELS } from '../projections/topics/pd/pd-group-words.ts';
 import { entryState, lastIndexOf } from '../projections/topics/raft/entry.ts';
 import { isAlive, isPaused, replicasOf } from '../projections/topics/cluster/questions.ts';
 import { canTalk } from '../projections/topics/cluster/reach.ts';
@@ -108,14 +109,6 @@ function entryCell(
     state: entryState(world, replica, index) === 'memory' ? 'memory' : 'applied',
   };
 }
-
-const STATE_LABELS: Readonly<Record<StoreState, () => string>> = {
-  leader: () => t('leader'),
-  follower: () => t('follower'),
-  candidate: () => t('candidate'),
-  paused: () => t('paused'),
-  down: () => t('down'),
-};
 
 function stateOf(world: World, { store, role }: Replica): StoreState {
   if (!isAlive(world, store)) return 'down';

@@ -4,10 +4,10 @@ import { must } from '../base/assert.ts';
 import { digestOf } from '../base/hash.ts';
 import { ruleSays } from '../base/flat-rule.ts';
 import { inLanguage } from '../language/authored.ts';
-import { inEnglish, t } from '../language/translate.ts';
-import { refuse, type Read } from '../lab/recording/recording-format.ts';
+import { inEnglish } from '../language/translate.ts';
+import type { Read } from '../lab/recording/recording-format.ts';
 import type { RuleTask, Task } from './assignment.ts';
-import type { YamlRead } from '../scenes/yaml-text.ts';
+import { unlessCut } from '../scenes/yaml-text.ts';
 import { sceneTitle } from '../scenes/scene-words.ts';
 import { ownRule } from '../exercises/cases.ts';
 import { findExercise } from '../exercises/catalog.ts';
@@ -25,11 +25,7 @@ import { puzzleTitle } from '../puzzles/puzzle-words.ts';
 
 /** `given`: the text of a file, or what was read from one. */
 export function readOwnRule(given: unknown): Read<{ readonly task: RuleTask }> {
-  const read: YamlRead<ExerciseFile> =
-    typeof given === 'string' ? readExerciseText(given) : readExercise(given);
-  const [cut] = read.cuts ?? [];
-  if (cut !== undefined)
-    return refuse(t('Line {line}: {reason}', { line: cut.line, reason: cut.message }));
+  const read = typeof given === 'string' ? unlessCut(readExerciseText(given)) : readExercise(given);
   return read.ok ? { ok: true, task: ruleTask(read) } : read;
 }
 

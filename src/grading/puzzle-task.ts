@@ -1,8 +1,7 @@
 // A puzzle as a task of an assignment, with the copy of it that students get.
 
-import { refuse, type Read } from '../lab/recording/recording-format.ts';
-import { t } from '../language/translate.ts';
-import type { YamlRead } from '../scenes/yaml-text.ts';
+import type { Read } from '../lab/recording/recording-format.ts';
+import { unlessCut } from '../scenes/yaml-text.ts';
 import type { Puzzle } from '../puzzles/puzzle.ts';
 import { readPuzzle, readPuzzleText } from '../puzzles/read-puzzle.ts';
 
@@ -25,11 +24,7 @@ export const puzzleTask = (puzzle: Puzzle, isOwn: boolean): PuzzleTask => ({
 
 /** `given` is the text of a file, or what was read from one. */
 export function readOwnPuzzle(given: unknown): Read<{ readonly task: PuzzleTask }> {
-  const read: YamlRead<{ readonly puzzle: Puzzle }> =
-    typeof given === 'string' ? readPuzzleText(given) : readPuzzle(given);
-  const [cut] = read.cuts ?? [];
-  if (cut !== undefined)
-    return refuse(t('Line {line}: {reason}', { line: cut.line, reason: cut.message }));
+  const read = typeof given === 'string' ? unlessCut(readPuzzleText(given)) : readPuzzle(given);
   return read.ok ? { ok: true, task: puzzleTask(read.puzzle, true) } : read;
 }
 

@@ -2,6 +2,7 @@
 // problem is and how to fix it.
 
 import * as v from 'valibot';
+import { refuse, type Read } from '../lab/recording/recording-format.ts';
 import { CLIENTS_MAX, STORES_AT_START } from '../sim/cluster-config.ts';
 import { whole } from '../lab/commands/atoms.ts';
 import { edition as knownEdition } from '../lab/commands/settings.ts';
@@ -9,7 +10,7 @@ import { NEWEST_EDITION } from '../tikv/editions.ts';
 import { MODES } from '../sim/mark.ts';
 import { SEED_MAX } from '../sim/recording.ts';
 import { isRecord } from '../base/plain.ts';
-import { type FieldProblem, fieldOf } from '../lab/syntax/field-path.ts';
+import { fieldOf, problemWords, type FieldProblem } from '../lab/syntax/field-path.ts';
 import { misspelled, readShape } from '../lab/syntax/schema-problem.ts';
 import { t } from '../language/translate.ts';
 import { series } from '../projections/state/format.ts';
@@ -468,4 +469,10 @@ export function adviceFor(field: string): string | null {
   return REMARKS.test(field)
     ? t('is not a field here. Write it as a comment: # {field}: …', { field })
     : null;
+}
+
+/** Like `readScene`, but a refusal is a sentence. */
+export function readSceneData(data: unknown): Read<{ readonly scene: Scene }> {
+  const read = readScene(data);
+  return read.ok ? read : refuse(problemWords(read.problem, data));
 }

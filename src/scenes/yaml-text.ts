@@ -182,3 +182,11 @@ export const placedWords = ({ line, col }: Place, problem: string): string =>
 export function refuseAt(place: Place, message: string, withPath = message): YamlRead<never> {
   return { ...refuse(placedWords(place, withPath)), mistake: { line: place.line, message } };
 }
+
+/** Refuses a text of which YAML has dropped a part. */
+export function unlessCut<T>(read: YamlRead<T>): Read<T> {
+  const [cut] = read.cuts ?? [];
+  return cut === undefined
+    ? read
+    : refuse(t('Line {line}: {reason}', { line: cut.line, reason: cut.message }));
+}

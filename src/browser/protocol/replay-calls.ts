@@ -30,7 +30,7 @@ import { startTry, type TryPlayer } from '../../scenes/try-player.ts';
 import type { recordingOfScript } from '../../scenes/script-recording.ts';
 import type { SearchProgress } from '../../storm/shrink/find-reproduction.ts';
 import type { ReproductionAnswer } from '../../storm/shrink/tell-reproduction.ts';
-import type { Answering } from './rpc.ts';
+import { nextTask, type Answering } from './rpc.ts';
 
 export interface Tested {
   readonly verdict: RuleVerdict;
@@ -73,9 +73,6 @@ export interface ReplayCalls {
   whatIfProgress(): number;
 }
 
-/** If there are no workers, this is the page's own thread. */
-const breathe = (): Promise<void> => new Promise((go) => void setTimeout(go, 0));
-
 /** How long a comparison or a replay runs before it lets other calls in. */
 const BUSY_MS = 40;
 
@@ -84,7 +81,8 @@ export function rareBreaths(): () => Promise<void> {
   let breathed = performance.now();
   return async () => {
     if (performance.now() - breathed < BUSY_MS) return;
-    await breathe();
+    // If there are no workers, this is the page's own thread, so long work pauses between its steps.
+    await nextTask();
     breathed = performance.now();
   };
 }
@@ -106,7 +104,7 @@ export function replayTable(): Answering<ReplayCalls> {
       const { tellReproduction } = await import('../../storm/shrink/tell-reproduction.ts');
       return tellReproduction(rule, from, __BUILD_ID__, async (now) => {
         progress = now;
-        await breathe();
+        await nextTask();
         return isStopped ? 'stop' : undefined;
       });
     },
@@ -117,7 +115,7 @@ export function replayTable(): Answering<ReplayCalls> {
       ]);
       const judged = await judgeRule(exercise, text, async (now) => {
         testing = now;
-        await breathe();
+        await nextTask();
         if (isStopped) throw new Error(t('The test was stopped.'));
       });
       if (!judged.ok) throw new Error(mistakeWords(judged.problem.mistake));
@@ -141,7 +139,7 @@ export function replayTable(): Answering<ReplayCalls> {
       const making = await import('../../scenes/from-run/scene-from-run.ts');
       return making.sceneFromRun(recording, options, (now) => {
         reenacting = now;
-        return breathe();
+        return nextTask();
       });
     },
     lessonProgress: () => reenacting,
@@ -168,7 +166,7 @@ export function replayTable(): Answering<ReplayCalls> {
       const onProgress = async (done: number): Promise<void> => {
         mine.done = done;
         if (performance.now() - breathed < BUSY_MS) return;
-        await breathe();
+        await nextTask();
         breathed = performance.now();
         if (comparing !== mine) throw new Error(t('A newer comparison replaced this one.'));
       };

@@ -79,7 +79,7 @@ export function serve<Table>(
   port.start?.();
 }
 
-const nextTask = (): Promise<void> => new Promise((resolve) => void setTimeout(resolve, 0));
+export const nextTask = (): Promise<void> => new Promise((resolve) => void setTimeout(resolve, 0));
 
 /** The calling end. */
 export interface Caller<Table> {

@@ -86,7 +86,6 @@ export type Notice = { readonly id: number } & (
   /** A link or a recording led to another journal than its maker's. `cluster` keeps the original. */
   | {
       readonly kind: 'link-differs' | 'recording-differs';
-      readonly otherBuild: boolean;
       readonly divergence: Divergence;
       readonly cluster: string;
     }

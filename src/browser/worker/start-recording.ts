@@ -72,7 +72,6 @@ async function compare(
   await keep(shelf, summaryOf(ORIGINAL, 'original', recording), writeRecording(recording, hash));
   cluster.notice({
     kind: build === undefined ? 'recording-differs' : 'link-differs',
-    otherBuild: build !== cluster.running?.lab.version.build,
     divergence,
     cluster: id,
   });

@@ -2,6 +2,7 @@
 // error, so a refusal goes into the part of the answer that makes them stop and report it.
 
 import { status } from '@grpc/grpc-js';
+import { errorText } from '../../base/assert.ts';
 import { Unavailable } from './live-cluster.ts';
 import { HeaderRefusal } from './pd-request.ts';
 import { keyErrorOnWire, RegionRefusal } from './store-errors.ts';
@@ -67,7 +68,7 @@ const inKeyErrors = (errors: readonly object[]): object => ({
 });
 
 export function statusOf(error: unknown): { code: status; details: string } {
-  const details = error instanceof Error ? error.message : String(error);
+  const details = errorText(error);
   if (error instanceof Unavailable) return { code: status.UNAVAILABLE, details };
   if (error instanceof Malformed) return { code: status.INVALID_ARGUMENT, details };
   if (error instanceof Refusal) return { code: status.FAILED_PRECONDITION, details };

@@ -120,3 +120,22 @@ function geometryOf(mark: Exclude<Mark, TextMark>): Attributes {
       };
   }
 }
+
+export const PILL_HEIGHT = 30;
+
+/** Bold, light text on a dark pill whose middle is at `x`, `y`. */
+export function pillMarks(text: string, size: number, { x, y }: Spot, width: number): Mark[] {
+  const radius = PILL_HEIGHT / 2;
+  return [
+    {
+      kind: 'rect',
+      x: x - width / 2,
+      y: y - radius,
+      width,
+      height: PILL_HEIGHT,
+      radius,
+      fill: 'ink',
+    },
+    { kind: 'text', x, y, text, size, fill: 'paper', anchor: 'middle', isBold: true },
+  ];
+}

@@ -2,14 +2,13 @@
 
 import type { Bytes } from '../../base/bytes.ts';
 import { t } from '../../language/translate.ts';
-import { parseNodeId, type NodeId, type StoreId } from '../../tikv/ids.ts';
+import { parseNodeId, type NodeId } from '../../tikv/ids.ts';
 import type { AdminRequest, WantedChange } from '../../tikv/raftstore/admin-command.ts';
 import { boundOf } from '../../tikv/raftstore/key-space.ts';
 import { nodeOf, type Args } from '../syntax/line-args.ts';
 import { LineProblem } from '../syntax/line-tokens.ts';
+import { numberOf } from './pd-answers.ts';
 import { does, type Action, type Verb } from './verb.ts';
-
-const numberOf = (node: NodeId): StoreId => parseNodeId(node)?.number ?? 0;
 
 /** If no Region is named, the one in `leader of r2`, or else the first. */
 function regionOr1(args: Args, after?: RegExp): number {

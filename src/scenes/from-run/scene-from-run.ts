@@ -5,7 +5,6 @@ import { assert, must } from '../../base/assert.ts';
 import { textOf, type Bytes } from '../../base/bytes.ts';
 import type { Lab } from '../../lab/lab.ts';
 import { refuse, type Read } from '../../lab/recording/recording-format.ts';
-import { problemWords } from '../../lab/syntax/field-path.ts';
 import { mainText } from '../../language/authored.ts';
 import { t } from '../../language/translate.ts';
 import { familyOf, type ViewName } from '../../projections/pictures/views/names.ts';
@@ -25,7 +24,7 @@ import { differences, situationOf, type Aspect } from './situation.ts';
 import { LONGEST_TITLE } from './step-texts.ts';
 import { playScene } from '../play-scene.ts';
 import { SCENE_FORMAT, type Scene, type SceneSource, type StepSource } from '../scene-format.ts';
-import { readScene, STEPS_MAX } from '../scene-reader.ts';
+import { readSceneData, STEPS_MAX } from '../scene-reader.ts';
 import { clusterOf, failureWords, SceneRun } from '../scene-run.ts';
 
 export interface MadeScene {
@@ -61,7 +60,7 @@ export async function sceneFromRun(
   const miscount = countProblem(episodes.length - 1);
   if (miscount !== null) return refuse(miscount);
   const head = { ...headOf(recording, episodes, view), id };
-  const blank = read({ ...head, title: id, script: [{ id, say: id }] });
+  const blank = readSceneData({ ...head, title: id, script: [{ id, say: id }] });
   if (!blank.ok) return blank;
   const plan = { edition: NEWEST_EDITION, seed: head.seed, cluster: clusterOf(blank.scene) };
   const rehearsal = await Rehearsal.start(plan);
@@ -71,7 +70,7 @@ export async function sceneFromRun(
   const draft = await new Reenactment(episodes, isAboutSteps, onProgress).search(rehearsal);
   if (!draft.ok) return draft;
   const { setup, script } = draft;
-  const made = read({
+  const made = readSceneData({
     ...head,
     title: title ?? titleOf(script),
     ...(setup.length > 0 && { setup }),
@@ -125,11 +124,6 @@ function countProblem(count: number): string | null {
     'This run has {count} actions, and a lesson has room for {most}. Start over, and do only what the lesson needs.',
     { count, most: ACTIONS_MAX },
   );
-}
-
-function read(source: SceneSource): Read<{ readonly scene: Scene }> {
-  const found = readScene(source);
-  return found.ok ? found : refuse(problemWords(found.problem, source));
 }
 
 function headOf(

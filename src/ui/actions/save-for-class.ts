@@ -1,5 +1,6 @@
 // Saves all of Loom as one file, for people who have no server to open it from.
 
+import { errorText } from '../../base/assert.ts';
 import { classFile, type ClassContent } from '../../grading/class-file.ts';
 import { t } from '../../language/translate.ts';
 import { readOwnFile } from '../platform/own-files.ts';
@@ -7,7 +8,7 @@ import { offerFile } from './say-done.ts';
 
 export const packingFailure = (error: unknown): string =>
   t('Loom could not pack the page: {reason}. Check the network.', {
-    reason: error instanceof Error ? error.message : String(error),
+    reason: errorText(error),
   });
 
 /** Resolves with a sentence that says what came of it. `stem` is the file's name without its ending. */

@@ -27,7 +27,6 @@ export function CopyDialog() {
     <Window
       className="dialog-narrow"
       title={isFileOnly && !shown.link?.toCode ? t('Share it as a file') : (shown?.title ?? '')}
-      closes={t('Close')}
       open={shown !== null}
       onClose={close}
     >

@@ -2,7 +2,7 @@
 
 import type { KeyboardEvent } from 'react';
 
-const STEPS: Readonly<Record<string, number>> = {
+export const ARROW_STEPS: Readonly<Record<string, number>> = {
   ArrowLeft: -1,
   ArrowUp: -1,
   ArrowRight: 1,
@@ -13,7 +13,7 @@ const STEPS: Readonly<Record<string, number>> = {
 export const focusByArrows =
   (selector: string) =>
   (event: KeyboardEvent<HTMLElement>): void => {
-    const by = STEPS[event.key];
+    const by = ARROW_STEPS[event.key];
     if (by === undefined) return;
     const all = [...event.currentTarget.querySelectorAll<HTMLElement>(selector)];
     const place = all.findIndex((each) => each === event.target);

@@ -2,18 +2,19 @@
 
 import { Dialog } from 'radix-ui';
 import { useRef, type KeyboardEventHandler, type ReactNode } from 'react';
+import { t } from '../../language/translate.ts';
 import { Icon } from './icon.tsx';
 import { Loading } from './loading.tsx';
 
 interface WindowProps {
-  readonly open: boolean;
+  readonly open?: boolean;
   readonly onClose: () => void;
   readonly title: string;
   /** What it is about, below the title. */
   readonly about?: string;
   readonly className?: string;
-  /** The name of its button in the corner; without one it has buttons of its own. */
-  readonly closes?: string;
+  /** The name of its button in the corner. Null leaves that out, for a window with buttons of its own. */
+  readonly closes?: string | null;
   readonly onOpenAutoFocus?: (event: Event) => void;
   readonly onCloseAutoFocus?: (event: Event) => void;
   readonly onEscapeKeyDown?: (event: KeyboardEvent) => void;
@@ -22,7 +23,16 @@ interface WindowProps {
 }
 
 export function Window(props: WindowProps) {
-  const { open, onClose, title, about, className = '', closes, children, ...rest } = props;
+  const {
+    open = true,
+    onClose,
+    title,
+    about,
+    className = '',
+    closes = t('Close'),
+    children,
+    ...rest
+  } = props;
   // Radix returns the focus only to a trigger of its own, which no window has.
   const opener = useRef<Element | null>(null);
   const noteOpener = (event: Event): void => {
@@ -50,7 +60,7 @@ export function Window(props: WindowProps) {
             <Dialog.Description className="dialog-text">{about}</Dialog.Description>
           )}
           <Loading withScreen>{children}</Loading>
-          {closes !== undefined && (
+          {closes !== null && (
             <Dialog.Close className="button button-bare dialog-close" aria-label={closes}>
               <Icon name="close" />
             </Dialog.Close>

@@ -1,24 +1,11 @@
 // The editor of lessons and experiments: completion in context, and what is wrong right below its line.
 
-import { autocompletion, completionKeymap, type CompletionContext } from '@codemirror/autocomplete';
-import {
-  defaultKeymap,
-  history,
-  historyKeymap,
-  indentLess,
-  insertNewlineAndIndent,
-} from '@codemirror/commands';
-import { EditorState, Prec, StateEffect, StateField } from '@codemirror/state';
-import {
-  Decoration,
-  EditorView,
-  keymap,
-  lineNumbers,
-  tooltips,
-  WidgetType,
-} from '@codemirror/view';
+import type { CompletionContext } from '@codemirror/autocomplete';
+import { EditorState, StateEffect, StateField } from '@codemirror/state';
+import { Decoration, EditorView, lineNumbers, WidgetType } from '@codemirror/view';
 import type { Completions } from '../../lab/console/completions.ts';
 import { t } from '../../language/translate.ts';
+import { editorBasics } from './code-editor.ts';
 
 interface EditorWishes {
   /** A screen reader calls the editor by this name. */
@@ -98,32 +85,16 @@ const COLORS = EditorView.theme({
 });
 
 export function newYamlEditor(parent: HTMLElement, text: string, wishes: EditorWishes): EditorView {
-  const play = { key: 'Mod-Enter', run: () => (wishes.play(), true) };
   const extensions = [
-    Prec.highest(keymap.of([play])),
     // Tab leaves the editor, as everywhere. Enter keeps the indent.
-    keymap.of([
-      ...completionKeymap,
-      { key: 'Enter', run: insertNewlineAndIndent },
-      { key: 'Mod-[', run: indentLess },
-      ...defaultKeymap,
-      ...historyKeymap,
-    ]),
-    history(),
+    editorBasics(
+      source(wishes),
+      (typed) => wishes.changed(typed),
+      () => wishes.play(),
+    ),
     lineNumbers(),
     COLORS,
     wrong,
-    EditorView.lineWrapping,
-    tooltips({ parent: document.body }),
-    autocompletion({
-      override: [source(wishes)],
-      icons: false,
-      optionClass: () => 'console-option',
-      tooltipClass: () => 'console-options',
-    }),
-    EditorView.updateListener.of((update) => {
-      if (update.docChanged) wishes.changed(update.state.doc.toString());
-    }),
     EditorView.editorAttributes.of({ class: 'yaml-editor' }),
     EditorView.contentAttributes.of({
       'aria-label': wishes.label,

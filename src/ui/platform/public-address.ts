@@ -45,9 +45,9 @@ export function readPublicAddress(typed: string, page: Location): Read<{ readonl
   return { ok: true, base: url.origin + path };
 }
 
-function parseUrl(text: string): URL | null {
+export function parseUrl(text: string, base?: string): URL | null {
   try {
-    return new URL(text);
+    return new URL(text, base);
   } catch {
     return null;
   }

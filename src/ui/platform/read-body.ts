@@ -5,6 +5,7 @@ import { refuse, type Read } from '../../lab/recording/recording-format.ts';
 import { t } from '../../language/translate.ts';
 import { textOfFile } from './file-text.ts';
 import { beginWork } from '../../browser/protocol/pending-work.ts';
+import { parseUrl } from './public-address.ts';
 
 /** Throws if the connection breaks. */
 export async function readBody(
@@ -31,14 +32,6 @@ export async function readBody(
   return textOfFile(name, new Uint8Array(await new Blob(chunks).arrayBuffer()));
 }
 
-function resolved(path: string): URL | null {
-  try {
-    return new URL(path, document.baseURI);
-  } catch {
-    return null;
-  }
-}
-
 /** A file that a teacher has put beside Loom. `shown` is its path, for messages. */
 export async function fetchBeside(
   path: string,
@@ -51,7 +44,7 @@ export async function fetchBeside(
         { path: path.slice(0, 80) },
       ),
     );
-  const address = resolved(path);
+  const address = parseUrl(path, document.baseURI);
   if (address?.origin !== location.origin)
     return refuse(
       t(

@@ -5,7 +5,15 @@ import { must } from '../../../base/assert.ts';
 import { clippedTo, textWidth, wrapped } from '../../../language/text-width.ts';
 import { t } from '../../../language/translate.ts';
 import { earlierMark } from '../../../projections/topics/commands/all.ts';
-import { lineMark, type Drawing, type Mark, type Size, type Spot } from '../../chart/marks.ts';
+import {
+  lineMark,
+  PILL_HEIGHT,
+  pillMarks,
+  type Drawing,
+  type Mark,
+  type Size,
+  type Spot,
+} from '../../chart/marks.ts';
 import { svgText } from '../../chart/svg-text.ts';
 import { shareOf } from '../../statistics.ts';
 import { stepLabel } from '../draw-words.ts';
@@ -25,7 +33,6 @@ import { timelineMarks } from './timeline.ts';
 import { isSetup } from '../../../sim/mark.ts';
 
 const FILE_SIZE: Size = { width: 944, height: 620 };
-const PILL_HEIGHT = 30;
 /** More commands than this would hide the odds, so only the last ones are drawn. */
 const COMMANDS_MAX = 8;
 /** A step's label is wrapped more and more narrowly until it fits somewhere. */
@@ -80,24 +87,11 @@ function curveMarks({ points, runs }: Odds, layout: Layout, labels: Labels): Mar
   ];
 }
 
-function pillMarks(words: string, at: number, { width: room, textSize: size }: Layout): Mark[] {
+function headMarks(words: string, at: number, { width: room, textSize: size }: Layout): Mark[] {
   const text = clippedTo(words, size, room - PILL_HEIGHT, true);
   const width = textWidth(text, size, true) + PILL_HEIGHT;
   const x = Math.max(0, Math.min(room - width, at - width / 2));
-  const radius = PILL_HEIGHT / 2;
-  return [
-    { kind: 'rect', x, y: 0, width, height: PILL_HEIGHT, radius, fill: 'ink' },
-    {
-      kind: 'text',
-      x: x + width / 2,
-      y: radius,
-      text,
-      size,
-      fill: 'paper',
-      anchor: 'middle',
-      isBold: true,
-    },
-  ];
+  return pillMarks(text, size, { x: x + width / 2, y: PILL_HEIGHT / 2 }, width);
 }
 
 function biggestMarks({ survey }: Odds, step: Step, layout: Layout, labels: Labels): Mark[] {
@@ -121,7 +115,7 @@ function biggestMarks({ survey }: Odds, step: Step, layout: Layout, labels: Labe
   return [
     lineMark(top, bottom, { stroke: 'ink', strokeWidth: 1.5 }),
     lineMark(before, after, { stroke: 'election', strokeWidth: 6 }),
-    ...pillMarks(t('Biggest step: {draw}', { draw: stepLabel(survey, step) }), after.x, layout),
+    ...headMarks(t('Biggest step: {draw}', { draw: stepLabel(survey, step) }), after.x, layout),
     ...figure(step.before, before),
     ...figure(step.after, after),
   ];

@@ -5,6 +5,7 @@ import { boundOf } from '../../../tikv/raftstore/key-space.ts';
 import { t } from '../../../language/translate.ts';
 import type { Command } from '../../../sim/command.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
+import type { Transfer } from '../../topics/bank/accounts.ts';
 import { nextTransaction, openOperations } from '../../topics/cluster/questions.ts';
 import { mapRegions } from '../../topics/cluster/region-map.ts';
 import { listed, shown } from '../../state/format.ts';
@@ -23,7 +24,7 @@ import {
   withSetup,
   writeObstacle,
 } from './obstacles.ts';
-import { type ActionPlan, cannot, type Offer, type Payment } from './offer.ts';
+import { type ActionPlan, cannot, type Offer } from './offer.ts';
 
 /** A button moves this much. */
 export const AMOUNT = 30;
@@ -63,13 +64,13 @@ function accountsFor(world: World, amount: number): Accounts {
   };
 }
 
-const move = (client: NodeId, payment: Payment, name: string): Command => ({
+const move = (client: NodeId, payment: Transfer, name: string): Command => ({
   type: 'request',
   client,
   request: { type: 'move', ...payment, name },
 });
 
-const paymentWords = (client: NodeId, { amount, from, to }: Payment): string =>
+const paymentWords = (client: NodeId, { amount, from, to }: Transfer): string =>
   t('{client} moves {amount} from {from} to {to}.', {
     client,
     amount,
@@ -104,7 +105,7 @@ const isAtRest = (world: World): boolean =>
 const planOf = (
   world: World,
   client: NodeId,
-  payment: Payment,
+  payment: Transfer,
 ): Pick<ActionPlan, 'hint' | 'clients' | 'commands'> => ({
   hint: paymentWords(client, payment),
   clients: [client],
@@ -114,7 +115,7 @@ const planOf = (
 /** Whoever names the accounts may want to see the transfer fail, so only its setup has to work. */
 export function paymentOffer(
   world: World,
-  payment: Payment,
+  payment: Transfer,
   client = freeClients(world)[0],
 ): Offer {
   if (client === undefined) return cannot(noFreeClient());

@@ -7,12 +7,7 @@ import type { ClientRequest, TxnMode } from '../../../tikv/client/request.ts';
 import type { NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { KeySpace } from '../../../tikv/raftstore/key-space.ts';
 import type { World } from '../../state/world.ts';
-
-export interface Payment {
-  readonly amount: number;
-  readonly from: Bytes;
-  readonly to: Bytes;
-}
+import type { Transfer } from '../../topics/bank/accounts.ts';
 
 /** These bring about a turning point that would otherwise take quick fingers. */
 export const STAGED = ['tie', 'cut', 'abandon', 'reader', 'snapshot'] as const;
@@ -61,7 +56,7 @@ export type Wish =
   | { readonly type: 'zone'; readonly node: NodeId; readonly zone: string }
   | { readonly type: 'write'; readonly restartsStores?: boolean }
   | { readonly type: 'split'; readonly key?: Bytes; readonly region?: RegionId }
-  | { readonly type: 'move'; readonly payment?: Payment; readonly client?: NodeId };
+  | { readonly type: 'move'; readonly payment?: Transfer; readonly client?: NodeId };
 
 export type Step = { readonly label: string } & (
   | { readonly wish: Wish }

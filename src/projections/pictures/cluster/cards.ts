@@ -20,6 +20,7 @@ import {
   termSpans,
 } from '../../topics/cluster/questions.ts';
 import { cutFrom } from '../../topics/cluster/reach.ts';
+import type { MapKey } from '../../topics/pd/ordered-map.ts';
 import { lastIndexOf } from '../../topics/raft/entry.ts';
 import {
   asksForVotes,
@@ -37,7 +38,7 @@ import { lastLeadership } from '../../topics/status/region-status.ts';
 import { txnLabel } from '../../topics/transactions/txn-words.ts';
 import { entryLabel } from './entry-label.ts';
 import { type Fate, fateOf } from './fate.ts';
-import type { HeldKey, KeyName, ListedKey, Remark, SmallPrint } from './parts.ts';
+import type { HeldKey, ListedKey, Remark, SmallPrint } from './parts.ts';
 import { leavingStore } from './remarks.ts';
 import { heldKey, isListComplete, keysIn, mayBeLost } from './replica-keys.ts';
 import { replicasOn, tableOf, type Row } from './rows.ts';
@@ -45,7 +46,7 @@ import { FRESH_FOR } from './store-keys.ts';
 import { txnNotes, type TxnNotes } from './txn-notes.ts';
 import { cardLog, type LogCell } from './card-log.ts';
 
-export interface Tile extends KeyName, HeldKey, TxnNotes {
+export interface Tile extends MapKey, HeldKey, TxnNotes {
   readonly bound: Bytes;
   /** The name of the transaction that holds the lock. */
   readonly owner: string | null;
@@ -266,7 +267,7 @@ function tileOf(
 function lackWords(
   world: World,
   replica: Replica,
-  name: KeyName,
+  name: MapKey,
   { state }: HeldKey,
 ): string | null {
   if (state === 'not-kept')

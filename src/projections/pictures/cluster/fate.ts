@@ -3,18 +3,19 @@
 import { leaderOf, replicasOf } from '../../topics/cluster/questions.ts';
 import { canTalk } from '../../topics/cluster/reach.ts';
 import { canServe } from '../../topics/cluster/store-status.ts';
+import type { MapKey } from '../../topics/pd/ordered-map.ts';
 import { entriesAfter } from '../../topics/raft/logged-writes.ts';
 import { entryAt } from '../../state/log-window.ts';
 import type { LogEntry, Replica } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
-import type { HeldKey, KeyName } from './parts.ts';
+import type { HeldKey } from './parts.ts';
 import { heldKey } from './replica-keys.ts';
 import { pendingOn } from './store-keys.ts';
 
 /** A decided write is committed, and only has to be applied here. A doomed one will be overwritten or rolled back. */
 export type Fate = 'decided' | 'doomed';
 
-export function fateOf(world: World, replica: Replica, held: KeyName & HeldKey): Fate | null {
+export function fateOf(world: World, replica: Replica, held: MapKey & HeldKey): Fate | null {
   const entry = waitingEntry(world, replica, held);
   if (entry === undefined) return null;
   const { index, term, content } = entry;
@@ -42,7 +43,7 @@ export function fateOf(world: World, replica: Replica, held: KeyName & HeldKey):
 function waitingEntry(
   world: World,
   replica: Replica,
-  { space, key, state, lock }: KeyName & HeldKey,
+  { space, key, state, lock }: MapKey & HeldKey,
 ): LogEntry | undefined {
   if (state === 'disk') return pendingOn(world, replica)[space].get(key)?.entry;
   if (state !== 'locked') return undefined;

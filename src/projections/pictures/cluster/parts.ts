@@ -2,20 +2,15 @@
 
 import type { Bytes } from '../../../base/bytes.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
-import type { KeySpace } from '../../../tikv/raftstore/key-space.ts';
 import type { MemberRole } from '../../topics/cluster/pd-group.ts';
 import type { NodeStatus } from '../../state/cluster.ts';
+import type { MapKey } from '../../topics/pd/ordered-map.ts';
 
 /** A semantic color. Each tone is drawn in the same color everywhere in the picture. */
 export type Tone = 'plain' | 'replication' | 'election' | 'lock' | 'commit' | 'fault';
 
-export interface KeyName {
-  readonly space: KeySpace;
-  readonly key: Bytes;
-}
-
 /** A key that at least one store has, in its data, under a lock or in its log. */
-export interface ListedKey extends KeyName {
+export interface ListedKey extends MapKey {
   /** The encoded key, which can be compared with Region bounds. */
   readonly bound: Bytes;
   readonly isLocked: boolean;
@@ -134,7 +129,7 @@ export interface ClientCard {
   /** Where the client sent its last request. */
   readonly asked?: { readonly store: NodeId; readonly region: RegionId };
   /** The keys that the client's request or transaction uses. */
-  readonly keys: readonly KeyName[];
+  readonly keys: readonly MapKey[];
 }
 
 export interface PdCard {

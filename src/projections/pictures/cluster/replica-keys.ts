@@ -15,9 +15,10 @@ import { SETUP_TXN } from '../../state/samples.ts';
 import { rawRowsIn, rowAt, rowsIn, spaceOf, TXN_KEYS, type Row } from '../../state/stored.ts';
 import { untilChange } from '../../state/until-change.ts';
 import type { StableWorld, World } from '../../state/world.ts';
+import type { MapKey } from '../../topics/pd/ordered-map.ts';
 import { isSetupEntry } from '../../topics/raft/setup-entry.ts';
 import { txnOf } from '../../topics/transactions/transaction.ts';
-import type { HeldKey, KeyName, ListedKey } from './parts.ts';
+import type { HeldKey, ListedKey } from './parts.ts';
 import {
   FRESH_FOR,
   isNews,
@@ -57,7 +58,7 @@ const isUnknown = ({ stored }: World, { store, region, applied }: Replica): bool
 export const mayBeLost = (
   world: World,
   { store, peer, applied, disk }: Replica,
-  name: KeyName,
+  name: MapKey,
 ): boolean =>
   applied > disk.lastIndex &&
   !isAlive(world, store) &&
@@ -76,7 +77,7 @@ const isPresent = (row: Row): boolean => lockIn(row) !== null || valueIn(row) !=
 
 type Listed = Own<ListedKey>;
 
-const newListed = (space: KeyName['space'], key: Bytes): Listed => ({
+const newListed = (space: MapKey['space'], key: Bytes): Listed => ({
   space,
   key,
   bound: boundOf(space, key),
@@ -178,7 +179,7 @@ export const isListComplete = (world: World, range: Bounds): boolean =>
   );
 
 /** A converted sample is one key. A replica shows the raw key's value until it has a version, and the conversion is not news. */
-export function heldKey(world: World, replica: Replica, name: KeyName, now: Micros): HeldKey {
+export function heldKey(world: World, replica: Replica, name: MapKey, now: Micros): HeldKey {
   const held = heldInSpace(world, replica, name, now);
   const { space, key } = name;
   if (space === 'raw' || !world.samples.converted.includes(key)) return held;
@@ -193,13 +194,13 @@ export function heldKey(world: World, replica: Replica, name: KeyName, now: Micr
 }
 
 /** Whether the replica holds the key's range, and the world still knows what it has there. */
-export const isKeyKnown = (world: World, replica: Replica, name: KeyName): boolean =>
+export const isKeyKnown = (world: World, replica: Replica, name: MapKey): boolean =>
   hasData(world, replica) &&
   regionHolds(replica.described, boundOf(name.space, name.key)) &&
   heldInSpace(world, replica, name, world.at).state !== 'not-kept';
 
 /** A key whose value is not kept still has its `lock` and `next`, if those are known. */
-function heldInSpace(world: World, replica: Replica, name: KeyName, now: Micros): HeldKey {
+function heldInSpace(world: World, replica: Replica, name: MapKey, now: Micros): HeldKey {
   const { space, key } = name;
   const { store } = replica;
   const bound = boundOf(space, key);

@@ -4,6 +4,7 @@ import type { Bytes } from '../../../base/bytes.ts';
 import { countWhile } from '../../../base/sorted.ts';
 import type { Micros, NodeId } from '../../../tikv/ids.ts';
 import { isAlive } from '../../topics/cluster/questions.ts';
+import type { MapKey } from '../../topics/pd/ordered-map.ts';
 import { entriesAfter, loggedWrites, type Written } from '../../topics/raft/logged-writes.ts';
 import { isVersion, newestValue, type KeyVersions } from '../../state/mvcc.ts';
 import type { Replica } from '../../state/raft.ts';
@@ -11,7 +12,6 @@ import type { AppliedEntry } from '../../state/recovery.ts';
 import { pageOf, rowAt, type Row } from '../../state/stored.ts';
 import { untilChange } from '../../state/until-change.ts';
 import type { StableWorld, World } from '../../state/world.ts';
-import type { KeyName } from './parts.ts';
 
 /** A key is drawn as just committed or just undone for this long. */
 export const FRESH_FOR: Micros = 2_000_000;
@@ -56,7 +56,7 @@ export const versionsOf = forEachUntilChange(({ transactions }, store: NodeId) =
   return sortedRows(store, rows, () => rows.toSorted((a, b) => (a.key < b.key ? -1 : 1)));
 });
 
-export function rowOn(world: World, store: NodeId, { space, key }: KeyName): Row | undefined {
+export function rowOn(world: World, store: NodeId, { space, key }: MapKey): Row | undefined {
   const pages = world.stored[store]?.raw ?? [];
   return rowAt<Row>(
     space === 'txn' ? versionsOf(world, store) : (pages[pageOf(pages, key)] ?? []),
@@ -105,7 +105,7 @@ export const isNews = (
   at < first.at + FRESH_FOR &&
   first.at >= (world.nodes[store]?.bootedAt ?? 0);
 
-type BySpace<Each> = Readonly<Record<KeyName['space'], ReadonlyMap<Bytes, Each>>>;
+type BySpace<Each> = Readonly<Record<MapKey['space'], ReadonlyMap<Bytes, Each>>>;
 
 /** The newest write to each key that is in the replica's log, and that it has not applied. */
 export const pendingOn = forEachUntilChange((world, replica: Replica): BySpace<Written> => {

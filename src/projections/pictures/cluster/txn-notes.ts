@@ -6,6 +6,7 @@ import type { Micros } from '../../../tikv/ids.ts';
 import { isVersion, type KeyVersions, type LockRow } from '../../state/mvcc.ts';
 import type { Replica } from '../../state/raft.ts';
 import type { World } from '../../state/world.ts';
+import type { MapKey } from '../../topics/pd/ordered-map.ts';
 import { versionsOfKey } from '../../topics/transactions/key-home.ts';
 import { settledRead } from '../../topics/transactions/read-at.ts';
 import { expiryOf, txnOf } from '../../topics/transactions/transaction.ts';
@@ -13,7 +14,7 @@ import { txnLabel } from '../../topics/transactions/txn-words.ts';
 import { isAlive } from '../../topics/cluster/questions.ts';
 import { brief } from './entry-label.ts';
 import type { Fate } from './fate.ts';
-import type { KeyName, KeyState } from './parts.ts';
+import type { KeyState } from './parts.ts';
 import { pendingOn, rowOn, waitingIn } from './store-keys.ts';
 
 /** Each list has several wordings, the longest first. */
@@ -36,7 +37,7 @@ export function txnNotes(
   world: World,
   now: Micros,
   replica: Replica,
-  tile: KeyName & { readonly state: KeyState; readonly fate: Fate | null },
+  tile: MapKey & { readonly state: KeyState; readonly fate: Fate | null },
 ): TxnNotes {
   const { space, state, fate } = tile;
   const row = space === 'txn' ? rowOn(world, replica.store, tile) : undefined;

@@ -5,6 +5,7 @@ import { t } from '../../../language/translate.ts';
 import type { Micros, NodeId, RegionId } from '../../../tikv/ids.ts';
 import type { World } from '../../state/world.ts';
 import type { Span } from '../../topics/journal/search.ts';
+import { STATE_LABELS } from '../../topics/pd/pd-group-words.ts';
 import type { Change, Diagram, Item, LaneState } from './diagram.ts';
 
 export interface Excerpt {
@@ -95,10 +96,3 @@ function roleWords(node: NodeId, { state, term }: Omit<Stint, 'to'>, led: Region
   if (region !== undefined) return t('leads R{region}', { region });
   return node.startsWith('c') ? t('client') : node.startsWith('s') ? t('store') : '';
 }
-
-const STATE_LABELS = {
-  follower: () => t('follower'),
-  candidate: () => t('candidate'),
-  paused: () => t('paused'),
-  down: () => t('down'),
-};

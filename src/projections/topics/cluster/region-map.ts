@@ -133,3 +133,8 @@ export const holdsMajority = (
   region: RegionId,
   stores: readonly NodeId[],
 ): boolean => canDecide(world, region, (voter) => stores.includes(voter) && canServe(world, voter));
+
+export function regionKeysWords({ from, to }: Pick<MappedRegion, 'from' | 'to'>): string {
+  if (from === null) return to === null ? t('all keys') : t('keys before {to}', { to });
+  return to === null ? t('keys from {from} on', { from }) : t('keys {from} to {to}', { from, to });
+}

@@ -1,9 +1,9 @@
 // Zones and their distances, in words.
 
 import { paragraph, t } from '../../../language/translate.ts';
-import type { Timing } from '../../../sim/geography.ts';
 import { duration, namesIn } from '../../state/format.ts';
 import { defaultTiming, type World } from '../../state/world.ts';
+import { timingWords } from '../network/link-words.ts';
 import { nodesIn, zoneNames } from './zone.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { advice } from '../wording/advice.ts';
@@ -12,9 +12,6 @@ export function zonePair(a: string, b: string | null): string {
   if (b === null) return t('between zone {zone} and the nodes in no zone', { zone: a });
   return a === b ? t('within zone {zone}', { zone: a }) : t('between zones {a} and {b}', { a, b });
 }
-
-export const timingWords = ({ latency, jitter }: Timing): string =>
-  jitter === 0 ? duration(latency) : `${duration(latency)} ± ${duration(jitter)}`;
 
 export const eachWay = (latency: Micros): string =>
   t('{time} each\u00a0way', { time: duration(latency) });

@@ -1,6 +1,7 @@
 // A link's latency and losses in a few words.
 
 import { t } from '../../../language/translate.ts';
+import type { Timing } from '../../../sim/geography.ts';
 import type { LinkProperties } from '../../../sim/network.ts';
 import { duration, percent, series } from '../../state/format.ts';
 
@@ -8,7 +9,7 @@ import { duration, percent, series } from '../../state/format.ts';
 export const linkWords = (link: LinkProperties): string =>
   series([timingWords(link), ...mishapWords(link)]);
 
-const timingWords = ({ latency, jitter }: LinkProperties): string =>
+export const timingWords = ({ latency, jitter }: Timing): string =>
   jitter === 0 ? duration(latency) : `${duration(latency)} ± ${duration(jitter)}`;
 
 /** The shares of its messages that a link loses, duplicates or reorders. */

@@ -72,7 +72,7 @@ export function memberState(world: StableWorld, member: NodeId): MemberState {
   return status === 'up' ? memberRole(world, member) : status;
 }
 
-const MEMBER_LABELS: Readonly<Record<MemberState, () => string>> = {
+export const STATE_LABELS: Readonly<Record<MemberState, () => string>> = {
   leader: () => t('leader'),
   follower: () => t('follower'),
   candidate: () => t('candidate'),
@@ -83,7 +83,7 @@ const MEMBER_LABELS: Readonly<Record<MemberState, () => string>> = {
 };
 
 export const memberWords = (world: StableWorld, member: NodeId): string =>
-  MEMBER_LABELS[memberState(world, member)]();
+  STATE_LABELS[memberState(world, member)]();
 
 /** What the group can survive, or what it waits for. */
 export function groupWords(world: StableWorld): readonly [what: string, then: string] {

@@ -6,7 +6,7 @@ import type { Campaign, Replica } from '../../state/raft.ts';
 import { untilChange } from '../../state/until-change.ts';
 import type { StableWorld } from '../../state/world.ts';
 import { shortfallsOf, type Availability } from './availability.ts';
-import { canDecide, candidatesOf, isAlive, leadersOf, termSpans } from '../cluster/questions.ts';
+import { candidatesOf, isAlive, leadersOf, termSpans } from '../cluster/questions.ts';
 import { mapRegions, reachesMajority } from '../cluster/region-map.ts';
 
 /** What keeps a leader from doing its work. `cut-off` means that it reaches no majority, in one direction or both. */
@@ -30,8 +30,6 @@ export type RegionStatus =
       readonly availability: Availability;
       /** The voters that have power, including paused ones. */
       readonly alive: readonly NodeId[];
-      /** They would be too few even if nothing else were wrong. */
-      readonly tooFewAlive: boolean;
       readonly leader: Replica | null;
     }
   /** The candidates are in the order of their terms, newest first. `leader` is an old one that has not stepped down. */
@@ -71,8 +69,7 @@ function diagnose(world: StableWorld, region: RegionId): RegionStatus {
   const availability = shortfallsOf(world).stopped.find((each) => each.region.id === region);
   if (availability !== undefined) {
     const alive = availability.voters.filter((store) => isAlive(world, store));
-    const tooFewAlive = !canDecide(world, region, (store) => alive.includes(store));
-    return { kind: 'no-majority', availability, alive, tooFewAlive, leader };
+    return { kind: 'no-majority', availability, alive, leader };
   }
   const impairment = leader === null ? null : impairmentOf(world, leader);
   const isHeard = leader !== null && impairment !== 'paused' && impairment !== 'cut-off';

@@ -1,6 +1,7 @@
 // Lets a demo open a schedule, go through its wall, and move its steps.
 // Untranslated file: only programs get these answers.
 
+import { errorText } from '../../../base/assert.ts';
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
 import type { ScenePlace, StepMove } from '../../../browser/protocol/remote.ts';
 import { moveStep } from '../../../schedules/notation/edit-schedule.ts';
@@ -14,7 +15,6 @@ import { planFrom } from '../../../schedules/schedule-link.ts';
 import { MODES } from '../../../sim/mark.ts';
 import { changeSchedule, openSchedule, writtenAt } from '../../actions/schedule-address.ts';
 import { routeNow } from '../../navigation/navigate.ts';
-import { errorText } from '../../views/schedule/use-newest.ts';
 import { wallPlace } from '../../screens/schedule/wall-steps.ts';
 import { settled } from '../../state/settled.ts';
 

@@ -58,7 +58,6 @@ export function HelpDialog() {
       title={t('Help')}
       className="help"
       closes={t('Close help')}
-      open
       onClose={close}
       onKeyDown={beginSearch}
       onEscapeKeyDown={endSearch}

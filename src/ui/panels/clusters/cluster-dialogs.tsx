@@ -35,7 +35,6 @@ function ExportDialog({ open }: { readonly open: boolean }) {
       className="dialog-narrow"
       title={t('Export')}
       about={t('These files are for other programs. Loom cannot open them.')}
-      closes={t('Close')}
       open={open}
       onClose={closeDialog}
     >

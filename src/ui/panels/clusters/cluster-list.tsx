@@ -29,7 +29,7 @@ interface ClusterListProps {
 export function ClusterList({ open, onClose, onNew }: ClusterListProps) {
   const live = useLive();
   return (
-    <Window title={t('Clusters in this browser')} open={open} onClose={onClose}>
+    <Window title={t('Clusters in this browser')} open={open} onClose={onClose} closes={null}>
       <ClusterRows onOpened={onClose}>
         <div className="dialog-actions">
           <Button

@@ -29,6 +29,7 @@ export function NewCluster({ open, onClose }: { open: boolean; onClose: () => vo
         event.preventDefault();
         document.querySelector<HTMLInputElement>('.store-choice input:checked')?.focus();
       }}
+      closes={null}
     >
       <NewClusterForm onClose={onClose} />
     </Window>

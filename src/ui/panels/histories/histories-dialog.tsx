@@ -10,12 +10,10 @@ export function HistoriesDialog({ onClose }: { readonly onClose: () => void }) {
   if (cluster === null) return null;
   return (
     <Window
-      open
       title={t('Histories')}
       about={t(
         'Acting in the past starts a new history. Open an earlier one to continue from its end. To compare a run with and without an action, press What if beside that action.',
       )}
-      closes={t('Close')}
       onClose={onClose}
     >
       <HistoryRows cluster={cluster} histories={histories} onOpened={onClose} />

@@ -83,7 +83,6 @@ export function ReproductionDialog({ open, onClose, onCloseAutoFocus }: Reproduc
       about={t(
         'Pick a rule to break. Loom tries random faults until something goes wrong, and then removes every step that the harm does not need. Your cluster is not changed.',
       )}
-      closes={t('Close')}
       open={open}
       onClose={close}
       onCloseAutoFocus={onCloseAutoFocus}

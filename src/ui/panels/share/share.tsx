@@ -62,7 +62,6 @@ export function ShareDialog() {
     <Window
       className="dialog-narrow"
       title={t('Too long for a link')}
-      closes={t('Close')}
       open={tooLong !== null}
       onClose={close}
     >

@@ -48,13 +48,7 @@ export function RunUntil() {
     void runUntil(live, text.trim());
   };
   return (
-    <Window
-      open
-      onClose={close}
-      title={t('Run until this is true')}
-      className="dialog-narrow"
-      closes={t('Close')}
-    >
+    <Window onClose={close} title={t('Run until this is true')} className="dialog-narrow">
       <form onSubmit={run}>
         <div className="until-line">
           <input

@@ -1,13 +1,8 @@
 // How keys move along a row of the timeline whose items share one tab stop.
 
-const STEPS: Readonly<Record<string, number>> = {
-  ArrowLeft: -1,
-  ArrowUp: -1,
-  ArrowRight: 1,
-  ArrowDown: 1,
-  Home: -Infinity,
-  End: Infinity,
-};
+import { ARROW_STEPS } from '../../components/arrow-focus.ts';
+
+const STEPS: typeof ARROW_STEPS = { ...ARROW_STEPS, Home: -Infinity, End: Infinity };
 
 /** It is undefined for a key that does not move. */
 export function stepInRow<Item>(row: readonly Item[], from: Item, key: string): Item | undefined {

@@ -41,8 +41,6 @@ export function AddQuestion({ view }: { readonly view: EditorView }): ReactNode 
           className="add-question"
           title={t('Add a question')}
           about={t('Your class makes a prediction, and then the step plays and shows the answer.')}
-          closes={t('Close')}
-          open
           onClose={() => setRequest(null)}
           // With the focus in the text, the author can reword the question or undo it at once.
           onCloseAutoFocus={() => hasAdded.current && view.focus()}

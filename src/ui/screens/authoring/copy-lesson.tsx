@@ -34,8 +34,6 @@ export function CopyLesson({ close, edit }: Props): ReactNode {
       className="dialog-narrow"
       title={t('Copy a built-in lesson')}
       about={t('The original stays as it is, and so do your drafts.')}
-      closes={t('Close')}
-      open
       onClose={close}
     >
       <Select

@@ -3,13 +3,9 @@
 import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import type { Chapter } from '../../../lessons/road.ts';
+import type { Point } from '../../drawing/geometry.ts';
 
-interface At {
-  readonly x: number;
-  readonly y: number;
-}
-
-interface LabelProps extends At {
+interface LabelProps extends Point {
   /** A small picture leaves out the labels that are `extra`. */
   readonly look?: string;
   readonly children: ReactNode;
@@ -21,7 +17,7 @@ export const Label = ({ x, y, look, children }: LabelProps) => (
   </text>
 );
 
-const Store = ({ x, y, name, look = 'box' }: At & { name: string; look?: string }) => (
+const Store = ({ x, y, name, look = 'box' }: Point & { name: string; look?: string }) => (
   <>
     <rect x={x} y={y} width={44} height={27} rx={5} data-look={look} />
     <Label x={x + 22} y={y + 13.5} look={`on-${look}`}>

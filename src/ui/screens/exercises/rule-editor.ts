@@ -1,17 +1,12 @@
 // The editor of a rule: its facts are colored and completed, and a mistake is underlined.
 
-import {
-  acceptCompletion,
-  autocompletion,
-  completionKeymap,
-  type CompletionContext,
-} from '@codemirror/autocomplete';
-import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
-import { EditorState, Prec } from '@codemirror/state';
-import { Decoration, EditorView, keymap, placeholder, tooltips } from '@codemirror/view';
+import { acceptCompletion, type CompletionContext } from '@codemirror/autocomplete';
+import { EditorState } from '@codemirror/state';
+import { Decoration, EditorView, keymap, placeholder } from '@codemirror/view';
 import { LONGEST_RULE } from '../../../base/flat-rule.ts';
 import { checkAnswer, type Exercise } from '../../../exercises/exercise.ts';
 import { t } from '../../../language/translate.ts';
+import { editorBasics } from '../../components/code-editor.ts';
 
 export const PROMPT_ID = 'rule-prompt';
 export const MISTAKE_ID = 'rule-mistake';
@@ -57,28 +52,15 @@ export function newRuleEditor(
   wishes: EditorWishes,
 ): EditorView {
   const extensions = [
-    Prec.highest(
-      keymap.of([
-        { key: 'Mod-Enter', run: () => (wishes.test(), true) },
-        // Without an open list, Tab leaves the editor, as everywhere.
-        { key: 'Tab', run: acceptCompletion },
-      ]),
+    // Without an open list, Tab leaves the editor, as everywhere.
+    keymap.of([{ key: 'Tab', run: acceptCompletion }]),
+    editorBasics(
+      completions(exercise),
+      (typed) => wishes.changed(typed),
+      () => wishes.test(),
     ),
-    keymap.of([...completionKeymap, ...defaultKeymap, ...historyKeymap]),
-    history(),
     marks(exercise),
-    EditorView.lineWrapping,
     placeholder(t('Type a rule, or click a fact')),
-    tooltips({ parent: document.body }),
-    autocompletion({
-      override: [completions(exercise)],
-      icons: false,
-      optionClass: () => 'console-option',
-      tooltipClass: () => 'console-options',
-    }),
-    EditorView.updateListener.of((update) => {
-      if (update.docChanged) wishes.changed(update.state.doc.toString());
-    }),
     EditorView.contentAttributes.of({
       'aria-labelledby': PROMPT_ID,
       'aria-describedby': MISTAKE_ID,

@@ -5,7 +5,13 @@ import { useEffect, useRef, useState, type KeyboardEvent, type ReactNode } from 
 import { axesOf, axisMarks, type Axes } from '../../../experiments/chart/axes.ts';
 import type { Column } from '../../../experiments/chart/columns.ts';
 import { guessMarks } from '../../../experiments/chart/curves.ts';
-import { lineMark, type Mark, type Size, type Spot } from '../../../experiments/chart/marks.ts';
+import {
+  lineMark,
+  pillMarks,
+  type Mark,
+  type Size,
+  type Spot,
+} from '../../../experiments/chart/marks.ts';
 import type { Plotted } from '../../../experiments/chart/plotted.ts';
 import type { Guess } from '../../../experiments/experiment.ts';
 import { measureWords, variedWords } from '../../../experiments/value-words.ts';
@@ -52,27 +58,7 @@ function bubbleMarks(text: string, { x, y }: Spot, axes: Axes): Mark[] {
   const width = textWidth(text, 14, true) + 28;
   const center = Math.max(width / 2, Math.min(x, axes.width - width / 2));
   const middle = y < 56 ? y + 38 : y - 38;
-  return [
-    {
-      kind: 'rect',
-      x: center - width / 2,
-      y: middle - 15,
-      width,
-      height: 30,
-      radius: 15,
-      fill: 'ink',
-    },
-    {
-      kind: 'text',
-      x: center,
-      y: middle,
-      text,
-      size: 14,
-      fill: 'paper',
-      anchor: 'middle',
-      isBold: true,
-    },
-  ];
+  return pillMarks(text, 14, { x: center, y: middle }, width);
 }
 
 function marksOf({ plotted, guess }: Props, axes: Axes): Mark[] {

@@ -2,6 +2,7 @@
 
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
+import { errorText } from '../../../base/assert.ts';
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
 import { generousEnds } from '../../../experiments/chart/value-axis.ts';
 import type { Run } from '../../../experiments/experiment.ts';
@@ -56,7 +57,7 @@ async function runWanted(trial: Trial, signal: AbortSignal): Promise<Partial<Tri
 /** A pilot that breaks off must not take the guess away. The runs report the problem if it lasts. */
 function stoppedBy(state: TrialState, error: unknown): Partial<TrialState> {
   if (state.stage === 'guess') return afterPilot(state);
-  return { stage: 'stopped', problem: error instanceof Error ? error.message : String(error) };
+  return { stage: 'stopped', problem: errorText(error) };
 }
 
 const wantsRuns = ({ stage, hasPilot }: TrialState): boolean =>

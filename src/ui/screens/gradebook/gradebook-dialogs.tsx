@@ -40,7 +40,6 @@ export function GradebookDialog({ book }: { book: Gradebook }) {
     <Window
       className="book-dialog"
       title={opened === null ? '' : titleOf(book, opened)}
-      closes={t('Close')}
       open={opened !== null}
       onClose={() => show(null)}
     >

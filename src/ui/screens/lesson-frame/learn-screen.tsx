@@ -1,6 +1,7 @@
 // The layout for lessons and the plain cluster: text on the left, the picture on the right, and the timeline below. The
 // other panels start closed and open with one click.
 
+import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { hasManyRegions, storesOf } from '../../../projections/topics/cluster/questions.ts';
 import { isSetupOp } from '../../../projections/state/samples.ts';
@@ -75,40 +76,13 @@ export function LearnScreen() {
 /** The layout for a lesson that shows an external program's calls to the cluster. */
 function ProgramLesson() {
   useLearnTime(useScene((state) => state.phase === 'running' && !state.touched));
-  const { phone, narrow, low, threeColumns } = useScreenKind();
-  const timeline = useViewer((viewer) => viewer.timelineOpen);
-  const isRule = useIsRuleShown();
-  const events = useViewer((viewer) => viewer.panelOpen) || isRule;
-  const sharesColumn = events && !threeColumns;
+  const { phone, narrow, low } = useScreenKind();
   return (
-    <div
-      className={`learn ${phone ? 'learn-phone' : ''}`}
-      data-timeline={timeline || undefined}
-      data-events={events ? (sharesColumn ? 'left' : 'right') : undefined}
-      data-rule={isRule || undefined}
-      data-tight={phone || narrow || low || sharesColumn || undefined}
-      data-low={low || undefined}
-    >
-      <Loading withScreen area="bar">
-        <LessonBar />
+    <Frame isTight={(sharesColumn) => phone || narrow || low || sharesColumn}>
+      <Loading withScreen>
+        <ProgramPicture parts={<Parts />} />
       </Loading>
-      <Loading withScreen area="words">
-        <SceneColumn />
-      </Loading>
-      <main className="learn-picture" aria-label={t('Cluster')}>
-        <Loading withScreen>
-          <ProgramPicture parts={<Parts />} />
-        </Loading>
-      </main>
-      {isRule && RULE}
-      {events && (
-        <Loading withScreen area={phone ? 'words' : 'events'}>
-          <Events />
-        </Loading>
-      )}
-      {phone && <Parts />}
-      <Foot timeline={timeline} phone={phone} />
-    </div>
+    </Frame>
   );
 }
 
@@ -116,27 +90,66 @@ function ClusterScreen() {
   const scene = useScene((state) => state.scene);
   const running = useScene((state) => state.phase === 'running' && !state.touched);
   useLearnTime(scene !== null && running);
-  const { phone, narrow, low, lowPanel, threeColumns } = useScreenKind();
+  const { phone, narrow, low, lowPanel } = useScreenKind();
   const timeline = useViewer((viewer) => viewer.timelineOpen);
-  const isRule = useIsRuleShown();
-  const events = useViewer((viewer) => viewer.panelOpen) || isRule;
   const challenge = useOpenChallenge();
   const world = useScene((state) => state.world !== null);
   const picture = useScene(pictureShown);
+  const isTight = (sharesColumn: boolean): boolean =>
+    phone ? isTall(picture) || timeline : narrow || low || sharesColumn || (lowPanel && timeline);
+  return (
+    <Frame isTight={isTight}>
+      {challenge === null ? (
+        world && (
+          <Loading withScreen isSmall>
+            <BrokenChip />
+          </Loading>
+        )
+      ) : (
+        <div className="challenge-head">
+          <Loading withScreen isSmall>
+            <RefereeChip />
+          </Loading>
+          {!phone && <Parts />}
+        </div>
+      )}
+      <Loading withScreen shows={picture}>
+        {scene === null ? <PlainPicture /> : <ScenePicture phone={phone} />}
+      </Loading>
+      {!phone && challenge === null && <Parts />}
+      {challenge !== null && (
+        <Loading withScreen isSmall>
+          <ChallengeTools challenge={challenge} />
+        </Loading>
+      )}
+    </Frame>
+  );
+}
+
+interface FrameProps {
+  /** Whether the screen has little room, given whether the side panel shares the words' column. */
+  readonly isTight: (sharesColumn: boolean) => boolean;
+  /** The picture. */
+  readonly children: ReactNode;
+}
+
+function Frame({ isTight, children }: FrameProps) {
+  const isPlain = useScene((state) => state.scene === null);
+  const { phone, low, threeColumns } = useScreenKind();
+  const timeline = useViewer((viewer) => viewer.timelineOpen);
+  const isRule = useIsRuleShown();
+  const events = useViewer((viewer) => viewer.panelOpen) || isRule;
   const sharesColumn = events && !threeColumns;
-  const tight = phone
-    ? isTall(picture) || timeline
-    : narrow || low || sharesColumn || (lowPanel && timeline);
   return (
     <div
-      className={`learn ${phone ? 'learn-phone' : ''} ${scene === null ? 'learn-plain' : ''}`}
+      className={`learn ${phone ? 'learn-phone' : ''} ${isPlain ? 'learn-plain' : ''}`}
       data-timeline={timeline || undefined}
       data-events={events ? (sharesColumn ? 'left' : 'right') : undefined}
       data-rule={isRule || undefined}
-      data-tight={tight || undefined}
+      data-tight={isTight(sharesColumn) || undefined}
       data-low={low || undefined}
     >
-      {scene === null ? (
+      {isPlain ? (
         <PlainBar />
       ) : (
         <Loading withScreen area="bar">
@@ -144,32 +157,10 @@ function ClusterScreen() {
         </Loading>
       )}
       <Loading withScreen area="words">
-        {scene === null ? <FirstVisit /> : <SceneColumn />}
+        {isPlain ? <FirstVisit /> : <SceneColumn />}
       </Loading>
       <main className="learn-picture" aria-label={t('Cluster')}>
-        {challenge === null ? (
-          world && (
-            <Loading withScreen isSmall>
-              <BrokenChip />
-            </Loading>
-          )
-        ) : (
-          <div className="challenge-head">
-            <Loading withScreen isSmall>
-              <RefereeChip />
-            </Loading>
-            {!phone && <Parts />}
-          </div>
-        )}
-        <Loading withScreen shows={picture}>
-          {scene === null ? <PlainPicture /> : <ScenePicture phone={phone} />}
-        </Loading>
-        {!phone && challenge === null && <Parts />}
-        {challenge !== null && (
-          <Loading withScreen isSmall>
-            <ChallengeTools challenge={challenge} />
-          </Loading>
-        )}
+        {children}
       </main>
       {isRule && RULE}
       {events && (

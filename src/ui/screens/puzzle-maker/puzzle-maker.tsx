@@ -2,6 +2,7 @@
 
 import { useEffect, useMemo, useState, type ReactNode } from 'react';
 import { create } from 'zustand';
+import { errorText } from '../../../base/assert.ts';
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
 import { asWork } from '../../../browser/protocol/pending-work.ts';
 import { paragraph, t } from '../../../language/translate.ts';
@@ -23,14 +24,13 @@ import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
 import { MODES } from '../../../sim/mark.ts';
 import { copyPuzzleLink, openPuzzle, savePuzzle } from '../../actions/puzzle-address.ts';
 import { Button } from '../../components/button.tsx';
-import { Checkbox, TextField } from '../../components/fields.tsx';
+import { Checkbox, Select, TextField } from '../../components/fields.tsx';
 import { Ticked } from '../../components/ticked.tsx';
 import { Window } from '../../components/window.tsx';
 import { navigate } from '../../navigation/navigate.ts';
 import { offersTeaching } from '../../navigation/page-meta.ts';
 import { showNotice } from '../../platform/notices.ts';
 import { keepPuzzle } from '../../state/library/own-puzzles.ts';
-import { errorText } from '../../views/schedule/use-newest.ts';
 import { hazardsIn, readDraft, type PuzzleRules, type PuzzleTexts } from './maker-draft.ts';
 
 interface Props {
@@ -152,14 +152,12 @@ export function PuzzleMaker({ plan, example, onClose }: Props): ReactNode {
   };
   return (
     <Window
-      open
       className="puzzle-maker"
       title={t('Make a puzzle')}
       about={t('Students get {schedule} in the mode “{mode}”.', {
         schedule: printSchedule(serialForm(plan.schedule)),
         mode: MODE_TITLES[plan.mode](),
       })}
-      closes={t('Close')}
       onClose={onClose}
     >
       <form onSubmit={(event) => event.preventDefault()}>
@@ -220,17 +218,12 @@ function RuleFields({ plan, rules, children }: RuleProps): ReactNode {
       <div className="puzzle-maker-pair">
         <label className="field">
           {t('An order breaks it if')}
-          <select
+          <Select
             className="select"
+            options={hazards.map(([name, hazard]) => [name, hazardWords(hazard)])}
             value={rules.breaksWith}
-            onChange={({ target }) => set({ breaksWith: target.value })}
-          >
-            {hazards.map(([name, hazard]) => (
-              <option key={name} value={name}>
-                {hazardWords(hazard)}
-              </option>
-            ))}
-          </select>
+            onChange={(breaksWith) => set({ breaksWith })}
+          />
         </label>
         {children}
       </div>

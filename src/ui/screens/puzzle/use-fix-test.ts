@@ -1,6 +1,7 @@
 // Runs every order of a fix on the page's threads. Another fix, or leaving the screen, cancels the work.
 
 import { useEffect, useMemo, useState } from 'react';
+import { errorText } from '../../../base/assert.ts';
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
 import { asWork } from '../../../browser/protocol/pending-work.ts';
 import { listOrders, type OrderList } from '../../../schedules/notation/orders.ts';
@@ -16,7 +17,6 @@ import {
 import { runEveryOrder } from '../../../schedules/run-many.ts';
 import type { OrderResult } from '../../../schedules/runs/play-orders.ts';
 import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
-import { errorText } from '../../views/schedule/use-newest.ts';
 
 interface Found {
   readonly fix: PuzzleFix;

@@ -12,7 +12,7 @@ import {
 } from '../../../projections/topics/recovery/recovery-forecast.ts';
 import type { TxnForecast } from '../../../projections/topics/recovery/recovery-transactions.ts';
 import { pdLeader, pdMembers } from '../../../projections/topics/cluster/pd-group.ts';
-import { reaches } from '../../../projections/topics/cluster/region-map.ts';
+import { reaches, regionKeysWords } from '../../../projections/topics/cluster/region-map.ts';
 import { capital, listed, nodeName, nodeNames, shown } from '../../../projections/state/format.ts';
 import type { StoreMark } from '../../../projections/state/timeline.ts';
 import type { World } from '../../../projections/state/world.ts';
@@ -217,14 +217,7 @@ function columnOf(
   return {
     region: region.id,
     name: survivor === null ? t('No Region') : t('Region {id}', { id: region.id }),
-    keys:
-      from === null
-        ? to === null
-          ? t('all keys')
-          : t('keys before {to}', { to })
-        : to === null
-          ? t('keys from {from} on', { from })
-          : t('keys {from} to {to}', { from, to }),
+    keys: regionKeysWords({ from, to }),
     left:
       survivor === null
         ? t('no replica is left')

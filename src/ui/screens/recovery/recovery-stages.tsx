@@ -35,10 +35,10 @@ export function RecoveryStages() {
   const losses = useLiveModel(lossSentences);
   return (
     <Window
-      open
       onClose={close}
       className="recovery-shown"
       title={isRunning ? t('PD is recovering the cluster') : t('The last unsafe recovery')}
+      closes={null}
     >
       {losses.length > 0 && <p className="recovery-problem">{paragraph(losses)}</p>}
       <ol className="recovery-stages" aria-label={t('Stages')} aria-live="polite" tabIndex={0}>

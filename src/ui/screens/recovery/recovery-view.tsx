@@ -127,7 +127,6 @@ export function RecoveryView({ request }: { readonly request: Request }) {
   };
   return (
     <Window
-      open
       onClose={close}
       className="dialog-page recovery"
       title={
@@ -143,6 +142,7 @@ export function RecoveryView({ request }: { readonly request: Request }) {
         event.preventDefault();
         notNow.current?.focus();
       }}
+      closes={null}
     >
       <div
         className="recovery-words"

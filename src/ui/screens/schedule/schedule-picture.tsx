@@ -3,6 +3,7 @@
 
 import { useEffect, useRef, type ReactNode } from 'react';
 import { createPortal } from 'react-dom';
+import { errorText } from '../../../base/assert.ts';
 import { asWork } from '../../../browser/protocol/pending-work.ts';
 import { t } from '../../../language/translate.ts';
 import { printSchedule } from '../../../schedules/notation/print-schedule.ts';
@@ -17,7 +18,6 @@ import { titleOf } from './schedule-bars.tsx';
 import { ScheduleSheet } from '../../views/schedule/schedule-sheet.tsx';
 import { Headline } from './schedule-words.tsx';
 import { Squares } from './squares.tsx';
-import { errorText } from '../../views/schedule/use-newest.ts';
 import type { OpenSchedule } from './use-open-schedule.ts';
 import type { ScheduleRun } from '../../views/schedule/use-schedule-run.ts';
 

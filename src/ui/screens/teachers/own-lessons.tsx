@@ -24,7 +24,14 @@ import { Rows } from '../course/rows.tsx';
 import { openEditor } from '../../state/library/editor-store.ts';
 import { OwnPuzzles } from './own-puzzle-rows.tsx';
 import { SaveForClass } from './save-for-class.tsx';
-import { DraftRows, OwnTitle, SaveAndRemove, UnreadableRows, type Say } from './stored-rows.tsx';
+import {
+  DraftRows,
+  OwnTitle,
+  removedWords,
+  RowButtons,
+  UnreadableRows,
+  type Say,
+} from './stored-rows.tsx';
 import { canStore, noRoomWords } from '../../platform/memory.ts';
 
 export interface Said {
@@ -126,17 +133,11 @@ function OwnLesson({ scene, stored, say }: OwnLessonProps) {
         hint={t('Edit {title}', { title })}
         onClick={() => void edit()}
       />
-      <Button
-        look="bare"
-        icon="link"
-        hint={t('Copy a link to {title}', { title })}
-        onClick={copyLink}
-      />
-      <SaveAndRemove
-        name={title}
+      <RowButtons
+        title={title}
+        copyLink={copyLink}
         save={() => saveScene(scene)}
-        remove={() => removeScene(id)}
-        say={say}
+        remove={() => say(removedWords(title), removeScene(id))}
       />
     </li>
   );
@@ -155,17 +156,10 @@ function OwnExercises() {
       <li key={name}>
         <OwnTitle icon="console" title={title} open={() => navigate({ screen: 'rule', name })} />
         <span className="road-item-note">{t('Write the rule')}</span>
-        <Button
-          look="bare"
-          icon="link"
-          hint={t('Copy a link to {title}', { title })}
-          onClick={() => void copyLink()}
-        />
-        <Button
-          look="bare"
-          icon="trash"
-          hint={t('Remove {title}', { title })}
-          onClick={() => removeExercise(own)}
+        <RowButtons
+          title={title}
+          copyLink={() => void copyLink()}
+          remove={() => removeExercise(own)}
         />
       </li>
     );

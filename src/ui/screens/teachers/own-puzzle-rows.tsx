@@ -4,9 +4,8 @@ import type { ReactNode } from 'react';
 import { t } from '../../../language/translate.ts';
 import { puzzleTitle } from '../../../puzzles/puzzle-words.ts';
 import { copyPuzzleLink, openPuzzle, savePuzzle } from '../../actions/puzzle-address.ts';
-import { Button } from '../../components/button.tsx';
 import { removePuzzle, useOwnPuzzles } from '../../state/library/own-puzzles.ts';
-import { OwnTitle } from './stored-rows.tsx';
+import { OwnTitle, RowButtons } from './stored-rows.tsx';
 
 export function OwnPuzzles(): ReactNode {
   return useOwnPuzzles().map((own) => {
@@ -16,23 +15,11 @@ export function OwnPuzzles(): ReactNode {
       <li key={puzzle.id}>
         <OwnTitle icon="lock" title={title} open={() => openPuzzle(puzzle)} />
         <span className="road-item-note">{t('Puzzle')}</span>
-        <Button
-          look="bare"
-          icon="link"
-          hint={t('Copy a link to {title}', { title })}
-          onClick={() => copyPuzzleLink(puzzle)}
-        />
-        <Button
-          look="bare"
-          icon="download"
-          hint={t('Save {name} as a file', { name: title })}
-          onClick={() => savePuzzle(puzzle, text)}
-        />
-        <Button
-          look="bare"
-          icon="trash"
-          hint={t('Remove {title}', { title })}
-          onClick={() => removePuzzle(own)}
+        <RowButtons
+          title={title}
+          copyLink={() => copyPuzzleLink(puzzle)}
+          save={() => savePuzzle(puzzle, text)}
+          remove={() => removePuzzle(own)}
         />
       </li>
     );

@@ -33,7 +33,6 @@ export function SaveForClass(): ReactNode {
         about={t(
           'The built-in course is always there. Your challenges go without their solutions.',
         )}
-        closes={t('Close')}
         open={isChoosing}
         onClose={() => setChoosing(false)}
       >

@@ -30,30 +30,36 @@ export const OwnTitle = ({ icon, title, open }: OwnTitleProps) => (
   </button>
 );
 
-interface SaveAndRemoveProps {
-  readonly name: string;
-  readonly save: () => void;
-  /** Returns a function that undoes it. */
-  readonly remove: () => () => void;
-  readonly say: Say;
+interface RowButtonsProps {
+  readonly title: string;
+  readonly copyLink?: () => void;
+  readonly save?: () => void;
+  readonly remove: () => void;
 }
 
-export const SaveAndRemove = ({ name, save, remove, say }: SaveAndRemoveProps) => (
+export const RowButtons = ({ title, copyLink, save, remove }: RowButtonsProps) => (
   <>
-    <Button
-      look="bare"
-      icon="download"
-      hint={t('Save {name} as a file', { name })}
-      onClick={save}
-    />
-    <Button
-      look="bare"
-      icon="trash"
-      hint={t('Remove {title}', { title: name })}
-      onClick={() => say(t('Removed {name}.', { name }), remove())}
-    />
+    {copyLink && (
+      <Button
+        look="bare"
+        icon="link"
+        hint={t('Copy a link to {title}', { title })}
+        onClick={copyLink}
+      />
+    )}
+    {save && (
+      <Button
+        look="bare"
+        icon="download"
+        hint={t('Save {name} as a file', { name: title })}
+        onClick={save}
+      />
+    )}
+    <Button look="bare" icon="trash" hint={t('Remove {title}', { title })} onClick={remove} />
   </>
 );
+
+export const removedWords = (name: string): string => t('Removed {name}.', { name });
 
 /** `edit` is null where the screen has no room for the editor. */
 export function DraftRows({ edit, say }: { edit: ((draft: Item) => void) | null; say: Say }) {
@@ -68,11 +74,10 @@ export function DraftRows({ edit, say }: { edit: ((draft: Item) => void) | null;
         ) : (
           <OwnTitle icon="console" title={name} open={() => edit(draft)} />
         )}
-        <SaveAndRemove
-          name={name}
+        <RowButtons
+          title={name}
           save={() => offerFile(draft.text, 'lesson.yaml')}
-          remove={() => removeDraft(draft)}
-          say={say}
+          remove={() => say(removedWords(name), removeDraft(draft))}
         />
       </li>
     );
@@ -95,11 +100,10 @@ const UnreadableRow = ({ item, file, remove, say }: UnreadableProps) => (
         reason: item.reason,
       })}
     </span>
-    <SaveAndRemove
-      name={item.name}
+    <RowButtons
+      title={item.name}
       save={() => offerFile(item.text, file)}
-      remove={remove}
-      say={say}
+      remove={() => say(removedWords(item.name), remove())}
     />
   </li>
 );

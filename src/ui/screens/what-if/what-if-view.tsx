@@ -99,14 +99,7 @@ export function WhatIfView({ subject }: { subject: Subject }) {
     ? t('There is nothing to change yet. Kill a store or write a key, and then ask again.')
     : read.reason;
   return (
-    <Window
-      open
-      onClose={close}
-      title={t('What if')}
-      about={about}
-      className="dialog-narrow"
-      closes={t('Close')}
-    >
+    <Window onClose={close} title={t('What if')} about={about} className="dialog-narrow">
       {null}
     </Window>
   );
@@ -159,7 +152,6 @@ function Comparison({ given, subject }: { given: Recording; subject: Subject }) 
   };
   return (
     <Window
-      open
       onClose={close}
       title={unbroken(title)}
       className="dialog-page what-if"

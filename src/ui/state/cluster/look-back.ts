@@ -6,6 +6,7 @@ import type { Session } from '../../../browser/protocol/session-types.ts';
 import { Past, recordsUntil } from '../../../projections/fold/past.ts';
 import type { Line } from '../../../projections/topics/wording/line.ts';
 import type { World } from '../../../projections/state/world.ts';
+import type { Cut } from '../../../sim/replay.ts';
 import type { Micros } from '../../../tikv/ids.ts';
 import { advanceReplay, type ReplayPart } from './replay-pace.ts';
 
@@ -27,12 +28,6 @@ export function newestLines(
 ): readonly Line[] {
   const told = looking === null ? lines.length : countWhile(lines, ({ n }) => n < looking.records);
   return lines.slice(Math.max(0, told - most), told);
-}
-
-interface Place {
-  readonly at: Micros;
-  /** Null: all records up to the instant. */
-  readonly records: number | null;
 }
 
 /** A story is `shortened` if its first action is older than the records that the page keeps. */
@@ -59,7 +54,7 @@ export class LookBack {
   readonly #changed: () => void;
   readonly #listeners = new Set<() => void>();
   readonly #past = new Past();
-  #wanted: Place | null = null;
+  #wanted: Cut | null = null;
   #wallMs: number | null = null;
   /** Virtual time that was due, less than a microsecond. */
   #rest = 0;
@@ -209,7 +204,7 @@ export class LookBack {
     this.#show(place, this.looking?.replaying ?? false);
   }
 
-  #want(place: Place): void {
+  #want(place: Cut): void {
     if (this.#excerpt !== null && this.looking?.replaying === true) this.toggleReplay();
     this.#excerpt = null;
     this.#wanted = place;
@@ -243,7 +238,7 @@ export class LookBack {
     onEnd?.();
   }
 
-  #show({ at, records }: Place, replaying: boolean): void {
+  #show({ at, records }: Cut, replaying: boolean): void {
     const kept = this.#session.kept();
     // Old records may be gone since the request.
     const begins = this.#past.begins(kept);

@@ -1,10 +1,9 @@
 // The scenes that this page can open by their names.
 
 import { useMemo, useState } from 'react';
-import type { Scene, SceneSource } from '../../../scenes/scene-format.ts';
-import { readScene } from '../../../scenes/scene-reader.ts';
+import type { Scene } from '../../../scenes/scene-format.ts';
+import { readSceneData } from '../../../scenes/scene-reader.ts';
 import { refuse, type Read } from '../../../lab/recording/recording-format.ts';
-import { problemWords } from '../../../lab/syntax/field-path.ts';
 import { BUILT_IN, SCENE_GROUPS, SCENES } from '../../../lessons/catalogue.ts';
 import { readBuiltIn } from '../../../lessons/read-built-in.ts';
 import { t } from '../../../language/translate.ts';
@@ -18,16 +17,11 @@ export function sceneNamed(id: string): Read<{ readonly scene: Scene }> {
   const own = useOwnScenes.getState().scenes.find((scene) => scene.id === id);
   if (own !== undefined) return { ok: true, scene: own };
   const source = BUILT_IN.find((each) => each.id === id);
-  if (source !== undefined) return sceneOf(source);
+  if (source !== undefined) return readSceneData(source);
   const known = series(SCENES.map((each) => each.id));
   return refuse(
     t('There is no scene `{id}`. Use one of: {known}.', { id: id.slice(0, 40), known }),
   );
-}
-
-function sceneOf(source: SceneSource): Read<{ readonly scene: Scene }> {
-  const read = readScene(source);
-  return read.ok ? read : refuse(problemWords(read.problem, source));
 }
 
 export const builtInChallenges = (): Scene[] =>

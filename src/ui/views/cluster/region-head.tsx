@@ -10,7 +10,7 @@ import {
 import { endsOf } from '../../../projections/pictures/cluster/rows.ts';
 import { series } from '../../../projections/state/format.ts';
 import { majoritiesOf, votersIn } from '../../../projections/state/membership.ts';
-import { mapRegions, type MappedRegion } from '../../../projections/topics/cluster/region-map.ts';
+import { mapRegions, regionKeysWords } from '../../../projections/topics/cluster/region-map.ts';
 import type { World } from '../../../projections/state/world.ts';
 import { named } from '../../../projections/pictures/views/names.ts';
 import type { Micros, RegionId } from '../../../tikv/ids.ts';
@@ -24,11 +24,6 @@ import { isOnBench } from '../../navigation/route.ts';
 import { pictureShown, useScene } from '../../state/lesson/scene-store.ts';
 import { useViewer } from '../../state/selection/viewer-store.ts';
 import { useModel } from '../../state/cluster/live.ts';
-
-function keysWords({ from, to }: Pick<MappedRegion, 'from' | 'to'>): string {
-  if (from === null) return to === null ? t('all keys') : t('keys before {to}', { to });
-  return to === null ? t('keys from {from} on', { from }) : t('keys {from} to {to}', { from, to });
-}
 
 /** In a joint configuration, it names both majorities. */
 function replicasWords(world: World, region: RegionId): string {
@@ -58,7 +53,7 @@ function headOf(world: World, _now: Micros, region: RegionId) {
   const about =
     state &&
     t('{keys}, {replicas}', {
-      keys: keysWords(endsOf(world, state.region)),
+      keys: regionKeysWords(endsOf(world, state.region)),
       replicas: replicasWords(world, region),
     });
   return { region, about, hasOthers: hasManyRegions(world) };
@@ -104,7 +99,7 @@ export function RegionHead(): ReactNode {
 }
 
 const regionList = (world: World) =>
-  mapRegions(world).map((region) => ({ id: region.id, keys: keysWords(region) }));
+  mapRegions(world).map((region) => ({ id: region.id, keys: regionKeysWords(region) }));
 
 /** It is mounted only while the menu is open, because a cluster can have hundreds of Regions. */
 function OtherRegions({ shown }: { readonly shown: RegionId }) {

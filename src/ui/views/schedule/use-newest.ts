@@ -2,6 +2,7 @@
 // builds up no queue, and the last answer stays until the next one is there.
 
 import { useEffect, useRef, useState } from 'react';
+import { errorText } from '../../../base/assert.ts';
 import { beginWork } from '../../../browser/protocol/pending-work.ts';
 
 export interface Answered<Ask, Answer> {
@@ -10,9 +11,6 @@ export interface Answered<Ask, Answer> {
   readonly answer: Answer | null;
   readonly error: string | null;
 }
-
-export const errorText = (error: unknown): string =>
-  error instanceof Error ? error.message : String(error);
 
 /** `ask` and `work` must keep their identities from render to render. */
 export function useNewest<Ask, Answer>(

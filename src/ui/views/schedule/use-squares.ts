@@ -2,6 +2,7 @@
 
 import { useEffect, useMemo, useState } from 'react';
 import { create } from 'zustand';
+import { errorText } from '../../../base/assert.ts';
 import { experimentThreads } from '../../../browser/page/experiment-threads.ts';
 import { asWork } from '../../../browser/protocol/pending-work.ts';
 import {
@@ -15,7 +16,6 @@ import { runEveryCrash, runEveryOrder, type CrashGrid } from '../../../schedules
 import type { ScheduleOutcome } from '../../../schedules/runs/outcome.ts';
 import type { RunPlan } from '../../../schedules/runs/prepared-cluster.ts';
 import { MODES, type Mode } from '../../../sim/mark.ts';
-import { errorText } from './use-newest.ts';
 
 type Rows = Partial<Record<Mode, readonly (ScheduleOutcome | undefined)[]>>;
 

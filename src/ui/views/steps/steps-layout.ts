@@ -4,6 +4,7 @@ import type { Bytes } from '../../../base/bytes.ts';
 import type { Link, Row } from '../../../projections/pictures/steps/row.ts';
 import type { StepsTable } from '../../../projections/pictures/steps/steps-table.ts';
 import type { NodeId } from '../../../tikv/ids.ts';
+import type { Point } from '../../drawing/geometry.ts';
 
 export interface Span {
   readonly left: number;
@@ -79,11 +80,6 @@ export function stepsLayout({ clients, stacks, rows }: StepsTable, room: number)
     }),
     top: (row) => tops[row] ?? height,
   };
-}
-
-interface Point {
-  readonly x: number;
-  readonly y: number;
 }
 
 export interface Line {

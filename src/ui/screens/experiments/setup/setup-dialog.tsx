@@ -59,13 +59,7 @@ export function SetupDialog({ experiment, isOwn, tab, onClose }: SetupDialogProp
     openExperiment(newest.experiment);
   };
   return (
-    <Window
-      open
-      className="setup"
-      title={t('Change the setup')}
-      closes={t('Close')}
-      onClose={onClose}
-    >
+    <Window className="setup" title={t('Change the setup')} onClose={onClose}>
       <Tabs.Root
         className="setup-views"
         value={draft.tab}

@@ -101,7 +101,6 @@ export const TrafficControls = memo(function TrafficControls(props: Props): Reac
         onClose={() => setOpen(false)}
         title={isRunning ? t('Clients want') : t('Clients sent')}
         className="traffic-sheet"
-        closes={t('Close')}
       >
         <div className="traffic-controls" data-stopped={!isRunning || undefined}>
           {fields}
